@@ -88,6 +88,7 @@ class Client(StaysHere):
             on_gap=on_gap,
             leader_index=lambda: self.session.log_index,
             binding=self.session.binding,
+            acknowledged_index=lambda: self._waiters.log_index,
         )
         sender = self._sender = CommandSender(
             self.session, self._waiters, chosen.reply, self._reader.names

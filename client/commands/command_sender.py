@@ -30,6 +30,8 @@ class ReplyWaiters:
     def __init__(self) -> None:
         """Start without any."""
         self._futures: dict[int, asyncio.Future[Reply]] = {}
+        self.log_index = 0
+        """Of the newest reply that a call has got."""
 
     def take_replies(self, frames: bytes) -> None:
         """Pass replies to the calls that wait for them."""
@@ -39,6 +41,7 @@ class ReplyWaiters:
             future = self._futures.pop(reply.sequence, None)
             if future is not None and not future.done():
                 future.set_result(reply)
+                self.log_index = max(self.log_index, reply.log_index)
 
     def take_loss(self, first: int, last: int, reason: str) -> None:
         """Tell the calls that wait for these sequence numbers that no reply will come."""

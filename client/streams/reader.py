@@ -60,15 +60,18 @@ class Reader:
         on_gap: Callable[[StreamGap], None] | None = None,
         leader_index: Callable[[], int] = int,
         binding: LoopBinding | None = None,
+        acknowledged_index: Callable[[], int] = int,
     ) -> None:
         """Prepare; nothing is connected before the first use.
 
         `on_gap` is told when something of a stream was missing, and is asked for again.
         `leader_index` returns how far the leader is, 0 if nobody knows: nodes that lag show by it.
+        `acknowledged_index` returns the log index of the client's newest acknowledged command.
         """
         self.binding = binding or LoopBinding()
         self._key = key
         self._on_gap = on_gap
+        self._acknowledged_index = acknowledged_index
         self._tls = tls
         self._timing = timing
         self._finder = LeaderFinder(addresses, timing, random)
@@ -283,6 +286,7 @@ class Reader:
 
         Raises ValueError when a number does not fit into its field.
         """
+        await self._await_own_commands()
         connection = await self.connected()
         self._requests += 1
         subscription.request = self._requests
@@ -296,6 +300,20 @@ class Reader:
             subscription.close()  # Nobody has it: it would only gather events, and bar the next.
             raise
         return subscription
+
+    async def _await_own_commands(self) -> None:
+        """Return when the node has executed all commands that this client has got a reply to.
+
+        A follower executes them after the reply. Until then it does not know a new market, and a
+        stream that begins there would have events from before the call.
+        """
+        index = self._acknowledged_index()
+        if (await self.connected()).log_index >= index:
+            return
+        if (await self.ask(messages.STATUS, linearizable=False)).log_index < index:
+            # It usually needs a millisecond. Moving to another node would resume all streams.
+            await asyncio.sleep(self._timing.backoff_least)
+            await self.ask(messages.STATUS, linearizable=False, at_least_index=index)
 
     def forget(self, subscription: Feed) -> None:
         """Route nothing more to `subscription`."""

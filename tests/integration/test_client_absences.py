@@ -114,3 +114,22 @@ async def test_a_past_that_never_was_is_refused(nodes: list[SingleNode]) -> None
             await client.market_data.executions(after=1_000)
         assert caught.value.reason == Refusal.NOT_YET_APPLIED
         assert client._reader.reconnections < 3 * ROUNDS_MOST
+
+
+@with_nodes
+async def test_a_stream_begins_after_the_own_commands(nodes: list[SingleNode]) -> None:
+    """Also at a follower that has not executed them yet, and does so a moment later."""
+    leader, follower = nodes[:2]
+    async with client_of([follower, leader], TRADERS[0]) as client:
+        await client.queries.market(1, linearizable=False)
+        late: list[tuple[int, bytes]] = []
+        with pytest.MonkeyPatch.context() as patch:
+            patch.setattr(follower, "apply", lambda *entry: late.append(entry))
+            await client.orders.place(1, Intent.BUY_YES, 4_000, 5)
+            following = await client.market_data.executions()
+        for entry in late:
+            follower.apply(*entry)
+        placed = await client.orders.place(1, Intent.BUY_YES, 4_000, 5)
+        event = await anext(aiter(following))
+        assert isinstance(event, OrderRested)
+        assert event.order_id == placed.result
