@@ -77,6 +77,34 @@ class ForeignBatchAlarm(Alarm):
         )
 
 
+class ForeignPartsAlarm(Alarm):
+    """The vault has settled parts that are not those of a batch that the venue has sealed."""
+
+    name = ForeignBatchAlarm.name
+    withholds = True
+
+    def __init__(self, sequence: int, reason: str) -> None:
+        super().__init__(
+            f"the vault has settled parts for batch {sequence} that are not this venue's "
+            f"({reason}): a quorum's keys are stolen, or the chain node lies. If other settlers "
+            "say so, too, have the vault's guardian say `quorumbook settlement guardian pause` at "
+            f"once. The last correct batch is {sequence - 1} or an earlier one"
+        )
+
+
+class BatchInPartsAlarm(Alarm):
+    """A batch settles in parts, which only operators should do."""
+
+    name = "batch_in_parts"
+
+    def __init__(self, sequence: int, state: str) -> None:
+        super().__init__(
+            f"batch {sequence} settles in parts, and {state}. If operators have run `quorumbook "
+            "settlement split send`, repeat it until all parts have settled. If not, a quorum's "
+            "keys are stolen: have the vault's guardian say `quorumbook settlement guardian pause`"
+        )
+
+
 class OutvotedAlarm(Alarm):
     """So many replicas have signed something else that the vault would accept it."""
 

@@ -121,7 +121,15 @@ VERSION_2: Final = (
     ),
     Mutant(
         "parts-repeated", "a part settles as often as somebody sends it", "v2/BatchParts.sol",
-        "bytes32 digest = partDigest(batch, lastBatch, isLast, payload);",
+        "bytes32 digest = partDigest(batch, previous, isLast, payload);",
         "bytes32 digest = partDigest(batch, batch, isLast, payload);", "v2/BatchParts",
+    ),
+    Mutant(
+        "frozen-between-parts", "a freeze makes temporary balances final", "v2/ExitsV2.sol",
+        "_checkNotBetweenParts();", "", "v2/BatchParts",
+    ),
+    Mutant(
+        "parts-protect-for-ever", "a quorum prevents a freeze with parts", "v2/BatchParts.sol",
+        "block.timestamp >= partsProtectedUntil + PARTS_PROTECTION", "true", "v2/BatchParts",
     ),
 )  # fmt: skip

@@ -9,14 +9,15 @@ from typing import Any
 import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
+from msgspec.structs import astuple, replace
 
+from quorumbook.cluster.settlement.alarms import Alarm, BatchInPartsAlarm, ForeignPartsAlarm
 from quorumbook.cluster.settlement.chain.vault_chain import Header
 from quorumbook.cluster.settlement.chain.vault_wallet import opened
 from quorumbook.cluster.settlement.chain.web3_chain import Web3Chain
 from quorumbook.cluster.settlement.commands import splitting
 from quorumbook.cluster.settlement.commands.multisig_message import (
     MessageFileError,
-    quorum,
     write_message,
 )
 from quorumbook.cluster.settlement.ledger.batch_parts import divide
@@ -29,15 +30,20 @@ from quorumbook.cluster.settlement.ledger.payload import (
     PoolBegun,
     PoolMoved,
     read,
+    write,
 )
+from quorumbook.cluster.settlement.ledger.remainder import remainder
 from quorumbook.cluster.settlement.reconciling import reconcile_vault
+from quorumbook.cluster.settlement.settler.batch_verifier import header_of
 from quorumbook.cluster.settlement.settler.settler import Settler
+from quorumbook.cluster.settlement.signers.key_signers import KeySigner
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.contracts.development import Development
 from tests.contracts.test_batch_gas import CASH, OWNERS, MeteredVenue, steps
-from tests.contracts.test_leaving import USDC, account_of, settle
+from tests.contracts.test_leaving import USDC, Owner, account_of, settle
 from tests.contracts.test_rotation import Operators
 from tests.contracts.test_settlers import DEADLINE_S, PACE, until
+from tests.contracts.test_undo import GUARDIAN, cash, take_back
 from tests.contracts.test_vault_version_2 import signed
 from tests.examples import FEWER
 from tests.naive_settlement import NaiveExchange, NaiveVenue
@@ -63,7 +69,13 @@ class DividingVault:
         self.ledger.settle(header, payload)
         for gas_max in (0, 500_000, 1_000_000):
             divided = deepcopy(before)
-            divide(divided, read(payload), gas_max)
+            parts = divide(divided, read(payload), gas_max)
+            assert remainder(read(payload), parts) == Payload()
+            half, resumed = parts[: len(parts) // 2], deepcopy(before)
+            for part in half:
+                resumed.settle_part(part)
+            divide(resumed, remainder(read(payload), half), gas_max)
+            assert resumed.contents() == self.ledger.contents()
             assert divided.contents() == self.ledger.contents()
         return 0
 
@@ -125,13 +137,11 @@ async def seal(development: Development) -> NaiveVenue:
         await chain.close()
 
 
-def prepare(
-    development: Development, venue: NaiveVenue, file: Path, earlier: splitting.Split | None = None
-) -> splitting.Split:
+def prepare(development: Development, venue: NaiveVenue, file: Path) -> splitting.Split:
     """Write the smallest parts of the batch to a file."""
 
     async def work(chain: Web3Chain) -> splitting.Split:
-        return await splitting.prepare(chain, NaiveExchange(venue, 0), 0, earlier)
+        return await splitting.prepare(chain, NaiveExchange(venue, 0), 0)
 
     split = development.run(work)
     write_message(file, split)
@@ -156,35 +166,120 @@ async def finish(development: Development, venue: NaiveVenue) -> None:
         await asyncio.gather(*tasks, return_exceptions=True)
 
 
-def test_settlers_go_on_after_a_batch_that_settled_in_parts(chain_url: str, tmp_path: Path) -> None:
-    """Operators prepare, sign and send the parts; settlers send the batch, and all is the same."""
+def alarm_of(development: Development, venue: NaiveVenue) -> Alarm | None:
+    """Return the alarm of a settler that starts now."""
+
+    async def work(chain: Web3Chain) -> Alarm | None:
+        settler = Settler(chain, NaiveExchange(venue, 0), development.signers[:1])
+        await settler.signer.step(withheld=True)
+        try:
+            await settler.watcher.step()
+        except Alarm as alarm:
+            return alarm
+        return None
+
+    return development.run(work)
+
+
+def settle_part(development: Development, batch: bytes, part: Payload, *, is_last: bool) -> None:
+    """Settle a part that two replicas' keys sign."""
+    with opened(development.url, development.deployed.address, development_keys()[ALICE]) as own:
+        content = write(part)
+        digest = own.call("partDigest", batch, own.call("lastBatch"), is_last, content)
+        keys = [KeySigner(key).address for key in development_keys()[1:3]]
+        signatures = [
+            development.accounts[number].unsafe_sign_hash(digest).signature
+            for _, number in sorted(zip(keys, (1, 2), strict=True))
+        ]
+        own.transact("settlePart", batch, is_last, content, b"".join(signatures))
+
+
+@pytest.fixture
+def sealed(chain_url: str) -> tuple[Development, NaiveVenue]:
+    """Return a vault of version 2 with two owners, and a venue that has sealed a batch for it."""
     development = Development(chain_url, version=2)
     for owner in (ALICE, BOB):
         development.deposit(owner, 100 * USDC)
-    venue = asyncio.run(seal(development))
-    first, second = (tmp_path / name for name in ("parts.json", "rest.json"))
-    split = prepare(development, venue, first)
+    development.await_final()
+    return development, asyncio.run(seal(development))
+
+
+def test_settlers_go_on_after_a_batch_that_settled_in_parts(
+    sealed: tuple[Development, NaiveVenue], tmp_path: Path
+) -> None:
+    """Operators prepare, sign and send the parts; settlers send the batch, and all is the same."""
+    development, venue = sealed
+    file = tmp_path / "parts.json"
     operators = Operators(development, tmp_path)
 
-    def send(file: Path, *options: str, code: int = 0) -> Any:
+    def send(*options: str, code: int = 0) -> Any:
         return operators.type("send", str(file), *options, code=code, group="split")
 
-    signatures = signed(str(first), "split", tmp_path)
-    assert "only 1 current keys have signed" in send(first, *signatures[:2], code=1)
-    with opened(chain_url, development.deployed.address, development_keys()[ALICE]) as own:
-        part, theirs = split.messages[0], split.signed_each(signatures[1::2])[0]
-        together = quorum(own.web3, own.vault, theirs)
-        own.transact("settlePart", part.batch, part.is_last, part.payload, together)
-    with pytest.raises(MessageFileError, match="--rest-of"):
-        prepare(development, venue, second)
-    rest = prepare(development, venue, second, split)
-    assert len(rest.payloads) == len(split.payloads) - 1
-    signatures = signed(str(second), "split", tmp_path)
-    assert send(second, *signatures) == {"sent": len(rest.payloads)}
-    assert send(second, *signatures) == {"sent": 0}
+    whole = prepare(development, venue, file)
+    assert "only 1 current keys" in send(*signed(str(file), "split", tmp_path)[:2], code=1)
+    for part in (Payload(cash=((2, -1), (3, 1))), read(whole.messages[0].payload)):
+        settle_part(development, venue.ledger.last_batch, part, is_last=False)
+        assert isinstance(alarm_of(development, venue), BatchInPartsAlarm)
+        rest = prepare(development, venue, file)
+    signatures = signed(str(file), "split", tmp_path)
+    assert send(*signatures) == {"sent": len(rest.payloads)}
+    assert send(*signatures) == {"sent": 0}
+    assert alarm_of(development, venue) is None
+    with pytest.raises(MessageFileError, match="all parts of batch 1 have settled"):
+        prepare(development, venue, file)
     assert development.vault.functions.progress().call()[0] == 0
     asyncio.run(finish(development, venue))
     assert development.vault.functions.withdrawalCount().call() == 1
+
+
+@pytest.mark.parametrize("is_finished", [False, True])
+def test_a_theft_in_parts_is_noticed_and_taken_back(
+    sealed: tuple[Development, NaiveVenue], tmp_path: Path, *, is_finished: bool
+) -> None:
+    """Also when the exchange's own batch has settled behind it, so that all digests are right."""
+    development, venue = sealed
+    alice, bob = account_of(development, ALICE), account_of(development, BOB)
+    theft = Payload(cash=((alice, -60 * USDC), (bob, 60 * USDC)), withdrawals=((bob, 60 * USDC),))
+    settle_part(development, venue.ledger.last_batch, theft, is_last=is_finished)
+    if is_finished:
+        batch = venue.batches[1]
+        root = venue.ledger.liabilities().root
+        header = replace(header_of(batch.record, bytes(32)), liabilities_root=root)
+        signatures = development.sign(header, batch.payload)
+        settled = development.vault.functions.settle(astuple(header), batch.payload, signatures)
+        development.do(0, settled)
+        assert development.vault.functions.lastBatch().call() == venue.ledger.last_batch
+
+    alarm = alarm_of(development, venue)
+    assert alarm is not None
+    assert (alarm.name, alarm.withholds) == ("foreign_batch", True)
+    assert "a withdrawal that the batch does not have" in str(alarm)
+    assert venue.progress[0] == (0, 0, 0)
+    guardian, anybody = (Owner(development, who, tmp_path) for who in (GUARDIAN, BOB))
+    guardian("guardian pause")
+    guardian("guardian return", "--after", "0")
+    assert anybody("undo return") == {"returned": 1}
+    assert take_back(development, tmp_path, after=0) == 0
+    assert [cash(development, one) for one in (ALICE, BOB)] == [100 * USDC, 100 * USDC]
+
+
+@pytest.mark.parametrize("reason", ["do not add up", "name another batch", "follow another batch"])
+def test_parts_must_be_those_of_the_sealed_batch(
+    sealed: tuple[Development, NaiveVenue], reason: str
+) -> None:
+    """A last part also replaces the digest of a foreign batch before it."""
+    development, venue = sealed
+    if reason == "follow another batch":
+        settle(development, Payload())
+        venue.seal_batch()
+    batch = bytes(32) if reason == "name another batch" else venue.ledger.last_batch
+    payload = read(venue.batches[venue.ledger.sequence].payload)
+    part = replace(payload, cash=()) if reason == "do not add up" else payload
+    settle_part(development, batch, part, is_last=True)
+
+    alarm = alarm_of(development, venue)
+    assert isinstance(alarm, ForeignPartsAlarm)
+    assert reason in str(alarm)
 
 
 def test_payouts_of_a_batch_can_be_made_before_it(chain_url: str) -> None:

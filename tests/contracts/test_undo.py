@@ -1,12 +1,18 @@
 """Operators take back what stolen keys have settled, by command."""
 
+from collections import Counter
 from pathlib import Path
 from typing import Any
 
 import pytest
+from hypothesis import given
+from hypothesis import strategies as st
 
 from quorumbook.cluster.settlement.chain import wallet
+from quorumbook.cluster.settlement.chain.vault_wallet import opened
 from quorumbook.cluster.settlement.ledger.payload import MarketMoved, Payload, PoolBegun, PoolMoved
+from quorumbook.cluster.settlement.ledger.restoring import share
+from quorumbook.contracts.devchain.accounts import development_keys
 from tests.contracts.development import Development
 from tests.contracts.test_guardian import rob
 from tests.contracts.test_leaving import DAY, USDC, Owner, account_of, settle
@@ -79,17 +85,17 @@ def test_everybody_has_again_what_stolen_keys_took(
 
 
 def test_what_was_paid_out_is_missing_from_everybody(chain_url: str, tmp_path: Path) -> None:
-    """All owners lose the same part of what they should have."""
+    """All owners lose the same part of what they should have. The thief has had its own."""
     development = Development(chain_url)
     for owner, amount in ((ALICE, 300), (BOB, 100), (THIEF, 1)):
         development.deposit(owner, amount * USDC)
     settle(development, Payload())
     rob(development, account_of(development, ALICE), account_of(development, THIEF), 40 * USDC)
 
-    assert take_back(development, tmp_path, 1, "--without-queued") == 40 * USDC
+    assert take_back(development, tmp_path, 1, "--without-queued") == 39 * USDC
     left = [cash(development, owner) for owner in (ALICE, BOB, THIEF)]
     assert sum(left) == 361 * USDC
-    assert [round(amount / USDC, 2) for amount in left] == [270.07, 90.02, 0.9]
+    assert [round(amount / USDC, 2) for amount in left] == [270.75, 90.25, 0]
 
 
 def test_a_price_of_stolen_keys_costs_nobody_anything(chain_url: str, tmp_path: Path) -> None:
@@ -108,3 +114,82 @@ def test_a_price_of_stolen_keys_costs_nobody_anything(chain_url: str, tmp_path: 
     assert "name with --price: 7" in refused
     assert take_back(development, tmp_path, 1, "--price", str(TRADED), "0.8") == 0
     assert [cash(development, one) for one in (ALICE, BOB)] == [103 * USDC, 97 * USDC]
+
+
+def test_a_second_undo_pays_nobody_again(chain_url: str, tmp_path: Path) -> None:
+    """An owner who has left with the first one has had the money."""
+    development = Development(chain_url, version=2)
+    for owner in (ALICE, BOB, THIEF):
+        development.deposit(owner, 100 * USDC)
+    alice, thief = account_of(development, ALICE), account_of(development, THIEF)
+    settle(development, Payload())
+    settle(development, Payload(cash=((alice, -60 * USDC), (thief, 60 * USDC))))
+    Owner(development, BOB, tmp_path)("exit")
+
+    for _ in range(2):
+        assert take_back(development, tmp_path, 1, "--without-queued") == 0
+        left = [cash(development, one) for one in (ALICE, BOB, THIEF)]
+        assert left == [100 * USDC, 0, 100 * USDC]
+
+
+def test_operators_get_the_same_file_while_the_inbox_grows(chain_url: str, tmp_path: Path) -> None:
+    """Anybody can add entries, so they name the last one that counts."""
+    development = Development(chain_url, version=2)
+    for owner in (ALICE, THIEF):
+        development.deposit(owner, 100 * USDC)
+    alice, thief = account_of(development, ALICE), account_of(development, THIEF)
+    settle(development, Payload(cash=((alice, -60 * USDC), (thief, 60 * USDC))))
+    anybody = Owner(development, BOB, tmp_path)
+    words = ("undo prepare", str(tmp_path / "first.json"), "--after", "0")
+    first = anybody.look(*words)
+    development.deposit(ALICE, 7 * USDC)
+    Owner(development, THIEF, tmp_path)("exit")
+
+    assert anybody.look(*words) != first
+    assert anybody.look(*words, "--inbox", str(first["inbox"])) == first
+    assert "--inbox must be from" in anybody.look(*words, "--inbox", "99", code=1)
+    assert take_back(development, tmp_path, 0, "--inbox", str(first["inbox"])) == 0
+    assert [cash(development, one) for one in (ALICE, THIEF)] == [107 * USDC, 100 * USDC]
+
+
+def test_an_event_with_a_stolen_price_becomes_cash(chain_url: str, tmp_path: Path) -> None:
+    """The thief makes complete sets, settles one outcome, and spends what it has redeemed."""
+    development = Development(chain_url, version=2)
+    for owner in (ALICE, BOB, THIEF):
+        development.deposit(owner, 100 * USDC)
+    alice, bob, thief = (account_of(development, owner) for owner in (ALICE, BOB, THIEF))
+
+    def complete_sets(*holders: int) -> tuple[PoolMoved, ...]:
+        markets = (MarketMoved(7 + n, ((holder, 1_000),)) for n, holder in enumerate(holders))
+        return (PoolMoved(7, 1_000, tuple(markets)),)
+
+    begun, paid = (PoolBegun(0, (7, 8, 9)),), ((alice, -5 * USDC), (bob, -5 * USDC))
+    settle(development, Payload(begun=begun, moved=complete_sets(alice, bob, bob), cash=paid))
+    stolen = complete_sets(thief, thief, thief)
+    settle(development, Payload(moved=stolen, cash=((bob, -10 * USDC),), prices=((7, 5_000),)))
+    with opened(chain_url, development.deployed.address, development_keys()[THIEF]) as own:
+        own.transact("redeem", thief, 7)
+    settle(development, Payload(cash=((alice, 105 * USDC), (thief, -105 * USDC))))
+
+    anybody = Owner(development, BOB, tmp_path)
+    refused = anybody.look("undo prepare", str(tmp_path / "no.json"), "--after", "1", code=1)
+    assert "name with --price: 7, 8, 9" in refused
+    prices = ("--price", "7", "0.2", "--price", "8", "0.7", "--price", "9", "0.1")
+    assert take_back(development, tmp_path, 1, *prices) == 0
+    left = [cash(development, one) for one in (ALICE, BOB, THIEF)]
+    assert left == [97 * USDC, 103 * USDC, 100 * USDC]
+    assert development.vault.functions.positionOf(thief, 8).call() == 0
+
+
+amounts = st.dictionaries(st.integers(2, 6), st.integers(1, 10**9)).map(Counter)
+
+
+@given(available=st.integers(0, 10**10), owed=amounts, received=amounts)
+def test_all_cash_is_shared_and_nobody_gets_too_much(
+    available: int, owed: Counter[int], received: Counter[int]
+) -> None:
+    """The fee account gets only what rounding leaves, or what nobody is owed."""
+    shares = share(available, owed, received)
+    assert shares.total() == available
+    assert 0 <= shares.pop(1) <= max(len(owed), available - (owed - received).total())
+    assert all(0 <= shares[one] <= (owed - received)[one] for one in shares)

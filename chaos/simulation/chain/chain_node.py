@@ -17,6 +17,7 @@ from quorumbook.cluster.settlement.chain.vault_chain import (
     Entry,
     Header,
     Progress,
+    SettledPart,
     VaultSettings,
 )
 
@@ -111,6 +112,16 @@ class SimulatedChainNode:
         batches = self._chain.vault.batches[first - 1 : last]
         self.batches_read += len(batches)
         return batches
+
+    async def part_numbers(self, sequence: int) -> range:
+        """Return no numbers: the simulated vault settles batches whole."""
+        del sequence
+        return range(0)
+
+    async def parts(self, first: int, last: int) -> list[SettledPart]:
+        """Return no parts."""
+        del first, last
+        return []
 
     async def balances(
         self, book: int, first: int, last: int, block: int | None = None

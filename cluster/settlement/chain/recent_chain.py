@@ -12,6 +12,7 @@ from quorumbook.cluster.settlement.chain.vault_chain import (
     Entry,
     Header,
     Progress,
+    SettledPart,
     VaultSettings,
 )
 
@@ -57,6 +58,14 @@ class RecentChain:
     async def batches(self, first: int, last: int) -> list[Batch]:
         """Return settled batches, as `Chain` does."""
         return await self._chain.batches(first, last)
+
+    async def part_numbers(self, sequence: int) -> range:
+        """Return the numbers of a batch's parts, as `Chain` does."""
+        return await self._chain.part_numbers(sequence)
+
+    async def parts(self, first: int, last: int) -> list[SettledPart]:
+        """Return settled parts, as `Chain` does."""
+        return await self._chain.parts(first, last)
 
     async def balances(
         self, asset: int, first: int, last: int, block: int | None = None

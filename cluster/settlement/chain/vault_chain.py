@@ -43,8 +43,22 @@ class Batch(msgspec.Struct, frozen=True):
     digest: bytes
 
 
+class SettledPart(msgspec.Struct, frozen=True):
+    """A part of a batch that the vault has settled. Its signers say of which batch."""
+
+    batch: bytes
+    """The batch's digest."""
+    previous: bytes
+    """The digest of the part before, or of the batch before."""
+    is_last: bool
+    payload: bytes
+
+
 class Progress(msgspec.Struct, frozen=True):
-    """The vault's progress at a depth; `last_batch` is the digest of batch `sequence`."""
+    """The vault's progress at a depth.
+
+    `last_batch` is the digest of batch `sequence`, unless parts of the next one have settled.
+    """
 
     sequence: int
     log_index: int
@@ -97,6 +111,12 @@ class Chain(Protocol):
 
     async def batches(self, first: int, last: int) -> list[Batch]:
         """Return settled batches from the chain's history, in the same way as entries."""
+
+    async def part_numbers(self, sequence: int) -> range:
+        """Return the numbers of the parts that have settled for a batch; usually there are none."""
+
+    async def parts(self, first: int, last: int) -> list[SettledPart]:
+        """Return settled parts by number, in the same way as entries."""
 
     async def balances(
         self, asset: int, first: int, last: int, block: int | None = None

@@ -1,4 +1,4 @@
-"""The vault's history by the numbers of its events: entries, batches and keys."""
+"""The vault's history by the numbers of its events: entries, batches, parts and keys."""
 
 from contextlib import suppress
 from typing import Final
@@ -19,13 +19,14 @@ from quorumbook.cluster.settlement.chain.typed_data import (
     domain_separator,
     entry_hash,
 )
-from quorumbook.cluster.settlement.chain.vault_chain import Batch, Entry, Header
+from quorumbook.cluster.settlement.chain.vault_chain import Batch, Entry, Header, SettledPart
 from quorumbook.cluster.settlement.chain.vault_interface import vault_interface
 
 _TRANSACTIONS_AT_ONCE: Final = 10  # each of up to 95,000 bytes
 
 ENTERED: Final = Numbered("Entered", "progress", lambda result: result[0][3])
 SETTLED: Final = Numbered("BatchSettled", "progress", lambda result: result[0][0])
+PART_SETTLED: Final = Numbered("PartSettled", "partCount", lambda result: result[0])
 INSTALLED: Final = Numbered("KeysInstalled", "keySet", lambda result: result[0])
 
 
@@ -38,6 +39,7 @@ class VaultHistory:
         self._domain: Final = domain_separator(chain_id, bytes.fromhex(vault[2:]))
         self._entered: Final = EventSearch(vault, ENTERED, first_block)
         self._settled: Final = EventSearch(vault, SETTLED, first_block)
+        self._parts: Final = EventSearch(vault, PART_SETTLED, first_block)
         self._installed: Final = EventSearch(vault, INSTALLED, first_block)
         self._signers: Final[dict[int, tuple[int, tuple[bytes, ...]]]] = {}
         self.final_block = 0
@@ -122,6 +124,11 @@ class VaultHistory:
             start = calldata.find(selector, start + 1)
         raise BadNodeError(f"has no payload for the batch 0x{digest.hex()}")
 
+    async def parts(self, view: View, first: int, last: int) -> list[SettledPart]:
+        """Return settled parts of batches by number, in order. Version 1 of the vault has none."""
+        events = await self._parts.find(view, first, min(last, first + _TRANSACTIONS_AT_ONCE - 1))
+        return [SettledPart(*vault_interface().data("PartSettled", one.data)) for one in events]
+
     async def signers(self, view: View, key_set: int) -> tuple[bytes, ...]:
         """Return the keys of a set, ascending."""
         block, signers = self._signers.get(key_set, (0, ()))
@@ -136,7 +143,7 @@ class VaultHistory:
         return signers
 
     async def withdrawals(self, view: View, batch: int) -> int:
-        """Return how many withdrawals all batches up to one have queued.
+        """Return how many withdrawals all batches up to one have queued, if the next has no parts.
 
         The vault counts them: payloads, which a contract may have hidden, are not needed.
         """

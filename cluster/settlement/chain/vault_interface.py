@@ -2,6 +2,7 @@
 
 import json
 from functools import cache
+from itertools import chain
 from typing import Any, Final
 
 from eth_abi.abi import decode, encode
@@ -15,11 +16,12 @@ SELECTOR_SIZE: Final = 4
 class Interface:
     """One contract's interface."""
 
-    def __init__(self, contract: str) -> None:
-        artefact = json.loads(artefacts.committed(contract).read_text())
+    def __init__(self, *contracts: str) -> None:
+        """Read the artefacts of some contracts. Of two with the same name, the last one counts."""
+        abis = [json.loads(artefacts.committed(name).read_text())["abi"] for name in contracts]
         self._functions: dict[str, dict[str, Any]] = {}
         self._events: dict[str, tuple[bytes, list[str]]] = {}
-        for entry in artefact["abi"]:
+        for entry in chain.from_iterable(abis):
             if entry["type"] not in {"function", "event"}:
                 continue
             types = [_type(one) for one in entry["inputs"]]
@@ -70,9 +72,9 @@ class Interface:
 def vault_interface(version: int = 1) -> Interface:
     """Return the interface of a version of the vault.
 
-    Settlers use what both have, and so that of version 1.
+    Settlers use that of version 1 for both, so it also has the names that only version 2 has.
     """
-    return Interface("Vault" if version == 1 else f"VaultV{version}")
+    return Interface("VaultV2", "Vault") if version == 1 else Interface(f"VaultV{version}")
 
 
 def _type(entry: dict[str, Any]) -> str:

@@ -16,6 +16,7 @@ from quorumbook.cluster.settlement.chain.vault_chain import (
     Entry,
     Header,
     Progress,
+    SettledPart,
     VaultSettings,
 )
 from quorumbook.cluster.settlement.chain.vault_history import VaultHistory
@@ -31,7 +32,7 @@ A test compares the artefact.
 _LANES_A_WORD: Final = 4
 _LANE_SIZE: Final = 8
 _WORD_SIZE: Final = 32
-Event = TypeVar("Event", Batch, Entry)
+Event = TypeVar("Event", Batch, Entry, SettledPart)
 
 
 class Settings(msgspec.Struct, frozen=True, kw_only=True):
@@ -151,8 +152,29 @@ class Web3Chain:
         """Return settled batches from the chain's history, in the same way as entries."""
         return await self._read(self._history.batches, first, last)
 
+    async def part_numbers(self, sequence: int) -> range:
+        """Return the numbers of the parts that have settled for a batch; usually there are none."""
+        first, last, _ = await self._parts_of(sequence)
+        return range(first, last + 1) if first else range(0)
+
+    async def parts(self, first: int, last: int) -> list[SettledPart]:
+        """Return settled parts by number, in the same way as entries."""
+        return await self._read(self._history.parts, first, last)
+
+    async def _parts_of(self, sequence: int) -> tuple[int, ...]:
+        """Return a batch's first and last part, and the withdrawals before them; or zeros."""
+        if (self._version or await self._nodes.ask("latest", self._version_of)) == 1:
+            return 0, 0, 0
+        (found,) = await self._nodes.ask(
+            "latest", lambda view: view.read(self._vault, ("partsOf", sequence))
+        )
+        return found
+
     async def withdrawals(self, batch: int) -> int:
         """Return how many withdrawals all batches up to one have queued."""
+        first_part, _, before = await self._parts_of(batch + 1)
+        if first_part:
+            return before
         return await self._nodes.ask("latest", lambda view: self._history.withdrawals(view, batch))
 
     async def _read(

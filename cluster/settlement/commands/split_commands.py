@@ -70,18 +70,13 @@ def split() -> None:
     show_default=True,
     help="Most gas for a part. What cannot be divided may need more.",
 )
-@click.option(
-    "--rest-of",
-    "earlier",
-    type=click.Path(dir_okay=False, path_type=Path),
-    help="Parts of which some have settled: divide the others again, if one is too large.",
-)
 @config_option
 @prints_result
-def prepare(*, parts: Path, gas: int, earlier: Path | None, file: Path) -> Result:
+def prepare(*, parts: Path, gas: int, file: Path) -> Result:
     """Write the PARTS of the next batch to a file. This changes nothing on the chain.
 
-    Each operator runs this with the settler's own node, and gets the same file.
+    Each operator runs this with the settler's own node, and gets the same file. If some parts have
+    settled and the next one is too large, run it again with less --gas: it divides the rest.
 
     Example: quorumbook settlement split prepare parts.json --config settler.toml
     """
@@ -89,13 +84,11 @@ def prepare(*, parts: Path, gas: int, earlier: Path | None, file: Path) -> Resul
     async def work(chain: "Chain", exchange: "VenueClient") -> "Split":
         from quorumbook.cluster.settlement.commands import splitting
 
-        return await splitting.prepare(chain, exchange, gas, sent)
+        return await splitting.prepare(chain, exchange, gas)
 
-    from quorumbook.cluster.settlement.commands.multisig_message import read_message, write_message
-    from quorumbook.cluster.settlement.commands.splitting import Split
+    from quorumbook.cluster.settlement.commands.multisig_message import write_message
 
     with file_errors_explained():
-        sent = read_message(earlier, Split) if earlier else None
         made = with_chain(file, work)
         write_message(parts, made)
     return Result(

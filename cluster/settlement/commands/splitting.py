@@ -14,15 +14,16 @@ from quorumbook.cluster.settlement.commands.multisig_message import (
     from_hex,
     quorum,
 )
-from quorumbook.cluster.settlement.ledger.batch_parts import divide, joined
+from quorumbook.cluster.settlement.ledger.batch_parts import divide
 from quorumbook.cluster.settlement.ledger.history import (
     complete,
     new_ledger,
+    settled_parts,
     take_entries,
     take_settled,
 )
-from quorumbook.cluster.settlement.ledger.ledger import Ledger
 from quorumbook.cluster.settlement.ledger.payload import Payload, Payout, read, write
+from quorumbook.cluster.settlement.ledger.remainder import NotInBatchError, remainder
 from quorumbook.cluster.settlement.settler.batch_verifier import check_vault, header_of
 from quorumbook.cluster.settlement.settler.venue_client import VenueClient
 
@@ -52,7 +53,7 @@ class Split(MessageSeries, frozen=True, forbid_unknown_fields=True):
     batch: str
     """The batch's digest."""
     previous: str
-    """The digest of the batch before."""
+    """The digest of the batch before, or of the last part that has settled."""
     payloads: tuple[str, ...]
 
     @property
@@ -94,12 +95,10 @@ async def _next_batch(exchange: VenueClient, sequence: int) -> WholeBatch:
     return batch
 
 
-async def prepare(
-    chain: Chain, exchange: VenueClient, gas_max: int, earlier: Split | None = None
-) -> Split:
+async def prepare(chain: Chain, exchange: VenueClient, gas_max: int) -> Split:
     """Return the parts of the vault's next batch. Every replica comes to the same ones.
 
-    If some of `earlier` have settled, the others are divided again.
+    If some parts have settled, the rest of the batch is divided.
     Raises MessageFileError, Alarm, ChainError, ClientError.
     """
     terms, state = await chain.terms(), await exchange.state()
@@ -114,13 +113,19 @@ async def prepare(
     ledger = await new_ledger(chain)
     await take_settled(chain, ledger, progress.sequence)
     await take_entries(chain, ledger, batch.record.inbox_cursor, batch.record.inbox_hash)
-    previous, whole = ledger.last_batch, deepcopy(ledger)
-    complete(whole, header_of(batch.record, previous), batch.payload)
-    payload = read(batch.payload)
-    if previous != progress.last_batch:
-        previous, payload = progress.last_batch, _rest(ledger, earlier, progress.last_batch)
+    whole = deepcopy(ledger)
+    complete(whole, header_of(batch.record, ledger.last_batch), batch.payload)
+    if progress.last_batch == after_all_parts(whole.last_batch):
+        raise MessageFileError(f"all parts of batch {sequence} have settled; settlers send it now")
+    numbers = await chain.part_numbers(sequence)
+    settled = [read(part.payload) for part in await settled_parts(chain, numbers)]
     try:
-        parts = divide(ledger, payload, gas_max)
+        rest = remainder(read(batch.payload), settled)
+        for part in settled:
+            ledger.settle_part(part)
+        parts = divide(ledger, rest, gas_max) or [Payload()]
+    except NotInBatchError as error:
+        raise MessageFileError(f"parts that have settled have {error}") from error
     except RefusedError as error:
         raise MessageFileError(f"batch {sequence} cannot be divided: {error.name}") from error
     assert ledger.contents() == whole.contents()
@@ -129,24 +134,9 @@ async def prepare(
         "0x" + terms.vault.hex(),
         sequence,
         "0x" + whole.last_batch.hex(),
-        "0x" + previous.hex(),
+        "0x" + progress.last_batch.hex(),
         tuple("0x" + write(part).hex() for part in parts),
     )
-
-
-def _rest(ledger: Ledger, earlier: Split | None, last: bytes) -> Payload:
-    """Bring a ledger up to the last part that has settled; return what the others change."""
-    parts = earlier.messages if earlier is not None else []
-    settled = [part.previous for part in parts]
-    if last not in settled:
-        raise MessageFileError(
-            "some parts of this batch have settled: `quorumbook settlement split send` continues "
-            "with their file, and --rest-of FILE divides the others again"
-        )
-    count = settled.index(last)
-    for part in parts[:count]:
-        ledger.settle_part(read(part.payload))
-    return joined([read(part.payload) for part in parts[count:]])
 
 
 def send(own: VaultWallet, split: Split, signatures: Sequence[str]) -> int:

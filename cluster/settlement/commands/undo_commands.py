@@ -55,11 +55,17 @@ def give_back(*, access: Access) -> Result:
     "prices",
     type=(NUMBER, PRICE),
     multiple=True,
-    help="A market that a later batch has settled, and the right price of YES. For a market that "
-    "is still open, take its current price.",
+    help="A market that a later batch has settled, or another of its event, and the right price of "
+    "YES. For a market that is still open, take its current price.",
 )
 @click.option(
-    "--without-queued", is_flag=True, help="Give up withdrawals that could not be returned."
+    "--without-queued", is_flag=True, help="Count withdrawals as paid that could not be returned."
+)
+@click.option(
+    "--inbox",
+    type=click.IntRange(0),
+    help="The last entry of the vault's inbox to take into account; by default the newest. With "
+    "the number that the first operator got, all get the same file.",
 )
 @block_option
 @place_options
@@ -70,13 +76,14 @@ def prepare(
     after: int,
     prices: tuple[tuple[int, int], ...],
     without_queued: bool,
+    inbox: int | None,
     block: int,
     access: Access,
 ) -> Result:
     """Write to FILE the batches that restore all balances as of a correct batch.
 
     Deposits since then are kept, and owners who wait for an exit get it. If money is missing, all
-    owners lose the same part. Each operator runs this, and gets the same file.
+    owners lose the same part. With the same --inbox, each operator gets the same file.
 
     Example: quorumbook settlement undo prepare undo.json --after 1207 --vault 0x...
     """
@@ -86,14 +93,15 @@ def prepare(
 
     with file_errors_explained(), failures_explained(Alarm), access.open_reader() as vault:
         made = undoing.prepare(
-            vault, after, block, prices=dict(prices), without_queued=without_queued
+            vault, after, block, prices=dict(prices), without_queued=without_queued, inbox=inbox
         )
         write_message(file, made)
     digest = made.messages[-1].digest.hex()
     return Result(
-        {"batches": len(made.batches), "lost": made.lost, "digest": digest},
+        {"batches": len(made.batches), "lost": made.lost, "inbox": made.inbox, "digest": digest},
         f"{file}: restores the balances after batch {after}, batches: {len(made.batches)}",
         f"missing: {usdc(max(made.lost, 0))} USDC",
+        f"other operators get the same file with --inbox {made.inbox}",
         f"digest of the last batch: {digest}",
     )
 

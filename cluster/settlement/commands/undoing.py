@@ -1,7 +1,7 @@
 """Takes back what batches have done that the exchange did not make."""
 
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from copy import deepcopy
 from typing import Final
 
@@ -9,11 +9,13 @@ import msgspec
 
 from quorumbook.cluster.settlement.chain.typed_data import batch_digest
 from quorumbook.cluster.settlement.chain.vault_chain import (
-    DEPOSITED,
+    EXIT_REQUESTED,
     RETURNED,
     Chain,
     Entry,
     Header,
+    RefusedError,
+    SettledPart,
 )
 from quorumbook.cluster.settlement.chain.vault_reader import VaultReader
 from quorumbook.cluster.settlement.chain.vault_wallet import VaultWallet
@@ -32,19 +34,11 @@ from quorumbook.cluster.settlement.ledger.history import (
     new_ledger,
     next_entries,
     settled_batches,
-    take_entries,
+    settled_parts,
 )
-from quorumbook.cluster.settlement.ledger.ledger import FEE_ACCOUNT, Ledger
-from quorumbook.cluster.settlement.ledger.payload import (
-    MarketMoved,
-    Payload,
-    Payout,
-    PoolMoved,
-    read,
-    write,
-)
-from quorumbook.cluster.settlement.ledger.pools import PRICE_SCALE
-from quorumbook.cluster.settlement.ledger.vault_balances import CASH
+from quorumbook.cluster.settlement.ledger.ledger import Ledger
+from quorumbook.cluster.settlement.ledger.payload import Payload, read, write
+from quorumbook.cluster.settlement.ledger.restoring import Restoration
 
 GAS_MAX: Final = 8_000_000
 """Of one batch: a quarter of what Arbitrum allows for a transaction."""
@@ -72,6 +66,11 @@ class Undo(MessageSeries, frozen=True, forbid_unknown_fields=True):
     batches: tuple[tuple[Header, bytes], ...]
 
     @property
+    def inbox(self) -> int:
+        """Return the last entry of the vault's inbox that the batches take into account."""
+        return self.batches[0][0].inbox_cursor
+
+    @property
     def messages(self) -> Sequence[SignedBatch]:
         """Return the batches in order."""
         return [
@@ -96,20 +95,22 @@ def prepare(
     *,
     prices: Mapping[int, int],
     without_queued: bool,
+    inbox: int | None = None,
 ) -> Undo:
     """Return the batches that restore the balances as of batch `after`, to be signed.
 
     Deposits since then are kept. Owners who have asked for an exit get their withdrawal, so that
     nobody can freeze the vault because of them. `prices` are the right ones of markets that later
     batches have settled. `without_queued` counts withdrawals of later
-    batches as lost that are still queued. Raises MessageFileError, Alarm, ChainError.
+    batches as paid that are still queued. `inbox` is the last entry to take into account, by
+    default the newest. Raises MessageFileError, ChainError.
     """
     waiting = [one.number for one in queued_after(vault, after, first_block)]
     if waiting and not without_queued:
         raise MessageFileError(
             f"later batches have queued {len(waiting)} withdrawals, from {waiting[0]} on: return "
             "them first with `quorumbook settlement guardian return` and `quorumbook settlement "
-            "undo return`. With --without-queued, that money is lost"
+            "undo return`. With --without-queued, they count as paid"
         )
     _, _, _, count = vault.call("totals")
     accounts = range(1, count + 1)
@@ -120,7 +121,7 @@ def prepare(
         if exit_at not in {0, LEFT}
     ]
     lost, batches = vault.read_history(
-        lambda chain: _undo(chain, after, prices, leaving), first_block
+        lambda chain: _undo(chain, after, prices, set(leaving), inbox), first_block
     )
     return Undo(vault.chain_id, vault.vault, after, lost, batches)
 
@@ -144,142 +145,88 @@ def send(own: VaultWallet, undo: Undo, signatures: Sequence[str]) -> int:
 
 
 async def _undo(
-    chain: Chain, after: int, prices: Mapping[int, int], leaving: Iterable[int]
+    chain: Chain, after: int, prices: Mapping[int, int], leaving: set[int], inbox: int | None
 ) -> tuple[int, tuple[tuple[Header, bytes], ...]]:
-    progress = await chain.progress("latest")
-    if after >= progress.sequence:
-        raise MessageFileError(f"no batch has settled after batch {after}")
-    right = await new_ledger(chain)
-    await _replay(chain, right, after)
-    now, since = deepcopy(right), await next_entries(chain, right, progress.inbox_count)
-    withdrawn = await _replay(chain, now, progress.sequence)
-    for entry in await next_entries(chain, now, progress.inbox_count):
-        now.apply_entry(entry)
-    cash = _owed(right, since, withdrawn) + _won(right, now, prices)
-    lost, payload = _restored(right, now, cash, leaving)
+    progress, ledger = await chain.progress("latest"), await new_ledger(chain)
+    later = await _settled(chain, after + 1, progress.sequence)
+    later += [read(part.payload) for part in await _parts(chain, progress.sequence + 1)]
+    if after > progress.sequence or not later:
+        raise MessageFileError(f"nothing has settled after batch {after}")
+    entries = await next_entries(chain, ledger, progress.inbox_count)
+    inbox = _checked_inbox(inbox, entries, progress.inbox_cursor)
+    # Entries only add cash, and a thief's batch can spend that of entries after its cursor.
+    for entry in entries[:inbox]:
+        ledger.apply_entry(entry)
+    try:
+        restoration = Restoration(ledger, await _settled(chain, 1, after), later)
+    except RefusedError as error:
+        raise MessageFileError(
+            f"batches have spent money of inbox entries after {inbox}: choose a higher --inbox"
+        ) from error
+    if unknown := [market for market in restoration.markets_to_price() if market not in prices]:
+        raise MessageFileError(
+            "later batches have settled markets, or others of their events, whose right prices you "
+            "have to name with --price: " + ", ".join(map(str, unknown))
+        )
+    leaving -= {entry.account for entry in entries[inbox:] if entry.kind == EXIT_REQUESTED}
+    returned = await _returned_after(chain, after, entries)
+    lost, payloads = restoration.changes(prices, returned, leaving)
+    now = restoration.now
+    now.sequence, now.log_index = progress.sequence, progress.log_index
+    now.last_batch = progress.last_batch
+    return lost, _batches(now, payloads)
+
+
+def _checked_inbox(inbox: int | None, entries: Sequence[Entry], cursor: int) -> int:
+    """Return the last entry to take into account. A returned withdrawal must not count as paid."""
+    least = max([cursor, *(entry.index for entry in entries if entry.kind == RETURNED)])
+    if inbox is not None and not least <= inbox <= len(entries):
+        raise MessageFileError(f"--inbox must be from {least} to {len(entries)}")
+    return len(entries) if inbox is None else inbox
+
+
+async def _parts(chain: Chain, sequence: int) -> list[SettledPart]:
+    return await settled_parts(chain, await chain.part_numbers(sequence))
+
+
+async def _settled(chain: Chain, first: int, last: int) -> list[Payload]:
+    """Return what the vault has applied for some batches: their parts, themselves, or both."""
+    payloads = []
+    async for batch in settled_batches(chain, first, last):
+        parts = await _parts(chain, batch.header.sequence)
+        payloads += [read(part.payload) for part in parts]
+        if not (parts and parts[-1].is_last and parts[-1].batch == batch.digest):
+            payloads.append(read(batch.payload))
+    return payloads
+
+
+async def _returned_after(chain: Chain, after: int, entries: Sequence[Entry]) -> Counter[int]:
+    """Return the withdrawals that went back into cash after a batch, by account."""
+    cursor = 0
+    async for batch in settled_batches(chain, max(after, 1), after):
+        cursor = batch.header.inbox_cursor
+    returned: Counter[int] = Counter()
+    for entry in entries[cursor:]:
+        if entry.kind == RETURNED:
+            returned[entry.account] += int.from_bytes(entry.value, "big")
+    return returned
+
+
+def _batches(ledger: Ledger, payloads: Sequence[Payload]) -> tuple[tuple[Header, bytes], ...]:
+    """Return batches that each fit into a transaction, at least one, and follow the ledger."""
+    trial = deepcopy(ledger)
+    parts = [part for payload in payloads for part in divide(trial, payload, GAS_MAX)]
     batches = []
-    for part in divide(deepcopy(now), payload, GAS_MAX):
+    for part in parts or [Payload()]:
         header = Header(
-            sequence=now.sequence + 1,
-            log_index=now.log_index,
-            inbox_cursor=now.inbox_count,
-            inbox_hash=now.inbox_hash,
-            previous=now.last_batch,
+            sequence=ledger.sequence + 1,
+            log_index=ledger.log_index,
+            inbox_cursor=ledger.inbox_count,
+            inbox_hash=ledger.inbox_hash,
+            previous=ledger.last_batch,
             state_digest=bytes(32),
             liabilities_root=bytes(32),
         )
         content = write(part)
-        batches.append((complete(now, header, content), content))
-    return lost, tuple(batches)
-
-
-async def _replay(chain: Chain, ledger: Ledger, last: int) -> Counter[int]:
-    """Settle the vault's batches up to one. Return what they have withdrawn, by account."""
-    withdrawn: Counter[int] = Counter()
-    async for batch in settled_batches(chain, ledger.sequence + 1, last):
-        await take_entries(chain, ledger, batch.header.inbox_cursor, batch.header.inbox_hash)
-        ledger.settle(batch.header, batch.payload)
-        withdrawn.update(dict(read(batch.payload).withdrawals))
-    return withdrawn
-
-
-def _owed(right: Ledger, since: Iterable[Entry], withdrawn: Mapping[int, int]) -> Counter[int]:
-    """Return the cash that each account should have, by the batches up to the last right one.
-
-    The guardian has returned withdrawals, too. Those of the later batches were never owed.
-    """
-    cash = Counter(dict(right.balances.items(CASH)))
-    returned: Counter[int] = Counter()
-    for entry in since:
-        amount = int.from_bytes(entry.value, "big")
-        if entry.kind == DEPOSITED:
-            cash[entry.account] += amount
-        elif entry.kind == RETURNED:
-            returned[entry.account] += amount
-    return cash + (returned - Counter(withdrawn))
-
-
-def _won(right: Ledger, now: Ledger, prices: Mapping[int, int]) -> Counter[int]:
-    """Return what positions of the last right batch are worth, if their market is settled now.
-
-    The vault's price is final, even if a thief has named it, but cash can make up for it.
-    """
-    cash: Counter[int] = Counter()
-    unknown = []
-    for market in right.balances.numbers():
-        if market == CASH or now.pools.markets[market].price is None:
-            continue
-        price = right.pools.markets[market].price
-        price = prices.get(market) if price is None else price
-        if price is None:
-            unknown.append(market)
-            continue
-        for account, lots in right.balances.items(market):
-            cash[account] += lots * (price if lots > 0 else price - PRICE_SCALE)
-    if unknown:
-        raise MessageFileError(
-            "later batches have settled markets whose right prices you have to name with --price: "
-            + ", ".join(map(str, sorted(unknown)))
-        )
-    return cash
-
-
-def _restored(
-    right: Ledger, now: Ledger, cash: Counter[int], leaving: Iterable[int]
-) -> tuple[int, Payload]:
-    """Return how much is lost, and all changes from the balances that there are to the right ones.
-
-    What is held in settled markets becomes cash.
-    """
-    trial = deepcopy(now)
-    payouts = []
-    for market, state in sorted(now.pools.markets.items()):
-        held = tuple(account for account, _ in now.balances.items(market))
-        if state.price is not None and held:
-            payouts.append(Payout(market, held))
-    moved = tuple(one for pool in sorted(now.pools.pools) if (one := _moved(right, now, pool)))
-    growth = trial.pools.move(moved, len(now.owners))
-    trial.pools.pay_out(tuple(payouts))
-    has = dict(trial.balances.items(CASH))
-    lost = cash.total() - (sum(has.values()) - growth)
-    for account, amount in _shares(cash, lost).items():
-        cash[account] -= amount
-    changes = {account: cash[account] - has.get(account, 0) for account in cash.keys() | has}
-    return lost, Payload(
-        moved=moved,
-        payouts=tuple(payouts),
-        cash=tuple(sorted((account, change) for account, change in changes.items() if change)),
-        withdrawals=tuple((account, cash[account]) for account in sorted(leaving)),
-    )
-
-
-def _moved(right: Ledger, now: Ledger, pool: int) -> PoolMoved | None:
-    """Return the changes from the positions in a pool to the right ones, if any is possible."""
-    markets = []
-    state = now.pools.pools[pool]
-    for market in state.markets:
-        if now.pools.markets[market].price is not None:
-            continue
-        wanted, found = dict(right.balances.items(market)), dict(now.balances.items(market))
-        lots = tuple(
-            (account, change)
-            for account in sorted(wanted.keys() | found)
-            if (change := wanted.get(account, 0) - found.get(account, 0))
-        )
-        # Once one outcome has a price, complete sets can neither come nor go.
-        if lots and (state.settled == 0 or sum(change for _, change in lots) == 0):
-            markets.append(MarketMoved(market, lots))
-    if not markets:
-        return None
-    return PoolMoved(pool, sum(change for _, change in markets[0].lots), tuple(markets))
-
-
-def _shares(cash: Counter[int], lost: int) -> dict[int, int]:
-    """Divide a loss by what each account should have. A gain goes to the fee account."""
-    if lost <= 0:
-        return {FEE_ACCOUNT: lost}
-    total = cash.total()
-    shares = {account: lost * amount // total for account, amount in cash.items()}  # rounds down
-    largest = max(cash, key=lambda account: cash[account])
-    shares[largest] += lost - sum(shares.values())
-    return shares
+        batches.append((complete(ledger, header, content), content))
+    return tuple(batches)

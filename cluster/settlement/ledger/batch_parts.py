@@ -52,7 +52,7 @@ def divide(ledger: Ledger, payload: Payload, gas_max: int) -> list[Payload]:
         gas += more
         words |= _words(step)
         parts[-1].append(step)
-    made = [joined(steps) for steps in parts]
+    made = [_joined(steps) for steps in parts]
     for part in made:
         ledger.settle_part(part)
     return made
@@ -183,7 +183,7 @@ def _gas(step: Payload, words: set[tuple[int, int]]) -> int:
     )
 
 
-def joined(steps: Sequence[Payload]) -> Payload:
+def _joined(steps: Sequence[Payload]) -> Payload:
     """Return as one payload what some parts of a batch change that follow each other."""
     sets: dict[int, int] = {}
     markets: dict[int, list[MarketMoved]] = {}

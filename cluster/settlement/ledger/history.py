@@ -15,6 +15,7 @@ from quorumbook.cluster.settlement.chain.vault_chain import (
     Entry,
     Header,
     RefusedError,
+    SettledPart,
 )
 from quorumbook.cluster.settlement.ledger.ledger import EntryError, Ledger
 
@@ -41,6 +42,17 @@ async def settled_batches(chain: Chain, first: int, last: int) -> AsyncIterator[
         for batch in batches:
             yield batch
         first += len(batches)
+
+
+async def settled_parts(chain: Chain, numbers: range) -> list[SettledPart]:
+    """Return parts that the vault has settled, in order. Raises ChainError if one is missing."""
+    parts: list[SettledPart] = []
+    while missing := numbers[len(parts) :]:
+        more = await chain.parts(missing[0], missing[-1])
+        if not more:
+            raise ChainError(f"the chain does not show part {missing[0]}, which is settled")
+        parts += more
+    return parts
 
 
 async def take_settled(chain: Chain, ledger: Ledger, last: int) -> None:

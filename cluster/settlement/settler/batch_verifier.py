@@ -8,7 +8,6 @@ import structlog
 
 from quorumbook.client.record_types.vault_records import BatchRecord, VaultRecord
 from quorumbook.cluster.settlement.alarms import OtherBatchAlarm, OtherHistoryAlarm, WrongVaultAlarm
-from quorumbook.cluster.settlement.chain.typed_data import after_all_parts
 from quorumbook.cluster.settlement.chain.vault_chain import Chain, Header, Progress, VaultSettings
 from quorumbook.cluster.settlement.ledger.history import complete, take_entries, take_settled
 from quorumbook.cluster.settlement.ledger.ledger import Ledger
@@ -134,17 +133,10 @@ class BatchVerifier:
     def compare(self, progress: Progress) -> None:
         """Raise OtherBatchAlarm if the vault's last batch differs from this node's."""
         judged = self.verified.get(progress.sequence)
-        if self._is_applied(progress.sequence + 1, progress.last_batch):
-            return
         if judged is not None and judged.digest != progress.last_batch:
             raise OtherBatchAlarm(progress.sequence, judged.digest, progress.last_batch)
         if judged is not None and progress.sequence >= self._saved + SAVE_EVERY:
             self._save(progress.sequence)
-
-    def _is_applied(self, sequence: int, last: bytes) -> bool:
-        """Return whether a batch of this node has settled in parts, and can be sent now."""
-        judged = self.verified.get(sequence)
-        return judged is not None and after_all_parts(judged.digest) == last
 
     def _save(self, sequence: int) -> None:
         """Save the ledger if it is at exactly this batch, which the vault has."""

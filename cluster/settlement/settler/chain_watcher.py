@@ -7,6 +7,7 @@ import msgspec
 
 from quorumbook.client.record_types.vault_records import VaultRecord
 from quorumbook.cluster.settlement.alarms import (
+    BatchInPartsAlarm,
     ForeignBatchAlarm,
     FrozenAlarm,
     OtherBatchAlarm,
@@ -16,7 +17,9 @@ from quorumbook.cluster.settlement.alarms import (
 from quorumbook.cluster.settlement.chain.typed_data import entry_hash
 from quorumbook.cluster.settlement.chain.vault_chain import Chain, Depth, Entry, Progress
 from quorumbook.cluster.settlement.ledger.history import ENTRIES_AT_ONCE
+from quorumbook.cluster.settlement.ledger.payload import Payload
 from quorumbook.cluster.settlement.settler.batch_verifier import BatchVerifier, check_vault
+from quorumbook.cluster.settlement.settler.part_verifier import PartVerifier
 from quorumbook.cluster.settlement.settler.venue_client import VenueClient
 from quorumbook.node.domain.vault_commands import INBOX_AHEAD
 
@@ -38,6 +41,7 @@ class ChainWatcher:
         self._chain: Final = chain
         self._exchange: Final = exchange
         self._verifier: Final = verifier
+        self._parts: Final = PartVerifier(chain, exchange, verifier)
         self._depth: Final = depth
         self._is_right_vault = False
         self._foreign = 0  # the first batch that was settled before the venue had sealed it
@@ -56,13 +60,19 @@ class ChainWatcher:
             await self._check_vault(state)
             self._is_right_vault = True
         seen = await self._look()
-        for progress in seen.values():
-            self._compare(progress)
+        left: dict[Progress, Payload | None] = {}
+        for progress in dict.fromkeys(seen.values()):
+            left[progress] = await self._parts.check_next(state, progress)
+            if left[progress] is None:
+                self._compare(progress)
         await self._check_cut(state, seen["latest"].sequence)
+        await self._parts.check_settled(state, seen)
         await self._tell_progress(state, seen)
         await self._tell_entries(state, seen[self._depth].inbox_count)
         if seen["latest"].frozen:
             raise FrozenAlarm
+        if left[seen["latest"]] not in {None, Payload()}:
+            raise BatchInPartsAlarm(seen["latest"].sequence + 1, "some of them are missing")
 
     async def _look(self) -> dict[Depth, Progress]:
         """Return the vault's progress at each depth.

@@ -68,8 +68,8 @@ class SettlerMetrics(Collector):
             f"{PREFIX}_alarm", "1 while an alarm is up: somebody has to look", labels=["alarm"]
         )
         up = {alarm.name for alarm in settler.alarms.values()}
-        for kind in Alarm.__subclasses__():
-            alarms.add_metric([kind.name], kind.name in up)
+        for name in dict.fromkeys(kind.name for kind in Alarm.__subclasses__()):
+            alarms.add_metric([name], name in up)
         yield alarms
         troubles = CounterMetricFamily(
             f"{PREFIX}_unanswered",

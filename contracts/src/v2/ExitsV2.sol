@@ -39,6 +39,7 @@ abstract contract ExitsV2 is VaultState {
     function freeze(uint32 account) external whenNotFrozen {
         if (!isLeaving(account)) revert NoExit();
         if (block.timestamp < _accounts[account].exitAt + EXIT_DELAY) revert TooEarly();
+        _checkNotBetweenParts();
         _freeze();
         emit Frozen(account);
     }

@@ -60,6 +60,7 @@ abstract contract Migration is ExitsV2 {
         if (moveTo == address(0)) revert NoMove();
         if (block.timestamp < moveAt) revert TooEarly();
         if (block.timestamp > moveDeadline) revert Expired();
+        _checkNotBetweenParts();
         successor = moveTo;
         _freeze();
         emit MoveBegun(moveTo);

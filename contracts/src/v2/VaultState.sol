@@ -21,6 +21,13 @@ abstract contract VaultState is Quorum, Guardian, RotationState, Pools, Inbox, R
         uint64 payableFrom; // block of Arbitrum; 0 on other chains
     }
 
+    /// @notice The parts in which a batch has settled so far, by their numbers. All zero if there are none.
+    struct Parts {
+        uint64 first;
+        uint64 last;
+        uint64 withdrawalsBefore; // `withdrawalCount` before the first one
+    }
+
     /// @notice Version 1 has no such function.
     uint256 public constant VERSION = 2;
 
@@ -52,12 +59,21 @@ abstract contract VaultState is Quorum, Guardian, RotationState, Pools, Inbox, R
 
     mapping(uint64 id => Withdrawal) public withdrawals;
 
+    /// @notice How many parts of batches have settled; each has a number from 1.
+    uint64 public partCount;
+
+    /// @notice Until this time the vault cannot be frozen between the parts of a batch.
+    uint40 public partsProtectedUntil;
+
+    mapping(uint64 sequence => Parts) public partsOf;
+
     error TooLittle();
     error TooEarly();
     error NothingQueued();
     error BadToken();
     error BadCap();
     error Expired();
+    error BetweenParts();
 
     constructor(IUsdc usdc_, uint64 leastAmount_, uint64 leastCap_) {
         if (address(usdc_).code.length == 0) revert BadToken();
@@ -68,5 +84,12 @@ abstract contract VaultState is Quorum, Guardian, RotationState, Pools, Inbox, R
     /// @notice Return whether a withdrawal is cancelled: it is not paid, and anybody can return it to its owner's cash.
     function isCancelled(uint64 id) public view returns (bool) {
         return id > cancelledAfter && id <= cancelledUpTo;
+    }
+
+    /// @dev Balances are temporary between the parts of a batch, and a freeze would make them final.
+    function _checkNotBetweenParts() internal view {
+        if (partsOf[_progress.sequence + 1].first != 0 && block.timestamp < partsProtectedUntil) {
+            revert BetweenParts();
+        }
     }
 }

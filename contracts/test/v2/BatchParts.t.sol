@@ -5,6 +5,7 @@ import {Batches} from "../../src/Batches.sol";
 import {Guardian} from "../../src/Guardian.sol";
 import {Quorum} from "../../src/Quorum.sol";
 import {BatchParts} from "../../src/v2/BatchParts.sol";
+import {VaultState} from "../../src/v2/VaultState.sol";
 import {Payload, Sections} from "../Payload.sol";
 import {FixtureV2} from "./FixtureV2.sol";
 
@@ -85,6 +86,42 @@ contract BatchPartsTest is FixtureV2 {
         parts.settlePart(batch, false, payload, signatures);
         vm.expectPartialRevert(Quorum.BadQuorum.selector);
         parts.settlePart(batch, false, payload, signatures);
+    }
+
+    function test_parts_are_counted_with_the_withdrawals_before_them() external {
+        settle(withdraw(B, 1));
+        part(false, withdraw(A, 1));
+        part(false, withdraw(A, 1));
+        (uint64 first, uint64 last, uint64 before) = parts.partsOf(vault.progress().sequence + 1);
+        same("first", first, 1);
+        same("last", last, 2);
+        same("withdrawals before", before, 1);
+    }
+
+    function test_the_vault_is_not_frozen_between_parts() external {
+        makeExitDue();
+        part(false, trade());
+        vm.warp(block.timestamp + 1 days - 1);
+        vm.expectPartialRevert(VaultState.BetweenParts.selector);
+        vault.freeze(C);
+        part(true, settled());
+        vault.settle(next, whole, quorum(batch));
+        vault.freeze(C);
+    }
+
+    function test_parts_delay_a_freeze_by_one_day_at_most() external {
+        makeExitDue();
+        part(true, trade());
+        vm.warp(block.timestamp + 1 days);
+        vault.settle(next, whole, quorum(batch));
+        part(false, Payload.none());
+        vault.freeze(C);
+    }
+
+    function makeExitDue() private {
+        vm.prank(CAROL);
+        vault.requestExit();
+        vm.warp(block.timestamp + 3 days);
     }
 
     function test_a_part_is_checked_as_a_batch_is() external {
