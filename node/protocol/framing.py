@@ -166,6 +166,10 @@ class FrameScanner:
                 if size - offset < length + COMMAND_START:
                     return offset
                 if i64(read_i16_le(data, offset + length + 4)) <= LAST_COMMAND:
+                    # It waits for the whole command: both must be results of the same chunk.
+                    following: i64 = i64(read_i32_le(data, offset + length))
+                    if size - offset - length < following <= self._max_frame:
+                        return offset
                     self.contexts.append(data[offset : offset + length + COMMAND_START])
             else:
                 self.messages.append(data[offset : offset + length])

@@ -418,6 +418,7 @@ def test_a_trace_context_belongs_to_the_command_after_it(piece: int) -> None:
     for start in range(0, len(said), piece):
         one.feed(said[start : start + piece])
         contexts += one.contexts
+        assert not one.contexts or frames[1] in one.records
         records += one.records
 
     assert contexts == [context + frames[1][:16]]
