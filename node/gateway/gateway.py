@@ -109,8 +109,10 @@ class Gateway:
             unread=UnreadOutput(loop, limits.output_bytes_total),
             tracer=tracer,
         )
-        self._door = TlsListener(self._services, tls) if tls is not None else None
-        self._listener = Listener(self._door.accept if self._door is not None else self._accept)
+        self._tls_listener = TlsListener(self._services, tls) if tls is not None else None
+        self._listener = Listener(
+            self._tls_listener.accept if self._tls_listener is not None else self._accept
+        )
         self._heartbeats = Heartbeats(
             loop, limits, register, view, leadership, self._services.feeds
         )
@@ -131,8 +133,8 @@ class Gateway:
         self._listener.close()
         self._heartbeats.stop()
         self._services.disconnect_monitor.stop()
-        if self._door is not None:
-            self._door.close()
+        if self._tls_listener is not None:
+            self._tls_listener.close()
         for connection in list(self._services.register.connections):
             connection.refuse(refusals.SHUTTING_DOWN)
         await self._services.opening.stop()

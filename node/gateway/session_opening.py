@@ -58,7 +58,7 @@ class SessionOpening:
         self._counters = counters
         self._waiting: dict[bytes, Connection] = {}
         self._tasks = BarrierTasks()
-        self._last_words = InFlightCommands(view)
+        self._commands_of_closed = InFlightCommands(view)
         self._log = refusal_log
 
     def login(self, connection: Connection, frame: bytes) -> None:
@@ -213,10 +213,10 @@ class SessionOpening:
             previous = self._replies.taker(number)
             if previous is not None:
                 previous.refuse(refusals.SESSION_TAKEN_OVER, number)
-            if not self._last_words.has_commands(number):
+            if not self._commands_of_closed.has_commands(number):
                 self._go_on(connection, number)
                 return
-            await self._last_words.wait_for_results(number)
+            await self._commands_of_closed.wait_for_results(number)
 
     def _may_resume(self, connection: Connection, number: int) -> bool:
         """Return whether this node is the leader and the session belongs to the key.
@@ -270,11 +270,11 @@ class SessionOpening:
         if self._waiting.get(connection.nonce) is connection:
             del self._waiting[connection.nonce]
         if connection.session and self._replies.taker(connection.session) is connection:
-            self._last_words.add(connection.session, connection.admitted_before)
+            self._commands_of_closed.add(connection.session, connection.admitted_before)
 
     def applied(self) -> None:
         """Continue the logins that waited for the commands of the group just applied."""
-        self._last_words.applied()
+        self._commands_of_closed.applied()
 
     async def stop(self) -> None:
         """Cancel the logins that wait for their barrier."""
@@ -300,7 +300,7 @@ class SessionOpening:
 
     def commands_lost(self) -> None:
         """Stop waiting for commands that may never run."""
-        self._last_words.clear()
+        self._commands_of_closed.clear()
 
     def control(self, event: bytes) -> None:
         """Process an event about sessions or keys, whichever node proposed it."""

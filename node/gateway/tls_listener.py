@@ -46,7 +46,7 @@ class ClientTlsHandshake(TlsHandshake):
         """Allow as long as for a login."""
         services = listener.services
         super().__init__(context, services.limits.login_ms / 1_000)
-        self._door = listener
+        self._listener = listener
         self._address = ""
         self._since = services.loop.time()
         self._has_spoken = asyncio.Event()
@@ -58,7 +58,7 @@ class ClientTlsHandshake(TlsHandshake):
 
         If there are too many, close silently: the client could not read a refusal yet.
         """
-        services = self._door.services
+        services = self._listener.services
         peer = transport.get_extra_info("peername")
         self._address = str(peer[0]) if peer else ""
         refusal = services.register.add_handshake(self, self._address)
@@ -66,14 +66,14 @@ class ClientTlsHandshake(TlsHandshake):
             services.counters.refusals[refusal] += 1
             transport.abort()  # type: ignore[attr-defined]  # every transport of a socket can
             return
-        self._door.entering[self] = None
+        self._listener.entering[self] = None
         super().connection_made(transport)
 
     async def turn(self) -> None:
         """Wait until the client has sent data, and until earlier handshakes had their turn."""
         await self._has_spoken.wait()
         is_next = asyncio.Event()
-        self._door.handshakes.add(is_next.set)
+        self._listener.handshakes.add(is_next.set)
         await is_next.wait()
 
     def data_received(self, data: bytes) -> None:
@@ -90,24 +90,24 @@ class ClientTlsHandshake(TlsHandshake):
         self._has_spoken.set()
 
     def _leave(self) -> None:
-        del self._door.entering[self]
-        self._door.services.register.remove_handshake(self, self._address)
+        del self._listener.entering[self]
+        self._listener.services.register.remove_handshake(self, self._address)
 
     def evict(self) -> None:
         """End the handshake, because the node is full and another client connects."""
         self._leave()
-        self._door.services.counters.refusals[refusals.TOO_MANY_CONNECTIONS] += 1
+        self._listener.services.counters.refusals[refusals.TOO_MANY_CONNECTIONS] += 1
         self.abort()
 
     def opened(self) -> asyncio.Protocol:
         """Admit the client. The time of the handshake counts towards the login timeout."""
         self._leave()
-        return Connection(self._door.services, self.plain, self._since)
+        return Connection(self._listener.services, self.plain, self._since)
 
     def failed(self, error: Exception) -> None:
         """Count it, unless it was refused before it began, or never was a client."""
         del error
-        if self in self._door.entering:
+        if self in self._listener.entering:
             self._leave()
             if not self._is_probe:
-                self._door.services.counters.handshakes_failed += 1
+                self._listener.services.counters.handshakes_failed += 1

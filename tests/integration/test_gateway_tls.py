@@ -83,7 +83,7 @@ async def test_half_a_handshake_counts_and_ends_in_time(node: SingleNode) -> Non
     """Silent, slow or garbled: each holds a place until the login's deadline, and no longer."""
     halves = [await asyncio.open_connection("127.0.0.1", node.port) for _ in range(3)]
     halves[1][1].write(b"\x16\x03\x01\x02\x00\x01")  # The beginning of a ClientHello.
-    await wait_until(lambda: len(node.gateway._door.entering) == 3)  # type: ignore[union-attr]
+    await wait_until(lambda: len(node.gateway._tls_listener.entering) == 3)  # type: ignore[union-attr]
     extra, extra_writer = await asyncio.open_connection("127.0.0.1", node.port)
     with suppress(ConnectionResetError):
         assert await extra.read() == b""
