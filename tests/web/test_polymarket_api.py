@@ -101,8 +101,9 @@ def channel(venue: Venue, name: str, **request: object) -> Iterator[ClientConnec
     url = venue.url.replace("http", "ws") + f"/polymarket/ws/{name}"
     with connect(url, proxy=None) as socket:
         socket.send(json.dumps({"type": name, **request}))
-        socket.send("PING")
-        assert socket.recv(timeout=30) == "PONG"
+        if name == "user":  # It confirms nothing. A market's book may come before the PONG.
+            socket.send("PING")
+            assert socket.recv(timeout=30) == "PONG"
         yield socket
 
 
