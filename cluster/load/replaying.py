@@ -44,7 +44,8 @@ class LoadOptions:
     window: int = WINDOW
 
 
-@dataclass(frozen=True, slots=True)
+# No repr: asyncio formats the result of its main task when it ends, which would take seconds.
+@dataclass(frozen=True, slots=True, repr=False)
 class ReplayResult:
     """The result of a replay."""
 

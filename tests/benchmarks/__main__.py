@@ -18,6 +18,7 @@ from quorumbook.cluster.load.flow import Flow, read_flow
 from quorumbook.cluster.load.flow_generator import generate_flow
 from quorumbook.cluster.output.console import print_table
 from quorumbook.node._pure import build_form
+from tests.benchmarks import etcd as etcd_nodes
 from tests.benchmarks.fanout import measure as measure_fanout
 from tests.benchmarks.fanout import say_fanout
 from tests.benchmarks.history import measure as measure_history
@@ -67,6 +68,17 @@ def cluster(full: bool) -> list[dict[str, Any]]:
     clusters = [one.as_dict() for one in measure_cluster(_long_enough(flow), runs, _say)]
     print_table(describe(machine()), COLUMNS, [row(build_form(), one) for one in clusters])
     return clusters
+
+
+def etcd(full: bool) -> dict[str, int]:
+    """Measure three etcd nodes for comparison, where etcd is installed."""
+    del full
+    if not etcd_nodes.is_installed():
+        _say("skipped: etcd, which is not installed")
+        return {}
+    writes = etcd_nodes.measure()
+    print(f"etcd, three nodes: {writes:,} writes a second")
+    return {"per_second": writes}
 
 
 def latency(full: bool) -> dict[str, Any] | None:
@@ -120,7 +132,10 @@ def web(full: bool) -> dict[str, Any]:
 
 PARTS: Final[dict[str, Callable[[bool], Any]]] = {
     part.__name__: part
-    for part in (engine, cluster, latency, failover, restart, fanout, settlement, history, web)
+    for part in (
+        *(engine, cluster, etcd, latency, failover, restart),
+        *(fanout, settlement, history, web),
+    )
 }
 
 

@@ -3,8 +3,9 @@
 `python -m tests.benchmarks.restart [ORDERS ACCOUNTS MARKETS]`.
 
 Fills a cluster of three (1,000,000 resting orders, 100,000 accounts, 10,000 markets), waits for a
-snapshot, stops a follower and starts it again. Prints its resident memory before and after, and the
-processor time and the seconds until it serves again; then the same as one line of JSON.
+snapshot, stops a follower and starts it again. Prints its resident memory before, at its peak and
+after, and the processor time and the seconds until it serves again; then the same as one line of
+JSON.
 """
 
 import json
@@ -37,6 +38,8 @@ DEPOSIT_MICRO_USDC: Final = 1_000_000_000_000
 CHUNK: Final = 50_000
 """Commands that are written at once."""
 LEVELS: Final = 4_000
+SETTLE_SECONDS: Final = 3
+"""A node reports a snapshot before it has freed the memory for it, which counts as the peak."""
 
 Figures = dict[str, float]
 
@@ -74,7 +77,9 @@ def measure(orders: int = ORDERS, accounts: int = ACCOUNTS, markets: int = MARKE
             follower = leader.node % len(processes) + 1
             uvloop.run(_take_snapshot(deployment))
             _await_snapshot(deployment, follower, leader.applied_index)
-            before = _resident_mib(processes[follower])
+            time.sleep(SETTLE_SECONDS)
+            before = _memory_mib(processes[follower], "VmRSS")
+            peak = _memory_mib(processes[follower], "VmHWM")
             stop_nodes(deployment, [follower])
             began = time.monotonic()
             again = start_node(deployment, follower)
@@ -84,7 +89,8 @@ def measure(orders: int = ORDERS, accounts: int = ACCOUNTS, markets: int = MARKE
                 "accounts": accounts,
                 "markets": markets,
                 "memory_mib": before,
-                "memory_after_restart_mib": _resident_mib(again),
+                "memory_peak_mib": peak,
+                "memory_after_restart_mib": _memory_mib(again, "VmRSS"),
                 "restart_seconds": round(seconds, 1),
                 "restart_cpu_seconds": round(_processor_seconds(again), 1),
             }
@@ -142,9 +148,9 @@ async def _send(
         await execute(operator, chunk)
 
 
-def _resident_mib(process: int) -> int:
-    pages = int(Path(f"/proc/{process}/statm").read_text(encoding="ascii").split()[1])
-    return pages * os.sysconf("SC_PAGE_SIZE") >> 20
+def _memory_mib(process: int, field: str) -> int:
+    status = Path(f"/proc/{process}/status").read_text(encoding="ascii")
+    return int(status.partition(f"{field}:")[2].split()[0]) >> 10
 
 
 def _processor_seconds(process: int) -> float:
