@@ -197,6 +197,12 @@ def _outcome_unknown(transaction: HexBytes, *kinds: type[Exception]) -> Iterator
         ) from error
 
 
+def version_at(web3: Web3, vault: str | None) -> int:
+    """Return the version whose code a vault has; the newest for other code, or for no vault."""
+    code = bytes(web3.eth.get_code(address(vault))) if vault else b""
+    return next((one for one, name in _CODE.items() if is_committed(name, code)), max(_CODE))
+
+
 def compare(web3: Web3, vault: Deployed, terms: Terms) -> Iterator[Finding]:
     """Compare a vault's code with the artefact, and what it was made with with `terms`."""
     code = bytes(web3.eth.get_code(vault.address))

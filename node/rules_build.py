@@ -11,8 +11,9 @@ from blake3 import blake3
 
 from quorumbook.node.domain.groups import NEWEST_RULES
 
-RELEASED_RULES: Final = 1
-"""The newest rules that no later version changes. The release of newer ones raises it."""
+RELEASED_RULES: Final = 2
+"""The newest rules that no later version changes. Raise it before new clusters start with
+newer ones."""
 _CORE: Final = ("domain", "engine", "protocol")
 
 

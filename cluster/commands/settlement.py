@@ -234,9 +234,7 @@ def signer(*, socket: Path, where: str, record: Path, as_json: bool) -> None:
 @click.option(
     "--vault-version",
     type=click.IntRange(1, 2),
-    default=1,
-    show_default=True,
-    help="Version of the contract. See docs/vault-v2.md.",
+    help="Version of the contract: by default 2, or with --check the one that is found.",
 )
 @json_option
 def deploy(  # noqa: PLR0913 - each option is an argument
@@ -252,7 +250,7 @@ def deploy(  # noqa: PLR0913 - each option is an argument
     block: int,
     least_amount: int,
     least_cap: int,
-    vault_version: int,
+    vault_version: int | None,
     as_json: bool,
 ) -> None:
     """Deploy the vault and check that its code and settings are the expected ones.
@@ -275,7 +273,7 @@ def deploy(  # noqa: PLR0913 - each option is an argument
             least_cap=least_cap * _MICRO,
             threshold=len(signers) // 2 + 1 if threshold is None else threshold,
             signers=deployment.ascending(signers),
-            version=vault_version,
+            version=vault_version or deployment.version_at(chain, existing),
         )
         if payer is None:
             vault = deployment.Deployed(deployment.address(existing or ""), block)

@@ -80,7 +80,7 @@ _LOOK_EVERY_SECONDS = 0.25
 @click.option(
     "--rules",
     type=click.IntRange(RULES_VERSION, NEWEST_RULES),
-    default=RULES_VERSION,
+    default=NEWEST_RULES,
     show_default=True,
     help="Trading rules of a new cluster. `quorumbook config rules` switches later.",
 )

@@ -26,7 +26,7 @@ from quorumbook.cluster.local.secret_files import create, sync_folder
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.config import ConfigError, Member, NodeConfig, load_node, load_profile
 from quorumbook.node.domain.genesis import Genesis, default_limits
-from quorumbook.node.domain.groups import RULES_VERSION
+from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.tls.files import AUTHORITIES, FOLDER
 
@@ -59,7 +59,7 @@ class Plan:
     client_tls: bool = False
     hosts: tuple[str, ...] = ()
     """Where each node runs; none for this machine."""
-    rules: int = RULES_VERSION
+    rules: int = NEWEST_RULES
     """The trading rules that it begins with."""
 
 

@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 
+from quorumbook.node.domain.groups import NEWEST_RULES
 from tests.integration.terminal import Terminal, running_cluster
 
 
@@ -14,7 +15,7 @@ def make_cluster(tmp_path: Path) -> Iterator[Callable[..., Terminal]]:
     """Return a maker of running clusters, all of which are gone afterwards."""
     with ExitStack() as ending:
 
-        def make(name: str, settings: str = "") -> Terminal:
-            return ending.enter_context(running_cluster(tmp_path / name, settings))
+        def make(name: str, settings: str = "", rules: int = NEWEST_RULES) -> Terminal:
+            return ending.enter_context(running_cluster(tmp_path / name, settings, rules))
 
         yield make

@@ -13,6 +13,7 @@ from quorumbook.cluster.app import app
 from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.deployment import Deployment, Plan, create_deployment, open_deployment
 from quorumbook.cluster.local.processes import stop_all
+from quorumbook.node.domain.groups import NEWEST_RULES
 
 SETTLE_SECONDS = 30.0
 
@@ -38,10 +39,12 @@ class Terminal:
 
 
 @contextmanager
-def running_cluster(data: Path, settings: str = "") -> Iterator[Terminal]:
+def running_cluster(
+    data: Path, settings: str = "", rules: int = NEWEST_RULES
+) -> Iterator[Terminal]:
     """Start a new cluster of three in `data`, each with these settings more; end it at last."""
     terminal = Terminal(data)
-    deployment = create_deployment(data, Plan(3, free_base_port(), "dev"))
+    deployment = create_deployment(data, Plan(3, free_base_port(), "dev", rules=rules))
     for member in deployment.members:
         with deployment.config_file(member.number).open("a") as file:
             file.write(settings)

@@ -2,19 +2,22 @@
 
 import asyncio
 from collections.abc import Callable
+from pathlib import Path
 
 import pytest
 
 from quorumbook.client import Client, ClientError
+from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.rules_build import RELEASED_RULES
 from tests.integration.terminal import Terminal
 
 
 def test_a_cluster_switches_once_every_node_supports_the_rules(
-    make_cluster: Callable[[str], Terminal],
+    make_cluster: Callable[..., Terminal],
 ) -> None:
     """Both the command and the leader refuse while a node is missing; then all nodes agree."""
-    qb = make_cluster("cluster")
+    qb = make_cluster("cluster", rules=1)
     assert qb("config", "rules")["rules"] == 1
     qb("node", "stop", "3")
     missing = qb("config", "rules", str(NEWEST_RULES), code=1)
@@ -37,3 +40,13 @@ def test_a_cluster_switches_once_every_node_supports_the_rules(
     assert qb("config", "rules") == {"rules": NEWEST_RULES, "newest": dict.fromkeys("123", 2)}
     assert qb("account", "show", "alice")["cash_free"] == 100_000_000
     assert qb("verify")["ok"]
+
+
+def test_a_new_cluster_starts_with_the_newest_rules(tmp_path: Path) -> None:
+    """They must be released: somebody's log will have them."""
+    qb = Terminal(tmp_path / "new")
+    try:
+        qb("up", "--detach", "--base-port", str(free_base_port()))
+        assert qb("config", "rules")["rules"] == NEWEST_RULES == RELEASED_RULES
+    finally:
+        qb("down")

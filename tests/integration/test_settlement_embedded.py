@@ -133,6 +133,10 @@ def test_who_wins_after_a_freeze_is_paid_by_the_venue_s_prices(qb: Terminal) -> 
         signature = json.loads(CliRunner().invoke(app, words).stdout)["signature"]
         signatures += ["--signature", signature]
     qb("settlement", "prices", "settle", file, *signatures)
+    assert qb("settlement", "redeem", market, *wallet)[0]["paid"] == 0  # They are only proposed.
+    with deploy.connect(vault.url) as web3:
+        pass_time(web3, 3 * 86_400)
+    qb("settlement", "prices", "settle", file)
 
     assert qb("settlement", "redeem", market, *wallet)[0]["paid"] == 10_000_000
     assert qb("settlement", "escape", *wallet)["paid"] == 54_000_000

@@ -49,7 +49,8 @@ def old(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Old]:
     folder = tmp_path_factory.mktemp("upgrade")
     cluster = Old(folder / "data", install(folder / "old"))
     try:
-        cluster.run("up", "--detach", "--history", "--base-port", str(free_base_port()))
+        port = str(free_base_port())
+        cluster.run("up", "--detach", "--history", "--rules", "1", "--base-port", port)
         cluster("account", "create", "alice", "--deposit", "100")
         yield cluster
     finally:
