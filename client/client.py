@@ -151,6 +151,7 @@ class Client(StaysHere):
         binding.check()
         await self.session.close()
         await self._reader.close()
+        self._waiters.log_index = 0  # The cluster may have been restored when it is opened again.
         binding.release()
 
     async def __aenter__(self) -> Self:
