@@ -78,7 +78,7 @@ VAULT_ADVICE: Final = {
     "PauseTooSoon": "there must be seven days between two pauses; `quorumbook settlement guardian "
     "show` shows when the next may begin",
     "BetweenParts": "a batch is settling in parts; the vault can be frozen after it, or a day "
-    "after its first part",
+    "after its first part at the latest",
     "TooEarly": "a delay is not over; `quorumbook settlement exit` shows when the vault can be "
     "frozen, `quorumbook settlement move status` when a move can begin",
     "TooLittle": "the amount is below the minimum for deposits and exits; `quorumbook "

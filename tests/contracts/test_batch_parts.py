@@ -32,7 +32,7 @@ from quorumbook.cluster.settlement.ledger.payload import (
     read,
     write,
 )
-from quorumbook.cluster.settlement.ledger.remainder import remainder
+from quorumbook.cluster.settlement.ledger.remainder import NotInBatchError, remainder
 from quorumbook.cluster.settlement.reconciling import reconcile_vault
 from quorumbook.cluster.settlement.settler.batch_verifier import header_of
 from quorumbook.cluster.settlement.settler.settler import Settler
@@ -116,6 +116,13 @@ def test_what_a_batch_pays_out_can_be_spent_in_it() -> None:
     assert len(parts) == 5
     assert ledger.balances.get(7, poor) == lots
     assert ledger.totals == Totals(locked=2 * CASH)
+
+
+def test_a_withdrawal_must_wait_for_the_account_s_cash() -> None:
+    """With a borrowed micro-USDC an exit would stay open, and allow a freeze."""
+    batch = Payload(withdrawals=((2, CASH),))
+    with pytest.raises(NotInBatchError, match="before the cash of account 2 is final"):
+        remainder(batch, [replace(batch, cash=((2, 1), (3, -1)))])
 
 
 ALICE, BOB = 4, 5
@@ -215,7 +222,7 @@ def test_settlers_go_on_after_a_batch_that_settled_in_parts(
     def send(*options: str, code: int = 0) -> Any:
         return operators.type("send", str(file), *options, code=code, group="split")
 
-    whole = prepare(development, venue, file)
+    whole = rest = prepare(development, venue, file)
     assert "only 1 current keys" in send(*signed(str(file), "split", tmp_path)[:2], code=1)
     for part in (Payload(cash=((2, -1), (3, 1))), read(whole.messages[0].payload)):
         settle_part(development, venue.ledger.last_batch, part, is_last=False)
@@ -274,7 +281,7 @@ def test_parts_must_be_those_of_the_sealed_batch(
         venue.seal_batch()
     batch = bytes(32) if reason == "name another batch" else venue.ledger.last_batch
     payload = read(venue.batches[venue.ledger.sequence].payload)
-    part = replace(payload, cash=()) if reason == "do not add up" else payload
+    part = replace(payload, withdrawals=()) if reason == "do not add up" else payload
     settle_part(development, batch, part, is_last=True)
 
     alarm = alarm_of(development, venue)

@@ -10,8 +10,11 @@ from hypothesis import strategies as st
 
 from quorumbook.cluster.settlement.chain import wallet
 from quorumbook.cluster.settlement.chain.vault_wallet import opened
+from quorumbook.cluster.settlement.commands import undoing
+from quorumbook.cluster.settlement.commands.multisig_message import MessageFileError
+from quorumbook.cluster.settlement.ledger.ledger import Ledger, Totals
 from quorumbook.cluster.settlement.ledger.payload import MarketMoved, Payload, PoolBegun, PoolMoved
-from quorumbook.cluster.settlement.ledger.restoring import share
+from quorumbook.cluster.settlement.ledger.restoring import Restoration, share
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.contracts.development import Development
 from tests.contracts.test_guardian import rob
@@ -175,10 +178,59 @@ def test_an_event_with_a_stolen_price_becomes_cash(chain_url: str, tmp_path: Pat
     refused = anybody.look("undo prepare", str(tmp_path / "no.json"), "--after", "1", code=1)
     assert "name with --price: 7, 8, 9" in refused
     prices = ("--price", "7", "0.2", "--price", "8", "0.7", "--price", "9", "0.1")
+    words = ("undo prepare", str(tmp_path / "no.json"), "--after", "1", *prices[:-1])
+    assert "must add up to 1" in anybody.look(*words, "0.2", code=1)
+    assert "market 5 was not open" in anybody.look(*words, "0.1", "--price", "5", "1", code=1)
     assert take_back(development, tmp_path, 1, *prices) == 0
     left = [cash(development, one) for one in (ALICE, BOB, THIEF)]
     assert left == [97 * USDC, 103 * USDC, 100 * USDC]
     assert development.vault.functions.positionOf(thief, 8).call() == 0
+
+
+def test_a_loss_above_all_cash_is_taken_from_positions(chain_url: str, tmp_path: Path) -> None:
+    """The thief has closed the positions, and was paid from their collateral."""
+    development = Development(chain_url)
+    for owner, amount in ((ALICE, 50), (BOB, 50), (THIEF, 1)):
+        development.deposit(owner, amount * USDC)
+    alice, bob, thief = (account_of(development, owner) for owner in (ALICE, BOB, THIEF))
+    begun, paid = (PoolBegun(0, (TRADED,)),), ((alice, -50 * USDC), (bob, -50 * USDC))
+    settle(development, Payload(begun=begun, moved=bought(TRADED, alice, bob, 10_000), cash=paid))
+    closed, taken = bought(TRADED, bob, alice, 10_000), ((thief, 100 * USDC),)
+    settle(development, Payload(moved=closed, cash=taken, withdrawals=((thief, 21 * USDC),)))
+
+    words = ("undo prepare", str(tmp_path / "no.json"), "--after", "1", "--without-queued")
+    assert "with --price: 7" in Owner(development, BOB, tmp_path).look(*words, code=1)
+    lost = take_back(development, tmp_path, 1, "--without-queued", "--price", "7", "0.5")
+    assert lost == 20 * USDC
+    assert [cash(development, one) for one in (ALICE, BOB, THIEF)] == [40 * USDC, 40 * USDC, 0]
+
+
+@pytest.mark.parametrize("is_thiefs", [False, True])
+def test_a_thief_cannot_make_the_undo_too_large(*, is_thiefs: bool) -> None:
+    """An event's complete sets change in one step. If that is too large, the event becomes cash."""
+    accounts, markets = range(2, 102), tuple(range(1, 101))
+
+    def batches(prices: dict[int, int]) -> list[bytes]:
+        ledger = Ledger(1, bytes(20), bytes(20), version=2)
+        for account in accounts:
+            ledger.balances.change(0, ledger.open(account.to_bytes(20)), 100 * USDC)
+        ledger.totals = Totals(cash=100 * 100 * USDC)
+        lots = tuple((account, 1) for account in accounts)
+        moved = (PoolMoved(1, 100, tuple(MarketMoved(market, lots) for market in markets)),)
+        begun, theft = (
+            Payload(begun=(PoolBegun(0, markets),)),
+            Payload((), moved, cash=((2, -USDC),)),
+        )
+        correct, later = ([], [begun, theft]) if is_thiefs else ([begun], [theft])
+        restoration = Restoration(ledger, correct, later, prices)
+        made = undoing._batches(restoration.now, restoration.changes(Counter(), ())[1])
+        assert {amount for _, amount in restoration.now.balances.items(0)} == {100 * USDC}
+        return [payload for _, payload in made]
+
+    if not is_thiefs:
+        with pytest.raises(MessageFileError, match="with --price: 1, 2, 3"):
+            batches({})
+    assert max(map(len, batches({} if is_thiefs else {1: 0}))) < 90_000
 
 
 amounts = st.dictionaries(st.integers(2, 6), st.integers(1, 10**9)).map(Counter)

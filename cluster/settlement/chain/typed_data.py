@@ -95,7 +95,7 @@ def part_digest(
 
 def after_all_parts(batch: bytes) -> bytes:
     """Return the vault's last digest once all parts of a batch have settled, and not itself."""
-    return bytes(255 - byte for byte in batch)
+    return keccak(batch)
 
 
 def move_digest(domain: bytes, successor: bytes, deadline: int) -> bytes:

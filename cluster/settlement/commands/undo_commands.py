@@ -55,8 +55,8 @@ def give_back(*, access: Access) -> Result:
     "prices",
     type=(NUMBER, PRICE),
     multiple=True,
-    help="A market that a later batch has settled, or another of its event, and the right price of "
-    "YES. For a market that is still open, take its current price.",
+    help="A market whose positions become cash, and the right price of YES. For a market that is "
+    "still open, take its current price.",
 )
 @click.option(
     "--without-queued", is_flag=True, help="Count withdrawals as paid that could not be returned."
@@ -83,7 +83,8 @@ def prepare(
     """Write to FILE the batches that restore all balances as of a correct batch.
 
     Deposits since then are kept, and owners who wait for an exit get it. If money is missing, all
-    owners lose the same part. With the same --inbox, each operator gets the same file.
+    owners lose the same part of their cash. With the same --inbox, each operator gets the same
+    file.
 
     Example: quorumbook settlement undo prepare undo.json --after 1207 --vault 0x...
     """

@@ -28,7 +28,7 @@ from quorumbook.cluster.settlement.commands.multisig_message import (
     from_hex,
     quorum,
 )
-from quorumbook.cluster.settlement.ledger.batch_parts import divide
+from quorumbook.cluster.settlement.ledger.batch_parts import divide, estimated_gas
 from quorumbook.cluster.settlement.ledger.history import (
     complete,
     new_ledger,
@@ -38,10 +38,12 @@ from quorumbook.cluster.settlement.ledger.history import (
 )
 from quorumbook.cluster.settlement.ledger.ledger import Ledger
 from quorumbook.cluster.settlement.ledger.payload import Payload, read, write
-from quorumbook.cluster.settlement.ledger.restoring import Restoration
+from quorumbook.cluster.settlement.ledger.restoring import PricesNeededError, Restoration, listed
 
 GAS_MAX: Final = 8_000_000
 """Of one batch: a quarter of what Arbitrum allows for a transaction."""
+_UNDIVIDED_GAS_MAX: Final = 24_000_000
+"""Of a change that cannot be divided. Within it, a batch also has few enough bytes."""
 
 
 class SignedBatch(MultisigMessage, frozen=True, forbid_unknown_fields=True):
@@ -100,8 +102,8 @@ def prepare(
     """Return the batches that restore the balances as of batch `after`, to be signed.
 
     Deposits since then are kept. Owners who have asked for an exit get their withdrawal, so that
-    nobody can freeze the vault because of them. `prices` are the right ones of markets that later
-    batches have settled. `without_queued` counts withdrawals of later
+    nobody can freeze the vault because of them. Positions in the markets of `prices` become
+    cash. `without_queued` counts withdrawals of later
     batches as paid that are still queued. `inbox` is the last entry to take into account, by
     default the newest. Raises MessageFileError, ChainError.
     """
@@ -112,6 +114,8 @@ def prepare(
             "them first with `quorumbook settlement guardian return` and `quorumbook settlement "
             "undo return`. With --without-queued, they count as paid"
         )
+    # Before the exits are read: each one up to this entry must be among them.
+    last_entry = vault.call("progress")[3] if inbox is None else inbox
     _, _, _, count = vault.call("totals")
     accounts = range(1, count + 1)
     told = vault.call_each("accounts", accounts)
@@ -121,7 +125,7 @@ def prepare(
         if exit_at not in {0, LEFT}
     ]
     lost, batches = vault.read_history(
-        lambda chain: _undo(chain, after, prices, set(leaving), inbox), first_block
+        lambda chain: _undo(chain, after, prices, set(leaving), last_entry), first_block
     )
     return Undo(vault.chain_id, vault.vault, after, lost, batches)
 
@@ -145,7 +149,7 @@ def send(own: VaultWallet, undo: Undo, signatures: Sequence[str]) -> int:
 
 
 async def _undo(
-    chain: Chain, after: int, prices: Mapping[int, int], leaving: set[int], inbox: int | None
+    chain: Chain, after: int, prices: Mapping[int, int], leaving: set[int], inbox: int
 ) -> tuple[int, tuple[tuple[Header, bytes], ...]]:
     progress, ledger = await chain.progress("latest"), await new_ledger(chain)
     later = await _settled(chain, after + 1, progress.sequence)
@@ -153,36 +157,33 @@ async def _undo(
     if after > progress.sequence or not later:
         raise MessageFileError(f"nothing has settled after batch {after}")
     entries = await next_entries(chain, ledger, progress.inbox_count)
-    inbox = _checked_inbox(inbox, entries, progress.inbox_cursor)
+    _check_inbox(inbox, entries, progress.inbox_cursor)
     # Entries only add cash, and a thief's batch can spend that of entries after its cursor.
     for entry in entries[:inbox]:
         ledger.apply_entry(entry)
     try:
-        restoration = Restoration(ledger, await _settled(chain, 1, after), later)
+        restoration = Restoration(ledger, await _settled(chain, 1, after), later, prices)
     except RefusedError as error:
         raise MessageFileError(
             f"batches have spent money of inbox entries after {inbox}: choose a higher --inbox"
         ) from error
-    if unknown := [market for market in restoration.markets_to_price() if market not in prices]:
-        raise MessageFileError(
-            "later batches have settled markets, or others of their events, whose right prices you "
-            "have to name with --price: " + ", ".join(map(str, unknown))
-        )
     leaving -= {entry.account for entry in entries[inbox:] if entry.kind == EXIT_REQUESTED}
     returned = await _returned_after(chain, after, entries)
-    lost, payloads = restoration.changes(prices, returned, leaving)
+    try:
+        lost, payloads = restoration.changes(returned, leaving)
+    except PricesNeededError as error:
+        raise MessageFileError(str(error)) from error
     now = restoration.now
     now.sequence, now.log_index = progress.sequence, progress.log_index
     now.last_batch = progress.last_batch
     return lost, _batches(now, payloads)
 
 
-def _checked_inbox(inbox: int | None, entries: Sequence[Entry], cursor: int) -> int:
-    """Return the last entry to take into account. A returned withdrawal must not count as paid."""
+def _check_inbox(inbox: int, entries: Sequence[Entry], cursor: int) -> None:
+    """Check the last entry to take into account. A returned withdrawal must not count as paid."""
     least = max([cursor, *(entry.index for entry in entries if entry.kind == RETURNED)])
-    if inbox is not None and not least <= inbox <= len(entries):
+    if not least <= inbox <= len(entries):
         raise MessageFileError(f"--inbox must be from {least} to {len(entries)}")
-    return len(entries) if inbox is None else inbox
 
 
 async def _parts(chain: Chain, sequence: int) -> list[SettledPart]:
@@ -216,6 +217,13 @@ def _batches(ledger: Ledger, payloads: Sequence[Payload]) -> tuple[tuple[Header,
     """Return batches that each fit into a transaction, at least one, and follow the ledger."""
     trial = deepcopy(ledger)
     parts = [part for payload in payloads for part in divide(trial, payload, GAS_MAX)]
+    large = [part for part in parts if estimated_gas(part) > _UNDIVIDED_GAS_MAX]
+    if large:
+        markets = (one.market for part in large for pool in part.moved for one in pool.markets)
+        raise MessageFileError(
+            "too many positions have changed in these markets to bring them back in one "
+            f"transaction. They become cash at prices that you name with --price: {listed(markets)}"
+        )
     batches = []
     for part in parts or [Payload()]:
         header = Header(

@@ -58,6 +58,11 @@ def divide(ledger: Ledger, payload: Payload, gas_max: int) -> list[Payload]:
     return made
 
 
+def estimated_gas(payload: Payload) -> int:
+    """Return the gas of a transaction with this payload, rounded up."""
+    return _FIXED_GAS + _gas(payload, set())
+
+
 def _steps(ledger: Ledger, payload: Payload) -> Iterator[Payload]:
     """Yield the smallest changes that the vault accepts by themselves.
 

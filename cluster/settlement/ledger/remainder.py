@@ -22,9 +22,10 @@ class NotInBatchError(Exception):
 def remainder(batch: Payload, parts: Sequence[Payload]) -> Payload:
     """Return what further parts must change so that all of them together equal the batch.
 
-    That is `Payload()` if `parts` add up to it. Their order does not matter: the vault changes no
-    position after a market's price, and pays none before. Cash and positions may differ from the
-    batch until the last part. Everything else is final, and raises NotInBatchError if it differs.
+    That is `Payload()` if `parts` add up to it. Cash and positions may differ from the batch until
+    the last part. Everything else is final, and raises NotInBatchError if it differs. The order of
+    parts matters only for withdrawals: the vault itself changes no position after a market's
+    price, and pays none before.
     """
     payouts: dict[int, list[int]] = defaultdict(list)
     for market, account in _without("a payout", _paid(batch), map(_paid, parts)):
@@ -32,7 +33,7 @@ def remainder(batch: Payload, parts: Sequence[Payload]) -> Payload:
     cash = Counter(dict(batch.cash))
     for part in parts:
         cash.subtract(dict(part.cash))
-    return Payload(
+    left = Payload(
         begun=_without("a new market", batch.begun, (part.begun for part in parts)),
         moved=_moved(batch, parts),
         prices=_without("a price", batch.prices, (part.prices for part in parts)),
@@ -41,6 +42,18 @@ def remainder(batch: Payload, parts: Sequence[Payload]) -> Payload:
         withdrawals=_without("a withdrawal", batch.withdrawals, (one.withdrawals for one in parts)),
         dates=_without("a closing date", batch.dates, (part.dates for part in parts)),
     )
+    _check_withdrawals_come_last((*parts, left))
+    return left
+
+
+def _check_withdrawals_come_last(parts: Iterable[Payload]) -> None:
+    """Check that cash is final at each withdrawal: it decides whether an exit is served."""
+    withdrawn: set[int] = set()
+    for part in parts:
+        changed = {account for account, _ in part.cash} | {account for _, account in _paid(part)}
+        if early := withdrawn & changed:
+            raise NotInBatchError(f"a withdrawal before the cash of account {min(early)} is final")
+        withdrawn |= {account for account, _ in part.withdrawals}
 
 
 def _without(what: str, rows: Iterable[_Row], done: Iterable[Iterable[_Row]]) -> tuple[_Row, ...]:

@@ -16,6 +16,10 @@ from quorumbook.cluster.settlement.ledger.pools import PRICE_SCALE
 from quorumbook.cluster.settlement.ledger.vault_balances import CASH
 
 
+class PricesNeededError(Exception):
+    """Balances can be restored only with more prices of markets, or with other ones."""
+
+
 class Restoration:
     """The vault's ledger after the last correct batch, and after the later ones.
 
@@ -24,9 +28,17 @@ class Restoration:
     """
 
     def __init__(
-        self, ledger: Ledger, correct: Sequence[Payload], later: Sequence[Payload]
+        self,
+        ledger: Ledger,
+        correct: Sequence[Payload],
+        later: Sequence[Payload],
+        prices: Mapping[int, int],
     ) -> None:
-        """Apply payloads to a `ledger` that has the inbox entries. Raises RefusedError."""
+        """Apply payloads to a `ledger` that has the inbox entries. Raises RefusedError.
+
+        Positions in the markets of `prices` become cash at these prices.
+        """
+        self._prices = prices
         self._unpaid: dict[int, set[int]] = defaultdict(set)
         """By market, the accounts whose positions no batch has paid out."""
         self._withdrawn: Counter[int] = Counter()
@@ -51,41 +63,68 @@ class Restoration:
                 self._unpaid[market] = set(holders)
 
     def _closing_prices(self) -> Amounts:
-        """Return prices for the open markets of events in which later batches have settled one.
+        """Return prices for the open markets of the events whose positions do not come back.
 
-        The prices of an event add up to 1 USDC, so one wrong price makes the others wrong, too.
-        Any valid prices free the collateral, and cash makes up for them.
+        Later batches have created these events or settled one of their markets, or operators have
+        named a price. The prices of an event add up to 1 USDC, so one wrong price makes the others
+        wrong, too. Any valid prices free the collateral, and cash makes up for them.
         """
         prices = []
         for number, pool in self.now.pools.pools.items():
             before = self._right.pools.pools.get(number)
-            if pool.settled > (before.settled if before else 0):
+            is_named = any(market in self._prices for market in pool.markets)
+            if before is None or pool.settled > before.settled or is_named:
                 markets = [one for one in pool.markets if self.now.pools.markets[one].price is None]
                 prices += [(market, 0) for market in markets[1:]]
                 prices += [(market, PRICE_SCALE - pool.price_sum) for market in markets[:1]]
         return tuple(sorted(prices))
 
-    def markets_to_price(self) -> list[int]:
-        """Return the markets whose positions cannot come back, and become cash instead."""
+    def _held(self, *, closed: bool) -> list[int]:
+        """Return the markets with right positions that become cash, or that come back."""
         held = [market for market in self._right.balances.numbers() if market != CASH]
-        return [market for market in held if self._closed.pools.markets[market].price is not None]
+        return [
+            one for one in held if (self._closed.pools.markets[one].price is not None) == closed
+        ]
 
-    def changes(
-        self, prices: Mapping[int, int], returned: Counter[int], leaving: Iterable[int]
-    ) -> tuple[int, list[Payload]]:
+    def _check_prices(self) -> None:
+        """Raise PricesNeededError unless the prices fit the positions that become cash."""
+        markets = self._right.pools.markets
+        for market in self._prices:
+            if market not in markets or markets[market].price is not None:
+                raise PricesNeededError(f"market {market} was not open in the vault: name no price")
+        if missing := [one for one in self._held(closed=True) if one not in self._prices]:
+            raise PricesNeededError(
+                "positions in these markets cannot come back. They become cash at the right "
+                f"prices, which you have to name with --price: {listed(missing)}"
+            )
+        for pool in self._right.pools.pools.values():
+            named = [self._prices[market] for market in pool.markets if market in self._prices]
+            is_complete = len(pool.markets) > 1 and pool.settled + len(named) == len(pool.markets)
+            if is_complete and pool.price_sum + sum(named) != PRICE_SCALE:
+                raise PricesNeededError(
+                    f"the prices of the markets {listed(pool.markets)} must add up to 1, because "
+                    "exactly one of them wins"
+                )
+
+    def changes(self, returned: Counter[int], leaving: Iterable[int]) -> tuple[int, list[Payload]]:
         """Return how much is missing, and the payloads that restore the balances, in order.
 
-        `prices` has the right ones of `markets_to_price`. `returned` is what has gone back from
-        withdrawals into cash since the last correct batch. Accounts that are `leaving` withdraw all
-        their cash.
+        `returned` is what has gone back from withdrawals into cash since the last correct batch.
+        Accounts that are `leaving` withdraw all their cash. Raises PricesNeededError.
         """
+        self._check_prices()
         closed = self._closed
         moved = tuple(one for pool in sorted(closed.pools.pools) if (one := self._moved(pool)))
         has = dict(closed.balances.items(CASH))
         available = sum(has.values()) - deepcopy(closed).pools.move(moved, len(closed.owners))
+        if available < 0:
+            raise PricesNeededError(
+                "more is missing than all owners have in cash. Positions become cash if you name "
+                f"the prices of their markets with --price: {listed(self._held(closed=False))}"
+            )
         received = self._withdrawn - returned
         # The ledger has all returns as cash, but those of later batches were never owed.
-        owed = self._owed(prices) - (self._withdrawn & returned)
+        owed = self._owed() - (self._withdrawn & returned)
         cash = share(available, owed, received)
         differences = ((one, cash[one] - has.get(one, 0)) for one in sorted(cash.keys() | has))
         payouts = [
@@ -101,11 +140,11 @@ class Restoration:
             ),
         ]
 
-    def _owed(self, prices: Mapping[int, int]) -> Counter[int]:
-        """Return the cash after the last correct batch, with what `markets_to_price` pay."""
+    def _owed(self) -> Counter[int]:
+        """Return the cash after the last correct batch, with the positions that become cash."""
         cash = Counter(dict(self._right.balances.items(CASH)))
-        for market in self.markets_to_price():
-            price = prices[market]
+        for market in self._held(closed=True):
+            price = self._prices[market]
             for account, lots in self._right.balances.items(market):
                 cash[account] += lots * (price if lots > 0 else price - PRICE_SCALE)
         return cash
@@ -122,6 +161,11 @@ class Restoration:
         if not markets:
             return None
         return PoolMoved(pool, sum(change for _, change in markets[0].lots), tuple(markets))
+
+
+def listed(markets: Iterable[int]) -> str:
+    """Return the numbers of markets for a message."""
+    return ", ".join(map(str, markets))
 
 
 def share(available: int, owed: Counter[int], received: Counter[int]) -> Counter[int]:

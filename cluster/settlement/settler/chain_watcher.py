@@ -62,7 +62,9 @@ class ChainWatcher:
         seen = await self._look()
         left: dict[Progress, Payload | None] = {}
         for progress in dict.fromkeys(seen.values()):
-            left[progress] = await self._parts.check_next(state, progress)
+            if progress.sequence < state.final:
+                continue  # A majority has checked the next batch, too.
+            left[progress] = await self._parts.check_next(progress)
             if left[progress] is None:
                 self._compare(progress)
         await self._check_cut(state, seen["latest"].sequence)
@@ -71,7 +73,7 @@ class ChainWatcher:
         await self._tell_entries(state, seen[self._depth].inbox_count)
         if seen["latest"].frozen:
             raise FrozenAlarm
-        if left[seen["latest"]] not in {None, Payload()}:
+        if left.get(seen["latest"]) not in {None, Payload()}:
             raise BatchInPartsAlarm(seen["latest"].sequence + 1, "some of them are missing")
 
     async def _look(self) -> dict[Depth, Progress]:

@@ -28,7 +28,7 @@ class PartVerifier:
         self._verifier: Final = verifier
         self._checked: Final[dict[Depth, int]] = {"latest": 0, "finalized": 0}
 
-    async def check_next(self, state: VaultRecord, progress: Progress) -> Payload | None:
+    async def check_next(self, progress: Progress) -> Payload | None:
         """Return what is left of the vault's next batch; None if no part of it has settled.
 
         Raises Alarm, ChainError, ClientError.
@@ -36,8 +36,6 @@ class PartVerifier:
         own = self._verifier.verified.get(progress.sequence)
         if progress.last_batch == (own.digest if own else _BEFORE_FIRST_BATCH):
             return None
-        if progress.sequence < state.final:
-            return None  # A majority has checked it, and this node may have deleted it.
         return await self._check(progress.sequence + 1)
 
     async def check_settled(self, state: VaultRecord, seen: dict[Depth, Progress]) -> None:

@@ -69,9 +69,10 @@ abstract contract BatchesV2 is WithdrawalsV2 {
         return _hashTypedDataV4(keccak256(abi.encode(BATCH_TYPEHASH, header, keccak256(payload))));
     }
 
-    /// @dev What `lastBatch` is once all parts of a batch have settled.
+    /// @dev What `lastBatch` is once all parts of a batch have settled. A hash, because signers name the batch: they
+    /// must not be able to make `lastBatch` equal to the digest of a batch, which would hide their parts from settlers.
     function _applied(bytes32 batch) internal pure returns (bytes32) {
-        return ~batch;
+        return keccak256(abi.encode(batch));
     }
 
     /// @dev Check that the batch is the next one, and make it the last. Returns whether it has settled in parts already.

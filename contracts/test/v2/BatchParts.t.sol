@@ -98,6 +98,16 @@ contract BatchPartsTest is FixtureV2 {
         same("withdrawals before", before, 1);
     }
 
+    function test_a_last_part_cannot_put_back_the_digest_of_the_batch_before() external {
+        bytes32 honest = vault.lastBatch();
+        bytes32[2] memory names = [~honest, honest];
+        for (uint256 i; i < names.length; ++i) {
+            batch = names[i];
+            part(true, Payload.none());
+            so("the part shows", vault.lastBatch() != honest);
+        }
+    }
+
     function test_the_vault_is_not_frozen_between_parts() external {
         makeExitDue();
         part(false, trade());
