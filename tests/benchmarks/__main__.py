@@ -169,16 +169,8 @@ def _engine(form: str, flow: str) -> dict[str, Any]:
 def _engine_row(figures: dict[str, Any]) -> tuple[object, ...]:
     speeds = ", ".join(f"{speed:,}" for speed in figures["per_second"])
     name = f"engine alone, {figures['flow']}"
-    return (
-        name,
-        figures["form"],
-        f"{figures['commands']:,}",
-        f"{figures['median']:,}",
-        speeds,
-        "-",
-        "-",
-        "-",
-    )
+    median, commands = f"{figures['median']:,}", f"{figures['commands']:,}"
+    return name, median, "-", "-", "-", figures["form"], commands, speeds
 
 
 def _long_enough(flow: Flow) -> Flow:
