@@ -385,6 +385,7 @@ class Replica(ReplicaStatus):
 
     def peer_disconnected(self, peer: int) -> None:
         """Handle a lost connection."""
+        self.guard.election.record_lost_connection(peer)
         self.guard.disconnect(peer)
         self.schedule_pass()
 

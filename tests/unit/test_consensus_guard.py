@@ -280,6 +280,20 @@ def test_a_node_that_hears_its_leader_gives_no_pre_vote() -> None:
     assert [message.granted for _peer, message in harness.take_sent(PreVote)] == [False, True]
 
 
+@pytest.mark.parametrize(("lost", "is_leader"), [(2, True), (3, False)])
+def test_a_closed_connection_to_the_leader_shortens_the_wait(lost: int, *, is_leader: bool) -> None:
+    """The node gives a pre-vote at once, and asks for one within the random part of its wait."""
+    harness = GuardHarness()
+    harness.guard.receive(2, append(1, 1, 0, []))
+    usual = harness.guard.election.deadline
+    harness.guard.election.record_lost_connection(lost)
+    harness.guard.receive(3, PreVoteRequest(2, 9, 1))
+    harness.sync()
+
+    assert [message.granted for _peer, message in harness.take_sent(PreVote)] == [is_leader]
+    assert usual - harness.guard.election.deadline == pytest.approx(0.15 if is_leader else 0)
+
+
 def test_a_leader_without_a_quorum_steps_down_in_its_term() -> None:
     """Check-quorum: it stops answering, and does not raise the term of those it cannot hear."""
     harness = GuardHarness()

@@ -72,6 +72,18 @@ class Election:
         self._pre_term = 0
         self.deadline = now + self._patience
 
+    def record_lost_connection(self, peer: int) -> None:
+        """Count a leader whose connection has closed as silent already: its process may have ended.
+
+        The random part of the wait stays, so that two followers seldom start at once. If only this
+        connection was lost, the other followers still hear the leader and give no pre-vote.
+        """
+        if peer != self._core.leader:
+            return
+        silent_since = self._now() - self._timing.election_least
+        self._contact_at = min(self._contact_at, silent_since)
+        self.deadline = min(self.deadline, silent_since + self._patience)
+
     @property
     def has_active_leader(self) -> bool:
         """Return whether a leader was active recently, possibly this node itself."""
