@@ -9,6 +9,7 @@ from quorumbook.node.consensus.errors import LogContradictionError
 from quorumbook.node.consensus.peers.peer_messages import (
     Append,
     Appended,
+    Gossip,
     Message,
     NewerTerm,
     PreVote,
@@ -350,3 +351,16 @@ def test_leadership_is_handed_over_to_a_follower_that_has_everything() -> None:
     harness.guard.heartbeat()
 
     assert harness.take_sent(TimeoutNow) == [(3, TimeoutNow(harness.core.term))]
+
+
+def test_a_node_that_differs_tells_its_digest_before_it_may_stop() -> None:
+    """Otherwise the others would only see a node that is down."""
+    harness = GuardHarness()
+    ours, told = b"a" * 32, []
+    harness.guard.digest_at = lambda _index: ours
+    harness.guard.on_divergence = lambda *_: told.append(harness.take_sent(Gossip))
+    harness.take_sent(Gossip)
+    for _ in range(2):
+        harness.guard.receive(2, Gossip(1, 0, 1, harness.core.applied_index, b"b" * 32))
+
+    assert [[(peer, one.digest) for peer, one in sent] for sent in told] == [[(2, ours)], []]

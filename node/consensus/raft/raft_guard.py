@@ -97,6 +97,7 @@ class RaftGuard:
         self.digest_at: Callable[[int], bytes | None] = lambda _index: None
         self.on_divergence: Callable[[int, int, bytes, bytes], None] = ignore_divergence
         self._claims: dict[int, tuple[int, bytes]] = {}
+        self._told_of_divergence: set[int] = set()
         self._gossip_at = 0.0
         self.stale_messages = 0
         core.on_state = self._state_changed
@@ -338,13 +339,14 @@ class RaftGuard:
 
     def _gossip(self) -> None:
         applied = self.core.applied_index
-        digest = self.digest_at(applied) or NO_DIGEST
-        rules = self.rules
-        message = Gossip(rules.own, rules.build, self.clock.wall_ns(), applied, digest)
+        message = self._gossip_of(applied, self.digest_at(applied) or NO_DIGEST)
         for progress in self.peers.values():
             if progress.connected:
                 self.outbound.send_now(progress.peer, message)
         self._check_claims()
+
+    def _gossip_of(self, index: int, digest: bytes) -> Gossip:
+        return Gossip(self.rules.own, self.rules.build, self.clock.wall_ns(), index, digest)
 
     def _receive_gossip(self, progress: Progress, message: Gossip) -> None:
         self.clock.update_from_peer(progress.peer, message.clock_ns)
@@ -362,4 +364,14 @@ class RaftGuard:
             del self._claims[peer]
             ours = self.digest_at(index)
             if ours is not None and ours != digest:
+                self._tell_divergence(peer, index, ours)
                 self.on_divergence(peer, index, ours, digest)
+
+    def _tell_divergence(self, peer: int, index: int, ours: bytes) -> None:
+        """Send our digest at once: this node may stop now, and only the others can raise the alert.
+
+        Once for each peer, which answers in the same way.
+        """
+        if peer not in self._told_of_divergence:
+            self._told_of_divergence.add(peer)
+            self.outbound.send_now(peer, self._gossip_of(index, ours))
