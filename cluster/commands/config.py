@@ -14,7 +14,7 @@ from quorumbook.cluster.output.console import (
 )
 from quorumbook.cluster.output.result import Result, Table, prints_result
 from quorumbook.config import load_node, load_profile, profile_names
-from quorumbook.node.domain.groups import RULES_VERSION
+from quorumbook.node.domain.groups import NEWEST_RULES, RULES_VERSION
 from quorumbook.node.domain.limits import LIMIT_RANGES, Limit
 
 
@@ -98,7 +98,7 @@ def show_limits(*, data: Path) -> Result:
 
 
 @command.command("rules", short_help="show the trading rules, or switch to newer ones")
-@click.argument("version", type=click.IntRange(min=2), required=False)
+@click.argument("version", type=click.IntRange(min=1), required=False)
 @data_option
 @prints_result
 def rules(version: int | None, *, data: Path) -> Result:
@@ -114,11 +114,16 @@ def rules(version: int | None, *, data: Path) -> Result:
         number: 0 if one is None else 1 if one.rules is None else one.rules.newest
         for number, one in statuses.items()
     }
+    known = [one.rules.current for one in statuses.values() if one and one.rules]
+    current = max(known, default=RULES_VERSION)
     if version is None:
-        known = [one.rules.current for one in statuses.values() if one and one.rules]
-        current = max(known, default=RULES_VERSION)
-        table = Table(("node", "supports rules up to"), list(newest.items()))
+        rows = [(number, supported or "no answer") for number, supported in newest.items()]
+        table = Table(("node", "supports rules up to"), rows)
         return Result({"rules": current, "newest": newest}, f"rules {current} apply", table)
+    if version <= current:
+        raise click.ClickException(f"rules {current} apply already, and there is no way back")
+    if version > NEWEST_RULES:
+        raise click.ClickException(f"this version of Quorumbook knows rules 1 to {NEWEST_RULES}")
     lacking = [str(number) for number, supported in newest.items() if supported < version]
     if lacking:
         raise click.ClickException(

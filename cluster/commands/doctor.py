@@ -65,7 +65,11 @@ def _findings(root: Path) -> Iterator[Finding]:
     yield file_checks.check_settings(deployment)
     yield file_checks.check_secrets(root)
     yield file_checks.check_owners(root)
-    statuses = [one for one in poll_status(deployment).values() if one is not None]
+    asked = poll_status(deployment)
+    statuses = [one for one in asked.values() if one is not None]
+    if statuses and (silent := [str(number) for number, one in asked.items() if one is None]):
+        found = f"no answer from node {', '.join(silent)}"
+        yield Finding("nodes", "warning", found, "`quorumbook node start N` starts a node")
     yield file_checks.check_versions(statuses, installed_version())
 
 

@@ -36,7 +36,7 @@ def test_a_cluster_switches_once_every_node_supports_the_rules(
     qb("up", "--detach")
 
     assert "node 3" in missing
-    assert "RULES_INVALID" in again
+    assert "apply already" in again
     assert qb("config", "rules") == {"rules": NEWEST_RULES, "newest": dict.fromkeys("123", 2)}
     assert qb("account", "show", "alice")["cash_free"] == 100_000_000
     assert qb("verify")["ok"]
