@@ -127,7 +127,7 @@ def usdc_of(web3: Web3, payer: LocalAccount | None, named: str | None) -> Checks
     if chain_id in USDC:
         return address(USDC[chain_id])
     if payer is None:
-        raise DeploymentRefusedError("name the USDC that the vault should have")
+        raise DeploymentRefusedError("name the USDC that the vault should have with --usdc")
     return deploy_usdc(web3, payer).address
 
 
@@ -207,8 +207,10 @@ def compare(web3: Web3, vault: Deployed, terms: Terms) -> Iterator[Finding]:
     """Compare a vault's code with the artefact, and what it was made with with `terms`."""
     code = bytes(web3.eth.get_code(vault.address))
     name = _CODE[terms.version]
-    yield Finding("code", "that of contracts/artifacts", is_committed(name, code))
-    if not code:
+    is_right = is_committed(name, code)
+    told = f"version {terms.version} in contracts/artifacts"
+    yield Finding("code", f"that of {told}" if is_right else f"not that of {told}", is_right)
+    if not is_right:
         return
     if name in artefacts.EXTENSIONS:
         yield from _compare_extension(web3, vault, name)
@@ -220,10 +222,18 @@ def compare(web3: Web3, vault: Deployed, terms: Terms) -> Iterator[Finding]:
     yield Finding("guardian", found := call.guardian().call(), found == terms.guardian)
     (found, _) = call.accounts(1).call()
     yield Finding("fee owner", found, found == terms.fee_owner)
-    yield Finding("least amount", found := call.leastAmount().call(), found == terms.least_amount)
-    yield Finding("least cap", found := call.leastCap().call(), found == terms.least_cap)
+    yield Finding(
+        "least amount, micro-USDC", found := call.leastAmount().call(), found == terms.least_amount
+    )
+    yield Finding(
+        "least cap, micro-USDC", found := call.leastCap().call(), found == terms.least_cap
+    )
     yield Finding("set of keys", found := call.keySet().call(), found == 1)
     events = contract.events.KeysInstalled().get_logs(from_block=vault.block, to_block=vault.block)
+    if not events:
+        raise DeploymentRefusedError(
+            f"the vault was not deployed in block {vault.block}: name its block with --block"
+        )
     installed = [(event["args"]["threshold"], *event["args"]["signers"]) for event in events]
     threshold, *signers = installed[0] if len(installed) == 1 else (0,)
     yield Finding("threshold", threshold, threshold == terms.threshold)

@@ -34,8 +34,8 @@ def test_every_other_argument_is_noticed(development: Development) -> None:
 
     assert wrong(development, terms._replace(guardian=somebody)) == ["guardian"]
     assert wrong(development, terms._replace(fee_owner=somebody)) == ["fee owner"]
-    assert wrong(development, terms._replace(least_amount=2)) == ["least amount"]
-    assert wrong(development, terms._replace(least_cap=2)) == ["least cap"]
+    assert wrong(development, terms._replace(least_amount=2)) == ["least amount, micro-USDC"]
+    assert wrong(development, terms._replace(least_cap=2)) == ["least cap, micro-USDC"]
     assert wrong(development, terms._replace(threshold=3)) == ["threshold"]
     assert wrong(development, terms._replace(signers=terms.signers[:2])) == ["signers"]
 
@@ -78,6 +78,8 @@ def test_the_command_deploys_and_says_where(development: Development) -> None:
     assert said["chain_id"] == development.web3.eth.chain_id
     place = ["--check", said["vault"], "--block", str(said["block"]), "--usdc", said["usdc"]]
     assert CliRunner().invoke(app, [*arguments, *place]).exit_code == 0
+    assert "--block" in CliRunner().invoke(app, [*arguments, *place, "--block", "0"]).output
+    assert CliRunner().invoke(app, [*arguments, *place, "--vault-version", "1"]).exit_code == 1
     checked = CliRunner().invoke(app, [*arguments, *place, "--least-cap", "7"])
     assert checked.exit_code == 1
     assert json.loads(checked.output.splitlines()[0])["verified"] is False

@@ -164,6 +164,31 @@ def test_prices_after_a_freeze_are_final_three_days_later(
     assert first("escape") == {"paid": 105 * USDC}
 
 
+def test_the_guardian_sees_and_vetoes_proposed_prices(
+    development: Development, tmp_path: Path
+) -> None:
+    """Operators hear of the veto at once, and can propose again."""
+    trade(development)
+    first, guardian = (Owner(development, who, tmp_path) for who in (ALICE, 8))
+    first("exit")
+    wallet.pass_time(development.web3, 3 * DAY)
+    first("freeze")
+    file = str(tmp_path / "prices.json")
+    for price in (0, 1):
+        wallet.pass_time(development.web3, 60)
+        first.look("prices prepare", file, "--price", str(MARKET), str(price))
+        ready_at = first("prices settle", file, *signed(file, "prices", tmp_path))["ready_at"]
+        shown = {"market": MARKET, "price": price * 10_000, "ready_at": ready_at}
+        assert guardian.look("guardian show")["prices"] == [shown]
+        if price == 0:
+            assert guardian("guardian veto-prices")["prices"] == []
+            assert "has vetoed these prices" in first("prices settle", file, code=1)
+
+    wallet.pass_time(development.web3, 3 * DAY)
+    assert first("prices settle", file) == {"settled": [MARKET]}
+    assert guardian.look("guardian show")["prices"] == []
+
+
 def trade(development: Development) -> None:
     """Give Alice YES and Bob NO of a market, for 5 USDC each."""
     for owner in (ALICE, BOB):

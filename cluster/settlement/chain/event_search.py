@@ -163,6 +163,33 @@ class EventSearch:
         return logs_question(self._vault, span.blocks, [topic, numbers])
 
 
+async def events_since(view: View, vault: ChecksumAddress, name: str, seconds: int) -> list[Event]:
+    """Return the events of a kind that has no numbers, from a time on. Raises BadNodeError."""
+    first, end = 0, int(view.block["number"]) + 1
+    high = end
+    while first < high:
+        middle = (first + high) // 2
+        if (await view.web3.eth.get_block(middle))["timestamp"] < seconds:
+            first = middle + 1
+        else:
+            high = middle
+    topic = vault_interface().topic(name)
+    found: list[Event] = []
+    while first < end:
+        blocks = range(first, min(end, first + view.node.logs_range))
+        (answer,) = await view.node.provider.ask(
+            [logs_question(vault, blocks, ["0x" + topic.hex()])]
+        )
+        if "error" not in answer:
+            found += [one for one in map(read_event, answer["result"]) if one.topics[0] == topic]
+            first = blocks.stop
+        elif len(blocks) > 1:
+            view.node.logs_range = len(blocks) // 2
+        else:
+            raise BadNodeError(f"does not tell {name}: {answer['error']['message']}")
+    return found
+
+
 def logs_question(
     vault: ChecksumAddress, blocks: range, topics: Sequence[Any] = ()
 ) -> tuple[str, list[Any]]:

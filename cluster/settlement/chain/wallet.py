@@ -72,6 +72,8 @@ def deposit(url: str, places: tuple[str, str], owners: Sequence[bytes], amount: 
     with deploy.connect(url) as web3:
         giver = deploy.local_account(development_keys()[PAYER])
         vault, usdc = map(deploy.address, places)
+        if call_vault(web3, vault, "paused")[0]:
+            raise deploy.DeploymentRefusedError("the guardian has paused the vault's deposits")
         total = amount * len(owners)
         send(web3, giver, usdc, [Interface("MockUsdc").call("mint", giver.address, total)])
         send(

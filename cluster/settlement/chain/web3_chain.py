@@ -7,6 +7,7 @@ import msgspec
 from eth_typing import ChecksumAddress
 from eth_utils.address import to_checksum_address
 
+from quorumbook.cluster.settlement.chain import event_search
 from quorumbook.cluster.settlement.chain.batch_sender import BatchSender
 from quorumbook.cluster.settlement.chain.rpc_nodes import BEHIND_MAX, RpcNodes, View, output_of
 from quorumbook.cluster.settlement.chain.vault_chain import (
@@ -176,6 +177,12 @@ class Web3Chain:
         if first_part:
             return before
         return await self._nodes.ask("latest", lambda view: self._history.withdrawals(view, batch))
+
+    async def events_since(self, name: str, seconds: int) -> list[event_search.Event]:
+        """Return the vault's events of one kind from a time on, in seconds since 1970."""
+        return await self._nodes.ask(
+            "latest", lambda view: event_search.events_since(view, self._vault, name, seconds)
+        )
 
     async def _read(
         self, read: Callable[[View, int, int], Awaitable[list[Event]]], first: int, last: int

@@ -1,9 +1,12 @@
 """Final prices for a frozen vault. It accepts no batches, and would split open markets evenly."""
 
 from collections.abc import Mapping, Sequence
-from typing import Final
+from contextlib import suppress
+from typing import Final, NamedTuple
 
 from quorumbook.cluster.settlement.chain.typed_data import prices_digest, prices_digest_v2
+from quorumbook.cluster.settlement.chain.vault_chain import RefusedError
+from quorumbook.cluster.settlement.chain.vault_interface import vault_interface
 from quorumbook.cluster.settlement.chain.vault_reader import VaultReader
 from quorumbook.cluster.settlement.chain.vault_wallet import VaultWallet
 from quorumbook.cluster.settlement.chain.wallet import call_vault
@@ -12,7 +15,7 @@ from quorumbook.cluster.settlement.commands.multisig_message import (
     MultisigMessage,
     quorum,
 )
-from quorumbook.cluster.settlement.ledger.payload import write_prices
+from quorumbook.cluster.settlement.ledger.payload import read_prices, write_prices
 
 _DAYS: Final = 14
 _SECONDS_PER_DAY: Final = 86_400
@@ -37,6 +40,14 @@ class Prices(MultisigMessage, frozen=True, forbid_unknown_fields=True, omit_defa
         if not self.deadline:
             return prices_digest(self.domain, self.payload)
         return prices_digest_v2(self.domain, self.payload, self.deadline)
+
+
+class ProposedPrice(NamedTuple):
+    """A price of YES that anybody can make final from `ready_at` on, in seconds since 1970."""
+
+    market: int
+    price: int
+    ready_at: int
 
 
 def prepare(vault: VaultReader, known: Mapping[int, int]) -> Prices:
@@ -74,11 +85,16 @@ def settle(own: VaultWallet, prices: Prices, signatures: Sequence[str]) -> int:
         together = quorum(own.web3, own.vault, prices.signed(signatures))
         own.transact("settlePrices", prices.payload, together)
         return 0
-    proposed_at = _proposed_at(own, prices)
+    proposed_at, key_set = _proposal(own, prices.digest)
+    if proposed_at and _is_void(own, proposed_at, key_set):
+        raise MessageFileError(
+            "the guardian has vetoed these prices, or the keys have changed since they were "
+            "proposed: prepare and sign a new file"
+        )
     if proposed_at == 0:
         together = quorum(own.web3, own.vault, prices.signed(signatures))
         own.transact("proposePrices", prices.payload, prices.deadline, together)
-        proposed_at = _proposed_at(own, prices)
+        proposed_at, _ = _proposal(own, prices.digest)
     ready_at: int = proposed_at + own.call("PRICES_DELAY")
     if own.now() < ready_at:
         return ready_at
@@ -86,6 +102,27 @@ def settle(own: VaultWallet, prices: Prices, signatures: Sequence[str]) -> int:
     return 0
 
 
-def _proposed_at(own: VaultWallet, prices: Prices) -> int:
-    found, _ = call_vault(own.web3, own.vault, "pricesProposed", prices.digest, version=own.version)
-    return int(found)
+def waiting_prices(vault: VaultReader) -> list[ProposedPrice]:
+    """Return the proposed prices of open markets that can still become final. Raises ChainError."""
+    frozen_at = vault.call("frozenAt")
+    if vault.version == 1 or not frozen_at:
+        return []
+    found = []
+    events = vault.read_history(lambda chain: chain.events_since("PricesProposed", frozen_at), 0)
+    for event in events:
+        payload, deadline, ready_at = vault_interface(2).data("PricesProposed", event.data)
+        if deadline >= vault.now() and not _is_void(vault, *_proposal(vault, event.topics[1])):
+            with suppress(RefusedError):  # The vault takes no prices that cannot be read.
+                found += [ProposedPrice(*one, ready_at) for one in read_prices(payload)]
+    told = vault.call_each("markets", (one.market for one in found))
+    return [one for one, ((*_, settled),) in zip(found, told, strict=True) if not settled]
+
+
+def _proposal(vault: VaultReader, digest: bytes) -> tuple[int, int]:
+    """Return when prices were proposed, 0 for never, and by which set of keys."""
+    proposed_at, key_set = call_vault(vault.web3, vault.vault, "pricesProposed", digest, version=2)
+    return proposed_at, key_set
+
+
+def _is_void(vault: VaultReader, proposed_at: int, key_set: int) -> bool:
+    return bool(proposed_at <= vault.call("pricesVetoedAt") or key_set != vault.call("keySet"))

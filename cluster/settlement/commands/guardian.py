@@ -13,6 +13,7 @@ from quorumbook.cluster.settlement.chain.withdrawal_queue import (
     queued_after,
     queued_until,
 )
+from quorumbook.cluster.settlement.commands.final_prices import ProposedPrice, waiting_prices
 from quorumbook.cluster.settlement.commands.rotation import RotationStatus, standing_of
 
 
@@ -21,13 +22,16 @@ class GuardianStatus(NamedTuple):
 
     guardian: str
     frozen: bool
-    """A frozen vault stays frozen, and the guardian has nothing left to do."""
+    """A frozen vault stays frozen. The guardian can then only veto prices."""
     paused_until: int
     """0 if payments are not paused."""
     pause_from: int
     """When the next pause may begin; this may be in the past."""
     queued: list[Queued]
     rotation: RotationStatus
+    cancelled: int = 0
+    """How many withdrawals are cancelled, and not back in their owners' cash yet."""
+    prices: tuple[ProposedPrice, ...] = ()
 
     def return_before(self, one: Queued) -> int:
         """Return the deadline for returning a withdrawal.
@@ -41,19 +45,26 @@ class GuardianStatus(NamedTuple):
         waiting = [
             {**one._asdict(), "return_before": self.return_before(one)} for one in self.queued
         ]
-        return {**self._asdict(), "queued": waiting, "rotation": self.rotation._asdict()}
+        return {
+            **self._asdict(),
+            "queued": waiting,
+            "rotation": self.rotation._asdict(),
+            "prices": [one._asdict() for one in self.prices],
+        }
 
 
 def read_status(vault: VaultReader) -> GuardianStatus:
     """Return the current state of the vault for its guardian."""
-    returnable = cancelled(vault)
+    returnable, unpaid = cancelled(vault), queued(vault)
     return GuardianStatus(
         guardian=vault.call("guardian"),
         frozen=vault.call("frozenAt") != 0,
         paused_until=vault.call("pausedUntil") if vault.call("paused") else 0,
         pause_from=vault.call("pauseAllowedAt"),
-        queued=[one for one in queued(vault) if one.number not in returnable],
+        queued=[one for one in unpaid if one.number not in returnable],
         rotation=standing_of(vault),
+        cancelled=sum(one.number in returnable for one in unpaid),
+        prices=tuple(waiting_prices(vault)),
     )
 
 

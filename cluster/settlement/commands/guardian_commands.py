@@ -10,7 +10,7 @@ import click
 from quorumbook.client.commands.depositing import Call
 from quorumbook.cluster.cli.clients import NUMBER
 from quorumbook.cluster.cli.timestamps import chain_time
-from quorumbook.cluster.output.console import failures_explained, usdc
+from quorumbook.cluster.output.console import failures_explained, price, usdc
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.result import Result, Table, prints_result
 from quorumbook.cluster.settlement.commands.access import (
@@ -201,7 +201,7 @@ def _need_version_2(vault: "VaultReader") -> None:
 @place_options
 @prints_result
 def show(*, access: Access) -> Result:
-    """Show the guardian, pauses, returnable withdrawals, and keys waiting to be installed.
+    """Show the guardian, pauses, returnable withdrawals, and keys and prices that can be vetoed.
 
     Example: quorumbook settlement guardian show --vault 0x...
     """
@@ -230,8 +230,9 @@ def _printed(calls: Sequence[Call]) -> Result:
 def _shown(watch: "GuardianStatus") -> Result:
     text: list[str | Table] = [f"guardian {watch.guardian}"]
     if watch.frozen:
-        text.append("the vault is frozen for good: the guardian has nothing left to do")
-        return Result(watch.as_dict(), *text)
+        text.append("the vault is frozen for good")
+        text.append(_proposed_prices(watch) if watch.prices else "no prices wait to become final")
+        return Result(watch.as_dict(), *text, *pending_keys(watch.rotation))
     pauses = f"the next pause may begin at {chain_time(watch.pause_from)}"
     if watch.paused_until:
         text += [f"deposits and payments are paused until {chain_time(watch.paused_until)}", pauses]
@@ -245,4 +246,15 @@ def _shown(watch: "GuardianStatus") -> Result:
     ]
     columns = ("withdrawal", "account", "USDC", "return it before")
     text.append(Table(columns, rows, "queued withdrawals; after that time, anybody may claim them"))
+    if watch.cancelled:
+        text.append(
+            f"cancelled withdrawals: {watch.cancelled}. `quorumbook settlement undo return` puts "
+            "them back into their owners' cash"
+        )
     return Result(watch.as_dict(), *text, *pending_keys(watch.rotation))
+
+
+def _proposed_prices(watch: "GuardianStatus") -> Table:
+    rows = [(one.market, price(one.price), chain_time(one.ready_at)) for one in watch.prices]
+    title = "proposed prices; if one is wrong, run `quorumbook settlement guardian veto-prices`"
+    return Table(("market", "price of YES", "veto it before"), rows, title)

@@ -100,7 +100,7 @@ def prepare(
     digest = made.messages[-1].digest.hex()
     return Result(
         {"batches": len(made.batches), "lost": made.lost, "inbox": made.inbox, "digest": digest},
-        f"{file}: restores the balances after batch {after}, batches: {len(made.batches)}",
+        f"{file}: restores the balances after batch {after}; batches to send: {len(made.batches)}",
         f"missing: {usdc(max(made.lost, 0))} USDC",
         f"other operators get the same file with --inbox {made.inbox}",
         f"digest of the last batch: {digest}",

@@ -155,7 +155,9 @@ async def _undo(
     later = await _settled(chain, after + 1, progress.sequence)
     later += [read(part.payload) for part in await _parts(chain, progress.sequence + 1)]
     if after > progress.sequence or not later:
-        raise MessageFileError(f"nothing has settled after batch {after}")
+        raise MessageFileError(
+            f"nothing has settled after batch {after}; the last one is {progress.sequence}"
+        )
     entries = await next_entries(chain, ledger, progress.inbox_count)
     _check_inbox(inbox, entries, progress.inbox_cursor)
     # Entries only add cash, and a thief's batch can spend that of entries after its cursor.

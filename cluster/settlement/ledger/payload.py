@@ -146,6 +146,11 @@ def write(payload: Payload) -> bytes:
     return b"".join(parts)
 
 
+def read_prices(content: bytes) -> Amounts:
+    """Read what `write_prices` returns. Raises RefusedError if it has too few bytes."""
+    return _Reader(content).rows(_PRICE)
+
+
 def write_prices(prices: Amounts) -> bytes:
     """Return only the section of prices, which a frozen vault accepts without a batch."""
     return _rows(_PRICE, prices)
