@@ -11,6 +11,9 @@ from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.rules_build import RELEASED_RULES
 from tests.integration.terminal import Terminal
+from tests.released import comparison
+from tests.released.installed import Installed, replayed, unpack
+from tests.released.release import RELEASES, Release
 
 
 def test_a_cluster_switches_once_every_node_supports_the_rules(
@@ -50,3 +53,14 @@ def test_a_new_cluster_starts_with_the_newest_rules(tmp_path: Path) -> None:
         assert qb("config", "rules")["rules"] == NEWEST_RULES == RELEASED_RULES
     finally:
         qb("down")
+
+
+def test_rules_2_do_not_change(tmp_path: Path) -> None:
+    """Logs from the day on which new clusters got these rules replay to the same digests.
+
+    The files of the next release will have such logs, too, and can replace these.
+    """
+    files, installed = Release(RELEASES / "rules-2"), Installed(tmp_path / "installed")
+    unpack(files.archive("histories"), tmp_path / "histories")
+    for name, nodes in files.read("expected")["histories"].items():
+        assert not list(comparison.state(nodes, replayed(installed, tmp_path / "histories" / name)))
