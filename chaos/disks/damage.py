@@ -196,14 +196,13 @@ def _duty(
 
 
 def _snapshot_duty(folder: Path, *, removed: bool) -> tuple[Duty, str]:
-    seal = folder / SEAL_NAME
-    sealed = seal.exists() and seal.read_bytes().startswith(_SEAL_MAGIC)
-    if sealed:
-        return Duty.REFUSE, "the seal says what every byte of the snapshot was"
     if removed and read_journal(folder / "journal")[0].base_index == 1:
         return Duty.START, "the journal reaches back to the genesis"
     if removed:
         return Duty.REFUSE, "the journal does not reach back to the genesis"
+    seal = folder / SEAL_NAME
+    if seal.exists() and seal.read_bytes().startswith(_SEAL_MAGIC):
+        return Duty.REFUSE, "the seal says what every byte of the snapshot was"
     return Duty.CATCH_UP, "without a seal, bytes that carry no state are not looked at"
 
 

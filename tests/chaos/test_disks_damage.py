@@ -108,7 +108,8 @@ def test_a_sealed_snapshot_is_refused_whatever_is_hurt(folder: Path, kind: Damag
     for seed in range(2):
         damage = damage_node(folder, Random(seed), part=Part.SNAPSHOT, kind=kind)
         if damage.file.name == "state.lmdb":
-            assert damage.duty is Duty.REFUSE
+            # Without any snapshot, the node replays this journal, which begins at the genesis.
+            assert damage.duty is (Duty.START if kind is DamageKind.REMOVED else Duty.REFUSE)
             with pytest.raises((SnapshotDamagedError, FileNotFoundError)):
                 probe_file(damage.file)
         else:
