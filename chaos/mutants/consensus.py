@@ -61,6 +61,7 @@ CONSENSUS: Final = (
         "                peer, message.term, message.last_index, message.last_term\n",
         "                peer, message.term, 1 << 40, 1 << 40\n",
         breaks=("leaders know all", "no node contradicts itself"),
+        options=("--script", "short-log"),
     ),
     Mutant(
         "follower-always-truncates",

@@ -1,25 +1,6 @@
 """Figure 8 of the Raft paper: entries of older terms must not be committed by counting."""
 
-from struct import pack
-from typing import Final
-
 from quorumbook.chaos.simulation.scripts.script import Script
-from quorumbook.node.consensus.log_group import build_group
-from quorumbook.node.consensus.raft.raft_core import GROUP
-from quorumbook.node.protocol.command_frames import CommandFrames
-
-_STRANGER: Final = 999
-"""A session that does not exist: its commands are refused, and that is a result like any other."""
-
-
-def _large_group(stamp_ns: int) -> bytes:
-    """Return a group that fills a message of its own, so that later ones travel later."""
-    frames = CommandFrames(1)
-    records = []
-    for _ in range(30):
-        frames.checkpoint()
-        records.append(pack("<ii", _STRANGER, 0) + frames.take())
-    return build_group(records, len(records), stamp_ns, shard=0)
 
 
 class Figure8(Script):
@@ -37,7 +18,7 @@ class Figure8(Script):
         self.wait(0.1)
         self.say("(a) an entry of the first term reaches node 2 only")
         self.connect_only((1, 2))
-        self._write(1)
+        self.propose(1)
         self.contested = self.replica(1).journal.last_index
         assert self.replica(2).journal.last_index == self.contested
         self.hosts[1].kill()
@@ -46,7 +27,7 @@ class Figure8(Script):
         self.wait_connected(5, 3, 4)
         self.elect(5)
         self.connect_only()
-        self._write(5)
+        self.propose(5)
         self.hosts[5].kill()
         self.say("(c) node 1 leads again: its old entry gets to a majority, and no newer one")
         self.hosts[1].start()
@@ -61,12 +42,6 @@ class Figure8(Script):
         self.wait_connected(5, 2, 3, 4)
         self.elect(5)
         self.wait(0.3)
-
-    def _write(self, leader: int) -> None:
-        replica = self.replica(leader)
-        replica._core.propose(GROUP + _large_group(replica.clock.next_stamp_ns()))
-        replica.schedule_pass()
-        self.wait()
 
     def _let_the_old_entry_through(self) -> None:
         """Wait until a majority has confirmed it to node 1; node 3 gets nothing after it."""

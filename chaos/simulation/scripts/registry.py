@@ -7,11 +7,13 @@ from quorumbook.chaos.simulation.scripts.deposed_leader import DeposedLeader
 from quorumbook.chaos.simulation.scripts.figure_8 import Figure8
 from quorumbook.chaos.simulation.scripts.new_fees import NewFees
 from quorumbook.chaos.simulation.scripts.script import Script
+from quorumbook.chaos.simulation.scripts.short_log import ShortLog
 from quorumbook.chaos.simulation.scripts.stale_vote import StaleVote
 from quorumbook.chaos.simulation.scripts.stopped_maker import StoppedMaker
 
 SCRIPTS: Final[dict[str, type[Script]]] = {
     "figure-8": Figure8,
+    "short-log": ShortLog,
     "stale-vote": StaleVote,
     "deposed-leader": DeposedLeader,
     "attested-apart": AttestedApart,

@@ -2,11 +2,15 @@
 
 from collections.abc import Callable
 from dataclasses import replace
+from struct import pack
 from typing import TYPE_CHECKING, Final
 
 from quorumbook.chaos.simulation.link import CUT, Link
+from quorumbook.node.consensus.log_group import build_group
+from quorumbook.node.consensus.raft.raft_core import GROUP
 from quorumbook.node.consensus.raft.timing import Timing
 from quorumbook.node.consensus.replica import Replica
+from quorumbook.node.protocol.command_frames import CommandFrames
 
 if TYPE_CHECKING:
     from quorumbook.chaos.simulation.cluster import Cluster
@@ -23,6 +27,18 @@ PATIENT: Final = Timing(
     group_bytes=4_096,
 )
 """A timing in which no node starts an election itself, and a large group fills a message."""
+_STRANGER: Final = 999
+"""A session that does not exist: its commands are refused, and that is a result like any other."""
+
+
+def _large_group(stamp_ns: int) -> bytes:
+    """Return a group that fills a message of its own, so that later ones travel later."""
+    frames = CommandFrames(1)
+    records = []
+    for _ in range(30):
+        frames.checkpoint()
+        records.append(pack("<ii", _STRANGER, 0) + frames.take())
+    return build_group(records, len(records), stamp_ns, shard=0)
 
 
 class Script:
@@ -130,3 +146,10 @@ class Script:
                 if replica.is_leader:
                     return replica
         raise AssertionError(f"node {number} is not elected: {self.cluster.describe()}")
+
+    def propose(self, leader: int) -> None:
+        """Let a leader append an entry that fills a message, and let a little time pass."""
+        replica = self.replica(leader)
+        replica._core.propose(GROUP + _large_group(replica.clock.next_stamp_ns()))
+        replica.schedule_pass()
+        self.wait()

@@ -102,10 +102,9 @@ def prepare(
     """Return the batches that restore the balances as of batch `after`, to be signed.
 
     Deposits since then are kept. Owners who have asked for an exit get their withdrawal, so that
-    nobody can freeze the vault because of them. Positions in the markets of `prices` become
-    cash. `without_queued` counts withdrawals of later
-    batches as paid that are still queued. `inbox` is the last entry to take into account, by
-    default the newest. Raises MessageFileError, ChainError.
+    nobody can freeze the vault because of them. Positions in the markets of `prices` become cash.
+    `without_queued` counts withdrawals of later batches as paid that are still queued. `inbox` is
+    the last entry to take into account, by default the newest. Raises MessageFileError, ChainError.
     """
     waiting = [one.number for one in queued_after(vault, after, first_block)]
     if waiting and not without_queued:
