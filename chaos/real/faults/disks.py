@@ -11,12 +11,12 @@ from resource import RLIM_INFINITY, RLIMIT_FSIZE, prlimit
 from typing import Final
 
 from quorumbook.chaos.checkers.finding import DURABLE
-from quorumbook.chaos.disks.aimed_damage import GENESIS
 from quorumbook.chaos.disks.survivors import Survivors, inspect_survivors
 from quorumbook.chaos.real.abilities import STRACE, VOLUMES
 from quorumbook.chaos.real.catalogue import DISK, kind
 from quorumbook.chaos.real.clients.recording import operations, recordings
 from quorumbook.chaos.real.cluster_nodes import UnfeltError, UnsuitableError
+from quorumbook.chaos.real.founding import PROFILE
 from quorumbook.chaos.real.node_process import (
     ANY_END,
     FAIL_STOPPED,
@@ -27,7 +27,9 @@ from quorumbook.chaos.real.node_process import (
 from quorumbook.chaos.real.scene import PromiseBrokenError, Scene
 from quorumbook.chaos.real.threads import to_their_end
 from quorumbook.chaos.real.tracer import tampering
-from quorumbook.node.storage.data_directory import read_genesis
+from quorumbook.cluster.local.deployment import genesis_limits
+from quorumbook.node.domain.genesis import Genesis
+from quorumbook.node.domain.groups import NEWEST_RULES
 
 _SYNCS: Final = "fdatasync,io_submit"
 """System calls that sync long and short flushes of the journal. strace counts each by itself."""
@@ -186,7 +188,9 @@ async def _survivors(scene: Scene) -> Survivors:
 
 def _inspect(scene: Scene) -> Survivors:
     nodes = list(scene.cluster.nodes.values())
-    genesis = read_genesis(nodes[0].folder / GENESIS)
+    operator = bytes(nodes[0].deployment.operator_key().verify_key)
+    cluster_id = bytes.fromhex(nodes[0].deployment.cluster_id)
+    genesis = Genesis(cluster_id, 0, operator, genesis_limits(PROFILE), NEWEST_RULES)
     recorded = recordings(scene.trading.recordings)
     told = chain.from_iterable(operations(recording) for recording in recorded)
     return inspect_survivors([node.folder for node in nodes], genesis, told)
