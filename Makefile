@@ -27,19 +27,18 @@ test: build
 
 # The rules again, interpreted: what the compiled core hides (or wraps) shows here.
 test-pure: build
-	QUORUMBOOK_PURE=1 $(PYTEST) tests/scenarios \
-	  $(wildcard tests/property/test_venue*.py tests/unit/test_engine*.py tests/unit/test_protocol*.py)
+	QUORUMBOOK_PURE=1 $(PYTEST) tests/node/engine tests/node/protocol
 
 # How many lines and branches of the rules the scenarios and single examples reach, without any chance: in two
 # processes, about equally long.
-SLOWEST := tests/unit/test_engine_snapshots.py
+SLOWEST := tests/node/engine/test_snapshots.py
 COVERED := QUORUMBOOK_PURE=1 $(BIN)/python -m coverage run --parallel-mode -m pytest
 coverage: build
 	$(BIN)/python -m coverage erase
 	$(COVERED) -p no:cacheprovider $(SLOWEST) & slowest=$$!; \
-	$(COVERED) tests/scenarios $(filter-out $(SLOWEST),$(wildcard \
-	  tests/unit/test_engine*.py tests/unit/test_protocol_document.py tests/unit/test_domain*.py)) \
-	  --deselect tests/unit/test_engine_boundaries.py::test_cheap_lots_sum_up_to_the_supply; \
+	$(COVERED) tests/node/engine tests/node/domain tests/node/protocol/test_document.py \
+	  --ignore $(SLOWEST) --ignore tests/node/engine/properties \
+	  --deselect tests/node/engine/test_integer_limits.py::test_cheap_lots_sum_up_to_the_supply; \
 	others=$$?; \
 	wait $$slowest && exit $$others
 	$(BIN)/python -m coverage combine --quiet
@@ -92,14 +91,14 @@ soak: build $(VENV)/.developer
 	  --seconds $$((60 * $(MINUTES)))
 	$(BIN)/python -m quorumbook.chaos attack fuzz --state .soak/fuzz --jobs 2 --seconds $$((60 * $(MINUTES)))
 	$(BIN)/python -m quorumbook.chaos settlement --kills 100
-	$(BIN)/python -m tests.contracts.heaviest_batch
-	$(BIN)/python -m tests.history.kills --kills 100 --postgresql
-	$(BIN)/python -m pytest tests/monitoring/node_alerts.py tests/monitoring/settlement_alerts.py tests/monitoring/history_alerts.py
+	$(BIN)/python -m tests.cluster.settlement.heaviest_batch
+	$(BIN)/python -m tests.cluster.history.kills --kills 100 --postgresql
+	$(BIN)/python -m pytest -m soak
 	$(BIN)/python -m tests.packaging
 	$(BIN)/python -m tests.released
 	$(BIN)/python -m tests.released.rolling --rate 3000
-	SCHEMATHESIS_SECONDS=600 $(BIN)/python -m pytest tests/web/test_document.py
-	HYPOTHESIS_PROFILE=soak $(BIN)/python -m pytest --timeout 0 $(wildcard tests/property/test_venue*.py)
+	SCHEMATHESIS_SECONDS=600 $(BIN)/python -m pytest tests/cluster/web/test_document.py
+	HYPOTHESIS_PROFILE=soak $(BIN)/python -m pytest --timeout 0 tests/node/engine/properties
 
 # A bare Debian may lack python3-venv: virtualenv, installed in a folder of its own, does the same.
 $(BIN)/pip:

@@ -1,1 +1,1 @@
-"""What the project promises, each test one promise."""
+"""The tests. Their folders mirror those of the product; shared code is in `support`."""

@@ -7,16 +7,18 @@ meet, and skips that are named.
 import os
 import signal
 import tempfile
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import ExitStack
 from importlib.machinery import EXTENSION_SUFFIXES
 from pathlib import Path
 
 import pytest
 from hypothesis import HealthCheck, settings
 
-from tests.examples import BRIEF
-
-ROOT = Path(__file__).resolve().parent.parent
+from quorumbook.node.domain.groups import NEWEST_RULES
+from tests.support.example_counts import BRIEF
+from tests.support.paths import ROOT
+from tests.support.terminal import Terminal, running_cluster
 
 # Who runs in the background ignores these, and so would all that a test starts.
 signal.signal(signal.SIGINT, signal.default_int_handler)
@@ -53,13 +55,13 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     """Say what one worker must run alone, one after the other, when several share a run.
 
     A file stays together: its tests may share a cluster. The files in `contracts` share forge's
-    output. Tests in `property` share nothing, and are long.
+    output. Tests in `properties` share nothing, and are long.
     """
     if "PYTEST_XDIST_WORKER" not in os.environ:
         return
     for item in items:
         folder = item.path.parent.name
-        if folder != "property":
+        if folder != "properties":
             name = folder if folder == "contracts" else str(item.path)
             item.add_marker(pytest.mark.xdist_group(name))
 
@@ -75,6 +77,17 @@ def _temporary_folder(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None
         patch.setenv("TMPDIR", str(tmp_path_factory.mktemp("tmp")))
         patch.setattr(tempfile, "tempdir", None)
         yield
+
+
+@pytest.fixture
+def make_cluster(tmp_path: Path) -> Iterator[Callable[..., Terminal]]:
+    """Return a function that starts a cluster. The clusters are stopped after the test."""
+    with ExitStack() as clusters:
+
+        def make(name: str, settings: str = "", rules: int = NEWEST_RULES) -> Terminal:
+            return clusters.enter_context(running_cluster(tmp_path / name, settings, rules))
+
+        yield make
 
 
 def compiled_modules() -> Sequence[Path]:

@@ -4,7 +4,9 @@ import ast
 from collections.abc import Iterator
 from pathlib import Path
 
-CLUSTER = Path(__file__).resolve().parents[2] / "cluster"
+from tests.support.paths import ROOT
+
+CLUSTER = ROOT / "cluster"
 PRINTERS = {
     "app.py": "help and version, which are this project's own text",
     "console.py": "escapes what it prints",

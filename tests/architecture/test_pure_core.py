@@ -6,7 +6,8 @@ from pathlib import Path
 
 import pytest
 
-ROOT = Path(__file__).resolve().parents[2]
+from tests.support.paths import ROOT
+
 CORE = tuple(ROOT / "node" / name for name in ("domain", "engine", "protocol"))
 
 # Everything else is forbidden: clocks, randomness, files, sockets, logs, floats and whatever comes

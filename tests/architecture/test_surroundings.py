@@ -7,7 +7,8 @@ from typing import Final
 
 import pytest
 
-ROOT: Final = Path(__file__).resolve().parents[2]
+from tests.support.paths import ROOT
+
 SEAM: Final = "node/environment.py"
 OUTSIDE: Final = frozenset({"datetime", "random", "secrets", "time", "uuid"})
 OF_THE_SYSTEM: Final = frozenset({"getrandom", "times", "urandom"})

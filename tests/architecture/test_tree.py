@@ -9,7 +9,8 @@ from pathlib import Path
 
 import pytest
 
-ROOT = Path(__file__).resolve().parents[2]
+from tests.support.paths import ROOT
+
 PACKAGES = ("node", "client", "cluster", "contracts", "chaos", "config")
 TOP_LEVEL = {
     *PACKAGES,
@@ -108,20 +109,6 @@ def test_a_folder_can_be_read_at_a_glance(package: str) -> None:
     del folders[ROOT / "cluster" / "commands"]
 
     assert {relative(folder): count for folder, count in folders.items() if count > 32} == {}
-
-
-def test_every_test_states_its_promise() -> None:
-    """A test without a docstring cannot be told from a test that checks nothing in particular."""
-    silent = [
-        f"{relative(path)}:{node.lineno} {node.name}"
-        for path in sources("tests")
-        for node in ast.walk(ast.parse(path.read_text()))
-        if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef)
-        and node.name.startswith("test_")
-        and ast.get_docstring(node) is None
-    ]
-
-    assert silent == []
 
 
 def test_the_console_script_is_called_quorumbook() -> None:

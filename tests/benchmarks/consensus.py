@@ -17,8 +17,8 @@ import uvloop
 
 from quorumbook.node.consensus.raft.timing import Timing
 from quorumbook.node.consensus.replica import Replica
-from tests.consensus_process import ListSnapshots
-from tests.free_ports import free_ports
+from tests.support.consensus.replica_process import ListSnapshots
+from tests.support.free_ports import free_ports
 
 CASES = ((100, 1), (32 << 10, 8), (256 << 10, 4), (1 << 20, 3))
 SECONDS = 4.0

@@ -11,7 +11,7 @@ from contextlib import ExitStack
 from tempfile import TemporaryDirectory
 from typing import Final
 
-from tests.free_ports import free_ports
+from tests.support.free_ports import free_ports
 
 _THROUGHPUT: Final = re.compile(r"Throughput.*?(\d+) writes/s")
 

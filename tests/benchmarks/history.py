@@ -31,9 +31,9 @@ from quorumbook.node.consensus.log_group import build_group
 from quorumbook.node.domain.terms import Intent
 from quorumbook.node.protocol.event_routes import event_count
 from tests.benchmarks.stage import GROUP_COMMANDS, SESSION, Stage
-from tests.frames import records_of
-from tests.history.postgresql_server import PostgresqlServer, find_programs
-from tests.history.venue_log import feeds_of
+from tests.support.commands.frames import records_of
+from tests.support.history.postgresql_server import PostgresqlServer, find_programs
+from tests.support.history.venue_log import feeds_of
 
 COMMANDS: Final = 300_000
 WRITE_BYTES: Final = 4 << 20

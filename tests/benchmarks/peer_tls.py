@@ -26,8 +26,8 @@ from quorumbook.node.consensus.peers.peer_handshake import PeerIdentity
 from quorumbook.node.consensus.peers.peer_messages import Message, SnapshotChunk
 from quorumbook.node.consensus.peers.peer_tls import PeerTls
 from quorumbook.node.consensus.peers.peer_transport import PeerTransport
-from tests.certificate_files import credentials
-from tests.free_ports import free_ports
+from tests.support.free_ports import free_ports
+from tests.support.node.certificate_files import credentials
 
 CHUNK, CHUNKS, PAIRS = 64 << 10, 1_024, 7
 WINDOW = 16

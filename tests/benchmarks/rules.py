@@ -23,7 +23,7 @@ from quorumbook.node.domain import commands, limits, terms
 from quorumbook.node.protocol.command_frames import CommandFrames
 from quorumbook.node.protocol.encoding import encode_session_open
 from tests.benchmarks.stage import GROUP_COMMANDS, OPERATOR_KEY, Stage
-from tests.frames import records_of
+from tests.support.commands.frames import records_of
 
 PAIRS = 2_000
 ACCOUNTS = 30

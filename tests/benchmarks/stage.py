@@ -6,7 +6,7 @@ from quorumbook.node.domain.genesis import Genesis, default_limits
 from quorumbook.node.engine.venue import Venue
 from quorumbook.node.protocol.command_frames import CommandFrames
 from quorumbook.node.protocol.encoding import encode_session_open
-from tests.frames import records_of
+from tests.support.commands.frames import records_of
 
 OPERATOR_KEY = bytes(range(32))
 SESSION = 1

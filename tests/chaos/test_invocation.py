@@ -10,8 +10,9 @@ import pytest
 from quorumbook.chaos.invocation import invocation
 from quorumbook.chaos.report.run_report import from_json
 from quorumbook.chaos.simulation.seed_run import Case
+from tests.support.paths import ROOT
 
-SOURCES = Path(__file__).resolve().parents[2]
+SOURCES = ROOT
 BARE = {"PATH": "/usr/bin:/bin"}
 """A shell in which no environment was activated."""
 

@@ -31,8 +31,8 @@ from quorumbook.chaos.report.distribution import percentile, spread
 from quorumbook.chaos.report.run_report import Figure, RunReport, from_json
 from quorumbook.node._pure import build_form
 from quorumbook.node.audit.directory import read_journal
-from tests.chaos.processes import await_true, nodes_in
-from tests.unit.audited_cluster import build_log, write_node
+from tests.support.chaos.processes import await_true, nodes_in
+from tests.support.node.data_directories import build_log, write_node
 
 MS = 1_000_000
 

@@ -21,7 +21,7 @@ from quorumbook.chaos.mutants.registry import MUTANTS
 from quorumbook.chaos.mutants.trial import Trials
 from quorumbook.chaos.report.run_report import from_json
 from quorumbook.chaos.simulation.invariants.registry import INVARIANTS
-from tests.chaos.processes import await_true
+from tests.support.chaos.processes import await_true
 
 
 def test_there_are_enough_of_them_everywhere() -> None:

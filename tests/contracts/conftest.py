@@ -1,20 +1,5 @@
-"""One chain for these tests, of each kind that this machine has, and a vault for each module."""
+"""Fixtures with a development chain."""
 
-from collections.abc import Iterator
+from tests.support.settlement.fixtures import chain_url, development
 
-import pytest
-
-from tests.contracts.development import CHAINS, Development, running
-
-
-@pytest.fixture(scope="package", params=CHAINS)
-def chain_url(request: pytest.FixtureRequest) -> Iterator[str]:
-    """Return where a chain answers."""
-    with running(request.param) as url:
-        yield url
-
-
-@pytest.fixture(scope="module")
-def development(chain_url: str) -> Development:
-    """Return a chain with a new vault."""
-    return Development(chain_url)
+__all__ = ["chain_url", "development"]

@@ -12,8 +12,8 @@ from hexbytes import HexBytes
 
 from quorumbook.cluster.app import app
 from quorumbook.contracts import deploy
-from tests.contracts.development import Development
-from tests.contracts.test_rpc_nodes import FaultyNode
+from tests.cluster.settlement.test_rpc_nodes import FaultyNode
+from tests.support.settlement.development_chain import Development
 
 
 def wrong(development: Development, terms: deploy.Terms) -> list[str]:

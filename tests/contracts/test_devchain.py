@@ -13,7 +13,7 @@ from web3.exceptions import Web3RPCError
 
 from quorumbook.contracts import deploy
 from quorumbook.contracts.devchain.accounts import WEI, development_keys
-from tests.contracts.development import Development
+from tests.support.settlement.development_chain import Development
 
 
 def pay(development: Development, fee: int, nonce: int) -> bytes:

@@ -15,7 +15,8 @@ import zipfile
 from collections.abc import Callable, Sequence
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[2]
+from tests.support.paths import ROOT
+
 COOKBOOK = Path(__file__).with_name("cookbook.py")
 USERS_FILES = ("client", "cluster", "config", "node")
 

@@ -9,10 +9,10 @@ from pathlib import Path
 
 import pytest
 
-from tests.integration.test_client import client_of, set_up
-from tests.single_node import OPERATOR, TRADERS, SingleNode, single_node
+from tests.client.test_client import client_of, set_up
+from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode, single_node
+from tests.support.paths import ROOT
 
-ROOT = Path(__file__).resolve().parents[2]
 NEEDED = ("_cffi_backend", "msgspec", "mypy_extensions", "nacl")
 PROGRAM = """\
 import sys

@@ -16,7 +16,6 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any, Final
 
-from tests.installations import ROOT
 from tests.released import filling
 from tests.released.http_page import served
 from tests.released.installed import (
@@ -28,6 +27,7 @@ from tests.released.installed import (
     unpack_cluster,
 )
 from tests.released.release import RELEASES, Release, releases
+from tests.support.installations import ROOT
 
 _LEFT_OUT: Final = {
     "node.lock",

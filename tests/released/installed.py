@@ -14,7 +14,7 @@ from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.deployment import open_to_stop
 from quorumbook.cluster.local.processes import stop_all
 from quorumbook.cluster.output.failure import DeploymentError
-from tests.installations import ROOT, install
+from tests.support.installations import ROOT, install
 
 SECONDS_MAX: Final = 300
 _LAST_LINES: Final = 5

@@ -19,8 +19,8 @@ from io import BytesIO
 from pathlib import Path
 from typing import Any, Final
 
-from tests.installations import ROOT
 from tests.released.installed import BrokenError, Cluster, Installed, replayed
+from tests.support.installations import ROOT
 
 FIRST_RELEASE: Final = "fc3a754"
 _TRADER: Final = Path(__file__).with_name("steady_orders.py")

@@ -12,7 +12,6 @@ from pathlib import Path
 from typing import Any, Final
 
 from quorumbook.cluster.app import app
-from tests.installations import ROOT
 from tests.released.command_names import commands, paths
 from tests.released.python_names import (
     PACKAGES,
@@ -23,6 +22,7 @@ from tests.released.python_names import (
     looked_up,
     modules_of,
 )
+from tests.support.installations import ROOT
 
 _MESSAGE: Final = re.compile(r"^### ([\w ]+?)(?:: type (\d+),|:) (\d+) bytes(.*)$")
 _FIELD: Final = re.compile(r"^\| (\d+) \| ([\w ]+) \| (\w+) \|")

@@ -1,0 +1,232 @@
+"""Real runs, short ones: what they promise, what they find, and that nothing is left of them."""
+
+import os
+import shutil
+import signal
+import subprocess
+import sys
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+import pytest
+
+from quorumbook.chaos.checkers.finding import ANSWERED
+from quorumbook.chaos.disks.workplace import owned_folders
+from quorumbook.chaos.real.abilities import NETWORK, VOLUMES, Abilities
+from quorumbook.chaos.real.campaign import new_folder
+from quorumbook.chaos.real.diary import Diary
+from quorumbook.chaos.real.leftovers import remove_leftovers
+from quorumbook.chaos.real.losses import LOSSES
+from quorumbook.chaos.real.verdict import judge_round
+from quorumbook.chaos.report.run_report import RunReport, from_json
+from tests.support.chaos.processes import await_true
+from tests.support.paths import ROOT
+
+RATE = "400"
+WRONG_CLOCK = ROOT / "chaos" / "real" / "wrong_clock"
+
+
+def words(*more: str) -> list[str]:
+    """Return the command of a run."""
+    return [sys.executable, "-m", "quorumbook.chaos", "real", "--nodes", "3", "--rate", RATE, *more]
+
+
+def play(json_file: Path, *more: str) -> tuple[subprocess.CompletedProcess[str], RunReport]:
+    """Play a short run to its end."""
+    done = subprocess.run(
+        words("--minutes", "0.1", "--seed", "5", "--json", str(json_file), *more),
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+    assert json_file.exists(), done.stdout + done.stderr
+    return done, from_json(json_file.read_bytes())
+
+
+@contextmanager
+def running() -> Iterator["subprocess.Popen[bytes]"]:
+    """Start a long run and come back once its clients trade; it is killed in the end."""
+    process = subprocess.Popen(
+        words("--minutes", "5"),
+        stdout=subprocess.DEVNULL,
+        stderr=subprocess.DEVNULL,
+        start_new_session=True,
+    )
+    try:
+        assert await_true(
+            lambda: any(
+                any(home.glob("round-1/recordings/*.told")) for home in owned_folders(process.pid)
+            )
+        )
+        yield process
+    finally:
+        process.kill()
+        process.wait()
+
+
+def remains_of(owner: int) -> list[str]:
+    """Return what is there of a run: processes, folders, namespaces and mounts."""
+    mark = f"quorumbook-chaos-{owner}-"
+    listing = ["ps", "-ww", "-eo", "args"]
+    said = subprocess.run(listing, capture_output=True, text=True, check=True).stdout
+    lines = [*said.splitlines(), *Path("/proc/self/mounts").read_text().splitlines()]
+    return [
+        *(line for line in lines if mark in line),
+        *map(str, owned_folders(owner)),
+        *map(str, Path("/run/netns").glob(f"{mark}*")),
+    ]
+
+
+@pytest.fixture(scope="module")
+def kept(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[RunReport, int, Path]]:
+    """Return the report, the exit code and the kept round of a run without root."""
+    folder = tmp_path_factory.mktemp("kept")
+    faults = "kill-leader,restart,pause-follower,client-killed,journal-flip,half-open-logins"
+    done, report = play(
+        folder / "report.json", "--rootless", "--faults", faults, "--keep", str(folder / "rounds")
+    )
+    yield report, done.returncode, folder / "rounds" / "round-1"
+    shutil.rmtree(folder)
+
+
+def test_a_run_without_root_holds(kept: tuple[RunReport, int, Path]) -> None:
+    """It ends with 0, has broken something, lost nothing, and says what it left out and why."""
+    report, code, _ = kept
+
+    assert (report.violations, code) == ([], 0)
+    assert report.faults
+    assert report.operations.acknowledged > 0
+    assert report.operations.lost == report.operations.duplicated == 0
+    assert report.checks[LOSSES] >= report.operations.acknowledged
+    assert report.checks[ANSWERED] > 0
+    assert report.left_out["partition-minority"]
+    assert "kill-follower" not in report.left_out
+
+
+def test_an_acknowledgement_that_is_not_in_the_log_is_found(
+    kept: tuple[RunReport, int, Path], tmp_path: Path
+) -> None:
+    """One told command too many in a recording, and the verdict is a violation."""
+    recorded = tmp_path / "recordings"
+    shutil.copytree(kept[2] / "recordings", recorded)
+    told = max(recorded.glob("*.told"), key=lambda file: file.stat().st_size)
+    content = bytearray(told.read_bytes())
+    content[32 + 32] ^= 1  # The first reply's result, behind the head of its record.
+    told.write_bytes(content)
+    diary = Diary("again", 1)
+
+    judgement = judge_round(sorted((kept[2] / "cluster").glob("node-*")), recorded, tmp_path, diary)
+
+    assert judgement.operations.altered > 0
+    assert diary.violations
+
+
+def test_an_answer_that_the_log_does_not_give_is_found(
+    kept: tuple[RunReport, int, Path], tmp_path: Path
+) -> None:
+    """One bit of what one linearizable query was answered, and the verdict is a violation."""
+    recorded = tmp_path / "recordings"
+    shutil.copytree(kept[2] / "recordings", recorded)
+    told = next(file for file in sorted(recorded.glob("*.read")) if file.stat().st_size)
+    content = told.read_bytes()
+    answered = int.from_bytes(content[8:16], "little")
+    assert answered, "the first query had no answer"
+    size = sum(int.from_bytes(content[at : at + 8], "little") for at in (24, 32))
+    told.write_bytes(content[: 40 + size - 1] + bytes([content[40 + size - 1] ^ 1]))
+    diary = Diary("again", 1)
+
+    judge_round(sorted((kept[2] / "cluster").glob("node-*")), recorded, tmp_path, diary)
+
+    assert {violation.invariant for violation in diary.violations} == {ANSWERED}
+
+
+def test_a_loss_that_is_nowhere_recorded_is_found(
+    kept: tuple[RunReport, int, Path], tmp_path: Path
+) -> None:
+    """What the clients counted as lost must be told by name."""
+    diary = Diary("again", 1)
+    folders = sorted((kept[2] / "cluster").glob("node-*"))
+
+    judge_round(folders, kept[2] / "recordings", tmp_path, diary, lost=1_000_000)
+
+    assert [violation.invariant for violation in diary.violations] == [LOSSES]
+
+
+def test_rounds_of_several_runs_are_kept_side_by_side(tmp_path: Path) -> None:
+    """The second run has a round 1, too, and must not put it into that of the first."""
+    kept = []
+    for _ in range(3):
+        kept.append(new_folder(tmp_path, "round-1"))
+        kept[-1].mkdir()
+
+    assert [folder.name for folder in kept] == ["round-1", "round-1-2", "round-1-3"]
+
+
+def test_a_run_in_namespaces_holds(tmp_path: Path) -> None:
+    """Links, disks and system calls are broken, and nothing is lost."""
+    lacking = Abilities().lack((NETWORK, VOLUMES))
+    if lacking:
+        pytest.skip(f"no namespaces or disks: {lacking}")
+    done, report = play(tmp_path / "report.json", "--faults", "leader-isolated,loss,power-cut")
+
+    assert (report.violations, done.returncode) == ([], 0)
+    assert report.faults
+    assert report.operations.lost == 0
+
+
+@pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM])
+def test_nothing_is_left_of_an_interrupted_run(number: signal.Signals) -> None:
+    """It ends by itself, with the signal's code, and everything that it made is gone."""
+    with running() as process:
+        assert remains_of(process.pid)
+        process.send_signal(number)
+        assert process.wait(60) == 128 + number
+        assert remains_of(process.pid) == []
+
+
+def test_the_next_run_removes_what_a_killed_one_left() -> None:
+    """Processes, folders, namespaces and mounts of a run that was killed are removed."""
+    with running() as process:
+        process.kill()
+        process.wait()
+        assert remains_of(process.pid)
+        removed = remove_leftovers()
+
+        assert any(str(process.pid) in what.name for what in removed)
+        assert await_true(lambda: remains_of(process.pid) == [])
+
+
+def test_an_unknown_fault_is_named() -> None:
+    """It is a usage error that says where to look."""
+    done = subprocess.run(
+        words("--faults", "gremlins"), capture_output=True, text=True, check=False
+    )
+
+    assert done.returncode == 2
+    assert "--list-faults" in done.stderr
+
+
+def test_a_wrong_clock_is_wrong_by_what_its_file_says(tmp_path: Path) -> None:
+    """A process on that path has another wall clock, anew each time, and a true monotonic one."""
+    said = tmp_path / "clock"
+    said.write_text("+7200\n")
+    script = (
+        "import time; print(time.time_ns(), time.monotonic_ns(), flush=True); "
+        f"open({str(said)!r}, 'w').write('-7200'); print(time.time_ns())"
+    )
+    before = time.time_ns(), time.monotonic_ns()
+    printed = subprocess.run(
+        [sys.executable, "-c", script],
+        capture_output=True,
+        text=True,
+        check=True,
+        env={**os.environ, "PYTHONPATH": str(WRONG_CLOCK), "QUORUMBOOK_CHAOS_CLOCK": str(said)},
+    ).stdout.split()
+    after = time.time_ns(), time.monotonic_ns()
+    first, monotonic, second = (int(number) for number in printed)
+
+    assert before[0] <= first - 7_200_000_000_000 <= after[0]
+    assert before[0] <= second + 7_200_000_000_000 <= after[0]
+    assert before[1] <= monotonic <= after[1]

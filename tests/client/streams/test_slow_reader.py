@@ -1,0 +1,156 @@
+"""A client that does not keep up: cut by the node, and gapless all the same."""
+
+import asyncio
+import os
+import socket
+import struct
+from collections.abc import AsyncIterator
+from unittest.mock import patch
+
+import pytest
+
+from quorumbook.client import Client, ClientTiming
+from quorumbook.client.streams import subscription
+from quorumbook.client.streams.market_data import BookFeed, BookRenewed
+from quorumbook.node.domain.events import EVENT_STREAM_SEQUENCE
+from quorumbook.node.gateway.gateway_limits import GatewayLimits
+from quorumbook.node.protocol.command_frames import CommandFrames
+from quorumbook.node.protocol.refusals import Refusal
+from tests.support.node.gateway_node import (
+    BUY_YES,
+    place,
+    replies,
+    set_up_market,
+    wait_until,
+    with_single_node,
+)
+from tests.support.node.raw_client import RawClient
+from tests.support.node.single_node import TRADERS, SingleNode
+
+
+@with_single_node(limits=GatewayLimits(output_bytes=65_536, linger_ms=100))
+async def test_a_slow_reader_is_cut_and_resumes_without_a_gap(node: SingleNode) -> None:
+    """The events that it missed while it was put out come first when it is back."""
+    await set_up_market(node)
+    trader = await RawClient.connect_trader(node.port, TRADERS[0], window=8_192)
+    patient = ClientTiming(silence=30.0)  # It is to be cut, not to leave.
+    async with Client([("127.0.0.1", node.port)], TRADERS[1], timing=patient) as client:
+        market = await client.market_data.market(1)
+        transport = stop_reading(node, client)
+        sequence, first = 1, market.last_sequence + 1
+        while not node.gateway.counters.refusals[Refusal.READER_TOO_SLOW]:
+            frames = CommandFrames(sequence)
+            for _ in range(500):
+                place(frames, 1, BUY_YES, 4_000, 1)
+            sequence = frames.next_sequence
+            trader.send(frames.take())
+            await replies(trader, 500)
+        transport.resume_reading()
+        newest = node.gateway._view.stream_sequence(2, 1)
+        assert newest is not None
+
+        expected = first
+        while expected <= newest:
+            for event in iterate_frames(await market.batch()):
+                assert struct.unpack_from("<q", event, EVENT_STREAM_SEQUENCE) == (expected,)
+                expected += 1
+
+
+@pytest.mark.parametrize("resumed", [False, True])
+def test_a_slow_reader_of_depth_skips_and_is_not_cut(*, resumed: bool) -> None:
+    """When it reads again it gets the book as it is, and goes on; also behind a reconnection."""
+
+    @with_single_node(limits=GatewayLimits(output_bytes=65_536, linger_ms=100))
+    async def body(node: SingleNode) -> None:
+        await set_up_market(node)
+        trader = await RawClient.connect_trader(node.port, TRADERS[0], window=8_192)
+        patient = ClientTiming(silence=30.0)
+        async with Client([("127.0.0.1", node.port)], TRADERS[1], timing=patient) as client:
+            feed = await client.market_data.book(1)
+            if resumed:
+                client._reader.restart()
+                await wait_until(lambda: feed.freshness.is_connected)
+            transport = stop_reading(node, client)
+            frames = CommandFrames(1)
+            for turn in range(10):
+                for number in range(500):
+                    place(frames, 1, BUY_YES, 1 + (turn + number) % 4_000, 1)
+                trader.send(frames.take())
+                await replies(trader, 500)
+            transport.resume_reading()
+            kinds = set()
+            async for update in feed.updates():
+                kinds.add(type(update))
+                if feed.book.sequence == node.gateway._view.stream_sequence(2, 1):
+                    break
+            assert BookRenewed in kinds
+            depth = await client.queries.depth(1)
+            assert feed.book.bids == {level.price: level.lots for level in depth.bids}
+            place(frames, 1, BUY_YES, 4_500, 7)
+            trader.send(frames.take())
+            await anext(feed.updates())
+            assert feed.book.bids[4_500] == 7
+            assert client._reader.reconnections == resumed
+        assert not node.gateway.counters.refusals[Refusal.READER_TOO_SLOW]
+
+    body()
+
+
+@with_single_node()
+async def test_a_program_that_is_slow_for_its_book_gets_the_whole_again(node: SingleNode) -> None:
+    """Its client reads all the same, and neither gathers events without end nor gives up."""
+    await set_up_market(node)
+    trader = await RawClient.connect_trader(node.port, TRADERS[0], window=8_192)
+    frames = CommandFrames(1)
+    async with Client([("127.0.0.1", node.port)], TRADERS[1]) as client:
+        feed = await client.market_data.book(1)
+        with patch.object(subscription, "BOOK_BYTES_MOST", 4_096):
+            for _ in range(3):
+                for number in range(500):
+                    place(frames, 1, BUY_YES, 1 + number, 1)
+                trader.send(frames.take())
+                await replies(trader, 500)
+            newest = node.gateway._view.stream_sequence(2, 1)
+            assert newest is not None
+            await wait_until(lambda: feed._subscription.last_sequence == newest)
+        kinds = {type(update) async for update in until(feed, newest)}
+        assert BookRenewed in kinds
+        assert feed.book.bids == dict.fromkeys(range(1, 501), 3)
+        assert client._reader.reconnections == 0
+
+
+async def until(feed: BookFeed, sequence: int) -> AsyncIterator[object]:
+    """Yield updates until the book has got to a sequence."""
+    async for update in feed.updates():
+        yield update
+        if feed.book.sequence >= sequence:
+            return
+
+
+def stop_reading(node: SingleNode, client: Client) -> asyncio.Transport:
+    """Have a client read no more of its feeds; return what resumes that."""
+    connection = client._reader._connection
+    assert connection is not None
+    assert connection._transport is not None
+    narrow(connection._transport, socket.SO_RCVBUF)
+    for served in node.gateway._services.register.connections:
+        assert served._transport is not None
+        narrow(served._transport, socket.SO_SNDBUF)
+    connection._transport.pause_reading()
+    return connection._transport
+
+
+def narrow(transport: asyncio.BaseTransport, option: int) -> None:
+    """Have the system hold little for a client that does not read, so that the node soon must."""
+    with socket.socket(fileno=os.dup(transport.get_extra_info("socket").fileno())) as held:
+        held.setsockopt(socket.SOL_SOCKET, option, 4_096)
+
+
+def iterate_frames(frames: bytes) -> list[bytes]:
+    """Cut whole frames apart."""
+    found, at = [], 0
+    while at < len(frames):
+        end = at + int.from_bytes(frames[at : at + 4], "little")
+        found.append(frames[at:end])
+        at = end
+    return found

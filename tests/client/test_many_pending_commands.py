@@ -1,0 +1,82 @@
+"""What the client does for a command does not grow with how many wait beside it."""
+
+import asyncio
+import sys
+from collections.abc import Awaitable, Callable
+from pathlib import Path
+from types import FrameType
+
+from quorumbook import client
+from quorumbook.client import Client, NewOrder, Reply
+from quorumbook.client.transport.resend import ResendQueue
+from quorumbook.node.domain.terms import Intent
+from quorumbook.node.protocol.command_frames import CommandFrames
+from tests.client.test_client import client_of, with_nodes
+from tests.support.node.single_node import TRADERS, SingleNode
+
+SDK = str(Path(client.__file__).parent)
+WINDOWS = 2
+"""As many commands as fit into so many windows, and then four times as many."""
+
+
+async def calls_during(work: Awaitable[object]) -> int:
+    """Return how many functions of the SDK are called until `work` is done."""
+    calls = 0
+
+    def count(frame: FrameType, event: str, _: object) -> None:
+        nonlocal calls
+        calls += event == "call" and frame.f_code.co_filename.startswith(SDK)
+
+    sys.setprofile(count)
+    try:
+        await work
+    finally:
+        sys.setprofile(None)
+    return calls
+
+
+async def place_in_a_batch(trader: Client, count: int) -> None:
+    """Place orders with one call, and take them out with another."""
+    order = NewOrder(market=1, intent=Intent.BUY_YES, price=4_000, lots=1)
+    placed = await trader.orders.place_many([order] * count)
+    ids = [one.result for one in placed if isinstance(one, Reply)]
+    assert len(ids) == count
+    assert all(isinstance(one, Reply) for one in await trader.orders.cancel_many(ids))
+
+
+async def place_one_by_one(trader: Client, count: int) -> None:
+    """Place orders with a call each, all at the same time."""
+    orders = (trader.orders.place(1, Intent.BUY_YES, 4_000, 1) for _ in range(count))
+    placed = await asyncio.gather(*orders)
+    assert [one.result for one in placed] == sorted(one.result for one in placed)
+    await trader.orders.cancel_all()
+
+
+@with_nodes
+async def test_each_order_costs_the_same(nodes: list[SingleNode]) -> None:
+    """In a batch or side by side, and whatever waits for room in the window."""
+    place: Callable[[Client, int], Awaitable[None]]
+    async with client_of(nodes, TRADERS[0]) as trader:
+        few = WINDOWS * trader.session.room
+        for place in (place_in_a_batch, place_one_by_one):
+            some = await calls_during(place(trader, few))
+            many = await calls_during(place(trader, 4 * few))
+            assert many < 5 * some
+
+
+def test_a_step_of_the_queue_looks_at_what_it_sends() -> None:
+    """Not at what waits behind the window, be it one piece or many."""
+    for pieces in (1, 64):
+        queue = ResendQueue(4)
+        frames = CommandFrames(1)
+        for _ in range(pieces):
+            for number in range(64 // pieces):
+                frames.cancel(1, 1, number, 0)
+            queue.add(frames.take(), 64 // pieces)
+        sent = queue.sendable()
+        while queue.sent < queue.next_sequence:
+            queue.skip(queue.base)
+            sent += queue.sendable()
+            assert len(queue._on_their_way) <= queue.window
+        queue.rewind()
+        assert queue.sendable() == sent[-len(sent) // 64 * 4 :]

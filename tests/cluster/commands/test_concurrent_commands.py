@@ -1,0 +1,167 @@
+"""Two commands for one folder at the same time, and starts that fail."""
+
+import json
+import os
+import signal
+import socket
+import subprocess
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from quorumbook.cluster.load.demonstration import free_base_port
+from quorumbook.cluster.local.deployment import (
+    Plan,
+    create_deployment,
+    holds_cluster,
+    open_deployment,
+    open_to_stop,
+)
+from quorumbook.cluster.local.processes import stop_all
+from quorumbook.config import Endpoint
+from tests.support.terminal import SETTLE_SECONDS, running_cluster, settle
+
+_PROGRAM = (
+    "import signal; signal.signal(signal.SIGINT, signal.default_int_handler);"
+    "from quorumbook.cluster.app import main; main()"
+)
+
+
+def begin(*words: str) -> "subprocess.Popen[str]":
+    """Start a command as a shell does, and do not wait for it."""
+    return subprocess.Popen(
+        [sys.executable, "-c", _PROGRAM, *words],
+        stdout=subprocess.PIPE,
+        stderr=subprocess.PIPE,
+        text=True,
+    )
+
+
+@pytest.fixture
+def data(tmp_path: Path) -> Iterator[Path]:
+    """Return a folder for a new cluster, which ends with the test."""
+    yield tmp_path / "new" / "cluster"
+    if holds_cluster(tmp_path / "new" / "cluster"):
+        stop_all(open_to_stop(tmp_path / "new" / "cluster"))
+
+
+def test_of_two_starts_one_makes_the_cluster_and_the_other_finds_it(data: Path) -> None:
+    """Both end well: with one authority, one operator's key and nodes that know each other."""
+    words = ("up", "--detach", "--json", "--data", str(data), "--base-port", str(free_base_port()))
+    both = [begin(*words), begin(*words)]
+    said = [one.communicate() for one in both]
+    answers = [json.loads(out) for out, _ in said]
+
+    assert [one.returncode for one in both] == [0, 0], said
+    assert sorted(answer["started"] for answer in answers) == [[], [1, 2, 3]]
+    assert answers[0]["nodes"] == answers[1]["nodes"]
+    assert sum("is changing" in errors for _, errors in said) == 1
+    deployment = open_deployment(data)
+    believed = {
+        (deployment.folder(number) / "tls" / "authorities.pem").read_bytes() for number in (1, 2, 3)
+    }
+    assert len(believed) == 1
+
+
+def test_a_cluster_starts_without_a_node_that_cannot(tmp_path: Path) -> None:
+    """After a night in which one disk was damaged, the others trade; a majority must start."""
+    with running_cluster(tmp_path / "cluster") as qb:
+        qb("account", "create", "alice", "--deposit", "10")
+        qb("down")
+        (qb.deployment.folder(3) / "genesis.bin").write_bytes(b"damaged")
+        last_line = qb("up", "--detach")
+        found = qb("account", "show", "alice")
+        again = qb("up", "--detach")
+        qb("node", "stop", "2")
+        (qb.deployment.folder(2) / "genesis.bin").write_bytes(b"damaged")
+        refused = qb("up", "--detach", code=1)
+        runs = [qb.deployment.running(number) is not None for number in (1, 2, 3)]
+
+    assert last_line["started"] == [1, 2]
+    assert found["cash_free"] == 10_000_000
+    assert again["started"] == []
+    assert "node 2 ended with code" in refused or "node 3 ended with code" in refused
+    assert runs == [True, False, False]
+
+
+def test_a_first_start_that_fails_leaves_nothing(tmp_path: Path, data: Path) -> None:
+    """The next attempt may choose other ports. The message names who has the address."""
+    base = free_base_port()
+    with socket.create_server(("127.0.0.1", base + 21)):
+        refused = begin("up", "--detach", "--data", str(data), "--base-port", str(base))
+        _, errors = refused.communicate()
+
+    assert refused.returncode == 1
+    end = Endpoint("127.0.0.1", base + 21)
+    assert f"its address for peers, {end}, is in use by process {os.getpid()}" in errors
+    assert list(tmp_path.iterdir()) == []
+
+
+@pytest.mark.parametrize("kind", [signal.SIGINT, signal.SIGTERM])
+def test_a_first_start_that_is_interrupted_leaves_nothing(
+    tmp_path: Path, data: Path, kind: signal.Signals
+) -> None:
+    """Whoever presses Ctrl-C gets neither half a cluster nor nodes that go on."""
+    starting = begin("up", "--data", str(data), "--base-port", str(free_base_port()))
+    settle((data / "node-1" / "log" / "stderr.log").exists)
+    starting.send_signal(kind)
+    _, errors = starting.communicate(timeout=SETTLE_SECONDS)
+
+    assert starting.returncode == 1
+    assert "Traceback" not in errors
+    assert list(tmp_path.iterdir()) == []
+
+
+def test_two_starts_of_a_stopped_cluster_and_the_end_of_one(data: Path) -> None:
+    """The second finds the nodes running. A supervisor ends the first by SIGTERM: no failure."""
+    create_deployment(data, Plan(3, free_base_port(), "dev"))
+    both = [begin("up", "--data", str(data)) for _ in range(2)]
+    for one in both:
+        assert one.stdout is not None
+        while "leads in term" not in one.stdout.readline():
+            assert one.poll() is None
+    running = [open_deployment(data).running(number) for number in (1, 2, 3)]
+    for one in both:
+        one.terminate()
+    said = [one.communicate(timeout=SETTLE_SECONDS) for one in both]
+
+    assert None not in running
+    assert [one.returncode for one in both] == [0, 0], said
+    assert [open_deployment(data).running(number) for number in (1, 2, 3)] == [None] * 3
+
+
+def test_two_starts_of_one_node(data: Path) -> None:
+    """The second waits, and says that the node runs: its process was never in danger."""
+    create_deployment(data, Plan(3, free_base_port(), "dev"))
+    both = [begin("node", "start", "2", "--data", str(data)) for _ in range(2)]
+    said = [one.communicate() for one in both]
+
+    assert sorted(one.returncode for one in both) == [0, 1], said
+    assert sum("node 2 runs already, as process" in errors for _, errors in said) == 1
+    assert open_deployment(data).running(2) is not None
+
+
+def test_a_cluster_starts_without_a_node_that_lost_its_settings(data: Path) -> None:
+    """The file is named; a majority is enough. `down` and `node stop` need no settings at all."""
+    deployment = create_deployment(data, Plan(3, free_base_port(), "dev"))
+    deployment.config_file(1).write_text("number = = 1")
+    up = begin("up", "--detach", "--json", "--data", str(data))
+    out, errors = up.communicate()
+    paused = begin("pause", "cancel-only", "--data", str(data))
+    _, refused = paused.communicate()
+    for number in (2, 3):
+        deployment.config_file(number).write_text("number = = 1")
+    stop = begin("node", "stop", "2", "--data", str(data))
+    _, why = stop.communicate()
+    down = begin("down", "--json", "--data", str(data))
+    stopped, _ = down.communicate()
+
+    assert up.returncode == 0, errors
+    assert json.loads(out)["started"] == [2, 3]
+    assert "node-1/node.toml: is not TOML" in errors
+    assert paused.returncode == 0, refused
+    assert stop.returncode == 0, why
+    assert "node-2/node.toml: is not TOML" in why
+    assert json.loads(stopped) == {"stopped": [3]}

@@ -1,0 +1,75 @@
+"""`quorumbook node`: what an operator is told before and after a node stops or starts."""
+
+import os
+import pty
+import shutil
+import subprocess
+import sys
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+
+from quorumbook.cluster.local.deployment import Plan, create_deployment
+from quorumbook.cluster.local.processes import start_node
+from quorumbook.cluster.local.status import poll_status
+from quorumbook.cluster.output.failure import DeploymentError
+from tests.support.terminal import Terminal, settle
+
+
+def test_the_last_majority_is_not_stopped_by_mistake(
+    make_cluster: Callable[[str], Terminal],
+) -> None:
+    """In a terminal the command asks first; in a script it warns and does what it was told."""
+    qb = make_cluster("cluster")
+    harmless = qb("node", "stop", "1")
+    settle(lambda: bool(qb("status")["leader"]))
+    words = [
+        sys.executable,
+        "-m",
+        "quorumbook.cluster",
+        "node",
+        "stop",
+        "2",
+        "--data",
+        str(qb.data),
+    ]
+    ours, theirs = pty.openpty()
+    with subprocess.Popen(words, stdin=theirs, stdout=theirs, stderr=theirs) as asking:
+        os.close(theirs)
+        os.write(ours, b"n\n")
+        refused = asking.wait()
+        asked = os.read(ours, 4_096).decode()
+    os.close(ours)
+    running = [one for one, status in poll_status(qb.deployment).items() if status is not None]
+    scripted = subprocess.run(
+        words, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False
+    )
+
+    assert harmless["signal"] == "SIGTERM"
+    assert refused == 1
+    assert "no majority" in " ".join(asked.split())
+    assert running == [2, 3]
+    assert scripted.returncode == 0
+    assert "warning: without node 2, 1 of 3 nodes run: no majority" in scripted.stderr
+
+
+def test_a_restored_folder_needs_files_and_no_recovery(tmp_path: Path) -> None:
+    """`--recover` would set aside what the backup has brought back."""
+    made = create_deployment(tmp_path / "cluster", Plan(3, 7_400, "dev"))
+    folder = made.folder(3)
+    for name in ("node.toml", "cluster.key"):
+        (folder / name).unlink()
+    shutil.rmtree(folder / "tls")
+    with pytest.raises(DeploymentError) as lost:
+        start_node(made, 3)
+    (folder / "state.lmdb").touch()
+    with pytest.raises(DeploymentError) as restored:
+        start_node(made, 3)
+
+    for refusal in (lost, restored):
+        assert "copy cluster.key, node.toml from another node's folder" in str(refusal.value)
+        assert "set number = 3" in str(refusal.value)
+        assert "`quorumbook keys issue-certificates` creates its tls" in str(refusal.value)
+    assert str(lost.value).endswith("then `quorumbook node start 3 --recover`")
+    assert str(restored.value).endswith("then `quorumbook node start 3`")

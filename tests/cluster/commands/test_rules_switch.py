@@ -1,0 +1,66 @@
+"""An operator switches a running cluster to newer trading rules."""
+
+import asyncio
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+
+from quorumbook.client import Client, ClientError
+from quorumbook.cluster.load.demonstration import free_base_port
+from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.rules_build import RELEASED_RULES
+from tests.released import comparison
+from tests.released.installed import Installed, replayed, unpack
+from tests.released.release import RELEASES, Release
+from tests.support.terminal import Terminal
+
+
+def test_a_cluster_switches_once_every_node_supports_the_rules(
+    make_cluster: Callable[..., Terminal],
+) -> None:
+    """Both the command and the leader refuse while a node is missing; then all nodes agree."""
+    qb = make_cluster("cluster", rules=1)
+    assert qb("config", "rules")["rules"] == 1
+    qb("node", "stop", "3")
+    missing = qb("config", "rules", str(NEWEST_RULES), code=1)
+
+    async def ask_the_leader() -> None:
+        async with Client.local(qb.data) as client:
+            await client.admin.set_rules(NEWEST_RULES)
+
+    with pytest.raises(ClientError, match="RULES_UNSUPPORTED"):
+        asyncio.run(ask_the_leader())
+    qb("node", "start", "3")
+    assert qb("config", "rules", str(NEWEST_RULES))["rules"] == NEWEST_RULES
+    again = qb("config", "rules", str(NEWEST_RULES), code=1)
+    qb("account", "create", "alice", "--deposit", "100")
+    qb("down")
+    qb("up", "--detach")
+
+    assert "node 3" in missing
+    assert "apply already" in again
+    assert qb("config", "rules") == {"rules": NEWEST_RULES, "newest": dict.fromkeys("123", 2)}
+    assert qb("account", "show", "alice")["cash_free"] == 100_000_000
+    assert qb("verify")["ok"]
+
+
+def test_a_new_cluster_starts_with_the_newest_rules(tmp_path: Path) -> None:
+    """They must be released: somebody's log will have them."""
+    qb = Terminal(tmp_path / "new")
+    try:
+        qb("up", "--detach", "--base-port", str(free_base_port()))
+        assert qb("config", "rules")["rules"] == NEWEST_RULES == RELEASED_RULES
+    finally:
+        qb("down")
+
+
+def test_rules_2_do_not_change(tmp_path: Path) -> None:
+    """Logs from the day on which new clusters got these rules replay to the same digests.
+
+    The files of the next release will have such logs, too, and can replace these.
+    """
+    files, installed = Release(RELEASES / "rules-2"), Installed(tmp_path / "installed")
+    unpack(files.archive("histories"), tmp_path / "histories")
+    for name, nodes in files.read("expected")["histories"].items():
+        assert not list(comparison.state(nodes, replayed(installed, tmp_path / "histories" / name)))

@@ -1,0 +1,151 @@
+"""What is set at the command line: by name or number, and nothing but what was named."""
+
+from collections.abc import Callable
+
+from tests.support.terminal import Terminal
+
+LATE = "2100-01-01T00:00:00Z"
+LATE_NS = 4_102_444_800 * 10**9
+SECOND_NS = 10**9
+
+
+def test_a_setting_changes_what_it_names(make_cluster: Callable[[str], Terminal]) -> None:
+    """Whoever widens a band keeps the pause; 0 and `never` take one thing back."""
+    qb = make_cluster("cluster")
+    event = str(qb("event", "create", "Does it rain?", "--independent")["event"])
+    market = str(qb("market", "create", event, "Rain", "--open")["market"])
+    alone = qb("market", "guard", market, "--move", "0.1", code=2)
+    qb("market", "guard", market, "--move", "0.1", "--window", "60", "--pause", "30")
+    qb("market", "guard", market, "--band", "0.3")
+    qb("market", "grid", market, "--tick", "0.01", "--edge", "0.04", "--edge-tick", "0.001")
+    qb("market", "grid", market, "--min-shares", "5")
+    qb("market", "times", market, "--closes", LATE)
+    qb("market", "times", market, "--starts", "2099-01-01T00:00:00Z")
+    shown = qb("market", "show", market)
+    qb("market", "guard", market, "--move", "0")
+    qb("market", "grid", market, "--edge", "0")
+    qb("market", "times", market, "--starts", "never")
+    less = qb("market", "show", market)
+
+    assert "give all three" in alone
+    assert (shown["band"], shown["move"]) == (3_000, 1_000)
+    assert (shown["window_ns"], shown["pause_ns"]) == (60 * SECOND_NS, 30 * SECOND_NS)
+    assert (shown["tick"], shown["edge"], shown["edge_tick"]) == (100, 400, 10)
+    assert shown["min_lots"] == less["min_lots"] == 500
+    assert shown["closes_at_ns"] == less["closes_at_ns"] == LATE_NS
+    assert shown["starts_at_ns"] > less["starts_at_ns"] == 0
+    assert (less["band"], less["move"], less["window_ns"], less["pause_ns"]) == (3_000, 0, 0, 0)
+    assert (less["tick"], less["edge"], less["edge_tick"]) == (100, 0, 0)
+
+
+def test_accounts_and_keys_have_names_everywhere(make_cluster: Callable[[str], Terminal]) -> None:
+    """What is found by its number is found by its name, in an emergency above all."""
+    qb = make_cluster("cluster")
+    alice = qb("account", "create", "alice", "--deposit", "100")["account"]
+    event = str(qb("event", "create", "Does it rain?", "--independent")["event"])
+    market = str(qb("market", "create", event, "Rain", "--open")["market"])
+    qb("keys", "init", "oracle")
+    oracle = qb("keys", "grant", "oracle", "resolver")
+    quoted = qb("order", "quote", "alice", "--market", market, "--bid", "0.4", "10")
+    qb("risk", "stop", "account", "alice")
+    qb("risk", "stop", "key", "oracle")
+    qb("risk", "stop", "key", "alice")
+    qb("pause", "cancel-only", "--account", "alice")
+    shown = qb("risk", "show")
+    qb("risk", "lift", "account", "alice")
+    qb("risk", "lift", "key", "alice")
+    below = str(qb("account", "subaccount", "alice")["account"])
+    qb("account", "transfer", "alice", below, "10")
+    moved = qb("account", "transfer", below, "alice", "4")
+    again = qb("account", "transfer", "alice", below, "1", "--number", "2", code=1)
+    public = next(one["public_key"] for one in qb("keys", "roles") if one["name"] == "oracle")
+    qb("keys", "revoke", public)
+
+    assert oracle["role"] == "resolver"
+    assert len(quoted["orders"]) == 1
+    assert {(stop[0], stop[1]) for stop in shown["stops"]} >= {
+        ("account", alice),
+        ("key", oracle["key"]),
+    }
+    assert len(shown["stops"]) == 3
+    assert shown["pauses"] == [["account", alice, "cancel_only"]]
+    assert moved["to"] == qb("fees", "account", "alice")["fee_account"] == alice
+    assert "TRANSFER_ALREADY_DONE" in again
+    assert "the last transfer number" in again
+    assert (moved["number"], qb("account", "show", below)["last_transfer"]) == (2, 2)
+    assert qb("account", "show", "alice")["family"] == [alice, int(below)]
+    assert "KEY_REVOKED" in qb("keys", "revoke", "oracle", code=1)
+    assert "leave SUBJECT out" in qb("risk", "stop", "venue", "7", code=2)
+
+
+def test_limits_and_budgets_change_where_told(make_cluster: Callable[[str], Terminal]) -> None:
+    """A new rate leaves an agent's budget alone; what is set can be read back."""
+    qb = make_cluster("cluster")
+    qb("account", "create", "alice", "--deposit", "100")
+    qb("keys", "init", "robot")
+    none = qb("risk", "bounds", "account", "alice")
+    qb("risk", "bounds", "account", "alice", "--position", "500", "--open-orders", "20")
+    qb("risk", "bounds", "account", "alice", "--open-orders", "0", "--reduce-only")
+    bounded = qb("risk", "bounds", "account", "alice")
+    agent = ("risk", "agent", "alice", "robot")
+    qb(*agent, "--order-value", "1", "--spend", "5", "--event", "3", "--expires", LATE)
+    qb(*agent, "--rate", "5")
+    (known,) = qb("risk", "agents", "alice")
+    qb("risk", "revoke", "alice", known["public_key"])
+    (ended,) = qb("risk", "agents", "alice")
+    below = str(qb("account", "subaccount", "alice")["account"])
+    qb("keys", "init", "helper")
+    qb("risk", "agent", below, "helper")
+    qb("risk", "stop", "key", "helper", "--by", "alice", "--of", below)
+    (helper,) = qb("risk", "agents", below)
+    (stop,) = qb("risk", "show")["stops"]
+
+    assert stop[:2] == ["key", helper["key"]]
+    assert (none["position_lots"], none["open_orders"], none["reduce_only"]) == (0, 0, False)
+    assert (bounded["position_lots"], bounded["open_orders"]) == (50_000, 0)
+    assert bounded["reduce_only"]
+    assert [one["subject"] for one in qb("risk", "show")["bounds"]] == [bounded["subject"]]
+    assert (known["order_value"], known["spend"], known["rate"]) == (1_000_000, 5_000_000, 5)
+    assert (known["events"], known["ends"], known["state"]) == ([3], LATE, "active")
+    assert ended["state"] == "revoked"
+
+
+def test_who_pays_sees_what_waits(make_cluster: Callable[[str], Terminal]) -> None:
+    """An operator finds the number that an answer needs; an owner what became of its money."""
+    qb = make_cluster("cluster")
+    alice = qb("account", "create", "alice", "--deposit", "100")["account"]
+    asked = qb("account", "withdraw", "alice", "40")["withdrawal"]
+    waiting = qb("account", "withdrawals")
+    own = qb("account", "show", "alice")
+    qb("account", "answer-withdrawal", str(waiting[0]["number"]), "--paid")
+
+    assert waiting == [{"number": asked, "account": alice, "amount": 40_000_000}]
+    assert own["withdrawals"] == waiting
+    assert qb("account", "withdrawals", "alice") == []
+
+
+def test_who_is_on_call_sees_when_a_market_goes_on(make_cluster: Callable[[str], Terminal]) -> None:
+    """A halt by guards ends by itself; and an order says whether anything of it rests."""
+    qb = make_cluster("cluster")
+    for name in ("alice", "bob"):
+        qb("account", "create", name, "--deposit", "100")
+    event = str(qb("event", "create", "Does it rain?", "--independent")["event"])
+    market = str(qb("market", "create", event, "Rain", "--open")["market"])
+
+    def buy(name: str, outcome: str, price: str) -> int:
+        what = ("--market", market, "--buy", outcome, "--price", price, "--shares", "2")
+        return int(qb("order", "place", name, *what)["resting_lots"])
+
+    assert (buy("alice", "yes", "0.5"), buy("bob", "no", "0.5")) == (200, 0)
+    qb("market", "guard", market, "--move", "0.1", "--window", "3600", "--pause", "3600")
+    assert (buy("alice", "yes", "0.2"), buy("bob", "no", "0.8")) == (200, 0)
+    halted = qb("market", "show", market)
+    qb("market", "halt", market)
+    qb("market", "call", market, "--at", LATE)
+    waits = qb("market", "show", market)
+    qb("market", "call", market, "--off")
+
+    assert (halted["state"], waits["state"]) == ("halted", "halted")
+    assert halted["reopens_at_ns"] > 0 == halted["calls_at_ns"]
+    assert (waits["reopens_at_ns"], waits["calls_at_ns"]) == (0, LATE_NS)
+    assert qb("market", "show", market)["calls_at_ns"] == 0

@@ -1,0 +1,173 @@
+"""Past months can be on other PostgreSQL servers: two real ones here."""
+
+from collections.abc import Iterator
+from itertools import count
+from pathlib import Path
+from typing import NamedTuple
+
+import pytest
+
+from quorumbook.client.history import History
+from quorumbook.client.history.database import Database, open_database
+from quorumbook.client.history.records import FillRecord, PastOrder
+from quorumbook.client.history.schema import PARTITIONED
+from quorumbook.cluster.history.other_servers import move_before
+from quorumbook.cluster.history.retention import remove_before
+from quorumbook.cluster.history.writer import HistoryWriter
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.node.domain.terms import Intent
+from tests.cluster.history.test_retention import DAY_NS, FEBRUARY_NS, answers
+from tests.support.commands import basic as c
+from tests.support.history.exchange import MAKER, ME, Exchange
+from tests.support.history.postgresql_server import PostgresqlServer
+
+_numbers = count(1)
+MARCH_NS = FEBRUARY_NS + 28 * DAY_NS
+
+
+class Servers(NamedTuple):
+    """A database that knows two servers: `near` is its own, `far` another one."""
+
+    address: str
+    near: str
+    far: str
+
+
+@pytest.fixture(scope="module")
+def other() -> Iterator[PostgresqlServer]:
+    """Return a second server."""
+    server = PostgresqlServer()
+    try:
+        server.start()
+        yield server
+    finally:
+        server.remove()
+
+
+@pytest.fixture
+def servers(postgresql: PostgresqlServer, other: PostgresqlServer) -> Servers:
+    """Return a database, with another one on each server for months of the past."""
+    number = next(_numbers)
+    address = postgresql.create_database(f"first_{number}")
+    near = postgresql.create_database(f"near_{number}")
+    far = other.create_database(f"far_{number}")
+    database = open_database(address)
+    with database.transaction() as transaction:
+        transaction.execute("CREATE EXTENSION postgres_fdw")
+        transaction.execute("CREATE EXTENSION dblink")
+        for name, server in (("near", postgresql), ("far", other)):
+            transaction.execute(
+                f"CREATE SERVER {name} FOREIGN DATA WRAPPER postgres_fdw "
+                f"OPTIONS (host '{server.folder}', dbname '{name}_{number}')"
+            )
+            transaction.execute(
+                f"CREATE USER MAPPING FOR tester SERVER {name} "
+                "OPTIONS (user 'tester', password_required 'false')"
+            )
+    database.close()
+    return Servers(address, near, far)
+
+
+def everything(history: History, moments: list[int]) -> list[object]:
+    """Return what all questions answer."""
+    found = answers(history, moments)
+    for account in (ME, MAKER):
+        found += [history.fills(account), history.fills(account, until_ns=FEBRUARY_NS, limit=5)]
+        found += [history.orders(account), history.entries(account, oldest_first=True)]
+        found += [history.disposals(account), history.positions(account, at_ns=FEBRUARY_NS)]
+    page = history.fills(ME, limit=30)
+    found += [history.fills(ME, limit=30, cursor=page.cursor), history.trades(1)]
+    found += [history.scan(FillRecord), history.scan(PastOrder)]
+    return found
+
+
+def tables(address: str) -> dict[str, int]:
+    """Return the tables of a database with the number of their rows."""
+    database = open_database(address)
+    with database.transaction(read_only=True) as transaction:
+        names = transaction.rows("SELECT tablename FROM pg_tables WHERE schemaname = 'public'")
+        found = {
+            name: transaction.rows(f"SELECT COUNT(*) FROM {name}")[0][0]  # noqa: S608
+            for (name,) in names
+        }
+    database.close()
+    return found
+
+
+def leave_behind(address: str, table: str) -> None:
+    """Do what a move does before it is killed."""
+    database = open_database(address)
+    with database.transaction() as transaction:
+        transaction.execute(f"CREATE TABLE {table} (stamp_ns BIGINT)")
+    database.close()
+
+
+def plan(database: Database, statement: str) -> str:
+    """Return how PostgreSQL would execute a query."""
+    with database.transaction(read_only=True) as transaction:
+        return "\n".join(row for (row,) in transaction.rows(f"EXPLAIN (VERBOSE) {statement}"))
+
+
+def test_past_months_can_be_on_other_servers(servers: Servers, tmp_path: Path) -> None:
+    """All answers stay as they were, recording goes on, and the months can be removed there."""
+    exchange = Exchange(tmp_path, markets=2, step_ns=DAY_NS)
+    exchange.execute(c.Place(MAKER, 1, Intent.BUY_YES, 1_000, 700, 10**6))  # It rests all the time.
+    while exchange.driver.venue.stamp_ns < MARCH_NS + 3 * DAY_NS:
+        exchange.trade(Intent.BUY_YES, 3, 0.40)
+        exchange.trade(Intent.BUY_NO, 1, 0.30, market=2)
+    history = exchange.history(servers.address)
+    last = exchange.driver.venue.log_index
+    moments = [12, 30, 50, last]
+    before = everything(history, moments)
+    database = open_database(servers.address)
+    with pytest.raises(DeploymentError, match="no server 'nowhere'"):
+        list(move_before(database, MARCH_NS, ["nowhere"]))
+    with pytest.raises(DeploymentError, match="nothing is recorded after"):
+        list(move_before(database, MARCH_NS + 31 * DAY_NS, ["near", "far"]))
+    leave_behind(servers.far, "history_trades_1970_01")
+    assert list(move_before(database, FEBRUARY_NS, ["far"])) == ["1970_01"]
+    assert list(move_before(database, MARCH_NS, ["near", "far"])) == ["1970_02"]
+    assert list(move_before(database, MARCH_NS, ["near", "far"])) == []
+    assert everything(history, moments) == before
+    assert tables(servers.far)["history_entries_1970_01"] > 10
+    near, far = tables(servers.near), tables(servers.far)
+    assert near["history_entries_1970_02"] + far["history_entries_1970_02"] > 10
+    assert sum(near.values()) > 10
+
+    exchange.trade(Intent.SELL_YES, 3, 0.50)
+    exchange.history(servers.address).close()
+    assert everything(history, moments[:-1])[: len(moments) - 1] == before[: len(moments) - 1]
+    later = [last, last + 2]
+    expected = answers(history, later)
+    remove_before(database, MARCH_NS, with_orders=True)
+    assert answers(history, later) == expected
+    assert tables(servers.near) == tables(servers.far) == {}
+    history.close()
+    database.close()
+
+
+@pytest.mark.parametrize(
+    ("table", "key"), [("history_entries", "account"), ("history_trades", "market")]
+)
+def test_a_query_with_the_key_goes_to_one_server(
+    servers: Servers, tmp_path: Path, table: str, key: str
+) -> None:
+    """The plan has one part, which runs at the server of that month and account or market."""
+    database = open_database(servers.address)
+    HistoryWriter(database)
+    with database.transaction() as transaction:  # As databases of earlier versions are.
+        for name, columns in PARTITIONED.items():
+            transaction.execute(f"ALTER TABLE {name} ADD PRIMARY KEY ({', '.join(columns)})")
+    exchange = Exchange(tmp_path, step_ns=DAY_NS)
+    while exchange.driver.venue.stamp_ns < MARCH_NS:
+        exchange.trade(Intent.BUY_YES, 3, 0.40)
+    exchange.history(servers.address).close()
+    list(move_before(database, MARCH_NS, ["near", "far"]))
+    period = f"stamp_ns >= {FEBRUARY_NS} AND stamp_ns < {MARCH_NS}"
+    every = plan(database, f"SELECT * FROM {table} WHERE {period}")  # noqa: S608
+    assert every.count("Foreign Scan") == every.count("Remote SQL") == 2
+    one = plan(database, f"SELECT * FROM {table} WHERE {key} = 1 AND {period}")  # noqa: S608
+    assert one.startswith("Foreign Scan")
+    assert one.count("Scan") == one.count("Remote SQL") == 1
+    assert f"({key} = 1)" in one
+    database.close()

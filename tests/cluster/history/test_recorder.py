@@ -1,0 +1,163 @@
+"""A recorder of a real node: each event once, whatever fails."""
+
+import asyncio
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager, suppress
+from pathlib import Path
+from random import Random
+from tempfile import TemporaryDirectory
+
+import pytest
+
+from quorumbook.client import Client
+from quorumbook.client.history.database import open_database
+from quorumbook.client.streams.reader import Reader
+from quorumbook.client.timing import ClientTiming
+from quorumbook.client.transport.connection import addresses_of
+from quorumbook.cluster.history import event_stream, following
+from quorumbook.cluster.history.recorder import Recorder
+from quorumbook.node.domain.terms import Intent
+from quorumbook.node.gateway.gateway_limits import GatewayLimits
+from quorumbook.node.protocol.command_frames import CommandFrames
+from quorumbook.node.protocol.event_routes import event_count
+from tests.cluster.history.test_writer import recorded_holdings, with_money
+from tests.support.history.venue_log import feeds_of, holdings_of
+from tests.support.node.gateway_node import place, replies, set_up_market, with_single_node
+from tests.support.node.raw_client import RawClient
+from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode
+
+BRISK = GatewayLimits(heartbeat_ms=40)
+
+
+def recorder_of(port: int, address: str | Path) -> Recorder:
+    """Return a recorder of the node at a port."""
+    places = addresses_of([("127.0.0.1", port)])
+    return Recorder(
+        str(address), lambda: Reader(places, OPERATOR, timing=ClientTiming(), random=Random(1))
+    )
+
+
+@asynccontextmanager
+async def recording(recorder: Recorder) -> AsyncIterator[Recorder]:
+    """Run a recorder."""
+    task = asyncio.create_task(recorder.run())
+    try:
+        yield recorder
+    finally:
+        task.cancel()
+        with suppress(asyncio.CancelledError):
+            await task
+
+
+async def trade(node: SingleNode, count: int) -> None:
+    """Have two accounts trade with each other."""
+    async with (
+        Client([("127.0.0.1", node.port)], TRADERS[0]) as one,
+        Client([("127.0.0.1", node.port)], TRADERS[1]) as other,
+    ):
+        for _ in range(count):
+            await one.orders.place(1, Intent.BUY_YES, 4_000, 10)
+            await other.orders.place(1, Intent.BUY_NO, 6_000, 7)
+
+
+async def recorded(node: SingleNode, recorder: Recorder) -> None:
+    """Wait until everything is in the database."""
+    while recorder.progress.recorded_index < node.venue.log_index:
+        await asyncio.sleep(0.01)
+
+
+def check(node: SingleNode, address: Path) -> None:
+    """Compare the database with the engine: balances, shares, and the number of events."""
+    database = open_database(address)
+    assert recorded_holdings(database) == with_money(holdings_of(node.venue))
+    with database.transaction(read_only=True) as transaction:
+        counts: dict[int, int] = dict(transaction.rows("SELECT feed, events FROM history_streams"))
+        logged = transaction.rows("SELECT feed, SUM(events) FROM history_log GROUP BY feed")
+        trades = transaction.row("SELECT COUNT(*), COUNT(DISTINCT fill_id) FROM history_trades")
+    events = b"".join(frames for _, frames in node.history.groups)
+    assert counts == {feed: event_count(own) for feed, own in feeds_of(events).items()}
+    assert dict(logged) == counts
+    fills = node.venue.state.treasury.fills
+    assert trades == (fills, fills)
+    database.close()
+
+
+@with_single_node(limits=BRISK)
+async def test_everything_is_recorded(node: SingleNode) -> None:
+    """What happened before the recorder began, and what happens while it runs."""
+    with TemporaryDirectory() as folder:
+        file = Path(folder) / "history.db"
+        await set_up_market(node)
+        await trade(node, 5)
+        async with recording(recorder_of(node.port, file)) as recorder:
+            await recorded(node, recorder)
+            await trade(node, 5)
+            await recorded(node, recorder)
+        check(node, file)
+
+
+@with_single_node(limits=BRISK)
+async def test_a_recorder_can_be_ended_and_started_twice_at_any_time(node: SingleNode) -> None:
+    """Events are neither lost nor recorded twice."""
+    random = Random(1)
+    with TemporaryDirectory() as folder:
+        file = Path(folder) / "history.db"
+        await set_up_market(node)
+        trading = asyncio.create_task(trade(node, 300))
+        while not trading.done():
+            async with (
+                recording(recorder_of(node.port, file)),
+                recording(recorder_of(node.port, file)),
+            ):
+                await asyncio.sleep(random.random() / 5)
+        await trading
+        async with recording(recorder_of(node.port, file)) as recorder:
+            await recorded(node, recorder)
+        check(node, file)
+
+
+@with_single_node(limits=BRISK)
+async def test_a_recorder_can_start_while_others_trade(node: SingleNode) -> None:
+    """It does not wait for a pause before it records private events."""
+    with TemporaryDirectory() as folder:
+        file = Path(folder) / "history.db"
+        await set_up_market(node)
+        trading = asyncio.create_task(trade(node, 1_000_000))
+        async with recording(recorder_of(node.port, file)) as recorder:
+            while recorder.progress.transactions == 0:
+                await asyncio.sleep(0.01)
+            database = open_database(file)
+            fills = (0,)
+            while fills == (0,):
+                assert not trading.done()
+                await asyncio.sleep(0.01)
+                with database.transaction(read_only=True) as transaction:
+                    fills = transaction.row("SELECT COUNT(*) FROM history_entries") or (0,)
+            database.close()
+            trading.cancel()
+            with suppress(asyncio.CancelledError):
+                await trading
+            await recorded(node, recorder)
+        check(node, file)
+
+
+@with_single_node(limits=BRISK)
+async def test_a_recorder_that_is_far_behind_catches_up(node: SingleNode) -> None:
+    """Without an interruption, however much waits: it reads no more than it can write."""
+    with TemporaryDirectory() as folder, pytest.MonkeyPatch.context() as patch:
+        patch.setattr(event_stream, "WAITING_MOST", 20_000)
+        patch.setattr(following, "WRITE_BYTES", 20_000)
+        patch.setattr(following, "PAUSE_SECONDS", 0.0)
+        await set_up_market(node)
+        trader = await RawClient.connect_trader(node.port, TRADERS[0])
+        frames = CommandFrames(1)
+        for _ in range(5):
+            for _ in range(1_000):
+                place(frames, 1, Intent.BUY_YES, 100, 1)
+            trader.send(frames.take())
+            await replies(trader, 1_000)
+        file = Path(folder) / "history.db"
+        async with recording(recorder_of(node.port, file)) as recorder:
+            await recorded(node, recorder)
+            assert recorder.progress.failures == {"database": 0, "exchange": 0}
+        check(node, file)

@@ -1,0 +1,105 @@
+"""Old events can be removed: what is asked about later moments stays as it was."""
+
+from pathlib import Path
+
+import pytest
+
+from quorumbook.client.history import History
+from quorumbook.client.history.database import DatabaseError, open_database
+from quorumbook.client.history.records import EntryType
+from quorumbook.cluster.history.retention import remove_before
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.node.domain.terms import Intent
+from tests.support.commands import basic as c
+from tests.support.history.exchange import MAKER, ME, Exchange
+
+DAY_NS = 86_400 * 10**9
+FEBRUARY_NS = 31 * DAY_NS
+"""Of 1970, in which the tests begin."""
+
+
+def answers(history: History, moments: list[int]) -> list[object]:
+    """Return what is asked about some log indexes."""
+    found: list[object] = []
+    for index in moments:
+        found.append(history.book(1, index))
+        for account in (ME, MAKER):
+            found += [history.positions(account, log_index=index)]
+            found += [history.balance(account, log_index=index).cash]
+    return found
+
+
+def traded_for_two_months(address: str, folder: Path) -> Exchange:
+    """Record a trade a day, and an order that rests from the first day on."""
+    exchange = Exchange(folder, step_ns=DAY_NS)
+    exchange.execute(c.Place(MAKER, 1, Intent.BUY_YES, 1_000, 700, 10**6))
+    while exchange.driver.venue.stamp_ns < FEBRUARY_NS + 9 * DAY_NS:
+        exchange.trade(Intent.BUY_NO, 1, 0.30)
+    exchange.history(address).close()
+    return exchange
+
+
+def test_orders_that_have_ended_can_go_too(address: str, tmp_path: Path) -> None:
+    """Those that are open stay, whenever they were placed."""
+    traded_for_two_months(address, tmp_path)
+    database = open_database(address)
+    remove_before(database, FEBRUARY_NS, with_orders=True)
+    with History(database) as history:
+        open_order, *later = history.orders(MAKER, oldest_first=True).items
+        assert (open_order.leaves, open_order.opened_ns < FEBRUARY_NS) == (700, True)
+        assert later
+        assert all(one.opened_ns >= FEBRUARY_NS for one in later)
+
+
+def test_months_can_be_kept_beside_the_history(address: str, tmp_path: Path) -> None:
+    """As tables, which `pg_dump` can save; SQLite has none."""
+    traded_for_two_months(address, tmp_path)
+    database = open_database(address)
+    if database.kind == "sqlite":
+        with pytest.raises(DeploymentError, match="no partitions"):
+            remove_before(database, FEBRUARY_NS, detach=True)
+    else:
+        remove_before(database, FEBRUARY_NS, detach=True)
+        with database.transaction(read_only=True) as transaction:
+            kept = transaction.row("SELECT COUNT(*) FROM history_trades_1970_01")
+            oldest = transaction.row("SELECT MIN(stamp_ns) FROM history_trades")
+        assert kept is not None
+        assert kept[0] > 5
+        assert oldest is not None
+        assert oldest[0] >= FEBRUARY_NS
+    database.close()
+
+
+def test_later_answers_stay(address: str, tmp_path: Path) -> None:
+    """Positions, cash and books after the removal are the same; earlier ones are refused."""
+    exchange = Exchange(tmp_path, step_ns=DAY_NS)
+    exchange.execute(c.Place(MAKER, 1, Intent.BUY_YES, 1_000, 700, 10**6))  # It rests all the time.
+    exchange.trade(Intent.BUY_YES, 100, 0.40)
+    while exchange.driver.venue.stamp_ns < FEBRUARY_NS - 4 * DAY_NS:
+        exchange.trade(Intent.BUY_NO, 1, 0.30)
+    for _ in range(5):
+        exchange.trade(Intent.SELL_YES, 10, 0.50)
+    history = exchange.history(address)
+    last = exchange.driver.venue.log_index
+    before = answers(history, [last - 5, last - 1, last])
+    profit = [one.profit for one in history.positions(ME)]
+    database = open_database(address)
+    with pytest.raises(DeploymentError, match="whole months"):
+        remove_before(database, FEBRUARY_NS + 1)
+    with pytest.raises(DeploymentError, match="newest event"):
+        remove_before(database, FEBRUARY_NS + 28 * DAY_NS)
+    removed = remove_before(database, FEBRUARY_NS)
+    assert 10 < removed < last - 5
+    assert answers(history, [last - 5, last - 1, last]) == before
+    with pytest.raises(DatabaseError, match="were removed"):
+        history.book(1, removed - 1)
+    with pytest.raises(DatabaseError, match="were removed"):
+        history.balance(ME, at_ns=FEBRUARY_NS - 1)
+    kinds = {one.kind for one in history.entries(ME, until_ns=FEBRUARY_NS + 1).items}
+    assert kinds == {EntryType.BROUGHT_FORWARD}
+    exchange.trade(Intent.SELL_YES, 50, 0.60)
+    exchange.history(address).close()
+    assert [one.profit for one in history.positions(ME)] == [profit[0] + 50 * 200_000]
+    assert sum(one.lots for one in history.disposals(ME)) >= 5_000
+    history.close()
+    database.close()

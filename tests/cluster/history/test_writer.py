@@ -1,0 +1,70 @@
+"""What is recorded equals what the engine says."""
+
+from random import Random
+
+import pytest
+
+from quorumbook.client.history.database import Database, open_database
+from quorumbook.cluster.history import writer as history_writer
+from quorumbook.cluster.history.writer import HistoryWriter
+from tests.support.commands import basic as c
+from tests.support.flows.strategies import Step
+from tests.support.history.venue_log import Holdings, VenueLog, feeds_of, holdings_of
+
+ENDING = (
+    Step(c.CancelAll(1, 0, 0, 0)),
+    Step(c.MarketClose(1)),
+    Step(c.MarketClose(2)),
+    Step(c.MarketClose(3)),
+    Step(c.MarketVoid(3)),
+    Step(c.MarketResolve(1, 10_000)),
+    Step(c.MarketResolve(2, 0)),
+    Step(c.Cancel(1, 1)),
+)
+
+
+def recorded_holdings(database: Database) -> dict[int, Holdings]:
+    """Return what each account has according to the tables."""
+    with database.transaction(read_only=True) as transaction:
+        found = {
+            account: Holdings(cash, {})
+            for account, cash in transaction.rows("SELECT account, cash FROM history_balances")
+        }
+        for account, market, yes, no in transaction.rows(
+            "SELECT account, market, yes, no FROM history_positions WHERE yes + no > 0"
+        ):
+            found[account].shares[market] = yes, no
+    return found
+
+
+@pytest.mark.parametrize(("seed", "known_most"), [(0, 1_000), (1, 5)])
+def test_holdings_equal_those_of_the_engine(
+    address: str, seed: int, known_most: int, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """For every account, however events are split into transactions, and after restarts.
+
+    Also if there are more accounts and positions than memory may hold.
+    """
+    monkeypatch.setattr(history_writer, "KNOWN_MOST", known_most)
+    database = open_database(address)
+    random = Random(seed)
+    writer = HistoryWriter(database)
+    waiting: dict[int, bytes] = {}
+    checks = 0
+    for index, events, venue in VenueLog(seed, 600, ENDING).replay():
+        for feed, frames in feeds_of(events).items():
+            waiting[feed] = waiting.get(feed, b"") + frames
+        if random.random() < 0.1 or index == 1:
+            writer.write(waiting, dict.fromkeys(waiting, index))
+            waiting = {}
+            assert recorded_holdings(database) == with_money(holdings_of(venue))
+            checks += 1
+            if random.random() < 0.2:
+                writer = HistoryWriter(database)
+    assert checks > 20
+    database.close()
+
+
+def with_money(holdings: dict[int, Holdings]) -> dict[int, Holdings]:
+    """Return the accounts that have ever had something; here all of them."""
+    return {account: one for account, one in holdings.items() if one.cash or one.shares}

@@ -1,0 +1,135 @@
+"""A running cluster is taken to another installation, and back, without losing anything."""
+
+import json
+import re
+import signal
+import subprocess
+import venv
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+import pytest
+
+from quorumbook.cluster.load.demonstration import free_base_port
+from quorumbook.cluster.local.processes import signal_node, stop_nodes
+from quorumbook.cluster.local.programs import Program, running_program
+from quorumbook.cluster.local.upgrading import Upgrade
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.node.domain.groups import NEWEST_RULES
+from tests.support.installations import ROOT, install
+from tests.support.terminal import Terminal
+
+_BLOCK = re.compile(r"<!-- upgrade: a test executes this block -->\n```\n(.*?)```", re.DOTALL)
+_INSTALLED = "/opt/quorumbook-2"
+
+
+class Old(Terminal):
+    """A cluster that an installation of its own has started."""
+
+    def __init__(self, data: Path, commands: Path) -> None:
+        super().__init__(data)
+        self.place = str(commands.parent)
+        self._command = commands / "quorumbook"
+
+    def run(self, *words: str) -> None:
+        """Run a command of the old installation."""
+        subprocess.run([self._command, *words, "--data", self.data], check=True)
+
+    def places(self) -> set[str]:
+        """Return which installations run now."""
+        files = [self.deployment.lock_file(number) for number in (1, 2, 3)]
+        running = [running_program(file) for file in (*files, self.data / "history/process.lock")]
+        return {one.program.place if one else "stopped" for one in running}
+
+
+@pytest.fixture(scope="module")
+def old(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Old]:
+    """Return a running cluster with a recorder, which has some money."""
+    folder = tmp_path_factory.mktemp("upgrade")
+    cluster = Old(folder / "data", install(folder / "old"))
+    try:
+        port = str(free_base_port())
+        cluster.run("up", "--detach", "--history", "--rules", "1", "--base-port", port)
+        cluster("account", "create", "alice", "--deposit", "100")
+        yield cluster
+    finally:
+        cluster("down")
+
+
+def test_a_node_gets_its_old_version_back_when_the_new_one_does_not_start(
+    old: Old, tmp_path: Path
+) -> None:
+    """A version that was installed without its packages changes nothing."""
+    venv.create(tmp_path / "broken", with_pip=False)
+    broken = Program(str(tmp_path / "broken" / "bin" / "python"))
+
+    with pytest.raises(DeploymentError, match=r"No module named.*runs .*old again"):
+        Upgrade(old.deployment, print).forward(broken, NEWEST_RULES)
+
+    assert old.places() == {old.place}
+    checked = old("upgrade", "--check")
+    assert checked["leader"]
+    assert {node["environment"] for node in checked["nodes"]} == {old.place}
+
+
+def test_an_upgrade_stops_when_another_node_ends(old: Old, tmp_path: Path) -> None:
+    """It restarts no more nodes then, because no majority would be left."""
+    new = install(tmp_path / "new")
+    with _upgrading(new, old.data) as (upgrade, number):
+        lost = number % 3 + 1
+        signal_node(old.deployment, lost, signal.SIGKILL)
+        _, said = upgrade.communicate()
+
+    assert upgrade.returncode == 1
+    assert "Start it" in said
+    old.run("node", "start", str(lost))
+    assert f"node-{number}" in old("upgrade", "--back")["restarted"]
+    assert old.places() == {old.place}
+
+
+def test_a_killed_upgrade_is_undone(old: Old, tmp_path: Path) -> None:
+    """The node that the command had stopped starts again with its old version."""
+    with _upgrading(install(tmp_path / "new"), old.data) as (upgrade, number):
+        upgrade.kill()
+    stop_nodes(old.deployment, [number])  # Unless the command has come that far.
+
+    assert "stopped" in old.places()
+    assert old("upgrade", "--back")["restarted"] == [f"node-{number}"]
+    assert old.places() == {old.place}
+    assert "no upgrade" in old("upgrade", "--back", code=1)
+
+
+@contextmanager
+def _upgrading(commands: Path, data: Path) -> Iterator[tuple[subprocess.Popen[str], int]]:
+    """Start an upgrade; return it, and the node that it begins with, when it stops that node."""
+    with subprocess.Popen(
+        [commands / "quorumbook", "upgrade", "--data", data], stderr=subprocess.PIPE, text=True
+    ) as upgrade:
+        assert upgrade.stderr is not None
+        line = upgrade.stderr.readline()
+        found = re.match(r"node (\d): stopping", line)
+        assert found, line
+        yield upgrade, int(found[1])
+
+
+def test_the_documented_commands_upgrade_a_cluster(old: Old, tmp_path: Path) -> None:
+    """Everything runs the new version, knows what happened before, and can use new rules."""
+    new = install(tmp_path / "new")
+    block = _BLOCK.search((ROOT / "docs" / "operations.md").read_text())
+    assert block is not None
+    lines = block[1].replace(_INSTALLED, str(new.parent)).splitlines()
+
+    said = []
+    for line in lines[2:]:  # `tests.packaging` installs the project.
+        words = [*line.partition("#")[0].split(), "--data", old.data, "--json"]
+        done = subprocess.run(words, capture_output=True, text=True, check=True)
+        said.append(json.loads(done.stdout))
+
+    assert sorted(said[0]["restarted"]) == ["history", "node-1", "node-2", "node-3"]
+    assert old.places() == {str(new.parent)}
+    assert said[-1]["rules"] == NEWEST_RULES
+    with pytest.raises(DeploymentError, match=f"rules {NEWEST_RULES} apply"):
+        Upgrade(old.deployment, print).forward(Program.own(), NEWEST_RULES - 1)
+    assert old("account", "show", "alice")["cash_free"] == 100_000_000
+    assert old("verify")["ok"]

@@ -1,0 +1,128 @@
+"""`quorumbook doctor` finds what is wrong with a machine, and its advice repairs it."""
+
+import json
+import os
+import re
+import shlex
+import subprocess
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from quorumbook.cluster.load.demonstration import free_base_port
+from quorumbook.cluster.local.deployment import Plan, create_deployment
+from quorumbook.cluster.local.status import poll_status
+from quorumbook.cluster.monitoring.disk_latency import measure_syncs
+from quorumbook.cluster.monitoring.file_checks import check_versions
+from quorumbook.cluster.monitoring.machine_checks import (
+    OPEN_FILES_RESERVED,
+    check_disk,
+    check_open_files,
+)
+from quorumbook.node.gateway.gateway_limits import GatewayLimits
+from quorumbook.node.gateway.open_files import RESERVED
+from tests.support.small_disk import small_disk_at
+from tests.support.terminal import Terminal, running_cluster
+
+
+@pytest.fixture
+def stopped(tmp_path: Path) -> Terminal:
+    """Return a cluster that has not been started."""
+    create_deployment(tmp_path / "cluster", Plan(3, free_base_port(), "dev"))
+    return Terminal(tmp_path / "cluster")
+
+
+def checks(terminal: Terminal, code: int = 0) -> dict[str, dict[str, Any]]:
+    """Return the findings of the doctor by check; `code` 1 if there must be an error."""
+    said = terminal("doctor", code=code)
+    said = json.loads(said) if code else said
+    assert said["ok"] == (code == 0)
+    return {one["check"]: one for one in said["checks"]}
+
+
+def run_advice(finding: dict[str, Any]) -> None:
+    """Run the commands that a finding proposes."""
+    for command in re.findall("`(.+?)`", finding["advice"]):
+        subprocess.run(shlex.split(command), check=True)
+
+
+def test_secrets_that_others_can_read_are_errors(stopped: Terminal) -> None:
+    """Keys and provider addresses are named, public files are not, and chmod repairs it."""
+    assert checks(stopped)["keys"]["status"] == "ok"
+    (stopped.data / "authority" / "authorities.pem").chmod(0o644)
+    for name in ("operator.key", "node-2/cluster.key"):
+        (stopped.data / name).chmod(0o640)
+
+    found = checks(stopped, code=1)["keys"]
+
+    assert found["found"] == "other users may read operator.key, node-2/cluster.key"
+    run_advice(found)
+    assert checks(stopped)["keys"]["status"] == "ok"
+
+
+def test_files_that_a_start_as_root_left_behind_are_errors(stopped: Terminal) -> None:
+    """The node's own user could not write them."""
+    if os.geteuid() != 0:
+        pytest.skip("files of two users need root")
+    for path in (stopped.data / "node-1", *(stopped.data / "node-1").rglob("*")):
+        os.chown(path, 12_345, 12_345)
+    os.chown(stopped.data / "node-1" / "node.toml", 0, 0)
+
+    found = checks(stopped, code=1)["owners"]
+
+    assert found["found"].startswith("node-1/node.toml belong")
+    run_advice(found)
+    assert checks(stopped)["owners"]["status"] == "ok"
+
+
+def test_settings_that_cannot_be_used_are_errors(stopped: Terminal) -> None:
+    """The file and the place in it are named."""
+    with (stopped.data / "node-3" / "node.toml").open("a") as file:
+        file.write("[gateway]\nconnections = 0\n")
+
+    found = checks(stopped, code=1)["settings"]
+
+    assert "node-3/node.toml" in found["found"]
+    assert "connections" in found["found"]
+
+
+def test_a_machine_without_a_cluster_can_be_checked(tmp_path: Path) -> None:
+    """Before the first start, the machine's own checks are there, and nothing is left on it."""
+    found = checks(Terminal(tmp_path / "not" / "yet"))
+
+    assert set(found) >= {"clock", "disk space", "disk latency", "open files", "program", "swap"}
+    assert list(tmp_path.iterdir()) == []
+
+
+def test_memory_is_no_disk(tmp_path: Path) -> None:
+    """Data on a tmpfs is gone after a restart of the machine; a small disk is nearly full."""
+    with small_disk_at(tmp_path, "64m") as disk:
+        found = {one.check: one for one in check_disk(disk)}
+
+    assert found[f"disk of {disk}"].status == found["disk space"].status == "error"
+
+
+def test_a_sync_takes_time(tmp_path: Path) -> None:
+    """The median is not above the 99th percentile, and no file is left."""
+    latency = measure_syncs(tmp_path)
+
+    assert 0 < latency.p50_ns <= latency.p99_ns
+    assert list(tmp_path.iterdir()) == []
+
+
+def test_too_few_open_files_are_found_before_clients_are_refused() -> None:
+    """The doctor counts as a node does."""
+    assert RESERVED + GatewayLimits().connections_reserved == OPEN_FILES_RESERVED
+    assert check_open_files([], 100).status == "ok"
+    assert check_open_files([], 1 << 62).status == "warning"
+
+
+def test_running_nodes_are_asked_for_their_versions(tmp_path: Path) -> None:
+    """Nodes that run another version than the installed one are an error."""
+    with running_cluster(tmp_path / "cluster") as terminal:
+        found = checks(terminal)
+        statuses = [one for one in poll_status(terminal.deployment).values() if one is not None]
+
+    assert found["versions"]["found"].count("node") == 3
+    assert check_versions(statuses, "0.0.1").status == "error"

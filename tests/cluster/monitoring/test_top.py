@@ -1,0 +1,73 @@
+"""`quorumbook top` shows a running cluster as it is."""
+
+import asyncio
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+from textual.widgets import DataTable, Static
+
+from quorumbook.client import Client
+from quorumbook.cluster.cli.clients import read
+from quorumbook.cluster.monitoring.live_figures import quantile
+from quorumbook.cluster.monitoring.top_screen import TopScreen
+from tests.support.terminal import SETTLE_SECONDS, Terminal, running_cluster
+
+INFINITY = float("inf")
+
+
+def test_the_screen_follows_trades_and_a_lost_node(tmp_path: Path) -> None:
+    """Names are text and not markup; a node that ends is seen, and so is the volume."""
+    with running_cluster(tmp_path / "cluster") as terminal:
+        prepare(terminal)
+
+        async def look(client: Client) -> None:
+            screen = TopScreen(terminal.deployment, client, "", 0.2)
+            async with screen.run_test(size=(140, 40)):
+                await shown(lambda: "[b]Rain[/b]" in cells(screen, "#markets"))
+                await asyncio.to_thread(trade, terminal)
+                await shown(lambda: "3.00" in cells(screen, "#markets"))
+                await asyncio.to_thread(terminal, "node", "kill", "3")
+                await shown(lambda: "does not answer" in cells(screen, "#nodes"))
+                assert "2 of 3 nodes answer" in str(screen.query_one("#summary", Static).render())
+
+        read(terminal.data, look)
+        figures = terminal("top", "--every", "0.2")
+
+    assert figures["leader"] in {1, 2}
+    assert [node["answers"] for node in figures["nodes"]] == [True, True, False]
+
+
+def test_a_quantile_is_spread_over_its_bucket() -> None:
+    """As Prometheus counts it; without values there is none."""
+    assert quantile({1.0: 0, INFINITY: 0}, 0.5) is None
+    assert quantile({1.0: 0, 2.0: 10, INFINITY: 10}, 0.5) == pytest.approx(1.5)
+    assert quantile({1.0: 0, 2.0: 0, INFINITY: 10}, 0.5) == pytest.approx(2.0)
+
+
+def prepare(terminal: Terminal) -> None:
+    """Open a market whose name looks like markup, and fund two traders."""
+    terminal("event", "create", "Weather", "--independent")
+    terminal("market", "create", "1", "[b]Rain[/b]", "--open")
+    for name in ("alice", "bob"):
+        terminal("account", "create", name, "--deposit", "100")
+
+
+def trade(terminal: Terminal) -> None:
+    """Trade three shares."""
+    words = ("--market", "1", "--shares", "3", "--price")
+    terminal("order", "place", "alice", "--buy", "yes", *words, "0.4")
+    terminal("order", "place", "bob", "--buy", "no", *words, "0.6")
+
+
+def cells(screen: TopScreen, table: str) -> str:
+    """Return all that a table shows."""
+    found = screen.query_one(table, DataTable)
+    return "\n".join(str(cell) for row in range(found.row_count) for cell in found.get_row_at(row))
+
+
+async def shown(what: Callable[[], bool]) -> None:
+    """Wait until the screen shows something."""
+    async with asyncio.timeout(4 * SETTLE_SECONDS):
+        while not what():
+            await asyncio.sleep(0.05)

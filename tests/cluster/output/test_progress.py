@@ -1,0 +1,47 @@
+"""Commands that take minutes say how far they are."""
+
+import os
+import pty
+import subprocess
+import sys
+from pathlib import Path
+
+from quorumbook.node.audit.verify import verify
+from tests.support.node.data_directories import build_log, write_node
+
+PROGRAM = """
+from quorumbook.cluster.output.progress import Progress
+with Progress() as progress:
+    progress("reading \\x1b[2J")
+print("result")
+"""
+
+
+def test_an_audit_tells_of_every_node_how_far_it_is(tmp_path: Path) -> None:
+    """First what is read, then how much of each log has been replayed."""
+    log = build_log(100)
+    nodes = [write_node(tmp_path / f"node-{number}", log) for number in (1, 2)]
+    steps: list[str] = []
+    report = verify(nodes, tell=steps.append)
+
+    assert report.ok
+    assert steps[0] == "node-1: reading the log and the snapshot"
+    assert "node-2: 0% of the log replayed" in steps
+    assert "% of the log replayed" in steps[-1]
+
+
+def test_a_terminal_has_one_line_that_is_gone_at_the_end() -> None:
+    """Into a pipe a quick command writes nothing but its result."""
+    main, terminal = pty.openpty()
+    words = [sys.executable, "-c", PROGRAM]
+    done = subprocess.run(words, stdout=subprocess.PIPE, stderr=terminal, text=True, check=True)
+    os.close(terminal)
+    shown = os.read(main, 4_096).decode()
+    os.close(main)
+    piped = subprocess.run(words, capture_output=True, text=True, check=True)
+
+    assert done.stdout == "result\n"
+    assert r"reading \x1b[2J" in shown
+    assert "\x1b" not in shown
+    assert shown.rpartition("\r")[2].strip() == ""
+    assert (piped.stdout, piped.stderr) == ("result\n", "")

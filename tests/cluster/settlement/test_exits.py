@@ -1,0 +1,217 @@
+"""Owners get their money out of a vault, and into it, by command and without the venue."""
+
+import json
+from pathlib import Path
+from typing import Any
+
+import pytest
+from click.testing import CliRunner
+from msgspec.structs import astuple
+
+from quorumbook.client.record_types.vault_records import VaultRecord
+from quorumbook.cluster.app import app
+from quorumbook.cluster.settlement.chain import wallet
+from quorumbook.cluster.settlement.chain.batch_sender import InsufficientGasFundsError
+from quorumbook.cluster.settlement.chain.vault_wallet import opened
+from quorumbook.cluster.settlement.commands import exits
+from quorumbook.cluster.settlement.ledger.payload import (
+    MarketMoved,
+    Payload,
+    PoolBegun,
+    PoolMoved,
+    write,
+)
+from quorumbook.contracts.deploy import DeploymentRefusedError, local_account
+from quorumbook.contracts.devchain.accounts import development_keys
+from tests.support.settlement.development_chain import Development
+
+USDC = 1_000_000
+DAY = 86_400
+EVENT = (7, 9)
+SETTLED = 12
+
+
+def settle(development: Development, payload: Payload) -> None:
+    """Settle a batch that two replicas sign."""
+    header, content = development.next_header(), write(payload)
+    signatures = development.sign(header, content)
+    call = development.vault.functions.settle(astuple(header), content, signatures)
+    development.do(0, call)
+
+
+def account_of(development: Development, owner: int) -> int:
+    """Return an owner's number at the vault."""
+    found: int = development.vault.functions.accountOf(development.accounts[owner].address).call()
+    return found
+
+
+class Owner:
+    """Somebody who types commands with a key of the chain, and knows where the vault is."""
+
+    def __init__(self, development: Development, number: int, folder: Path) -> None:
+        """Keep a development account's key in a file."""
+        file = folder / f"{number}.key"
+        file.touch(mode=0o600)
+        file.write_text(development_keys()[number].hex())
+        place = ("--rpc", development.url, "--vault", development.deployed.address)
+        self._place = (*place, "--data", str(folder / "nowhere"))
+        self._key = ("--key", str(file))
+
+    def __call__(self, *words: str, code: int = 0) -> Any:
+        """Run a command that signs; return its JSON, or what it complains of."""
+        return self.look(*words, *self._key, code=code)
+
+    def look(self, *words: str, code: int = 0) -> Any:
+        """Run a command that needs no key; return the same."""
+        name, *rest = words
+        typed = ["settlement", *name.split(), *self._place, *rest, "--json"]
+        result = CliRunner().invoke(app, typed)
+        assert result.exit_code == code, (words, result.output)
+        return result.output if code else json.loads(result.stdout)
+
+
+def test_a_claim_beyond_the_days_cap_pays_what_it_can(chain_url: str) -> None:
+    """The rest stays queued, and is no error; whoever claims first has the cap."""
+    development = Development(chain_url)
+    development.deposit(4, 60_000 * USDC)
+    for _ in range(3):
+        payload = Payload(withdrawals=((account_of(development, 4), 9_000 * USDC),))
+        settle(development, payload)
+
+    with opened(chain_url, development.deployed.address, development_keys()[4]) as own:
+        claimed = exits.claim(own, own.address, wait=False)
+
+    assert 9_000 * USDC < claimed.paid < 18_000 * USDC
+    assert claimed.paid + sum(one.amount for one in claimed.left) == 27_000 * USDC
+
+
+def test_everybody_gets_everything_when_the_venue_is_gone(chain_url: str, tmp_path: Path) -> None:
+    """Cash, what was withdrawn, and positions of markets that nobody will ever settle."""
+    development = Development(chain_url)
+    for owner in (4, 5):
+        development.deposit(owner, 100 * USDC)
+    alice, bob = account_of(development, 4), account_of(development, 5)
+    traded = tuple(
+        PoolMoved(pool, 0, (MarketMoved(pool, ((alice, 1_000), (bob, -1_000))),))
+        for pool in (EVENT[0], SETTLED)
+    )
+    begun = (PoolBegun(0, EVENT), PoolBegun(0, (SETTLED,)))
+    cash = ((alice, -10 * USDC), (bob, -10 * USDC))
+    settle(development, Payload(begun=begun, moved=traded, cash=cash))
+    settle(development, Payload(prices=((SETTLED, 2_000),), withdrawals=((bob, 30 * USDC),)))
+    first, second = Owner(development, 4, tmp_path), Owner(development, 5, tmp_path)
+
+    assert "settlement exit" in first("freeze", code=1)
+    assert first("redeem", str(EVENT[0])) == [{"market": 7, "paid": 0, "open_until": 0}]
+    asked = first("exit")
+    assert first("exit") == asked
+    assert "can be frozen" in second("freeze", "--owner", development.accounts[4].address, code=1)
+    assert "the venue still pays" in first("escape", code=1)
+    wallet.pass_time(development.web3, 3 * DAY)
+    assert second("freeze", "--owner", development.accounts[4].address) == {"frozen": True}
+    assert "it is frozen" in first("exit", code=1)
+    assert first("escape") == {"paid": 90 * USDC}
+    redeemed = first("redeem")
+    assert [(one["market"], one["paid"]) for one in redeemed] == [(7, 0), (12, 2 * USDC)]
+    wallet.pass_time(development.web3, 31 * DAY)
+    assert [one["paid"] for one in first("redeem", "7")] == [5 * USDC]
+    assert sum(one["paid"] for one in second("redeem")) == 13 * USDC
+    assert [first("escape")["paid"], second("escape")["paid"]] == [7 * USDC, 103 * USDC]
+
+    assert development.usdc.functions.balanceOf(development.deployed.address).call() == 0
+
+
+def test_a_quorum_names_the_winner_to_a_frozen_vault(chain_url: str, tmp_path: Path) -> None:
+    """Who has won is paid at once, and not a half of it a month later."""
+    development = Development(chain_url)
+    for owner in (4, 5):
+        development.deposit(owner, 100 * USDC)
+    alice, bob = account_of(development, 4), account_of(development, 5)
+    traded = PoolMoved(SETTLED, 0, (MarketMoved(SETTLED, ((alice, 1_000), (bob, -1_000))),))
+    cash = ((alice, -5 * USDC), (bob, -5 * USDC))
+    settle(development, Payload(begun=(PoolBegun(0, (SETTLED,)),), moved=(traded,), cash=cash))
+    first = Owner(development, 4, tmp_path)
+    file, named = (
+        str(tmp_path / "prices.json"),
+        ("--price", str(SETTLED), "1", "--price", "99", "0"),
+    )
+    assert first.look("prices prepare", file, *named)["prices"] == [[SETTLED, 10_000]]
+    signatures = []
+    for number in (1, 2):
+        key = tmp_path / f"signer-{number}.key"
+        key.touch(mode=0o600)
+        key.write_text(development_keys()[number].hex())
+        words = ["settlement", "prices", "sign", file, "--key", f"file:{key}", "--json"]
+        signature = json.loads(CliRunner().invoke(app, words).stdout)["signature"]
+        signatures += ["--signature", signature]
+
+    assert "not frozen" in first("prices settle", file, *signatures, code=1)
+    first("exit")
+    wallet.pass_time(development.web3, 3 * DAY)
+    first("freeze")
+    assert "only 1 current keys have signed; 2 are required" in first(
+        "prices settle", file, *signatures[:2], code=1
+    )
+    assert first("prices settle", file, *signatures) == {"settled": [SETTLED]}
+
+    assert "is open in the vault" in first.look("prices prepare", file, *named, code=1)
+    assert [one["paid"] for one in first("redeem")] == [10 * USDC]
+    assert first("escape") == {"paid": 105 * USDC}
+
+
+@pytest.fixture
+def known(development: Development) -> VaultRecord:
+    """Return the vault as a venue knows it."""
+    place = development.web3.eth.chain_id, bytes.fromhex(development.deployed.address[2:])
+    return VaultRecord(*place, 0, bytes(32), *[0] * 11)
+
+
+def test_a_wallet_deposits_for_whom_it_likes(development: Development, known: VaultRecord) -> None:
+    """The allowance is as large as the deposit, and nothing of it is left."""
+    development.do(5, development.usdc.functions.mint(development.accounts[5].address, 25 * USDC))
+    owner = bytes.fromhex(development.accounts[7].address[2:])
+
+    with opened(development.url, development.deployed.address, development_keys()[5]) as own:
+        own.deposit(known, owner, 25 * USDC)
+        assert own.call("cashOf", own.call("accountOf", owner)) == 25 * USDC
+        with pytest.raises(DeploymentRefusedError, match="has 0 micro-USDC"):
+            own.deposit(known, owner, 1)
+        with pytest.raises(DeploymentRefusedError, match="the vault is on chain 1,"):
+            own.deposit(known._replace(chain_id=1), owner, 1)
+
+
+def test_who_cannot_pay_for_gas_is_told_how_much_it_takes(
+    development: Development, known: VaultRecord
+) -> None:
+    """Nothing was sent: the deposit can be said again once there is some."""
+    key = b"\x08" * 32
+    poor = local_account(key)
+    wallet.send(development.web3, development.accounts[0], poor.address, [b""], value=1)
+    development.do(0, development.usdc.functions.mint(poor.address, USDC))
+
+    with (
+        opened(development.url, development.deployed.address, key) as own,
+        pytest.raises(InsufficientGasFundsError, match=r"has 0\.0+1 ETH and the gas may cost"),
+    ):
+        own.deposit(known, own.address, USDC)
+
+
+def test_a_node_of_another_chain_is_noticed(development: Development, tmp_path: Path) -> None:
+    """Nothing is at the vault's address, or something else; or nobody has said where it is."""
+    owner = Owner(development, 4, tmp_path)
+
+    result = CliRunner().invoke(app, ["settlement", "exit", "--data", str(tmp_path)])
+
+    assert "its address with --vault" in result.output
+    for other in (development.accounts[4].address, development.usdc.address):
+        assert "has no vault at" in owner("exit", "--vault", other, code=1)
+
+
+def test_what_is_no_address_of_a_node_is_told(development: Development) -> None:
+    """The address may hold a key: it is not repeated."""
+    place = ("--vault", development.deployed.address, "--rpc", "wss://node.invalid/secret")
+    result = CliRunner().invoke(app, ["settlement", "guardian", "show", *place])
+
+    assert result.exit_code == 1
+    assert "must begin with http:// or https://" in result.output
+    assert "secret" not in result.output

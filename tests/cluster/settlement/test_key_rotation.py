@@ -1,0 +1,238 @@
+"""Giving the vault other signers by command, while settlers bring batches to it."""
+
+import asyncio
+import json
+from contextlib import AsyncExitStack
+from pathlib import Path
+from typing import Any
+
+import pytest
+from click.testing import CliRunner
+
+from quorumbook.client import Client, LoginRefusedError
+from quorumbook.cluster.app import app
+from quorumbook.cluster.settlement.chain.web3_chain import Web3Chain
+from quorumbook.cluster.settlement.settler.settler import Settler
+from quorumbook.cluster.settlement.signers.key_signers import KeySigner, make_key, read_key
+from quorumbook.contracts.devchain.accounts import development_keys
+from tests.cluster.settlement.test_exits import Owner
+from tests.cluster.settlement.test_settlers_on_chain import DEADLINE_S, PACE, until
+from tests.support.reference_model.settlement import NaiveExchange, NaiveVenue
+from tests.support.settlement.development_chain import Development
+from tests.support.terminal import running_cluster
+
+GUARDIAN = 8
+REPLICAS = 3
+CONFIG = """\
+node = "node.toml"
+key = "settler.key"
+signer = "file:signer.key"
+sender = "file:gas.key"
+[chain]
+urls = ["{}"]
+chain_id = {}
+vault = "{}"
+"""
+
+
+class Operators:
+    """What operators type, each with a new key."""
+
+    def __init__(self, development: Development, folder: Path) -> None:
+        """Make the new keys, and the configuration that commands look at the chain with."""
+        self.folder = folder
+        self.old = development_keys()[1 : 1 + REPLICAS]
+        self.new = [make_key(folder / f"next-{number}.key") for number in range(REPLICAS)]
+        self.signers = [KeySigner(key) for key in self.new]
+        vault = development.deployed.address
+        chain_id = development.web3.eth.chain_id
+        (folder / "settler.toml").write_text(CONFIG.format(development.url, chain_id, vault))
+        self._keep("gas", development_keys()[5])
+
+    def _keep(self, name: str, key: bytes) -> Path:
+        file = self.folder / f"{name}.key"
+        file.touch(mode=0o600)
+        file.write_text(key.hex())
+        return file
+
+    def type(
+        self, *words: str, code: int = 0, configured: bool = True, group: str = "rotate"
+    ) -> Any:
+        """Run a command of the group; return its JSON, or what it complains of."""
+        config = ("--config", str(self.folder / "settler.toml")) if configured else ()
+        result = CliRunner().invoke(app, ["settlement", group, *words, *config, "--json"])
+        assert result.exit_code == code, (words, result.output)
+        return result.output if code else json.loads(result.stdout)
+
+    def sign(self, keys: list[bytes]) -> list[str]:
+        """Return the options with signatures of the proposal."""
+        options = []
+        for key in keys:
+            file = self._keep("mine", key)
+            words = ("sign", self.proposal, "--key", f"file:{file}")
+            options += ["--signature", self.type(*words, configured=False)["signature"]]
+        return options
+
+    @property
+    def proposal(self) -> str:
+        """Return where the proposal is."""
+        return str(self.folder / "keys.json")
+
+    def prepare(self) -> Any:
+        """Prepare a proposal of the new keys."""
+        named = [f"--signer=0x{signer.address.hex()}" for signer in self.signers]
+        return self.type("prepare", self.proposal, *named)
+
+
+def test_batches_settle_before_while_and_after_all_keys_change(
+    development: Development, tmp_path: Path
+) -> None:
+    """A batch that was cut under the old keys settles under the new ones; no settler restarts."""
+    operators = Operators(development, tmp_path)
+    development.deposit(4, 5_000_000)
+
+    async def work() -> None:
+        async with AsyncExitStack() as ending, asyncio.timeout(2 * DEADLINE_S):
+            chains = []
+            for number in range(2):
+                chains.append(Web3Chain(development.settings(), development_keys()[number]))
+                ending.push_async_callback(chains[-1].close)
+            venue = NaiveVenue(3, await chains[0].terms())
+            settlers = [
+                Settler(
+                    chains[number],
+                    NaiveExchange(venue, number),
+                    [development.signers[number], operators.signers[number]],
+                    pace=PACE,
+                )
+                for number in range(2)
+            ]
+            tasks = [asyncio.create_task(settler.run()) for settler in settlers]
+
+            async def settle_next() -> None:
+                venue.seal_batch()
+                sequence = venue.ledger.sequence
+                await until(lambda: venue.settled()[0] == sequence)
+
+            await until(lambda: venue.ledger.inbox_count == 1)
+            await settle_next()
+            assert operators.prepare()["number"] == 1
+            signatures = operators.sign([*operators.old[:2], *operators.new])
+            waiting = await asyncio.to_thread(
+                operators.type, "propose", operators.proposal, *signatures
+            )
+            assert waiting["ready_at"] - waiting["now"] >= 86_000
+            await settle_next()
+            early = await asyncio.to_thread(operators.type, "finish", code=1)
+            assert "can be installed in" in early
+            venue.seal_batch()  # Signed by the old keys, if by any, when the new ones come.
+            done = await asyncio.to_thread(operators.type, "finish", "--now")
+            assert done["ready_at"] == 0
+            await settle_next()
+
+            terms = await chains[0].terms()
+            assert set(terms.signers) == {signer.address for signer in operators.signers}
+            assert [settler.alarms for settler in settlers] == [{}, {}]
+            for task in tasks:
+                task.cancel()
+            await asyncio.gather(*tasks, return_exceptions=True)
+
+    asyncio.run(work())
+
+
+def test_a_proposal_needs_a_quorum_and_every_new_key(chain_url: str, tmp_path: Path) -> None:
+    """Nothing is sent that the vault would refuse, nor an address whose key nobody has shown."""
+    development = Development(chain_url)
+    operators = Operators(development, tmp_path)
+    operators.prepare()
+
+    one = operators.sign([operators.old[0], *operators.new])
+    assert "only 1 current keys have signed; 2 are required" in operators.type(
+        "propose", operators.proposal, *one, code=1
+    )
+    silent = operators.sign([*operators.old, *operators.new[1:]])
+    assert "have not signed" in operators.type("propose", operators.proposal, *silent, code=1)
+    assert operators.type("status")["proposed"] == 0
+    assert "no new keys are waiting" in operators.type("finish", code=1)
+
+
+def test_a_dead_provider_does_not_keep_anybody_from_rotating(
+    chain_url: str, tmp_path: Path
+) -> None:
+    """The next address is asked, as settlers do."""
+    operators = Operators(Development(chain_url), tmp_path)
+    file = tmp_path / "settler.toml"
+    file.write_text(file.read_text().replace("urls = [", 'urls = ["http://127.0.0.1:1/key", '))
+
+    assert operators.prepare()["number"] == 1
+    assert operators.type("status")["proposed"] == 0
+
+
+def test_the_gas_of_a_rotation_is_estimated_or_given(chain_url: str, tmp_path: Path) -> None:
+    """On Arbitrum it depends on what data costs on the parent chain."""
+    development = Development(chain_url)
+    operators = Operators(development, tmp_path)
+    operators.prepare()
+    propose = ("propose", operators.proposal, *operators.sign([*operators.old[:2], *operators.new]))
+
+    def transaction(event: str) -> Any:
+        (log,) = getattr(development.vault.events, event)().get_logs(
+            from_block=development.deployed.block + 1
+        )
+        return development.web3.eth.get_transaction(log["transactionHash"])
+
+    assert "the vault rejected" in operators.type(*propose, "--gas", "60000", code=1)
+    operators.type(*propose, "--gas", "7000000")
+    assert transaction("RotationProposed")["gas"] == 7_000_000
+
+    operators.type("finish", "--now")
+    sent = transaction("KeysInstalled")
+    used = development.web3.eth.get_transaction_receipt(sent["hash"])["gasUsed"]
+    assert used < sent["gas"] < 2 * used
+
+
+def test_what_the_guardian_refuses_is_prepared_anew(chain_url: str, tmp_path: Path) -> None:
+    """A veto ends a rotation; its signatures are good for nothing afterwards."""
+    development = Development(chain_url)
+    operators = Operators(development, tmp_path)
+    operators.prepare()
+    signatures = operators.sign([*operators.old[:2], *operators.new])
+    assert operators.type("propose", operators.proposal, *signatures)["threshold"] == 2
+
+    watch = Owner(development, GUARDIAN, tmp_path)("guardian veto")
+    assert (watch["rotation"]["proposed"], watch["rotation"]["ready_at"]) == (1, 0)
+
+    assert "no new keys are waiting" in operators.type("finish", "--now", code=1)
+    assert "`prepare` again" in operators.type("propose", operators.proposal, *signatures, code=1)
+    assert operators.prepare()["number"] == 2
+    assert read_key(tmp_path / "next-0.key") == operators.new[0]
+
+
+def test_a_replica_s_key_comes_and_goes_with_its_signer(chain_url: str, tmp_path: Path) -> None:
+    """Its settler speaks to the venue once its signer is proposed, until the next are in force."""
+    operators = Operators(Development(chain_url), tmp_path)
+    operators.prepare()
+    propose = ("propose", operators.proposal, *operators.sign([*operators.old[:2], *operators.new]))
+    with running_cluster(tmp_path / "cluster") as quorumbook:
+        place = ("--data", str(quorumbook.data))
+        newcomer = quorumbook("keys", "init", "newcomer")["public_key"]
+
+        wrong = operators.type(*propose, *place, "--grant", "4", code=1)
+        assert "neither a key file nor 64 hexadecimal digits" in wrong
+        assert operators.type("status")["proposed"] == 0
+
+        with pytest.raises(LoginRefusedError):
+            asyncio.run(log_in(quorumbook.data, "newcomer"))
+        file = quorumbook.deployment.key_file("newcomer")
+        operators.type(*propose, *place, "--grant", str(file))
+        asyncio.run(log_in(quorumbook.data, "newcomer"))
+
+        operators.type("finish", "--now", *place, "--revoke", newcomer)
+        with pytest.raises(LoginRefusedError):
+            asyncio.run(log_in(quorumbook.data, "newcomer"))
+
+
+async def log_in(data: Path, key: str) -> None:
+    """Open a session with a key, and close it."""
+    async with Client.local(data, key):
+        pass

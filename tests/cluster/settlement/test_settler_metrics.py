@@ -1,0 +1,81 @@
+"""What Prometheus reads of a settler."""
+
+import re
+from http.client import HTTPConnection
+
+from prometheus_client import CollectorRegistry
+
+from quorumbook.cluster.load.demonstration import free_base_port
+from quorumbook.cluster.settlement.settler.metrics import PREFIX, GasPrice, SettlerMetrics, serve
+from tests.support.paths import ROOT
+from tests.support.reference_model.settlement import SettlementWorld, begun_world
+
+
+def read(port: int, accept: str) -> tuple[str, str]:
+    """Return the type and the text of a settler's metrics."""
+    connection = HTTPConnection("::1", port, timeout=10)
+    try:
+        connection.request("GET", "/metrics", headers={"Accept": accept})
+        answer = connection.getresponse()
+        return answer.headers["Content-Type"], answer.read().decode()
+    finally:
+        connection.close()
+
+
+def test_prometheus_is_told_how_far_batches_are_and_which_alarm_is_up() -> None:
+    """Each kind of alarm has a figure from the start, so that a rule can name it."""
+    world = begun_world()
+    world.run(20)
+    registry = CollectorRegistry()
+    registry.register(SettlerMetrics(world.settlers[0]))
+
+    def value(name: str, **labels: str) -> float | None:
+        return registry.get_sample_value(f"quorumbook_settler_{name}", labels)
+
+    assert value("batch", step="final") == value("batch", step="signed") == 1
+    assert value("alarm", alarm="frozen") == value("alarm", alarm="outvoted") == 0
+    assert value("owed_micro_usdc") == world.venue.ledger.totals.cash
+    assert value("batch_waiting_seconds") == value("gas_price_wei") == 0
+    world.exchanges[0].diverged = True
+    world.venue.seal_batch()
+    world.run(30)
+    assert value("alarm", alarm="other_batch") == 1
+
+
+def test_every_series_of_a_settler_names_its_cluster_from_the_start() -> None:
+    """Two clusters in one Prometheus are told apart, and a first failure is a rise from 0."""
+    settler = SettlementWorld().settlers[0]
+    metrics = SettlerMetrics(settler, "c1", GasPrice(lambda: 7, 9))
+    stop = serve(metrics, "::1", port := free_base_port())
+    try:
+        kind, text = read(port, "application/openmetrics-text;version=1.0.0")
+        plain, _ = read(port, "*/*")
+    finally:
+        stop()
+
+    lines = [line for line in text.splitlines() if not line.startswith("#")]
+    assert all('cluster="c1"' in line for line in lines)
+    for series in (
+        'unanswered_total{cluster="c1",duty="sign"} 0.0',
+        'sent_total{cluster="c1"} 0.0',
+        'gas_price_wei{cluster="c1"} 7.0',
+        'gas_price_max_wei{cluster="c1"} 9.0',
+    ):
+        assert f"quorumbook_settler_{series}" in lines
+    assert kind.startswith("application/openmetrics-text")
+    assert plain.startswith("text/plain")
+
+
+def test_the_page_on_settlement_lists_every_metric() -> None:
+    """With its labels, and none that there is not."""
+    families = SettlerMetrics(SettlementWorld().settlers[0], "c1").collect()
+    told = {
+        (sample.name, ", ".join(sorted(sample.labels.keys() - {"cluster"})) or "-")
+        for family in families
+        for sample in family.samples
+        if sample.name.startswith(PREFIX)
+    }
+    page = (ROOT / "docs" / "settlement.md").read_text()
+    listed = re.findall(rf"^\| `({PREFIX}\w+)` \| \w+ \| ([\w, -]+) \|", page, re.MULTILINE)
+
+    assert sorted(listed) == sorted(told)

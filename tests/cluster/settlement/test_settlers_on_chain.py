@@ -1,0 +1,91 @@
+"""Settlers between a venue and a real chain with the committed vault."""
+
+import asyncio
+from collections.abc import Callable
+from contextlib import AsyncExitStack
+
+from quorumbook.cluster.settlement.chain.web3_chain import Web3Chain
+from quorumbook.cluster.settlement.reconciling import reconcile_vault, reconcile_venue
+from quorumbook.cluster.settlement.settler.settler import PollIntervals, Settler
+from quorumbook.contracts.devchain.accounts import development_keys
+from tests.cluster.settlement.test_rpc_nodes import FaultyNode, chain_behind
+from tests.support.reference_model.settlement import NaiveExchange, NaiveVenue
+from tests.support.settlement.development_chain import Development
+
+PACE = PollIntervals(every_s=0.05, every_s_max=0.2, turn_s=2.0)
+DEADLINE_S = 60
+
+
+async def until(holds: Callable[[], bool]) -> None:
+    """Wait for something; the caller has a deadline."""
+    while not holds():
+        await asyncio.sleep(0.02)
+
+
+async def settle(development: Development) -> None:
+    """Have two of three settlers bring deposits in, and batches out until they are final."""
+    async with AsyncExitStack() as ending, asyncio.timeout(DEADLINE_S):
+        chains = []
+        for number in range(2):
+            chains.append(Web3Chain(development.settings(), development_keys()[number]))
+            ending.push_async_callback(chains[-1].close)
+        venue = NaiveVenue(3, await chains[0].terms())
+        exchanges = [NaiveExchange(venue, number) for number in range(2)]
+        settlers = [
+            Settler(chain, exchange, [signer], pace=PACE)
+            for chain, exchange, signer in zip(
+                chains, exchanges, development.signers[:2], strict=True
+            )
+        ]
+        tasks = [asyncio.create_task(settler.run()) for settler in settlers]
+        await until(lambda: venue.ledger.inbox_count == 2)
+        for sequence in range(1, 4):
+            venue.seal_batch()
+            await until(lambda sequence=sequence: venue.settled()[0] == sequence)  # type: ignore[misc]
+        await until(lambda: venue.settled() == (3, 3, 3))
+
+        assert [settler.alarms for settler in settlers] == [{}, {}]
+        assert await reconcile_vault(chains[0]) == []
+        assert await reconcile_venue(chains[1], exchanges[1]) == []
+        for task in tasks:
+            task.cancel()
+        await asyncio.gather(*tasks, return_exceptions=True)
+
+
+def test_settlers_settle_on_a_real_chain(development: Development) -> None:
+    """What owners deposit is credited, three batches settle, and every lane is as it should be."""
+    development.deposit(4, 5_000_000)
+    development.deposit(5, 7_000_000)
+    asyncio.run(settle(development))
+
+    assert development.vault.functions.progress().call()[0] == 3
+    assert development.run(lambda chain: chain.terms()).version == 1
+    root = development.vault.events.BatchSettled().get_logs(from_block=0)[-1]["args"]
+    assert root["liabilitiesRoot"] != bytes(32)
+
+
+def test_a_quiet_settler_asks_little(chain_url: str) -> None:
+    """Four calls a look: plans of providers limit them by the second and by the month."""
+    development = Development(chain_url)
+    development.await_final()
+
+    async def main() -> None:
+        node = FaultyNode(development.url)
+        async with (
+            node.running(),
+            chain_behind(development, node.address) as chain,
+            asyncio.timeout(DEADLINE_S),
+        ):
+            venue = NaiveVenue(1, await chain.terms())
+            settler = Settler(chain, NaiveExchange(venue, 0), development.signers[:1])
+            await settler._watch()
+            await settler._sign()
+            node.asked.clear()
+            for _ in range(10):
+                await settler._watch()
+                for _ in range(5):
+                    await settler._sign()
+                    await settler.submitter.step()
+            assert len(node.asked) <= 10 * 4
+
+    asyncio.run(main())

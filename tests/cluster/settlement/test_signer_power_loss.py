@@ -1,0 +1,37 @@
+"""What a signer has signed is on its disk before anybody has the signature."""
+
+import signal
+from pathlib import Path
+
+import pytest
+
+from quorumbook.chaos.disks.ext4_disk import Ext4Disk, missing_for_ext4_disk
+from quorumbook.chaos.disks.workplace import workplace
+from quorumbook.cluster.settlement.signers.key_signers import make_key
+from quorumbook.cluster.settlement.signers.signers import SignerError
+from tests.support.settlement.signer_process import FIRST, batch_after, connect, sign, started
+
+pytestmark = pytest.mark.skipif(
+    bool(missing_for_ext4_disk()), reason=f"no disk to cut: {missing_for_ext4_disk()}"
+)
+ROUNDS = 4
+
+
+def test_no_second_batch_of_a_number_after_a_power_loss(tmp_path: Path) -> None:
+    """On a real ext4, whose power fails right after each signature."""
+    make_key(tmp_path / "key")
+    header = FIRST
+    with (
+        workplace() as folder,
+        Ext4Disk(folder / "disk", folder / "image", image_bytes=64 << 20) as disk,
+    ):
+        record = disk.path / "signed"
+        for _ in range(ROUNDS):
+            with started(tmp_path, record) as running:
+                sign(connect(tmp_path), header)
+                running.send_signal(signal.SIGSTOP)
+                disk.lose_power()
+            disk.restore_power()
+            with started(tmp_path, record), pytest.raises(SignerError, match="another batch"):
+                sign(connect(tmp_path), header, b"another")
+            header = batch_after(header)

@@ -1,0 +1,189 @@
+"""A key signs what its replica judged, and one history of it."""
+
+import asyncio
+import json
+import signal
+import socket
+import subprocess
+from contextlib import closing
+from pathlib import Path
+
+import msgspec
+import pytest
+from eth_keyfile.keyfile import create_keyfile_json
+
+from quorumbook.cluster.settlement.chain.vault_chain import Header
+from quorumbook.cluster.settlement.signers.key_signers import KeySigner, make_key, open_signer
+from quorumbook.cluster.settlement.signers.remote_signer import Request
+from quorumbook.cluster.settlement.signers.signatures import signer
+from quorumbook.cluster.settlement.signers.signer_server import SignedBatches, SignerServer
+from quorumbook.cluster.settlement.signers.signers import SignerError
+from tests.support.chaos.processes import await_true
+from tests.support.settlement.signer_process import (
+    FIRST,
+    VAULT,
+    batch_after,
+    command,
+    connect,
+    digest,
+    process,
+    sign,
+)
+
+
+def test_a_key_in_a_file_signs(tmp_path: Path) -> None:
+    """The signature is of the file's key; the file is only its owner's."""
+    key = make_key(tmp_path / "key")
+    found = asyncio.run(open_signer(f"file:{tmp_path / 'key'}"))
+
+    assert signer(digest(FIRST), sign(found)) == found.address == KeySigner(key).address
+    assert (tmp_path / "key").stat().st_mode & 0o777 == 0o600
+
+
+def test_a_key_that_others_may_read_is_refused(tmp_path: Path) -> None:
+    """Better no start than a key that everybody on the machine has."""
+    make_key(tmp_path / "key")
+    (tmp_path / "key").chmod(0o640)
+
+    with pytest.raises(SignerError, match="others may read"):
+        asyncio.run(open_signer(f"file:{tmp_path / 'key'}"))
+
+
+def test_a_keystore_opens_with_the_password_in_a_file(tmp_path: Path) -> None:
+    """It is the format of geth; another password opens nothing."""
+    key = make_key(tmp_path / "key")
+    names = ("store", "right", "wrong")
+    store = json.dumps(create_keyfile_json(key, b"open sesame", iterations=2))
+    for name, text in zip(names, (store, "open sesame\n", "sesame"), strict=True):
+        (tmp_path / name).touch(0o600)
+        (tmp_path / name).write_text(text)
+
+    found = asyncio.run(open_signer(f"keystore:{tmp_path / 'store'}?password={tmp_path / 'right'}"))
+
+    assert found.address == KeySigner(key).address
+    with pytest.raises(SignerError, match="not its password"):
+        asyncio.run(open_signer(f"keystore:{tmp_path / 'store'}?password={tmp_path / 'wrong'}"))
+
+
+def test_a_remote_signer_signs_one_history_even_after_a_crash(tmp_path: Path) -> None:
+    """The same batch as often as asked; never another of its number, nor one that forks off."""
+    address = KeySigner(make_key(tmp_path / "key")).address
+    second = batch_after(FIRST)
+    with process(tmp_path) as remote:
+        assert remote.address == address
+        assert signer(digest(FIRST), sign(remote)) == address
+        assert sign(remote) == sign(remote)
+    with process(tmp_path) as remote:
+        with pytest.raises(SignerError, match="another batch 1 was signed"):
+            sign(remote, payload=b"another")
+        with pytest.raises(SignerError, match="does not follow"):
+            sign(remote, msgspec.structs.replace(second, previous=b"x" * 32))
+        assert signer(digest(second), sign(remote, second)) == address
+
+
+def test_a_gap_in_the_record_is_filled_by_the_batch_that_fits_both_ends(tmp_path: Path) -> None:
+    """A replica that was away for one batch signs the next; no other may come between them."""
+    third = msgspec.structs.replace(FIRST, sequence=3, previous=b"2" * 32)
+    with closing(SignedBatches(tmp_path / "signed")) as record:
+
+        def refusal(header: Header, signed: bytes) -> str:
+            return record.refusal(Request(VAULT, header, bytes(32)), signed)
+
+        assert refusal(FIRST, b"1" * 32) == refusal(third, b"3" * 32) == ""
+        second = msgspec.structs.replace(FIRST, sequence=2, previous=b"1" * 32)
+        assert "does not follow this batch 2" in refusal(second, b"another".ljust(32))
+        assert refusal(second, b"2" * 32) == ""
+
+
+def test_a_settler_of_another_user_is_let_in_by_the_group_of_the_folder(tmp_path: Path) -> None:
+    """Nobody else is, and without setgid on the folder only the signer's own user."""
+    make_key(tmp_path / "key")
+    for folder, mode in ((0o700, 0o600), (0o2750, 0o660)):
+        tmp_path.chmod(folder)
+        with process(tmp_path):
+            assert (tmp_path / "signer.sock").stat().st_mode & 0o777 == mode
+
+
+def test_a_signer_refuses_what_is_no_batch(tmp_path: Path) -> None:
+    """A field of another size could make one digest of two batches."""
+    with closing(SignedBatches(tmp_path / "signed")) as record:
+        server = SignerServer(make_key(tmp_path / "key"), record)
+        for header in (
+            msgspec.structs.replace(FIRST, inbox_hash=bytes(31), previous=bytes(33)),
+            msgspec.structs.replace(FIRST, sequence=-1),
+            msgspec.structs.replace(FIRST, sequence=2**63),
+        ):
+            answer = server.answer(msgspec.json.encode(Request(VAULT, header, bytes(32))))
+            assert (answer.signature, answer.refusal[:16]) == (b"", "this is no batch")
+        assert server.answer(b"{").refusal.startswith("this is no batch")
+        assert server.answer(msgspec.json.encode(Request(VAULT, FIRST, bytes(32)))).signature
+
+
+def test_two_signers_cannot_have_one_socket(tmp_path: Path) -> None:
+    """The second says so and ends; the first goes on, and what a killed one left is no obstacle."""
+    make_key(tmp_path / "key")
+    with socket.socket(socket.AF_UNIX) as killed:
+        killed.bind(str(tmp_path / "signer.sock"))
+    with process(tmp_path) as remote:
+        second = subprocess.run(command(tmp_path), capture_output=True, text=True, check=False)
+        assert (second.returncode, second.stderr.count("\n")) == (1, 1)
+        assert "another signer answers" in second.stderr
+        assert sign(remote)
+
+
+def test_a_client_that_only_listens_keeps_no_signer_from_ending(tmp_path: Path) -> None:
+    """It ends when it is told to, whoever is connected."""
+    make_key(tmp_path / "key")
+    with socket.socket(socket.AF_UNIX) as idle, process(tmp_path):
+        idle.connect(str(tmp_path / "signer.sock"))
+        assert idle.recv(1_000)
+
+
+def test_logrotate_gets_a_signer_to_write_to_a_new_file(tmp_path: Path) -> None:
+    """It renames the log and sends SIGHUP: what is said afterwards is where it is looked for."""
+    make_key(tmp_path / "key")
+    log = tmp_path / "signer.log"
+    with log.open("ab") as output:
+        words = command(tmp_path)
+        running = subprocess.Popen(words, stdout=output, stderr=subprocess.STDOUT)
+    try:
+        assert await_true(lambda: "signer_started" in log.read_text())
+        log.rename(tmp_path / "signer.log.1")
+        running.send_signal(signal.SIGHUP)
+        assert await_true(log.exists)
+        assert sign(connect(tmp_path))
+        assert await_true(lambda: "batch_signed" in log.read_text())
+    finally:
+        running.terminate()
+        assert running.wait(timeout=30) == 0
+    assert "batch_signed" not in (tmp_path / "signer.log.1").read_text()
+
+
+def test_nothing_is_signed_while_the_record_cannot_be_written(tmp_path: Path) -> None:
+    """The reason is told, and signing goes on once the record is back."""
+    file = tmp_path / "signed"
+    with closing(SignedBatches(file)) as record:
+        server = SignerServer(make_key(tmp_path / "key"), record)
+        request = msgspec.json.encode(Request(VAULT, FIRST, bytes(32)))
+        file.rename(tmp_path / "moved")
+        for _ in range(2):
+            answer = server.answer(request)
+            assert (answer.signature, "cannot be used" in answer.refusal) == (b"", True)
+        assert not file.exists()
+        (tmp_path / "moved").rename(file)
+        assert server.answer(request).signature
+
+
+def test_a_file_that_is_no_record_is_refused(tmp_path: Path) -> None:
+    """A signer that began a new history because of a typing error could sign a second one."""
+    (tmp_path / "signed").write_text("this is something else, and longer than a page's head" * 9)
+    with pytest.raises(SignerError, match="signed cannot be used: file is not a database"):
+        SignedBatches(tmp_path / "signed")
+    with pytest.raises(SignerError, match="cannot be opened: No such file"):
+        SignedBatches(tmp_path / "none" / "signed")
+
+
+def test_without_a_signer_there_is_an_error_and_no_wait(tmp_path: Path) -> None:
+    """A settler goes on with its other duties."""
+    with pytest.raises(SignerError, match=r"no answer .*: No such file or directory"):
+        asyncio.run(open_signer(f"unix:{tmp_path / 'nobody'}"))

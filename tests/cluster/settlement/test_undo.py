@@ -1,0 +1,247 @@
+"""Operators take back what stolen keys have settled, by command."""
+
+from collections import Counter
+from pathlib import Path
+from typing import Any
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from quorumbook.cluster.settlement.chain import wallet
+from quorumbook.cluster.settlement.chain.vault_wallet import opened
+from quorumbook.cluster.settlement.commands import undoing
+from quorumbook.cluster.settlement.commands.multisig_message import MessageFileError
+from quorumbook.cluster.settlement.ledger.ledger import Ledger, Totals
+from quorumbook.cluster.settlement.ledger.payload import MarketMoved, Payload, PoolBegun, PoolMoved
+from quorumbook.cluster.settlement.ledger.restoring import Restoration, share
+from quorumbook.contracts.devchain.accounts import development_keys
+from tests.cluster.settlement.test_exits import DAY, USDC, Owner, account_of, settle
+from tests.cluster.settlement.test_guardian import rob
+from tests.cluster.settlement.test_vault_version_2 import signed
+from tests.support.settlement.development_chain import Development
+
+ALICE, BOB, THIEF, GUARDIAN = 4, 5, 6, 8
+TRADED, THIEFS = 7, 99
+
+
+def bought(market: int, buyer: int, seller: int, lots: int) -> Any:
+    """Return the section of positions in which one account buys of another."""
+    pair = tuple(sorted(((buyer, lots), (seller, -lots))))
+    return (PoolMoved(market, 0, (MarketMoved(market, pair),)),)
+
+
+def take_back(development: Development, folder: Path, after: int, *words: str) -> int:
+    """Have two operators undo all later batches; return what is lost."""
+    file = str(folder / "undo.json")
+    anybody = Owner(development, BOB, folder)
+    made = anybody.look("undo prepare", file, "--after", str(after), *words)
+    signatures = signed(file, "undo", folder)
+    assert anybody("undo send", file, *signatures) == {"sent": made["batches"]}
+    assert anybody("undo send", file, *signatures) == {"sent": 0}
+    lost: int = made["lost"]
+    return lost
+
+
+def cash(development: Development, owner: int) -> int:
+    """Return an owner's cash in the vault."""
+    found: int = development.vault.functions.cashOf(account_of(development, owner)).call()
+    return found
+
+
+@pytest.mark.parametrize("version", [1, 2])
+def test_everybody_has_again_what_stolen_keys_took(
+    chain_url: str, tmp_path: Path, version: int
+) -> None:
+    """Cash, positions and deposits since then; and the thief cannot freeze the vault."""
+    development = Development(chain_url, version=version)
+    for owner in (ALICE, BOB, THIEF):
+        development.deposit(owner, 100 * USDC)
+    alice, bob, thief = (account_of(development, owner) for owner in (ALICE, BOB, THIEF))
+    begun = (PoolBegun(0, (TRADED,)),)
+    paid = ((alice, -5 * USDC), (bob, -5 * USDC))
+    settle(development, Payload(begun=begun, moved=bought(TRADED, alice, bob, 1_000), cash=paid))
+
+    # The thief takes cash and a position, hides money in a market, and asks for an exit.
+    rob(development, alice, thief, 60 * USDC)
+    stolen = bought(TRADED, thief, alice, 1_000)
+    hidden = bought(THIEFS, thief, bob, 1_000)
+    taken = ((bob, -10 * USDC),)
+    begun = (PoolBegun(0, (THIEFS,)),)
+    settle(development, Payload(begun=begun, moved=stolen + hidden, cash=taken))
+    development.deposit(ALICE, 7 * USDC)
+    Owner(development, THIEF, tmp_path)("exit")
+
+    guardian, anybody = (Owner(development, who, tmp_path) for who in (GUARDIAN, BOB))
+    guardian("guardian pause")
+    refused = anybody.look("undo prepare", str(tmp_path / "no.json"), "--after", "1", code=1)
+    assert "return them first" in refused
+    guardian("guardian return", "--after", "1")
+    assert anybody("undo return") == {"returned": version - 1}
+    assert take_back(development, tmp_path, after=1) == 0
+
+    assert [cash(development, one) for one in (ALICE, BOB, THIEF)] == [102 * USDC, 95 * USDC, 0]
+    position = development.vault.functions.positionOf
+    assert [position(one, TRADED).call() for one in (alice, bob, thief)] == [1_000, -1_000, 0]
+    wallet.pass_time(development.web3, 4 * DAY)
+    assert "there is no exit request" in Owner(development, THIEF, tmp_path)("freeze", code=1)
+
+
+def test_what_was_paid_out_is_missing_from_everybody(chain_url: str, tmp_path: Path) -> None:
+    """All owners lose the same part of what they should have. The thief has had its own."""
+    development = Development(chain_url)
+    for owner, amount in ((ALICE, 300), (BOB, 100), (THIEF, 1)):
+        development.deposit(owner, amount * USDC)
+    settle(development, Payload())
+    rob(development, account_of(development, ALICE), account_of(development, THIEF), 40 * USDC)
+
+    assert take_back(development, tmp_path, 1, "--without-queued") == 39 * USDC
+    left = [cash(development, owner) for owner in (ALICE, BOB, THIEF)]
+    assert sum(left) == 361 * USDC
+    assert [round(amount / USDC, 2) for amount in left] == [270.75, 90.25, 0]
+
+
+def test_a_price_of_stolen_keys_costs_nobody_anything(chain_url: str, tmp_path: Path) -> None:
+    """The vault keeps it, so the winner gets cash instead: at the price that operators name."""
+    development = Development(chain_url)
+    for owner in (ALICE, BOB, THIEF):
+        development.deposit(owner, 100 * USDC)
+    alice, bob = account_of(development, ALICE), account_of(development, BOB)
+    begun = (PoolBegun(0, (TRADED,)),)
+    paid = ((alice, -5 * USDC), (bob, -5 * USDC))
+    settle(development, Payload(begun=begun, moved=bought(TRADED, alice, bob, 1_000), cash=paid))
+    settle(development, Payload(prices=((TRADED, 0),)))
+
+    anybody = Owner(development, BOB, tmp_path)
+    refused = anybody.look("undo prepare", str(tmp_path / "no.json"), "--after", "1", code=1)
+    assert "name with --price: 7" in refused
+    assert take_back(development, tmp_path, 1, "--price", str(TRADED), "0.8") == 0
+    assert [cash(development, one) for one in (ALICE, BOB)] == [103 * USDC, 97 * USDC]
+
+
+def test_a_second_undo_pays_nobody_again(chain_url: str, tmp_path: Path) -> None:
+    """An owner who has left with the first one has had the money."""
+    development = Development(chain_url, version=2)
+    for owner in (ALICE, BOB, THIEF):
+        development.deposit(owner, 100 * USDC)
+    alice, thief = account_of(development, ALICE), account_of(development, THIEF)
+    settle(development, Payload())
+    settle(development, Payload(cash=((alice, -60 * USDC), (thief, 60 * USDC))))
+    Owner(development, BOB, tmp_path)("exit")
+
+    for _ in range(2):
+        assert take_back(development, tmp_path, 1, "--without-queued") == 0
+        left = [cash(development, one) for one in (ALICE, BOB, THIEF)]
+        assert left == [100 * USDC, 0, 100 * USDC]
+
+
+def test_operators_get_the_same_file_while_the_inbox_grows(chain_url: str, tmp_path: Path) -> None:
+    """Anybody can add entries, so they name the last one that counts."""
+    development = Development(chain_url, version=2)
+    for owner in (ALICE, THIEF):
+        development.deposit(owner, 100 * USDC)
+    alice, thief = account_of(development, ALICE), account_of(development, THIEF)
+    settle(development, Payload(cash=((alice, -60 * USDC), (thief, 60 * USDC))))
+    anybody = Owner(development, BOB, tmp_path)
+    words = ("undo prepare", str(tmp_path / "first.json"), "--after", "0")
+    first = anybody.look(*words)
+    development.deposit(ALICE, 7 * USDC)
+    Owner(development, THIEF, tmp_path)("exit")
+
+    assert anybody.look(*words) != first
+    assert anybody.look(*words, "--inbox", str(first["inbox"])) == first
+    assert "--inbox must be from" in anybody.look(*words, "--inbox", "99", code=1)
+    assert take_back(development, tmp_path, 0, "--inbox", str(first["inbox"])) == 0
+    assert [cash(development, one) for one in (ALICE, THIEF)] == [107 * USDC, 100 * USDC]
+
+
+def test_an_event_with_a_stolen_price_becomes_cash(chain_url: str, tmp_path: Path) -> None:
+    """The thief makes complete sets, settles one outcome, and spends what it has redeemed."""
+    development = Development(chain_url, version=2)
+    for owner in (ALICE, BOB, THIEF):
+        development.deposit(owner, 100 * USDC)
+    alice, bob, thief = (account_of(development, owner) for owner in (ALICE, BOB, THIEF))
+
+    def complete_sets(*holders: int) -> tuple[PoolMoved, ...]:
+        markets = (MarketMoved(7 + n, ((holder, 1_000),)) for n, holder in enumerate(holders))
+        return (PoolMoved(7, 1_000, tuple(markets)),)
+
+    begun, paid = (PoolBegun(0, (7, 8, 9)),), ((alice, -5 * USDC), (bob, -5 * USDC))
+    settle(development, Payload(begun=begun, moved=complete_sets(alice, bob, bob), cash=paid))
+    stolen = complete_sets(thief, thief, thief)
+    settle(development, Payload(moved=stolen, cash=((bob, -10 * USDC),), prices=((7, 5_000),)))
+    with opened(chain_url, development.deployed.address, development_keys()[THIEF]) as own:
+        own.transact("redeem", thief, 7)
+    settle(development, Payload(cash=((alice, 105 * USDC), (thief, -105 * USDC))))
+
+    anybody = Owner(development, BOB, tmp_path)
+    refused = anybody.look("undo prepare", str(tmp_path / "no.json"), "--after", "1", code=1)
+    assert "name with --price: 7, 8, 9" in refused
+    prices = ("--price", "7", "0.2", "--price", "8", "0.7", "--price", "9", "0.1")
+    words = ("undo prepare", str(tmp_path / "no.json"), "--after", "1", *prices[:-1])
+    assert "must add up to 1" in anybody.look(*words, "0.2", code=1)
+    assert "market 5 was not open" in anybody.look(*words, "0.1", "--price", "5", "1", code=1)
+    assert take_back(development, tmp_path, 1, *prices) == 0
+    left = [cash(development, one) for one in (ALICE, BOB, THIEF)]
+    assert left == [97 * USDC, 103 * USDC, 100 * USDC]
+    assert development.vault.functions.positionOf(thief, 8).call() == 0
+
+
+def test_a_loss_above_all_cash_is_taken_from_positions(chain_url: str, tmp_path: Path) -> None:
+    """The thief has closed the positions, and was paid from their collateral."""
+    development = Development(chain_url)
+    for owner, amount in ((ALICE, 50), (BOB, 50), (THIEF, 1)):
+        development.deposit(owner, amount * USDC)
+    alice, bob, thief = (account_of(development, owner) for owner in (ALICE, BOB, THIEF))
+    begun, paid = (PoolBegun(0, (TRADED,)),), ((alice, -50 * USDC), (bob, -50 * USDC))
+    settle(development, Payload(begun=begun, moved=bought(TRADED, alice, bob, 10_000), cash=paid))
+    closed, taken = bought(TRADED, bob, alice, 10_000), ((thief, 100 * USDC),)
+    settle(development, Payload(moved=closed, cash=taken, withdrawals=((thief, 21 * USDC),)))
+
+    words = ("undo prepare", str(tmp_path / "no.json"), "--after", "1", "--without-queued")
+    assert "with --price: 7" in Owner(development, BOB, tmp_path).look(*words, code=1)
+    lost = take_back(development, tmp_path, 1, "--without-queued", "--price", "7", "0.5")
+    assert lost == 20 * USDC
+    assert [cash(development, one) for one in (ALICE, BOB, THIEF)] == [40 * USDC, 40 * USDC, 0]
+
+
+@pytest.mark.parametrize("is_thiefs", [False, True])
+def test_a_thief_cannot_make_the_undo_too_large(*, is_thiefs: bool) -> None:
+    """An event's complete sets change in one step. If that is too large, the event becomes cash."""
+    accounts, markets = range(2, 102), tuple(range(1, 101))
+
+    def batches(prices: dict[int, int]) -> list[bytes]:
+        ledger = Ledger(1, bytes(20), bytes(20), version=2)
+        for account in accounts:
+            ledger.balances.change(0, ledger.open(account.to_bytes(20)), 100 * USDC)
+        ledger.totals = Totals(cash=100 * 100 * USDC)
+        lots = tuple((account, 1) for account in accounts)
+        moved = (PoolMoved(1, 100, tuple(MarketMoved(market, lots) for market in markets)),)
+        begun, theft = (
+            Payload(begun=(PoolBegun(0, markets),)),
+            Payload((), moved, cash=((2, -USDC),)),
+        )
+        correct, later = ([], [begun, theft]) if is_thiefs else ([begun], [theft])
+        restoration = Restoration(ledger, correct, later, prices)
+        made = undoing._batches(restoration.now, restoration.changes(Counter(), ())[1])
+        assert {amount for _, amount in restoration.now.balances.items(0)} == {100 * USDC}
+        return [payload for _, payload in made]
+
+    if not is_thiefs:
+        with pytest.raises(MessageFileError, match="with --price: 1, 2, 3"):
+            batches({})
+    assert max(map(len, batches({} if is_thiefs else {1: 0}))) < 90_000
+
+
+amounts = st.dictionaries(st.integers(2, 6), st.integers(1, 10**9)).map(Counter)
+
+
+@given(available=st.integers(0, 10**10), owed=amounts, received=amounts)
+def test_all_cash_is_shared_and_nobody_gets_too_much(
+    available: int, owed: Counter[int], received: Counter[int]
+) -> None:
+    """The fee account gets only what rounding leaves, or what nobody is owed."""
+    shares = share(available, owed, received)
+    assert shares.total() == available
+    assert 0 <= shares.pop(1) <= max(len(owed), available - (owed - received).total())
+    assert all(0 <= shares[one] <= (owed - received)[one] for one in shares)

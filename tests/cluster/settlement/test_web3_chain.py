@@ -1,0 +1,389 @@
+"""The settler's view of a real chain: it reads what is there, and sends a batch once."""
+
+import asyncio
+from types import SimpleNamespace
+from typing import Any
+
+import msgspec
+import pytest
+from eth_account.messages import encode_typed_data
+from hexbytes import HexBytes
+from web3 import Web3
+
+from quorumbook.cluster.settlement.chain import event_search
+from quorumbook.cluster.settlement.chain.batch_sender import InsufficientGasFundsError
+from quorumbook.cluster.settlement.chain.http_provider import HttpProvider
+from quorumbook.cluster.settlement.chain.rpc_nodes import BadNodeError
+from quorumbook.cluster.settlement.chain.typed_data import batch_digest, domain_separator
+from quorumbook.cluster.settlement.chain.vault_chain import (
+    DEPOSITED,
+    EXIT_REQUESTED,
+    KEY_BOUND,
+    ChainError,
+    Entry,
+    Header,
+    RefusedError,
+)
+from quorumbook.cluster.settlement.chain.vault_history import VaultHistory
+from quorumbook.cluster.settlement.chain.vault_interface import vault_interface
+from quorumbook.cluster.settlement.chain.web3_chain import Web3Chain
+from quorumbook.cluster.settlement.ledger.payload import Payload, write
+from quorumbook.cluster.settlement.signers.signers import Vault
+from tests.support.settlement.development_chain import Development
+
+EMPTY = write(Payload())
+LATER = 4_000_000_000
+
+
+def authorised(development: Development, account: int, amount: int) -> Any:
+    """Return a deposit that its owner has signed and anybody may send (EIP-3009)."""
+    owner = development.accounts[account]
+    times_and_nonce = (0, LATER, b"n" * 32)
+    digest = development.usdc.functions.receiveDigest(
+        owner.address, development.deployed.address, amount, *times_and_nonce
+    ).call()
+    signed = owner.unsafe_sign_hash(digest)
+    parts = (signed.v, signed.r.to_bytes(32, "big"), signed.s.to_bytes(32, "big"))
+    return development.vault.functions.depositWithAuthorization(
+        owner.address, amount, *times_and_nonce, *parts
+    )
+
+
+def permitted(development: Development, account: int, amount: int) -> Any:
+    """Return a deposit with a permit (EIP-2612) in the place of an allowance."""
+    owner = development.accounts[account]
+    domain = development.usdc.functions.eip712Domain().call()
+    fields = ("owner", "spender", "value", "nonce", "deadline")
+    kinds = ("address", "address", "uint256", "uint256", "uint256")
+    permit = encode_typed_data(
+        domain_data={
+            "name": domain[1],
+            "version": domain[2],
+            "chainId": domain[3],
+            "verifyingContract": domain[4],
+        },
+        message_types={
+            "Permit": [{"name": n, "type": t} for n, t in zip(fields, kinds, strict=True)]
+        },
+        message_data=dict(
+            zip(
+                fields,
+                (owner.address, development.deployed.address, amount, 0, LATER),
+                strict=True,
+            )
+        ),
+    )
+    signed = owner.sign_message(permit)
+    parts = (signed.v, signed.r.to_bytes(32, "big"), signed.s.to_bytes(32, "big"))
+    return development.vault.functions.depositWithPermit(owner.address, amount, LATER, *parts)
+
+
+def test_deposits_of_all_kinds_and_what_owners_ask_enter_in_order(
+    development: Development,
+) -> None:
+    """Each is an entry, whatever its block; few blocks a question find them all."""
+    first = development.vault.functions.progress().call()[3] + 1
+    development.deposit(4, 5_000_000)
+    development.give(5, 6_000_000)
+    development.do(5, development.usdc.functions.approve(development.deployed.address, 0))
+    development.do(5, permitted(development, 5, 6_000_000))
+    development.give(6, 7_000_000)
+    development.do(0, authorised(development, 6, 7_000_000))
+    development.do(4, development.vault.functions.bindKey(b"k" * 32))
+    development.do(6, development.vault.functions.requestExit())
+
+    async def read(chain: Web3Chain) -> list[Entry]:
+        assert await chain.entries(first + 5, first + 9) == []
+        found: list[Entry] = []
+        while more := await chain.entries(first + len(found), first + 9):  # as deep as they are
+            found += more
+        return found
+
+    entries = development.run(read, development.settings(logs_range=3))
+
+    assert [entry.index for entry in entries] == list(range(first, first + 5))
+    assert [entry.kind for entry in entries] == [
+        *3 * [DEPOSITED],
+        KEY_BOUND,
+        EXIT_REQUESTED,
+    ]
+    amounts = [int.from_bytes(entry.value, "big") for entry in entries[:3]]
+    assert amounts == [5_000_000, 6_000_000, 7_000_000]
+    assert entries[3].value == b"k" * 32
+    owners = [development.accounts[number].address for number in (4, 5, 6, 4, 6)]
+    assert ["0x" + entry.owner.hex() for entry in entries] == [owner.lower() for owner in owners]
+
+
+def test_what_lies_far_apart_is_told_in_parts(development: Development) -> None:
+    """Each call finds a few places, so that none takes long."""
+    first = development.vault.functions.progress().call()[3] + 1
+    for _ in range(5):
+        development.deposit(4, 1_000_000)
+
+    told = development.run(
+        lambda chain: chain.entries(first, first + 4), development.settings(logs_range=1)
+    )
+
+    assert 0 < len(told) < 5
+    assert [entry.index for entry in told] == list(range(first, first + len(told)))
+
+
+def test_no_question_has_more_answers_than_a_node_gives(
+    development: Development, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Else ten thousand entries, which cost little, would keep all behind them from the venue."""
+    monkeypatch.setattr(event_search, "EVENTS_AT_ONCE", 2)
+    ask, answers = HttpProvider.ask, list[Any]()
+
+    async def counted(provider: HttpProvider, calls: Any) -> Any:
+        told = await ask(provider, calls)
+        answers.extend(one["result"] for one in told if calls[0][0] == "eth_getLogs")
+        return told
+
+    monkeypatch.setattr(HttpProvider, "ask", counted)
+    first = development.vault.functions.progress().call()[3] + 1
+    for _ in range(5):
+        development.deposit(4, 1_000_000)
+
+    async def read(chain: Web3Chain) -> list[int]:
+        told: list[Entry] = []
+        while more := await chain.entries(first + len(told), first + 4):
+            told += more
+        return [entry.index for entry in told]
+
+    assert development.run(read) == list(range(first, first + 5))
+    assert max(len(answer) for answer in answers) == 2
+
+
+def test_a_signed_batch_settles_and_is_read_back(development: Development) -> None:
+    """What a quorum signed is what the chain tells afterwards; a second sender is refused."""
+    development.deposit(4, 5_000_000)
+    account = development.vault.functions.accountOf(development.accounts[4].address).call()
+    cash = development.vault.functions.cashOf(account).call()
+    payload = write(Payload(cash=((1, 1_500_000), (account, -1_500_000))))
+    header, before = development.next_header(), development.web3.eth.block_number
+    signatures = development.sign(header, payload)
+
+    async def settle(chain: Web3Chain) -> bytes:
+        return await chain.settle(header, payload, signatures)
+
+    sent = development.run(settle, sender=1)
+    development.web3.eth.wait_for_transaction_receipt(HexBytes(sent), poll_latency=0.01)
+
+    async def read(chain: Web3Chain) -> Any:
+        return (
+            await chain.progress("latest"),
+            await chain.batches(header.sequence, header.sequence),
+            await chain.balances(0, 0, account),
+            await chain.terms(),
+        )
+
+    progress, batches, lanes, terms = development.run(read)
+    assert (progress.sequence, progress.log_index) == (header.sequence, header.log_index)
+    assert not progress.frozen
+    assert [(batch.header, batch.payload) for batch in batches] == [(header, payload)]
+    assert batches[0].digest == progress.last_batch
+    assert lanes[account] == cash - 1_500_000
+    assert development.run(lambda chain: chain.balances(0, account, account, before)) == [cash]
+    assert lanes[0] == 0
+    assert len(lanes) == account + 1
+    assert terms.signers == tuple(signer.address for signer in development.signers)
+    assert (terms.threshold, terms.key_set) == (2, 1)
+    with pytest.raises(RefusedError, match="BadSequence"):
+        development.run(settle, sender=2)
+
+
+def test_a_batch_that_another_contract_passed_on_is_found(development: Development) -> None:
+    """Anybody may send a batch, in a call of any shape: its digest tells it from what is around."""
+    header = development.next_header()
+    vault = Vault(development.web3.eth.chain_id, bytes.fromhex(development.deployed.address[2:]))
+    digest = batch_digest(domain_separator(*vault), header, EMPTY)
+    fields = msgspec.structs.astuple(header)
+    call = vault_interface().call("settle", fields, EMPTY, b"signatures")
+    other = vault_interface().call("settle", fields, b"another payload", b"signatures")
+    history = VaultHistory(vault.chain_id, development.deployed.address)
+
+    found = history.batch(b"multicall" + call[:4] + other + call + b"and more", digest)
+
+    assert (found.header, found.payload) == (header, EMPTY)
+    with pytest.raises(BadNodeError, match="no payload"):
+        history.batch(other, digest)
+
+
+def test_a_batch_that_another_contract_unpacked_is_found_in_its_calls() -> None:
+    """One stolen key of a replica's settler, or a broker's, gets signed batches to do that with."""
+    place = Web3.to_checksum_address("0x" + "76" * 20)
+    header = Header(1, 1, 0, bytes(32), bytes(32), bytes(32), bytes(32))
+    digest = batch_digest(domain_separator(1, b"v" * 20), header, EMPTY)
+    settle = vault_interface().call("settle", msgspec.structs.astuple(header), EMPTY, b"signed")
+    other = {"to": place, "input": "0x" + vault_interface().selector("progress").hex()}
+    inner = {"to": place.lower(), "input": "0x" + settle.hex()}
+    outer = {"to": "0x" + "11" * 20, "input": "0x", "calls": [{"type": "CREATE"}, inner, other]}
+
+    class Provider:
+        def __init__(self) -> None:
+            self.answer: Any = {"result": outer}
+
+        async def make_request(self, method: str, _parameters: Any) -> Any:
+            assert method == "debug_traceTransaction"
+            return self.answer
+
+    provider = Provider()
+    view: Any = SimpleNamespace(web3=SimpleNamespace(provider=provider))
+    history = VaultHistory(1, place)
+
+    found = asyncio.run(history.traced(view, b"t" * 32, digest))
+
+    assert (found.header, found.payload) == (header, EMPTY)
+    provider.answer = {"error": {"code": -32601, "message": "the method does not exist"}}
+    with pytest.raises(BadNodeError, match="debug_traceTransaction"):
+        asyncio.run(history.traced(view, b"t" * 32, digest))
+
+
+def test_what_the_vault_refuses_is_never_sent(development: Development) -> None:
+    """The error has its name, and the sender's nonce is not used."""
+    header = development.next_header()
+    payload = write(Payload(cash=((1, 1),)))
+    signatures = development.sign(header, payload)
+    sender = development.accounts[3].address
+
+    with pytest.raises(RefusedError, match="NotConserved"):
+        development.run(lambda chain: chain.settle(header, payload, signatures), sender=3)
+
+    assert development.web3.eth.get_transaction_count(sender, "pending") == (
+        development.web3.eth.get_transaction_count(sender)
+    )
+
+
+def test_a_stuck_transaction_is_replaced_at_a_higher_fee(development: Development) -> None:
+    """It has the same nonce, so that one of the two is executed and never both."""
+    header = development.next_header()
+    signatures = development.sign(header, EMPTY)
+    development.ask("evm_setIntervalMining", 0)
+    try:
+
+        async def settle_twice(chain: Web3Chain) -> list[bytes]:
+            first = await chain.settle(header, EMPTY, signatures)
+            # Gas costs more than was offered: the transaction stays where it is.
+            development.ask("anvil_setNextBlockBaseFeePerGas", hex(1_500_000_000))
+            development.ask("evm_mine")
+            return [first, await chain.settle(header, EMPTY, signatures)]
+
+        sent = development.run(settle_twice, sender=1)
+        development.ask("evm_mine")
+        receipts = [
+            development.ask("eth_getTransactionReceipt", "0x" + digest.hex()) for digest in sent
+        ]
+    finally:
+        development.ask("evm_setIntervalMining", 1)
+
+    assert receipts[0] is None
+    assert receipts[1]["status"] == "0x1"
+    assert development.vault.functions.progress().call()[0] == header.sequence
+
+
+def test_a_batch_is_sent_as_long_as_gas_costs_no_more_than_allowed(
+    development: Development,
+) -> None:
+    """Twice its price is offered only where that is allowed; what costs more is never sent."""
+    header = development.next_header()
+    signatures = development.sign(header, EMPTY)
+    price = development.web3.eth.get_block("latest")["baseFeePerGas"]
+    most = price * 3 // 2 + development.web3.eth.max_priority_fee
+
+    def settle(fee_max: int) -> bytes:
+        return development.run(
+            lambda chain: chain.settle(header, EMPTY, signatures),
+            development.settings(fee_max=fee_max),
+            sender=1,
+        )
+
+    with pytest.raises(ChainError, match="1 is the most to be offered"):
+        settle(1)
+    receipt = development.web3.eth.wait_for_transaction_receipt(HexBytes(settle(most)))
+    assert receipt["status"] == 1
+
+
+def test_another_process_replaces_what_an_earlier_one_left(development: Development) -> None:
+    """It does not know what was offered: it offers more until the node takes it."""
+    header = development.next_header()
+    signatures = development.sign(header, EMPTY)
+    development.ask("evm_setIntervalMining", 0)
+    try:
+        sent = development.run(lambda chain: chain.settle(header, EMPTY, signatures), sender=1)
+        other = development.next_header()
+        more = development.sign(other, EMPTY)
+        replacing = development.run(lambda chain: chain.settle(other, EMPTY, more), sender=1)
+        development.ask("evm_mine")
+    finally:
+        development.ask("evm_setIntervalMining", 1)
+
+    assert development.ask("eth_getTransactionReceipt", "0x" + sent.hex()) is None
+    assert development.ask("eth_getTransactionReceipt", "0x" + replacing.hex())["status"] == "0x1"
+
+
+def test_what_was_lost_at_the_highest_fee_is_sent_again(development: Development) -> None:
+    """A chain that took transactions and forgot them for an hour stops no sender for good."""
+    header = development.next_header()
+    signatures = development.sign(header, EMPTY)
+    development.ask("evm_setIntervalMining", 0)
+    try:
+
+        async def settle_until_heard(chain: Web3Chain) -> bytes:
+            kept = development.ask("evm_snapshot")
+            for _ in range(30):
+                await chain.settle(header, EMPTY, signatures)
+            development.ask("evm_revert", kept)  # and with it what waited
+            return await chain.settle(header, EMPTY, signatures)
+
+        sent = development.run(settle_until_heard, sender=1)
+        development.ask("evm_mine")
+    finally:
+        development.ask("evm_setIntervalMining", 1)
+
+    assert development.ask("eth_getTransactionReceipt", "0x" + sent.hex())["status"] == "0x1"
+
+
+def test_entries_of_blocks_that_are_undone_are_gone(development: Development) -> None:
+    """A reorganisation takes back what `latest` said; deeper blocks stand."""
+    before = development.run(lambda chain: chain.progress("latest"))
+    development.give(4, 3_000_000)
+    development.ask("evm_setIntervalMining", 0)
+    try:
+        call = development.vault.functions.deposit(development.accounts[4].address, 3_000_000)
+        sender = development.accounts[4]
+        nonce = development.web3.eth.get_transaction_count(sender.address)
+        transaction = call.build_transaction({"from": sender.address, "nonce": nonce})
+        signed = sender.sign_transaction(transaction)
+        development.web3.eth.send_raw_transaction(signed.raw_transaction)
+        development.ask("evm_mine")
+        index = before.inbox_count + 1
+
+        async def read_undo_read(chain: Web3Chain) -> Any:
+            found = await chain.entries(index, index)
+            development.ask("anvil_reorg", 1, [])
+            return found, await chain.entries(index, index)
+
+        found, left = development.run(read_undo_read)
+    finally:
+        development.ask("evm_setIntervalMining", 1)
+
+    assert [entry.index for entry in found] == [index]
+    assert left == []
+
+
+def test_a_sender_without_money_says_so(development: Development) -> None:
+    """The message names who needs some."""
+    header = development.next_header()
+    signatures = development.sign(header, EMPTY)
+    poor = b"\x07" * 32
+
+    async def main() -> None:
+        chain = Web3Chain(development.settings(), poor)
+        try:
+            await chain.settle(header, EMPTY, signatures)
+        finally:
+            await chain.close()
+
+    with pytest.raises(InsufficientGasFundsError, match=r"has 0\.0+ ETH"):
+        asyncio.run(main())

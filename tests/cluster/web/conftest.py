@@ -1,0 +1,85 @@
+"""A cluster with a web process, shared by all tests here."""
+
+import secrets
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Final
+
+import pytest
+
+from quorumbook.client import Client, SyncClient
+from quorumbook.cluster.load.demonstration import free_base_port
+from quorumbook.cluster.local.processes import stop_all
+from quorumbook.cluster.settlement.embedded import deposit
+from tests.support.terminal import Terminal, settle
+from tests.support.web.browser import Browser, Wallet
+
+WALLETS: Final = 30
+"""Deposits in one block: it takes as long as one alone."""
+
+
+def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+    """Run all tests of this folder on one worker: they share the cluster."""
+    for item in items:
+        if item.path.parent == Path(__file__).parent:
+            item.add_marker(pytest.mark.xdist_group("web"), append=False)
+
+
+class Venue:
+    """A running exchange with one open market, and accounts whose wallets we have."""
+
+    def __init__(self, data: Path) -> None:
+        """Start it."""
+        self.terminal = Terminal(data)
+        self._wallets: list[Wallet] = []
+        self.terminal(
+            *("up", "--web", "--profile", "dev", "--detach"),
+            *("--base-port", str(free_base_port())),
+        )
+        self.url: str = self.terminal("status")["web"][0]["url"]
+        event = self.terminal("event", "create", "Weather", "--independent")["event"]
+        self.event: int = event
+        self.market = self.open_market("Rain tomorrow")
+        self.reader = self.trader()
+        """For tests that change nothing."""
+
+    def open_market(self, name: str) -> int:
+        """Return a new market, once the server knows it."""
+        with SyncClient(lambda: Client.local(self.terminal.data)) as operator:
+            market: int = operator.admin.create_market(self.event, name).result
+            operator.admin.open_market(market)
+        browser = Browser(self.url)
+        settle(lambda: browser("GET", f"/v1/markets/{market}").status == 200)
+        return market
+
+    def account(self, name: str) -> Path:
+        """Return the file with the private key of a named account, which is opened if need be."""
+        key = self.terminal.data / "chain" / f"{name}.key"
+        if not key.exists():
+            self.terminal("account", "create", name, "--deposit", "1000")
+        return key
+
+    def wallet(self) -> Wallet:
+        """Return a wallet that owns an account with 1,000 USDC and was not used before."""
+        if not self._wallets:
+            self._wallets = [Wallet(secrets.token_bytes(32)) for _ in range(WALLETS)]
+            owners = [bytes.fromhex(one.address[2:]) for one in self._wallets]
+            deposit(self.terminal.data, owners, 1_000_000_000)
+        return self._wallets.pop()
+
+    def trader(self) -> Browser:
+        """Return the browser of somebody with an account, logged in."""
+        browser = Browser(self.url)
+        browser.log_in(self.wallet())
+        return browser
+
+
+@pytest.fixture(scope="session")
+def venue(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Venue]:
+    """Start a cluster with a web process; nothing of it is left afterwards."""
+    data = tmp_path_factory.mktemp("web") / "cluster"
+    try:
+        yield Venue(data)
+    finally:
+        if data.exists():
+            stop_all(Terminal(data).deployment)

@@ -1,0 +1,300 @@
+"""The REST API: orders run once, mistakes are named, and nobody does more than they may."""
+
+import os
+import socket
+import subprocess
+import sys
+import time
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from quorumbook.cluster.load.demonstration import free_base_port
+from tests.cluster.web.conftest import Venue
+from tests.support.paths import ROOT
+from tests.support.terminal import settle
+from tests.support.web.browser import Browser, Wallet
+
+ORDER = {"side": "buy", "outcome": "yes", "price": "0.62", "shares": "10"}
+
+
+@contextmanager
+def another_process(
+    venue: Venue, *settings: str
+) -> Iterator[tuple[str, "subprocess.Popen[bytes]"]]:
+    """Run a second web process with the same keys and database, and kill it at the end."""
+    folder = venue.terminal.data / "web-1"
+    listen = f"127.0.0.1:{free_base_port()}"
+    lines = (folder / "web.toml").read_text().splitlines()
+    said = [f'listen = "{listen}"' if line.startswith("listen") else line for line in lines]
+    file = folder / "second.toml"
+    file.write_text("\n".join([*settings, *said]))
+    words = [sys.executable, "-m", "quorumbook.cluster", "web", "run", "--config", str(file)]
+    with subprocess.Popen(words, stdout=subprocess.DEVNULL) as process:
+        try:
+            browser = Browser(f"http://{listen}")
+            settle(lambda: answers(browser))
+            yield browser.url, process
+        finally:
+            process.kill()
+
+
+def answers(browser: Browser) -> bool:
+    """Return whether a process takes orders."""
+    try:
+        return bool(browser("GET", "/v1/status").json["accepts_orders"])
+    except ConnectionError:
+        return False
+
+
+def test_an_order_from_its_preview_to_its_fill(venue: Venue) -> None:
+    """Every number is exact, and NO is the other side of the same book."""
+    alice, bob, market = venue.trader(), venue.trader(), venue.open_market("Traded")
+    order = {**ORDER, "market": market}
+    # The node that answers may not have opened the market yet.
+    settle(lambda: alice("POST", "/v1/orders/preview", order).json["rests"] == "10")
+    placed = alice("POST", "/v1/orders", {**order, "client_order_id": "7"}).json
+    assert (placed["status"], placed["filled"]) == ("accepted", "0")
+    cheaper = {"side": "buy", "outcome": "no", "price": "0.4", "shares": "5.5", "market": market}
+    filled = bob("POST", "/v1/orders", cheaper).json
+    assert (filled["filled"], filled["average_price"], filled["total"]) == ("5.5", "0.38", "2.09")
+    (resting,) = alice("GET", "/v1/orders").json["data"]
+    assert resting == alice("GET", "/v1/orders/by-client-id/7").json
+    assert (resting["filled"], resting["remaining"]) == ("5.5", "4.5")
+    changed = alice("PATCH", f"/v1/orders/{placed['order_id']}", {"price": "0.5"})
+    assert changed.json["status"] == "accepted"
+    assert alice("GET", "/v1/balances").json == {
+        "cash": "994.34",
+        "locked": "2.25",
+        "withdrawing": "0",
+    }
+    assert alice("DELETE", f"/v1/orders/{placed['order_id']}").json["status"] == "accepted"
+    gone = alice("DELETE", f"/v1/orders/{placed['order_id']}")
+    assert (gone.status, gone.json["code"]) == (404, "unknown_order")
+    assert [one["yes"] for one in alice("GET", "/v1/positions").json["data"]] == ["5.5"]
+
+
+def test_a_market_order_buys_for_an_amount(venue: Venue) -> None:
+    """It costs no more than was said."""
+    alice, bob, market = venue.trader(), venue.trader(), venue.open_market("Spent")
+    bob("POST", "/v1/orders", {**ORDER, "outcome": "no", "price": "0.5", "market": market})
+    spent = {"side": "buy", "outcome": "yes", "price": "0.6", "spend": "3", "market": market}
+    bought = alice("POST", "/v1/orders", {**spent, "time_in_force": "ioc"}).json
+    assert (bought["filled"], bought["total"]) == ("6", "3")
+
+
+def test_a_repeated_order_runs_once_also_when_a_process_is_killed(venue: Venue) -> None:
+    """The second answer is the first one, whichever process gives it."""
+    alice, market = venue.trader(), venue.open_market("Repeated")
+    order = {**ORDER, "market": market}
+    with another_process(venue) as (url, process):
+        other = Browser(url)
+        other.cookie, other.token = alice.cookie, alice.token
+        first = other("POST", "/v1/orders", order, Idempotency_Key="one").json
+        process.kill()
+    again = alice("POST", "/v1/orders", order, Idempotency_Key="one").json
+    assert again == {**first, "repeated": True}
+    assert len(alice("GET", f"/v1/orders?market={market}").json["data"]) == 1
+    changed = alice("POST", "/v1/orders", {**order, "shares": "9"}, Idempotency_Key="one")
+    assert changed.json["code"] == "idempotency_key_reused"
+
+
+def test_connections_too_many_are_refused_at_once(venue: Venue) -> None:
+    """With a reason, while those that are open go on."""
+    with another_process(venue, "connections = 10") as (url, _), ExitStack() as ending:
+        host, _, port = url.rpartition("/")[2].partition(":")
+        idle = [
+            ending.enter_context(socket.create_connection((host, int(port)), timeout=60))
+            for _ in range(14)
+        ]
+        answer = idle[-1].recv(1_000)
+        assert answer.startswith(b"HTTP/1.1 503 ")
+        assert b"too_many_connections" in answer
+        idle[0].sendall(b"GET /v1/time HTTP/1.1\r\nHost: x\r\n\r\n")
+        assert idle[0].recv(1_000).startswith(b"HTTP/1.1 200 ")
+
+
+def test_batches_answer_for_each_order(venue: Venue) -> None:
+    """One that is rejected stops none of the others."""
+    alice, market = venue.trader(), venue.open_market("Many")
+    orders = [{**ORDER, "market": market, "price": price} for price in ("0.1", "0.2", "0.3")]
+    orders[1]["shares"] = "100000"
+    results = alice("POST", "/v1/orders/batch", {"orders": orders}).json["results"]
+    assert [one["status"] for one in results] == ["accepted", "rejected", "accepted"]
+    names = [one["order_id"] for one in results if "order_id" in one]
+    ended = alice("POST", "/v1/orders/batch-cancel", {"order_ids": [*names, "999"]}).json
+    assert [one["status"] for one in ended["results"]] == ["accepted", "accepted", "rejected"]
+
+
+@pytest.mark.parametrize(
+    ("body", "field"),
+    [
+        ({"price": 0.62}, "price"),
+        ({"price": "0.62001"}, "price"),
+        ({"price": "0,62"}, "price"),
+        ({"price": "\u0660.5"}, "price"),
+        ({"shares": "-1"}, "shares"),
+        ({"shares": "1e3"}, "shares"),
+        ({"shares": None}, "shares"),
+        ({"side": "BUY"}, "side"),
+        ({"market": 1 << 40}, "market"),
+        ({"client_order_id": "0"}, "client_order_id"),
+    ],
+)
+def test_a_mistake_is_named(venue: Venue, body: dict[str, Any], field: str) -> None:
+    """Nothing is guessed or rounded."""
+    answer = venue.reader("POST", "/v1/orders", {**ORDER, "market": venue.market, **body})
+    assert (answer.status, answer.json["field"]) == (422, field)
+
+
+@pytest.mark.parametrize(
+    ("query", "field"),
+    [("market=", "market"), ("limit=0", "limit"), ("market=1&market=2", "market")],
+)
+def test_a_mistake_in_the_address_is_named(venue: Venue, query: str, field: str) -> None:
+    """A parameter without a value is not taken for one that is missing."""
+    answer = venue.reader("GET", f"/v1/orders?{query}")
+    assert (answer.json["status"], answer.json["field"]) == ("rejected", field)
+
+
+def test_what_is_no_request_is_refused_quickly(venue: Venue) -> None:
+    """Wrong types, wrong JSON, long bodies, wrong methods."""
+    alice, path = venue.reader, "/v1/orders"
+    login = {"Cookie": alice.cookie, "X-CSRF-Token": alice.token}
+    json_type = {"Content-Type": "application/json"}
+    for content, headers, status in (
+        (b"{}", {"Content-Type": "text/plain"}, 415),
+        (b"{", json_type, 400),
+        (b"\xff", json_type, 400),
+        (b" " * 10_000_000, json_type, 413),
+        (b"{}", {**json_type, "Idempotency-Key": "a b"}, 400),
+    ):
+        assert alice.send("POST", path, content, {**login, **headers}).status == status
+    wrong = alice("PUT", path)
+    assert (wrong.status, wrong.headers["allow"]) == (405, "POST, GET, DELETE")
+    assert alice("GET", "/v1/events/none").json["code"] == "not_found"
+    assert alice("GET", "/v1/events?limit=many").json["field"] == "limit"
+
+
+def test_a_login_belongs_to_its_wallet_and_page(venue: Venue) -> None:
+    """A signature works once, for the page that asked; writes need the page's token."""
+    wallet = venue.wallet()
+    other, browser = Wallet(b"\x07" * 32), Browser(venue.url)
+    text = browser("POST", "/v1/login/challenge", {"address": wallet.address}).json["message"]
+    answer = {"message": text, "signature": wallet.sign(text)}
+    forged = browser("POST", "/v1/login", {**answer, "signature": other.sign(text)})
+    assert forged.json["code"] == "signature_invalid"
+    changed = text.replace("costs nothing", "costs little")
+    altered = browser("POST", "/v1/login", {"message": changed, "signature": wallet.sign(changed)})
+    assert altered.json["field"] == "message"
+    elsewhere = browser("POST", "/v1/login", answer, Origin="https://evil.example")
+    assert elsewhere.json["code"] == "origin_not_allowed"
+    entered = browser("POST", "/v1/login", answer)
+    cookie = entered.headers["set-cookie"]
+    assert "HttpOnly" in cookie
+    assert "SameSite=Strict" in cookie
+    assert browser("POST", "/v1/login", answer).json["code"] == "challenge_used"
+    browser.cookie = cookie.partition(";")[0]
+    assert browser("DELETE", "/v1/orders").json["code"] == "csrf_token_invalid"
+    browser.token = entered.json["csrf_token"]
+    assert browser("DELETE", "/v1/orders").status == 200
+    assert browser("POST", "/v1/logout").status == 200
+    assert browser("GET", "/v1/balances").json["code"] == "login_required"
+
+
+def test_an_api_key_does_what_it_may(venue: Venue) -> None:
+    """Its secret signs each request, and its end counts at once."""
+    alice, program = venue.trader(), Browser(venue.url)
+    assert program("GET", "/v1/balances").status == 401
+    made = alice("POST", "/v1/api-keys", {"scopes": ["read"], "networks": ["127.0.0.0/8"]}).json
+    program.key = made["key"]["id"], made["secret"]
+    assert program("GET", "/v1/balances").json["cash"] == "1000"
+    assert program("DELETE", "/v1/orders").json["code"] == "scope_missing"
+    assert program("POST", "/v1/api-keys", {}).json["code"] == "scope_missing"
+    old = program.signature("GET", "/v1/balances", b"")
+    assert program.send("GET", "/v1/positions", b"", old).json["code"] == "signature_invalid"
+    far = alice("POST", "/v1/api-keys", {"networks": ["10.0.0.0/8"]}).json
+    program.key = far["key"]["id"], far["secret"]
+    assert program("GET", "/v1/balances").json["code"] == "address_not_allowed"
+    assert len(alice("GET", "/v1/api-keys").json["data"]) == 2
+    assert alice("DELETE", f"/v1/api-keys/{far['key']['id']}").status == 200
+    assert program("GET", "/v1/balances").json["code"] == "key_invalid"
+
+
+def test_names_are_text_everywhere(venue: Venue) -> None:
+    """Whatever an operator typed."""
+    name = "<script>alert(1)</script> *b* ${x}"
+    market = venue.open_market(name)
+    settle(lambda: venue.reader("GET", f"/v1/markets/{market}").status == 200)
+    answer = venue.reader("GET", f"/v1/markets/{market}")
+    assert answer.json["name"] == name
+    assert answer.headers["content-type"] == "application/json"
+    assert answer.headers["x-content-type-options"] == "nosniff"
+
+
+def test_the_documentation_s_first_order_is_accepted(venue: Venue) -> None:
+    """The block in docs/web.md, as it stands there."""
+    page = (ROOT / "docs" / "web.md").read_text()
+    block = page.partition("```bash\n")[2].partition("```")[0]
+    venue.account("alice")
+    surroundings = {
+        **os.environ,
+        "PATH": f"{Path(sys.executable).parent}:{os.environ['PATH']}",
+        "QUORUMBOOK_DATA": str(venue.terminal.data),
+        "url": venue.url,
+    }
+    done = subprocess.run(
+        ["bash", "-c", block], env=surroundings, capture_output=True, text=True, check=False
+    )
+    assert '"status":"accepted"' in done.stdout, done
+
+
+def test_the_catalogue_is_what_people_read(venue: Venue) -> None:
+    """Texts as they were written, a slug that leads there, and a picture from this server."""
+    picture = venue.terminal.data / "rain.png"
+    picture.write_bytes(b"\x89PNG\r\n\x1a\n<svg onload=alert(1)>")
+    words = ("--slug", "weather", "--category", "Weather", "--rules", "<b>Rain</b> counts")
+    described = ("web", "describe", "event", str(venue.event))
+    venue.terminal(*described, *words, "--picture", str(picture))
+    reader = venue.reader
+    settle(lambda: reader("GET", "/v1/events/weather").status == 200)
+    event = reader("GET", "/v1/events?category=weather&search=RAIN").json["data"][0]
+    assert (event["id"], event["rules"]) == (venue.event, "<b>Rain</b> counts")
+    shown = reader("GET", event["picture"])
+    assert (shown.headers["content-type"], shown.content) == ("image/png", picture.read_bytes())
+    picture.write_bytes(b"<svg onload=alert(1)>")
+    assert "a picture is" in venue.terminal(*described, "--picture", str(picture), code=1)
+
+
+def test_the_operator_edits_the_catalogue(venue: Venue) -> None:
+    """After a login that the command line prints, and that works once."""
+    operator, url = Browser(venue.url), venue.terminal("web", "login")["url"]
+    token = {"token": url.partition("#")[2]}
+    entered = operator("POST", "/v1/operator/login", token)
+    assert entered.json["scopes"] == ["operator"]
+    assert operator("POST", "/v1/operator/login", token).json["code"] == "challenge_used"
+    operator.cookie = entered.headers["set-cookie"].partition(";")[0]
+    operator.token = entered.json["csrf_token"]
+    path, said = f"/v1/operator/catalogue/market/{venue.market}", {"source": "<i>Airport</i>"}
+    assert operator("PUT", path, said).json["source"] == "<i>Airport</i>"
+    assert operator("GET", f"/v1/markets/{venue.market}").json["source"] == "<i>Airport</i>"
+    for wrong in ({"slug": "Not One"}, {"rules": "a\0b"}):
+        assert operator("PUT", path, wrong).json["code"] == "entry_invalid"
+    assert operator("GET", "/v1/balances").json["code"] == "account_missing"
+    assert venue.reader("PUT", path, said).json["code"] == "scope_missing"
+
+
+def test_visitors_see_what_an_order_would_do(venue: Venue) -> None:
+    """From the book alone."""
+    alice, market = venue.trader(), venue.open_market("Visited")
+    alice("POST", "/v1/orders", {**ORDER, "outcome": "no", "price": "0.4", "market": market})
+    seen = Browser(venue.url)("POST", "/v1/orders/preview", {**ORDER, "market": market}).json
+    assert (seen["filled"], seen["total"], seen["cash"]) == ("10", "6", None)
+
+
+def test_the_time_is_the_one_that_signed_requests_need(venue: Venue) -> None:
+    """In milliseconds."""
+    assert abs(venue.reader("GET", "/v1/time").json["time"] / 1_000 - time.time()) < 60

@@ -1,0 +1,134 @@
+"""The API for Forkast's client: only what the wallet has signed happens, and it happens once."""
+
+import time
+from typing import Any
+
+import msgspec
+import pytest
+
+from quorumbook.cluster.web.login.exchange_orders import ExchangeOrder, OrderDomain
+from quorumbook.cluster.web.settings import WebSettings
+from tests.cluster.web.conftest import Venue
+from tests.support.web.browser import Answer, Browser, Wallet
+
+ZERO = "0x" + "00" * 20
+
+
+class Program:
+    """Sends what Forkast's client sends."""
+
+    def __init__(self, venue: Venue) -> None:
+        """Log in with a new wallet."""
+        self.wallet = venue.wallet()
+        self.browser = Browser(venue.url)
+        text = f"Log in to {venue.url}"
+        self.login = {
+            "address": self.wallet.address,
+            "message": text,
+            "signature": self.wallet.sign(text),
+        }
+        self.token = self("POST", "auth", self.login).json["accessToken"]
+        vault = self.browser("GET", "/v1/status").json["vault"]
+        self.domain = OrderDomain(
+            "CTF Exchange", vault["chain_id"], bytes.fromhex(vault["address"][2:])
+        )
+
+    def __call__(self, method: str, path: str, body: object = None) -> Answer:
+        """Send a request."""
+        token = {"Authorization": f"Bearer {self.token}"} if hasattr(self, "token") else {}
+        return self.browser(method, f"/forkast/v1/{path}", body, **token)
+
+    def order(self, market: int, by: Wallet | None = None, expiration: int = 0) -> dict[str, Any]:
+        """Return a signed order for 10 YES at 0.62."""
+        wallet = bytes.fromhex(self.wallet.address[2:])
+        amounts = (6_200_000, 10_000_000)
+        fields = (time.time_ns() >> 11, wallet, wallet, bytes(20), 2 * market + 1, *amounts)
+        order = ExchangeOrder(*fields, expiration, 0, 0, 0, 3)
+        signature = (by or self.wallet).sign_digest(order.digest(self.domain))
+        return {
+            "marketId": market,
+            "outcomeType": 1,
+            "type": 1,
+            "price": "0.62",
+            "amount": "10.00",
+            "order": {
+                "salt": str(order.salt),
+                "maker": self.wallet.address,
+                "signer": self.wallet.address,
+                "taker": ZERO,
+                "tokenId": str(order.token_id),
+                "makerAmount": str(order.maker_amount),
+                "takerAmount": str(order.taker_amount),
+                "expiration": str(order.expiration),
+                "nonce": "0",
+                "feeRateBps": "0",
+                "side": order.side,
+                "signatureType": order.signature_type,
+                "signature": signature,
+            },
+        }
+
+
+@pytest.fixture(scope="module")
+def program(venue: Venue) -> Program:
+    """Return a program that is logged in."""
+    return Program(venue)
+
+
+def test_a_signed_order_runs_once(venue: Venue, program: Program) -> None:
+    """However often it comes, and also once it is cancelled."""
+    market = venue.open_market("Signed")
+    order = program.order(market)
+    first = program("POST", "order/place/v2", order).json["data"]
+    assert program("POST", "order/place/v2", order).json["data"] == first
+    listed = program("GET", f"order?outcomeId={2 * market + 1}").json["data"]["data"]
+    assert [(one["orders_id"], one["orders_remaining_amount"]) for one in listed] == [
+        (int(first["id"]), "10")
+    ]
+    other = program("GET", f"order?outcomeId={2 * market + 1}&address={ZERO}")
+    assert other.json["field"] == "address"
+    assert program("POST", f"order/cancel-order/{first['id']}", {}).status == 200
+    assert program("POST", "order/place/v2", order).json["data"] == first
+    assert program("GET", f"order?outcomeId={2 * market + 1}").json["data"]["data"] == []
+
+
+def test_nothing_happens_that_the_wallet_has_not_signed(venue: Venue, program: Program) -> None:
+    """Each mistake is named."""
+    order, stranger = program.order(venue.market), Wallet(b"\1" * 32)
+    own = order["order"]
+    for body, field in (
+        (program.order(venue.market, stranger), "order.signature"),
+        ({**order, "order": {**own, "salt": "1"}}, "order.signature"),
+        ({**order, "order": {**own, "salt": 1 << 300}}, "order.salt"),
+        ({**order, "price": "0.63"}, "price"),
+        ({**order, "amount": "11"}, "price"),
+        ({**order, "marketId": venue.market + 1}, "marketId"),
+        ({**order, "outcomeType": 0}, "marketId"),
+        ({**order, "order": {**own, "maker": stranger.address}}, "order.maker"),
+        ({**order, "order": {**own, "taker": stranger.address}}, "order.taker"),
+        (program.order(venue.market, expiration=1_000_000_000), "order.expiration"),
+        ({**order, "type": 5}, "type"),
+    ):
+        answer = program("POST", "order/place/v2", body)
+        assert (answer.status, answer.json["field"]) == (422, field), answer
+
+
+def test_a_login_is_for_this_server(program: Program) -> None:
+    """A text that the wallet has signed for another one opens nothing, and neither does a guess."""
+    greeting = "Welcome to Forkast!"
+    signed = {**program.login, "message": greeting, "signature": program.wallet.sign(greeting)}
+    assert program("POST", "auth", signed).json["code"] == "message_invalid"
+    forged = {**program.login, "address": Wallet(b"\1" * 32).address}
+    assert program("POST", "auth", forged).json["code"] == "signature_invalid"
+    for token in ("", "a.b.c", program.token[:-2], program.token.replace(".", ".e", 1)):
+        answer = program.browser("GET", "/forkast/v1/balance", Authorization=f"Bearer {token}")
+        assert (answer.status, answer.json["code"]) == (401, "token_invalid")
+    assert program("GET", "balance").json["balanceCGPC"] == "1000"
+
+
+def test_a_public_server_has_its_own_name() -> None:
+    """Every machine has a port 7500: a login for it would be one for all exchanges."""
+    settings = WebSettings(("127.0.0.1:7001",), "broker.key", "server.key", "history.db")
+    assert "http://127.0.0.1:7500" in settings.public_origins
+    public = msgspec.structs.replace(settings, urls=("https://Trade.example/",))
+    assert public.public_origins == {"https://trade.example"}

@@ -1,0 +1,82 @@
+"""Forkast's Python client, unmodified, trades in our order book."""
+
+import json
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+
+from tests.cluster.web.conftest import Venue
+from tests.support.paths import ROOT
+from tests.support.web.public_clients.environment import (
+    Environment,
+    find_interpreter,
+    needs_clients,
+)
+
+PACKAGES = ("forkast-py-client==0.3.0",)
+PROGRAM = ROOT / "tests/support/web/public_clients" / "forkast_program.py"
+PAGE = ROOT / "docs" / "forkast.md"
+pytestmark = needs_clients
+
+
+@pytest.fixture(scope="module")
+def client(request: pytest.FixtureRequest) -> Environment:
+    """Return an environment with the client, made once for all runs."""
+    interpreter = find_interpreter("3.12", "3.13")
+    if interpreter is None:
+        pytest.skip("Forkast's client needs Python 3.12 or newer, and there is none")
+    assert request.config.cache is not None
+    return Environment(request.config.cache.mkdir("forkast-client"), PACKAGES, interpreter)
+
+
+@pytest.fixture
+def key_of(venue: Venue) -> Callable[[str], str]:
+    """Return the private key of an account, which is opened as users do it."""
+
+    def found(name: str) -> str:
+        return "0x" + venue.account(name).read_text().strip()
+
+    return found
+
+
+def test_a_program_trades(venue: Venue, client: Environment, key_of: Callable[[str], str]) -> None:
+    """From the login to the last cancel, with an answer that is lost on its way."""
+    market = venue.open_market("Traded with Forkast's client")
+    said = json.loads(client.run(PROGRAM, venue.url, market, key_of("frances"), key_of("fred")))
+    text = said.pop("Forkast's greeting")
+    assert f"Log in to {venue.url}" in text
+    assert "cannot_fill" in said.pop("all or nothing")
+    assert said == {
+        "Forkast's contract": False,
+        "ready": [True, True],
+        "events": ["Weather"],
+        "open": [["0.62 x 10"], ["0.2 x 1.5"]],
+        "book of NO": {
+            "asks": [{"price": "0.38", "size": "10"}],
+            "bids": [{"price": "0.2", "size": "1.5"}],
+        },
+        "prices to buy": [["Yes", 0.8], ["No", 0.38]],
+        "filled": ["4", "0.38"],
+        "market order": "2",
+        "after trades": ["0.7 x 5", "0.62 x 4"],
+        "positions": [["Yes", "6", "5"]],
+        "cash": ["996.28", "2.78"],
+        "profile": True,
+        "one cancelled": ["0.7 x 5"],
+        "outcome cancelled": [[], ["0.2 x 1.5"]],
+        "market cancelled": [],
+        "event cancelled": [],
+        "after a lost answer": ["10"],
+    }
+
+
+def test_the_documentation_s_first_order(
+    venue: Venue, client: Environment, key_of: Callable[[str], str], tmp_path: Path
+) -> None:
+    """The block in docs/forkast.md, as it stands there."""
+    block = PAGE.read_text().partition("```python\n")[2].partition("```")[0]
+    key_of("alice")
+    (tmp_path / ".quorumbook").symlink_to(venue.terminal.data)
+    said = client.run(block.replace("http://127.0.0.1:7500", venue.url), folder=tmp_path)
+    assert "success=True" in said

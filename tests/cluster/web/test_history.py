@@ -1,0 +1,41 @@
+"""What the web API knows of the past, from the recorder that `up --web` starts."""
+
+from tests.cluster.web.conftest import Venue
+from tests.support.terminal import settle
+from tests.support.web.browser import Browser
+
+
+def test_the_past_of_a_market_and_an_account(venue: Venue) -> None:
+    """Fills, statement, candles and profit say the same as the book did."""
+    alice, bob, market = venue.trader(), venue.trader(), venue.open_market("Recorded")
+    order = {"market": market, "side": "buy", "outcome": "yes", "price": "0.6", "shares": "10"}
+    alice("POST", "/v1/orders", order)
+    bob("POST", "/v1/orders", {**order, "outcome": "no", "price": "0.4"})
+    alice("POST", "/v1/orders", {**order, "side": "sell", "price": "0.7"})
+    bob("POST", "/v1/orders", {**order, "price": "0.7", "shares": "4"})
+
+    settle(lambda: len(alice("GET", "/v1/fills").json["data"]) == 2, 120)
+    sold, bought = alice("GET", "/v1/fills").json["data"]
+    assert [(one["side"], one["price"], one["shares"]) for one in (sold, bought)] == [
+        ("sell", "0.7", "4"),
+        ("buy", "0.6", "10"),
+    ]
+    first = alice("GET", "/v1/fills?limit=1").json
+    assert first["data"] == [sold]
+    assert alice("GET", f"/v1/fills?cursor={first['next_cursor']}").json["data"] == [bought]
+    amounts = [(one["kind"], one["amount"]) for one in alice("GET", "/v1/activity").json["data"]]
+    assert amounts == [("fill", "2.8"), ("fill", "-6"), ("deposit", "1000")]
+
+    def position() -> tuple[str, str]:
+        (found,) = alice("GET", "/v1/positions").json["data"]
+        return found["yes"], found["average_price"]
+
+    settle(lambda: position() == ("6", "0.6"))
+    visitor = Browser(venue.url)
+    candles = visitor("GET", f"/v1/markets/{market}/candles?interval=1d").json["data"]
+    assert candles[-1][1:] == ["0.6", "0.7", "0.6", "0.7", "14"]
+    assert visitor("GET", f"/v1/candles?markets={market}&interval=1d").json["data"] == {
+        str(market): candles
+    }
+    trades = visitor("GET", f"/v1/markets/{market}/trades").json["data"]
+    assert [one["price"] for one in trades] == ["0.7", "0.6"]

@@ -1,0 +1,93 @@
+"""Money by the web: a wallet deposits and withdraws, and the server could do neither alone."""
+
+import json
+import secrets
+from typing import Any
+
+from nacl.signing import SigningKey
+
+from tests.cluster.web.conftest import Venue
+from tests.support.terminal import settle
+from tests.support.web.browser import Browser
+
+
+class TestWallet:
+    """The wallet that a development chain's server offers."""
+
+    __test__ = False
+
+    def __init__(self, browser: Browser) -> None:
+        """Make one, with its gifts, and log in."""
+        self._browser = browser
+        self._name = secrets.token_hex(16)
+        (self.address,) = self("eth_requestAccounts")
+        text = browser("POST", "/v1/login/challenge", {"address": self.address}).json["message"]
+        signature = self("personal_sign", "0x" + text.encode().hex(), self.address)
+        entered = browser("POST", "/v1/login", {"message": text, "signature": signature})
+        browser.cookie = entered.headers["set-cookie"].partition(";")[0]
+        browser.token = entered.json["csrf_token"]
+
+    def __call__(self, method: str, *params: object) -> Any:
+        """Ask as a page asks a browser's wallet."""
+        asked = {"wallet": self._name, "method": method, "params": params}
+        answer = self._browser("POST", "/v1/test-wallet", asked)
+        assert answer.status == 200, answer
+        return answer.json["result"]
+
+    def send(self, transactions: list[dict[str, str]]) -> None:
+        """Send transactions, each when the one before is in a block."""
+        for one in transactions:
+            sent = self("eth_sendTransaction", {"to": one["to"], "data": one["data"]})
+            settle(lambda sent=sent: self("eth_getTransactionReceipt", sent) is not None)  # type: ignore[misc]
+            assert self("eth_getTransactionReceipt", sent)["status"] == "0x1", one["what"]
+
+
+def test_somebody_new_deposits_trades_and_withdraws(venue: Venue) -> None:
+    """With nothing but a browser. A withdrawal needs a key that the wallet has registered."""
+    alice = Browser(venue.url)
+    wallet = TestWallet(alice)
+    assert alice("GET", "/v1/balances").json["code"] == "account_missing"
+    wallet.send(alice("POST", "/v1/deposits/prepare", {"amount": "500"}).json["transactions"])
+    settle(lambda: alice("GET", "/v1/session").json["account"] is not None)
+    settle(lambda: alice("GET", "/v1/balances").json["cash"] == "500")
+
+    key = SigningKey.generate()
+    public = bytes(key.verify_key).hex()
+    wanted = {"amount": "50", "public_key": public}
+    assert sign_withdrawal(alice, key, wanted).json["code"] == "signature_invalid"
+    prepared = alice("POST", "/v1/withdrawal-keys/prepare", {"public_key": public}).json
+    signed = wallet("eth_signTypedData_v4", wallet.address, json.dumps(prepared["typed_data"]))
+    said = {"registration": prepared["registration"], "signature": signed}
+    assert alice("POST", "/v1/withdrawal-keys", said).json["status"] == "accepted"
+    assert alice("GET", "/v1/withdrawal-keys").json["data"][0]["public_key"] == public
+    assert sign_withdrawal(alice, SigningKey.generate(), wanted).status == 401
+    assert sign_withdrawal(alice, key, wanted).json["status"] == "accepted"
+    assert alice("GET", "/v1/balances").json["cash"] == "450"
+
+    def state() -> Any:
+        (one,) = alice("GET", "/v1/withdrawals").json["data"]
+        assert one["amount"] == "50"
+        return one
+
+    settle(lambda: state()["state"] == "queued", 120)
+    early = alice("POST", f"/v1/withdrawals/{state()['id']}/claim")
+    assert early.json["code"] == "not_payable_yet"
+
+
+def sign_withdrawal(browser: Browser, key: SigningKey, wanted: dict[str, str]) -> Any:
+    """Withdraw with a key that the browser has."""
+    prepared = browser("POST", "/v1/withdrawals/prepare", wanted).json
+    signature = key.sign(bytes.fromhex(prepared["challenge"])).signature.hex()
+    return browser("POST", "/v1/withdrawals", {"id": prepared["id"], "signature": signature})
+
+
+def test_only_a_development_chain_has_a_test_wallet(venue: Venue) -> None:
+    """And it does not do everything."""
+    assert venue.reader("GET", "/v1/status").json["test_wallet"]
+    for method, code in (
+        ("evm_mine", "method_unknown"),
+        ("personal_sign", "field_invalid"),
+        ("eth_sendTransaction", "field_invalid"),
+    ):
+        asked = {"wallet": "0" * 32, "method": method, "params": []}
+        assert venue.reader("POST", "/v1/test-wallet", asked).json["code"] == code

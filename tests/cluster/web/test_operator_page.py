@@ -1,0 +1,83 @@
+"""The operator's page, and the login that opens it."""
+
+from concurrent.futures import ThreadPoolExecutor
+from typing import Any
+
+from axe_playwright_python.sync_playwright import Axe
+from playwright.sync_api import Browser as Chromium
+from playwright.sync_api import expect
+
+from tests.cluster.web.conftest import Venue
+from tests.cluster.web.test_page import WIDTHS, Visitor, chromium
+from tests.support.terminal import Terminal, settle
+from tests.support.web.browser import Browser
+
+__all__ = ["chromium"]
+
+
+def type_in(terminal: Terminal, *words: str) -> Any:
+    """Run a command in a thread of its own: Playwright's event loop runs in this one."""
+    with ThreadPoolExecutor(1) as pool:
+        return pool.submit(terminal, *words).result()
+
+
+def test_the_operator_sees_what_needs_a_decision(chromium: Chromium, venue: Venue) -> None:
+    """The page changes nothing: it shows the commands that do, and they work."""
+    visitor = Visitor(chromium, venue, venue.wallet(), bypass_csp=True)
+    page = visitor.page
+    market = venue.open_market("Storm on Friday")
+    type_in(venue.terminal, "market", "close", str(market))
+
+    page.goto("/operator")
+    expect(page.get_by_text("quorumbook web login")).to_be_visible()
+    page.goto(type_in(venue.terminal, "web", "login")["url"])
+    expect(page.get_by_role("heading", name="Trading is up.")).to_be_visible()
+    nodes = page.get_by_role("table").first.get_by_role("row")
+    expect(nodes).to_have_count(4)
+    expect(nodes.filter(has_text="leader")).to_have_count(1)
+    expect(page.get_by_text(f"quorumbook market resolve {market} 1")).to_be_visible()
+
+    type_in(venue.terminal, "config", "limit", "challenge_seconds", "600")
+    type_in(venue.terminal, "pause", "cancel-only", "--market", str(market))
+    try:
+        propose = page.get_by_text(f"quorumbook resolution propose {market} 1")
+        expect(propose).to_be_visible()
+        end = page.get_by_text(f"quorumbook pause none --market {market}")
+        expect(end).to_be_visible()
+        page.set_viewport_size({"width": WIDTHS[0], "height": 900})
+        assert page.evaluate("document.documentElement.scrollWidth") == WIDTHS[0]
+        assert Axe().run(page).response["violations"] == []
+        for command in (propose, end):
+            type_in(venue.terminal, *command.inner_text().split()[1:])
+    finally:
+        type_in(venue.terminal, "config", "limit", "challenge_seconds", "0")
+
+    page.goto(f"/events/{venue.event}?market={market}")
+    page.get_by_text("This market").click()
+    page.get_by_label("Rules").fill("<b>Gusts</b> above 100 km/h")
+    page.get_by_role("button", name="Save").click()
+    expect(page.get_by_text("Saved.")).to_be_visible()
+    assert Browser(venue.url)("GET", f"/v1/markets/{market}").json["rules"].startswith("<b>Gusts")
+    assert Axe().run(page).response["violations"] == []
+    page.get_by_role("button", name="Log out").click()
+    page.goto("/operator")
+    expect(page.get_by_text("quorumbook web login")).to_be_visible()
+    visitor.leave()
+
+
+def test_a_source_links_to_its_own_address(chromium: Chromium, venue: Venue) -> None:
+    """Not to that of the event, which may be somebody else's."""
+    event = str(type_in(venue.terminal, "event", "create", "Tides", "--independent")["event"])
+    market = str(
+        type_in(venue.terminal, "market", "create", event, "High tide", "--open")["market"]
+    )
+    describe = ("web", "describe")
+    type_in(venue.terminal, *describe, "event", event, "--source-url", "https://agency.example")
+    type_in(venue.terminal, *describe, "market", market, "--source", "Harbour office")
+    reader = Browser(venue.url)
+    settle(lambda: reader("GET", f"/v1/markets/{market}").json.get("source") == "Harbour office")
+    visitor = Visitor(chromium, venue, venue.wallet())
+    visitor.page.goto(f"/events/{event}")
+    expect(visitor.page.get_by_text("Harbour office")).to_be_visible()
+    expect(visitor.page.get_by_role("link", name="Harbour office")).to_have_count(0)
+    visitor.leave()

@@ -1,0 +1,253 @@
+"""Polymarket's API without its clients: logins, orders that run once, and both channels."""
+
+import hmac
+import json
+import time
+from base64 import urlsafe_b64decode, urlsafe_b64encode
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import Any
+
+import pytest
+from websockets.sync.client import ClientConnection, connect
+
+from quorumbook.client import Client, SyncClient
+from quorumbook.cluster.web.login.exchange_orders import ExchangeOrder, OrderDomain
+from quorumbook.cluster.web.polymarket.identifiers import condition_text, order_text
+from quorumbook.cluster.web.polymarket.typed_data import AMOY, login_digest
+from quorumbook.node.domain.terms import PauseLevel, PauseScope
+from tests.cluster.web.conftest import Venue
+from tests.cluster.web.test_api import another_process
+from tests.support.terminal import settle
+from tests.support.web.browser import Answer, Browser
+
+DOMAIN = OrderDomain(
+    "Polymarket CTF Exchange", AMOY, bytes.fromhex("dFE02Eb6733538f8Ea35D585af8DE5958AD99E40")
+)
+
+HOLDER = (("API_KEY", "apiKey"), ("PASSPHRASE", "passphrase"))
+
+
+class Program:
+    """Sends what py-clob-client sends."""
+
+    def __init__(self, venue: Venue) -> None:
+        """Log in with a new wallet."""
+        self.browser = Browser(venue.url)
+        self.wallet = venue.wallet()
+        self.owner = bytes.fromhex(self.wallet.address[2:])
+        self.credentials = self.log_in().json
+
+    def log_in(self, seconds_ago: int = 0) -> Answer:
+        """Ask for credentials."""
+        now = str(int(time.time()) - seconds_ago)
+        digest = login_digest(self.owner, now, 0, AMOY)
+        headers = {
+            "POLY_ADDRESS": self.wallet.address,
+            "POLY_SIGNATURE": self.wallet.sign_digest(digest),
+            "POLY_TIMESTAMP": now,
+            "POLY_NONCE": "0",
+        }
+        return self.browser.send("POST", "/polymarket/auth/api-key", b"", headers)
+
+    def __call__(self, method: str, path: str, body: object = None, **changes: str) -> Answer:
+        """Send a signed request; `changes` replace headers."""
+        content = b"" if body is None else json.dumps(body).encode()
+        now = str(int(time.time()))
+        signed = f"{now}{method}{path.partition('?')[0]}".encode() + content
+        secret = urlsafe_b64decode(self.credentials["secret"])
+        headers = {
+            "POLY_ADDRESS": self.wallet.address,
+            "POLY_API_KEY": self.credentials["apiKey"],
+            "POLY_PASSPHRASE": self.credentials["passphrase"],
+            "POLY_TIMESTAMP": now,
+            "POLY_SIGNATURE": urlsafe_b64encode(hmac.digest(secret, signed, "sha256")).decode(),
+            "Content-Type": "application/json",
+        }
+        return self.browser.send(method, f"/polymarket{path}", content, {**headers, **changes})
+
+    def order(self, token: str, price: int, shares: int) -> dict[str, Any]:
+        """Return a signed order to buy shares at a price in cents."""
+        order = ExchangeOrder(
+            salt=time.time_ns(),
+            maker=self.owner,
+            signer=self.owner,
+            taker=bytes(20),
+            token_id=int(token),
+            maker_amount=price * shares * 10_000,
+            taker_amount=shares * 1_000_000,
+            expiration=0,
+            nonce=0,
+            fee_rate_bps=0,
+            side=0,
+            signature_type=0,
+        )
+        said = {
+            "salt": order.salt,
+            "maker": self.wallet.address,
+            "signer": self.wallet.address,
+            "tokenId": token,
+            "makerAmount": str(order.maker_amount),
+            "takerAmount": str(order.taker_amount),
+            "side": "BUY",
+            "signature": self.wallet.sign_digest(order.digest(DOMAIN)),
+        }
+        return {"order": said, "owner": self.credentials["apiKey"], "orderType": "GTC"}
+
+
+@contextmanager
+def channel(venue: Venue, name: str, **request: object) -> Iterator[ClientConnection]:
+    """Open a channel and subscribe."""
+    url = venue.url.replace("http", "ws") + f"/polymarket/ws/{name}"
+    with connect(url, proxy=None) as socket:
+        socket.send(json.dumps({"type": name, **request}))
+        if name == "user":  # It confirms nothing. A market's book may come before the PONG.
+            socket.send("PING")
+            assert socket.recv(timeout=30) == "PONG"
+        yield socket
+
+
+def tokens(program: Program, market: int) -> list[str]:
+    """Return the tokens of a market, once the server knows it."""
+    path = f"/markets/{condition_text(market)}"
+    settle(lambda: program("GET", path).status == 200)
+    return [one["token_id"] for one in program("GET", path).json["tokens"]]
+
+
+def test_a_repeated_order_fills_once_whichever_process_answers(venue: Venue) -> None:
+    """The client repeats its bytes because the first process was killed."""
+    alice, market = Program(venue), venue.open_market("Lost")
+    order = alice.order(tokens(alice, market)[0], 62, 10)
+    with another_process(venue) as (url, process):
+        alice.browser.url = url
+        first = alice("POST", "/order", order).json
+        process.kill()
+    alice.browser.url = venue.url
+    assert first["success"]
+    assert alice("POST", "/order", order).json == first
+    assert alice("POST", "/order", order).json == first
+    assert [one["id"] for one in alice("GET", "/data/orders").json["data"]] == [first["orderID"]]
+
+
+def test_a_halt_hides_no_order(venue: Venue) -> None:
+    """An order in the book is neither rejected when it comes again nor said to be gone."""
+    alice, market = Program(venue), venue.open_market("Halted")
+    order = alice.order(tokens(alice, market)[0], 62, 10)
+    with another_process(venue) as (url, _):
+        alice.browser.url = url
+        first = alice("POST", "/order", order).json
+    alice.browser.url = venue.url
+    with SyncClient(lambda: Client.local(venue.terminal.data)) as operator:
+        operator.admin.pause(PauseScope.MARKET, PauseLevel.HALTED, market)
+        try:
+            assert alice("POST", "/order", order).json == first
+            refused = alice("DELETE", "/order", {"orderID": first["orderID"]}).json
+            assert "halted" in refused["not_canceled"][first["orderID"]]
+        finally:
+            operator.admin.pause(PauseScope.MARKET, PauseLevel.NONE, market)
+    canceled = alice("DELETE", "/order", {"orderID": first["orderID"]}).json
+    assert canceled == {"canceled": [first["orderID"]], "not_canceled": {}}
+
+
+def test_both_channels_tell_of_an_order_and_its_fill(venue: Venue) -> None:
+    """In terms of the token that was asked for."""
+    alice, bob, market = Program(venue), Program(venue), venue.open_market("Heard")
+    yes, no = tokens(alice, market)
+    with (
+        channel(venue, "market", assets_ids=[no]) as public,
+        channel(venue, "user", auth=alice.credentials, markets=[]) as private,
+    ):
+        assert json.loads(public.recv(timeout=30))["event_type"] == "book"
+        # The private channel does not say when it begins.
+        while True:
+            placed = alice("POST", "/order", alice.order(yes, 1, 1)).json["orderID"]
+            alice("DELETE", "/order", {"orderID": placed})
+            try:
+                private.recv(timeout=0.2)
+                break
+            except TimeoutError:
+                continue
+        placed = alice("POST", "/order", alice.order(yes, 62, 10)).json["orderID"]
+        changes: dict[str, Any] = {}
+        while "0.38" not in changes:
+            said = json.loads(public.recv(timeout=30))["price_changes"]
+            changes |= {one["price"]: one for one in said}
+        change = changes["0.38"]
+        assert (change["side"], change["size"], change["best_ask"]) == ("SELL", "10", "0.38")
+        bob("POST", "/order", bob.order(no, 38, 4))
+        heard = [json.loads(public.recv(timeout=30)) for _ in range(2)]
+        trade = next(one for one in heard if one["event_type"] == "last_trade_price")
+        assert (trade["price"], trade["size"], trade["side"]) == ("0.38", "4", "BUY")
+        alice("DELETE", "/cancel-all")
+        while (event := json.loads(private.recv(timeout=30))).get("id") != placed:
+            continue
+        events = [event, *(json.loads(private.recv(timeout=30)) for _ in range(4))]
+        assert [(one["type"], one["status"]) for one in events] == [
+            ("PLACEMENT", "LIVE"),
+            ("TRADE", "MATCHED"),
+            ("TRADE", "CONFIRMED"),
+            ("UPDATE", "LIVE"),
+            ("CANCELLATION", "CANCELED"),
+        ]
+        assert (events[-1]["original_size"], events[-1]["size_matched"]) == ("10", "4")
+
+
+def test_one_message_can_name_hundreds_of_tokens(venue: Venue) -> None:
+    """Those that do not exist stop none of the others."""
+    token = tokens(Program(venue), venue.market)[0]
+    unknown = [str(int(token) - number) for number in range(10_000, 10_400)]
+    with channel(venue, "market", assets_ids=[*unknown, token]) as public:
+        heard = [json.loads(public.recv(timeout=30)) for _ in range(401)]
+    assert sum(one.get("code") == "not_found" for one in heard) == 400
+    assert [one["asset_id"] for one in heard if "event_type" in one] == [token]
+
+
+def test_only_the_wallet_places_orders(venue: Venue) -> None:
+    """What is wrong with a request is said, and nothing happens."""
+    alice, bob = Program(venue), Program(venue)
+    yes = tokens(alice, venue.market)[0]
+    forged = alice.order(yes, 62, 10)
+    forged["order"]["takerAmount"] = "20000000"
+    assert "has not signed this order" in alice("POST", "/order", forged).json["error"]
+    foreign = {**bob.order(yes, 62, 10), "owner": alice.credentials["apiKey"]}
+    assert "another wallet" in alice("POST", "/order", foreign).json["error"]
+    for name, value in (("POLY_SIGNATURE", "AAAA"), ("POLY_PASSPHRASE", "x"), ("POLY_API_KEY", "")):
+        refused = alice("GET", "/data/orders", **{name: value})
+        assert (refused.status, refused.json["error"]) == (401, "Unauthorized/Invalid api key")
+    assert alice("GET", "/data/orders", POLY_ADDRESS=bob.wallet.address).status == 401
+    assert alice.log_in(seconds_ago=90).json["code"] == "timestamp_invalid"
+    assert alice.log_in().json == alice.credentials
+    assert alice("GET", "/data/orders").json["data"] == []
+    holder = {f"POLY_{one}": alice.credentials[two] for one, two in HOLDER}
+    for wallet, status in ((alice.wallet, 200), (bob.wallet, 403)):
+        path = f"/polymarket/data-api/positions?user={wallet.address}"
+        assert alice.browser.send("GET", path, b"", holder).status == status
+
+
+def test_its_keys_only_read_in_the_server_s_own_api(venue: Venue) -> None:
+    """Another exchange could have forwarded the login, but not signed an order."""
+    alice = Program(venue)
+    alice.browser.key = alice.credentials["apiKey"], alice.credentials["secret"]
+    assert alice.browser("GET", "/v1/balances").json["cash"] == "1000"
+    assert alice.browser("DELETE", "/v1/orders").json["code"] == "scope_missing"
+
+
+@pytest.mark.parametrize(
+    ("path", "status"),
+    [
+        ("/book?token_id=1", 404),
+        ("/book", 400),
+        ("/markets?next_cursor=%21", 400),
+        ("/markets?next_cursor=MS0y", 400),
+        ("/markets/0x1", 404),
+        ("/rewards/user", 404),
+        ("/gamma/events/999", 404),
+        ("/data-api/positions", 401),
+        (f"/data/order/{order_text(1)}", 401),
+    ],
+)
+def test_a_wrong_request_is_explained(venue: Venue, path: str, status: int) -> None:
+    """In the field that clients show."""
+    answer = Browser(venue.url)("GET", f"/polymarket{path}")
+    assert answer.status == status
+    assert answer.json["error"]

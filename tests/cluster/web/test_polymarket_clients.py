@@ -1,0 +1,103 @@
+"""Public clients of Polymarket trade here as they are, with the packages from PyPI and npm."""
+
+import json
+import shutil
+import subprocess
+from pathlib import Path
+
+import pytest
+
+from quorumbook.cluster.web.polymarket.identifiers import Token, condition_text
+from quorumbook.cluster.web.polymarket.order_terms import OrderType, read_terms
+from quorumbook.cluster.web.polymarket.typed_data import SignedOrder
+from tests.cluster.web.conftest import Venue
+from tests.support.paths import ROOT
+from tests.support.web.public_clients.environment import Environment, needs_clients
+
+PACKAGES = ("py-clob-client==0.34.6", "py-clob-client-v2==1.2.1", "ccxt==4.5.98")
+JAVASCRIPT_PACKAGES = ("@polymarket/clob-client@5.8.1", "ethers@5.8.0")
+PROGRAMS = ROOT / "tests/support/web/public_clients"
+PAGE = ROOT / "docs" / "public-clients.md"
+TOKEN = Token(1, is_yes=True)
+pytestmark = needs_clients
+
+
+def examples(language: str) -> list[tuple[str, str]]:
+    """Return the programs on the page for these clients, each with its heading."""
+    found = []
+    for section in PAGE.read_text().split("\n## ")[1:]:
+        heading, _, text = section.partition("\n")
+        program = text.partition(f"```{language}\n")[2].partition("```")[0]
+        if "/polymarket" in program:
+            found.append((heading, program))
+    return found
+
+
+@pytest.fixture(scope="module")
+def clients(request: pytest.FixtureRequest) -> Environment:
+    """Return the environment, made once for all runs."""
+    assert request.config.cache is not None
+    return Environment(request.config.cache.mkdir("polymarket-clients"), PACKAGES)
+
+
+@pytest.mark.parametrize("name", ["first_clob_client", "second_clob_client", "ccxt_client"])
+def test_a_client(venue: Venue, clients: Environment, name: str) -> None:
+    """Credentials, orders, cancels, books, balances, trades, and with ccxt both channels."""
+    market = condition_text(venue.open_market(f"Traded by {name}"))
+    keys = [venue.account(f"{name}_{one}") for one in ("alice", "bob")]
+    clients.run(PROGRAMS / f"{name}.py", f"{venue.url}/polymarket", *keys, market)
+
+
+@pytest.fixture
+def folder(venue: Venue, tmp_path: Path) -> Path:
+    """Return a folder in which a user works: with a cluster and the account of alice."""
+    venue.account("alice")
+    (tmp_path / ".quorumbook").symlink_to(venue.terminal.data)
+    return tmp_path
+
+
+@pytest.mark.parametrize("example", examples("python"), ids=lambda one: one[0])
+def test_an_example_of_the_documentation(
+    venue: Venue, clients: Environment, folder: Path, example: tuple[str, str]
+) -> None:
+    """It runs as it stands there, at the address of this server."""
+    assert clients.run(at_server(venue, example[1]), folder=folder)
+
+
+def test_the_example_in_javascript(
+    venue: Venue, folder: Path, request: pytest.FixtureRequest
+) -> None:
+    """It runs as it stands there, too."""
+    if shutil.which("npm") is None:
+        pytest.skip("npm is not installed")
+    assert request.config.cache is not None
+    packages = request.config.cache.mkdir("polymarket-javascript")
+    if not (packages / "node_modules").exists():
+        words = ["npm", "install", "--silent", "--no-audit", "--prefix", str(packages)]
+        if subprocess.run([*words, *JAVASCRIPT_PACKAGES], check=False).returncode:
+            pytest.skip(f"cannot install {', '.join(JAVASCRIPT_PACKAGES)}")
+    ((_, text),) = examples("js")
+    program = packages / "example.mjs"
+    program.write_text(at_server(venue, text))
+    done = subprocess.run(
+        ["node", program], cwd=folder, capture_output=True, text=True, check=False
+    )
+    assert done.stdout.startswith("live"), done.stdout + done.stderr
+
+
+def at_server(venue: Venue, program: str) -> str:
+    """Return a program of the documentation for the address of this server."""
+    assert "127.0.0.1:7500" in program
+    return program.replace("127.0.0.1:7500", venue.url.partition("://")[2])
+
+
+def test_prices_are_those_that_a_client_means(clients: Environment) -> None:
+    """Its floating-point numbers are off by up to one unit of what it rounds to."""
+    for line in clients.run(PROGRAMS / "first_clob_amounts.py").splitlines():
+        tick, price, size, side, limit, market = json.loads(line)
+        wanted, units = round(price * 10_000), round(float(tick) * 10_000)
+        amounts: list[tuple[OrderType, tuple[int, int]]] = [("GTC", limit), ("FAK", market)]
+        for kind, (given, taken) in amounts:
+            order = SignedOrder(1, "", "", "1", given, taken, side, "")
+            terms = read_terms(order, bytes(32), TOKEN, units, kind, post_only=False)
+            assert terms.price == wanted, (tick, price, size, side, kind)

@@ -1,0 +1,138 @@
+"""Streams: the whole state first, then every change, also after a break."""
+
+import json
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import Any
+
+import pytest
+from websockets.exceptions import InvalidStatus
+from websockets.sync.client import ClientConnection, connect
+
+from tests.cluster.web.conftest import Venue
+from tests.support.web.browser import Browser
+
+
+class Stream:
+    """A connection that leaves heartbeats out."""
+
+    def __init__(self, socket: ClientConnection) -> None:
+        """Read from a socket."""
+        self.socket = socket
+
+    def say(self, **request: object) -> None:
+        """Send a request."""
+        self.socket.send(json.dumps(request))
+
+    def next(self) -> Any:
+        """Return the next message."""
+        while True:
+            message = json.loads(self.socket.recv(timeout=30))
+            if message["type"] != "heartbeat":
+                return message
+
+    def until(self, kind: str) -> list[dict[str, Any]]:
+        """Return the events of an account up to one of this kind."""
+        events: list[dict[str, Any]] = []
+        while not any(one["kind"] == kind for one in events):
+            events += self.next().get("events", [])
+        return events
+
+
+@contextmanager
+def stream(browser: Browser, **options: Any) -> Iterator[Stream]:
+    """Open the streams as the browser does."""
+    url = browser.url.replace("http", "ws") + "/v1/stream"
+    headers = {"Cookie": browser.cookie} if browser.cookie else {}
+    with connect(url, additional_headers=headers, proxy=None, **options) as socket:
+        yield Stream(socket)
+
+
+def order(market: int, side: str, outcome: str, price: str, shares: str) -> dict[str, object]:
+    """Return an order."""
+    return {"market": market, "side": side, "outcome": outcome, "price": price, "shares": shares}
+
+
+def test_a_book_is_the_whole_state_and_then_each_change(venue: Venue) -> None:
+    """Nobody has to log in, and sequences show that nothing is missing."""
+    alice, market = venue.trader(), venue.open_market("Followed")
+    alice("POST", "/v1/orders", order(market, "buy", "yes", "0.4", "10"))
+    with stream(Browser(venue.url)) as public:
+        public.say(op="subscribe", channel="book", market=market)
+        first = public.next()
+        assert (first["type"], first["bids"], first["asks"]) == ("snapshot", [["0.4", "10"]], [])
+        alice("POST", "/v1/orders", order(market, "buy", "no", "0.5", "3"))
+        second = public.next()
+        assert second["changes"] == [["ask", "0.5", "3"]]
+        assert second["previous"] == first["sequence"] < second["sequence"]
+
+
+def test_trades_and_tickers_tell_of_a_fill(venue: Venue) -> None:
+    """Who comes later gets the trades before."""
+    alice, bob, market = venue.trader(), venue.trader(), venue.open_market("Traded")
+    with stream(alice) as public:
+        public.say(op="subscribe", channel="trades", market=market)
+        assert public.next()["data"] == []
+        alice("POST", "/v1/orders", order(market, "buy", "yes", "0.4", "10"))
+        bob("POST", "/v1/orders", order(market, "buy", "no", "0.6", "4"))
+        traded = public.next()["data"]
+        assert [(one["price"], one["shares"], one["side"]) for one in traded] == [
+            ("0.4", "4", "sell")
+        ]
+    with stream(alice) as public:
+        public.say(op="subscribe", channel="trades", market=market)
+        assert public.next()["data"] == traded
+        public.say(op="subscribe", channel="tickers", market=market)
+        message = public.next()
+        while message["data"][0]["last_price"] is None:
+            message = public.next()
+        assert message["data"][0]["volume"] == "4"
+
+
+def test_an_account_misses_nothing_while_it_is_away(venue: Venue) -> None:
+    """After a break the events behind the last sequence come, and no others."""
+    alice, bob, market = venue.trader(), venue.trader(), venue.open_market("Private")
+    with stream(alice) as own:
+        own.say(op="subscribe", channel="account")
+        state = own.next()
+        assert state["type"] == "snapshot"
+        assert state["balances"] == {"cash": "1000", "locked": "0", "withdrawing": "0"}
+        alice("POST", "/v1/orders", order(market, "buy", "yes", "0.5", "10"))
+        opened = own.next()
+        assert [one["kind"] for one in opened["events"]] == ["order_opened"]
+        assert opened["balances"]["locked"] == "5"
+    for _ in range(3):
+        bob("POST", "/v1/orders", order(market, "buy", "no", "0.5", "2"))
+    with stream(alice) as own:
+        own.say(op="subscribe", channel="account", after=opened["sequence"])
+        missed: list[Any] = []
+        update: Any = None
+        while len(missed) < 3:
+            update = own.next()
+            assert update["type"] == "update"
+            missed += update["events"]
+    assert [(one["kind"], one["remaining"]) for one in missed] == [
+        ("order_filled", "8"),
+        ("order_filled", "6"),
+        ("order_filled", "4"),
+    ]
+    assert update["positions"][0]["yes"] == "6"
+
+
+def test_private_streams_need_a_login_from_our_own_page(venue: Venue) -> None:
+    """Another site's page cannot use the cookie, and mistakes end no connection."""
+    alice = venue.trader()
+    with stream(Browser(venue.url)) as public:
+        for request, code in (
+            ({"op": "subscribe", "channel": "account"}, "login_required"),
+            ({"op": "subscribe", "channel": "book", "market": 999}, "not_found"),
+            ({"op": "dance"}, "request_invalid"),
+            ({"op": "subscribe"}, "request_invalid"),
+        ):
+            public.say(**request)
+            assert public.next()["code"] == code
+        public.say(op="ping")
+        assert public.next() == {"type": "pong"}
+    with pytest.raises(InvalidStatus) as refused, stream(alice, origin="https://evil.example"):
+        pass
+    assert refused.value.response.status_code == 403

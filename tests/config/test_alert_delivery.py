@@ -1,0 +1,69 @@
+"""A running cluster, watched by Prometheus: a fault reaches the pager, and so does its repair."""
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from quorumbook.cluster.local.status import fetch
+from tests.cluster.monitoring.test_dashboards import queries
+from tests.support.monitoring.alert_stack import Notice, alert_stack
+from tests.support.monitoring.exposition import (
+    Series,
+    history_series,
+    parse,
+    settler_series,
+    unmatched,
+)
+from tests.support.monitoring.rule_file import read_rules
+from tests.support.terminal import Terminal, running_cluster, settle
+
+
+@pytest.fixture(scope="module")
+def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Terminal]:
+    """Return a running cluster of three."""
+    with running_cluster(tmp_path_factory.mktemp("watched") / "cluster") as terminal:
+        yield terminal
+
+
+def node_series(cluster: Terminal) -> list[Series]:
+    """Return what all nodes of a cluster expose."""
+    pages = [fetch(member, "/metrics") for member in cluster.deployment.members]
+    return [one for page in pages for one in parse((page or b"").decode())]
+
+
+def test_every_rule_asks_for_metrics_that_exist(cluster: Terminal) -> None:
+    """Each selector of a rule finds a series of a node, a settler or the history."""
+    exposed = [*node_series(cluster), *settler_series(), *history_series()]
+    missing = {rule.alert: unmatched(rule.expr, exposed) for rule in read_rules()}
+
+    assert {alert: selectors for alert, selectors in missing.items() if selectors} == {}
+    assert unmatched('quorumbook_settler_batch{step="no such"}', exposed)
+
+
+def test_every_dashboard_asks_for_metrics_that_exist(cluster: Terminal) -> None:
+    """Each selector of a query finds a series of a node, a settler or the history."""
+    exposed = [*node_series(cluster), *settler_series(), *history_series()]
+
+    assert [one for query in queries() for one in unmatched(query, exposed)] == []
+
+
+def test_a_lost_majority_raises_alerts_and_its_repair_clears_them(
+    cluster: Terminal, tmp_path: Path
+) -> None:
+    """The pager hears of the leader, the chat of the nodes, and both that all is well again."""
+    with alert_stack(tmp_path, cluster.deployment) as stack:
+        settle(lambda: stack.value("sum(up) + sum(quorumbook_is_leader)") == 4, 120)
+        for number in (1, 2):
+            cluster("node", "kill", str(number))
+        settle(lambda: _have(stack.notices, "firing"), 120)
+        for number in (1, 2):
+            cluster("node", "start", str(number))
+        settle(lambda: _have(stack.notices, "resolved"), 120)
+
+
+def _have(notices: list[Notice], status: str) -> bool:
+    return {
+        Notice("pager", "QuorumbookNoLeader", status),
+        Notice("chat", "QuorumbookNodeDown", status),
+    } <= set(notices)

@@ -1,0 +1,87 @@
+"""Each alert rule fires for its fault, clears after the repair, and leads to the repair."""
+
+import json
+import re
+import shutil
+import subprocess
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from tests.support.monitoring.alert_cases import CASES, FAULTY_AT, HEALTHY_AT, REPAIRED_AT, Case
+from tests.support.monitoring.rule_file import ROOT, RULES, read_rules
+
+
+def test_each_alert_fires_for_its_fault_and_clears_after_the_repair(tmp_path: Path) -> None:
+    """Prometheus itself evaluates the rules over recorded values."""
+    if shutil.which("promtool") is None:
+        pytest.skip("alert rules need promtool, from Debian's package prometheus")
+    file = tmp_path / "rules_test.yml"
+    tests = [_test_of(alert, series) for alert, series in CASES.items()]
+    file.write_text(json.dumps({"rule_files": [str(RULES)], "tests": tests}))
+
+    said = subprocess.run(
+        ["promtool", "test", "rules", str(file)], capture_output=True, text=True, check=False
+    )
+
+    assert said.returncode == 0, said.stdout + said.stderr
+
+
+def test_every_alert_has_a_case() -> None:
+    """No rule ships untested."""
+    assert sorted(CASES) == sorted(rule.alert for rule in read_rules())
+
+
+def test_every_alert_is_caused_on_a_running_cluster() -> None:
+    """Except for one: it takes a minute to write a journal of 1 GB."""
+    folder = Path(__file__).parent
+    tests = [folder / "test_alert_delivery.py", *folder.glob("*_alerts.py")]
+    text = "".join(file.read_text() for file in tests)
+    missing = [rule.alert for rule in read_rules() if f'"{rule.alert}"' not in text]
+
+    assert missing == ["QuorumbookNoSnapshots"]
+
+
+def test_every_alert_links_to_a_section_of_the_runbook() -> None:
+    """Whoever is woken at night finds what to do behind the alert's link."""
+    broken = [
+        rule.annotations["runbook_url"]
+        for rule in read_rules()
+        if not _leads_to_a_heading(rule.annotations["runbook_url"])
+    ]
+
+    assert broken == []
+
+
+def test_the_runbook_lists_every_alert_and_its_severity() -> None:
+    """The table of alerts and the rules are the same."""
+    text = (ROOT / "docs" / "operations.md").read_text()
+    listed = set(re.findall(r"^\| \[`(Quorumbook\w+)`\]\(\S+\) \| (\w+) \|", text, re.MULTILINE))
+
+    assert listed == {(rule.alert, rule.labels["severity"]) for rule in read_rules()}
+
+
+def _test_of(alert: str, series: Case) -> dict[str, Any]:
+    expression = f'count(ALERTS{{alertname="{alert}",alertstate="firing"}})'
+    expected = {HEALTHY_AT: [], FAULTY_AT: [{"labels": "{}", "value": 1}], REPAIRED_AT: []}
+    return {
+        "name": alert,
+        "interval": "15s",
+        "input_series": [{"series": name, "values": values} for name, values in series.items()],
+        "promql_expr_test": [
+            {"expr": expression, "eval_time": at, "exp_samples": samples}
+            for at, samples in expected.items()
+        ],
+    }
+
+
+def _leads_to_a_heading(link: str) -> bool:
+    document, _, anchor = link.partition("#")
+    headings = re.findall(r"^#+ (.+)$", (ROOT / document).read_text(), re.MULTILINE)
+    return anchor in {_anchor(heading) for heading in headings}
+
+
+def _anchor(heading: str) -> str:
+    """Return the anchor that GitHub and GitLab give a heading."""
+    return re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-")

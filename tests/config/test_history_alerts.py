@@ -1,0 +1,95 @@
+"""Problems of the history, caused on a running cluster with a recorder and a publisher."""
+
+import signal
+import sqlite3
+import subprocess
+import sys
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
+from pathlib import Path
+from typing import Final
+
+import pytest
+
+from tests.support.free_ports import free_ports
+from tests.support.history.nats_server import nats_server
+from tests.support.monitoring.alert_stack import AlertStack, alert_stack
+from tests.support.monitoring.background_trading import prepare, trading
+from tests.support.monitoring.caused_alerts import CausedAlerts
+from tests.support.terminal import Terminal, running_cluster, settle
+
+pytestmark = pytest.mark.soak
+
+BEHIND: Final = {"QuorumbookHistoryBehind"}
+STOPPED: Final = {"QuorumbookHistoryStopped"}
+UNPUBLISHED: Final = {"QuorumbookHistoryUnpublished"}
+
+
+@pytest.fixture(scope="module")
+def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Terminal]:
+    """Return a running cluster with an account, and a key for its recorder."""
+    with running_cluster(tmp_path_factory.mktemp("recorded") / "cluster") as terminal:
+        prepare(terminal)
+        terminal("keys", "init", "history")
+        terminal("keys", "grant", "history", "broker")
+        yield terminal
+
+
+@contextmanager
+def running(cluster: Terminal, port: int, *words: str) -> Iterator[None]:
+    """Run a command of `quorumbook history` that serves its metrics at `port`."""
+    place = ["--metrics", f"127.0.0.1:{port}", "--data", str(cluster.data)]
+    command = [sys.executable, "-m", "quorumbook.cluster", "history", *words, *place]
+    with subprocess.Popen(command, stdout=subprocess.DEVNULL) as process:
+        try:
+            yield
+        finally:
+            process.terminate()
+
+
+@contextmanager
+def watched(
+    cluster: Terminal, folder: Path, port: int
+) -> Iterator[tuple[AlertStack, CausedAlerts]]:
+    """Watch the cluster, and the process that serves its metrics at `port`."""
+    jobs = {"quorumbook-history": [f"127.0.0.1:{port}"]}
+    with alert_stack(folder, cluster.deployment, jobs) as stack:
+        yield stack, CausedAlerts(stack)
+
+
+def test_a_recorder_that_cannot_write_or_has_ended(cluster: Terminal, tmp_path: Path) -> None:
+    """It is reported while another program has locked the database, and after its end."""
+    (port,) = free_ports(1)
+    record = (port, "record")
+    with watched(cluster, tmp_path, port) as (stack, alerts):
+        with running(cluster, *record):
+            settle(lambda: stack.value("quorumbook_history_recording") == 1, 120)
+            alerts.await_silence(BEHIND | STOPPED)
+            database = cluster.data / "history" / "history.db"
+            with closing(sqlite3.connect(database, isolation_level=None)) as other:
+                other.execute("BEGIN EXCLUSIVE")
+                with trading(cluster):
+                    alerts.await_firing(BEHIND)
+            alerts.await_clear()
+        alerts.await_firing(STOPPED)
+        with running(cluster, *record):
+            alerts.await_clear()
+
+
+def test_a_broker_that_does_not_answer(cluster: Terminal, tmp_path: Path) -> None:
+    """The publisher is behind until it does."""
+    recorder, publisher = free_ports(2)
+    with (
+        nats_server(tmp_path) as broker,
+        running(cluster, recorder, "record"),
+        watched(cluster, tmp_path, publisher) as (stack, alerts),
+    ):
+        settle((cluster.data / "history" / "history.db").exists, 120)
+        with running(cluster, publisher, "publish", broker.address):
+            settle(lambda: (stack.value("quorumbook_history_publisher_events_total") or 0) > 0, 120)
+            alerts.await_silence(UNPUBLISHED)
+            broker.process.send_signal(signal.SIGSTOP)
+            with trading(cluster):
+                alerts.await_firing(UNPUBLISHED)
+            broker.process.send_signal(signal.SIGCONT)
+            alerts.await_clear()

@@ -1,0 +1,78 @@
+"""Problems of the settlement, caused on a running cluster with a vault."""
+
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager
+from typing import Final
+
+import pytest
+
+from quorumbook.cluster.load.demonstration import free_base_port
+from quorumbook.cluster.local.processes import stop_all
+from quorumbook.cluster.settlement.embedded import METRICS_PORT
+from tests.support.monitoring import settlement_faults
+from tests.support.monitoring.alert_stack import alert_stack
+from tests.support.monitoring.background_trading import prepare
+from tests.support.monitoring.caused_alerts import CausedAlerts
+from tests.support.terminal import Terminal, settle
+
+pytestmark = pytest.mark.soak
+
+JOB: Final = "quorumbook-settler"
+FAULTS: Final[dict[Callable[[Terminal], AbstractContextManager[None]], set[str]]] = {
+    settlement_faults.ended_chain: {"QuorumbookChainUnanswered"},
+    settlement_faults.settlers_that_pay_too_little: {
+        "QuorumbookBatchWaits",
+        "QuorumbookBatchesUnsigned",
+        "QuorumbookGasExpensive",
+    },
+    settlement_faults.wrong_signer: {"QuorumbookSettlerAlarm"},
+    settlement_faults.ended_settler: {"QuorumbookSettlerDown"},
+}
+
+
+@pytest.fixture(scope="module")
+def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Terminal]:
+    """Return a running cluster with a development chain, which seals a batch each second."""
+    terminal = Terminal(tmp_path_factory.mktemp("settled") / "cluster")
+    try:
+        terminal("up", "--chain", "dev", "--base-port", str(free_base_port()), "--detach")
+        terminal("config", "limit", "batch_seconds", "1")
+        prepare(terminal)
+        yield terminal
+    finally:
+        if terminal.data.exists():
+            stop_all(terminal.deployment)
+
+
+@pytest.fixture(scope="module")
+def alerts(cluster: Terminal, tmp_path_factory: pytest.TempPathFactory) -> Iterator[CausedAlerts]:
+    """Return the alerts of the cluster."""
+    deployment = cluster.deployment
+    settlers = [f"{one.host}:{one.client_port + METRICS_PORT}" for one in deployment.members]
+    with alert_stack(tmp_path_factory.mktemp("stack"), deployment, {JOB: settlers}) as stack:
+        settle(lambda: stack.value(f'sum(up{{job="{JOB}"}})') == 3, 120)
+        yield CausedAlerts(stack)
+
+
+@pytest.mark.timeout(600)
+@pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: fault.__name__)
+def test_a_fault_raises_its_alerts(
+    cluster: Terminal,
+    alerts: CausedAlerts,
+    fault: Callable[[Terminal], AbstractContextManager[None]],
+) -> None:
+    """No alert fires before its fault, and each does while the fault lasts."""
+    alerts.await_silence(FAULTS[fault])
+    with fault(cluster):
+        alerts.await_firing(FAULTS[fault])
+
+
+def test_the_repairs_have_cleared_all_alerts(alerts: CausedAlerts) -> None:
+    """What the runbook says is enough."""
+    alerts.await_clear()
+
+
+def test_a_batch_of_stolen_keys_raises_the_alarm(cluster: Terminal, alerts: CausedAlerts) -> None:
+    """All settlers see it by themselves. Nothing clears this alert: the vault is lost."""
+    with settlement_faults.stolen_keys(cluster):
+        alerts.await_firing({"QuorumbookVaultAttacked"})

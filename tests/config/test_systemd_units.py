@@ -1,0 +1,202 @@
+"""The systemd units are valid and confined, and what they start works as they start it."""
+
+import os
+import re
+import shlex
+import shutil
+import signal
+import subprocess
+import sys
+from functools import partial
+from pathlib import Path
+from typing import Final
+
+import pytest
+
+from quorumbook.cluster.load.demonstration import free_base_port
+from quorumbook.cluster.local.deployment import ensure_key
+from quorumbook.cluster.local.processes import stop_nodes
+from quorumbook.cluster.local.status import poll_status
+from quorumbook.cluster.settlement.signers.key_signers import make_key
+from tests.support.monitoring.rule_file import ROOT
+from tests.support.terminal import SETTLE_SECONDS, Terminal, settle
+
+UNITS: Final = sorted((ROOT / "config" / "deployment").glob("*.service"))
+EXPOSURE_MAX: Final = 1.1
+"""As docs/deployment.md says; 10 is a service without any protection."""
+HOSTS: Final = [word for last in (1, 2, 3) for word in ("--host", f"127.0.0.{last}")]
+NOBODY: Final = 65_534
+STARTED_SECONDS: Final = 120.0
+CONFINED: Final = """
+import ctypes, os, sys
+ctypes.CDLL(None).prctl(65, 1, 0, 0, 0)
+os.execvp(sys.argv[1], sys.argv[1:])
+"""
+"""Runs a command that may not make memory executable (PR_SET_MDWE), if the kernel can forbid it."""
+SETTLER: Final = """
+node = "../node-1/node.toml"
+key = "settler.key"
+signer = "unix:{socket}"
+[chain]
+urls = ["http://127.0.0.1:1"]
+chain_id = 1
+vault = "0x1111111111111111111111111111111111111111"
+"""
+
+
+@pytest.fixture(scope="module", autouse=True)
+def _systemd() -> None:
+    if shutil.which("systemd-analyze") is None:
+        pytest.skip("units need systemd-analyze, from Debian's package systemd")
+
+
+def text_of(unit: Path) -> str:
+    """Return a unit for a project that is installed here."""
+    return unit.read_text().replace("/opt/quorumbook", str(ROOT))
+
+
+def test_systemd_accepts_each_unit(tmp_path: Path) -> None:
+    """No unknown setting, no program that is not there."""
+    for unit in UNITS:
+        (tmp_path / unit.name).write_text(text_of(unit))
+    files = sorted(tmp_path.iterdir())
+
+    said = subprocess.run(
+        ["systemd-analyze", "verify", *files], capture_output=True, text=True, check=False
+    )
+
+    assert (said.returncode, said.stderr) == (0, "")
+
+
+@pytest.mark.parametrize("unit", UNITS, ids=lambda unit: unit.stem)
+def test_each_unit_is_confined(unit: Path) -> None:
+    """Systemd's own measure of what a taken-over service could do stays low."""
+    threshold = f"--threshold={EXPOSURE_MAX * 10:.0f}"
+    command = ["systemd-analyze", "security", "--offline=true", threshold, str(unit)]
+    said = subprocess.run(command, capture_output=True, text=True, check=False)
+
+    assert said.returncode == 0, said.stdout
+
+
+def test_the_start_command_runs_a_cluster_as_an_ordinary_user(tmp_path: Path) -> None:
+    """Nodes of `quorumbook create` need no rights, and make no call that their unit forbids."""
+    terminal = Terminal(tmp_path / "quorumbook")
+    terminal("create", *HOSTS, "--base-port", str(free_base_port()))
+    deployment = terminal.deployment
+    traces = [tmp_path / f"calls-{member.number}" for member in deployment.members]
+    processes = []
+    try:
+        for member, trace in zip(deployment.members, traces, strict=True):
+            command = started_by("quorumbook-node@", deployment.root, member.number)
+            folder = deployment.folder(member.number)
+            words = as_ordinary_user(command, trace, folder)
+            processes.append(subprocess.Popen(words, start_new_session=True))
+        settle(lambda: all(poll_status(deployment).values()), 300)
+        stop_nodes(deployment, deployment.numbers_here())
+        codes = [process.wait(SETTLE_SECONDS) for process in processes]
+    finally:
+        for process in processes:
+            signal_all(process, signal.SIGKILL)
+
+    assert codes == [0, 0, 0]
+    assert [trace.read_text() for trace in traces] == ["", "", ""]
+
+
+def test_settler_and_signer_start_as_an_ordinary_user(tmp_path: Path) -> None:
+    """The settler reaches the signer's socket, and neither does what its unit forbids."""
+    terminal = Terminal(tmp_path / "quorumbook")
+    terminal("create", *HOSTS, "--base-port", str(free_base_port()))
+    signer, settler = tmp_path / "quorumbook-signer", terminal.data / "settler-1"
+    for folder in (signer, settler):
+        folder.mkdir(mode=0o700)
+    make_key(signer / "signer.key")
+    ensure_key(settler / "settler.key")
+    socket = signer / "socket"
+    (settler / "settler.toml").write_text(SETTLER.format(socket=socket))
+    processes = []
+    try:
+        for unit, data, folder, started in (
+            ("quorumbook-signer", terminal.data, signer, "signer_started"),
+            # With a relative path: others may not search the folders above this one.
+            ("quorumbook-settler@", Path(), terminal.data, "settler_started"),
+        ):
+            words = as_ordinary_user(started_by(unit, data), tmp_path / f"{unit}.calls", folder)
+            output = tmp_path / f"{unit}.log"
+            with output.open("wb") as log:
+                processes.append(
+                    subprocess.Popen(
+                        words, stdout=log, stderr=log, cwd=folder, start_new_session=True
+                    )
+                )
+            settle(partial(has_said, output, started), STARTED_SECONDS)
+        for process in reversed(processes):
+            signal_all(process, signal.SIGTERM)
+        codes = [process.wait(SETTLE_SECONDS) for process in processes]
+    finally:
+        for process in processes:
+            signal_all(process, signal.SIGKILL)
+
+    assert codes == [0, 0]
+    assert [file.read_text() for file in tmp_path.glob("*.calls")] == ["", ""]
+
+
+def signal_all(process: "subprocess.Popen[bytes]", number: signal.Signals) -> None:
+    """Signal a command and what it has started, unless it has ended: strace passes nothing on."""
+    if process.poll() is None:
+        os.killpg(process.pid, number)
+
+
+def has_said(log: Path, event: str) -> bool:
+    """Return whether a program has logged an event, and not that it cannot go on."""
+    text = log.read_text()
+    assert "exit_code" not in text, text
+    return event in text
+
+
+def started_by(unit: str, data: Path, instance: int = 1) -> list[str]:
+    """Return the command that systemd would run, for data in another folder."""
+    text = text_of(next(one for one in UNITS if one.stem == unit))
+    found = re.search(r"^ExecStart=(.+)$", text, re.MULTILINE)
+    assert found is not None
+    command = found[1].replace("%i", str(instance))
+    for folder in ("/var/lib/quorumbook", "/run/quorumbook"):
+        command = command.replace(folder, str(data))
+    return shlex.split(command)
+
+
+def as_ordinary_user(command: list[str], trace: Path, folder: Path) -> list[str]:
+    """Return `command` without rights, with the system calls that the unit forbids in `trace`.
+
+    As root, it runs as `nobody`, who may read all files: Python may lie in root's home.
+    """
+    trace.touch()
+    command = [sys.executable, "-c", CONFINED, *command]
+    if shutil.which("strace"):
+        allowed = ",".join(f"?{name}" for name in sorted(allowed_calls()))
+        traced = ["strace", "-f", "--seccomp-bpf", "-qqq", "-e", "signal=none"]
+        command = [*traced, "-e", f"trace=!{allowed}", "-o", str(trace), *command]
+    if os.geteuid() != 0:
+        return command
+    for path in (trace, folder, *folder.rglob("*")):
+        os.chown(path, NOBODY, NOBODY)
+    reading = "dac_read_search"
+    return [
+        *("setpriv", f"--reuid={NOBODY}", f"--regid={NOBODY}", "--clear-groups", "--no-new-privs"),
+        *(f"--inh-caps=-all,+{reading}", f"--ambient-caps=-all,+{reading}"),
+        *(f"--bounding-set=-all,+{reading}", "--", *command),
+    ]
+
+
+def allowed_calls() -> set[str]:
+    """Return the system calls that the units allow."""
+    return calls_of("@system-service") - calls_of("@privileged") - calls_of("@resources")
+
+
+def calls_of(group: str) -> set[str]:
+    """Return the system calls in a group of systemd's."""
+    said = subprocess.run(
+        ["systemd-analyze", "syscall-filter", group], capture_output=True, text=True, check=True
+    )
+    names = {line.strip() for line in said.stdout.splitlines()[1:]}
+    calls = {name for name in names if name and name[0] not in "@#"}
+    return calls.union(*(calls_of(name) for name in names if name.startswith("@")))

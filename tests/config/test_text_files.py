@@ -1,0 +1,126 @@
+"""Files as people save them: the same text, whichever editor and system wrote them."""
+
+import codecs
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from quorumbook.config import ConfigError, load_node
+from quorumbook.config.text_files import TextFileError, decode, read_text
+from tests.support.paths import ROOT
+
+TEXT = "name = 'Zürich'\nnumber = 1\n"
+NODE = """# Börse Zürich
+number = 1
+data = "DATA"
+
+[[members]]
+number = 1
+host = "127.0.0.1"
+client_port = 501
+peer_port = 502
+http_port = 503
+"""
+
+
+@pytest.mark.parametrize(
+    "content",
+    [
+        TEXT.encode(),
+        codecs.BOM_UTF8 + TEXT.encode(),
+        codecs.BOM_UTF16_LE + TEXT.encode("utf-16-le"),
+        codecs.BOM_UTF16_BE + TEXT.encode("utf-16-be"),
+        codecs.BOM_UTF32_LE + TEXT.encode("utf-32-le"),
+        codecs.BOM_UTF32_BE + TEXT.encode("utf-32-be"),
+        TEXT.replace("\n", "\r\n").encode(),
+        TEXT.replace("\n", "\r").encode(),
+        codecs.BOM_UTF16_LE + TEXT.replace("\n", "\r\n").encode("utf-16-le"),
+    ],
+)
+def test_every_way_to_save_a_text_gives_the_same_text(tmp_path: Path, content: bytes) -> None:
+    """A byte order mark decides the encoding, and every line ends with a newline."""
+    file = tmp_path / "saved"
+    file.write_bytes(content)
+
+    assert read_text(file) == TEXT
+
+
+@pytest.mark.parametrize(
+    ("content", "reason"),
+    [
+        (TEXT.encode("latin-1"), "line 1 is not UTF-8 (byte 0xfc); save the file as UTF-8"),
+        (b"a\r\nb\r\n\xff", "line 3 is not UTF-8 (byte 0xff); save the file as UTF-8"),
+        (codecs.BOM_UTF16_LE + "a\nb".encode("utf-16-le") + b"x", "line 2 is not valid UTF-16-LE"),
+        ("a\nb".encode("utf-16-le"), "line 1 contains a null byte"),
+    ],
+)
+def test_what_is_no_text_names_the_line_and_the_fix(content: bytes, reason: str) -> None:
+    """One sentence says what to do."""
+    with pytest.raises(TextFileError) as caught:
+        decode(content, "prices.csv")
+
+    assert str(caught.value).startswith(f"prices.csv: {reason}")
+    assert "save" in str(caught.value)
+
+
+def load_under_ascii(file: Path) -> str:
+    """Return the name of the data folder of a node's file, or why it cannot be loaded."""
+    program = (
+        "import sys; from pathlib import Path\n"
+        "from quorumbook.config import ConfigError, load_node\n"
+        "try: print(Path(load_node(Path(sys.argv[1])).data).name)\n"
+        "except ConfigError as error: print(error.reason)"
+    )
+    environment = {
+        "PATH": os.environ["PATH"],
+        "LC_ALL": "C",
+        "PYTHONUTF8": "0",
+        "PYTHONCOERCECLOCALE": "0",
+    }
+    command = [sys.executable, "-c", program, str(file)]
+    root = ROOT
+    return subprocess.check_output(command, env=environment, text=True, cwd=root).strip()
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
+def test_a_node_reads_its_file_under_an_ascii_locale(tmp_path: Path, encoding: str) -> None:
+    """The locale of a service manager does not decide whether a node starts."""
+    file = tmp_path / "node.toml"
+    file.write_bytes(NODE.replace("\n", "\r\n").encode(encoding))
+
+    assert load_under_ascii(file) == "DATA"
+
+
+def test_a_path_that_the_locale_cannot_express_is_named(tmp_path: Path) -> None:
+    """Python cannot open it then, so the message names the setting that helps."""
+    file = tmp_path / "node.toml"
+    file.write_text(NODE.replace("DATA", "Zürich"), encoding="utf-8")
+
+    assert load_under_ascii(file).endswith("; set LC_ALL=C.UTF-8")
+
+
+def test_a_configuration_in_another_encoding_is_refused_in_one_sentence(tmp_path: Path) -> None:
+    """The file, the line and the fix are named, and nothing about Python."""
+    file = tmp_path / "node.toml"
+    file.write_bytes(NODE.encode("latin-1"))
+
+    with pytest.raises(ConfigError) as caught:
+        load_node(file)
+
+    expected = f"{file}: line 1 is not UTF-8 (byte 0xf6); save the file as UTF-8"
+    assert str(caught.value) == expected
+
+
+def test_what_a_file_says_cannot_act_on_the_terminal(tmp_path: Path) -> None:
+    """Messages quote settings that are wrong, whatever their names contain."""
+    file = tmp_path / "node.toml"
+    file.write_text('"\\u001b[2J\\u009b" = 1\n' + NODE, encoding="utf-8")
+
+    with pytest.raises(ConfigError) as caught:
+        load_node(file)
+
+    assert str(caught.value).isprintable()
+    assert "\\x1b[2J\\x9b" in str(caught.value)

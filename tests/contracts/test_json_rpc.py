@@ -1,0 +1,226 @@
+"""Whatever a chain's node answers, there is a result, or a sentence that says why there is none."""
+
+import asyncio
+import time
+from collections.abc import Callable
+from datetime import UTC, datetime, timedelta
+from email.utils import format_datetime
+from typing import Any
+
+import pytest
+
+from quorumbook.cluster.settlement.chain.http_provider import HttpProvider
+from quorumbook.contracts import json_rpc
+from quorumbook.contracts.json_rpc import BusyError, NodeError
+from quorumbook.contracts.node_provider import NodeProvider
+from tests.support.settlement.rpc_provider import KEY, CannedResponse, Provider, refused
+
+Ask = Callable[[str, list[tuple[str, Any]]], list[Any]]
+
+
+def ask_blocking(url: str, calls: list[tuple[str, Any]]) -> list[Any]:
+    """Ask as commands do."""
+    return list(NodeProvider(url, timeout_s=1)._ask(calls))
+
+
+def ask_async(url: str, calls: list[tuple[str, Any]]) -> list[Any]:
+    """Ask as settlers do."""
+
+    async def main() -> list[Any]:
+        provider = HttpProvider(url, timeout_s=1)
+        try:
+            return list(await provider.ask(calls))
+        finally:
+            await provider.disconnect()
+
+    return asyncio.run(main())
+
+
+@pytest.fixture(params=[ask_blocking, ask_async])
+def ask(request: pytest.FixtureRequest) -> Ask:
+    """Return both ways to ask."""
+    found: Ask = request.param
+    return found
+
+
+CALL: tuple[str, Any] = ("eth_blockNumber", [])
+
+
+def count(_method: str, parameters: Any) -> Any:
+    """Answer with what was asked."""
+    return parameters
+
+
+@pytest.mark.parametrize(
+    ("said", "told"),
+    [
+        (
+            CannedResponse("<html><title>502 Bad Gateway</title></html>", 502),
+            "HTTP 502: Bad Gateway",
+        ),
+        (
+            CannedResponse("<!DOCTYPE html><title>Just a\nmoment</title>"),
+            "a web page .*: Just a moment",
+        ),
+        (CannedResponse(f"Cannot POST /{KEY}"), r"no JSON-RPC: cannot post /\(key\)"),
+        (CannedResponse(""), "answers nothing"),
+        (CannedResponse("null"), "no JSON-RPC: null"),
+        (CannedResponse("{}"), "no JSON-RPC"),
+        (CannedResponse("[]"), "no JSON-RPC"),
+        (CannedResponse('{"jsonrpc": "2.0", "id": 1, "res'), "ends its answer in the middle"),
+        (
+            CannedResponse('{"id": 1}', headers={"Content-Length": "99"}),
+            "ends its answer in the middle",
+        ),
+        (CannedResponse("", 403), "HTTP 403: it does not accept the key"),
+        (
+            CannedResponse('{"error": "no such key"}', 401),
+            "HTTP 401: it does not accept .*: no such key",
+        ),
+        (CannedResponse("", 525), "HTTP 525"),
+    ],
+)
+def test_what_is_no_answer_is_told_in_a_sentence(ask: Ask, said: CannedResponse, told: str) -> None:
+    """Web pages, halves of answers and refusals; the key in the address is never repeated."""
+    with (
+        Provider(count, lambda _: said).running() as node,
+        pytest.raises(NodeError, match=told) as caught,
+    ):
+        ask(node.url, [CALL])
+    assert KEY not in str(caught.value)
+
+
+def test_errors_have_one_form_however_a_node_writes_them(ask: Ask) -> None:
+    """web3 refuses an error that is a mere text, or whose code is one."""
+    said = [
+        CannedResponse('{"error": "header\\u001b[2J not found"}'),
+        CannedResponse(
+            '{"jsonrpc": "2.0", "id": null, "error": {"code": "E7", "message": "no"}}', 400
+        ),
+        CannedResponse(
+            '{"id": 1, "result": null, "error": {"code": -32000, "message": "no", "data": "0x"}}'
+        ),
+    ]
+    with Provider(count, lambda _: said.pop(0)).running() as node:
+        errors = [ask(node.url, [CALL])[0]["error"] for _ in range(3)]
+
+    assert errors == [
+        {"code": -32603, "message": "header [2J not found"},
+        {"code": -32603, "message": "no"},
+        {"code": -32000, "message": "no", "data": "0x"},
+    ]
+
+
+@pytest.mark.parametrize(
+    "refusal",
+    [
+        CannedResponse(
+            '{"error": {"code": 31, "message": "Batch of more than 3 requests is not allowed"}}'
+        ),
+        CannedResponse("too many", 500),
+        CannedResponse('[{"error": {"code": -32600, "message": "batch too large"}}]'),
+    ],
+)
+def test_a_plan_that_takes_few_calls_at_once_gets_few(ask: Ask, refusal: CannedResponse) -> None:
+    """Each provider has words of its own for it."""
+    node = Provider(count, lambda calls: refusal if len(calls) > 3 else None)
+    calls = [("eth_call", [number]) for number in range(20)]
+    with node.running():
+        answers = ask(node.url, calls)
+
+    assert [answer["result"] for answer in answers] == [[number] for number in range(20)]
+
+
+def test_answers_in_another_order_are_put_right(ask: Ask) -> None:
+    """The specification leaves the order open, and numbers may come back as text."""
+
+    def shuffled(calls: list[dict[str, Any]]) -> CannedResponse:
+        answers = [
+            f'{{"jsonrpc": "2.0", "id": "{call["id"]}", "result": {call["params"][0]}}}'
+            for call in reversed(calls)
+        ]
+        return CannedResponse(f"[{','.join(answers)}]")
+
+    with Provider(count, shuffled).running() as node:
+        answers = ask(node.url, [("eth_call", [number]) for number in range(3)])
+
+    assert [answer["result"] for answer in answers] == [0, 1, 2]
+
+
+@pytest.mark.parametrize("form", ["seconds", "date", "error"])
+def test_a_short_pause_is_made_as_long_as_the_node_wants(ask: Ask, form: str) -> None:
+    """`Retry-After` has seconds, or a date by a clock that may be years from this machine's."""
+    now = datetime.now(UTC).replace(microsecond=0) - timedelta(days=900)
+    headers = {
+        "seconds": {"Retry-After": "1"},
+        "date": {
+            "Retry-After": format_datetime(now + timedelta(seconds=1), usegmt=True),
+            "Date": format_datetime(now, usegmt=True),
+        },
+        "error": {},
+    }[form]
+    text = '{"error": {"code": -32005, "message": "project ID request rate exceeded"}}'
+    free_at = [0.0]
+
+    def limited(_: object) -> CannedResponse | None:
+        """Refuse the first request, and all that come before its pause is over."""
+        free_at[0] = free_at[0] or time.monotonic() + 1
+        if time.monotonic() >= free_at[0]:
+            return None
+        return CannedResponse(text, 200 if form == "error" else 429, headers)
+
+    with Provider(count, limited).running() as node:
+        assert ask(node.url, [CALL])[0]["result"] == []
+
+    assert len(node.requests) == 2
+
+
+def test_a_long_pause_is_left_to_the_caller() -> None:
+    """Until it is over nothing is sent: another node can be asked."""
+    wait = CannedResponse("", 429, {"Retry-After": "3600"})
+    unpaid = CannedResponse("", 402)
+
+    async def main(node: Provider) -> None:
+        provider = HttpProvider(node.url, timeout_s=1)
+        try:
+            for _ in range(3):
+                with pytest.raises(BusyError, match=r"HTTP 429: more .* again in 3600 s"):
+                    await provider.ask([CALL])
+        finally:
+            await provider.disconnect()
+
+    with Provider(count, lambda _: wait).running() as node:
+        asyncio.run(main(node))
+        assert len(node.requests) == 1
+    with (
+        Provider(count, lambda _: unpaid).running() as node,
+        pytest.raises(BusyError, match="HTTP 402: the quota of its plan is used up"),
+    ):
+        ask_blocking(node.url, [CALL])
+
+
+def test_a_refused_range_is_no_matter_of_pace(ask: Ask) -> None:
+    """The same code stands for both: the caller is to ask for less, and not later."""
+    texts = [
+        "query returned more than 10000 results",
+        "eth_getLogs requests with up to a 10 block range; upgrade for a higher rate",
+        "block range exceeds the range allowed for your plan (10000 > 5)",
+    ]
+    with Provider(lambda _, parameters: refused(-32005, texts[parameters[0]])).running() as node:
+        answers = ask(node.url, [("eth_getLogs", [number]) for number in range(3)])
+
+    assert [answer["error"]["message"] for answer in answers] == texts
+
+
+def test_a_node_that_never_answers_is_given_up(ask: Ask, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Silence, an endless answer, and nobody there."""
+    monkeypatch.setattr(json_rpc, "ANSWER_BYTES_MAX", 1_000)
+
+    def slow(_: Any) -> CannedResponse:
+        time.sleep(2)
+        return CannedResponse("")
+
+    with Provider(count, slow).running() as node, pytest.raises(NodeError, match=r"not .* in time"):
+        ask(node.url, [CALL])
+    with pytest.raises(NodeError, match="cannot be reached"):
+        ask(node.url, [CALL])

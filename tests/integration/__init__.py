@@ -1,1 +1,0 @@
-"""Real processes, sockets and disks."""

@@ -1,0 +1,25 @@
+"""What the audit says of books in a call."""
+
+from quorumbook.node.audit.canonical import read_state
+from quorumbook.node.audit.conservation import check_conservation
+from tests.support.commands import basic as c
+from tests.support.commands import lifecycle as life
+from tests.support.engine.venue_driver import VenueDriver, address_of, genesis, key_of
+
+
+def test_a_call_may_leave_a_crossed_book_to_a_market_that_closes() -> None:
+    """Until all of its orders are swept away, which takes several groups."""
+    driver = VenueDriver(genesis(sweep_items_per_group=16))
+    for number in (1, 2):
+        driver.execute(c.AccountOpen(address_of(number), key_of(number)))
+        driver.execute(c.Deposit(number, 10**9, number))
+    driver.execute(c.EventCreate())
+    driver.execute(c.MarketCreate(1))
+    driver.execute(life.AuctionCall(1))
+    for number in range(1, 11):
+        driver.execute(c.buy_yes(1, 1, 6_000, 1, number))
+        driver.execute(c.buy_no(2, 1, 6_000, 1, number))
+    driver.execute(c.MarketClose(1))
+    state = read_state(driver.checkpoint().values.items())
+    assert len(state.orders) == 4
+    assert check_conservation(state).findings == []

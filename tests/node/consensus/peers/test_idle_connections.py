@@ -1,0 +1,107 @@
+"""A connection between nodes on which nothing comes is given up, so that a new one can be made."""
+
+import asyncio
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from os import urandom
+
+from quorumbook.node.consensus.errors import ConsensusError
+from quorumbook.node.consensus.peers.peer_handshake import Handshake, PeerIdentity
+from quorumbook.node.consensus.peers.peer_messages import Message, NewerTerm
+from quorumbook.node.consensus.peers.peer_transport import PeerTransport
+from quorumbook.node.consensus.peers.peer_wire import PeerWire
+from tests.support.free_ports import free_ports
+
+SILENCE_SECONDS = 0.2
+DEADLINE = 30.0
+Entered = tuple[asyncio.StreamReader, asyncio.StreamWriter, PeerWire]
+ONE = PeerIdentity(1, (1, 2, 3), bytes(32), lambda: (bytes(32),))
+
+
+class Heard:
+    """Writes down what the transport says."""
+
+    def __init__(self) -> None:
+        """Nothing yet."""
+        self.said: list[str] = []
+
+    def peer_connected(self, peer: int) -> None:
+        """Note it."""
+        self.said.append(f"{peer} is there")
+
+    def peer_disconnected(self, peer: int) -> None:
+        """Note it."""
+        self.said.append(f"{peer} is gone")
+
+    def message_received(self, peer: int, message: Message) -> None:
+        """Its messages mean nothing here."""
+
+    def messages_delivered(self) -> None:
+        """Nor does this."""
+
+    def peer_refused(self, error: ConsensusError) -> None:
+        """Nobody may be refused."""
+        raise AssertionError(error)
+
+    def failed(self, error: BaseException) -> None:
+        """Pass it on."""
+        raise error
+
+
+@asynccontextmanager
+async def node_one(heard: Heard) -> AsyncIterator[int]:
+    """Run the transport of node 1, and yield its port."""
+    addresses = {node: ("127.0.0.1", port) for node, port in enumerate(free_ports(3), 1)}
+    transport = PeerTransport(
+        ONE,
+        addresses,
+        heard,
+        handshake_seconds=DEADLINE,
+        dial_seconds=0.01,
+        silence_seconds=SILENCE_SECONDS,
+        random_bytes=urandom,
+    )
+    await transport.start()
+    try:
+        yield addresses[1][1]
+    finally:
+        await transport.stop()
+
+
+async def enter(port: int, node: int) -> Entered:
+    """Connect as `node`, authenticate, and say something."""
+    reader, writer = await asyncio.open_connection("127.0.0.1", port)
+    handshake = Handshake(ONE._replace(node=node), 1, urandom)
+    writer.write(handshake.start())
+    while handshake.keys is None:
+        writer.write(handshake.receive(await reader.read(1 << 16)))
+    wire = PeerWire(handshake.keys)
+    writer.writelines(wire.encode_frame(NewerTerm(0)))
+    return reader, writer, wire
+
+
+def test_a_peer_that_falls_silent_is_given_up_and_one_that_speaks_is_not() -> None:
+    """As after a cut that TCP did not survive, or when a machine has lost its power."""
+
+    async def play() -> None:
+        heard = Heard()
+        async with asyncio.timeout(DEADLINE), node_one(heard) as port:
+            silent, silent_writer, _wire = await enter(port, 2)
+            while not heard.said:
+                await asyncio.sleep(0)
+            speaking, writer, wire = await enter(port, 3)
+            gone = asyncio.create_task(silent.read())
+            while not gone.done():
+                writer.writelines(wire.encode_frame(NewerTerm(0)))
+                await asyncio.sleep(SILENCE_SECONDS / 20)
+            assert silent.at_eof()
+            assert heard.said == ["2 is there", "3 is there", "2 is gone"]
+            assert not speaking.at_eof()
+
+            _again, again_writer, _wire = await enter(port, 2)
+            while heard.said[-1] != "2 is there":
+                await asyncio.sleep(0)
+            for one in (silent_writer, writer, again_writer):
+                one.close()
+
+    asyncio.run(play())

@@ -1,0 +1,153 @@
+"""Nodes that know each other by certificates: real sockets, real certificates."""
+
+import asyncio
+import ssl
+from collections.abc import Awaitable, Callable
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+import pytest
+import uvloop
+
+from quorumbook.cluster.local.certificates import Signer, make_authority
+from quorumbook.node.consensus.errors import ConsensusError
+from quorumbook.node.consensus.peers.peer_transport import MAX_PENDING_CONNECTIONS
+from quorumbook.node.consensus.replica import Replica
+from tests.support.consensus.replica_process import TIMING
+from tests.support.consensus.three_replicas import DEADLINE, ThreeReplicas, wait_until
+from tests.support.node.certificate_files import credentials
+
+OURS = make_authority()
+
+
+class Certified(ThreeReplicas):
+    """Three replicas, each with its certificate."""
+
+    async def start(self, node: int, **options: Any) -> Replica:
+        """Start one node, with the files of an ordinary one unless `tls` is given."""
+        if "tls" not in options:
+            options["tls"] = credentials(self.root / f"files-{node}", OURS, node).peers
+        return await super().start(node, **options)
+
+
+def run(scenario: Callable[[Certified], Awaitable[None]], root: Path) -> None:
+    """Run a scenario on a fresh cluster, of which node 3 does not run yet."""
+
+    async def play() -> None:
+        reports: list[Any] = []
+        asyncio.get_running_loop().set_exception_handler(lambda _, said: reports.append(said))
+        cluster = Certified(root)
+        await cluster.start(1)
+        await cluster.start(2)
+        try:
+            await scenario(cluster)
+        finally:
+            for node in list(cluster.machines):
+                await cluster.stop(node)
+        assert reports == []
+
+    uvloop.run(play())
+
+
+async def ended(reader: asyncio.StreamReader) -> None:
+    """Return once the other side has closed the connection."""
+    with suppress(ConnectionResetError):
+        assert await reader.read() == b""
+
+
+def test_groups_pass_between_nodes_with_certificates(tmp_path: Path) -> None:
+    """Small ones and the largest there are; a node that was away catches up."""
+
+    async def scenario(cluster: Certified) -> None:
+        leader = await cluster.leader()
+        await leader.propose(b"small")
+        await cluster.start(3)
+        await leader.propose(b"x" * (8 << 20))
+        await cluster.wait_until_equal()
+        assert len(cluster.machines[3].groups) == 2
+
+    run(scenario, tmp_path)
+
+
+@pytest.mark.parametrize(
+    ("signer", "number", "days", "reason"),
+    [
+        (make_authority(), 3, 365, "not of this cluster's authority"),
+        (OURS, 1, 365, "another certificate"),
+        (OURS, 3, -1, "has expired"),
+    ],
+    ids=["another cluster's", "another node's", "expired"],
+)
+def test_a_node_without_a_certificate_of_its_own_is_refused_by_name(
+    tmp_path: Path, signer: Signer, number: int, days: int, reason: str
+) -> None:
+    """Both sides count it, the one that refuses says why, and the cluster goes on without it."""
+
+    async def scenario(cluster: Certified) -> None:
+        heard: list[ConsensusError] = []
+        stranger = credentials(
+            cluster.root / "stranger", signer, number, believed=OURS, days=days
+        ).peers
+        await cluster.stop(1)
+        await cluster.start(1, on_refusal=heard.append)
+        refused = await cluster.start(3, tls=stranger)
+        await wait_until(lambda: any(reason in str(error) for error in heard))
+        await wait_until(lambda: refused.stats.refusals["certificate"] > 0)
+        assert cluster.machines[1].replica.stats.refusals["certificate"] > 0
+        assert refused.connected_peers == []
+        await (await cluster.leader()).propose(b"without it")
+
+    run(scenario, tmp_path)
+
+
+def test_a_node_without_tls_is_refused(tmp_path: Path) -> None:
+    """Holding the cluster's key is not enough."""
+
+    async def scenario(cluster: Certified) -> None:
+        plain = await cluster.start(3, tls=None)
+        await wait_until(lambda: cluster.machines[1].replica.stats.refusals["certificate"] > 0)
+        assert plain.connected_peers == []
+
+    run(scenario, tmp_path)
+
+
+def test_the_certificate_of_a_client_port_opens_no_peer_port(tmp_path: Path) -> None:
+    """It is signed by the same authority, for another purpose."""
+
+    async def scenario(cluster: Certified) -> None:
+        files = cluster.root / "files-1" / "tls"
+        context = ssl.create_default_context(cafile=files / "authorities.pem")
+        context.check_hostname = False
+        context.load_cert_chain(files / "clients.pem")
+        reader, writer = await asyncio.open_connection("127.0.0.1", cluster.ports[0], ssl=context)
+        async with asyncio.timeout(DEADLINE):
+            assert await reader.read() == b""
+        writer.close()
+        refusals = cluster.machines[1].replica.stats.refusals
+        assert {kind: count for kind, count in refusals.items() if count} == {"certificate": 1}
+
+    run(scenario, tmp_path)
+
+
+def test_half_a_handshake_holds_no_descriptor_for_long(tmp_path: Path) -> None:
+    """The oldest makes room for the newest, and silence ends in time."""
+
+    async def scenario(cluster: Certified) -> None:
+        strangers = [
+            await asyncio.open_connection("127.0.0.1", cluster.ports[0])
+            for _ in range(MAX_PENDING_CONNECTIONS + 10)
+        ]
+        async with asyncio.timeout(TIMING.handshake / 2):
+            for reader, _writer in strangers[:10]:
+                await ended(reader)
+        assert not any(reader.at_eof() for reader, _writer in strangers[10:])
+        await cluster.start(3)
+        await wait_until(lambda: cluster.machines[3].replica.connected_peers == [1, 2])
+        async with asyncio.timeout(DEADLINE):
+            for reader, _writer in strangers:
+                await ended(reader)
+        for _reader, writer in strangers:
+            writer.close()
+
+    run(scenario, tmp_path)

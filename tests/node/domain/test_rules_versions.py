@@ -1,0 +1,96 @@
+"""Switching a venue to newer rules, and data that a newer version wrote."""
+
+import pytest
+
+from quorumbook.node.audit.replay import GROUP_KIND, Replay
+from quorumbook.node.consensus.journal.journal_recovery import JournalEntry
+from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.genesis import MARK, Genesis
+from quorumbook.node.domain.groups import NEWEST_RULES, RULES_VERSION
+from quorumbook.node.engine.snapshot.format import NewerRulesError
+from quorumbook.node.protocol.framing import FrameScanner
+from quorumbook.node.storage.data_directory import decode_genesis
+from quorumbook.node.storage.errors import NewerVersionError
+from tests.support.commands import basic as c
+from tests.support.commands.rules import RulesSet
+from tests.support.engine.venue_driver import VenueDriver
+
+
+def test_rules_change_between_two_log_entries() -> None:
+    """The switch applies to the next entry: what is in the same one runs under the old rules."""
+    driver = VenueDriver()
+    switch = driver.record(RulesSet(NEWEST_RULES))
+    group = c.group([switch, driver.record(c.EventCreate())], driver.venue.stamp_ns + 1)
+    before = driver.venue.rules_version
+
+    assert [reply.code for reply in driver.apply_group(group).replies] == [Code.OK, Code.OK]
+    assert (before, driver.venue.rules_version) == (RULES_VERSION, NEWEST_RULES)
+    assert driver.restored().venue.rules_version == NEWEST_RULES
+
+
+def test_a_group_on_its_way_when_the_rules_change_is_executed() -> None:
+    """The leader had stamped it with the old version; one from the future is rejected."""
+    driver = VenueDriver()
+    driver.execute(RulesSet(NEWEST_RULES))
+    for version, code in (
+        (RULES_VERSION, Code.OK),
+        (NEWEST_RULES, Code.OK),
+        (NEWEST_RULES + 1, Code.RULES_VERSION_MISMATCH),
+        (0, Code.RULES_VERSION_MISMATCH),
+    ):
+        record = driver.record(c.EventCreate())
+        group = c.group([record], driver.venue.stamp_ns + 1, rules_version=version)
+        assert driver.apply_group(group).replies[0].code == code
+
+
+def test_a_program_that_does_not_know_the_rules_notices() -> None:
+    """Other nodes have switched: this one must not go on, as it would come to another state."""
+    driver = VenueDriver()
+    assert driver.try_execute(RulesSet(NEWEST_RULES + 1))[0].code == Code.RULES_INVALID
+    assert driver.venue.state.unknown_rules == NEWEST_RULES + 1
+
+
+def test_the_leader_hears_of_the_newest_rules_that_are_asked_for() -> None:
+    """Several commands may come in one piece, and 0.1.0 knows not even the one for rules 1."""
+    scanner = FrameScanner(4_096)
+    scanner.open(7, 1, 16)
+    scanner.feed(RulesSet(99).frame(1) + RulesSet(2).frame(2))
+    assert (scanner.rules_asked, scanner.rules_sequence) == (99, 1)
+    scanner.feed(c.Cancel(1, 1, 1).frame(3))
+    assert scanner.rules_asked == 0
+    scanner.feed(RulesSet(0).frame(4))
+    assert scanner.rules_asked == 2
+
+
+def test_an_offline_replay_stops_where_it_does_not_know_the_rules() -> None:
+    """It must not go on to another state, and call that verified."""
+    driver = VenueDriver()
+    group = c.group([driver.record(RulesSet(NEWEST_RULES + 1))], driver.venue.stamp_ns + 1)
+    entries = [
+        JournalEntry(index, 1, GROUP_KIND, payload)
+        for index, payload in [*driver.log, (driver.venue.log_index + 1, group)]
+    ]
+    with pytest.raises(NewerRulesError):
+        Replay(driver.venue.genesis).feed(entries)
+
+
+def test_a_genesis_says_under_which_rules_a_venue_begins() -> None:
+    """One without a version is from 0.1.0, and keeps its bytes; a newer one is not damaged."""
+    limits = VenueDriver().venue.genesis.limits
+    first = Genesis(bytes(16), 0, bytes(32), limits)
+    newest = Genesis(bytes(16), 0, bytes(32), limits, NEWEST_RULES)
+
+    assert first.encode().startswith(b"QBGENES1")
+    assert decode_genesis(first.encode()).rules_version == RULES_VERSION
+    assert decode_genesis(newest.encode()).rules_version == NEWEST_RULES
+    with pytest.raises(ValueError, match=r"rules 3 are not in 1\.\.2"):
+        Genesis(bytes(16), 0, bytes(32), limits, NEWEST_RULES + 1)
+    newer = newest.encode()[:-8] + (NEWEST_RULES + 1).to_bytes(8, "little")
+    for content in (newer, MARK[:-1] + b"3" + newer[8:]):
+        with pytest.raises(NewerVersionError, match="newer"):
+            decode_genesis(content)
+
+
+def test_a_snapshot_under_newer_rules_is_not_called_damaged() -> None:
+    """The message says what to install."""
+    assert "install a newer version" in str(NewerRulesError(NEWEST_RULES + 1))

@@ -1,0 +1,1 @@
+"""Property tests of the engine, with random input from hypothesis."""

@@ -1,0 +1,101 @@
+"""No command raises with one or two of its fields at a boundary, where it was good without that.
+
+Random bytes seldom get as far: nearly all else in a command must be right for one field to matter.
+"""
+
+import random
+import struct
+from collections.abc import Iterator
+
+from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.commands import KEY_REGISTER, PLACE_WITH_TERMS
+from quorumbook.node.domain.terms import Intent, TimeInForce
+from quorumbook.node.engine.venue import Venue, restore
+from tests.node.engine.properties.test_every_command import Tour
+from tests.support.commands import basic as c
+from tests.support.engine.venue_driver import SECOND_NS
+
+GROUP_HEADER, BODY = 24, 16
+BOUNDARIES = {
+    "<h": tuple(range(-1, 7)),
+    "<i": (0, 1, 2, 3, 5, -1, 4_999, 9_999, 10_000, 10_001, 1 << 30, 2**31 - 1, -(2**31)),
+    "<q": (0, 1, -1, 100, 10**10 + 1, 10**18, 10**18 + 1, 1 << 62, 2**63 - 1, -(2**63)),
+}
+PAIRS = 300
+"""Of each command, chosen at random; the seed is always the same."""
+USES = 10
+"""Commands that one copy of a venue accepts before the next takes its place."""
+
+
+def variants(frame: bytes, choice: random.Random) -> Iterator[bytes]:
+    """Yield a frame with one field changed, and with two, wherever its fields may begin."""
+    changes = [
+        (layout, at, value)
+        for layout, values in BOUNDARIES.items()
+        for at in range(BODY, len(frame), struct.calcsize(layout))
+        for value in values
+    ]
+    if not changes:
+        return
+    pairs = [choice.sample(changes, 2) for _ in range(PAIRS)]
+    for some in [*([one] for one in changes), *pairs]:
+        changed = bytearray(frame)
+        for layout, at, value in some:
+            struct.pack_into(layout, changed, at, value)
+        yield bytes(changed)
+
+
+class Copies:
+    """A venue as it was before a command, as often as that is needed."""
+
+    def __init__(self, venue: Venue, saved: dict[bytes, bytes]) -> None:
+        """Take a checkpoint of `venue` into `saved`, which has the earlier ones."""
+        frozen = venue.freeze()
+        while not frozen.step(1_000):
+            pass
+        saved.update(frozen.changes)
+        self.genesis = venue.genesis
+        self.pages = sorted((key, value) for key, value in saved.items() if value)
+        self.venue, self.left = restore(self.genesis, self.pages), USES
+
+    def apply(self, number: int, frame: bytes) -> None:
+        """Say a command in a session (0: the leader), and let time pass if it is accepted."""
+        session = self.venue.session(number)
+        if self.left == 0 or (number and session is None):
+            self.venue, self.left = restore(self.genesis, self.pages), USES
+            session = self.venue.session(number)
+        kind = struct.unpack_from("<h", frame, 4)[0]
+        if session is not None:
+            frame = frame[:8] + struct.pack("<q", session.next_sequence) + frame[BODY:]
+            if kind == PLACE_WITH_TERMS:
+                self.venue.preview(frame, 0, session.key.number).record(0)
+        if kind == KEY_REGISTER:
+            self.venue.preview_registration(frame)
+        self.pass_time([c.record(number, frame)], 1)
+        if struct.unpack_from("<i", self.venue.replies, 12)[0] == Code.OK:
+            self.left -= 1
+            self.pass_time([], SECOND_NS)
+
+    def pass_time(self, records: list[bytes], span_ns: int) -> None:
+        """Apply the next group."""
+        group = c.group(records, self.venue.stamp_ns + span_ns)
+        self.venue.apply(self.venue.log_index + 1, group)
+
+
+def test_fields_at_their_boundaries_raise_nothing() -> None:
+    """In the state in which each command of a tour through all kinds was accepted."""
+    tour = Tour()
+    tour.trade()
+    buy = (1, 1, Intent.BUY_YES, 4_000, 0)
+    tour.execute(c.PlaceWithTerms(*buy, 50, TimeInForce.IOC, spend=10**6), by=tour.alice)
+    tour.own()
+    tour.end()
+    engine, choice = tour.pair.engine, random.Random(1)
+    venue, saved = Venue(engine.genesis), dict[bytes, bytes]()
+    for index, group in engine.log:
+        if len(group) > GROUP_HEADER:
+            copies = Copies(venue, saved)
+            number = struct.unpack_from("<i", group, GROUP_HEADER)[0]
+            for frame in variants(group[GROUP_HEADER + 8 :], choice):
+                copies.apply(number, frame)
+        venue.apply(index, group)

@@ -1,0 +1,136 @@
+"""One good command of every kind, so that no rule is compared by its rejections alone."""
+
+from quorumbook.node.domain.command_sizes import COMMAND_SIZES
+from quorumbook.node.domain.commands import SESSION_OPEN
+from quorumbook.node.domain.limits import Limit
+from quorumbook.node.domain.terms import (
+    AccountMode,
+    EventKind,
+    Intent,
+    PauseLevel,
+    PauseScope,
+    Role,
+    Scope,
+    TimeInForce,
+)
+from quorumbook.node.domain.vault_commands import VAULT_BIND, VAULT_SEEN
+from tests.support.commands import accounts as a
+from tests.support.commands import basic as c
+from tests.support.commands import lifecycle as life
+from tests.support.commands import orders as o
+from tests.support.commands import rules as r
+from tests.support.engine.comparison import Sender, VenuePair
+from tests.support.engine.venue_driver import SECOND_NS, address_of, genesis
+
+BOT, LAPTOP, RUTH = (name.ljust(32, b".") for name in (b"bot", b"laptop", b"ruth"))
+SOON = 10**6 * SECOND_NS
+
+
+class Tour:
+    """Two venues side by side, and which kinds of commands both have accepted."""
+
+    def __init__(self) -> None:
+        """Open an account that holds pairs, and one that nets them."""
+        self.pair = VenuePair(genesis())
+        self.accepted: set[int] = {SESSION_OPEN, c.AccountOpen.kind, c.Deposit.kind}
+        self.alice = self.pair.open_account(AccountMode.HOLD, 10**9)
+        self.bob = self.pair.open_account(AccountMode.NET, 10**9)
+
+    def execute(self, *commands: c.Command, by: Sender | None = None) -> int:
+        """Say commands that cannot but succeed; return the last one's result."""
+        result = 0
+        for command in commands:
+            reply = self.pair.try_execute(command, by)
+            assert reply.code == 0, (command, reply)
+            self.accepted.add(command.kind)
+            result = reply.result
+        return result
+
+    def apply_leader_command(self, command: c.Command, key: int) -> None:
+        """Log what a leader says."""
+        self.pair.apply_leader_command(command, key)
+        self.accepted.add(command.kind)
+
+    def trade(self) -> None:
+        """Do with orders, groups and sets what can be done."""
+        self.execute(c.EventCreate(exclusive=EventKind.INDEPENDENT), c.MarketCreate(1, 100))
+        self.execute(r.ScheduleAssign(1, self.execute(r.ScheduleCreate(100, 10))))
+        self.execute(r.GridSet(1, 100), r.GuardsSet(1, 5_000, 3_000), r.FeeAccountName(1))
+        self.execute(life.MarketTimes(1, closes_at_ns=SOON), c.MarketOpen(1))
+        buy = (1, 1, Intent.BUY_YES)
+        self.execute(
+            c.Place(*buy, 4_000, 10, 1), c.PlaceWithTerms(*buy, 4_000, 10, 2), by=self.alice
+        )
+        self.execute(r.RulesSet(2))
+        self.execute(
+            c.PlaceWithTerms(*buy, 4_000, 10, 9, TimeInForce.POST_ONLY),
+            o.AmendWithExpiry(1, 1, 0, 0, client_order_id=9, expiry_ns=SOON),
+            c.Cancel(1, 1, client_order_id=1),
+            c.Reduce(1, 1, 2, client_order_id=2),
+            o.Amend(1, 1, 4_100, 6, client_order_id=2),
+            o.Replace(1, 1, 4_200, 6, client_order_id=2, new_client_order_id=3),
+            o.Quote(1, (o.Leg(1, Intent.BUY_NO, 4_000, 5, 4),)),
+            o.OrderGroupSet(1, 1, 100),
+            o.OrderGroupTrigger(1, 1),
+            o.OrderGroupReset(1, 1),
+            c.Split(1, 1, 20),
+            c.Merge(1, 1, 5),
+            c.CancelAll(1),
+            by=self.alice,
+        )
+
+    def own(self) -> None:
+        """Do with accounts, money and keys what can be done."""
+        self.execute(
+            a.SubaccountOpen(1),
+            a.Transfer(1, 3, 1_000, 1),
+            a.WithdrawRequest(1, 1_000),
+            a.WithdrawRequest(1, 2_000),
+            a.AgentSet(1, BOT),
+            a.AgentRevoke(1, BOT),
+            a.Stop(1, Scope.ACCOUNT, 1),
+            by=self.alice,
+        )
+        self.execute(a.StopLift(1, Scope.ACCOUNT, 1), a.DeadlineSet(1, SOON), by=self.alice)
+        self.execute(a.WithdrawConfirm(1), a.WithdrawReject(2), a.BoundsSet(Scope.ACCOUNT, 2))
+        self.execute(c.KeyGrant(LAPTOP, Role.TRADER, 1), c.KeyRevoke(LAPTOP), c.Checkpoint())
+        self.execute(c.Configure(Limit.RESUME_SECONDS, 1), life.Pause(PauseScope.VENUE))
+        self.apply_leader_command(a.KeyRegister(address_of(2), b"phone".ljust(32, b"."), 1), 0)
+        self.apply_leader_command(a.Resume(), 0)
+        self.execute(life.Pause(PauseScope.ACCOUNT, 2, PauseLevel.POST_ONLY))
+        self.execute(a.OnDisconnect(2, Scope.KEY), by=self.bob)
+        sequence = self.pair.engine.next_sequence[self.bob.session]
+        self.apply_leader_command(a.SessionGone(self.bob.session, sequence), self.bob.key)
+
+    def end(self) -> None:
+        """Bring an exclusive event and a market to their ends, with all that resolvers can say."""
+        self.execute(c.EventCreate(exclusive=EventKind.AUGMENTED), c.MarketCreate(2, 100))
+        self.execute(c.MarketCreate(2, 100, name=b""), life.OutcomeName(3, b"snow"))
+        self.execute(life.AuctionCall(2), c.MarketOpen(2), c.MarketOpen(3))
+        self.execute(c.Split(1, 2, 5), by=self.alice)
+        self.execute(life.Convert(1, 2, 3, (0,)), life.MergeOutcomes(1, 2, 2), by=self.alice)
+        self.execute(c.MarketHalt(2), c.MarketClose(2), c.MarketClose(3), life.EventResolve(2, 3))
+        self.pair.grant_resolver(RUTH)
+        ruth = self.pair.sender(RUTH, 0)._replace(role=Role.RESOLVER)
+        self.execute(c.Configure(Limit.CHALLENGE_SECONDS, 5), c.MarketClose(1), life.Propose(1, 0))
+        self.execute(life.Dispute(1), by=ruth)
+        self.execute(life.Attest(1, 0, RUTH, turn=1), by=ruth)
+        self.pair.pass_time(10 * SECOND_NS)
+        self.execute(life.Decide(1, 10_000))
+        self.execute(c.Configure(Limit.CHALLENGE_SECONDS, 0), c.MarketCreate(1, 100))
+        self.execute(c.MarketClose(4), c.MarketResolve(4, 0), c.MarketCreate(1, 100))
+        self.execute(c.MarketClose(5), c.MarketVoid(5))
+
+
+def test_both_venues_accept_a_command_of_every_kind() -> None:
+    """All but two kinds.
+
+    A vault's commands have a model of their own, and payouts never wait here for a REDEEM.
+    """
+    tour = Tour()
+    tour.trade()
+    tour.own()
+    tour.end()
+    tour.pair.check()
+    others = {c.Redeem.kind, *range(VAULT_BIND, VAULT_SEEN + 1)}
+    assert set(COMMAND_SIZES) - others == tour.accepted

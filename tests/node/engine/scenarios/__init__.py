@@ -1,0 +1,1 @@
+"""The trading rules as transcripts: commands and their results."""

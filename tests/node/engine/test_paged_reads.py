@@ -1,0 +1,86 @@
+"""What queries ask the engine to find, however much there is: orders behind a cursor."""
+
+import struct
+
+import pytest
+
+from quorumbook.node.domain.records import ORDER_SIZE, POSITION_SIZE
+from quorumbook.node.gateway.queries.venue_reads import VenueReads
+from quorumbook.node.protocol import messages
+from tests.support.commands import basic as c
+from tests.support.commands import lifecycle as life
+from tests.support.engine.venue_driver import VenueDriver, address_of, key_of
+
+
+def test_orders_are_found_behind_a_cursor_and_past_empty_positions() -> None:
+    """An id that is gone has a next one; a position that has lost its orders is passed over."""
+    venue = VenueDriver()
+    venue.execute(c.AccountOpen(address_of(1), key_of(1)))
+    venue.execute(c.Deposit(1, 10**9, 1))
+    venue.execute(c.EventCreate(exclusive=0))
+    for market in (1, 2, 3):
+        venue.execute(c.MarketCreate(1))
+        venue.execute(c.MarketOpen(market))
+        venue.execute(c.buy_yes(1, market, 100, 1, market))
+    last = venue.execute(c.buy_yes(1, 3, 100, 1, 4)).result
+    venue.execute(c.Cancel(1, 2, client_order_id=2))
+    account = venue.venue.account(1)
+    assert account is not None
+    assert [account.place_with_orders(place) for place in (2, 1, 0, -1)] == [2, 0, 0, -1]
+    bids = account.positions[3].bids
+    found = [bids.behind(order_id) for order_id in (0, last - 1, last)]
+    assert [None if one is None else one.id for one in found] == [last - 1, last, None]
+
+
+@pytest.mark.parametrize(
+    ("subject", "size", "market_at"),
+    [(messages.POSITIONS, POSITION_SIZE, 12), (messages.OPEN_ORDERS, ORDER_SIZE, 20)],
+)
+def test_nothing_is_passed_over_when_a_market_pays_out_between_two_answers(
+    subject: int, size: int, market_at: int
+) -> None:
+    """The last position takes the place of one that is gone, which may have been answered."""
+    for answered in range(1, 5):
+        for gone in range(1, 6):
+            driver = VenueDriver()
+            driver.execute(c.AccountOpen(address_of(1), key_of(1)))
+            driver.execute(c.Deposit(1, 10**9, 1))
+            for market in range(1, 6):
+                driver.execute(c.EventCreate(exclusive=0))
+                driver.execute(c.MarketCreate(market))
+                driver.execute(c.MarketOpen(market))
+                driver.execute(c.buy_yes(1, market, 100, 1, market))
+            reads = VenueReads(driver.venue)
+            found, cursor, answers = set(), 0, 0
+            while cursor or not answers:
+                answer = reads.find(subject, 1, 0, cursor, size)
+                assert answer is not None
+                found |= {struct.unpack_from("<i", answer.records, market_at)[0]}
+                cursor, answers = answer.cursor, answers + 1
+                if answers == answered:
+                    driver.execute(c.MarketClose(gone))
+                    driver.execute(c.MarketResolve(gone, 0))
+                    while driver.venue.work_pending:
+                        driver.apply_records([])
+            assert found | {gone} == set(range(1, 6))
+
+
+def test_what_comes_after_a_market_s_end_is_not_announced() -> None:
+    """Its call is told; and no longer once the market closes before that."""
+    driver = VenueDriver()
+    driver.execute(c.EventCreate(exclusive=0))
+    driver.execute(c.MarketCreate(1))
+    reads = VenueReads(driver.venue)
+
+    def timers() -> tuple[int, ...]:
+        found = reads.find(messages.MARKET_TIMERS, 1, 0, 0, 100)
+        assert found is not None
+        return struct.unpack("<qq", found.records)
+
+    assert timers() == (0, 0)
+    at_ns = driver.venue.stamp_ns + 10**12
+    driver.execute(life.AuctionCall(1, at_ns))
+    assert timers() == (0, at_ns)
+    driver.execute(life.MarketTimes(1, 0, at_ns - 1))
+    assert timers() == (0, 0)
+    assert reads.find(messages.MARKET_TIMERS, 2, 0, 0, 100) is None

@@ -1,0 +1,207 @@
+"""Withdrawals and exits with a vault bound: everybody is paid in time, whatever others do."""
+
+from quorumbook.node.domain.codes import Code
+from tests.node.engine.test_vault import CASH, bound, trade, wait
+from tests.support.commands import accounts as a
+from tests.support.commands import basic as c
+from tests.support.commands import lifecycle as life
+from tests.support.commands.vault import InboxSeen, VaultSeen
+from tests.support.engine.venue_driver import address_of
+
+
+def test_a_batch_pays_64_owners() -> None:
+    """Those who have waited longest, each with one sum; the next follow with the next batch."""
+    venue = bound(accounts=66)
+    venue.apply_commands(
+        [a.WithdrawRequest(number, 1) for _ in range(2) for number in range(1, 67)]
+    )
+    wait(venue)
+    assert venue.vault.queued == [(number, 2) for number in range(1, 65)]
+    wait(venue)
+    assert venue.vault.queued[64:] == [(65, 2), (66, 2)]
+
+
+def test_nobody_keeps_others_from_their_money_by_asking_often() -> None:
+    """An exit that waits for three days freezes the vault: one owner's requests are one payment.
+
+    All its accounts together have so many; a batch looks at a bounded number of requests.
+    """
+    venue = bound(accounts=3, withdrawals_per_account=1_024)
+    side = venue.execute(a.SubaccountOpen(2)).result
+    venue.execute(a.Transfer(2, side, 10**6, 1))
+    venue.apply_commands([a.WithdrawRequest(2, 1) for _ in range(1_020)])
+    venue.apply_commands([a.WithdrawRequest(side, 1) for _ in range(4)])
+    assert venue.try_execute(a.WithdrawRequest(side, 1))[0].code == Code.TOO_MANY_WITHDRAWALS
+    venue.report_entry(venue.vault.request_exit(address_of(3)))
+    wait(venue)
+    assert venue.vault.queued == [(2, 1_024)]
+    wait(venue)
+    assert venue.vault.exits == []
+
+
+def test_who_frees_money_lot_by_lot_while_leaving_has_one_request() -> None:
+    """The rest is asked for once that is paid, and all leaves."""
+    venue = bound(markets=2, exclusive=True)
+    for market in (1, 2):
+        trade(venue, 10, market, market)
+    venue.report_entry(venue.vault.request_exit(address_of(1)))
+    wait(venue)
+    for _ in range(10):
+        venue.execute(life.MergeOutcomes(1, 1, 1))
+    assert len(venue.venue.state.registers.withdrawals.open) == 1
+    venue.flush()
+    assert sum(amount for _, amount in venue.vault.queued) == CASH
+    assert venue.cash(1) == (0, 0)
+
+
+def test_the_fee_accounts_owner_can_leave_while_fees_come_in() -> None:
+    """Each batch takes out the very fees that it credits."""
+    venue = bound(accounts=3)
+    venue.execute(c.EventCreate())
+    venue.execute(c.MarketCreate(2, 1, 500, 500))
+    venue.execute(c.MarketOpen(2))
+    venue.report_entry(venue.vault.request_exit(address_of(1)))
+    for name in (1, 2):
+        venue.execute(c.Place(2, 2, 1, 5_000, 1_000, name))
+        venue.execute(c.Place(3, 2, 3, 5_000, 1_000, name))
+        wait(venue)
+        assert venue.vault.exits == []
+        assert venue.vault.balances[0][1] == 0
+
+
+def test_who_deposits_again_at_once_does_not_leave() -> None:
+    """The sweep that would gather everything finds that the owner has changed its mind."""
+    venue = bound()
+    leaves = venue.vault.request_exit(address_of(2))
+    venue.vault.exits.clear()
+    stays = venue.vault.deposit(address_of(2), 5)
+    said = [
+        venue.record(InboxSeen(*entry), session)
+        for entry in (leaves, stays)
+        for session in venue.replicas[:2]
+    ]
+    venue.apply_records(said)
+    assert venue.cash(2) == (CASH + 5, 0)
+
+
+def test_whoever_leaves_takes_out_what_it_frees_itself() -> None:
+    """A cancel or a redemption is followed by a withdrawal; shares of a settled market wait."""
+    venue = bound(markets=2, sweep_items_per_group=16)
+    trade(venue, 10)
+    trade(venue, 10, 2, 2)
+    venue.execute(c.MarketClose(1))
+    venue.apply_commands([c.MarketResolve(1, 10_000), c.Checkpoint()])
+    venue.report_entry(venue.vault.request_exit(address_of(1)))
+    venue.try_execute(c.Merge(1, 2, 1))
+    venue.apply_commands([c.CancelAll(1), c.CancelAll(1)])
+    venue.flush()
+    assert venue.cash(1) == (0, 0)
+    assert venue.vault.exits == []
+
+
+def test_a_leaving_owners_commands_queue_few_sweeps() -> None:
+    """One that may have begun, and one that waits, however many it sends; others go on as ever."""
+    venue = bound(markets=2)
+    trade(venue)
+    trade(venue, 10, 2, 2)
+    venue.report_entry(venue.vault.request_exit(address_of(1)))
+    sweeps = venue.venue.state.jobs.tail
+    venue.apply_commands([c.CancelAll(1), c.CancelAll(1), c.CancelAll(1)])
+    assert venue.venue.state.jobs.tail == sweeps + 2
+    assert venue.try_execute(c.Place(99, 1, 1, 5_000, 10, 1))[0].code == Code.UNKNOWN_ACCOUNT
+
+
+def test_a_preview_knows_who_leaves() -> None:
+    """It says what the order would come to, which is nothing."""
+    venue = bound()
+    order = c.PlaceWithTerms(2, 1, 1, 5_000, 10, 1).frame(1)
+    assert venue.venue.preview(order, 0, 1).code == Code.OK
+    venue.report_entry(venue.vault.request_exit(address_of(2)))
+    assert venue.venue.preview(order, 0, 1).code == Code.ACCOUNT_LEAVING
+
+
+def test_shares_of_a_settled_market_are_left_to_its_payout() -> None:
+    """Who leaves while a market is being paid gets what it pays."""
+    venue = bound(accounts=20, sweep_items_per_group=16)
+    for account in range(2, 21):
+        venue.execute(c.Place(1, 1, 3, 5_000, 1, account))
+        venue.execute(c.Place(account, 1, 1, 5_000, 1, account))
+    venue.execute(c.MarketClose(1))
+    exits = venue.vault.request_exit(address_of(20))
+    venue.execute(InboxSeen(*exits), venue.replicas[0])
+    resolve = venue.record(c.MarketResolve(1, 10_000))
+    venue.apply_records([venue.record(InboxSeen(*exits), venue.replicas[1]), resolve])
+    venue.flush()
+    assert venue.vault.exits == []
+    assert sum(amount for who, amount in venue.vault.queued if who == 20) == CASH + 5_000
+
+
+def test_a_payout_that_waits_for_the_chain_keeps_nobody_from_leaving() -> None:
+    """Orders fill each place that becomes free first; payouts have places of their own."""
+    venue = bound(accounts=5, markets=2, batches_pending=2, batch_gas=1)
+    trade(venue, market=2)
+    for name in (1, 2):
+        venue.apply_commands([c.Place(3, 1, 1, 5_000, 1, name), c.Place(4, 1, 3, 5_000, 1, name)])
+    venue.execute(c.MarketClose(2))
+    venue.execute(c.MarketResolve(2, 10_000))
+    venue.report_entry(venue.vault.request_exit(address_of(5)))
+    for final in range(1, 6):
+        said = [venue.record(VaultSeen(final, final, final), one) for one in venue.replicas[:2]]
+        orders = [c.Place(3, 1, 1, 5_000, 1, 9 + final), c.Place(4, 1, 3, 5_000, 1, 9 + final)]
+        venue.apply_records(said + [venue.record(order) for order in orders])
+    assert venue.vault.exits == []
+
+
+def test_who_frees_money_after_each_batch_leaves_all_the_same() -> None:
+    """The batch that pays takes what is free by then: or some would always be at the vault."""
+    venue = bound(markets=2, exclusive=True)
+    for market in (1, 2):
+        trade(venue, 10, market, market)
+    venue.report_entry(venue.vault.request_exit(address_of(1)))
+    venue.execute(life.MergeOutcomes(1, 1, 1))
+    wait(venue)
+    assert venue.vault.exits == []
+
+
+def test_a_crowd_of_requests_does_not_keep_the_fee_accounts_owner_from_leaving() -> None:
+    """Its request keeps its place in the line, though fees come in with every batch."""
+    venue = bound(accounts=3, withdrawals_per_account=1_024)
+    venue.execute(c.EventCreate())
+    venue.execute(c.MarketCreate(2, 1, 500, 500))
+    venue.execute(c.MarketOpen(2))
+    venue.apply_commands([a.WithdrawRequest(2, 1) for _ in range(1_024)])
+    venue.report_entry(venue.vault.request_exit(address_of(1)))
+    for name in (1, 2, 3):
+        venue.execute(c.Place(2, 2, 1, 5_000, 100, name))
+        venue.execute(c.Place(3, 2, 3, 5_000, 100, name))
+        wait(venue)
+        venue.apply_commands([a.WithdrawRequest(2, 1) for _ in range(1_024)])
+    assert venue.vault.exits == []
+
+
+def test_who_leaves_asks_for_nothing_and_gets_everything() -> None:
+    """One more request in a long line would always be left at the vault, and the exit unserved."""
+    venue = bound(accounts=70, markets=2, exclusive=True)
+    for market in (1, 2):
+        trade(venue, 10, market, market)
+    others = [a.WithdrawRequest(number, 1) for _ in range(3) for number in range(3, 71)]
+    venue.apply_commands(others)
+    venue.report_entry(venue.vault.request_exit(address_of(1)))
+    for _ in range(3):
+        venue.execute(life.MergeOutcomes(1, 1, 1))
+        assert venue.try_execute(a.WithdrawRequest(1, 10_000))[0].code == Code.ACCOUNT_LEAVING
+        wait(venue)
+        venue.apply_commands(others)
+    assert venue.vault.exits == []
+
+
+def test_a_long_line_is_paid_every_ten_seconds() -> None:
+    """Else those at its end would wait for so many minutes that anybody could freeze the vault."""
+    venue = bound(accounts=129)
+    venue.apply_commands([a.WithdrawRequest(number, 1) for number in range(1, 130)])
+    wait(venue)
+    assert len(venue.vault.queued) == 64
+    wait(venue, 10)
+    assert len(venue.vault.queued) == 128
+    wait(venue, 10)
+    assert len(venue.vault.queued) == 128  # One alone waits for a minute like any change.

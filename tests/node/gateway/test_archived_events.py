@@ -1,0 +1,165 @@
+"""Streams from before what memory holds: from disk, then from memory, then live."""
+
+import asyncio
+from collections.abc import AsyncIterator, Callable
+from contextlib import asynccontextmanager
+from pathlib import Path
+
+import pytest
+
+from quorumbook.client import Client, StreamGap, SubscriptionRefusedError, load_key
+from quorumbook.client.event_types.event_header import parse_header
+from quorumbook.client.streams.subscription import Subscription
+from quorumbook.cluster.load.flow import write_flow
+from quorumbook.cluster.load.flow_generator import generate_flow
+from quorumbook.node.domain.terms import Intent
+from quorumbook.node.protocol import messages
+from quorumbook.node.protocol.refusals import Refusal
+from quorumbook.node.storage.event_archive import EventArchive
+from quorumbook.node.storage.event_journal import EventJournal
+from tests.support.commands.frames import split_frames
+from tests.support.node.gateway_node import set_up_market
+from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode, single_node
+from tests.support.terminal import Terminal, settle
+
+MEMORY = 16_384
+
+
+@asynccontextmanager
+async def forgetful_node(folder: Path, most_bytes: int = 1 << 30) -> AsyncIterator[SingleNode]:
+    """Run a node whose memory holds some hundred events, with a market in which one trader is."""
+    archive = EventArchive(folder / "events", most_bytes, 1 << 24, 0)
+    journal = EventJournal(0, MEMORY, archive=archive)
+    async with asyncio.timeout(60), single_node(history=journal) as node:
+        operator = await set_up_market(node)
+        operator.writer.close()
+        yield node
+    archive.close()
+
+
+async def trade(trader: Client, first: int, last: int) -> None:
+    """Have an order rest at each price."""
+    for price in range(first, last):
+        await trader.orders.place(1, Intent.BUY_YES, price, 1)
+
+
+async def sequences(following: Subscription, last: int) -> list[int]:
+    """Return the sequences that come, up to `last`."""
+    found: list[int] = []
+    while not found or found[-1] < last:
+        frames = split_frames(await following.batch())
+        found += [parse_header(frame).stream_sequence for frame in frames]
+    return found
+
+
+def test_a_stream_from_its_beginning_though_memory_has_dropped_it(tmp_path: Path) -> None:
+    """Each event once, also those that happen meanwhile."""
+
+    async def body() -> None:
+        gaps: list[StreamGap] = []
+        async with forgetful_node(tmp_path) as node:
+            address = ("127.0.0.1", node.port)
+            async with (
+                Client([address], TRADERS[0]) as trader,
+                Client([address], OPERATOR, on_gap=gaps.append) as reader,
+            ):
+                await trade(trader, 1, 1_000)
+                assert node.history.oldest_index > 500
+                going_on = asyncio.create_task(trade(trader, 1_000, 1_300))
+                market = await reader.market_data.market(1, after=0)
+                account = await reader.market_data.executions(1, after=500)
+                venue = await reader._reader.follow(
+                    Subscription(reader._reader, messages.VENUE, 0, last_sequence=0)
+                )
+                await going_on
+                for following, after in ((market, 0), (account, 500), (venue, 0)):
+                    stream = (following.feed, following.stream)
+                    last = node.gateway._view.stream_sequence(*stream)
+                    assert last is not None
+                    assert await sequences(following, last) == list(range(after + 1, last + 1))
+                assert gaps == []
+
+    asyncio.run(body())
+
+
+def test_all_streams_resume_from_disk(tmp_path: Path) -> None:
+    """A reader that was away for longer than memory reaches goes on behind its last event."""
+
+    async def body() -> None:
+        async with forgetful_node(tmp_path) as node:
+            address = ("127.0.0.1", node.port)
+            async with (
+                Client([address], TRADERS[0]) as trader,
+                Client([address], OPERATOR) as reader,
+            ):
+                following = await reader.market_data.market()
+                first = following.last_sequence
+                connection = reader._reader._connection
+                assert connection is not None
+                assert connection._transport is not None
+                connection._transport.pause_reading()
+                await trade(trader, 1, 1_000)
+                assert following.last_log_index < node.history.oldest_index
+                reader._reader.restart()
+                last = node.gateway._view.stream_sequence(messages.MARKET_DATA, 0)
+                assert last is not None
+                while following.last_sequence < last:
+                    await asyncio.sleep(0.001)
+                events = split_frames(await following.batch())
+                assert [parse_header(one).stream_sequence for one in events] == list(
+                    range(first + 1, last + 1)
+                )
+
+    asyncio.run(body())
+
+
+def test_what_the_archive_has_dropped_is_refused(tmp_path: Path) -> None:
+    """With the oldest index that is held; from there on everything can be had."""
+
+    async def body() -> None:
+        async with forgetful_node(tmp_path, most_bytes=65_536) as node:
+            address = ("127.0.0.1", node.port)
+            async with (
+                Client([address], TRADERS[0]) as trader,
+                Client([address], OPERATOR) as reader,
+            ):
+                await trade(trader, 1, 1_500)
+                with pytest.raises(SubscriptionRefusedError) as caught:
+                    await reader.market_data.market(1, after=0)
+                archive = node.history.archive
+                assert archive is not None
+                assert caught.value.reason == Refusal.TOO_OLD
+                assert 1 < caught.value.detail == archive.oldest_index < node.history.oldest_index
+
+    asyncio.run(body())
+
+
+def test_a_killed_node_still_has_the_past(
+    make_cluster: Callable[..., Terminal], tmp_path: Path
+) -> None:
+    """Its memory begins behind the snapshot, and the archive has what came before."""
+    storage = "\n[storage]\nevent_journal_bytes_max = 65536\nevent_archive_bytes_max = 268435456\n"
+    qb = make_cluster("cluster", storage)
+    flow = tmp_path / "flow.csv.gz"
+    write_flow(flow, generate_flow(6_000, runners=1, seed=4).rows)
+    qb("replay", str(flow))
+    index = qb("snapshot", "create")["index"]
+    settle(lambda: all(one["index"] >= index for one in qb("snapshot", "list")))
+    qb("node", "kill", "2")
+    qb("node", "start", "2")
+
+    async def read_everything() -> list[int]:
+        address = next(one for one in qb.deployment.members if one.number == 2).client
+        key = load_key(qb.data / "operator.key")
+        client = Client([(address.host, address.port)], key)
+        try:
+            market = await client.queries.market(1, linearizable=False)
+            assert market is not None
+            following = await client.market_data.market(1, after=0)
+            return await sequences(following, market.stream_sequence)
+        finally:
+            await client.close()
+
+    found = asyncio.run(read_everything())
+    assert len(found) > 5_000
+    assert found == list(range(1, len(found) + 1))

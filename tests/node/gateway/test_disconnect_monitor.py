@@ -1,0 +1,65 @@
+"""Who counts as gone: by a clock that the test moves."""
+
+from types import SimpleNamespace
+from typing import Any
+
+from quorumbook.node.gateway.backpressure import Backpressure
+from quorumbook.node.gateway.command_queue import CommandQueue
+from quorumbook.node.gateway.connection import Connection
+from quorumbook.node.gateway.counters import GatewayCounters
+from quorumbook.node.gateway.disconnect_monitor import DisconnectMonitor
+from quorumbook.node.gateway.gateway_limits import GatewayLimits
+from quorumbook.node.gateway.idle_timer import SILENCES_PER_IDLENESS
+from quorumbook.node.gateway.reply_router import ReplyRouter
+from tests.node.gateway.test_public_feeds import BEGIN, Clock
+
+LIMITS = GatewayLimits(idle_ms=15_000)
+GRACE_MS = 500
+GONE_SECONDS = LIMITS.idle_ms / 1_000 / SILENCES_PER_IDLENESS
+SESSION = 7
+
+
+class Stage:
+    """A leader that watches one session, whose client has just said something."""
+
+    def __init__(self) -> None:
+        """Connect the client."""
+        self.clock = Clock()
+        self.command_queue = CommandQueue(LIMITS.turn_bytes, lambda: None)
+        self.backpressure = Backpressure(LIMITS, self.command_queue, GatewayCounters())
+        services: Any = SimpleNamespace(
+            loop=self.clock, limits=LIMITS, backpressure=self.backpressure
+        )
+        self.connection = Connection(services)
+        replies = ReplyRouter(GatewayCounters())
+        replies.attach(SESSION, self.connection)
+        view: Any = SimpleNamespace(disconnect_ms=GRACE_MS, watched_sessions=lambda: {SESSION: 1})
+        leads: Any = SimpleNamespace(ready=True)
+        loop: Any = self.clock
+        self.presence = DisconnectMonitor(loop, view, leads, self.command_queue, replies)
+
+    def is_gone_after(self, seconds: float) -> bool:
+        """Look twice, a grace apart, the second time when the client is silent for `seconds`."""
+        for at in (seconds - GRACE_MS / 1_000, seconds):
+            self.clock.now = BEGIN + at
+            self.presence.check()
+        return self.command_queue.count > 0
+
+
+def test_a_client_whose_link_is_dead_is_gone_after_a_third_of_its_idleness() -> None:
+    """Nobody tells the node that a cable was cut: its connection lasts until `idle_ms`."""
+    stage = Stage()
+    assert not stage.is_gone_after(GONE_SECONDS)
+    assert stage.is_gone_after(GONE_SECONDS + GRACE_MS / 1_000)
+
+
+def test_a_client_that_the_node_does_not_read_is_not_gone() -> None:
+    """What it has said waits at the node, which has more to do than it can."""
+    stage = Stage()
+    transport: Any = SimpleNamespace(
+        pause_reading=lambda: None, resume_reading=lambda: None, is_closing=lambda: False
+    )
+    stage.backpressure.pause(stage.connection.backlog, transport)
+    assert not stage.is_gone_after(10 * GONE_SECONDS)
+    stage.backpressure.resume(stage.connection.backlog)
+    assert stage.is_gone_after(11 * GONE_SECONDS)

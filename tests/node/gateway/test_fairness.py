@@ -1,0 +1,180 @@
+"""Nobody can keep a node busy with what costs nothing to send."""
+
+import asyncio
+import struct
+from unittest.mock import patch
+
+from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.events import ORDER_RESTED
+from quorumbook.node.gateway.feeds.public_writes import WRITES_A_TURN
+from quorumbook.node.gateway.gateway_limits import GatewayLimits
+from quorumbook.node.gateway.message_turns import MESSAGES_A_TURN
+from quorumbook.node.gateway.queries.queries import ANSWERS_A_TURN
+from quorumbook.node.protocol import messages
+from quorumbook.node.protocol.command_frames import CommandFrames
+from quorumbook.node.protocol.encoding import (
+    encode_heartbeat,
+    encode_query,
+    encode_subscribe,
+    encode_unsubscribe,
+)
+from quorumbook.node.protocol.refusals import Refusal
+from tests.support.node.gateway_node import (
+    BUY_YES,
+    expect_refusal,
+    largest_increase,
+    place,
+    replies,
+    set_up_market,
+    wait_until,
+    with_single_node,
+)
+from tests.support.node.raw_client import READ, RawClient
+from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode
+
+
+@with_single_node()
+async def test_thousands_of_messages_in_one_piece_take_turns(node: SingleNode) -> None:
+    """Others are served in between; each is answered, in order, and what is wrong comes last."""
+    operator = await set_up_market(node)
+    talker = await RawClient.connect_reader(node.port, TRADERS[0])
+    (connection,) = (one for one in node.gateway._services.register.connections if not one.session)
+    requests = range(4_000)
+    said = b"".join(encode_unsubscribe(one, messages.MARKET_DATA, 1) for one in requests)
+    talker.send(said + struct.pack("<ihh", 8, 99, 0))
+    await wait_until(lambda: bool(connection._unserved))
+    checkpoint = CommandFrames(10)
+    checkpoint.checkpoint()
+    operator.send(checkpoint.take())
+    assert (await replies(operator, 1))[0].code == Code.OK
+    assert connection._unserved
+    for request in requests:
+        refused = await talker.read_refusal()
+        assert (refused.reason, refused.request) == (Refusal.NOT_SUBSCRIBED, request)
+    assert (await talker.read_refusal()).reason == Refusal.FRAME_TYPE_UNKNOWN
+    assert await talker.is_disconnected()
+
+
+@with_single_node()
+async def test_nobody_has_a_node_verify_what_the_rules_reject(node: SingleNode) -> None:
+    """What a trader attests is not looked at: a thousand signatures take a tenth of a second."""
+    await set_up_market(node)
+    trader = await RawClient.connect_trader(node.port, TRADERS[0])
+    frames = CommandFrames(1)
+    frames.attest(1, 0, 10_000, bytes(32), bytes(32), bytes(64))
+    trader.send(frames.take())
+    assert (await replies(trader, 1))[0].code == Code.NOT_PERMITTED
+    operator = await RawClient.connect_trader(node.port, OPERATOR)
+    frames = CommandFrames(1)
+    frames.attest(1, 0, 10_000, bytes(32), bytes(32), bytes(64))
+    assert await expect_refusal(operator, frames.take()) == Refusal.SIGNATURE_INVALID
+
+
+@with_single_node()
+async def test_a_crowd_that_logs_in_at_once_is_let_in_by_and_by(node: SingleNode) -> None:
+    """Behind a change of leader all come together, and their signatures take a while to verify."""
+    clients = [await RawClient.connect(node.port) for _ in range(100)]
+    for client in clients:
+        client.send(client.login_frame(OPERATOR, purpose=READ, window=0))
+    counters = node.gateway.counters
+    assert await largest_increase(lambda: counters.logins_accepted, 100) <= MESSAGES_A_TURN
+
+
+@with_single_node()
+async def test_a_crowd_that_resumes_at_once_is_served_one_by_one(node: SingleNode) -> None:
+    """To look through the past takes a while, and may be asked for on a thousand connections."""
+    await set_up_market(node)
+    readers = [await RawClient.connect_reader(node.port, OPERATOR) for _ in range(50)]
+    with patch.object(node.history, "since", wraps=node.history.since) as searched:
+        for reader in readers:
+            reader.send(encode_subscribe(1, messages.MARKET_DATA, 1, 0, 1, 0))
+        assert await largest_increase(lambda: searched.call_count, len(readers)) == 1
+    for reader in readers:
+        assert (await reader.read_frame())[0] == messages.SUBSCRIBED
+
+
+@with_single_node(limits=GatewayLimits(replay_bytes=1))
+async def test_the_past_of_markets_keeps_nobody_from_its_own(node: SingleNode) -> None:
+    """Whoever resumes its executions waits for others who do, not for a crowd at a market."""
+    await set_up_market(node)
+    trader = await RawClient.connect_trader(node.port, TRADERS[0])
+    frames = CommandFrames(1)
+    for _ in range(100):
+        place(frames, 1, BUY_YES, 4_000, 1)
+        trader.send(frames.take())
+        await replies(trader, 1)
+    crowd = [await RawClient.connect_reader(node.port, TRADERS[1]) for _ in range(50)]
+    for reader in crowd:
+        reader.send(encode_subscribe(1, messages.MARKET_DATA, 1, 0, 0, 1))
+    feeds = node.gateway._services.feeds
+    await wait_until(lambda: len(feeds.replays._waiting) == len(crowd))
+    trader.send(encode_subscribe(1, messages.EXECUTIONS, 1, 0, 0, 2))
+    kinds = [kind for kind, _ in await trader.read_frames(101)]
+    assert kinds == [messages.SUBSCRIBED] + 100 * [ORDER_RESTED]
+    assert len(feeds.replays._waiting) == len(crowd)
+
+
+@with_single_node()
+async def test_a_past_that_is_not_wanted_any_more_takes_no_turn(node: SingleNode) -> None:
+    """Who asks and takes it back again and again would keep all others from theirs."""
+    await set_up_market(node)
+    reader = await RawClient.connect_reader(node.port, TRADERS[0])
+    asked = encode_subscribe(1, messages.EXECUTIONS, 1, 0, 0, 1)
+    reader.send(1_000 * (asked + encode_unsubscribe(1, messages.EXECUTIONS, 1)))
+    waiting = node.gateway._services.feeds.private_replays._waiting
+    most = 0
+    while node.gateway.counters.subscriptions < 1_000:
+        await asyncio.sleep(0)
+        most = max(most, len(waiting))
+    assert most <= 1
+
+
+@with_single_node()
+async def test_strangers_have_little_to_say(node: SingleNode) -> None:
+    """Who has not logged in leaves no thousands of messages in a node's memory."""
+    stranger = await RawClient.connect(node.port)
+    assert await expect_refusal(stranger, encode_heartbeat() * 100) == Refusal.MESSAGE_INVALID
+    client = await RawClient.connect_reader(node.port, OPERATOR)
+    client.send(encode_heartbeat() * 100 + encode_query(1, messages.STATUS, 0, 0, 0, 0, 0))
+    assert (await client.read_frame())[0] == messages.ANSWER
+
+
+async def most_reads(node: SingleNode, what: str, wanted: bytes, answer: list[int]) -> int:
+    """Have fifty readers ask at once; return how often the node read `what` in one turn."""
+    await set_up_market(node)
+    readers = [await RawClient.connect_reader(node.port, OPERATOR) for _ in range(50)]
+    view = node.gateway._view
+    with patch.object(view, what, wraps=getattr(view, what)) as read:
+        for reader in readers:
+            reader.send(wanted)
+        most = await largest_increase(lambda: read.call_count, len(readers))
+    for reader in readers:
+        assert [kind for kind, _ in await reader.read_frames(len(answer))] == answer
+    return most
+
+
+@with_single_node()
+async def test_a_crowd_that_asks_for_a_depth_each_takes_turns(node: SingleNode) -> None:
+    """A thousand followers who come back together had the leader read depths for a second."""
+    wanted = encode_subscribe(1, messages.MARKET_DATA, 1, messages.WITH_DEPTH, 0, 0)
+    answer = [messages.SUBSCRIBED, messages.DEPTH_LEVELS]
+    # A turn that a timer begins may come between two looks beside one that the last step began.
+    assert await most_reads(node, "depth", wanted, answer) <= 2 * WRITES_A_TURN
+
+
+@with_single_node()
+async def test_answers_behind_one_barrier_take_turns(node: SingleNode) -> None:
+    """One barrier lets through whoever waits for it: thousands, if they came together."""
+    wanted = encode_query(1, messages.MARKET, 1, 0, messages.LINEARIZABLE, 0, 0)
+    assert await most_reads(node, "find", wanted, [messages.ANSWER]) <= ANSWERS_A_TURN
+
+
+@with_single_node()
+async def test_a_crowd_that_says_one_thing_each_takes_turns(node: SingleNode) -> None:
+    """What one connection may say at once, a thousand may not."""
+    await set_up_market(node)
+    readers = [await RawClient.connect_reader(node.port, OPERATOR) for _ in range(100)]
+    for reader in readers:
+        reader.send(encode_subscribe(1, messages.TICKERS, 0, 0, 0, 0))
+    counters = node.gateway.counters
+    assert await largest_increase(lambda: counters.subscriptions, len(readers)) <= MESSAGES_A_TURN

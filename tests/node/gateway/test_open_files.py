@@ -1,0 +1,59 @@
+"""Clients never get the open files that the node itself needs."""
+
+import resource
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from quorumbook.config import load_node
+from quorumbook.node.gateway.open_files import RESERVED, TooFewFilesError, within_open_files
+from tests.config.test_node_settings import write_node
+from tests.support.paths import ROOT
+
+PROGRAM = """
+import resource, sys
+from pathlib import Path
+from quorumbook.config import load_node
+from quorumbook.node.gateway.open_files import within_open_files
+
+resource.setrlimit(resource.RLIMIT_NOFILE, (int(sys.argv[2]), int(sys.argv[3])))
+config = within_open_files(load_node(Path(sys.argv[1])))
+print("connections", config.gateway.connections, *resource.getrlimit(resource.RLIMIT_NOFILE))
+"""
+
+
+def run(folder: Path, soft: int, hard: int) -> subprocess.CompletedProcess[str]:
+    """Fit a node's settings into the limits of a process of its own."""
+    command = [sys.executable, "-c", PROGRAM, str(write_node(folder)), str(soft), str(hard)]
+    return subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
+
+
+def test_many_systems_allow_a_thousand_files(tmp_path: Path) -> None:
+    """The node takes as many clients as fit beside its own files, and says so."""
+    done = run(tmp_path, 256, 1_024)
+    connections = int(done.stdout.splitlines()[-1].split()[1])
+
+    assert 0 < connections <= 1_024 - RESERVED
+    assert done.stdout.splitlines()[-1].split()[2:] == ["1024", "1024"]  # Raised to the hard limit.
+    assert "connections_limited" in done.stdout
+
+
+def test_a_node_that_cannot_have_enough_files_says_so(tmp_path: Path) -> None:
+    """It does not start, and names the limit and how to raise it."""
+    done = run(tmp_path, 128, 128)
+
+    assert "TooFewFilesError: this process may have 128 open files" in done.stderr
+    assert "ulimit -n" in done.stderr
+
+
+def test_settings_within_the_limit_stay(tmp_path: Path) -> None:
+    """What an operator has set is not changed without need."""
+    soft, _ = resource.getrlimit(resource.RLIMIT_NOFILE)
+    config = load_node(write_node(tmp_path, "[gateway]\nconnections = 40\n"))
+    if soft < RESERVED + 60:
+        with pytest.raises(TooFewFilesError):
+            within_open_files(config)
+    else:
+        assert within_open_files(config) is config

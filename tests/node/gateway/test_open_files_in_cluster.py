@@ -1,0 +1,52 @@
+"""A cluster whose processes may have few files open, and more clients than that."""
+
+import asyncio
+import subprocess
+import sys
+from pathlib import Path
+
+from quorumbook.client import Client
+from quorumbook.client.errors import ClientError
+from quorumbook.cluster.load.demonstration import free_base_port
+from quorumbook.cluster.local.deployment import Plan, create_deployment
+from quorumbook.cluster.local.processes import stop_all
+from tests.support.terminal import Terminal, settle
+
+OPEN_FILES = 256
+CLIENTS = 300
+
+
+def test_clients_cannot_take_what_the_nodes_need(tmp_path: Path) -> None:
+    """Those who find no room are told so; snapshots, peers and the operator go on."""
+    qb = Terminal(tmp_path / "cluster")
+    deployment = create_deployment(qb.data, Plan(3, free_base_port(), "dev"))
+    up = [sys.executable, "-m", "quorumbook.cluster", "up", "--detach", "--data", str(qb.data)]
+    try:
+        command = f'ulimit -n {OPEN_FILES} && exec "$@"'
+        subprocess.run(["/bin/sh", "-c", command, "sh", *up], check=True, capture_output=True)
+        qb("account", "create", "alice")
+        before = [deployment.running(member.number) for member in deployment.members]
+        refused = asyncio.run(crowd_and_checkpoint(qb.data))
+        settle(lambda: all(one["checkpoint"]["index"] > 0 for one in qb("status")["nodes"]))
+        after = [deployment.running(member.number) for member in deployment.members]
+    finally:
+        stop_all(deployment)
+
+    assert refused
+    assert all("TOO_MANY_CONNECTIONS" in reason for reason in refused)
+    assert after == before
+
+
+async def crowd_and_checkpoint(data: Path) -> list[str]:
+    """Have a crowd of clients stay while the operator asks for a snapshot.
+
+    Return why some of them found no room.
+    """
+    clients = [Client.local(data, "alice") for _ in range(CLIENTS)]
+    outcomes = await asyncio.gather(
+        *(client.queries.status() for client in clients), return_exceptions=True
+    )
+    async with Client.local(data) as operator:
+        await operator.admin.checkpoint()
+    await asyncio.gather(*(client.close() for client in clients))
+    return [str(one) for one in outcomes if isinstance(one, ClientError)]

@@ -1,0 +1,182 @@
+"""A client port that speaks TLS keeps every bound that it keeps without."""
+
+import asyncio
+import ssl
+from collections.abc import Iterator
+from contextlib import suppress
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from unittest.mock import patch
+
+import pytest
+
+from quorumbook.client import Client
+from quorumbook.client.errors import NotConnectedError
+from quorumbook.client.timing import ClientTiming
+from quorumbook.client.transport.tls import client_context
+from quorumbook.cluster.local.certificates import make_authority
+from quorumbook.node.gateway.gateway_limits import GatewayLimits
+from quorumbook.node.protocol import messages
+from quorumbook.node.protocol.command_frames import CommandFrames
+from quorumbook.node.protocol.encoding import encode_subscribe
+from quorumbook.node.protocol.refusals import Refusal
+from quorumbook.node.tls.credentials import Credentials
+from quorumbook.node.tls.files import AUTHORITIES, FOLDER
+from tests.support.node.certificate_files import write_certificates
+from tests.support.node.gateway_node import (
+    BUY_YES,
+    largest_increase,
+    place,
+    replies,
+    set_up_market,
+    wait_until,
+    with_single_node,
+)
+from tests.support.node.raw_client import RawClient
+from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode
+
+OURS, THEIRS = make_authority(), make_authority()
+_FOLDER = TemporaryDirectory(prefix="quorumbook-tls-")
+FILES = write_certificates(Path(_FOLDER.name) / "node", OURS, 1)
+BELIEVED = FILES / FOLDER / AUTHORITIES
+CREDENTIALS = Credentials(FILES, peers=False, clients=True)
+
+
+@pytest.fixture(scope="module", autouse=True)
+def folder() -> Iterator[None]:
+    """Remove the certificates at the end."""
+    yield
+    _FOLDER.cleanup()
+
+
+@with_single_node(tls=CREDENTIALS.clients)
+async def test_a_client_trades_given_the_authorities(node: SingleNode) -> None:
+    """The path of one file is all that it needs; without it, or with another's, it gets nowhere."""
+    async with Client([("127.0.0.1", node.port)], OPERATOR, tls=BELIEVED) as client:
+        account = (await client.admin.open_account(bytes(20), bytes(32))).result
+        assert await client.queries.account(account) is not None
+    other = write_certificates(FILES.parent / "other", THEIRS, 1) / FOLDER / AUTHORITIES
+    brief = ClientTiming(connect=1.0, open=2.0)
+    for believed, why in ((None, "without `tls`"), (other, "CERTIFICATE_VERIFY_FAILED")):
+        client = Client([("127.0.0.1", node.port)], OPERATOR, tls=believed, timing=brief)
+        with pytest.raises(NotConnectedError, match=why):
+            await client.open()
+
+
+@with_single_node()
+async def test_who_brings_tls_to_a_port_without_is_told(node: SingleNode) -> None:
+    """The error says what to do, whether the client opens a session or only asks."""
+    brief = ClientTiming(reply=1.0, open=2.0)
+    client = Client([("127.0.0.1", node.port)], OPERATOR, tls=BELIEVED, timing=brief)
+    with pytest.raises(NotConnectedError, match="connect without `tls`"):
+        await client.open()
+    with pytest.raises(NotConnectedError, match="connect without `tls`"):
+        await client.queries.status()
+    await client.close()
+
+
+@with_single_node(
+    tls=CREDENTIALS.clients,
+    limits=GatewayLimits(login_ms=300, connections=2, connections_reserved=1),
+)
+async def test_half_a_handshake_counts_and_ends_in_time(node: SingleNode) -> None:
+    """Silent, slow or garbled: each holds a place until the login's deadline, and no longer."""
+    halves = [await asyncio.open_connection("127.0.0.1", node.port) for _ in range(3)]
+    halves[1][1].write(b"\x16\x03\x01\x02\x00\x01")  # The beginning of a ClientHello.
+    await wait_until(lambda: len(node.gateway._tls_listener.entering) == 3)  # type: ignore[union-attr]
+    extra, extra_writer = await asyncio.open_connection("127.0.0.1", node.port)
+    with suppress(ConnectionResetError):
+        assert await extra.read() == b""
+    assert node.gateway.counters.refusals[Refusal.TOO_MANY_CONNECTIONS] == 1
+    for reader, writer in halves:
+        with suppress(ConnectionResetError):
+            assert await reader.read() == b""
+        writer.close()
+    extra_writer.close()
+    await wait_until(lambda: node.gateway.counters.handshakes_failed == 3)
+    RawClient.tls = client_context(BELIEVED)
+    silent = await RawClient.connect(node.port)
+    assert (await silent.read_refusal()).reason == Refusal.LOGIN_TIMED_OUT
+    assert await silent.is_disconnected()
+
+
+@with_single_node(tls=CREDENTIALS.clients)
+async def test_a_crowd_of_handshakes_is_answered_one_by_one(node: SingleNode) -> None:
+    """Whoever can connect may send a thousand at once; an answer is a signature, and takes long."""
+    hello, outgoing = ssl.MemoryBIO(), ssl.MemoryBIO()
+    stranger = client_context(BELIEVED).wrap_bio(hello, outgoing, server_hostname="127.0.0.1")
+    with suppress(ssl.SSLWantReadError):
+        stranger.do_handshake()
+    first = outgoing.read()
+    crowd = [await asyncio.open_connection("127.0.0.1", node.port) for _ in range(50)]
+    loop = asyncio.get_running_loop()
+    with patch.object(loop, "start_tls", wraps=loop.start_tls) as answered:
+        for _, writer in crowd:
+            writer.write(first)
+        assert await largest_increase(lambda: answered.call_count, len(crowd)) == 1
+    for reader, writer in crowd:
+        assert await reader.read(1)
+        writer.close()
+
+
+@with_single_node(tls=CREDENTIALS.clients, limits=GatewayLimits(output_bytes=65_536, linger_ms=200))
+async def test_a_reader_that_does_not_read_is_cut(node: SingleNode) -> None:
+    """What waits before and behind the encryption counts together."""
+    RawClient.tls = client_context(BELIEVED)
+    await set_up_market(node)
+    slow = await RawClient.connect_reader(node.port, TRADERS[1])
+    slow.send(encode_subscribe(1, messages.MARKET_DATA, 1, 0, 0, 0))
+    assert (await slow.read_frame())[0] == messages.SUBSCRIBED
+    (connection,) = node.gateway._services.feeds.connections()
+    trader = await RawClient.connect_trader(node.port, TRADERS[0], window=8_192)
+    slow.reader._transport.pause_reading()  # type: ignore[attr-defined]
+    sequence, most = 1, 0
+    while node.gateway.counters.refusals[Refusal.READER_TOO_SLOW] == 0:
+        frames = CommandFrames(sequence)
+        for _ in range(200):
+            place(frames, 1, BUY_YES, 4_000, 1)
+        frames.cancel_all(1, 1, 0, 0)  # An account may have only so many orders.
+        sequence = frames.next_sequence
+        trader.send(frames.take())
+        await replies(trader, 201)
+        if connection._transport is not None:
+            assert connection._plain is not None
+            behind = connection._plain.get_write_buffer_size()
+            most = max(most, connection._transport.get_write_buffer_size() + behind)
+    assert most < 2 * 65_536
+    await wait_until(lambda: node.gateway.counters.connections_open == 2)
+
+
+@with_single_node(tls=CREDENTIALS.clients, limits=GatewayLimits(pending_bytes=10_000))
+async def test_a_client_that_floods_is_not_read_until_its_commands_go(node: SingleNode) -> None:
+    """Reading pauses behind the encryption too, and nothing is lost."""
+    RawClient.tls = client_context(BELIEVED)
+    await set_up_market(node)
+    trader = await RawClient.connect_trader(node.port, TRADERS[0], window=8_192)
+    frames = CommandFrames(1)
+    for _ in range(8_000):
+        place(frames, 1, BUY_YES, 4_000, 1)
+    node.pause_commits()
+    trader.send(frames.take())
+    await wait_until(lambda: node.gateway.counters.readings_paused == 1)
+    assert 10_000 < node.gateway.command_queue.size <= 8_000 * 56
+    node.resume_commits()
+    got = await replies(trader, 8_000)
+    assert [reply.sequence for reply in got] == list(range(1, 8_001))
+
+
+PATIENT = GatewayLimits(connections=2, connections_reserved=1, login_ms=600_000, linger_ms=600_000)
+
+
+@with_single_node(tls=CREDENTIALS.clients, limits=PATIENT)
+async def test_who_makes_room_is_told_and_gone_at_once(node: SingleNode) -> None:
+    """A client that never says goodbye holds no open file of a full node."""
+    RawClient.tls = client_context(BELIEVED)
+    clients = [await RawClient.connect(node.port) for _ in range(3)]
+    for client in clients[1:]:
+        client.writer.transport.pause_reading()  # type: ignore[attr-defined]  # So no goodbye.
+    for _ in range(3):
+        await RawClient.connect(node.port)
+
+    assert (await clients[0].read_refusal()).reason == Refusal.TOO_MANY_CONNECTIONS
+    await wait_until(lambda: node.gateway.counters.connections_open == 3)

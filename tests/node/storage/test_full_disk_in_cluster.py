@@ -1,0 +1,100 @@
+"""A cluster whose disk is full, and a node whose folder is deleted, as an operator sees them."""
+
+import asyncio
+import os
+import shutil
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from quorumbook.client import Client, load_key
+from quorumbook.cluster.load.demonstration import await_agreement
+from quorumbook.cluster.load.flow import write_flow
+from quorumbook.cluster.load.flow_generator import generate_flow
+from quorumbook.cluster.local.processes import await_leader
+from tests.node.consensus.journal.test_preallocation import fill
+from tests.support.commands.frames import split_frames
+from tests.support.small_disk import small_disk_at
+from tests.support.terminal import Terminal, running_cluster, settle
+
+
+@pytest.fixture
+def small_disk(tmp_path: Path) -> Iterator[Path]:
+    """Mount a file system of 256 MiB; skipped by name where that is not allowed."""
+    with small_disk_at(tmp_path, "256m") as disk:
+        yield disk
+
+
+def test_on_a_full_disk_running_nodes_go_on_and_no_other_starts(small_disk: Path) -> None:
+    """Commands are acknowledged, snapshots wait, and a start says what is missing."""
+    with running_cluster(small_disk / "cluster") as qb:
+        qb("account", "create", "alice", "--deposit", "100")
+        qb("node", "stop", "3")
+        filler = fill(small_disk)
+        os.truncate(filler, filler.stat().st_size - 65_536)  # For what the node has to say.
+
+        refused = qb("node", "start", "3", code=1)
+        for _ in range(10):
+            qb("account", "deposit", "alice", "100")
+        qb("snapshot", "create")
+
+        assert "make room" in refused
+        assert not (qb.deployment.folder(3) / "starting").exists()
+        filler.unlink()
+        qb("node", "start", "3")
+        await_agreement(qb.deployment)
+        index = qb("snapshot", "create")["index"]
+        settle(lambda: all(one["index"] >= index for one in qb("snapshot", "list")))
+
+
+def runs(process: int) -> bool:
+    """Tell whether a process is there and has not ended."""
+    try:
+        return Path(f"/proc/{process}/stat").read_text().rpartition(")")[2].split()[0] != "Z"
+    except FileNotFoundError:
+        return False
+
+
+def test_a_leader_whose_folder_is_deleted_stops(tmp_path: Path) -> None:
+    """It would acknowledge what nobody can find again; the others go on."""
+    with running_cluster(tmp_path / "cluster") as qb:
+        leader = await_leader(qb.deployment).node
+        folder = qb.deployment.folder(leader)
+        process = int((folder / "node.lock").read_text())
+        shutil.rmtree(folder, ignore_errors=True)
+
+        settle(lambda: not runs(process))
+
+
+async def executions(qb: Terminal) -> list[bytes]:
+    """Return all events of the busiest account's private stream, from the first one on."""
+    key = load_key(qb.data / "operator.key")
+    addresses = [(member.client.host, member.client.port) for member in qb.deployment.members]
+    client = Client(addresses, key)
+    try:
+        record = max(await client.queries.accounts(), key=lambda one: one.stream_sequence)
+        following = await client.market_data.executions(record.number, after=0)
+        found: list[bytes] = []
+        while len(found) < record.stream_sequence:
+            found += split_frames(await following.batch())
+        return found
+    finally:
+        await client.close()
+
+
+def test_a_client_finds_all_its_fills_after_all_nodes_have_restarted(tmp_path: Path) -> None:
+    """With the settings of a new cluster: memory begins behind the snapshot, the disk does not."""
+    flow = tmp_path / "flow.csv.gz"
+    write_flow(flow, generate_flow(2_000, runners=1, seed=4).rows)
+    with running_cluster(tmp_path / "cluster") as qb:
+        qb("replay", str(flow))
+        before = asyncio.run(executions(qb))
+        index = qb("snapshot", "create")["index"]
+        settle(lambda: all(one["index"] >= index for one in qb("snapshot", "list")))
+        qb("down")
+        qb("up", "--detach")
+        after = asyncio.run(executions(qb))
+
+    assert len(before) > 50
+    assert after == before

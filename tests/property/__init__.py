@@ -1,1 +1,0 @@
-"""Promises that hold for whatever hypothesis thinks of."""

@@ -1,1 +1,0 @@
-"""Transcripts: a few commands and what comes of them."""

@@ -1,0 +1,1 @@
+"""Code that tests share. It contains no tests."""

@@ -1,0 +1,1 @@
+"""Models and recorded histories for the tests of the checkers."""

@@ -1,0 +1,1 @@
+"""Commands as values with their frames, encoded independently of the product."""

@@ -1,0 +1,1 @@
+"""Harnesses for one Raft replica and for three."""

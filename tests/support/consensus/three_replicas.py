@@ -1,0 +1,87 @@
+"""Three replicas in one loop, over real sockets and files."""
+
+import asyncio
+from collections.abc import AsyncIterator, Awaitable, Callable
+from contextlib import asynccontextmanager, suppress
+from pathlib import Path
+from typing import Any
+
+import uvloop
+
+from quorumbook.node.consensus.replica import Replica
+from tests.support.consensus.replica_process import ListMachine, make_replica
+from tests.support.free_ports import free_ports
+
+DEADLINE = 20.0
+
+
+async def wait_until(condition: Callable[[], bool]) -> None:
+    """Wait for a condition."""
+    async with asyncio.timeout(DEADLINE):
+        while not condition():
+            await asyncio.sleep(0.005)
+
+
+class ThreeReplicas:
+    """A cluster of three replicas in this process."""
+
+    def __init__(self, root: Path) -> None:
+        """Keep every node under `root`."""
+        self.root = root
+        self.ports = free_ports(3)
+        self.machines: dict[int, ListMachine] = {}
+
+    async def start(self, node: int, **options: Any) -> Replica:
+        """Start one node."""
+        directory = self.root / str(node)
+        directory.mkdir(exist_ok=True)
+        machine = ListMachine(directory)
+        replica = make_replica(node, directory, self.ports, machine, **options)
+        self.machines[node] = machine
+        await replica.start()
+        return replica
+
+    async def stop(self, node: int) -> None:
+        """Stop one node."""
+        await self.machines.pop(node).replica.stop()
+
+    async def leader(self) -> ListMachine:
+        """Return the leader, once there is one that is ready."""
+        await wait_until(lambda: any(machine.replica.ready for machine in self.machines.values()))
+        return next(machine for machine in self.machines.values() if machine.replica.ready)
+
+    async def commit(self, group: bytes) -> None:
+        """Propose a group until it is applied: a leader that is replaced meanwhile may lose it."""
+        while True:
+            leader = await self.leader()
+            with suppress(TimeoutError):
+                async with asyncio.timeout(DEADLINE / 4):
+                    await leader.propose(group)
+                    return
+
+    async def wait_until_equal(self) -> None:
+        """Wait until all nodes have applied the same."""
+        await wait_until(lambda: len({machine.digest() for machine in self.machines.values()}) == 1)
+
+
+@asynccontextmanager
+async def three_replicas(root: Path) -> AsyncIterator[ThreeReplicas]:
+    """Run three nodes."""
+    cluster = ThreeReplicas(root)
+    for node in (1, 2, 3):
+        await cluster.start(node)
+    try:
+        yield cluster
+    finally:
+        for node in list(cluster.machines):
+            await cluster.stop(node)
+
+
+def run(scenario: Callable[[ThreeReplicas], Awaitable[None]], root: Path) -> None:
+    """Run a scenario on a fresh cluster."""
+
+    async def play() -> None:
+        async with three_replicas(root) as cluster:
+            await scenario(cluster)
+
+    uvloop.run(play())

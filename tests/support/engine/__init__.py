@@ -1,0 +1,1 @@
+"""Drivers that run the engine and compare it with the reference model."""

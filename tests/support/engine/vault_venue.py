@@ -1,0 +1,152 @@
+"""A venue whose money is a vault's: replicas that tell it of the chain, and the vault beside it.
+
+Every batch that the venue cuts is settled by the model at once, and the two ledgers are compared
+after every group.
+"""
+
+from typing import Any
+
+from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.events import EventType
+from quorumbook.node.domain.genesis import Genesis
+from quorumbook.node.domain.terms import Role
+from tests.support.commands import basic as c
+from tests.support.commands.vault import BatchSign, InboxSeen, VaultBind, VaultSeen
+from tests.support.engine.venue_driver import SECOND_NS, Applied, VenueDriver
+from tests.support.reference_model.vault_contract import SCALE, Entry, VaultModel
+
+REPLICAS = tuple(b"replica".ljust(31, b".") + bytes([number]) for number in range(3))
+
+
+class BoundVenue(VenueDriver):
+    """A venue driver that has a vault once `bind` was called."""
+
+    def __init__(
+        self, start: Genesis | None = None, window: int = 1024, step_ns: int = SECOND_NS
+    ) -> None:
+        """Make the venue; nothing is bound yet."""
+        self.vault: VaultModel | None = None
+        self.replicas: list[int] = []
+        super().__init__(start, window, step_ns)
+
+    def bind(self, fee_owner: bytes = VaultBind().fee_owner, version: int = 1) -> int:
+        """Bind a new vault and let three replicas in; return the fee owner's account."""
+        account = self.execute(VaultBind(fee_owner=fee_owner)).result
+        self.vault = VaultModel(version=version)
+        assert self.vault.open(fee_owner) == 1
+        for key in REPLICAS:
+            self.execute(c.KeyGrant(key, Role.REPLICA))
+            self.replicas.append(self.open_session(key))
+        return account
+
+    def apply_group(self, group: bytes) -> Applied:
+        """Apply a group, settle the batches that it has cut, and compare the ledgers."""
+        applied = super().apply_group(group)
+        if self.vault is not None:
+            for event in applied.events:
+                if event.kind == EventType.BATCH_CUT:
+                    self.settle(int.from_bytes(event.body[:8], "little"))
+            check_ledgers(self.venue.state, self.vault)
+        return applied
+
+    def settle(self, sequence: int) -> None:
+        """Have the vault settle a batch."""
+        assert self.vault is not None
+        state: Any = self.venue.state
+        batch = state.vault.batches[sequence]
+        payload = batch.payload.payload
+        self.vault.settle(sequence, batch.log_index, batch.inbox_cursor, payload)
+        self.vault.check_pools()
+
+    def report_entry(self, entry: Entry, replicas: int = 2) -> Applied:
+        """Let some replicas report an inbox entry; return the result of the last report."""
+        applied = Applied([], [])
+        for session in self.replicas[:replicas]:
+            reply, applied = self.try_execute(InboxSeen(*entry), session)
+            assert reply.code == Code.OK, reply
+        return applied
+
+    def deposit(self, owner: bytes, amount: int) -> Applied:
+        """Deposit on the chain, and have most replicas see it."""
+        assert self.vault is not None
+        return self.report_entry(self.vault.deposit(owner, amount))
+
+    def report(self, posted: int | None = None) -> None:
+        """Let most replicas sign the last batch and say that all up to one are final."""
+        assert self.vault is not None
+        last = self.vault.sequence if posted is None else posted
+        for session in self.replicas[:2]:
+            self.try_execute(BatchSign(last, vault_version=self.vault.version), session)
+            self.execute(VaultSeen(last, last, last), session)
+
+    def flush(self) -> None:
+        """Let time pass until the vault has been told everything."""
+        state: Any = self.venue.state
+        for _ in range(200):
+            self.report()
+            if state.next_due_ns() == 0 and not self.venue.work_pending:
+                return
+            due_ns = max(state.next_due_ns(), state.stamp_ns + 1)
+            self.apply_group(c.group([], due_ns, shard=self.genesis.shard))
+        raise AssertionError("the venue never comes to rest")
+
+
+def subaccounts_by_owner(state: Any) -> dict[int, list[Any]]:
+    """Return the subaccounts of each owner that has any."""
+    found: dict[int, list[Any]] = {}
+    for account in state.accounts[1:]:
+        if account.subaccount_link is not None:
+            found.setdefault(account.subaccount_link.owner, []).append(account)
+    return found
+
+
+def settled_value(market: Any, yes: int, no: int) -> int:
+    """Return what the vault owes for shares: their final price, or 1 USDC for each pair."""
+    if market.is_settled:
+        return int(market.price * yes + (SCALE - market.price) * no)
+    return SCALE * min(yes, no)
+
+
+def check_ledgers(state: Any, vault: VaultModel) -> None:
+    """Check that the vault has what the venue says, and that lanes explain all the rest.
+
+    Cash to the vault is free and locked cash, open withdrawals and complete sets; a settled
+    position is worth its price on both sides, whoever of them has paid already.
+    """
+    bound = state.vault
+    assert [holder.owner for holder in bound.accounts[1:]] == vault.owners[
+        : len(bound.accounts) - 1
+    ]
+    subaccounts = subaccounts_by_owner(state)
+    requested: dict[Any, int] = {}
+    for request in state.registers.withdrawals.open.values():
+        requested[request.account] = requested.get(request.account, 0) + request.amount
+    ahead = [0] * (len(vault.owners) + 1)
+    for (account, _), (_, paid) in vault.early.items():
+        ahead[account] += paid
+    for entry in vault.inbox[bound.inbox_cursor :]:
+        if entry.kind in (1, 4):
+            ahead[entry.account] += int.from_bytes(entry.value, "big")
+    for holder in bound.accounts[1:]:
+        assert holder.cash == vault.balances[0][holder.number] - ahead[holder.number]
+        family = [holder.account, *subaccounts.get(holder.account.number, [])]
+        theirs = sum(account.cash_free + account.cash_locked for account in family)
+        theirs += sum(requested.get(account, 0) for account in family)
+        ours = holder.cash + (bound.fees if holder.number == 1 else 0)
+        for market in state.markets[1:]:
+            held = [account.positions.get(market.number) for account in family]
+            yes = sum(one.yes_free + one.yes_locked for one in held if one is not None)
+            no = sum(one.no_free + one.no_locked for one in held if one is not None)
+            lane = holder.lanes.get(market.number)
+            before = vault.balances[market.number][holder.number]
+            before += vault.early.get((holder.number, market.number), (0, 0))[0]
+            change = 0 if lane is None else lane.change
+            assert before == (0 if lane is None else lane.before)
+            theirs += settled_value(market, yes, no)
+            if lane is not None:
+                ours += lane.value - SCALE * (max(0, -before - change) - max(0, -before))
+            if market.is_settled:
+                ours += settled_value(market, max(before + change, 0), max(-before - change, 0))
+            else:
+                assert yes - no == before + change
+        assert ours == theirs, holder.number

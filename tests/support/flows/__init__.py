@@ -1,0 +1,1 @@
+"""Generated and recorded sequences of commands."""

@@ -1,0 +1,1 @@
+"""PostgreSQL and NATS servers, and exchanges that have a history."""

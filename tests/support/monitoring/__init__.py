@@ -1,0 +1,1 @@
+"""Prometheus, Alertmanager, and faults that raise alerts."""

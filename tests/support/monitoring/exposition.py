@@ -1,0 +1,71 @@
+"""The series that nodes and settlers expose, and the selectors of PromQL that must find some."""
+
+import re
+from typing import Final, NamedTuple
+
+from prometheus_client import CollectorRegistry, generate_latest
+from prometheus_client.parser import text_string_to_metric_families
+from prometheus_client.registry import Collector
+
+from quorumbook.cluster.history.metrics import PublisherMetrics, RecorderMetrics
+from quorumbook.cluster.history.progress import Progress, PublisherProgress
+from quorumbook.cluster.settlement.settler.metrics import SettlerMetrics
+from tests.support.reference_model.settlement import SettlementWorld
+
+_SELECTOR: Final = re.compile(r"\b((?:quorumbook|process)_\w+)(?:\{([^}]*)\})?")
+_MATCHER: Final = re.compile(r'(\w+)\s*(=~|=)\s*"([^"]*)"')
+_OF_PROMETHEUS: Final = frozenset({"job", "instance"})
+"""Labels that Prometheus adds."""
+
+
+class Series(NamedTuple):
+    """One time series."""
+
+    name: str
+    labels: dict[str, str]
+
+
+def parse(text: str) -> list[Series]:
+    """Return the series of a page of metrics."""
+    return [
+        Series(sample.name, sample.labels)
+        for family in text_string_to_metric_families(text)
+        for sample in family.samples
+    ]
+
+
+def settler_series() -> list[Series]:
+    """Return what a settler exposes."""
+    registry = CollectorRegistry()
+    collector: Collector = SettlerMetrics(SettlementWorld().settlers[0], "c1")
+    registry.register(collector)
+    return parse(generate_latest(registry).decode())
+
+
+def history_series() -> list[Series]:
+    """Return what a recorder and a publisher of the history expose."""
+    series: list[Series] = []
+    for collector in (RecorderMetrics(Progress()), PublisherMetrics(PublisherProgress())):
+        registry = CollectorRegistry()
+        registry.register(collector)
+        series += parse(generate_latest(registry).decode())
+    return series
+
+
+def unmatched(expression: str, exposed: list[Series]) -> list[str]:
+    """Return the selectors in `expression` that none of the `exposed` series matches."""
+    return [
+        found.group()
+        for found in _SELECTOR.finditer(expression)
+        if not any(one.name == found[1] and _has_labels(one, found[2] or "") for one in exposed)
+    ]
+
+
+def _has_labels(series: Series, matchers: str) -> bool:
+    for label, operator, wanted in _MATCHER.findall(matchers):
+        if label in _OF_PROMETHEUS:
+            continue
+        value = series.labels.get(label, "")
+        if not (re.fullmatch(wanted, value) if operator == "=~" else value == wanted):
+            return False
+    return True

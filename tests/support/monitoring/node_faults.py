@@ -1,0 +1,253 @@
+"""Faults of a running cluster. Each lasts for a block; its end is the repair of the runbook."""
+
+import os
+import shutil
+import signal
+import subprocess
+import sys
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from resource import RLIMIT_NOFILE, prlimit
+from typing import Final, NamedTuple
+
+import pytest
+from cryptography.hazmat.primitives.asymmetric import ec
+from cryptography.hazmat.primitives.serialization import load_pem_private_key
+from cryptography.x509 import load_pem_x509_certificate
+from msgspec import structs
+
+from quorumbook.chaos.mutants.mutant import Mutant
+from quorumbook.chaos.mutants.planting import planted
+from quorumbook.chaos.real import wrong_clock
+from quorumbook.chaos.real.clients import pest_process
+from quorumbook.chaos.real.volume import Volume
+from quorumbook.client import Client, SyncClient
+from quorumbook.cluster.local.certificates import AUTHORITY_FOLDER, Signer, make_peer
+from quorumbook.cluster.local.processes import await_leader, start_node
+from quorumbook.cluster.local.programs import Program
+from quorumbook.cluster.local.status import fetch_status
+from quorumbook.node.tls.files import FOLDER, PEERS
+from tests.support.monitoring.background_trading import flood, trading
+from tests.support.monitoring.caused_alerts import repeating
+from tests.support.terminal import Terminal, settle
+
+SETTINGS: Final = """
+[timing]
+heartbeat_ms = 100
+election_min_ms = 500
+election_max_ms = 800
+
+[gateway]
+connections = 20
+"""
+"""Of each node: few connections, and elections that a slow disk does not cause."""
+_LEFT_BYTES: Final = 1_900_000_000
+_LATE: Final = "fdatasync,io_submit:delay_exit=300000"
+"""Every sync of a journal takes 0.3 s longer."""
+_STOPPED_SECONDS: Final = 0.003
+_WRONG_DEPOSITS: Final = Mutant(
+    "deposit-too-high",
+    "a deposit credits too much",
+    "node/engine/accounts/accounts.py",
+    "    ledger.credit(account, amount, treasury)\n    state.writer.deposited",
+    "    ledger.credit(account, amount + 1, treasury)\n    state.writer.deposited",
+    breaks=("one log",),
+)
+
+
+class Watched(NamedTuple):
+    """A running cluster of three with an account `alice`, and its disk if it has one of its own."""
+
+    cluster: Terminal
+    disk: Volume | None
+
+    def leader(self) -> int:
+        """Return which node leads."""
+        return await_leader(self.cluster.deployment).node
+
+    def followers(self) -> list[int]:
+        """Return the other nodes."""
+        leader = self.leader()
+        return [number for number in (1, 2, 3) if number != leader]
+
+    def process(self, number: int) -> int:
+        """Return the process of a node."""
+        process = self.cluster.deployment.running(number)
+        assert process is not None
+        return process
+
+    def restart(self, number: int) -> None:
+        """Stop a node and start it."""
+        self.cluster("node", "stop", str(number))
+        self.cluster("node", "start", str(number))
+
+
+@contextmanager
+def restarts(watched: Watched) -> Iterator[None]:
+    """A supervisor starts a node each time it ends, until somebody stops that."""
+    command = [sys.executable, "-m", "quorumbook.cluster", "node"]
+    place = ["1", "--data", str(watched.cluster.data)]
+
+    def end_and_start() -> None:
+        for word in ("kill", "start"):
+            subprocess.run([*command, word, *place], check=True, capture_output=True)
+
+    with repeating(end_and_start):
+        yield
+
+
+@contextmanager
+def leaders_that_pause(watched: Watched) -> Iterator[None]:
+    """Each leader is suspended until the others have elected another one."""
+    deployment = watched.cluster.deployment
+
+    def pause_leader() -> None:
+        leader = watched.leader()
+        others = [one for one in deployment.members if one.number != leader]
+
+        def is_replaced() -> bool:
+            found = [fetch_status(deployment, member) for member in others]
+            return any(one is not None and one.leader not in {0, leader} for one in found)
+
+        with suspended(watched, leader):
+            settle(is_replaced)
+
+    with repeating(pause_leader):
+        yield
+
+
+@contextmanager
+def suspended(watched: Watched, number: int) -> Iterator[None]:
+    """A node does not run during the block."""
+    process = watched.process(number)
+    os.kill(process, signal.SIGSTOP)
+    try:
+        yield
+    finally:
+        os.kill(process, signal.SIGCONT)
+
+
+@contextmanager
+def overloaded_snapshots(watched: Watched) -> Iterator[None]:
+    """A node gets a part of a core only, while snapshots are taken."""
+    process = watched.process(watched.followers()[0])
+
+    def stop_briefly() -> None:
+        os.kill(process, signal.SIGSTOP)
+        time.sleep(_STOPPED_SECONDS)
+        os.kill(process, signal.SIGCONT)
+
+    with (
+        SyncClient(lambda: Client.local(watched.cluster.data)) as venue,
+        repeating(stop_briefly, pause_seconds=0.001),
+        repeating(venue.admin.checkpoint),
+    ):
+        yield
+
+
+@contextmanager
+def suspended_follower(watched: Watched) -> Iterator[None]:
+    """A follower neither answers nor takes log entries."""
+    with suspended(watched, watched.followers()[0]), trading(watched.cluster):
+        yield
+
+
+@contextmanager
+def slow_disks(watched: Watched) -> Iterator[None]:
+    """The disks of both followers are slow, so that orders wait for a majority."""
+    if os.geteuid() != 0 or shutil.which("strace") is None:
+        pytest.skip("a slow disk needs root and strace")
+    processes = [word for one in watched.followers() for word in ("-p", str(watched.process(one)))]
+    words = ["strace", "-f", "-qq", "-o", "/dev/null", "-e", "signal=none", "-e", f"inject={_LATE}"]
+    with flood(watched.cluster), subprocess.Popen([*words, *processes]) as tracer:
+        try:
+            yield
+        finally:
+            tracer.send_signal(signal.SIGINT)
+
+
+@contextmanager
+def ended_certificate(watched: Watched) -> Iterator[None]:
+    """A node starts with a certificate that has ended; `keys rotate` replaces it."""
+    deployment = watched.cluster.deployment
+    authority = (deployment.root / AUTHORITY_FOLDER / "authority.pem").read_bytes()
+    key = load_pem_private_key(authority, password=None)
+    assert isinstance(key, ec.EllipticCurvePrivateKey)
+    signer = Signer(key, load_pem_x509_certificate(authority))
+    watched.cluster("node", "stop", "2")
+    (deployment.folder(2) / FOLDER / PEERS).write_bytes(make_peer(signer, 2, days=0))
+    watched.cluster("node", "start", "2")
+    yield
+    watched.cluster("keys", "rotate")
+
+
+@contextmanager
+def crowd(watched: Watched) -> Iterator[None]:
+    """More clients log in than a node takes, until its `connections` are raised."""
+    deployment = watched.cluster.deployment
+    member, key = deployment.member(3), deployment.key_file("alice")
+    place = (member.host, str(member.client_port), str(key))
+    words = [sys.executable, "-m", pest_process.__name__, pest_process.CROWD, *place]
+    with subprocess.Popen(words, stdout=subprocess.DEVNULL) as clients:
+        try:
+            yield
+        finally:
+            clients.kill()
+    file = deployment.config_file(3)
+    file.write_text(file.read_text().replace("connections = 20", "connections = 2000"))
+    watched.restart(3)
+
+
+@contextmanager
+def few_open_files(watched: Watched) -> Iterator[None]:
+    """A node may open hardly more files than it has open, until it starts with a higher limit."""
+    process = watched.process(3)
+    count = len(list(Path(f"/proc/{process}/fd").iterdir()))
+    _, hard = prlimit(process, RLIMIT_NOFILE)
+    prlimit(process, RLIMIT_NOFILE, (count + 3, hard))
+    yield
+    watched.restart(3)
+
+
+@contextmanager
+def wrong_clock_of_one_machine(watched: Watched) -> Iterator[None]:
+    """A node's clock is two seconds ahead, until it is set right."""
+    deployment = watched.cluster.deployment
+    clock = deployment.folder(2) / "clock"
+    clock.write_text("2")
+    own = Program.own()
+    places = [str(Path(wrong_clock.__file__).parent), *filter(None, [own.path])]
+    watched.cluster("node", "stop", "2")
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("QUORUMBOOK_CHAOS_CLOCK", str(clock))
+        start_node(deployment, 2, program=structs.replace(own, path=os.pathsep.join(places)))
+    yield
+    clock.write_text("0")
+
+
+@contextmanager
+def full_disk(watched: Watched) -> Iterator[None]:
+    """Another program's file leaves hardly any room, until it is deleted."""
+    if watched.disk is None:
+        pytest.skip("a full disk needs root, loop devices and ext4")
+    watched.disk.fill(_LEFT_BYTES)
+    yield
+    watched.disk.free()
+
+
+@contextmanager
+def other_states(watched: Watched) -> Iterator[None]:
+    """A node credits deposits wrongly, and stops when the others disagree with it."""
+    cluster = watched.cluster
+    deployment = cluster.deployment
+    cluster("node", "stop", "3")
+    with planted(_WRONG_DEPOSITS) as sources:
+        start_node(deployment, 3, program=Program(sys.executable, path=str(sources)))
+        cluster("account", "deposit", "alice", "1")
+        settle(lambda: deployment.running(3) is None)
+        yield
+    cluster("node", "start", "3", "--recover")
+    for number in (1, 2):
+        watched.restart(number)

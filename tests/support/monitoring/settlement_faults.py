@@ -1,0 +1,94 @@
+"""Faults of the settlement. Each lasts for a block; its end is the repair of the runbook."""
+
+from collections.abc import Collection, Iterator
+from contextlib import contextmanager
+from typing import Final
+
+from web3 import HTTPProvider, Web3
+
+from quorumbook.cluster.local.side_processes import stop_side_processes
+from quorumbook.cluster.settlement.embedded import await_settled, bound_vault
+from quorumbook.cluster.settlement.ledger.payload import Payload, write
+from quorumbook.cluster.settlement.signers.key_signers import KeySigner, make_key, read_key
+from quorumbook.contracts import deploy
+from tests.support.monitoring.background_trading import trading
+from tests.support.settlement.development_chain import Development
+from tests.support.terminal import Terminal
+
+SETTLERS: Final = ("settler-1", "settler-2", "settler-3")
+_OUTSIDER: Final = 7
+"""An account of the development chain that has ETH and no role."""
+
+
+def restart(cluster: Terminal, settlers: Collection[str]) -> None:
+    """Stop settlers and start them, with the settings in their files."""
+    stop_side_processes(cluster.data, settlers)
+    cluster("up", "--detach")
+
+
+@contextmanager
+def settlers_that_pay_too_little(cluster: Terminal) -> Iterator[None]:
+    """Gas costs more than `fee_max`, which is raised at last, while accounts change."""
+    files = [cluster.data / name / "settler.toml" for name in SETTLERS]
+    before = [file.read_text() for file in files]
+    for file, text in zip(files, before, strict=True):
+        file.write_text(f"{text}fee_max = 1\n")
+    restart(cluster, SETTLERS)
+    with trading(cluster, pause_seconds=0.5):
+        yield
+    for file, text in zip(files, before, strict=True):
+        file.write_text(text)
+    restart(cluster, SETTLERS)
+
+
+@contextmanager
+def wrong_signer(cluster: Terminal) -> Iterator[None]:
+    """A settler has a key that the vault does not know, until it gets the right one."""
+    key = cluster.data / "settler-2" / "signer.key"
+    right = key.rename(key.with_suffix(".right"))
+    make_key(key)
+    restart(cluster, {"settler-2"})
+    yield
+    right.replace(key)
+    restart(cluster, {"settler-2"})
+
+
+@contextmanager
+def ended_settler(cluster: Terminal) -> Iterator[None]:
+    """A settler has ended, until `up` starts it."""
+    stop_side_processes(cluster.data, {"settler-3"})
+    yield
+    cluster("up", "--detach")
+
+
+@contextmanager
+def ended_chain(cluster: Terminal) -> Iterator[None]:
+    """No chain node answers, until `up` starts it."""
+    stop_side_processes(cluster.data, {"chain"})
+    yield
+    cluster("up", "--detach")
+
+
+class BoundVault(Development):
+    """The vault that a cluster settles with, in the hands of who has two settlers' keys."""
+
+    def __init__(self, cluster: Terminal) -> None:
+        bound = bound_vault(cluster.data)
+        assert bound is not None
+        self.url = bound.url
+        self.web3 = Web3(HTTPProvider(bound.url))
+        keys = [read_key(cluster.data / name / "signer.key") for name in SETTLERS[:2]]
+        self.signers = sorted((KeySigner(key) for key in keys), key=lambda one: one.address)
+        self.deployed = deploy.Deployed(Web3.to_checksum_address(bound.vault), 0)
+        self.vault = self._contract("Vault", self.deployed.address)
+
+
+@contextmanager
+def stolen_keys(cluster: Terminal) -> Iterator[None]:
+    """Somebody settles a batch with a quorum's keys. The vault cannot be used any more."""
+    await_settled(cluster.data)  # No other batch comes in between.
+    vault = BoundVault(cluster)
+    header, payload = vault.next_header(), write(Payload())
+    signatures = vault.sign(header, payload)
+    vault.run(lambda chain: chain.settle(header, payload, signatures), sender=_OUTSIDER)
+    yield

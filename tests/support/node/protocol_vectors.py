@@ -1,0 +1,229 @@
+"""Test vectors of the protocol: `python -m tests.support.node.protocol_vectors`.
+
+Writes docs/protocol-vectors.json. The frames are real ones: what is said and answered while the
+rule book is played, of each layout the one with the most in it. The fields beside them are read by
+the tables of docs/protocol.md, not by our code.
+"""
+
+import json
+import re
+import struct
+from collections.abc import Iterator
+
+from nacl.signing import SigningKey
+
+from quorumbook.node.domain.booked import BOOKED_SIZE
+from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.command_types import CommandType
+from quorumbook.node.domain.commands import LEG_SIZE, QUOTE_LEG
+from quorumbook.node.domain.events import EventType
+from quorumbook.node.domain.replies import REPLY_CODE
+from quorumbook.node.domain.terms import Intent, Side, TimeInForce
+from quorumbook.node.domain.vault_records import BATCH_SIGNATURES, BATCH_SIZE, SIGNATURE_SIZE
+from quorumbook.node.engine.venue import Venue
+from quorumbook.node.gateway.queries.venue_reads import VenueReads
+from quorumbook.node.protocol import encoding, messages
+from quorumbook.node.protocol.book_orders import book_frames
+from quorumbook.node.protocol.command_frames import CommandFrames
+from quorumbook.node.protocol.login import login_statement
+from quorumbook.node.protocol.messages import Subject
+from quorumbook.node.protocol.refusals import Refusal
+from quorumbook.node.wallet.registration import SigningDomain
+from tests.node.engine.scenarios.test_scenarios import scenarios
+from tests.protocol_layouts import DOCUMENT, Section, sections, size_of
+from tests.support.commands.frames import split_frames
+from tests.support.scenarios.transcript import Transcript
+from tests.support.wallets import Wallet
+
+VECTORS = DOCUMENT.with_name("protocol-vectors.json")
+RECORDS = {
+    Subject.ACCOUNT: "ACCOUNT",
+    Subject.POSITIONS: "POSITION",
+    Subject.OPEN_ORDERS: "ORDER",
+    Subject.MARKET: "MARKET",
+    Subject.EVENT: "EVENT",
+    Subject.DEPTH: "LEVEL",
+    Subject.TREASURY: "TREASURY",
+    Subject.STATUS: "VENUE",
+    Subject.SCHEDULES: "SCHEDULE",
+    Subject.RULES: "RULES",
+    Subject.ORDER_GROUPS: "GROUP",
+    Subject.CLEARING: "CLEARING",
+    Subject.MARKET_TIMES: "TIMES",
+    Subject.MARKET_TIMERS: "TIMERS",
+    Subject.RESOLUTION: "RESOLUTION",
+    Subject.PAUSES: "PAUSE",
+    Subject.STOPS: "STOP",
+    Subject.KEYS: "KEY",
+    Subject.WITHDRAWALS: "WITHDRAWAL",
+    Subject.BOUNDS: "BOUNDS",
+    Subject.AGENTS: "AGENT",
+    Subject.SUBACCOUNTS: "KINSHIP",
+    Subject.VAULT: "VAULT",
+    Subject.BATCHES: "BATCH",
+    Subject.HOLDERS: "HOLDER",
+    Subject.LANES: "LANE",
+    Subject.SIGHTINGS: "SIGHTING",
+    Subject.REPLICAS: "REPLICA",
+}
+"""What each subject's answer is made of."""
+
+GROUP_HEADER = 24
+SESSION_SIZE = 8
+"""What stands before the records of a log entry, and before each of them."""
+
+Vector = dict[str, object]
+
+
+def main() -> None:
+    """Write the file."""
+    VECTORS.write_text(text())
+
+
+def text() -> str:
+    """Return the file as it must be."""
+    layouts = {section.name: section for section in sections()}
+    best: dict[str, bytes] = {}
+    most: dict[str, int] = {}
+    full: set[str] = set()
+    for name, data in found(full):
+        if name not in full and (fullness := _fullness(layouts[name], data)) > most.get(name, -1):
+            best[name], most[name] = data, fullness
+            if fullness == len(layouts[name].rows):
+                full.add(name)
+    header = layouts["Event header"]
+    vectors = [vector(layouts[name], header, best[name]) for name in layouts if name in best]
+    lines = ",\n".join(json.dumps(one) for one in vectors)
+    return f'{{"version": 1, "vectors": [\n{lines}\n]}}\n'
+
+
+def vector(layout: Section, header: Section, data: bytes) -> Vector:
+    """Return one frame or record with its fields, as the document's tables cut it."""
+    fields: dict[str, int | str] = {}
+    for row in (header.rows if layout.is_event else []) + layout.rows:
+        if row.kind == "records":
+            fields[row.field] = data[row.offset :].hex()
+            continue
+        raw = data[row.offset : row.offset + size_of(row.kind)]
+        whole = int.from_bytes(raw, "little", signed=True)
+        fields[row.field] = (
+            raw.hex()
+            if row.kind.startswith("bytes")
+            else str(whole)
+            if row.kind == "i64"
+            else whole
+        )
+    return {"name": layout.name, "type": layout.type, "bytes": data.hex(), "fields": fields}
+
+
+def _fullness(layout: Section, data: bytes) -> int:
+    """Return in how many fields something other than 0 stands."""
+    return sum(any(data[row.offset : row.offset + 8]) for row in layout.rows) if data else -1
+
+
+def found(full: set[str]) -> Iterator[tuple[str, bytes]]:
+    """Yield frames and records with the names of their layouts; those in `full` are not wanted."""
+    yield from session_layer()
+    for scenario in scenarios():
+        transcript = Transcript()
+        for _, line in scenario.lines:
+            transcript.play(re.sub(r"\s+", " ", line.partition("->")[0].strip()))
+            yield from records(transcript, full)
+        yield from frames(transcript)
+
+
+def frames(transcript: Transcript) -> Iterator[tuple[str, bytes]]:
+    """Yield all that was said in a scenario, and all that it came to."""
+    driver = transcript.driver
+    venue = Venue(driver.genesis)
+    for index, group in driver.log:
+        venue.apply(index, group)
+        answers = split_frames(venue.replies)
+        for frame in answers:
+            yield "REPLY", frame
+        for frame in split_frames(venue.events):
+            yield EventType(frame[4]).name, frame
+        for (name, frame), answer in zip(said(group), answers, strict=True):
+            if struct.unpack_from("<i", answer, REPLY_CODE) == (Code.OK,):
+                yield name, frame
+                if name == "QUOTE":
+                    yield "LEG record", frame[QUOTE_LEG:][:LEG_SIZE]
+
+
+def said(group: bytes) -> Iterator[tuple[str, bytes]]:
+    """Yield the commands in a log entry, without the sessions before them."""
+    names = {int(kind): kind.name for kind in CommandType}
+    offset = GROUP_HEADER
+    while offset < len(group):
+        start = offset + SESSION_SIZE
+        frame = group[start : start + int.from_bytes(group[start : start + 4], "little")]
+        yield names.get(frame[4], "unknown"), frame
+        offset = start + len(frame)
+
+
+def records(transcript: Transcript, full: set[str]) -> Iterator[tuple[str, bytes]]:
+    """Yield records of state as queries answer them now."""
+    driver = transcript.driver
+    reads = VenueReads(driver.venue)
+    for subject, name in RECORDS.items():
+        for number in range(4) if f"{name} record" not in full else ():
+            answer = reads.find(subject, number, 0, 0, 10_000)
+            if answer is not None and answer.record_count:
+                yield f"{name} record", answer.records[: answer.record_size]
+    for market in range(1, reads.market_count + 1):
+        yield "TICKER", reads.ticker(market)
+        orders = reads.queue(market)
+        yield "BOOK_ORDERS", book_frames(market, reads.log_index, 1, 2, orders)
+        yield "BOOKED record", orders[:BOOKED_SIZE]
+    yield "PREVIEWED record", reads.preview(order(), 1)
+    batch = reads.find(Subject.BATCH, 0, 1, 0, 10_000)
+    if batch is not None and int.from_bytes(batch.records[BATCH_SIGNATURES:BATCH_SIZE], "little"):
+        yield "SIGNATURE record", batch.records[BATCH_SIZE : BATCH_SIZE + SIGNATURE_SIZE]
+
+
+def session_layer() -> Iterator[tuple[str, bytes]]:
+    """Yield the messages of the session layer, with something in every field."""
+    key, cluster_id, nonce = (
+        SigningKey(bytes(range(32))),
+        bytes(range(0x10, 0x20)),
+        bytes(range(32)),
+    )
+    public = bytes(key.verify_key)
+    statement = login_statement(cluster_id, 3, nonce, 1, messages.TRADE, 5, 1_024, public)
+    signature = key.sign(statement).signature
+    level = struct.pack("<iiq", 4_000, Side.BID, 100)
+    queries = (7, Subject.DEPTH, 1, 9, messages.LINEARIZABLE, 3, 11)
+    yield "CHALLENGE", encoding.encode_challenge(1, 2, 3, cluster_id, nonce, 5_000, 1_000)
+    yield "LOGIN", encoding.encode_login(1, messages.TRADE, 5, 1_024, public, signature)
+    yield "LOGIN_ACCEPTED", encoding.encode_login_accepted(5, 1_024, 8, 12, 2, 1, 1, 1, 1)
+    yield "REFUSED", encoding.encode_refused(Refusal.SEQUENCE_GAP, True, 1, 3, 7)
+    yield "REDIRECT", encoding.encode_redirect(2, "node-2.example", 7_001)
+    newest = encoding.encode_newest(messages.MARKET_DATA, 1, 34)
+    yield "HEARTBEAT", encoding.encode_heartbeat(12, 1_700_000_000_000_000_000, newest)
+    yield "NEWEST record", newest
+    yield "LOGOUT", encoding.encode_logout()
+    yield "SUBSCRIBE", encoding.encode_subscribe(7, 2, 1, messages.WITH_DEPTH, 12, 34)
+    yield "SUBSCRIBED", encoding.encode_subscribed(7, 2, 1, messages.WITH_DEPTH, 12, 34)
+    yield "UNSUBSCRIBE", encoding.encode_unsubscribe(7, 2, 1)
+    yield "UNSUBSCRIBED", encoding.encode_unsubscribed(7, 2, 1)
+    yield "DEPTH_LEVELS", encoding.encode_depth_levels(7, 1, True, 12, 34, level)
+    yield "QUERY", encoding.encode_query(*queries)
+    yield "ANSWER", encoding.encode_answer(7, Subject.DEPTH, 1, len(level), 12, 3, 1, level)
+    yield "PREVIEW", encoding.encode_preview(7, messages.LINEARIZABLE, 11, order())
+    vault = SigningDomain(cluster_id, 1, bytes(range(20)))
+    yield "REGISTER", Wallet(1).register(vault, public, 1_700_000_000_000_000_000)
+    yield "REGISTERED", encoding.encode_registered(7, 3, 1, 12)
+    yield "TRACE_CONTEXT", encoding.encode_trace_context(bytes(range(16)), bytes(range(16, 24)))
+
+
+def order() -> bytes:
+    """Return an order that would take whatever is offered."""
+    out = CommandFrames(1)
+    out.place_with_terms(
+        2, 1, 7, 9_900, Intent.BUY_YES, TimeInForce.IOC, 10_000, accept_by_ns=2**62
+    )
+    return out.take()
+
+
+if __name__ == "__main__":
+    main()

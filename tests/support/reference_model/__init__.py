@@ -1,0 +1,1 @@
+"""A simple, slow model of the exchange, with which the engine is compared."""

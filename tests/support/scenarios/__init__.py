@@ -1,0 +1,1 @@
+"""The parser and runner of scenario transcripts."""

@@ -1,0 +1,30 @@
+"""What an order would come to if it were the next command."""
+
+from __future__ import annotations
+
+from dataclasses import fields
+from typing import TYPE_CHECKING
+
+from quorumbook.node.domain.codes import Code
+from tests.support.commands import basic as c
+from tests.support.scenarios.amounts import shares, usdc
+from tests.support.scenarios.statements import meaning
+
+if TYPE_CHECKING:
+    from tests.support.scenarios.transcript import Transcript
+
+
+def preview_of(transcript: Transcript, speaker: str, words: str) -> str:
+    """Say what an order would fill, cost and leave; a question changes nothing."""
+    command = meaning(transcript.names, speaker, words).command
+    assert isinstance(command, c.Place)
+    said = {field.name: getattr(command, field.name) for field in fields(command)}
+    frame = c.PlaceWithTerms(**said).frame(0)
+    key = transcript.key_number(transcript.names.key(speaker))
+    seen = transcript.driver.venue.preview(frame, 0, key)
+    if seen.code != Code.OK:
+        return f"would be rejected {Code(seen.code).name}"
+    parts = [f"would fill {shares(seen.filled)} for {usdc(seen.value)}"]
+    parts += [f"pay {usdc(seen.fee)}"] if seen.fee else []
+    parts += [f"rest with {shares(seen.rested)}"] if seen.rested else []
+    return f"{', '.join(parts)}; {usdc(seen.cash_free)} USDC free"

@@ -1,0 +1,1 @@
+"""Development chains, RPC providers and signers."""
