@@ -40,6 +40,7 @@ async def run(settings: WebSettings, ready: Callable[[str], None] = lambda _: No
         settings.connections,
         lambda: len(hub.connections),
         lambda request, peer: clob.accept(request, peer) or _accept(hub, request, peer),
+        lambda problem: services.counters.requests.update([("", problem.http_status)]),
     )
     config = uvicorn.Config(
         make_app(services, PAGES),
@@ -50,7 +51,6 @@ async def run(settings: WebSettings, ready: Callable[[str], None] = lambda _: No
         access_log=False,
         proxy_headers=False,
         server_header=False,
-        date_header=False,
         timeout_keep_alive=_KEEP_ALIVE_SECONDS,
         timeout_graceful_shutdown=_END_SECONDS,
     )

@@ -1,11 +1,11 @@
 """The parts of a web process, for the operations of its API."""
 
 import asyncio
-import ipaddress
 import time
 from collections import Counter
 from collections.abc import Mapping
 from contextlib import suppress
+from functools import partial
 from pathlib import Path
 from typing import Final
 
@@ -13,25 +13,24 @@ from quorumbook.client import Client, ClientError, load_key
 from quorumbook.client.history.database import open_database
 from quorumbook.client.record_types.vault_records import VaultRecord
 from quorumbook.cluster.web.catalogue import Catalogue
+from quorumbook.cluster.web.http.headers import Proxies
+from quorumbook.cluster.web.http.idempotency import Idempotency
+from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.http.rates import Rate, RateLimits
-from quorumbook.cluster.web.http.repeats import Repeats
 from quorumbook.cluster.web.login.logins import Logins
 from quorumbook.cluster.web.login.server_key import ServerKey, read_server_key
 from quorumbook.cluster.web.settings import WebSettings, endpoint_of
 from quorumbook.cluster.web.store import Store
-from quorumbook.cluster.web.venue.account_feed import AccountFeed
+from quorumbook.cluster.web.venue.account_feed import AccountFeed, follow_account
 from quorumbook.cluster.web.venue.chain import Chain
 from quorumbook.cluster.web.venue.exchange import Exchange
 from quorumbook.cluster.web.venue.forwarded_login import WaitingLogins
 from quorumbook.cluster.web.venue.kept_feeds import KeptFeeds
-from quorumbook.cluster.web.venue.market_feed import MarketFeed
+from quorumbook.cluster.web.venue.market_feed import follow_market
 from quorumbook.cluster.web.venue.markets import Markets
 from quorumbook.cluster.web.venue.owners import Owners
 from quorumbook.cluster.web.venue.past import Past
-from quorumbook.cluster.web.venue.past_events import past_fills
 
-ACCOUNTS_MAX: Final = 1_000
-MARKETS_MAX: Final = 500
 VAULT_SECONDS: Final = 10.0
 
 
@@ -65,9 +64,13 @@ class Services:
         self.catalogue: Final = Catalogue(self.store, clock)
         self.owners: Final = Owners(client)
         self.logins: Final = Logins(self.store, self.key, self.owners.account_of)
-        self.account_feeds: Final = KeptFeeds(self._follow_account, ACCOUNTS_MAX)
-        self.market_feeds: Final = KeptFeeds(self._follow_market, MARKETS_MAX)
-        self.repeats: Final = Repeats()
+        self.account_feeds: Final = KeptFeeds(
+            partial(follow_account, self.exchange), settings.accounts, "accounts"
+        )
+        self.market_feeds: Final = KeptFeeds(
+            partial(follow_market, self.exchange), settings.books, "books"
+        )
+        self.idempotency: Final = Idempotency()
         rates = settings.rates
         self.rates: Final = RateLimits(
             Rate(rates.reads, rates.reads * rates.burst_seconds),
@@ -78,7 +81,7 @@ class Services:
         self._vault: VaultRecord | None = None
         self._vault_read_at = float("-inf")
         self._tasks: list[asyncio.Task[None]] = []
-        self._proxies = [ipaddress.ip_network(one) for one in settings.proxies]
+        self._proxies = Proxies(settings.proxies)
 
     def start(self) -> None:
         """Connect to the cluster, and go on for as long as the process runs."""
@@ -101,7 +104,7 @@ class Services:
 
     async def feed_of(self, account: int) -> AccountFeed | None:
         """Return the feed of an account; None if no node tells of it now."""
-        with suppress(ClientError):
+        with suppress(ClientError, Problem):
             return await self.account_feeds.of(account)
         return None
 
@@ -115,32 +118,8 @@ class Services:
 
     def peer_of(self, headers: Mapping[bytes, bytes], address: str) -> str:
         """Return from where a request came: what trusted proxies say of it counts."""
-        if not self._proxies or not self._is_proxy(address):
-            return address
-        hops = headers.get(b"x-forwarded-for", b"").decode("latin-1").split(",")
-        for hop in reversed([one.strip() for one in hops]):
-            with suppress(ValueError):
-                address = str(ipaddress.ip_address(hop))
-                if not self._is_proxy(address):
-                    break
-        return address
-
-    def _is_proxy(self, address: str) -> bool:
-        found = ipaddress.ip_address(address)
-        return any(found in network for network in self._proxies)
+        return self._proxies.client_address(headers, address)
 
     def _client(self) -> Client:
         nodes = [(one.host, one.port) for one in self.nodes]
         return Client(nodes, self._broker, tls=self.authorities)
-
-    async def _follow_account(self, account: int) -> AccountFeed:
-        return AccountFeed(account, await self.exchange.client.market_data.executions(account))
-
-    async def _follow_market(self, market: int) -> MarketFeed:
-        feed = await self.exchange.client.market_data.book(market)
-        try:
-            fills = await past_fills(self.exchange, market, feed.book.sequence)
-        except BaseException:
-            feed.close()
-            raise
-        return MarketFeed(feed, fills)

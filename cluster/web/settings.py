@@ -57,7 +57,12 @@ class WebSettings(Struct, frozen=True, forbid_unknown_fields=True):
     """Networks of reverse proxies, whose X-Forwarded-For counts."""
     cors_origins: tuple[str, ...] = ()
     """Origins of other sites whose pages may call the API."""
-    connections: Annotated[int, Meta(ge=10)] = 10_000
+    connections: Annotated[int, Meta(ge=10)] = 20_000
+    """Open at one time, WebSockets included; fewer if the limit of open files requires it."""
+    accounts: Annotated[int, Meta(ge=1)] = 20_000
+    """That stream or trade at one time."""
+    books: Annotated[int, Meta(ge=1)] = 10_000
+    """Markets whose order book or trades are followed at one time."""
     chain: ChainSettings | None = None
     rates: RateSettings = RateSettings()
 

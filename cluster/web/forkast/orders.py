@@ -132,7 +132,7 @@ async def place(call: Call, body: OrderBody) -> bytes:
         )
         return msgspec.json.encode(PlacedAnswer(view))
 
-    return await services.repeats.run((account, digest.hex()), (), work)
+    return await services.idempotency.run((account, digest.hex()), (), work)
 
 
 @operations.get("/forkast/v1/order", Access.READ)

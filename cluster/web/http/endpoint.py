@@ -2,27 +2,20 @@
 
 from collections.abc import Callable, Mapping
 from contextlib import nullcontext
-from typing import Any, Final, get_origin
-from urllib.parse import parse_qsl
+from typing import Any, Final
 
 import msgspec
 import structlog
 from starlette.types import Receive, Scope, Send
 
-from quorumbook.client import ClientError, trace_context
+from quorumbook.client import ClientError, RejectedError, trace_context
 from quorumbook.client.history.database import DatabaseError
+from quorumbook.cluster.web.http.headers import combine
 from quorumbook.cluster.web.http.operations import Access, Call, Caller, Operation, Weight
-from quorumbook.cluster.web.http.problems import (
-    UNKNOWN,
-    Problem,
-    invalid,
-    problem_of,
-    refused,
-)
+from quorumbook.cluster.web.http.problems import REJECTED, UNKNOWN, Problem, problem_of, refused
+from quorumbook.cluster.web.http.request_input import RequestInput, read_body
 from quorumbook.cluster.web.services import Services
 
-BODY_BYTES_MAX: Final = 1 << 17
-DISCARDED_BYTES_MAX: Final = 1 << 25
 _KEY_SIZE_MAX: Final = 64
 _JSON: Final = b"application/json"
 _HEADERS: Final = [
@@ -46,7 +39,10 @@ class Endpoint:
         self.operation: Final = operation
         self.services: Final = services
         self._is_write = operation.weight is not Weight.READ
-        self._decoder = msgspec.json.Decoder(operation.body) if operation.body else None
+        self._is_own_api = operation.path.startswith("/v1/")
+        # Reads may carry parameters against caches, and clients of other exchanges send their own.
+        is_strict = self._is_own_api and operation.method not in {"GET", "HEAD"}
+        self._input = RequestInput(operation, is_strict=is_strict)
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Answer one request."""
@@ -81,7 +77,7 @@ class Endpoint:
     async def _answer(
         self, scope: Scope, receive: Receive, extra: list[tuple[bytes, bytes]]
     ) -> bytes:
-        headers = dict(scope["headers"])
+        headers = combine(scope["headers"])
         body = await read_body(headers, receive)
         services, operation = self.services, self.operation
         peer = services.peer_of(headers, scope["client"][0] if scope["client"] else "")
@@ -97,16 +93,42 @@ class Endpoint:
                 services, caller, scope["path_params"], _idempotency_key(headers), peer, headers
             )
             call.response_headers = extra
-            arguments = self._arguments(scope, headers, body)
-            if self._is_write and call.idempotency_key and caller.account:
-                name = (caller.account, call.idempotency_key)
-                request = (operation.path, scope["raw_path"], body)
-                return await services.repeats.run(
-                    name, request, lambda: self._call(call, arguments)
-                )
-            return await self._call(call, arguments)
+            arguments = self._input.read(scope["query_string"], headers, body)
+            if not self._is_write or not caller.account:
+                return await self._call(call, arguments)
+            request = (operation.method, scope["raw_path"], scope["query_string"], body)
+            if self._is_own_api and caller.key:
+                return await self._call_signed(call, arguments, request)
+            return await self._call_once(call, arguments, request)
         except ClientError as error:
             raise _named(error) from error
+
+    async def _call_signed(
+        self, call: Call, arguments: Mapping[str, Any], request: tuple[object, ...]
+    ) -> bytes:
+        """Run a signed request once, whatever the unsigned headers of its copies say."""
+        call.signature = call.headers[b"x-signature"].lower().decode()
+        signed = self.services.idempotency.signed(call.signature, call.idempotency_key)
+        if signed.rejection is not None:
+            raise signed.rejection.with_traceback(None)
+        call.idempotency_key = signed.key
+        try:
+            return await self._call_once(call, arguments, request)
+        except RejectedError as error:
+            problem = problem_of(error)
+            if problem.status == REJECTED:
+                signed.rejection = problem
+            raise
+
+    async def _call_once(
+        self, call: Call, arguments: Mapping[str, Any], request: tuple[object, ...]
+    ) -> bytes:
+        if not call.idempotency_key:
+            return await self._call(call, arguments)
+        name = (call.account, call.idempotency_key)
+        return await self.services.idempotency.run(
+            name, request, lambda: self._call(call, arguments)
+        )
 
     async def _call(self, call: Call, arguments: Mapping[str, Any]) -> bytes:
         span = call.headers.get(b"traceparent") if self._is_write else None
@@ -132,23 +154,6 @@ class Endpoint:
                     "send the csrf_token of GET /v1/session as X-CSRF-Token",
                 )
 
-    def _arguments(
-        self, scope: Scope, headers: Mapping[bytes, bytes], body: bytes
-    ) -> dict[str, Any]:
-        found: dict[str, Any] = {}
-        if self._decoder is not None:
-            if headers.get(b"content-type", b"").split(b";")[0].strip().lower() != _JSON:
-                raise Problem(415, "content_type_invalid", "send JSON, as application/json")
-            try:
-                found["body"] = self._decoder.decode(body)
-            except msgspec.ValidationError as error:
-                raise _invalid(error) from error
-            except (msgspec.DecodeError, UnicodeDecodeError) as error:
-                raise Problem(400, "json_invalid", f"the body is not JSON: {error}") from error
-        if self.operation.query is not None:
-            found["query"] = _read_query(scope["query_string"], self.operation.query)
-        return found
-
 
 async def respond(
     send: Send, status: int, content: bytes, extra: list[tuple[bytes, bytes]] | None = None
@@ -159,46 +164,16 @@ async def respond(
     await send({"type": "http.response.body", "body": content})
 
 
-async def read_body(headers: Mapping[bytes, bytes], receive: Receive) -> bytes:
-    """Return the whole body of a request. Raises Problem when it is too long.
-
-    A client that sends a long body at once reads no answer before the end: the rest is discarded.
-    """
-    length = headers.get(b"content-length")
-    if length is None and b"transfer-encoding" not in headers:
-        return b""
-    waits = b"expect" in headers or int(length or 0) > DISCARDED_BYTES_MAX
-    if waits and int(length or 0) > BODY_BYTES_MAX:
-        raise _too_long()
-    parts, size, more = [], 0, True
-    while more and size <= DISCARDED_BYTES_MAX:
-        message = await receive()
-        content, more = message.get("body", b""), message.get("more_body", False)
-        size += len(content)
-        if size <= BODY_BYTES_MAX:
-            parts.append(content)
-    if size > BODY_BYTES_MAX:
-        raise _too_long()
-    return b"".join(parts)
-
-
 def _failed() -> Problem:
     message = "the server made a mistake; it is in its log"
     return Problem(500, "internal_error", message, status=UNKNOWN)
 
 
-def _too_long() -> Problem:
-    return Problem(413, "body_too_long", f"a body has up to {BODY_BYTES_MAX} bytes")
-
-
 def _idempotency_key(headers: Mapping[bytes, bytes]) -> str:
-    """Return the key of a request.
-
-    A signature is one, too: who copies a signed request repeats nothing.
-    """
+    """Return the key of a request, "" for none. Raises Problem."""
     raw = headers.get(b"idempotency-key")
     if raw is None:
-        return headers.get(b"x-signature", b"").decode("latin-1")
+        return ""
     if not 1 <= len(raw) <= _KEY_SIZE_MAX or not all(0x21 <= one <= 0x7E for one in raw):
         raise Problem(
             400,
@@ -206,38 +181,6 @@ def _idempotency_key(headers: Mapping[bytes, bytes]) -> str:
             "an Idempotency-Key has 1 to 64 visible ASCII characters",
         )
     return raw.decode()
-
-
-def _read_query(raw: bytes, kind: Any) -> Any:  # noqa: ANN401 - each operation has its own
-    fields = msgspec.structs.fields(kind)
-    lists = {one.encode_name for one in fields if get_origin(one.type) is tuple}
-    try:
-        pairs = parse_qsl(raw.decode("ascii"), keep_blank_values=True, max_num_fields=50)
-        said: dict[str, Any] = {name: [] for name, _ in pairs if name in lists}
-        for name, value in pairs:
-            if name in lists:
-                said[name].append(value)
-            elif name in said:
-                raise Problem(400, "query_invalid", "a parameter is there twice", field=name)
-            else:
-                said[name] = value
-        found = msgspec.convert(said, kind, strict=False)
-    except msgspec.ValidationError as error:
-        raise _invalid(error) from error
-    except ValueError as error:
-        raise Problem(400, "query_invalid", f"the query cannot be read: {error}") from error
-    for field in fields:
-        if field.encode_name in said and getattr(found, field.name) is None:
-            raise invalid(field.encode_name, "leave a parameter out instead of `null`")
-    return found
-
-
-def _invalid(error: msgspec.ValidationError) -> Problem:
-    """Return a problem that names the field in a form that programs can use."""
-    message, _, place = str(error).partition(" - at `$")
-    return Problem(
-        422, "field_invalid", message[:1].lower() + message[1:], field=place.rstrip("`").lstrip(".")
-    )
 
 
 def _named(error: ClientError) -> Problem:

@@ -1,30 +1,28 @@
-"""HTTP connections: uvicorn's, with a limit on idle ones and a faster server for WebSockets."""
+"""HTTP connections: uvicorn's, with limits on sizes and times, and a handover for WebSockets."""
 
 import asyncio
-import logging
 from collections.abc import Callable
+from http import HTTPStatus
 from typing import ClassVar, Final, NamedTuple
 
-from picows import (
-    WSAutoPingStrategy,
-    WSListener,
-    WSUpgradeRequest,
-    WSUpgradeResponseWithListener,
-)
-from picows.picows import WSProtocol  # type: ignore[attr-defined] # its types leave it out
+import httptools
+import msgspec
 from uvicorn.protocols.http.httptools_impl import HttpToolsProtocol
 
-FIRST_REQUEST_SECONDS: Final = 10.0
-"""For the first request of a connection to arrive whole."""
-_FULL: Final = (
-    b"HTTP/1.1 503 Service Unavailable\r\ncontent-type: application/json\r\nretry-after: 1\r\n"
-    b"connection: close\r\ncontent-length: 85\r\n\r\n"
-    b'{"status":"refused","code":"too_many_connections","message":"the server has no room"}'
-)
-MESSAGE_BYTES_MAX: Final = 1 << 16
-"""Of a WebSocket: some clients name hundreds of markets in one message."""
-_UPGRADE_SECONDS: Final = 5.0
-_PING_SECONDS: Final = 20.0
+from quorumbook.cluster.web.http.headers import combine
+from quorumbook.cluster.web.http.problems import Problem, refused
+from quorumbook.cluster.web.http.websocket_upgrade import VERSION, Accept, hand_over
+
+REQUEST_SECONDS: Final = 10.0
+"""For a request to arrive whole, and for the first one to begin."""
+UNREAD_SECONDS: Final = 60.0
+"""A client that reads no answer for so long is disconnected."""
+HEAD_BYTES_MAX: Final = 1 << 15
+"""Of the address and the headers of a request together."""
+REFUSED_MAX: Final = 128
+"""Connections beyond the limit that may stay open until their client has read the refusal."""
+_LINGER_SECONDS: Final = 2.0
+_HEADER_PUNCTUATION: Final = len(b": \r\n")
 
 
 class Sockets(NamedTuple):
@@ -34,76 +32,219 @@ class Sockets(NamedTuple):
     """WebSockets included."""
     open_count: Callable[[], int]
     """Returns how many WebSockets are open."""
-    accept: Callable[[WSUpgradeRequest, str], WSListener | WSUpgradeResponseWithListener]
-    """Returns what handles a WebSocket, from its request and the client's address."""
+    accept: Accept
+    on_refusal: Callable[[Problem], None]
+    """Called for each request that is answered here, before the application sees it."""
 
 
 class WebProtocol(HttpToolsProtocol):
     """One connection. Set `sockets` before the server starts."""
 
     sockets: ClassVar[Sockets]
-    _logger: ClassVar[logging.Logger] = logging.getLogger("quorumbook.web.stream")
-    _first: asyncio.TimerHandle | None = None
+    _lingering: ClassVar[set["WebProtocol"]] = set()
+    """Refused connections. They do not count toward the limit."""
+    _deadline: asyncio.TimerHandle | None = None
+    _unread: asyncio.TimerHandle | None = None
+    _is_refused = False
+    _in_request = False
+    _in_head = False
+    _head_bytes = 0
+    _pending_bytes = 0
+    """Received since the last complete head or piece of a body. The parser may be holding them."""
+
+    # What the transport calls.
 
     def connection_made(self, transport: asyncio.Transport) -> None:  # type: ignore[override]
         """Refuse a connection too many, and give others time for their first request."""
         super().connection_made(transport)
-        if len(self.connections) + self.sockets.open_count() > self.sockets.connections_max:
-            transport.write(_FULL)
-            transport.close()
-            return
-        self._first = self.loop.call_later(FIRST_REQUEST_SECONDS, transport.close)
+        most = self.sockets.connections_max
+        if len(self.connections) + self.sockets.open_count() > most:
+            message = f"this server process has all of its {most} connections in use"
+            self._refuse(refused("too_many_connections", message, wait_ms=1_000))
+        else:
+            self._start_deadline()
 
     def connection_lost(self, exc: Exception | None) -> None:
         """Forget the connection."""
-        self._stop_waiting()
+        self._stop_deadline()
+        if self._unread is not None:
+            self._unread.cancel()
+        self._lingering.discard(self)
         super().connection_lost(exc)
+
+    def data_received(self, data: bytes) -> None:
+        """Parse what has come, within the limits."""
+        if self._is_refused:
+            return
+        self._unset_keepalive_if_required()
+        self._pending_bytes += len(data)
+        try:
+            is_http = self._parse(data)
+        except Problem as problem:
+            self._refuse(problem)
+            return
+        if is_http and self._deadline is None and (self._in_request or not self._is_answering):
+            self._start_deadline()
+
+    def eof_received(self) -> bool:  # type: ignore[override]
+        """Stay open for the answer if the client has only closed its sending side."""
+        if self._is_refused or self._in_request or not self._is_answering:
+            return False
+        self.cycle.keep_alive = False
+        return True
+
+    def pause_writing(self) -> None:
+        """Limit the time for which answers wait to be read."""
+        super().pause_writing()
+        self._unread = self.loop.call_later(UNREAD_SECONDS, self.transport.abort)
+
+    def resume_writing(self) -> None:
+        """Note that the client reads again."""
+        super().resume_writing()
+        if self._unread is not None:
+            self._unread.cancel()
+
+    # What the parser calls. It stops at a request with `Upgrade`, and skips its body.
+
+    def on_message_begin(self) -> None:
+        """Begin a request."""
+        super().on_message_begin()
+        self._in_request = self._in_head = True
+        self._head_bytes = 0
+
+    def on_header(self, name: bytes, value: bytes) -> None:
+        """Take a header. Trailers are dropped: proxies do not check them as they check headers."""
+        if self._in_head:
+            self._head_bytes += len(name) + len(value) + _HEADER_PUNCTUATION
+            super().on_header(name, value)
+
+    def on_headers_complete(self) -> None:
+        """Start to answer, unless the client offers another protocol."""
+        if self._head_bytes + len(self.url) > HEAD_BYTES_MAX:
+            raise self._head_too_long()
+        self._in_head = False
+        self._pending_bytes = 0
+        if not self.parser.should_upgrade():
+            super().on_headers_complete()
+
+    def on_body(self, body: bytes) -> None:
+        """Take a piece of the body."""
+        self._pending_bytes = 0
+        super().on_body(body)
 
     def on_message_complete(self) -> None:
         """Note that a request is here."""
-        self._stop_waiting()
-        super().on_message_complete()
+        self._in_request = False
+        self._stop_deadline()
+        if not self.parser.should_upgrade():
+            super().on_message_complete()
 
-    def handle_websocket_upgrade(self) -> None:
-        """Hand the connection over to picows, with the request as it came."""
-        self._stop_waiting()
-        self.connections.discard(self)
+    @property
+    def _is_answering(self) -> bool:
+        return self.cycle is not None and not self.cycle.response_complete  # type: ignore[redundant-expr] # None at first
+
+    def _parse(self, data: bytes) -> bool:
+        """Return False if the connection has become a WebSocket. Raises Problem."""
+        while True:
+            try:
+                self.parser.feed_data(data)
+            except httptools.HttpParserUpgrade as upgrade:
+                rest = data[upgrade.args[0] :]
+                if self._upgrade(rest):
+                    return False
+                data = self._head_without_upgrade() + rest
+                self.parser = httptools.HttpRequestParser(self)
+                self.parser.set_dangerous_leniencies(lenient_data_after_close=True)  # As uvicorn.
+            except httptools.HttpParserError as error:
+                if isinstance(error.__context__, Problem):
+                    raise error.__context__ from None
+                raise Problem(400, "http_invalid", f"this is not HTTP/1.1: {error}") from error
+            else:
+                if self._pending_bytes > HEAD_BYTES_MAX:
+                    raise self._head_too_long()
+                return True
+
+    def _upgrade(self, rest: bytes) -> bool:
+        """Become a WebSocket if the request asks for one. Raises Problem."""
+        method = self.parser.get_method()
+        if method == b"CONNECT":
+            raise Problem(400, "http_invalid", "this server is not a proxy")
+        headers = combine(self.headers)
+        offers = {one.strip() for one in headers.get(b"upgrade", b"").lower().split(b",")}
+        if method != b"GET" or b"websocket" not in offers:
+            return False
+        if self._is_answering:
+            raise Problem(400, "http_invalid", "read all answers before you open a WebSocket")
         peer = self.client[0] if self.client else ""
-        protocol = WSProtocol(
-            None,
-            None,
-            False,  # noqa: FBT003 - picows takes all of these by place
-            lambda request: self.sockets.accept(request, peer),
-            self._logger,
-            True,  # noqa: FBT003
-            _UPGRADE_SECONDS,
-            True,  # noqa: FBT003
-            _PING_SECONDS,
-            _PING_SECONDS,
-            WSAutoPingStrategy.PING_WHEN_IDLE,
-            True,  # noqa: FBT003
-            MESSAGE_BYTES_MAX,
-            None,
-            4_096,
-        )
-        lines = [self.scope["method"].encode() + b" " + self.url + b" HTTP/1.1"]
-        lines += [name + b": " + value for name, value in self.scope["headers"]]
-        request = b"\r\n".join([*lines, b"", b""])
-        self.transport.pause_reading()  # A protocol of the other kind takes over.
-        protocol.connection_made(self.transport)
-        self.transport.set_protocol(protocol)
-        self.transport.resume_reading()
-        while request:
-            room = protocol.get_buffer(len(request))
-            size = min(len(room), len(request))
-            room[:size] = request[:size]
-            protocol.buffer_updated(size)
-            request = request[size:]
-
-    def _should_upgrade_to_ws(self) -> bool:
+        hand_over(self.transport, self.url, headers, rest, self.sockets.accept, peer)
+        self.connections.discard(self)
         return True
 
-    def _stop_waiting(self) -> None:
-        if self._first is not None:
-            self._first.cancel()
-            self._first = None
+    def _head_without_upgrade(self) -> bytes:
+        """Return the request's head without its offer, such as h2c, which a server may ignore."""
+        method, version = self.parser.get_method(), self.parser.get_http_version().encode()
+        lines = [b"%b %b HTTP/%b" % (method, self.url, version)]
+        lines += [name + b": " + value for name, value in self.headers if name != b"upgrade"]
+        return b"\r\n".join([*lines, b"", b""])
+
+    def _head_too_long(self) -> Problem:
+        limit = f"up to {HEAD_BYTES_MAX} bytes"
+        if self._in_head and len(self.url) > HEAD_BYTES_MAX:
+            return Problem(414, "address_too_long", f"an address has {limit}")
+        return Problem(431, "headers_too_long", f"address and headers together have {limit}")
+
+    def _start_deadline(self) -> None:
+        self._deadline = self.loop.call_later(REQUEST_SECONDS, self._time_out)
+
+    def _stop_deadline(self) -> None:
+        if self._deadline is not None:
+            self._deadline.cancel()
+            self._deadline = None
+
+    def _time_out(self) -> None:
+        if self._is_answering and (self.pipeline or not self.cycle.more_body):
+            self._start_deadline()  # The client waits for us, or we have paused reading.
+        elif self._in_request:
+            message = f"the request did not arrive whole within {REQUEST_SECONDS:.0f} seconds"
+            self._refuse(refused("request_timeout", message, http_status=408))
+        else:
+            self.transport.close()
+
+    def _refuse(self, problem: Problem) -> None:
+        """Answer and close. Input is discarded for a moment: unread input would cause a reset."""
+        self._is_refused = True
+        self._stop_deadline()
+        self.sockets.on_refusal(problem)
+        if self._is_answering and not self.cycle.more_body:
+            # The client would take the refusal for the answer to an earlier request, which runs.
+            self.cycle.keep_alive = False
+            return
+        if self._is_answering:
+            self.cycle.disconnected = True
+            self.cycle.message_event.set()
+        is_answered = self._in_request and not self._in_head and self.cycle.response_started
+        if not self.pipeline and not is_answered:
+            self.transport.write(_response(problem))
+        if len(self._lingering) >= REFUSED_MAX:
+            self.transport.close()
+            return
+        self.connections.discard(self)
+        self._lingering.add(self)
+        self.flow.resume_reading()
+        self.transport.write_eof()
+        self._deadline = self.loop.call_later(_LINGER_SECONDS, self.transport.abort)
+
+
+def _response(problem: Problem) -> bytes:
+    status, body = HTTPStatus(problem.http_status), msgspec.json.encode(problem.answer())
+    lines = [
+        f"HTTP/1.1 {status.value} {status.phrase}",
+        "content-type: application/json",
+        f"content-length: {len(body)}",
+        "connection: close",
+    ]
+    if problem.retry_after_ms:
+        lines.append("retry-after: 1")
+    if status is HTTPStatus.UPGRADE_REQUIRED:
+        lines += ["upgrade: websocket", f"sec-websocket-version: {VERSION.decode()}"]
+    return "\r\n".join([*lines, "", ""]).encode() + body

@@ -68,6 +68,8 @@ class Call:
     """The address that the request came from."""
     headers: Mapping[bytes, bytes]
     response_headers: list[tuple[bytes, bytes]] = field(default_factory=list)
+    signature: str = ""
+    """Of a write that is signed with an API key, in lower case."""
 
     @property
     def account(self) -> int:

@@ -30,7 +30,7 @@ class RateLimits:
         self._clock = clock
         self._left: OrderedDict[tuple[object, Weight], tuple[float, float]] = OrderedDict()
 
-    def take(self, caller: object, weight: Weight, count: int = 1) -> None:
+    def take(self, caller: object, weight: Weight, count: float = 1) -> None:
         """Count a request. Raises Problem with the time to wait when there are too many."""
         rate = self._rates.get(weight)
         if rate is None:

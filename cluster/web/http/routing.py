@@ -1,8 +1,10 @@
 """Routes to operations: one for each path, with all its methods."""
 
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from http import HTTPStatus
 
+from starlette.convertors import IntegerConvertor, register_url_convertor
 from starlette.exceptions import HTTPException
 from starlette.routing import BaseRoute, Match, Route
 from starlette.types import Receive, Scope, Send
@@ -10,12 +12,24 @@ from starlette.types import Receive, Scope, Send
 from quorumbook.cluster.web.http.endpoint import Endpoint
 
 
+class _Number(IntegerConvertor):
+    """A number in a path. Python refuses to convert thousands of digits."""
+
+    regex = "[0-9]{1,100}"
+
+
+register_url_convertor("number", _Number())
+
+
 def routes_of(endpoints: Iterable[Endpoint]) -> list[Route]:
     """Return the routes to operations, in their order: the first that fits gets a request."""
     by_path: dict[str, dict[str, Endpoint]] = {}
     for one in endpoints:
         by_path.setdefault(one.operation.path, {})[one.operation.method] = one
-    return [Route(path, ByMethod(methods)) for path, methods in by_path.items()]
+    return [
+        Route(path.replace(":int}", ":number}"), ByMethod(methods))
+        for path, methods in by_path.items()
+    ]
 
 
 class ByMethod:
@@ -23,7 +37,10 @@ class ByMethod:
 
     def __init__(self, endpoints: dict[str, Endpoint]) -> None:
         """Serve these methods."""
-        self._endpoints = endpoints
+        self._endpoints = dict(endpoints)
+        get = endpoints.get("GET")
+        if get is not None:  # uvicorn leaves the body out.
+            self._endpoints["HEAD"] = type(get)(replace(get.operation, method="HEAD"), get.services)
         self._allowed = ", ".join(endpoints)
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:

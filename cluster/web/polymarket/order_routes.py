@@ -188,7 +188,7 @@ async def _run(call: Call, terms: NewOrder) -> PlacedOrder:
 
     name = (call.account, f"polymarket {terms.client_order_id}")
     try:
-        placed = decode(await call.services.repeats.run(name, (), work), type=Placed)
+        placed = decode(await call.services.idempotency.run(name, (), work), type=Placed)
     except RejectedError as error:
         raise _rejected(error) from error
     except ClientError as error:

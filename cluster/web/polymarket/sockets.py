@@ -9,6 +9,7 @@ import msgspec
 from picows import WSListener, WSTransport, WSUpgradeRequest
 
 from quorumbook.client import ClientError
+from quorumbook.cluster.web.http.json_input import JsonDecoder
 from quorumbook.cluster.web.http.operations import Caller, Weight
 from quorumbook.cluster.web.http.problems import Problem, problem_of
 from quorumbook.cluster.web.polymarket.account_views import Owner
@@ -38,7 +39,7 @@ class Request(msgspec.Struct, frozen=True):
     operation: str = "subscribe"
 
 
-_decode: Final = msgspec.json.Decoder(Request).decode
+_decode: Final = JsonDecoder(Request).decode
 
 
 class ClobStreams:
@@ -112,7 +113,7 @@ class ClobSocket(StreamConnection):
         try:
             self._hub.services.rates.take(self._rate, Weight.READ)
             request = _decode(message)
-        except (msgspec.DecodeError, msgspec.ValidationError, UnicodeDecodeError) as error:
+        except msgspec.DecodeError as error:
             self._refuse("request_invalid", str(error))
             return
         except Problem as problem:

@@ -11,6 +11,7 @@ from typing import Annotated, Any, Final
 import msgspec
 from msgspec import Meta
 
+from quorumbook.cluster.web.http.json_input import JsonDecoder
 from quorumbook.cluster.web.http.operations import Access, Call, Operations, Weight
 from quorumbook.cluster.web.http.problems import Problem, invalid, not_found, refused
 from quorumbook.cluster.web.venue.chain import Chain
@@ -112,7 +113,7 @@ class DevelopmentWallet:
         return _hex(self._account.sign_message(message).signature)
 
     async def _sign_data(self, _address: str, data: Any) -> str:  # noqa: ANN401 - text or an object
-        said = msgspec.json.decode(data) if isinstance(data, str) else data
+        said = JsonDecoder(dict[str, Any]).decode(data) if isinstance(data, str) else data
         return _hex(self._account.sign_typed_data(full_message=said).signature)
 
     async def _send(self, transaction: dict[str, str]) -> str:

@@ -17,6 +17,7 @@ from quorumbook.client.record_types.owner_records import WithdrawalRecord
 from quorumbook.client.record_types.vault_records import VaultRecord, WholeBatch
 from quorumbook.client.wallet import KeyRegistry
 from quorumbook.cluster.settlement.ledger.payload import read as read_payload
+from quorumbook.cluster.web.http.json_input import JsonDecoder
 from quorumbook.cluster.web.http.operations import Access, Call, Operations, Weight
 from quorumbook.cluster.web.http.problems import Problem, invalid, not_found
 from quorumbook.cluster.web.venue.forwarded_login import ForwardedLogin
@@ -202,7 +203,7 @@ async def prepare_withdrawal_key(call: Call, body: KeyPreparation) -> PreparedKe
 async def register_withdrawal_key(call: Call, body: KeyRegistration) -> Registered:
     """Register a key that may withdraw, with the wallet's signature."""
     try:
-        kept = msgspec.json.decode(body.registration, type=_Signed)
+        kept = JsonDecoder(_Signed).decode(body.registration)
     except msgspec.DecodeError as error:
         raise invalid("registration", "send it as it came") from error
     domain, owner = await _domain(call), await _owner(call)

@@ -8,9 +8,11 @@ import msgspec
 from picows import WSCloseCode, WSFrame, WSListener, WSMsgType, WSTransport, WSUpgradeRequest
 
 from quorumbook.client import ClientError
+from quorumbook.cluster.web.http.json_input import JsonDecoder
 from quorumbook.cluster.web.http.operations import Access, Caller, Weight
 from quorumbook.cluster.web.http.problems import Problem, problem_of
 from quorumbook.cluster.web.stream.account_channel import AccountChannel
+from quorumbook.cluster.web.stream.fragments import Fragments, FrameError
 from quorumbook.cluster.web.stream.hub import Hub
 from quorumbook.cluster.web.stream.messages import Channel, ErrorMessage, Request, encode
 
@@ -18,7 +20,12 @@ CHANNELS_MAX: Final = 500
 SLOW_SECONDS_MAX: Final = 60.0
 """Who has not read anything for so long is disconnected."""
 _PONG: Final = b'{"type":"pong"}'
-_decode: Final = msgspec.json.Decoder(Request).decode
+_CLOSE_SECONDS: Final = 2.0
+"""For the client to answer a close frame."""
+_CLOSE_CODE_MAX: Final = 4_999
+_REQUEST_COST: Final = 0.5
+"""In reads. With the default rates, a client can subscribe to CHANNELS_MAX channels at once."""
+_decode: Final = JsonDecoder(Request).decode
 
 
 class StreamConnection(WSListener):
@@ -33,6 +40,8 @@ class StreamConnection(WSListener):
         """Stands for this connection where its requests are counted, also when it is gone."""
         self._transport: WSTransport | None = None
         self._public: dict[tuple[Channel, int], Any] = {}
+        self._fragments = Fragments()
+        self._subscribing: dict[tuple[Channel, int], asyncio.Task[None]] = {}
         self._account: asyncio.Task[None] | None = None
         self._tasks: set[asyncio.Task[None]] = set()
         self._writable = asyncio.Event()
@@ -53,9 +62,15 @@ class StreamConnection(WSListener):
 
     def announce_shutdown(self) -> None:
         """Tell the client that the server ends."""
-        if self._transport is not None:
-            self._transport.send_close(WSCloseCode.SERVICE_RESTART)
-            self._transport.disconnect()
+        self.close(WSCloseCode.SERVICE_RESTART)
+
+    def close(self, code: WSCloseCode, reason: str = "") -> None:
+        """Send a close frame and nothing after it. `reason` has up to 123 bytes."""
+        transport, self._transport = self._transport, None
+        if transport is not None:
+            transport.send_close(code, reason.encode())
+            # Closing the socket while the client sends would reset it, and the frame could be lost.
+            asyncio.get_running_loop().call_later(_CLOSE_SECONDS, _abort, transport)
 
     # What picows calls.
 
@@ -79,19 +94,29 @@ class StreamConnection(WSListener):
         self._writable.set()
 
     def on_ws_frame(self, transport: WSTransport, frame: WSFrame) -> None:
-        """Do what a message asks for."""
+        """Do what a message asks for, once it is whole."""
+        try:
+            message = self._fragments.add(frame)
+        except FrameError as error:
+            self.close(error.code, str(error))
+            return
         if frame.msg_type == WSMsgType.CLOSE:
-            transport.send_close(WSCloseCode.OK)
+            is_valid = int.from_bytes(frame.get_payload_as_bytes()[:2]) <= _CLOSE_CODE_MAX
+            self.close(WSCloseCode.OK if is_valid else WSCloseCode.PROTOCOL_ERROR)
             transport.disconnect()
-        elif frame.msg_type == WSMsgType.TEXT:
-            self._take(frame.get_payload_as_bytes())
-        elif frame.msg_type == WSMsgType.BINARY:
+        elif message is None or self._transport is None:
+            return
+        elif message.is_text:
+            self._take(message.content)
+        else:
             self._refuse("json_invalid", "messages are JSON in text frames")
 
     def pause_writing(self) -> None:
         """Note that the client reads too slowly: public topics skip it from now on."""
         self.is_slow = True
         self._writable.clear()
+        if self._transport is not None:  # Else answers to its requests and pings would pile up.
+            self._transport.underlying_transport.pause_reading()
         self._too_slow = asyncio.get_running_loop().call_later(SLOW_SECONDS_MAX, self._give_up)
 
     def resume_writing(self) -> None:
@@ -100,6 +125,8 @@ class StreamConnection(WSListener):
         if self._too_slow is not None:
             self._too_slow.cancel()
         self._writable.set()
+        if self._transport is not None:
+            self._transport.underlying_transport.resume_reading()
         for topic in list(self._public.values()):
             if not self.is_slow:
                 topic.catch_up(self)
@@ -111,23 +138,39 @@ class StreamConnection(WSListener):
     def _take(self, message: bytes) -> None:
         try:
             request = _decode(message)
-            self._hub.services.rates.take(self._rate, Weight.READ)
-        except (msgspec.DecodeError, msgspec.ValidationError, UnicodeDecodeError) as error:
+        except msgspec.DecodeError as error:
             self._refuse("request_invalid", str(error))
             return
+        try:
+            self._hub.services.rates.take(self._rate, Weight.READ, _REQUEST_COST)
+            self._obey(request)
         except Problem as problem:
-            self._refuse(problem.code, problem.message)
-            return
+            self._refuse(problem.code, problem.message, request.channel, request.market)
+
+    def _obey(self, request: Request) -> None:
         if request.op == "ping":
             self.send(_PONG)
-        elif request.channel is None:
-            self._refuse("request_invalid", "name a channel: tickers, book, trades or account")
-        elif request.op == "unsubscribe":
-            self._unsubscribe(request.channel, request.market)
-        else:
-            task = asyncio.create_task(self._subscribe(request, request.channel))
-            self._tasks.add(task)
-            task.add_done_callback(self._tasks.discard)
+            return
+        if request.channel is None:
+            message = "name a channel: tickers, book, trades or account"
+            raise Problem(422, "request_invalid", message)
+        name = (request.channel, 0 if request.channel == "account" else request.market)
+        earlier = self._subscribing.pop(name, None)
+        if earlier is not None:
+            earlier.cancel()  # The last request about a channel counts.
+        if request.op == "unsubscribe":
+            self._unsubscribe(*name)
+            return
+        task = self._subscribing[name] = asyncio.create_task(
+            self._subscribe(request, request.channel)
+        )
+        self._tasks.add(task)
+        task.add_done_callback(lambda _: self._forget(name, task))
+
+    def _forget(self, name: tuple[Channel, int], task: "asyncio.Task[None]") -> None:
+        self._tasks.discard(task)
+        if self._subscribing.get(name) is task:
+            del self._subscribing[name]
 
     async def _subscribe(self, request: Request, channel: Channel) -> None:
         try:
@@ -139,10 +182,14 @@ class StreamConnection(WSListener):
             said = error if isinstance(error, Problem) else problem_of(error)
             self._refuse(said.code, said.message, channel, request.market)
 
-    async def _follow(self, channel: Channel, market: int) -> None:
-        if len(self._public) >= CHANNELS_MAX:
+    def _check_room(self, channel: Channel, market: int) -> None:
+        if len(self._public) >= CHANNELS_MAX and (channel, market) not in self._public:
             raise Problem(422, "too_many_channels", f"a connection follows up to {CHANNELS_MAX}")
+
+    async def _follow(self, channel: Channel, market: int) -> None:
+        self._check_room(channel, market)
         topic = await self._hub.topic(channel, market)
+        self._check_room(channel, market)  # Other subscriptions have finished meanwhile.
         if self._transport is None:
             return
         before = self._public.get((channel, market))
@@ -164,8 +211,11 @@ class StreamConnection(WSListener):
         self._account.add_done_callback(self._account_ended)
 
     def _account_ended(self, task: "asyncio.Task[None]") -> None:
-        """Tell the client when the exchange is gone: it connects again, and resumes."""
-        if not task.cancelled() and task.exception() is not None:
+        """Tell the client why its account's stream has ended: it subscribes again, and resumes."""
+        error = None if task.cancelled() else task.exception()
+        if isinstance(error, Problem):
+            self._refuse(error.code, error.message, "account")
+        elif error is not None:
             self._refuse("exchange_unavailable", "subscribe again", "account")
 
     def _unsubscribe(self, channel: Channel, market: int) -> None:
@@ -180,6 +230,10 @@ class StreamConnection(WSListener):
         self, code: str, message: str, channel: Channel | None = None, market: int = 0
     ) -> None:
         self.send(encode(ErrorMessage(code, message, channel=channel, market=market)))
+
+
+def _abort(transport: WSTransport) -> None:
+    transport.underlying_transport.abort()
 
 
 def headers_of(request: WSUpgradeRequest) -> Mapping[bytes, bytes]:

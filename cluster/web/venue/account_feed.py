@@ -11,6 +11,7 @@ from quorumbook.client import ClientError
 from quorumbook.client.event_types.events import Event, iterate_events
 from quorumbook.client.event_types.private_events import OrderFilled
 from quorumbook.client.streams.subscription import Subscription
+from quorumbook.cluster.web.venue.exchange import Exchange
 
 KEPT_MAX: Final = 512
 """Events, for readers that are slow or come back. What is older is asked of the cluster."""
@@ -103,3 +104,8 @@ class AccountFeed:
         self._news.set()
         for listener in list(self.listeners.values()):
             listener()
+
+
+async def follow_account(exchange: Exchange, account: int) -> AccountFeed:
+    """Return a new feed. Raises ClientError."""
+    return AccountFeed(account, await exchange.client.market_data.executions(account))

@@ -1,12 +1,20 @@
-"""Feeds that begin when somebody needs them, and stay for whoever comes next."""
+"""Feeds that begin when somebody needs them, and stay for a while for whoever comes next."""
 
 import asyncio
+import time
 from collections import OrderedDict
 from collections.abc import Awaitable, Callable
-from typing import Any, Generic, Protocol, TypeVar
+from typing import Any, Final, Generic, Protocol, TypeVar
 
 import structlog
 
+from quorumbook.cluster.web.http.problems import refused
+
+IN_USE_SECONDS: Final = 5.0
+"""A feed counts as used for so long after it was returned: its caller may not listen yet."""
+UNUSED_SECONDS: Final = 600.0
+"""A feed that nobody has used for so long is closed."""
+_SWEEP_SECONDS: Final = 60.0
 _log = structlog.get_logger()
 
 
@@ -26,36 +34,71 @@ _Feed = TypeVar("_Feed", bound=Feed)
 class KeptFeeds(Generic[_Feed]):
     """One feed for each account or market, shared by all who use it."""
 
-    def __init__(self, start: Callable[[int], Awaitable[_Feed]], kept_max: int) -> None:
-        """Begin a feed with `start`. Beyond `kept_max`, those go that nobody listens to."""
+    def __init__(
+        self,
+        start: Callable[[int], Awaitable[_Feed]],
+        limit: int,
+        setting: str,
+        clock: Callable[[], float] = time.monotonic,
+    ) -> None:
+        """Begin feeds with `start`, up to `limit` of them. `setting` is the name of that limit."""
         self._start = start
-        self._kept_max = kept_max
-        self._feeds: OrderedDict[int, _Feed] = OrderedDict()
+        self.limit: Final = limit
+        self._setting = setting
+        self._clock = clock
+        self._feeds: OrderedDict[int, tuple[_Feed, float]] = OrderedDict()
+        """With the time of the last use, the oldest first."""
         self._starting: dict[int, asyncio.Task[_Feed]] = {}
+        self._sweep: asyncio.TimerHandle | None = None
+        self._warned_at = float("-inf")
+
+    def __len__(self) -> int:
+        """Return how many feeds count toward the limit."""
+        return len(self._feeds) + len(self._starting)
 
     async def of(self, number: int) -> _Feed:
-        """Return the feed of an account or a market. Raises ClientError."""
-        feed = self._feeds.get(number)
+        """Return the feed of an account or a market. Raises ClientError; Problem at the limit."""
+        feed, _ = self._feeds.pop(number, (None, 0.0))
         if feed is not None and not feed.ended:
-            self._feeds.move_to_end(number)
+            self._feeds[number] = feed, self._clock()
             return feed
         starting = self._starting.get(number)
         if starting is None:
+            self._make_room()
             starting = self._starting[number] = asyncio.create_task(self._begin(number))
         return await asyncio.shield(starting)
 
     async def _begin(self, number: int) -> _Feed:
         try:
-            feed = self._feeds[number] = await self._start(number)
+            feed = await self._start(number)
         finally:
             del self._starting[number]
-        self._drop_unused()
+        self._feeds[number] = feed, self._clock()
+        if self._sweep is None:
+            self._sweep = asyncio.get_running_loop().call_later(_SWEEP_SECONDS, self._close_unused)
         return feed
 
-    def _drop_unused(self) -> None:
-        surplus = len(self._feeds) - self._kept_max
-        if surplus <= 0:
+    def _make_room(self) -> None:
+        """Close the least recently used feed if that is necessary. Raises Problem."""
+        if len(self) < self.limit:
             return
-        unused = [number for number, feed in self._feeds.items() if not feed.listeners]
-        for number in unused[:surplus]:
-            self._feeds.pop(number).close()
+        now = self._clock()
+        for number, (feed, used_at) in self._feeds.items():
+            if feed.ended or (not feed.listeners and now - used_at > IN_USE_SECONDS):
+                del self._feeds[number]
+                feed.close()
+                return
+        if now - self._warned_at > _SWEEP_SECONDS:
+            self._warned_at = now
+            _log.warning("limit_reached", setting=self._setting, limit=self.limit)
+        message = f"this server process follows {self.limit} {self._setting}, which is its limit"
+        raise refused(f"too_many_{self._setting}", message, wait_ms=int(IN_USE_SECONDS * 1_000))
+
+    def _close_unused(self) -> None:
+        now = self._clock()
+        for number, (feed, used_at) in list(self._feeds.items()):
+            if feed.ended or (not feed.listeners and now - used_at > UNUSED_SECONDS):
+                del self._feeds[number]
+                feed.close()
+        loop = asyncio.get_running_loop()
+        self._sweep = loop.call_later(_SWEEP_SECONDS, self._close_unused) if self._feeds else None

@@ -11,6 +11,8 @@ import structlog
 from quorumbook.client import ClientError
 from quorumbook.client.event_types.public_events import DepthChanged, Fill
 from quorumbook.client.streams.market_data import BookFeed, BookRenewed
+from quorumbook.cluster.web.venue.exchange import Exchange
+from quorumbook.cluster.web.venue.past_events import past_fills
 from quorumbook.cluster.web.views.amounts import price_text, shares_text
 from quorumbook.cluster.web.views.market_views import Book, Level, Trade, trade_view
 from quorumbook.node.domain.terms import BID
@@ -110,6 +112,17 @@ class MarketFeed:
         self._levels, self._new_trades, self._renewed = {}, [], False
         for listener in list(self.listeners.values()):
             listener(change)
+
+
+async def follow_market(exchange: Exchange, market: int) -> MarketFeed:
+    """Return a new feed. Raises ClientError."""
+    feed = await exchange.client.market_data.book(market)
+    try:
+        fills = await past_fills(exchange, market, feed.book.sequence)
+    except BaseException:
+        feed.close()
+        raise
+    return MarketFeed(feed, fills)
 
 
 def _texts(levels: Sequence[tuple[int, int]]) -> list[Level]:

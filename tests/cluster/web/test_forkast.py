@@ -80,7 +80,7 @@ def test_a_signed_order_runs_once(venue: Venue, program: Program) -> None:
     market = venue.open_market("Signed")
     order = program.order(market)
     first = program("POST", "order/place/v2", order).json["data"]
-    assert program("POST", "order/place/v2", order).json["data"] == first
+    assert program("POST", "order/place/v2", order).json["data"] == {**first, "repeated": True}
     listed = program("GET", f"order?outcomeId={2 * market + 1}").json["data"]["data"]
     assert [(one["orders_id"], one["orders_remaining_amount"]) for one in listed] == [
         (int(first["id"]), "10")
@@ -88,7 +88,7 @@ def test_a_signed_order_runs_once(venue: Venue, program: Program) -> None:
     other = program("GET", f"order?outcomeId={2 * market + 1}&address={ZERO}")
     assert other.json["field"] == "address"
     assert program("POST", f"order/cancel-order/{first['id']}", {}).status == 200
-    assert program("POST", "order/place/v2", order).json["data"] == first
+    assert program("POST", "order/place/v2", order).json["data"] == {**first, "repeated": True}
     assert program("GET", f"order?outcomeId={2 * market + 1}").json["data"]["data"] == []
 
 

@@ -1,0 +1,56 @@
+"""Request headers: fields that come twice, and the client's address after reverse proxies."""
+
+from collections.abc import Collection, Iterable, Mapping
+from contextlib import suppress
+from ipaddress import IPv4Address, IPv6Address, ip_address, ip_network
+from typing import Final
+from urllib.parse import urlsplit
+
+UNKNOWN_ADDRESS: Final = str(IPv4Address(0))
+"""For a client whose proxy names no address. It is in no network that an allow-list would name."""
+
+
+def combine(fields: Collection[tuple[bytes, bytes]]) -> dict[bytes, bytes]:
+    """Return headers by name. Several lines of one name are one list (RFC 9110, section 5.3)."""
+    headers = dict(fields)
+    if len(headers) == len(fields):
+        return headers
+    values: dict[bytes, list[bytes]] = {}
+    for name, value in fields:
+        if values.setdefault(name, [])[-1:] != [value]:
+            values[name].append(value)
+    return {name: (b"; " if name == b"cookie" else b", ").join(one) for name, one in values.items()}
+
+
+class Proxies:
+    """The reverse proxies whose X-Forwarded-For is trusted."""
+
+    def __init__(self, networks: Iterable[str]) -> None:
+        """Trust these networks."""
+        self._networks = [ip_network(one) for one in networks]
+
+    def client_address(self, headers: Mapping[bytes, bytes], peer: str) -> str:
+        """Return the address of the last hop that is not a trusted proxy.
+
+        The client can write everything to the left of that hop, so no hop is ever skipped.
+        """
+        if not self._networks:
+            return peer or UNKNOWN_ADDRESS
+        hops = headers.get(b"x-forwarded-for", b"").decode("latin-1").split(",")
+        address = _read_address(peer)
+        while hops and address is not None and any(address in one for one in self._networks):
+            hop = hops.pop().strip()
+            if hop:
+                address = _read_address(hop)
+        return UNKNOWN_ADDRESS if address is None else str(address)
+
+
+def _read_address(hop: str) -> IPv4Address | IPv6Address | None:
+    """Return the address in `1.2.3.4`, `1.2.3.4:80`, `::1`, `[::1]` or `[::1]:80`."""
+    text = hop.strip('"')
+    with suppress(ValueError):
+        has_port_or_brackets = text.startswith("[") or text.count(":") == 1
+        host = urlsplit(f"//{text}").hostname or "" if has_port_or_brackets else text
+        address = ip_address(host.partition("%")[0])
+        return address.ipv4_mapped or address if isinstance(address, IPv6Address) else address
+    return None
