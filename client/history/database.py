@@ -10,17 +10,20 @@ Statements use `?` for parameters on both. Use the types BIGINT, TEXT and BYTEA,
 
 from __future__ import annotations
 
+import re
 from abc import ABC, abstractmethod
 from collections import deque
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import AbstractContextManager, contextmanager
+from contextlib import AbstractContextManager, contextmanager, suppress
 from pathlib import Path
-from typing import Any, Final, Literal
+from typing import Any, Final, Literal, NamedTuple
 
 from quorumbook.client.errors import ClientError
 
 POSTGRESQL: Final = ("postgresql://", "postgres://")
 IDLE_CONNECTIONS_MAX: Final = 16
+CLAIM_SECONDS: Final = 15.0
+"""After so long without a sign of life, another process can have a claim."""
 _VERSIONS: Final = (
     "CREATE TABLE IF NOT EXISTS schema_versions (name TEXT PRIMARY KEY, version BIGINT NOT NULL)"
 )
@@ -37,8 +40,45 @@ class DatabaseUnavailableError(DatabaseError):
     """The database does not answer, or is locked or full. Trying again later can help."""
 
 
+class LoginError(DatabaseUnavailableError):
+    """The server refused the user or the password, or has no database of that name."""
+
+
+class UnsuitableDatabaseError(DatabaseError):
+    """The database cannot be used until somebody changes its setup."""
+
+
 class ConstraintError(DatabaseError):
     """A row breaks a constraint, for example because its key exists already."""
+
+
+class WaitLimits(NamedTuple):
+    """The longest waits in seconds. A longer one ends with DatabaseUnavailableError."""
+
+    connect: float = 10.0
+    """For a connection, also for one of a pooler."""
+    lock: float = 10.0
+    statement: float = 60.0
+    idle: float = 60.0
+    """Between two statements of a transaction. Then PostgreSQL ends it, and frees its locks."""
+
+
+USUAL_LIMITS: Final = WaitLimits()
+MAINTENANCE_LIMITS: Final = WaitLimits(statement=12 * 3_600.0, idle=600.0)
+"""For work on whole tables. It waits no longer for a lock, because all others queue up after it."""
+
+
+class Claim(ABC):
+    """Work that belongs to this process. Call it to give the work up."""
+
+    @abstractmethod
+    def __call__(self) -> None:
+        """Give the claim up."""
+
+    @property
+    def lost(self) -> str:
+        """Why the claim has ended by itself; "" while it holds."""
+        return ""
 
 
 class Transaction(ABC):
@@ -91,6 +131,14 @@ class Transaction(ABC):
         SQLite has one writer at a time, so there it does nothing.
         """
 
+    @abstractmethod
+    def has_table(self, name: str) -> bool:
+        """Return whether a table exists."""
+
+    def storable(self, text: str) -> str:
+        """Return a text with escapes in place of the characters that the database cannot store."""
+        return text
+
     def row(self, statement: str, parameters: Sequence[object] = ()) -> Row | None:
         """Return the first row of a query, or None."""
         return next(iter(self.rows(statement, parameters)), None)
@@ -116,24 +164,24 @@ class Database(ABC):
 
     kind: Kind
 
-    def __init__(self, name: str) -> None:
+    def __init__(self, name: str, limits: WaitLimits = USUAL_LIMITS) -> None:
         """`name` is the address without its password, for messages."""
         self.name = name
+        self.limits = limits
         self._idle: deque[Any] = deque()
 
     @contextmanager
-    def transaction(self, *, read_only: bool = False) -> Iterator[Transaction]:
+    def transaction(
+        self, *, read_only: bool = False, limits: WaitLimits | None = None
+    ) -> Iterator[Transaction]:
         """Commit at the end of the block; undo everything if it raises.
 
         A `read_only` transaction sees one state of the database, and never waits for writers.
+        `limits` replace those of the database.
         """
         with self._errors_named():
+            connection = self._begun(limits or self.limits, read_only=read_only)
             try:
-                connection = self._idle.pop()
-            except IndexError:
-                connection = self._connect()
-            try:
-                self._begin(connection, read_only=read_only)
                 yield self._transaction(connection)
                 connection.commit()
             except BaseException:
@@ -141,15 +189,34 @@ class Database(ABC):
                 raise
             self._keep(connection)
 
+    def _begun(self, limits: WaitLimits, *, read_only: bool) -> Any:  # noqa: ANN401
+        """Return a connection in a new transaction. Replace one that was closed while idle."""
+        try:
+            connection, was_idle = self._idle.pop(), True
+        except IndexError:
+            connection, was_idle = self._connect(), False
+        try:
+            self._begin(connection, limits, read_only=read_only)
+        except BaseException as error:
+            connection.close()  # After a failover, a new one may lead to another server.
+            if not was_idle or not self._is_disconnection(error):
+                raise
+            self.close()
+            return self._begun(limits, read_only=read_only)
+        return connection
+
     def migrate(self, schema: str, migrations: Sequence[Migration]) -> None:
         """Run the migrations of `schema` that this database has not had yet, each one once.
 
         Only ever add to the end of `migrations`. Processes that start together wait for each other.
-        Raises DatabaseError if a newer version of the program has migrated this database.
+        Raises DatabaseError if a newer version of the program has migrated this database,
+        and UnsuitableDatabaseError if tables cannot be created in it.
         """
         if self.version(schema) == len(migrations):
             return  # Without waiting for a writer.
-        with self.transaction() as transaction:
+        self.check_writable()
+        limits = self.limits._replace(statement=MAINTENANCE_LIMITS.statement)
+        with self.transaction(limits=limits) as transaction:
             transaction.lock("schema_versions")
             transaction.execute(_VERSIONS)
             done = _version(transaction, schema)
@@ -169,20 +236,29 @@ class Database(ABC):
     def version(self, schema: str) -> int:
         """Return how many migrations of `schema` this database has had."""
         with self.transaction(read_only=True) as transaction:
-            return _version(transaction, schema) if self._has_versions(transaction) else 0
+            has_versions = transaction.has_table("schema_versions")
+            return _version(transaction, schema) if has_versions else 0
 
     @abstractmethod
-    def claim(self, name: str) -> Callable[[], None] | None:
+    def check_writable(self, prefix: str = "") -> None:
+        """Raise UnsuitableDatabaseError unless tables can be created and written here.
+
+        With a `prefix`, this user must also be allowed to change the tables whose names have it.
+        """
+
+    @abstractmethod
+    def claim(self, name: str, seconds: float = CLAIM_SECONDS) -> Claim | None:
         """Claim `name` for this process until it ends; None if another process has it.
 
-        Returns what gives it up earlier. It is for work that one process should do at a time; only
-        a transaction can be sure that no other one does.
+        It expires `seconds` after this machine has died. It is for work that one process should do
+        at a time; only a transaction can be sure that no other one does.
         """
 
     def close(self) -> None:
         """Close the connections that are not in use."""
-        while self._idle:
-            self._idle.pop().close()
+        with suppress(IndexError):  # Other threads take connections, too.
+            while True:
+                self._idle.pop().close()
 
     def _keep(self, connection: Any) -> None:  # noqa: ANN401 - each driver has its own
         if len(self._idle) < IDLE_CONNECTIONS_MAX:
@@ -203,13 +279,13 @@ class Database(ABC):
     def _connect(self) -> Any: ...  # noqa: ANN401
 
     @abstractmethod
-    def _begin(self, connection: Any, *, read_only: bool) -> None: ...  # noqa: ANN401
+    def _begin(self, connection: Any, limits: WaitLimits, *, read_only: bool) -> None: ...  # noqa: ANN401
 
     @abstractmethod
     def _transaction(self, connection: Any) -> Transaction: ...  # noqa: ANN401
 
     @abstractmethod
-    def _has_versions(self, transaction: Transaction) -> bool: ...
+    def _is_disconnection(self, error: BaseException) -> bool: ...
 
     @abstractmethod
     def _errors_named(self) -> AbstractContextManager[None]: ...
@@ -220,7 +296,9 @@ def _version(transaction: Transaction, schema: str) -> int:
     return int(row[0]) if row else 0
 
 
-def open_database(address: str | Path, *, create: bool = True) -> Database:
+def open_database(
+    address: str | Path, *, create: bool = True, limits: WaitLimits = USUAL_LIMITS
+) -> Database:
     """Open `postgresql://user@host/name`, or else the SQLite file at the path `address`.
 
     A file that does not exist is created, unless `create` is False. Raises DatabaseError.
@@ -228,7 +306,12 @@ def open_database(address: str | Path, *, create: bool = True) -> Database:
     if isinstance(address, str) and address.startswith(POSTGRESQL):
         from quorumbook.client.history.postgresql import PostgresqlDatabase  # noqa: PLC0415 - optional driver
 
-        return PostgresqlDatabase(address)
+        return PostgresqlDatabase(address, limits)
+    if isinstance(address, str) and re.match(r"[\w+]+://|(host|dbname|user)=", address):
+        # As the name of a file, it would record somewhere else than the user believes.
+        raise UnsuitableDatabaseError(
+            "the address of a database is postgresql://USER@HOST/NAME, or the path of a file"
+        )
     from quorumbook.client.history.sqlite import SqliteDatabase  # noqa: PLC0415
 
-    return SqliteDatabase(Path(address), create=create)
+    return SqliteDatabase(Path(address), create=create, limits=limits)

@@ -2,35 +2,51 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from functools import cache
 from typing import Any, Final
 from zlib import crc32
 
 from quorumbook.client.history.database import (
+    CLAIM_SECONDS,
+    USUAL_LIMITS,
+    Claim,
     ConstraintError,
     Database,
     DatabaseError,
     DatabaseUnavailableError,
     Kind,
+    LoginError,
     Row,
     Transaction,
+    UnsuitableDatabaseError,
+    WaitLimits,
     on_conflict,
 )
 
 try:
     import psycopg
     from psycopg.conninfo import conninfo_to_dict
+
+    from quorumbook.client.history.postgresql_claim import PostgresqlClaim
+    from quorumbook.client.history.postgresql_connection import (
+        NoAnswerError,
+        connect,
+        is_login_refused,
+    )
 except ImportError as error:
     raise DatabaseError(
         "PostgreSQL needs its driver: pip install 'quorumbook[postgresql]'"
     ) from error
 
-CONNECT_SECONDS: Final = 10
 COPIED_LEAST: Final = 500
 """Rows from which on a temporary table costs less than a statement for each."""
 _LOCKS: Final = 0x51424B  # Keeps our locks apart from those of other programs in the database.
+_ANY_TEXT: Final = ("UTF8", "SQL_ASCII")
+"""Encodings that store every character. SQL_ASCII keeps the bytes of UTF-8 as they come."""
+_TEMPORARY_STATES: Final = ("25006", "25P03", "25P04")
+"""The server has become read-only, or has ended a transaction that took too long."""
 
 
 @cache
@@ -128,77 +144,139 @@ class PostgresqlTransaction(Transaction):
         """Wait until no other transaction holds the lock `name`; hold it until the end."""
         self._connection.execute("SELECT pg_advisory_xact_lock(%s::int, %s::int)", _lock_key(name))
 
+    def has_table(self, name: str) -> bool:
+        """Return whether a table exists."""
+        return self.row("SELECT to_regclass(?) IS NOT NULL", (name,)) == (True,)
+
+    def storable(self, text: str) -> str:
+        """Escape a text that the encoding of the database cannot store."""
+        if text.isascii() or self._connection.info.parameter_status("server_encoding") in _ANY_TEXT:
+            return text
+        self.execute("SAVEPOINT storable")
+        try:
+            self.execute("SELECT CAST(? AS TEXT)", (text,))
+        except psycopg.DataError:
+            self.execute("ROLLBACK TO storable")
+            text = text.encode("ascii", "backslashreplace").decode()
+        self.execute("RELEASE storable")
+        return text
+
 
 class PostgresqlDatabase(Database):
     """A database of a server. Passwords can be in `~/.pgpass` instead of the address."""
 
     kind: Kind = "postgresql"
 
-    def __init__(self, address: str) -> None:
+    def __init__(self, address: str, limits: WaitLimits = USUAL_LIMITS) -> None:
         """Check the address and connect later. Raises DatabaseError."""
         try:
             parts = conninfo_to_dict(address)
         except psycopg.Error as error:
             # The message of the driver can quote the password.
-            raise DatabaseError(
+            raise UnsuitableDatabaseError(
                 "the address of the database is not postgresql://USER@HOST/NAME"
             ) from error
         host = parts.get("host") or "localhost"
-        super().__init__(f"PostgreSQL database {parts.get('dbname') or 'of the user'} at {host}")
+        name = f"PostgreSQL database {parts.get('dbname') or 'of the user'} at {host}"
+        super().__init__(name, limits)
         self._address = address
 
-    def claim(self, name: str) -> Callable[[], None] | None:
+    def claim(self, name: str, seconds: float = CLAIM_SECONDS) -> Claim | None:
         """Take a lock of the server on a connection of its own, with which it ends."""
         with self._errors_named():
-            connection = self._connect()
-            connection.autocommit = True
-            row = connection.execute(
-                "SELECT pg_try_advisory_lock(%s::int, %s::int)", _lock_key(f"claim {name}")
-            ).fetchone()
-            if not row[0]:
-                connection.close()
-                return None
-            close: Callable[[], None] = connection.close
-            return close
+            claim = PostgresqlClaim(self._connect(), _lock_key(f"claim {name}"), seconds)
+            return claim if claim.take() else None
+
+    def check_writable(self, prefix: str = "") -> None:
+        """Raise UnsuitableDatabaseError for a replica, a wrong encoding or missing rights."""
+        with self.transaction(read_only=True) as transaction:
+            obstacle = _server_obstacle(transaction) or _missing_right(transaction, prefix)
+        if obstacle:
+            raise UnsuitableDatabaseError(f"{self.name}: {obstacle}")
 
     def _connect(self) -> Any:  # noqa: ANN401
-        connection = psycopg.connect(
-            self._address, connect_timeout=CONNECT_SECONDS, application_name="quorumbook"
-        )
-        # Sums of BIGINT are NUMERIC there; the interface has integers only.
-        connection.adapters.register_loader("numeric", _integer_loader())
-        return connection
+        return connect(self._address, self.limits)
 
-    def _begin(self, connection: Any, *, read_only: bool) -> None:  # noqa: ANN401
-        level = psycopg.IsolationLevel
-        connection.isolation_level = level.REPEATABLE_READ if read_only else level.READ_COMMITTED
-        connection.read_only = read_only
+    def _begin(self, connection: Any, limits: WaitLimits, *, read_only: bool) -> None:  # noqa: ANN401
+        connection.begin(limits, read_only=read_only)
 
     def _transaction(self, connection: Any) -> Transaction:  # noqa: ANN401
         return PostgresqlTransaction(connection)
 
-    def _has_versions(self, transaction: Transaction) -> bool:
-        row = transaction.row("SELECT to_regclass('schema_versions') IS NOT NULL")
-        return row is not None and bool(row[0])
+    def _is_disconnection(self, error: BaseException) -> bool:
+        return isinstance(error, psycopg.Error) and not isinstance(error, NoAnswerError)
 
     @contextmanager
     def _errors_named(self) -> Iterator[None]:
         """Raise the errors of the interface in place of the driver's."""
         try:
             yield
-        except psycopg.IntegrityError as error:
-            raise ConstraintError(f"{self.name}: {error}") from error
-        except (psycopg.OperationalError, psycopg.InterfaceError) as error:
-            raise DatabaseUnavailableError(f"{self.name}: {error}") from error
         except psycopg.Error as error:
-            raise DatabaseError(f"{self.name}: {error}") from error
+            text = " ".join(str(error).split())  # The driver's has several lines.
+            raise _kind_of(error)(f"{self.name}: {text}") from error
 
 
-@cache
-def _integer_loader() -> Any:  # noqa: ANN401
-    from psycopg.adapt import Loader  # noqa: PLC0415
+def _kind_of(error: psycopg.Error) -> type[DatabaseError]:
+    if isinstance(error, psycopg.IntegrityError):
+        return ConstraintError
+    if is_login_refused(error):
+        return LoginError
+    if isinstance(error, psycopg.errors.InsufficientPrivilege) or "statement pooling" in str(error):
+        return UnsuitableDatabaseError
+    is_lost = isinstance(error, psycopg.OperationalError | psycopg.InterfaceError)
+    if is_lost or error.sqlstate in _TEMPORARY_STATES or "during recovery" in str(error):
+        return DatabaseUnavailableError
+    return DatabaseError
 
-    def load(_: object, data: Any) -> int:  # noqa: ANN401
-        return int(bytes(data))
 
-    return type("IntegerLoader", (Loader,), {"load": load})
+def _server_obstacle(transaction: Transaction) -> str:
+    """Return what is wrong with the server or the database; "" if nothing is."""
+    ((is_replica, encoding),) = transaction.rows(
+        "SELECT pg_is_in_recovery(), current_setting('server_encoding')"
+    )
+    if is_replica:
+        return (
+            "the server is a read-only replica. Name the primary, or all servers with "
+            "?target_session_attrs=read-write"
+        )
+    # A database that is in use keeps working, with `storable`.
+    if encoding not in _ANY_TEXT and not transaction.has_table("schema_versions"):
+        return (
+            f"its encoding {encoding} cannot store all names. Create it with "
+            "CREATE DATABASE ... ENCODING 'UTF8' TEMPLATE template0"
+        )
+    return ""
+
+
+def _missing_right(transaction: Transaction, prefix: str) -> str:
+    """Return which right the user lacks, and the statement that grants it; "" if none."""
+    ((user, database, schema, may_create, may_use_temporary),) = transaction.rows(
+        "SELECT quote_ident(current_user), quote_ident(current_database()), "
+        "quote_ident(current_schema()), has_schema_privilege(current_schema(), 'CREATE'), "
+        "has_database_privilege(current_database(), 'TEMPORARY')"
+    )
+    if schema is None:
+        return f"search_path has no schema that exists and that {user} may use"
+    if not may_create:
+        return (
+            f"permission denied for schema {schema}. Run GRANT CREATE ON SCHEMA {schema} TO {user}"
+        )
+    if not prefix:
+        return ""
+    if not may_use_temporary:
+        return (
+            "permission denied for temporary tables. "
+            f"Run GRANT TEMPORARY ON DATABASE {database} TO {user}"
+        )
+    foreign = transaction.row(
+        "SELECT relname, pg_get_userbyid(relowner) FROM pg_class WHERE relkind = 'p' "
+        "AND starts_with(relname, ?) AND pg_table_is_visible(oid) "
+        "AND NOT pg_has_role(relowner, 'USAGE')",
+        (prefix,),
+    )
+    if foreign is not None:
+        return (
+            f"permission denied for new partitions: {foreign[0]} belongs to {foreign[1]}. Make "
+            f"{user} the owner of the tables; for a dump, use pg_restore --no-owner --role {user}"
+        )
+    return ""

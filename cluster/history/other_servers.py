@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Final
 
-from quorumbook.client.history.database import Database, Transaction
+from quorumbook.client.history.database import MAINTENANCE_LIMITS, Database, Transaction
 from quorumbook.client.history.records import OrderState
 from quorumbook.client.history.schema import INDEXES, PARTITIONED, TABLES, check_recorded
 from quorumbook.cluster.history.partitions import (
@@ -52,7 +52,7 @@ def move_before(database: Database, before_ns: int, servers: Sequence[str]) -> I
             if _is_local(transaction, name)
         }
     for month in sorted(local):
-        with database.transaction() as transaction:
+        with database.transaction(limits=MAINTENANCE_LIMITS) as transaction:
             transaction.lock(MONTHS_LOCK)
             _move_month(transaction, month, servers, names)
         yield month
@@ -209,6 +209,6 @@ def remote_tables(transaction: Transaction, partition: str) -> list[tuple[str, s
 
 def drop_remote(database: Database, tables: Sequence[tuple[str, str]]) -> None:
     """Drop tables at other servers that nothing here refers to any more."""
-    with database.transaction() as transaction:
+    with database.transaction(limits=MAINTENANCE_LIMITS) as transaction:
         for server, table in tables:
             _execute_at(transaction, server, f"DROP TABLE IF EXISTS {table}")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from datetime import UTC, datetime
 from typing import Final
 
@@ -62,13 +63,18 @@ class Partitions:
         month = Month(stamp_ns)
         for table, key in PARTITIONED.items():
             name = f"{table}_{month.name}"
-            if transaction.row("SELECT to_regclass(?) IS NULL", (name,)) == (True,):
-                transaction.execute(f"CREATE TABLE {name} PARTITION OF {table} {month.bounds}")
-                # Older databases have this index already, from a key of the whole table.
-                transaction.execute(
-                    f"CREATE UNIQUE INDEX IF NOT EXISTS {name}_pkey ON {name} ({', '.join(key)})"
-                )
+            if not transaction.has_table(name):
+                _add_partition(transaction, table, key, month)
         self._last = month
+
+
+def _add_partition(transaction: Transaction, table: str, key: Sequence[str], month: Month) -> None:
+    """Create a partition. CREATE TABLE ... PARTITION OF would wait for readers such as dumps."""
+    name = f"{table}_{month.name}"
+    transaction.execute(f"CREATE TABLE {name} (LIKE {table} INCLUDING DEFAULTS INCLUDING STORAGE)")
+    # Logical replication needs a primary key: without one, PostgreSQL refuses updates.
+    transaction.execute(f"ALTER TABLE {name} ADD PRIMARY KEY ({', '.join(key)})")
+    transaction.execute(f"ALTER TABLE {table} ATTACH PARTITION {name} {month.bounds}")
 
 
 def partition_of(transaction: Transaction, table: str, stamp_ns: int) -> str:

@@ -9,7 +9,7 @@ from __future__ import annotations
 from struct import Struct
 from typing import Final
 
-from quorumbook.client.history.database import Database, Transaction
+from quorumbook.client.history.database import MAINTENANCE_LIMITS, Database, Transaction
 from quorumbook.client.history.event_log import WHOLE_ENTRY, pack_frames, unpack_frames
 from quorumbook.client.history.records import EntryType, OrderState
 from quorumbook.client.history.schema import ENTRY_COLUMNS, MIGRATIONS, PARTITIONED, SCHEMA
@@ -47,7 +47,7 @@ def remove_before(
     if detach and database.kind == "sqlite":
         raise DeploymentError("SQLite has no partitions to detach: export what you want to keep")
     database.migrate(SCHEMA, MIGRATIONS)
-    with database.transaction() as transaction:
+    with database.transaction(limits=MAINTENANCE_LIMITS) as transaction:
         transaction.lock(MONTHS_LOCK)
         transaction.lock("history")
         index = max(

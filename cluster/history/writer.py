@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from itertools import islice
 from struct import Struct
 from typing import Any, Final, NamedTuple
@@ -174,9 +174,10 @@ class HistoryWriter:
         if rows.new_accounts:
             transaction.insert("history_accounts", _ACCOUNT_COLUMNS, [*rows.new_accounts.values()])
         if rows.new_events:
-            transaction.insert("history_events", _EVENT_COLUMNS, rows.new_events)
+            events = _storable(transaction, rows.new_events)
+            transaction.insert("history_events", _EVENT_COLUMNS, events)
         if rows.new_markets:
-            markets = [*rows.new_markets.values()]
+            markets = _storable(transaction, rows.new_markets.values())
             transaction.upsert("history_markets", _MARKET_COLUMNS, markets, key=("market",))
         if rows.market_states:
             transaction.insert("history_market_states", _STATE_COLUMNS, rows.market_states)
@@ -261,6 +262,14 @@ class HistoryWriter:
             return ()
         assert self._loading is not None
         return self._loading.row(statement, parameters) or ()
+
+
+def _storable(transaction: Transaction, rows: Iterable[tuple[Any, ...]]) -> list[list[object]]:
+    """Return rows whose names cannot stop the history, whatever the database's encoding."""
+    return [
+        [transaction.storable(value) if isinstance(value, str) else value for value in row]
+        for row in rows
+    ]
 
 
 def _drop_older_half(known: dict[Any, Any]) -> None:

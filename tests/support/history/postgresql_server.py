@@ -7,6 +7,8 @@ import signal
 import subprocess
 import tempfile
 import time
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from urllib.parse import quote
 
@@ -32,9 +34,9 @@ class PostgresqlServer:
         self._run("initdb", "-D", "data", "-U", "tester", "-A", "trust", "-E", "UTF8", "--no-sync")
         subprocess.run(["chmod", "0755", self.folder], check=True)
 
-    def address(self, database: str = "postgres") -> str:
+    def address(self, database: str = "postgres", user: str = "tester") -> str:
         """Return the address of one of its databases."""
-        return f"postgresql://tester@/{database}?host={quote(str(self.folder), safe='')}"
+        return f"postgresql://{user}@/{database}?host={quote(str(self.folder), safe='')}"
 
     def start(self) -> None:
         """Start, and return once it accepts connections."""
@@ -64,6 +66,52 @@ class PostgresqlServer:
         """Create an empty database; return its address."""
         self._run("createdb", "-h", str(self.folder), "-U", "tester", name)
         return self.address(name)
+
+    def sql(self, database: str, *statements: str) -> None:
+        """Run statements as the superuser, each in its own transaction."""
+        commands = [word for statement in statements for word in ("-c", statement)]
+        self._run("psql", "-X", "-v", "ON_ERROR_STOP=1", self.address(database), *commands)
+
+    @contextmanager
+    def pooled(self, database: str, mode: str = "transaction") -> Iterator[str]:
+        """Run PgBouncer before a database, and yield the address that leads through it."""
+        program = shutil.which("pgbouncer", path=f"{os.environ['PATH']}:/usr/sbin")
+        if program is None:
+            pytest.skip("apt install pgbouncer")
+        (self.folder / "users").write_text('"tester" ""\n')
+        (self.folder / "pool.ini").write_text(
+            f"[databases]\n{database} = host={self.folder}\n[pgbouncer]\nlisten_port = 6432\n"
+            f"unix_socket_dir = {self.folder}\nauth_type = trust\nauth_file = users\n"
+            f"pool_mode = {mode}\nserver_round_robin = 1\n"
+        )
+        socket = self.folder / ".s.PGSQL.6432"
+        socket.unlink(missing_ok=True)
+        with subprocess.Popen(
+            [program, "pool.ini"], cwd=self.folder, user=self._user, stderr=subprocess.DEVNULL
+        ) as pool:
+            try:
+                while not socket.exists():
+                    assert pool.poll() is None
+                    time.sleep(0.01)
+                yield f"{self.address(database)}&port=6432"
+            finally:
+                pool.kill()
+
+    @contextmanager
+    def replica(self) -> Iterator[None]:
+        """Run as a read-only standby for a while."""
+        marker = self.folder / "data" / "standby.signal"
+        assert self._server is not None
+        self._server.send_signal(signal.SIGINT)
+        self._server.wait()
+        marker.touch()
+        self.start()
+        try:
+            yield
+        finally:
+            self.kill()
+            marker.unlink()
+            self.start()
 
     def remove(self) -> None:
         """Stop the server and delete its folder."""
