@@ -35,7 +35,7 @@ from quorumbook.client.history.records import (
 from quorumbook.client.history.schema import check_recorded
 from quorumbook.client.history.tax_lots import disposals_of
 from quorumbook.client.local_cluster import folder_of
-from quorumbook.node.domain.terms import ASK, BID, RESOLVED, VOIDED
+from quorumbook.node.domain.terms import ASK, BID, CLOSED, RESOLVED, VOIDED
 
 Record = TypeVar("Record", bound=tuple[Any, ...])
 FOREVER_NS: Final = (1 << 63) - 1
@@ -237,6 +237,15 @@ class History:
                 (since_ns, until_ns, *([event] if event else [])),
             )
         return [MarketSummary(*row) for row in rows]
+
+    def closing_times(self) -> dict[int, int]:
+        """Return when each market that no longer trades was closed, in nanoseconds."""
+        with self._database.transaction(read_only=True) as transaction:
+            rows = transaction.rows(
+                "SELECT market, stamp_ns FROM history_market_states WHERE state = ?",
+                (CLOSED,),
+            )
+        return {row[0]: row[1] for row in rows}
 
     def book(self, market: int, log_index: int = 0) -> BookRecord:
         """Return a market's depth after a log entry, by default the last recorded one."""
