@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Mapping
 from contextlib import nullcontext
-from typing import Any, Final
+from typing import Any, ClassVar, Final
 
 import msgspec
 import structlog
@@ -34,15 +34,20 @@ class Endpoint:
     write problems.
     """
 
+    checks_reads: ClassVar[bool] = False
+    """Whether reads reject unknown parameters too. Writes under /v1 always do."""
+    ignored_parameters: ClassVar[frozenset[str]] = frozenset()
+    """Parameters that clients add to every request, and that mean nothing here."""
+
     def __init__(self, operation: Operation, services: Services) -> None:
         """Prepare to read what the operation takes."""
         self.operation: Final = operation
         self.services: Final = services
         self._is_write = operation.weight is not Weight.READ
         self._is_own_api = operation.path.startswith("/v1/")
-        # Reads may carry parameters against caches, and clients of other exchanges send their own.
-        is_strict = self._is_own_api and operation.method not in {"GET", "HEAD"}
-        self._input = RequestInput(operation, is_strict=is_strict)
+        is_own_write = self._is_own_api and operation.method not in {"GET", "HEAD"}
+        is_strict = is_own_write or self.checks_reads
+        self._input = RequestInput(operation, self.ignored_parameters, is_strict=is_strict)
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Answer one request."""

@@ -12,17 +12,21 @@ from quorumbook.cluster.web.http.json_input import JsonDecoder
 from quorumbook.cluster.web.http.operations import Operation
 from quorumbook.cluster.web.http.problems import Problem, invalid, refused
 
-BODY_BYTES_MAX: Final = 1 << 17
+BODY_BYTES_MAX: Final = 1 << 18
 DISCARDED_BYTES_MAX: Final = 1 << 25
-PARAMETERS_MAX: Final = 500
+PARAMETERS_MAX: Final = 1_000
 _JSON: Final = b"application/json"
 
 
 class RequestInput:
     """Reads the arguments of one operation."""
 
-    def __init__(self, operation: Operation, *, is_strict: bool) -> None:
-        """With `is_strict`, a parameter or a body that the operation does not take is rejected."""
+    def __init__(self, operation: Operation, ignored: frozenset[str], *, is_strict: bool) -> None:
+        """With `is_strict`, a parameter or a body that the operation does not take is rejected.
+
+        Parameters in `ignored` are always accepted.
+        """
+        self._ignored = ignored
         self._query = operation.query
         self._decoder = JsonDecoder(operation.body) if operation.body else None
         self._is_strict = is_strict
@@ -32,6 +36,7 @@ class RequestInput:
         """Return the arguments for the operation's function. Raises Problem."""
         found: dict[str, Any] = {}
         pairs = _pairs(query) if query and (self._query or self._is_strict) else []
+        pairs = [one for one in pairs if one[0] not in self._ignored]
         if self._is_strict:
             self._reject_unknown([name for name, _ in pairs], body)
         if self._decoder is not None:

@@ -6,6 +6,7 @@ from typing import Annotated, Final, Literal
 import msgspec
 from msgspec import Meta
 
+from quorumbook.client.history.queries import FOREVER_NS
 from quorumbook.client.history.records import Candle, EntryType, FillRecord, StatementEntry
 from quorumbook.cluster.web.catalogue import Kind
 from quorumbook.cluster.web.http.lists import LIMIT_DEFAULT, LIMIT_MAX, Page
@@ -36,12 +37,22 @@ CandleView = Annotated[
 ]
 
 
-class PastQuery(msgspec.Struct, frozen=True):
-    """Which page, of all markets or of one."""
+class PastQuery(msgspec.Struct, frozen=True, rename={"since": "from", "until": "to"}):
+    """Which page, of all markets or of one, of all times or of a period."""
 
     market: Number | None = None
+    since: Time | None = None
+    until: Time | None = None
     cursor: Annotated[str, Meta(pattern="^[0-9-]*$", max_length=100)] = ""
     limit: Annotated[int, Meta(ge=1, le=LIMIT_MAX)] = LIMIT_DEFAULT
+
+    def period(self) -> tuple[int, int]:
+        """Return the start and the end in ns. Raises Problem."""
+        since_ns = (self.since or 0) * MS
+        until_ns = FOREVER_NS if self.until is None else self.until * MS
+        if until_ns < since_ns:
+            raise invalid("to", "the period ends before it begins")
+        return since_ns, until_ns
 
 
 class CandlesQuery(msgspec.Struct, frozen=True, rename={"since": "from", "until": "to"}):
@@ -129,10 +140,19 @@ async def list_candles(call: Call, query: ManyCandlesQuery) -> ManyCandles:
 
 @operations.get("/v1/fills", Access.READ)
 async def list_fills(call: Call, query: PastQuery) -> Page[OwnFill]:
-    """List the account's fills, the newest first."""
+    """List the account's fills, the newest first.
+
+    `from` and `to` select a period, which includes `from` and excludes `to`.
+    """
+    since_ns, until_ns = query.period()
     page = await call.services.past.ask(
         lambda history: history.fills(
-            call.account, market=query.market or 0, cursor=query.cursor, limit=query.limit
+            call.account,
+            market=query.market or 0,
+            since_ns=since_ns,
+            until_ns=until_ns,
+            cursor=query.cursor,
+            limit=query.limit,
         )
     )
     return Page([_fill(one) for one in page.items], page.cursor or None)
@@ -140,10 +160,19 @@ async def list_fills(call: Call, query: PastQuery) -> Page[OwnFill]:
 
 @operations.get("/v1/activity", Access.READ)
 async def list_activity(call: Call, query: PastQuery) -> Page[Activity]:
-    """List every change of the account's cash and shares, the newest first."""
+    """List every change of the account's cash and shares, the newest first.
+
+    `from` and `to` select a period, which includes `from` and excludes `to`.
+    """
+    since_ns, until_ns = query.period()
     page = await call.services.past.ask(
         lambda history: history.entries(
-            call.account, market=query.market or 0, cursor=query.cursor, limit=query.limit
+            call.account,
+            market=query.market or 0,
+            since_ns=since_ns,
+            until_ns=until_ns,
+            cursor=query.cursor,
+            limit=query.limit,
         )
     )
     return Page([_activity(one) for one in page.items], page.cursor or None)
