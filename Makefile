@@ -5,16 +5,15 @@ BIN := $(VENV)/bin
 SUPPORTED := import sys; (3, 11) <= sys.version_info[:2] < (3, 14) and print(sys.executable)
 PYTHON ?= $(firstword $(foreach name,python3.11 python3.12 python3.13 python3,$(shell $(name) -c '$(SUPPORTED)' 2>/dev/null)))
 # What mypyc compiles: a change to any of these rebuilds.
-COMPILED := $(shell find node/domain node/engine node/protocol -name '*.py')
-PACKAGES := quorumbook node client cluster contracts chaos config
+COMPILED := $(shell find node/domain node/engine node/protocol node/consensus node/_compiled.py -name '*.py')
 # Processes start often here, and sooner with the bytecode of those before.
 export PYTHONDONTWRITEBYTECODE :=
 
 .PHONY: build run test test-pure coverage mutation lint types imports bench chaos soak format clean
-build: $(VENV)/.installed
+build: $(VENV)/.installed $(VENV)/.test
 
 # ONCE=1 ends after the report, with code 0 only if every claim in it held; FLOW=file replays a recorded flow.
-run: build
+run: $(VENV)/.installed
 	$(BIN)/quorumbook demo $(if $(FLOW),--flow '$(FLOW)') $(if $(ONCE),--once)
 
 # The `ci` profile draws the same examples each time; run pytest itself, or HYPOTHESIS_PROFILE=soak, to look further.
@@ -103,6 +102,7 @@ soak: build $(VENV)/.developer
 # A bare Debian may lack python3-venv: virtualenv, installed in a folder of its own, does the same.
 $(BIN)/pip:
 	@test -n "$(PYTHON)" || { echo "quorumbook: needs Python 3.11, 3.12 or 3.13" >&2; exit 1; }
+	@echo "quorumbook: creating $(VENV)"
 	@rm -rf $(VENV)
 	@$(PYTHON) -m venv $(VENV) >$(VENV).log 2>&1 || { \
 	  rm -rf $(VENV); \
@@ -113,19 +113,32 @@ $(BIN)/pip:
 	  rm -rf $(VENV); \
 	  echo "quorumbook: cannot make $(VENV): on Debian, 'apt install python3-venv' (see $(VENV).log)" >&2; exit 1; }; }
 
-# In-tree compiled modules shadow edited sources: they go first, whatever happens next.
+INSTALL := $(BIN)/pip install -q --disable-pip-version-check
+# Prints the requirements of the extras that its arguments name; "base" stands for the project's own.
+REQUIREMENTS := $(BIN)/python -c 'import sys, tomllib; project = tomllib.load(open("pyproject.toml", "rb"))["project"]; \
+  lists = {"base": project["dependencies"], **project["optional-dependencies"]}; print(*(one for name in sys.argv[1:] for one in lists[name]))'
+
+# Old compiled modules would hide edited sources, so they go first. Packages install while the core compiles.
 $(VENV)/.installed: pyproject.toml setup.py $(COMPILED) | $(BIN)/pip
 	@rm -rf build quorumbook*__mypyc*.so && find node -name '*.so' -delete
-	$(BIN)/pip install -q --disable-pip-version-check -e '.[test,settlement,web]'
-	@ls quorumbook__mypyc*.so >/dev/null 2>&1 || echo "quorumbook: WARNING: not compiled (no C compiler, or no Python.h:" \
-	  "on Debian, 'apt install gcc python3-dev'); running in pure Python, several times slower" >&2
+	@echo "quorumbook: installing packages and compiling the engine (under two minutes on two cores)"
+	@set -f; \
+	{ $(INSTALL) $$($(REQUIREMENTS) base settlement web) && echo "quorumbook: packages installed"; } & packages=$$!; \
+	( seconds=0; while sleep 1; do seconds=$$((seconds + 1)); \
+	  [ $$((seconds % 20)) != 0 ] || echo "quorumbook: still compiling ($$seconds s)"; done ) & progress=$$!; \
+	trap 'kill $$progress $$packages 2>/dev/null' EXIT; trap 'exit 130' INT TERM HUP; \
+	$(INSTALL) --no-deps -e . && wait $$packages
+	@ls quorumbook__mypyc*.so >/dev/null 2>&1 && echo "quorumbook: engine compiled" || \
+	  echo "quorumbook: WARNING: not compiled (no C compiler, or no Python.h:" \
+	  "on Debian, 'apt install gcc python3-dev'); running in pure Python, some forty times slower" >&2
 	@touch $@
 
-# The tools alone: installing the project again would compile it again.
-TOOLS := import tomllib; project = tomllib.load(open("pyproject.toml", "rb"))["project"]; print(*project["optional-dependencies"]["developer"])
-$(VENV)/.developer: pyproject.toml | build
-	$(BIN)/pip install -q --disable-pip-version-check $$($(BIN)/python -c '$(TOOLS)')
+# The packages of one extra. Installing the project with that extra would compile it again.
+$(VENV)/.test $(VENV)/.developer: $(VENV)/.%: pyproject.toml | $(VENV)/.installed
+	@echo "quorumbook: installing the $* packages"
+	@set -f; $(INSTALL) $$($(REQUIREMENTS) $*)
 	@touch $@
+$(VENV)/.developer: | $(VENV)/.test
 
 clean:
 	rm -rf $(VENV) $(VENV).log .virtualenv build dist *.egg-info quorumbook*__mypyc*.so .mypy_cache .ruff_cache .pytest_cache .import_linter_cache .hypothesis

@@ -1,22 +1,28 @@
 """Compile the pure core with mypyc where a C compiler is found; pyproject.toml has the rest."""
 
 import os
+import re
+import shutil
 import sys
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
 from runpy import run_path
-from tempfile import TemporaryDirectory
+from typing import Any
 
 from setuptools import Extension, find_packages, setup
 from setuptools.command.build_ext import build_ext
 from setuptools.command.build_py import build_py
-from setuptools.errors import CompileError, LinkError
 
 COMPILED_FOLDERS = tuple(f"quorumbook/node/{part}" for part in ("domain", "engine", "protocol"))
 OPTIMISATION = os.environ.get("MYPYC_OPT_LEVEL", "3")  # 0 spares the C compiler time.
-LINK_OPTIMISED = "-flto=auto"
+HOT_PATH = re.compile(
+    r"___domain___|___protocol___(framing|reply_runs|event_routes|stream)\.|___engine___"
+    r"(venue\.|dispatcher|orders|matching|risk|state|events|records|timers|accounts___(sess|agent))"
+)
+"""The C files that every order passes. They form one unit, so that the compiler can inline."""
+NOT_OPTIMISED = '__attribute__((optimize("O0"), noinline))'
 OLD_FINDER = """
 class QuorumbookOldNames:
     def find_spec(name, path=None, target=None):
@@ -54,22 +60,48 @@ def extensions() -> list[Extension]:
     from mypyc.build import mypycify  # noqa: PLC0415  (only a build that compiles needs it)
 
     # What `quorumbook` itself imports for type checkers needs packages that no build has.
-    made = mypycify(
+    core, *stubs = mypycify(
         ["--strict", "--follow-imports=silent", *compiled_sources()],
         opt_level=OPTIMISATION,
+        debug_level="0",
         multi_file=True,
         group_name="quorumbook",
     )
-    made += consensus_library()
+    consensus = consensus_library()
+    # mypyc's runtime has the files without "__native" in their names.
+    hot = [name for name in core.sources if HOT_PATH.search(name) or "__native" not in name]
+    cold = [name for name in core.sources if name not in hot]
+    core.sources = [write_unit(core, "hot", hot), write_unit(core, "cold", cold)]
+    consensus.sources = [write_unit(consensus, "cold", consensus.sources)]
+    made = [core, consensus, *stubs]
     for extension in made:
-        # What the core calls of itself it calls directly: PyInit_* alone is seen from outside.
-        # It calls the interpreter without a detour over a table.
+        # Only PyInit_* is exported, so calls within a library and to the interpreter are direct.
         flags = ("-fvisibility=hidden", "-fno-plt", "-fno-semantic-interposition")
         extension.extra_compile_args = [*extension.extra_compile_args, *flags]
     return made
 
 
-def consensus_library() -> list[Extension]:
+def write_unit(library: Extension, kind: str, sources: list[str]) -> str:
+    """Write one C file that includes all `sources`, and return its name.
+
+    The compiler then reads the headers once. Code that runs only on import is a third of all, and
+    is not optimised.
+    """
+    name = library.name.removesuffix("__mypyc")
+    header = Path(f"build/__native_internal_{name}.h")
+    on_import = re.findall(r"extern char (\w+__top_level__)", header.read_text())
+    lines = [
+        f'#include "__native_{name}.h"',
+        f'#include "{header.name}"',
+        *(f"extern char {function}(void) {NOT_OPTIMISED};" for function in on_import),
+        *(f'#include "{os.path.relpath(source, "build")}"' for source in sources),
+    ]
+    unit = Path(f"build/{name}_{kind}.c")
+    unit.write_text("\n".join(lines) + "\n")
+    return str(unit)
+
+
+def consensus_library() -> Extension:
     """Return the library with the compiled consensus, without a file for each of its modules.
 
     Those would hide the sources from everybody; `quorumbook.node._compiled` loads the library.
@@ -89,18 +121,26 @@ def consensus_library() -> list[Extension]:
             *(f"{folder / name.replace('.', '/')}.py" for name in compiled["COMPILED"]),
         ],
         opt_level=OPTIMISATION,
+        debug_level="0",
         multi_file=True,
         group_name=compiled["library_name"](folder),
-    )[:1]
+    )[0]
 
 
-def compile_side_by_side(
-    compile_some: Callable[..., list[str]], sources: list[str], *options: object, **more: object
+def compile_in_parallel(
+    compile_files: Callable[..., list[str]],
+    sources: list[str],
+    **options: Any,  # noqa: ANN401  (passed on to the compiler)
 ) -> list[str]:
-    """Compile each source by itself, as many at a time as there are cores."""
-    with ThreadPoolExecutor(os.cpu_count()) as pool:
-        objects = pool.map(lambda source: compile_some([source], *options, **more), sources)
-        return [name for names in objects for name in names]
+    """Compile all sources at the same time. Cold units get less optimisation."""
+
+    def compile_one(source: str) -> list[str]:
+        level = ["-O1"] if source.endswith("_cold.c") and OPTIMISATION != "0" else []
+        flags = [*options["extra_postargs"], *level]
+        return compile_files([source], **{**options, "extra_postargs": flags})
+
+    with ThreadPoolExecutor() as pool:
+        return [name for names in pool.map(compile_one, sources) for name in names]
 
 
 class OptionalBuild(build_ext):
@@ -121,27 +161,40 @@ class OptionalBuild(build_ext):
             self.extensions = []
 
     def build_extensions(self) -> None:
-        """Use all cores, for the extensions and for the files of each."""
-        self.parallel = True
-        if OPTIMISATION != "0" and self.optimises_links():
-            for extension in self.extensions:
-                extension.extra_compile_args = [*extension.extra_compile_args, LINK_OPTIMISED]
-                extension.extra_link_args = [*extension.extra_link_args, LINK_OPTIMISED]
-        self.compiler.compile = partial(compile_side_by_side, self.compiler.compile)
-        super().build_extensions()
+        """Build both libraries in parallel, and the stubs that load their modules."""
+        self.compiler.compile = partial(compile_in_parallel, self.compiler.compile)
+        libraries, stubs = self.extensions[:2], self.extensions[2:]
+        with ThreadPoolExecutor() as pool:
+            builds = [pool.submit(self.build_extension, library) for library in libraries]
+            while stubs:
+                stubs = self.build_stubs(stubs)
+            for build in builds:
+                build.result()
 
-    def optimises_links(self) -> bool:
-        """Return whether the compiler can optimise across files: not each has what it takes."""
-        with TemporaryDirectory() as folder:
-            source = Path(folder, "one.c")
-            source.write_text("int one(void) { return 1; }\n", encoding="ascii")
-            flags = [LINK_OPTIMISED]
-            try:
-                made = self.compiler.compile([str(source)], folder, extra_postargs=flags)
-                self.compiler.link_shared_object(made, f"{folder}/one.so", extra_postargs=flags)
-            except (CompileError, LinkError):
-                return False
-        return True
+    def build_stubs(self, stubs: list[Extension]) -> list[Extension]:
+        """Build many stubs as one file, and copy it for each. Return the stubs that are left.
+
+        A stub's entry point is named after the last part of its module's name. So one file can
+        hold only stubs whose last parts differ.
+        """
+        by_name = {stub.name.rpartition(".")[2]: stub for stub in stubs}
+        source = Path(f"build/stubs_{len(stubs)}.c")
+        source.write_text(
+            "".join(
+                f"#undef PyInit___init__\n#define PyInit___init__ unused_{name}\n"
+                f'#include "{os.path.relpath(stub.sources[0], "build")}"\n'
+                for name, stub in by_name.items()
+            )
+        )
+        first, *copies = by_name.values()
+        first.sources = [str(source)]
+        first.extra_compile_args = [*first.extra_compile_args, "-O0"]
+        self.build_extension(first)
+        for stub in copies:
+            target = Path(self.get_ext_fullpath(stub.name))
+            target.parent.mkdir(parents=True, exist_ok=True)
+            shutil.copy(self.get_ext_fullpath(first.name), target)
+        return [stub for stub in stubs if stub not in by_name.values()]
 
 
 class BuildWithOldNames(build_py):
