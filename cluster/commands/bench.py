@@ -49,7 +49,7 @@ def command(file: Path | None, rows: int, runs: int, *, as_json: bool) -> None:
 
     Loads: as fast as possible through one connection and through many, and at a fixed rate of 5,000
     commands a second. At the fixed rate, latency counts from the time at which a command was due.
-    `make bench` measures the engine alone.
+    In a checkout, `make bench` also measures the engine alone, failover and the other parts.
 
     Example: quorumbook bench --runs 5 --json
     """

@@ -99,7 +99,7 @@ class Deployment:
     def running(self, number: int) -> int | None:
         """Return the id of the process that has the node's data folder locked, or None.
 
-        It is for display only: use `cluster.processes.signal_node` to reach the right process.
+        For display only: `cluster.local.processes.signal_node` reaches the right process.
         """
         return lock_holder(self.lock_file(number))
 

@@ -212,7 +212,7 @@ SCALARS: Final = (
     Scalar(
         "quorumbook_refusals",
         _COUNTER,
-        "Frames and logins refused at the door; they never reach the log",
+        "Frames and logins that the gateway refused; they never reach the log",
         "code",
         lambda now: _NO_REFUSALS | now.gateway.refusals,
     ),

@@ -18,7 +18,7 @@ WRITING = {"echo", "secho", "print", "echo_via_pager"}
 
 
 def writes(path: Path) -> Iterator[str]:
-    """Yield each call of the file at `path` that prints without `cluster.console`."""
+    """Yield each call of the file at `path` that prints without `cluster.output.console`."""
     for node in ast.walk(ast.parse(path.read_text())):
         if isinstance(node, ast.Call):
             called = node.func
