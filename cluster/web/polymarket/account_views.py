@@ -1,24 +1,28 @@
 """Orders and trades of an account, as Polymarket writes them."""
 
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
 import msgspec
 
-from quorumbook.client.event_types.private_events import OrderFilled
-from quorumbook.client.history.records import FillRecord, PastOrder
+from quorumbook.client.history.records import PastOrder
 from quorumbook.client.record_types.records import OrderRecord
 from quorumbook.cluster.web.login.server_key import ServerKey
+from quorumbook.cluster.web.polymarket.fills import Match, Origin, OwnFill, stamp_of
 from quorumbook.cluster.web.polymarket.identifiers import (
+    Token,
     condition_text,
     order_text,
     side_of,
     token_of,
     token_text,
 )
+from quorumbook.cluster.web.polymarket.markets import KnownMarket
 from quorumbook.cluster.web.views.amounts import money_text, price_text, shares_text
 from quorumbook.contracts.addresses import checksummed
-from quorumbook.node.domain.terms import Liquidity, TimeInForce
-from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
+from quorumbook.node.domain.terms import CloseReason, Liquidity, MatchKind
+from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
+
+_AT_ONCE: Final = frozenset({CloseReason.IMMEDIATE, CloseReason.SPENT})
 
 
 class Owner(NamedTuple):
@@ -26,6 +30,10 @@ class Owner(NamedTuple):
 
     api_key: str
     address: bytes
+
+
+ANONYMOUS: Final = Owner("00000000-0000-0000-0000-000000000000", bytes(20))
+"""Stands for the other side of a trade, whose owner is private."""
 
 
 class OrderView(msgspec.Struct, frozen=True):
@@ -45,11 +53,11 @@ class OrderView(msgspec.Struct, frozen=True):
     expiration: str
     order_type: str
     created_at: int
-    associate_trades: list[str] = msgspec.field(default_factory=list)
+    associate_trades: list[str]
 
 
 class MakerOrder(msgspec.Struct, frozen=True):
-    """The account's own order, if it was the one in the book."""
+    """One of the two orders of a trade."""
 
     order_id: str
     owner: str
@@ -63,7 +71,10 @@ class MakerOrder(msgspec.Struct, frozen=True):
 
 
 class TradeView(msgspec.Struct, frozen=True):
-    """A trade of the account, with its own side, price and `fee` in USDC."""
+    """A trade from the taker's side, also if the account was the maker.
+
+    `fee` is what the account paid, in USDC.
+    """
 
     id: str
     taker_order_id: str
@@ -86,7 +97,7 @@ class TradeView(msgspec.Struct, frozen=True):
     bucket_index: int = 0
 
 
-def open_order(key: ServerKey, owner: Owner, one: OrderRecord, opened_ns: int) -> OrderView:
+def open_order(key: ServerKey, owner: Owner, one: OrderRecord, origin: Origin) -> OrderView:
     """Return a resting order."""
     token = token_of(one.intent, one.market)
     return OrderView(
@@ -102,15 +113,17 @@ def open_order(key: ServerKey, owner: Owner, one: OrderRecord, opened_ns: int) -
         price=price_text(one.price),
         outcome=token.outcome,
         expiration=str(one.expiry_ns // NANOSECONDS_PER_SECOND),
-        order_type="GTD" if one.time_in_force == TimeInForce.GTD else "GTC",
-        created_at=opened_ns // NANOSECONDS_PER_SECOND,
+        order_type="GTD" if one.expiry_ns else "GTC",
+        created_at=origin.opened_ns // NANOSECONDS_PER_SECOND,
+        associate_trades=origin.trades,
     )
 
 
-def past_order(key: ServerKey, owner: Owner, one: PastOrder) -> OrderView:
-    """Return an order that is no longer open."""
+def past_order(key: ServerKey, owner: Owner, one: PastOrder, trades: list[str]) -> OrderView:
+    """Return an order that is no longer open. Only the way it ended shows its type."""
     token = token_of(one.intent, one.market)
     average = one.value // one.filled if one.filled else 0  # Rounds down.
+    has_expired = one.reason == CloseReason.EXPIRED
     return OrderView(
         id=order_text(one.order_id),
         status="CANCELED" if one.leaves else "MATCHED",
@@ -123,45 +136,82 @@ def past_order(key: ServerKey, owner: Owner, one: PastOrder) -> OrderView:
         size_matched=shares_text(one.filled),
         price=price_text(one.price or average),
         outcome=token.outcome,
-        expiration="0",
-        order_type="GTC",
+        expiration=str(one.changed_ns // NANOSECONDS_PER_SECOND if has_expired else 0),
+        order_type="GTD" if has_expired else "FAK" if one.reason in _AT_ONCE else "GTC",
         created_at=one.opened_ns // NANOSECONDS_PER_SECOND,
+        associate_trades=trades,
     )
 
 
 def trade_view(
-    key: ServerKey, owner: Owner, one: FillRecord | OrderFilled, stamp_ns: int, fee_bps: int
+    key: ServerKey, owner: Owner, known: KnownMarket, fill: OwnFill, match: Match | None
 ) -> TradeView:
-    """Return a trade, of now or of the past."""
-    token, is_maker = token_of(one.intent, one.market), one.liquidity == Liquidity.MAKER
+    """Return a trade, of now or of the past. In an auction, both sides are makers.
+
+    Without `match` the other order has the ID 0, and is shown on the opposite side of the same
+    token. From that, too, a program derives its own side correctly.
+    """
+    is_maker = fill.liquidity != Liquidity.TAKER
+    token, side = token_of(fill.intent, fill.market), side_of(fill.intent)
     own = MakerOrder(
-        order_id=order_text(one.order_id),
+        order_id=order_text(fill.order_id),
         owner=owner.api_key,
         maker_address=checksummed(owner.address),
-        matched_amount=shares_text(one.lots),
-        price=price_text(one.price),
-        fee_rate_bps=str(fee_bps),
+        matched_amount=shares_text(fill.lots),
+        price=price_text(fill.price),
+        fee_rate_bps=str(known.fee_of(is_maker=is_maker)),
         asset_id=token_text(key, token),
         outcome=token.outcome,
-        side=side_of(one.intent),
+        side=side,
     )
-    when = str(stamp_ns // NANOSECONDS_PER_SECOND)
+    other = _other_order(key, known, fill, match)
+    maker, taker = (own, other) if is_maker else (other, own)
+    when = str(stamp_of(fill) // NANOSECONDS_PER_SECOND)
     return TradeView(
-        id=str(one.fill_id),
-        taker_order_id="" if is_maker else own.order_id,
-        market=condition_text(one.market),
-        asset_id=own.asset_id,
-        side=own.side,
-        size=own.matched_amount,
-        fee_rate_bps=own.fee_rate_bps,
-        price=own.price,
+        id=str(fill.fill_id),
+        taker_order_id=taker.order_id,
+        market=condition_text(fill.market),
+        asset_id=taker.asset_id,
+        side=taker.side,
+        size=taker.matched_amount,
+        fee_rate_bps=taker.fee_rate_bps,
+        price=taker.price,
         status="CONFIRMED",
         match_time=when,
         last_update=when,
-        outcome=own.outcome,
-        owner=own.owner,
-        maker_address=own.maker_address,
+        outcome=taker.outcome,
+        owner=taker.owner,
+        maker_address=taker.maker_address,
         trader_side="MAKER" if is_maker else "TAKER",
-        maker_orders=[own] if is_maker else [],
-        fee=money_text(one.fee),
+        maker_orders=[maker],
+        fee=money_text(fill.fee),
+    )
+
+
+def _other_order(
+    key: ServerKey, known: KnownMarket, fill: OwnFill, match: Match | None
+) -> MakerOrder:
+    """Return the order that a fill was against.
+
+    It is on the other side of the same token, or on the same side of the other token.
+    """
+    token, side, price = token_of(fill.intent, fill.market), side_of(fill.intent), fill.price
+    if match is None or match.kind == MatchKind.TRANSFER:
+        side = "SELL" if side == "BUY" else "BUY"
+    else:
+        token, price = Token(token.market, not token.is_yes), PRICE_SCALE - price
+    order_id = 0
+    if match is not None:
+        is_first = match.maker_order_id == fill.order_id
+        order_id = match.taker_order_id if is_first else match.maker_order_id
+    return MakerOrder(
+        order_id=order_text(order_id),
+        owner=ANONYMOUS.api_key,
+        maker_address=checksummed(ANONYMOUS.address),
+        matched_amount=shares_text(fill.lots),
+        price=price_text(price),
+        fee_rate_bps=str(known.fee_of(is_maker=fill.liquidity != Liquidity.MAKER)),
+        asset_id=token_text(key, token),
+        outcome=token.outcome,
+        side=side,
     )

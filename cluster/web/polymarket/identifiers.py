@@ -8,6 +8,7 @@ import re
 from functools import lru_cache
 from typing import Final, NamedTuple
 
+from quorumbook.client.record_types.records import OrderRecord
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.login.server_key import ServerKey
 from quorumbook.cluster.web.venue import tokens
@@ -52,6 +53,12 @@ class OrderName(NamedTuple):
 
     order_id: int
     client_order_id: int
+
+    def names(self, order: OrderRecord) -> bool:
+        """Return whether it means this order."""
+        if self.client_order_id:
+            return order.client_order_id == self.client_order_id
+        return order.order_id == self.order_id
 
 
 def token_of(intent: int, market: int) -> Token:
@@ -107,7 +114,7 @@ def read_order(text: str) -> OrderName | None:
         return None
     number = int(text, 16)
     if number < _ORDERS:
-        return OrderName(number, 0)
+        return OrderName(number, 0) if number else None
     return OrderName(0, client_order_id_of(bytes.fromhex(text[2:])))
 
 

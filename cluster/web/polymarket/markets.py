@@ -2,13 +2,15 @@
 
 from typing import Final, NamedTuple
 
+from quorumbook.client.event_types.public_events import GridChanged
 from quorumbook.client.record_types.records import MarketRecord, ScheduleRecord
 from quorumbook.cluster.web.polymarket.identifiers import no_book
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.venue.markets import Details
 from quorumbook.cluster.web.views.amounts import price_text
-from quorumbook.node.domain.terms import FeeShape
+from quorumbook.node.domain.terms import FeeShape, MarketState
 
+SETTLED: Final = frozenset({MarketState.RESOLVED, MarketState.VOIDED})
 _TICKS: Final = (1_000, 100, 10, 1)
 
 
@@ -29,6 +31,14 @@ class KnownMarket(NamedTuple):
         rules = self.details.rules
         edge = rules.edge_tick if rules else 0
         return next(one for one in _TICKS if self.record.tick % one == 0 and edge % one == 0)
+
+    def with_grid(self, grid: GridChanged) -> "KnownMarket":
+        """Return the market after a change of its tick size or minimums."""
+        rules = self.details.rules
+        if rules is not None:
+            rules = rules._replace(edge_tick=grid.edge_tick, min_lots=grid.min_lots)
+        record, details = self.record._replace(tick=grid.tick), self.details._replace(rules=rules)
+        return KnownMarket(record, details, self.schedule)
 
     @property
     def tick_text(self) -> str:

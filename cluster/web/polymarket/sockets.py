@@ -2,8 +2,9 @@
 
 import asyncio
 import hmac
-from collections.abc import Coroutine
-from typing import Any, Final
+from collections.abc import Awaitable, Callable
+from functools import partial
+from typing import Final, Literal
 
 import msgspec
 from picows import WSListener, WSTransport, WSUpgradeRequest
@@ -19,6 +20,7 @@ from quorumbook.cluster.web.polymarket.credentials import (
     unauthorized,
 )
 from quorumbook.cluster.web.polymarket.identifiers import Token, read_condition, read_token
+from quorumbook.cluster.web.polymarket.market_news import MarketNews
 from quorumbook.cluster.web.polymarket.token_topic import TokenTopics
 from quorumbook.cluster.web.polymarket.user_channel import UserChannel
 from quorumbook.cluster.web.stream.connection import CHANNELS_MAX, StreamConnection, headers_of
@@ -26,17 +28,26 @@ from quorumbook.cluster.web.stream.hub import Hub
 
 MARKET_PATH: Final = b"/polymarket/ws/market"
 USER_PATH: Final = b"/polymarket/ws/user"
+MARKETS_MAX: Final = 10_000
+"""In the filter of a user channel."""
+_CONDITION_SIZE_MAX: Final = 67
+"""One character more than a condition ID has."""
 _NOTHING: Final = frozenset({b"PING", b"{}"})
 """What clients send to hear that the server is there."""
 
 
-class Request(msgspec.Struct, frozen=True):
-    """What a client may say: who it is, and of which tokens or markets it wants to hear."""
+class Request(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
+    """A subscription, or with `operation` a change of one. The path says which channel it is."""
 
+    type: str = ""
     auth: Credentials | None = None
-    assets_ids: list[str] = msgspec.field(default_factory=list)
-    markets: list[str] = msgspec.field(default_factory=list)
-    operation: str = "subscribe"
+    assets_ids: list[str] | None = None
+    markets: list[str] | None = None
+    operation: Literal["subscribe", "unsubscribe"] | None = None
+    initial_dump: bool | None = True
+    level: Literal[2] = 2
+    """Books have the total of each price."""
+    custom_feature_enabled: bool | None = None
 
 
 _decode: Final = JsonDecoder(Request).decode
@@ -49,6 +60,7 @@ class ClobStreams:
         """Count them among those of the server."""
         self.hub: Final = hub
         self.topics: Final = TokenTopics(hub.services)
+        self.news: Final = MarketNews(hub.services)
 
     def accept(self, request: WSUpgradeRequest, peer: str) -> WSListener | None:
         """Return what handles a WebSocket; None for another path."""
@@ -85,9 +97,14 @@ class ClobSocket(StreamConnection):
         """Wait for what the client wants."""
         super().__init__(streams.hub, asyncio.create_task(_nobody()), peer)
         self._topics = streams.topics
+        self._news = streams.news
         self._is_private = is_private
         self._presence = Presence(self)
         self._names: dict[int, str] = {}
+        self._is_custom = False
+        self._user: UserChannel | None = None
+        self._turn = asyncio.Lock()
+        """Messages take effect in their order."""
 
     def on_ws_connected(self, transport: WSTransport) -> None:
         """Begin."""
@@ -99,37 +116,35 @@ class ClobSocket(StreamConnection):
         """End everything that this client follows."""
         super().on_ws_disconnected(transport)
         self._hub.connections.discard(self._presence)
+        self._news.remove(self)
+
+    def follows(self, market: int) -> bool:
+        """Return whether the client follows a token of a market."""
+        return any(("book", _number(Token(market, one))) in self._public for one in (True, False))
 
     def renew(self) -> None:
         """Follow tokens again of whose markets no more changes come."""
-        for (_, number), topic in list(self._public.items()):
-            if not topic.is_alive:
-                self._start(self._follow_token(self._names[number]))
+        if not self._turn.locked() and not all(one.is_alive for one in self._public.values()):
+            self._start(self._renew)
 
     def _take(self, message: bytes) -> None:
-        if message.strip() in _NOTHING:
+        is_ping = message.strip() in _NOTHING
+        if is_ping and not (self._is_private and self._tasks):
             self.send(b"PONG")
             return
         try:
             self._hub.services.rates.take(self._rate, Weight.READ)
-            request = _decode(message)
+            request = None if is_ping else _decode(message)
         except msgspec.DecodeError as error:
             self._refuse("request_invalid", str(error))
             return
         except Problem as problem:
             self._refuse(problem.code, problem.message)
             return
-        if self._is_private:
-            self._start(self._follow_user(request))
-            return
-        names = list(dict.fromkeys(request.assets_ids))
-        if len(names) > CHANNELS_MAX:
-            self._refuse("too_many_tokens", f"a message names up to {CHANNELS_MAX}")
-        for name in names[:CHANNELS_MAX]:
-            if request.operation == "unsubscribe":
-                self._start(self._leave_token(name))
-            else:
-                self._start(self._follow_token(name))
+        if request is None:
+            self._start(self._pong)
+        else:
+            self._start(partial(self._follow_user if self._is_private else self._change, request))
 
     def _account_ended(self, task: "asyncio.Task[None]") -> None:
         """End the connection when events may be missing.
@@ -139,56 +154,129 @@ class ClobSocket(StreamConnection):
         if not task.cancelled() and task.exception() is not None:
             self.announce_shutdown()
 
-    def _start(self, work: Coroutine[Any, Any, None]) -> None:
-        task = asyncio.create_task(self._attempt(work))
+    def _start(self, work: Callable[[], Awaitable[None]]) -> None:
+        task = asyncio.create_task(self._in_turn(work))
         self._tasks.add(task)
         task.add_done_callback(self._tasks.discard)
 
-    async def _attempt(self, work: Coroutine[Any, Any, None]) -> None:
+    async def _in_turn(self, work: Callable[[], Awaitable[None]]) -> None:
+        async with self._turn:
+            await self._attempt(work)
+
+    async def _attempt(self, work: Callable[[], Awaitable[None]]) -> None:
         try:
-            await work
+            await work()
         except (Problem, ClientError) as error:
-            said = error if isinstance(error, Problem) else problem_of(error)
-            self._refuse(said.code, said.message)
+            problem = error if isinstance(error, Problem) else problem_of(error)
+            self._refuse(problem.code, problem.message)
+
+    async def _pong(self) -> None:
+        """Answer after the messages before: on the user channel, that confirms a subscription."""
+        self.send(b"PONG")
+
+    async def _change(self, request: Request) -> None:
+        """Do what a message on the market channel asks for."""
+        if request.markets and not request.assets_ids:
+            raise Problem(400, "request_invalid", "this channel takes token IDs, in assets_ids")
+        names = list(dict.fromkeys(request.assets_ids or ()))
+        if len(names) > CHANNELS_MAX:
+            self._refuse("too_many_tokens", f"a message names up to {CHANNELS_MAX}")
+        if request.custom_feature_enabled is not None:
+            await self._set_custom(is_custom=request.custom_feature_enabled)
+        work = partial(self._follow_token, with_book=request.initial_dump is not False)
+        change = self._leave_token if request.operation == "unsubscribe" else work
+        await asyncio.gather(*(self._attempt(partial(change, one)) for one in names[:CHANNELS_MAX]))
+
+    async def _set_custom(self, *, is_custom: bool) -> None:
+        """Turn `best_bid_ask`, `new_market` and `market_resolved` on or off."""
+        self._is_custom = is_custom
+        for topic in self._public.values():
+            if is_custom:
+                topic.ask_for_best(self)
+            else:
+                topic.custom.discard(self)
+        if is_custom:
+            await self._news.add(self)
+        else:
+            self._news.remove(self)
+
+    async def _renew(self) -> None:
+        ended = [self._names[one] for (_, one), topic in self._public.items() if not topic.is_alive]
+        await asyncio.gather(*(self._attempt(partial(self._follow_token, one)) for one in ended))
 
     async def _leave_token(self, name: str) -> None:
-        self._unsubscribe("book", _number(read_token(self._hub.services.key, name)))
+        number = _number(read_token(self._hub.services.key, name))
+        self._unsubscribe("book", number)
+        self._names.pop(number, None)
 
-    async def _follow_token(self, name: str) -> None:
+    async def _follow_token(self, name: str, *, with_book: bool = True) -> None:
         token = read_token(self._hub.services.key, name)
-        if len(self._public) >= CHANNELS_MAX:
-            raise Problem(422, "too_many_tokens", f"a connection follows up to {CHANNELS_MAX}")
-        topic, number = await self._topics.of(token), _number(token)
-        before = self._public.get(("book", number))
-        if self._transport is None:
+        number = _number(token)
+        self._check_room(number)
+        topic = await self._topics.of(token)
+        try:
+            self._check_room(number)  # Other tokens of the same message were added meanwhile.
+            before = self._public.get(("book", number))
+            self._public["book", number] = topic
+            self._names[number] = name
+            if with_book:
+                topic.add(self)
+            else:
+                topic.add_without_book(self)
+        finally:
             topic.close_if_unused()
-            return
-        self._public["book", number] = topic
-        self._names[number] = name
-        topic.add(self)
+        if self._is_custom:
+            topic.ask_for_best(self)
         if before is not None and before is not topic:
             before.remove(self)
 
+    def _check_room(self, number: int) -> None:
+        if number not in self._names and len(self._names) >= CHANNELS_MAX:
+            raise Problem(422, "too_many_tokens", f"a connection follows up to {CHANNELS_MAX}")
+
     async def _follow_user(self, request: Request) -> None:
-        services, auth = self._hub.services, request.auth
-        if auth is None:
-            if self._account is not None:
-                return  # It hears of all markets already, or of those that it has named.
+        """Do what a message on the user channel asks for."""
+        if request.assets_ids and not request.markets:
+            raise Problem(400, "request_invalid", "this channel takes condition IDs, in markets")
+        channel = self._user if request.auth is None else await self._log_in(request.auth)
+        if channel is None:
             raise unauthorized()
+        # A wrong ID stays in the filter: without it, the filter could be empty and pass everything.
+        names = {one.lower()[:_CONDITION_SIZE_MAX] for one in request.markets or ()}
+        if request.operation == "unsubscribe":
+            names = channel.markets - names
+        elif request.operation == "subscribe" or request.auth is None:
+            names |= channel.markets
+        if len(names) > MARKETS_MAX:
+            raise Problem(422, "too_many_markets", f"name up to {MARKETS_MAX}, or none for all")
+        channel.markets = names
+        if channel is not self._user:
+            await self._run_user(channel)
+        wrong = [one for one in request.markets or () if not read_condition(one.lower())]
+        if wrong:
+            name = wrong[0][:_CONDITION_SIZE_MAX]
+            raise Problem(400, "market_invalid", f"there is no market with the condition id {name}")
+
+    async def _log_in(self, auth: Credentials) -> UserChannel:
+        """Return the channel of a key: the one that runs, if it is the same key."""
+        services = self._hub.services
         secret = services.logins.secret_of(auth.api_key)
         if not hmac.compare_digest(secret.encode(), auth.secret.encode()):
             raise unauthorized()
         caller = await identify_holder(services, auth.api_key, auth.passphrase, self._peer)
+        if self._user is not None and self._user.owner.api_key == auth.api_key:
+            return self._user
         record = await services.exchange.client.queries.account(caller.account, linearizable=False)
-        if self._transport is None:
-            return
+        owner = Owner(auth.api_key, record.address if record else bytes(20))
+        return UserChannel(services, caller.account, self, owner)
+
+    async def _run_user(self, channel: UserChannel) -> None:
         if self._account is not None:
             self._account.cancel()
-        owner = Owner(auth.api_key, record.address if record else bytes(20))
-        markets = frozenset(filter(None, map(read_condition, request.markets)))
-        channel = UserChannel(services, caller.account, self, owner, markets)
+        self._user = channel
         self._account = asyncio.create_task(channel.run(None))
         self._account.add_done_callback(self._account_ended)
+        await channel.started.wait()  # If it fails first, the connection ends, and so does this.
 
 
 async def _nobody() -> Caller:

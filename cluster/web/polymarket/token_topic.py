@@ -1,16 +1,17 @@
 """The public stream of a token: each message is written once, for all who follow."""
 
 import time
-from typing import Any, Final
+from typing import Final
 
 from msgspec.json import encode
 from msgspec.structs import asdict
 
+from quorumbook.client.event_types.public_events import GridChanged
 from quorumbook.cluster.web.polymarket.identifiers import Token, condition_text, token_text
 from quorumbook.cluster.web.polymarket.markets import KnownMarket, known_market
 from quorumbook.cluster.web.polymarket.price_routes import summarize
 from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.stream.topics import Topic
+from quorumbook.cluster.web.stream.topics import Follower, Topic
 from quorumbook.cluster.web.venue.market_feed import Change, MarketFeed
 from quorumbook.cluster.web.views.amounts import PRICE_PLACES, price_text, read_amount
 from quorumbook.cluster.web.views.market_views import Trade
@@ -33,7 +34,25 @@ class TokenTopic(Topic):
             "market": condition_text(token.market),
             "asset_id": token_text(services.key, token),
         }
+        self._best = self._best_prices()
+        self.custom: Final[set[Follower]] = set()
+        """The followers that have asked for `best_bid_ask`."""
         feed.listeners[self] = self._take
+
+    def add_without_book(self, follower: Follower) -> None:
+        """Send only what changes from now on."""
+        self.followers.setdefault(follower, False)
+
+    def ask_for_best(self, follower: Follower) -> None:
+        """Send `best_bid_ask` to a follower from now on."""
+        if not self.custom:
+            self._best = self._best_prices()
+        self.custom.add(follower)
+
+    def remove(self, follower: Follower) -> None:
+        """Send nothing more."""
+        self.custom.discard(follower)
+        super().remove(follower)
 
     @property
     def is_alive(self) -> bool:
@@ -51,22 +70,49 @@ class TokenTopic(Topic):
             self.close()
 
     def _take(self, change: Change) -> None:
-        if change.renewed:
-            self.publish(None)
-            return
-        if change.levels:
+        if change.grid is not None:
+            self._change_grid(change.grid)
+        if change.levels and not change.renewed:
             self.publish(self._write_levels(change))
         for one in change.trades:
             self.publish(self._write_trade(one))
+        if change.renewed or change.trades:
+            self.publish(None)
+        if self.custom:
+            self._send_best()
+
+    def _change_grid(self, grid: GridChanged) -> None:
+        before, self._known = self._known.tick_text, self._known.with_grid(grid)
+        self._snapshot = None
+        if self._known.tick_text != before:
+            ticks = {"old_tick_size": before, "new_tick_size": self._known.tick_text}
+            self.publish(self._write("tick_size_change", **ticks))
+
+    def _send_best(self) -> None:
+        before, self._best = self._best, self._best_prices()
+        if self._best == before:
+            return
+        bid, ask = self._best
+        prices = {"best_bid": bid, "best_ask": ask, "spread": ask - bid}
+        message = self._write("best_bid_ask", **{one: price_text(prices[one]) for one in prices})
+        for follower in self.custom:
+            if not follower.is_slow:
+                follower.send(message)
+
+    def _best_prices(self) -> tuple[int, int]:
+        """Return bid and ask of this token; 0 and 1 USDC where nobody bids or asks."""
+        bid, ask = max(self._feed.bids, default=0), min(self._feed.asks, default=PRICE_SCALE)
+        return (bid, ask) if self._token.is_yes else (PRICE_SCALE - ask, PRICE_SCALE - bid)
+
+    def _write(self, event_type: str, **fields: str) -> bytes:
+        return encode({"event_type": event_type, **self._names, "timestamp": now_text(), **fields})
 
     def _write_snapshot(self) -> bytes:
         book = summarize(self._services, self._known, self._token, self._feed)
         return encode({"event_type": "book", **asdict(book)})
 
     def _write_levels(self, change: Change) -> bytes:
-        bids, asks = self._feed.bids, self._feed.asks
-        bid, ask = max(bids, default=0), min(asks, default=PRICE_SCALE)
-        first, last = sorted((self._token.price(bid), self._token.price(ask)))
+        bid, ask = self._best_prices()
         changes = [
             {
                 "asset_id": self._names["asset_id"],
@@ -74,24 +120,24 @@ class TokenTopic(Topic):
                 "size": shares,
                 "side": "BUY" if (side == "bid") is self._token.is_yes else "SELL",
                 "hash": "",
-                "best_bid": price_text(first),
-                "best_ask": price_text(last),
+                "best_bid": price_text(bid),
+                "best_ask": price_text(ask),
             }
             for side, price, shares in change.levels
         ]
-        said = {"market": self._names["market"], "price_changes": changes, "timestamp": _now()}
-        return encode({"event_type": "price_change", **said})
+        fields = {"market": self._names["market"], "price_changes": changes}
+        return encode({"event_type": "price_change", **fields, "timestamp": now_text()})
 
     def _write_trade(self, one: Trade) -> bytes:
-        said: dict[str, Any] = {
-            "price": self._price(one.price),
-            "size": one.shares,
-            "side": "BUY" if (one.side == "buy") is self._token.is_yes else "SELL",
-            "fee_rate_bps": str(self._known.fee_bps),
-            "timestamp": str(one.time),
-            "id": one.id,
-        }
-        return encode({"event_type": "last_trade_price", **self._names, **said})
+        return self._write(
+            "last_trade_price",
+            price=self._price(one.price),
+            size=one.shares,
+            side="BUY" if (one.side == "buy") is self._token.is_yes else "SELL",
+            fee_rate_bps=str(self._known.fee_bps),
+            timestamp=str(one.time),
+            id=one.id,
+        )
 
     def _price(self, yes_price: str) -> str:
         """Return the price of this token for a text with that of YES."""
@@ -107,6 +153,8 @@ class TokenTopics:
         """Begin without any."""
         self._services = services
         self._topics: dict[Token, TokenTopic] = {}
+        self._sweep_at = 0
+        """At this size, closed topics are removed."""
 
     async def of(self, token: Token) -> TokenTopic:
         """Return the topic of a token. Raises Problem, ClientError."""
@@ -114,10 +162,13 @@ class TokenTopics:
         feed = await self._services.market_feeds.of(token.market)
         topic = self._topics.get(token)
         if topic is None or not topic.is_alive:
-            self._topics = {one: each for one, each in self._topics.items() if each.is_alive}
+            if len(self._topics) >= self._sweep_at:
+                self._topics = {one: each for one, each in self._topics.items() if each.is_alive}
+                self._sweep_at = 2 * len(self._topics) + 1
             topic = self._topics[token] = TokenTopic(self._services, known, token, feed)
         return topic
 
 
-def _now() -> str:
+def now_text() -> str:
+    """Return the time as messages have it, in ms."""
     return str(time.time_ns() // 1_000_000)

@@ -16,7 +16,7 @@ from quorumbook.cluster.web.login.exchange_orders import (
     Whole,
     signer_of,
 )
-from quorumbook.contracts.addresses import AddressError, parse_address
+from quorumbook.contracts.addresses import AddressError, checksummed, parse_address
 from quorumbook.node.wallet.keccak import keccak
 
 POLYGON: Final = 137
@@ -44,6 +44,9 @@ _CONTRACTS: Final = (
     ("3", POLYGON, "e3333700cA9d93003F00f0F71f8515005F6c00Aa"),
 )
 """The exchange contracts that the clients sign for. They only name the domain here."""
+EXCHANGES: Final = [
+    checksummed(bytes.fromhex(contract)) for _, chain_id, contract in _CONTRACTS if chain_id == AMOY
+]
 _ZERO: Final = "0x" + "0" * 64
 _ADDRESS_SIZE_MAX: Final = 43
 """One character more than an address has."""
@@ -51,7 +54,7 @@ _parse: Final = lru_cache(maxsize=10_000)(parse_address)
 Word = Annotated[str, Meta(pattern="^0x[0-9a-fA-F]{64}$")]
 
 
-class SignedOrder(msgspec.Struct, frozen=True, rename="camel"):
+class SignedOrder(msgspec.Struct, frozen=True, rename="camel", forbid_unknown_fields=True):
     """An order as the clients send it. Those of the second version have a `timestamp`."""
 
     salt: Whole

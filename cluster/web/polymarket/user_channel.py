@@ -1,14 +1,18 @@
 """The private stream of an account: its orders and trades, in Polymarket's words."""
 
-from typing import Any, NamedTuple
+import asyncio
+from collections.abc import Sequence
+from contextlib import suppress
+from typing import Any, Final, NamedTuple
 
 from msgspec.json import encode
 from msgspec.structs import asdict
 
-from quorumbook.client import NotConnectedError
+from quorumbook.client import ClientError, NotConnectedError
 from quorumbook.client.event_types import private_events
 from quorumbook.client.event_types.events import Event
 from quorumbook.cluster.web.polymarket.account_views import Owner, trade_view
+from quorumbook.cluster.web.polymarket.fills import Match, live_matches, origins_of
 from quorumbook.cluster.web.polymarket.identifiers import (
     condition_text,
     order_text,
@@ -23,10 +27,13 @@ from quorumbook.cluster.web.venue.account_feed import AccountFeed
 from quorumbook.cluster.web.views.amounts import price_text, shares_text
 from quorumbook.cluster.web.views.market_views import MS
 from quorumbook.contracts.addresses import checksummed
-from quorumbook.node.domain.terms import Liquidity
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 Json = dict[str, Any]
+EXPIRY_SECONDS: Final = 1.0
+TRADES_MAX: Final = 1_000
+"""An order's message names its newest trades, up to this many."""
+_ORDER_QUERIES_MAX: Final = 20
 
 
 class _Order(NamedTuple):
@@ -37,6 +44,9 @@ class _Order(NamedTuple):
     price: int
     lots: int
     leaves: int
+    opened_ns: int
+    expiry_ns: int
+    trades: tuple[str, ...]
 
 
 class UserChannel(AccountChannel):
@@ -45,32 +55,30 @@ class UserChannel(AccountChannel):
     It ends with a ClientError rather than leave an event out.
     """
 
-    def __init__(
-        self,
-        services: Services,
-        account: int,
-        reader: Reader,
-        owner: Owner,
-        markets: frozenset[int],
-    ) -> None:
-        """Tell of these markets, or of all if there are none."""
+    def __init__(self, services: Services, account: int, reader: Reader, owner: Owner) -> None:
+        """Prepare; `run` sends."""
         super().__init__(services, account, reader)
-        self._owner = owner
-        self._markets = markets
+        self.owner = owner
+        self.markets: set[str] = set()
+        """The condition IDs to send events for, in small letters; empty for all."""
+        self.started = asyncio.Event()
+        """Set once no later event can be missed."""
         self._orders: dict[int, _Order] = {}
-        self._entered: dict[int, int] = {}
-        """Lots that orders have filled before the event in which they rest."""
+        self._entered: dict[int, list[private_events.OrderFilled]] = {}
+        """The fills that orders had before the event in which they rest."""
+        self._expiries: dict[int, int] = {}
 
     async def _send_state(self, feed: AccountFeed) -> int:
         """Learn which orders are open. Nothing is sent: clients ask for them."""
         sequence = feed.sequence
-        found = await self._services.exchange.client.queries.open_orders(
-            self._account, linearizable=False
-        )
-        self._orders = {
-            one.order_id: _Order(one.market, one.intent, one.price, one.lots, one.leaves)
-            for one in found
-        }
+        found = await self._services.exchange.client.queries.open_orders(self._account)
+        self.started.set()
+        filled = {one.order_id: one.lots - one.leaves for one in found}
+        origins = await origins_of(self._services, self._account, filled)
+        for one in found:
+            opened_ns, trades = origins[one.order_id]
+            terms = (one.market, one.intent, one.price, one.lots, one.leaves)
+            self._orders[one.order_id] = _Order(*terms, opened_ns, one.expiry_ns, tuple(trades))
         return sequence
 
     async def _send_events(self, feed: AccountFeed, sequence: int) -> int:
@@ -78,36 +86,62 @@ class UserChannel(AccountChannel):
         events = await self._behind(feed, sequence)
         if events is None:
             raise NotConnectedError("events of the account are missing")
+        fills = [
+            one
+            for one in events
+            if isinstance(one, private_events.OrderFilled) and self._wants(one.market)
+        ]
+        matches, self._expiries = await asyncio.gather(
+            live_matches(self._services, fills), self._read_expiries(events)
+        )
         for event in events:
-            if isinstance(event, private_events.OrderFilled) and self._tells(event.market):
-                await self._send_trade(event)
+            if isinstance(event, private_events.OrderFilled) and self._wants(event.market):
+                await self._send_trade(event, matches.get(event.fill_id))
             order = self._follow(event)
-            if order is not None and self._tells(order[1].market):
+            if order is not None and self._wants(order[1].market):
                 self._reader.send(encode(self._order_message(event, *order)))
         return events[-1].header.stream_sequence
 
-    def _tells(self, market: int) -> bool:
-        return not self._markets or market in self._markets
+    def _wants(self, market: int) -> bool:
+        return not self.markets or condition_text(market) in self.markets
+
+    async def _read_expiries(self, events: Sequence[Event]) -> dict[int, int]:
+        """Return when new orders expire, which their events do not say."""
+        new = {one.order_id for one in events if isinstance(one, private_events.OrderRested)}
+        queries = self._services.exchange.client.queries
+        # Without a leader, the events matter more than this field.
+        with suppress(ClientError, TimeoutError):
+            async with asyncio.timeout(EXPIRY_SECONDS):
+                if len(new) > _ORDER_QUERIES_MAX:
+                    return {
+                        one.order_id: one.expiry_ns
+                        for one in await queries.open_orders(self._account)
+                    }
+                found = await asyncio.gather(*(queries.order(one, self._account) for one in new))
+                return {one.order_id: one.expiry_ns for one in found if one is not None}
+        return {}
 
     def _follow(self, event: Event) -> tuple[int, _Order, str] | None:
         """Return which order changed, what it is now, and how; None if none in the book did."""
         orders, entered = self._orders, self._entered
         match event:
             case private_events.OrderRested():
-                lots = event.leaves + entered.pop(event.order_id, 0)
-                order = _Order(event.market, event.intent, event.price, lots, event.leaves)
-                orders[event.order_id] = order
+                order = orders[event.order_id] = self._rested(event)
                 return event.order_id, order, "PLACEMENT"
             case private_events.OrderFilled() if event.order_id not in orders:
                 if event.leaves:
-                    entered[event.order_id] = entered.get(event.order_id, 0) + event.lots
+                    entered.setdefault(event.order_id, []).append(event)
+                else:
+                    entered.pop(event.order_id, None)
                 return None
             case private_events.OrderClosed():
                 entered.pop(event.order_id, None)
                 gone = orders.pop(event.order_id, None)
                 return None if gone is None else (event.order_id, gone, "CANCELLATION")
             case private_events.OrderFilled():
-                order = orders[event.order_id]._replace(leaves=event.leaves)
+                order = orders[event.order_id]
+                trades = tuple(dict.fromkeys((*order.trades, str(event.fill_id))))
+                order = order._replace(leaves=event.leaves, trades=trades[-TRADES_MAX:])
             case private_events.OrderReduced() if event.order_id in orders:
                 order = orders[event.order_id]
                 order = order._replace(lots=order.lots - event.by, leaves=event.leaves)
@@ -122,6 +156,19 @@ class UserChannel(AccountChannel):
             del orders[event.order_id]
         return event.order_id, order, "UPDATE"
 
+    def _rested(self, event: private_events.OrderRested) -> _Order:
+        fills = self._entered.pop(event.order_id, [])
+        return _Order(
+            event.market,
+            event.intent,
+            event.price,
+            event.leaves + sum(one.lots for one in fills),
+            event.leaves,
+            event.header.stamp_ns,
+            self._expiries.get(event.order_id, 0),
+            tuple(str(one.fill_id) for one in fills),
+        )
+
     def _order_message(self, event: Event, order_id: int, order: _Order, what: str) -> Json:
         token = token_of(order.intent, order.market)
         status = "CANCELED" if what == "CANCELLATION" else "LIVE" if order.leaves else "MATCHED"
@@ -130,9 +177,9 @@ class UserChannel(AccountChannel):
             "type": what,
             "id": order_text(order_id),
             "status": status,
-            "owner": self._owner.api_key,
-            "order_owner": self._owner.api_key,
-            "maker_address": checksummed(self._owner.address),
+            "owner": self.owner.api_key,
+            "order_owner": self.owner.api_key,
+            "maker_address": checksummed(self.owner.address),
             "market": condition_text(order.market),
             "asset_id": token_text(self._services.key, token),
             "outcome": token.outcome,
@@ -140,19 +187,20 @@ class UserChannel(AccountChannel):
             "price": price_text(order.price),
             "original_size": shares_text(order.lots),
             "size_matched": shares_text(order.lots - order.leaves),
-            "associate_trades": [],
+            "associate_trades": order.trades,
+            "order_type": "GTD" if order.expiry_ns else "GTC",
+            "expiration": str(order.expiry_ns // NANOSECONDS_PER_SECOND),
             **_times(event),
+            "created_at": str(order.opened_ns // NANOSECONDS_PER_SECOND),
         }
 
-    async def _send_trade(self, fill: private_events.OrderFilled) -> None:
+    async def _send_trade(self, fill: private_events.OrderFilled, match: Match | None) -> None:
         """Send a trade as matched and as confirmed: clients wait for one or the other."""
         known = await known_market(self._services, fill.market)
-        fee = known.fee_of(is_maker=fill.liquidity == Liquidity.MAKER)
-        stamp_ns = fill.header.stamp_ns
-        view = asdict(trade_view(self._services.key, self._owner, fill, stamp_ns, fee))
+        view = trade_view(self._services.key, self.owner, known, fill, match)
+        fields = {"event_type": "trade", "type": "TRADE", **asdict(view), **_times(fill)}
         for status in ("MATCHED", "CONFIRMED"):
-            said = {"status": status, "trade_owner": self._owner.api_key, **_times(fill)}
-            self._reader.send(encode({"event_type": "trade", "type": "TRADE", **view, **said}))
+            self._reader.send(encode({**fields, "status": status, "trade_owner": view.owner}))
 
 
 def _times(event: Event) -> Json:

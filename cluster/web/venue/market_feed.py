@@ -9,7 +9,7 @@ from typing import Final, NamedTuple
 import structlog
 
 from quorumbook.client import ClientError
-from quorumbook.client.event_types.public_events import DepthChanged, Fill
+from quorumbook.client.event_types.public_events import DepthChanged, Fill, GridChanged
 from quorumbook.client.streams.market_data import BookFeed, BookRenewed
 from quorumbook.cluster.web.venue.exchange import Exchange
 from quorumbook.cluster.web.venue.past_events import past_fills
@@ -30,6 +30,8 @@ class Change(NamedTuple):
     """Side, price, and the shares that are there now."""
     trades: list[Trade]
     renewed: bool
+    grid: GridChanged | None = None
+    """The new tick size and minimums, if they have changed."""
 
 
 class MarketFeed:
@@ -45,6 +47,7 @@ class MarketFeed:
         self._levels: dict[tuple[int, int], int] = {}
         self._new_trades: list[Trade] = []
         self._renewed = False
+        self._grid: GridChanged | None = None
         self._told = feed.book.sequence
         self._is_telling = False
         self._task = asyncio.create_task(self._run())
@@ -90,6 +93,8 @@ class MarketFeed:
                     self._new_trades.append(trade_view(event))
                 elif isinstance(event, BookRenewed):
                     self._renewed = True
+                elif isinstance(event, GridChanged):
+                    self._grid = event
                 if not self._is_telling:  # Once for all events that came together.
                     self._is_telling = True
                     self._loop.call_soon(self._tell)
@@ -108,8 +113,8 @@ class MarketFeed:
             ("bid" if side == BID else "ask", price_text(price), shares_text(lots))
             for (side, price), lots in self._levels.items()
         ]
-        change = Change(previous, self._told, levels, self._new_trades, self._renewed)
-        self._levels, self._new_trades, self._renewed = {}, [], False
+        change = Change(previous, self._told, levels, self._new_trades, self._renewed, self._grid)
+        self._levels, self._new_trades, self._renewed, self._grid = {}, [], False, None
         for listener in list(self.listeners.values()):
             listener(change)
 

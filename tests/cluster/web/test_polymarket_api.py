@@ -66,33 +66,44 @@ class Program:
         }
         return self.browser.send(method, f"/polymarket{path}", content, {**headers, **changes})
 
-    def order(self, token: str, price: int, shares: int) -> dict[str, Any]:
-        """Return a signed order to buy shares at a price in cents."""
+    def place(self, token: str, price: int, shares: int, side: str = "BUY") -> str:
+        """Place an order, and return its ID."""
+        answer = self("POST", "/order", self.order(token, price, shares, side)).json
+        assert answer.get("success"), answer
+        return str(answer["orderID"])
+
+    def order(
+        self, token: str, price: int, shares: int, side: str = "BUY", expiration: int = 0
+    ) -> dict[str, Any]:
+        """Return a signed order for shares at a price in cents."""
+        amounts = (price * shares * 10_000, shares * 1_000_000)
+        given, taken = amounts if side == "BUY" else reversed(amounts)
         order = ExchangeOrder(
             salt=time.time_ns(),
             maker=self.owner,
             signer=self.owner,
             taker=bytes(20),
             token_id=int(token),
-            maker_amount=price * shares * 10_000,
-            taker_amount=shares * 1_000_000,
-            expiration=0,
+            maker_amount=given,
+            taker_amount=taken,
+            expiration=expiration,
             nonce=0,
             fee_rate_bps=0,
-            side=0,
+            side=int(side == "SELL"),
             signature_type=0,
         )
-        said = {
+        fields = {
             "salt": order.salt,
             "maker": self.wallet.address,
             "signer": self.wallet.address,
             "tokenId": token,
             "makerAmount": str(order.maker_amount),
             "takerAmount": str(order.taker_amount),
-            "side": "BUY",
+            "side": side,
+            "expiration": str(expiration),
             "signature": self.wallet.sign_digest(order.digest(DOMAIN)),
         }
-        return {"order": said, "owner": self.credentials["apiKey"], "orderType": "GTC"}
+        return {"order": fields, "owner": self.credentials["apiKey"], "orderType": "GTC"}
 
 
 @contextmanager
@@ -101,7 +112,7 @@ def channel(venue: Venue, name: str, **request: object) -> Iterator[ClientConnec
     url = venue.url.replace("http", "ws") + f"/polymarket/ws/{name}"
     with connect(url, proxy=None) as socket:
         socket.send(json.dumps({"type": name, **request}))
-        if name == "user":  # It confirms nothing. A market's book may come before the PONG.
+        if name == "user":  # PONG confirms the subscription.
             socket.send("PING")
             assert socket.recv(timeout=30) == "PONG"
         yield socket
@@ -158,15 +169,6 @@ def test_both_channels_tell_of_an_order_and_its_fill(venue: Venue) -> None:
         channel(venue, "user", auth=alice.credentials, markets=[]) as private,
     ):
         assert json.loads(public.recv(timeout=30))["event_type"] == "book"
-        # The private channel does not say when it begins.
-        while True:
-            placed = alice("POST", "/order", alice.order(yes, 1, 1)).json["orderID"]
-            alice("DELETE", "/order", {"orderID": placed})
-            try:
-                private.recv(timeout=0.2)
-                break
-            except TimeoutError:
-                continue
         placed = alice("POST", "/order", alice.order(yes, 62, 10)).json["orderID"]
         changes: dict[str, Any] = {}
         while "0.38" not in changes:

@@ -26,7 +26,9 @@ def test_a_client_notices_that_its_events_have_ended() -> None:
     async def follow() -> None:
         services: Any = SimpleNamespace(account_feeds=SimpleNamespace(of=no_feed))
         streams: Any = SimpleNamespace(
-            hub=SimpleNamespace(services=services, connections=set()), topics=None
+            hub=SimpleNamespace(services=services, connections=set()),
+            topics=None,
+            news=SimpleNamespace(remove=lambda _: None),
         )
         sockets: list[ClobSocket] = []
 
@@ -39,7 +41,7 @@ def test_a_client_notices_that_its_events_have_ended() -> None:
         async with connect(f"ws://127.0.0.1:{port}", proxy=None) as client:
             await client.send("PING")
             assert await client.recv() == "PONG"
-            channel = UserChannel(services, 1, sockets[0], Owner("", bytes(20)), frozenset())
+            channel = UserChannel(services, 1, sockets[0], Owner("", bytes(20)))
             task = asyncio.create_task(channel.run(None))
             task.add_done_callback(sockets[0]._account_ended)
             with pytest.raises(ConnectionClosed):
