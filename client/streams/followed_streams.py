@@ -30,6 +30,9 @@ class FollowedStreams:
     def __init__(self, leader_index: Callable[[], int]) -> None:
         """Follow nothing; `leader_index` returns how far the leader is, 0 if nobody knows."""
         self._feeds: dict[int, Feed] = {}
+        self._by_request: dict[int, Feed] = {}
+        self.log_index = 0
+        """How far the feeds have come on this connection."""
         self._router = EventRouter()
         self._leader_index = leader_index
         self._least_index = 0
@@ -52,7 +55,9 @@ class FollowedStreams:
 
     def refuse_twice(self, wanted: Feed) -> None:
         """Raise ClientError when events would come twice over this connection."""
-        for one in self:
+        keys = (wanted.key, route_key(wanted.feed, 0))
+        others = filter(None, map(self._feeds.get, keys)) if wanted.stream else iter(self)
+        for one in others:
             if one.key == wanted.key or (
                 isinstance(one, Subscription)
                 and one.feed == wanted.feed
@@ -66,17 +71,20 @@ class FollowedStreams:
     def add(self, feed: Feed) -> None:
         """Hand to `feed` what is for it from now on."""
         self._feeds[feed.key] = feed
+        self._by_request[feed.request] = feed
         self._router.add(feed.key)
 
     def remove(self, feed: Feed) -> None:
         """Hand nothing more to `feed`."""
         if feed in self:
             del self._feeds[feed.key]
+            self._by_request.pop(feed.request, None)
             feed.freshness.is_connected = False
             self._router.remove(feed.key)
 
     def disconnect(self) -> None:
         """Note that no node has said yes to any: the connection is gone."""
+        self.log_index = 0
         for feed in self:
             feed.freshness.is_connected = False
 
@@ -86,6 +94,7 @@ class FollowedStreams:
             feed = self._served(part.key)
             if feed is not None:
                 feed.take(part.frames)
+                self._note_position(feed)
 
     def take_message(self, kind: int, frame: bytes) -> None:
         """Take a message that is about feeds."""
@@ -102,17 +111,21 @@ class FollowedStreams:
         elif kind == messages.BOOK_ORDERS:
             self._take_state(messages.ORDERS, field_i32(frame, messages.BOOK_ORDERS_MARKET), frame)
         elif kind in {messages.SUBSCRIBED, messages.DEPTH_LEVELS}:
-            request = field_i64(frame, messages.SUBSCRIBED_REQUEST)
-            for feed in self:
-                if feed.request == request:
-                    feed.freshness.is_connected = True
-                    feed.take_message(kind, frame)
+            feed = self._by_request.get(field_i64(frame, messages.SUBSCRIBED_REQUEST))
+            if feed is not None:
+                feed.freshness.is_connected = True
+                feed.take_message(kind, frame)
+                self._note_position(feed)
 
     def take_refusal(self, refused: RefusedMessage) -> None:
         """Tell the feed that was refused."""
-        for feed in self:
-            if feed.request == refused.request:
-                feed.take_refusal(refused)
+        feed = self._by_request.get(refused.request)
+        if feed is not None:
+            feed.take_refusal(refused)
+
+    def _note_position(self, feed: Feed) -> None:
+        if isinstance(feed, Subscription):
+            self.log_index = max(self.log_index, feed.last_log_index)
 
     def _served(self, key: int) -> Feed | None:
         feed = self._feeds.get(key)

@@ -143,7 +143,10 @@ class BookFeed(StaysHere):
 
 @checked
 class MarketData:
-    """Subscriptions. They continue over reconnects without gaps or repeated events."""
+    """Subscriptions. They continue over reconnects without gaps or repeated events.
+
+    The client opens one more connection for each 1,000 streams.
+    """
 
     def __init__(self, reader: Reader) -> None:
         """Subscribe through `reader`."""
@@ -178,8 +181,9 @@ class MarketData:
     ) -> Subscription:
         if after is not None and not stream:
             raise ArgumentError("after", after, "None where all streams are followed together")
-        return await self._reader.follow(
-            Subscription(self._reader, feed, stream, last_sequence=after, partial=partial)
+        reader = self._reader.with_room(stream)
+        return await reader.follow(
+            Subscription(reader, feed, stream, last_sequence=after, partial=partial)
         )
 
     async def venue(self) -> Subscription:
@@ -198,9 +202,11 @@ class MarketData:
         You always get the newest values. A slow program skips the older ones.
         """
         market = await self._reader.names.market(market)
-        return await self._reader.follow(TickerFeed(self._reader, market))
+        reader = self._reader.with_room(market)
+        return await reader.follow(TickerFeed(reader, market))
 
     async def orders(self, market: MarketId) -> OrderFeed:
         """Follow every order in a market's book, in order of priority, without the accounts."""
         market = await self._reader.names.market(market)
-        return await self._reader.follow(OrderFeed(self._reader, market))
+        reader = self._reader.with_room(market)
+        return await reader.follow(OrderFeed(reader, market))

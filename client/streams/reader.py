@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable, Sequence
+from functools import partial
 from random import Random
 from typing import TYPE_CHECKING, TypeVar
 
@@ -43,6 +44,8 @@ if TYPE_CHECKING:
 __all__ = ["Answer", "Reader"]
 Followed = TypeVar("Followed", bound=Feed)
 CLOSED = "the client was closed: `await client.open()` comes first"
+STREAMS_PER_CONNECTION = 1_000
+"""Of single accounts and markets. A node allows 1,024 streams of any kind."""
 _RETRIED_ELSEWHERE = frozenset({refusals.NOT_LEADER, refusals.NOT_YET_APPLIED})
 
 
@@ -81,6 +84,22 @@ class Reader:
         self._answers = Answers()
         self._turns = asyncio.Semaphore(messages.MAX_QUERIES)
         self._followed = FollowedStreams(leader_index)
+        self._joining = 0
+        """Feeds that wait for the connection."""
+        self._others: list[Reader] = []
+        """For the streams that do not fit on this connection."""
+        self._make_other = partial(
+            Reader,
+            addresses,
+            key,
+            timing=timing,
+            random=random,
+            tls=tls,
+            on_gap=on_gap,
+            leader_index=leader_index,
+            binding=self.binding,
+            acknowledged_index=acknowledged_index,
+        )
         self._rounds = 0
         """Over all nodes, none of which had got as far as a stream that is to resume."""
         self._times_unknown = 0
@@ -132,6 +151,8 @@ class Reader:
             self.forget(subscription)
             subscription.end(None)
         self._answers.drop()
+        while self._others:
+            await self._others.pop().close()
 
     async def _connect(self) -> Connection:
         rounds, self._rounds = self._rounds, 0
@@ -201,7 +222,9 @@ class Reader:
         options = messages.LINEARIZABLE if linearizable else 0
 
         def make(request: int) -> bytes:
-            where = (cursor, at_least_index)
+            # No answer is older than an event that has come, over whichever connection.
+            seen = [one._followed.log_index for one in self._others]  # noqa: SLF001 - of the same class
+            where = (cursor, max([at_least_index, *seen]))
             return encode_query(request, subject, number, identifier, options, *where)
 
         return await self.ask_with(make)
@@ -274,20 +297,35 @@ class Reader:
 
     # Subscriptions.
 
+    def with_room(self, stream: int) -> Reader:
+        """Return the reader on which to follow one more stream: this one until it is full."""
+        if not stream or self._closing:
+            return self
+        for one in (self, *self._others):
+            if len(one._followed) + one._joining < STREAMS_PER_CONNECTION:  # noqa: SLF001 - of the same class
+                return one
+        self._others.append(self._make_other())
+        return self._others[-1]
+
     async def subscribe(self, feed: int, stream: int, *, with_depth: bool = False) -> Subscription:
         """Follow a stream from now on; return once the node has confirmed.
 
         Raises SubscriptionRefusedError, NotConnectedError.
         """
-        return await self.follow(Subscription(self, feed, stream, with_depth=with_depth))
+        reader = self.with_room(stream)
+        return await reader.follow(Subscription(reader, feed, stream, with_depth=with_depth))
 
     async def follow(self, subscription: Followed) -> Followed:
         """Begin a subscription that may have a position to resume from.
 
         Raises ValueError when a number does not fit into its field.
         """
-        await self._await_own_commands()
-        connection = await self.connected()
+        self._joining += 1
+        try:
+            await self._await_own_commands()
+            connection = await self.connected()
+        finally:
+            self._joining -= 1
         self._requests += 1
         subscription.request = self._requests
         self._followed.refuse_twice(subscription)

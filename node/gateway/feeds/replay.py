@@ -51,6 +51,11 @@ class Replay:
         if self._is_single and self._wanted.from_sequence and self._after + 1 < held:
             # The sequence may be in memory all the same: the first one found decides.
             self._after = in_memory - 1
+        view, wanted = self._feeds.view, self._wanted
+        newest = view.stream_sequence(wanted.feed, wanted.stream) or 0
+        if self._is_single and wanted.from_sequence > newest:
+            # Nothing was missed. After a failover, thousands of quiet streams resume at once.
+            self._after = max(self._after, view.log_index)
         self._wait()
 
     @property
