@@ -14,6 +14,8 @@ _TEMPLATE: Final = "#/components/schemas/{name}"
 _ABOUT: Final = """\
 Prices, shares and money are exact decimal texts. Money is USDC, times are milliseconds since 1970.
 
+A write with an unknown parameter, field or body is rejected.
+
 Every write takes an `Idempotency-Key`. Answers with `status`:
 
 - `accepted`: done, and final.
@@ -36,6 +38,7 @@ def make_document(operations: Iterable[Operation], version: str) -> dict[str, An
     every = list(operations)
     types = [one for each in every for one in (each.body, each.answer, each.query) if one]
     _, schemas = msgspec.json.schema_components([*types, ProblemAnswer], ref_template=_TEMPLATE)
+    _mark_optional_fields(schemas, [one.body for one in every if one.body])
     paths: dict[str, dict[str, Any]] = {}
     for one in every:
         path = _PARAMETER.sub(r"{\1}", one.path)
@@ -59,6 +62,21 @@ def make_document(operations: Iterable[Operation], version: str) -> dict[str, An
             },
         },
     }
+
+
+def _mark_optional_fields(schemas: dict[str, Any], bodies: list[Any]) -> None:
+    """Leave no doubt about which fields can be missing.
+
+    Generators such as openapi-typescript take a field with a `default` for one that is always
+    there. So a field that can be missing has its default in its description.
+    """
+    _, partial = msgspec.json.schema_components([*bodies, ProblemAnswer], ref_template=_TEMPLATE)
+    for name in partial:
+        for field in schemas[name].get("properties", {}).values():
+            default = field.pop("default", None)
+            if default not in (None, ""):
+                note = f"Default: `{msgspec.json.encode(default).decode()}`"
+                field["description"] = ". ".join(filter(None, [field.get("description"), note]))
 
 
 def _described(one: Operation, schemas: dict[str, Any]) -> dict[str, Any]:

@@ -1,14 +1,19 @@
 """The OpenAPI document and the server say the same: Schemathesis sends what the one allows."""
 
 import os
+import re
+import shutil
 import subprocess
 import sys
 from importlib.util import find_spec
 
 import pytest
 
+from quorumbook.cluster.web.app import OPERATIONS
 from quorumbook.cluster.web.reference import make_page
 from tests.cluster.web.conftest import Venue
+from tests.support.paths import ROOT
+from tests.support.web.public_clients.environment import needs_clients
 
 SECONDS = os.environ.get("SCHEMATHESIS_SECONDS", "")
 CHECKS = (
@@ -16,6 +21,17 @@ CHECKS = (
     *("response_schema_conformance", "negative_data_rejection", "unsupported_method"),
     *("allow_header_conformance", "ignored_auth"),
 )
+GENERATOR = ("openapi-typescript@7.13.0", "typescript@5.9.3")
+PROGRAM = """
+import type { components, paths } from "./api.js";
+type Order = paths["/v1/orders"]["post"]["requestBody"]["content"]["application/json"];
+const order: Order = ORDER;
+// @ts-expect-error
+const withoutPrice: Order = { market: 1, side: "buy", outcome: "yes", shares: "1" };
+const query: paths["/v1/fills"]["get"]["parameters"]["query"] = { from: 0 };
+const problem: components["schemas"]["ProblemAnswer"] = { status: "", code: "", message: "" };
+const repeated = (placed: components["schemas"]["Placed"]): boolean => placed.repeated;
+"""
 
 
 def test_the_reference_has_every_operation(venue: Venue) -> None:
@@ -42,3 +58,39 @@ def test_the_server_keeps_to_its_document(venue: Venue) -> None:
     ]
     done = subprocess.run(words, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stdout[-10_000:]
+
+
+def test_a_field_that_can_be_missing_has_no_default(venue: Venue) -> None:
+    """Generators of clients make a field with a default required."""
+    schemas = venue.reader("GET", "/v1/openapi.json").json["components"]["schemas"]
+    bodies = [one.body.__name__ for one in OPERATIONS if one.body]
+    for name in (*bodies, "ProblemAnswer"):
+        assert not any("default" in one for one in schemas[name]["properties"].values()), name
+    assert (
+        schemas["OrderRequest"]["properties"]["time_in_force"]["description"] == 'Default: `"gtc"`'
+    )
+
+
+@needs_clients
+@pytest.mark.skipif(shutil.which("npm") is None, reason="npm is not installed")
+def test_the_documented_order_compiles_with_openapi_typescript(
+    venue: Venue, request: pytest.FixtureRequest
+) -> None:
+    """An order without a price does not."""
+    assert request.config.cache is not None
+    folder = request.config.cache.mkdir("openapi-typescript")
+    tools = folder / "node_modules" / ".bin"
+    install = ["npm", "install", "--silent", "--no-audit", "--prefix", str(folder), *GENERATOR]
+    if not tools.exists() and subprocess.run(install, check=False).returncode:
+        pytest.skip(f"cannot install {', '.join(GENERATOR)}")
+    (folder / "openapi.json").write_bytes(venue.reader("GET", "/v1/openapi.json").content)
+    (order,) = re.findall(r"^body='(.*)'$", (ROOT / "docs/web.md").read_text(), re.MULTILINE)
+    (folder / "program.ts").write_text(PROGRAM.replace("ORDER", order))
+    for words in (
+        ("openapi-typescript", "openapi.json", "--output", "api.ts"),
+        ("tsc", "--strict", "--noEmit", "--target", "es2022", "--module", "nodenext", "program.ts"),
+    ):
+        done = subprocess.run(
+            [tools / words[0], *words[1:]], cwd=folder, capture_output=True, text=True, check=False
+        )
+        assert done.returncode == 0, done.stdout + done.stderr
