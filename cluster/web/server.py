@@ -13,6 +13,7 @@ from picows.common import WSUpgradeResponse
 
 from quorumbook.cluster.web.app import make_app
 from quorumbook.cluster.web.http.http_protocol import Sockets, WebProtocol
+from quorumbook.cluster.web.http.open_files import connections_allowed
 from quorumbook.cluster.web.http.operations import Caller
 from quorumbook.cluster.web.polymarket.sockets import ClobStreams
 from quorumbook.cluster.web.services import Services
@@ -37,7 +38,7 @@ async def run(settings: WebSettings, ready: Callable[[str], None] = lambda _: No
     hub = Hub(services)
     clob = ClobStreams(hub)
     WebProtocol.sockets = Sockets(
-        settings.connections,
+        connections_allowed(settings.connections),
         lambda: len(hub.connections),
         lambda request, peer: clob.accept(request, peer) or _accept(hub, request, peer),
         lambda problem: services.counters.requests.update([("", problem.http_status)]),

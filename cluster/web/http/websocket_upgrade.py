@@ -4,6 +4,7 @@ import asyncio
 import logging
 from base64 import b64decode
 from collections.abc import Callable, Mapping
+from copy import copy
 from typing import Final
 
 from picows import WSAutoPingStrategy, WSListener, WSUpgradeRequest, WSUpgradeResponseWithListener
@@ -39,9 +40,9 @@ def hand_over(
     """Answer a handshake; `rest` is what came after it. Raises Problem if it is not valid."""
     data = _HANDSHAKE % _checked_key(headers) + rest
 
-    def listener(request: WSUpgradeRequest) -> WSListener | WSUpgradeResponseWithListener:
-        request.path = target
-        request.headers.clear()
+    def listener(handshake: WSUpgradeRequest) -> WSListener | WSUpgradeResponseWithListener:
+        request = copy(handshake)
+        request.path, request.headers = target, type(handshake.headers)()
         for name, value in headers.items():
             request.headers.add(name.decode("latin-1"), value.decode("latin-1"))
         return accept(request, peer)

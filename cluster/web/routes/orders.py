@@ -6,16 +6,19 @@ from typing import Annotated, Any, Final
 import msgspec
 from msgspec import Meta
 
-from quorumbook.client import ClientError, NewOrder
+from quorumbook.client import ClientError, NewOrder, Reply
 from quorumbook.client.queries import Queries
 from quorumbook.client.record_types.records import OrderRecord
 from quorumbook.cluster.web.http.lists import Page, PageQuery, paginate
 from quorumbook.cluster.web.http.operations import Access, Call, Operations, Weight
-from quorumbook.cluster.web.http.problems import ProblemAnswer, not_found, problem_of
+from quorumbook.cluster.web.http.problems import Problem, ProblemAnswer, not_found, problem_of
+from quorumbook.cluster.web.venue.account_feed import AccountFeed
 from quorumbook.cluster.web.venue.estimate import estimate
 from quorumbook.cluster.web.venue.placing import (
     TERMS,
     client_order_id_of,
+    earlier_answer,
+    feed_for_orders,
     first_answer,
     place_order,
     placed,
@@ -93,7 +96,11 @@ async def create_order(call: Call, body: OrderRequest) -> Placed:
     """
     order = body.terms(_client_order_id(call))
     return await place_order(
-        call.services, call.account, order, may_repeat=bool(call.idempotency_key)
+        call.services,
+        call.account,
+        order,
+        may_repeat=bool(call.idempotency_key),
+        is_own_id=bool(body.client_order_id),
     )
 
 
@@ -180,19 +187,15 @@ async def place_orders(call: Call, body: Batch) -> BatchPlaced:
     """
     call.services.rates.take(call.account, Weight.WRITE, len(body.orders) - 1)
     orders = [one.terms(_client_order_id(call, number)) for number, one in enumerate(body.orders)]
-    feed = await call.services.feed_of(call.account)
-    client = call.services.exchange.client
-    replies = await client.orders.place_many(orders, account=call.account)
-    whose = (call.services, call.account)
-    results: list[Placed | ProblemAnswer] = []
-    for order, reply in zip(orders, replies, strict=True):
-        if isinstance(reply, ClientError):
-            repeats = bool(call.idempotency_key)
-            before = await first_answer(*whose, order, reply) if repeats else None
-            results.append(before or problem_of(reply).answer())
-        else:
-            results.append(await placed(feed, reply, order.client_order_id))
-    return BatchPlaced(results)
+    feed = await feed_for_orders(call.services, call.account, may_repeat=bool(call.idempotency_key))
+    earlier = [_earlier(call, feed, *both) for both in zip(orders, body.orders, strict=True)]
+    new = [order for order, before in zip(orders, earlier, strict=True) if before is None]
+    if feed is not None:
+        for order in new:
+            feed.recent_orders.note_sent(order.client_order_id)
+    replies = await call.services.exchange.client.orders.place_many(new, account=call.account)
+    results = iter([await _result(call, feed, *both) for both in zip(new, replies, strict=True)])
+    return BatchPlaced([before or next(results) for before in earlier])
 
 
 @operations.post("/v1/orders/batch-cancel", weight=Weight.CANCEL)
@@ -210,6 +213,32 @@ async def cancel_batch(call: Call, body: BatchCancel) -> BatchCancelled:
 
 
 _RANDOM: Final = SystemRandom()
+
+
+def _earlier(
+    call: Call, feed: AccountFeed | None, order: NewOrder, request: OrderRequest
+) -> Placed | ProblemAnswer | None:
+    """Return the answer to an order of a batch that is not to be sent again."""
+    if not call.idempotency_key:
+        return None
+    try:
+        return earlier_answer(feed, order, is_own_id=bool(request.client_order_id))
+    except Problem as problem:
+        return problem.answer()
+
+
+async def _result(
+    call: Call, feed: AccountFeed | None, order: NewOrder, reply: Reply | ClientError
+) -> Placed | ProblemAnswer:
+    """Return the answer to an order of a batch that was sent."""
+    if not isinstance(reply, ClientError):
+        return await placed(feed, reply, order.client_order_id)
+    may_repeat = bool(call.idempotency_key)
+    try:
+        before = await first_answer(call.services, feed, order, reply) if may_repeat else None
+    except Problem as problem:
+        return problem.answer()
+    return before or problem_of(reply).answer()
 
 
 async def _estimated(call: Call, order: NewOrder) -> Previewed:
@@ -239,5 +268,5 @@ def _client_order_id(call: Call, number: int = 0) -> int:
     That of a request with an idempotency key is always the same, and the exchange takes it once.
     """
     if not call.idempotency_key:
-        return _RANDOM.getrandbits(62) + 1
+        return _RANDOM.getrandbits(52) + 1  # JavaScript reads numbers below 2^53 exactly.
     return client_order_id_of(f"{call.account}\0{call.idempotency_key}\0{number}".encode())

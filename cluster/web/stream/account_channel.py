@@ -40,14 +40,14 @@ class AccountChannel:
     async def run(self, after: int | None) -> None:
         """Send the whole state, or what happened behind `after`; then go on until cancelled.
 
-        Raises ClientError when the exchange is gone.
+        Raises ClientError when the exchange is gone, Problem at the limit of accounts.
         """
         sequence = after
         while True:
             feed = await self._services.account_feeds.of(self._account)
             feed.listeners[self] = self._news.set
             try:
-                if sequence is None:
+                if sequence is None or await self._is_unknown(feed, sequence):
                     sequence = await self._send_state(feed)
                 while not feed.ended:
                     self._news.clear()
@@ -57,6 +57,13 @@ class AccountChannel:
                         await self._news.wait()
             finally:
                 feed.listeners.pop(self, None)
+
+    async def _is_unknown(self, feed: AccountFeed, sequence: int) -> bool:
+        """Return whether the stream has not come so far, as after a restore from a backup."""
+        if sequence <= feed.sequence:
+            return False
+        record = await self._services.exchange.client.queries.account(self._account)
+        return record is None or sequence > record.stream_sequence
 
     async def _send_state(self, feed: AccountFeed) -> int:
         """Send all there is; events that it has in it already may follow, and change nothing."""
@@ -87,7 +94,9 @@ class AccountChannel:
         if feed.sequence - sequence > PAST_MAX:
             return None
         try:
-            events = await past_executions(self._services.exchange, self._account, sequence)
+            events = await past_executions(
+                self._services.exchange, self._account, sequence, feed.sequence
+            )
         except (ClientError, TimeoutError):
             return None
         is_whole = bool(events) and events[0].header.stream_sequence == sequence + 1

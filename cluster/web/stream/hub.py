@@ -2,6 +2,7 @@
 
 import asyncio
 import time
+from contextlib import suppress
 from typing import Final
 
 from quorumbook.client import ClientError
@@ -11,12 +12,15 @@ from quorumbook.cluster.web.stream.messages import Channel, Heartbeat, encode
 from quorumbook.cluster.web.stream.topics import (
     BookTopic,
     Follower,
+    Tickers,
     TickerTopic,
     Topic,
     TradesTopic,
 )
 
 HEARTBEAT_SECONDS: Final = 1.0
+_HEARTBEATS_AT_ONCE: Final = 200
+"""Requests are served between two such parts."""
 
 
 class Hub:
@@ -26,6 +30,7 @@ class Hub:
         """Begin without any."""
         self.services: Final = services
         self.connections: set[Follower] = set()
+        self._tickers = Tickers(services.markets)
         self._topics: dict[tuple[Channel, int], Topic] = {}
 
     async def topic(self, channel: Channel, market: int) -> Topic:
@@ -39,38 +44,44 @@ class Hub:
         if (market or channel != "tickers") and market not in markets.markets:
             raise not_found("market")
         feed = None if channel == "tickers" else await self.services.market_feeds.of(market)
+        if feed is not None and channel == "trades":
+            await feed.load_trades()
         known = self._topics.get(name)  # Somebody else may have been faster.
         if known is not None and known.is_alive:
             return known
         if feed is None:
-            topic: Topic = TickerTopic(markets, market)
+            topic: Topic = TickerTopic(self._tickers, market)
         else:
             topic = (BookTopic if channel == "book" else TradesTopic)(feed, market)
         self._topics[name] = topic
-        for follower in list(known.followers if known else ()):
-            topic.add(follower)
+        if known is not None:
+            known.hand_over(topic)
         return topic
 
     async def send_heartbeats(self) -> None:
         """Tell all connections every second that they are alive, and whether prices are."""
-        while True:
-            await asyncio.sleep(HEARTBEAT_SECONDS)
-            await self._renew()
-            live = self.services.markets.is_live
-            message = encode(Heartbeat(time.time_ns() // 1_000_000, live))
-            for one in list(self.connections):
+        async with asyncio.TaskGroup() as tasks:
+            tasks.create_task(self._renew())  # It waits for the exchange. Heartbeats must not.
+            while True:
+                await asyncio.gather(asyncio.sleep(HEARTBEAT_SECONDS), self._beat())
+
+    async def _beat(self) -> None:
+        message = encode(Heartbeat(time.time_ns() // 1_000_000, self.services.markets.is_live))
+        for count, one in enumerate(list(self.connections), 1):
+            if one in self.connections:
                 one.send(message)
+            if not count % _HEARTBEATS_AT_ONCE:
+                await asyncio.sleep(0)
 
     async def _renew(self) -> None:
         """Begin topics again whose feed has ended, and forget those without followers."""
-        for (channel, market), topic in list(self._topics.items()):
-            if not topic.followers:
-                del self._topics[channel, market]
-            elif not topic.is_alive:
-                try:
-                    await self.topic(channel, market)
-                except (ClientError, Problem):
-                    continue  # Again in a second.
+        while True:
+            await asyncio.sleep(HEARTBEAT_SECONDS)
+            for name in [name for name, topic in self._topics.items() if not topic.followers]:
+                self._topics.pop(name).close()
+            for name in [name for name, topic in self._topics.items() if not topic.is_alive]:
+                with suppress(ClientError, Problem):  # Again in a second.
+                    await self.topic(*name)
 
     def close(self) -> None:
         """Tell all clients that the server ends: they connect again, perhaps to another."""

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import asyncio
 from abc import ABC, abstractmethod
+from collections.abc import Callable
 from typing import Final, Protocol
 
 from quorumbook.client.streams.tickers import Ticker
@@ -46,6 +47,7 @@ class Topic(ABC):
         """And whether each is behind."""
         self._snapshot: bytes | None = None
         self._is_closed = False
+        self._successor: Topic | None = None
 
     @property
     def is_alive(self) -> bool:
@@ -60,16 +62,27 @@ class Topic(ABC):
 
     def remove(self, follower: Follower) -> None:
         """Send nothing more."""
+        if self._successor is not None:
+            self._successor.remove(follower)
         self.followers.pop(follower, None)
         if not self.followers:
             self.close()
 
     def catch_up(self, follower: Follower) -> None:
         """Send the newest state to somebody who was too slow."""
-        if self.followers.get(follower):
+        if self._successor is not None:
+            self._successor.catch_up(follower)
+        elif self.followers.get(follower):
             state = self.snapshot()
             self.followers[follower] = False
             follower.send(state)
+
+    def hand_over(self, successor: Topic) -> None:
+        """Move all followers to a topic with a new feed. They still leave through this one."""
+        followers, self.followers, self._successor = self.followers, {}, successor
+        self.close()
+        for follower in followers:
+            successor.add(follower)
 
     def snapshot(self) -> bytes:
         """Return the whole state, written once until it changes."""
@@ -95,26 +108,40 @@ class Topic(ABC):
     def _write_snapshot(self) -> bytes: ...
 
 
+class Tickers:
+    """Gives each ticker to the topics of its market and of all markets, and to no others."""
+
+    def __init__(self, markets: Markets) -> None:
+        """Listen to the tickers that the process follows anyway."""
+        self.markets: Final = markets
+        self.listeners: dict[int, Callable[[Ticker], None]] = {}
+        markets.listeners[self] = self._take
+
+    def _take(self, ticker: Ticker) -> None:
+        for market in (0, ticker.market):
+            if market in self.listeners:
+                self.listeners[market](ticker)
+
+
 class TickerTopic(Topic):
     """The newest prices of one market, or with 0 of all."""
 
-    def __init__(self, markets: Markets, market: int) -> None:
-        """Follow the tickers that the process follows anyway."""
+    def __init__(self, tickers: Tickers, market: int) -> None:
+        """Follow the tickers."""
         super().__init__()
-        self._markets = markets
+        self._tickers = tickers
         self._market = market
         self._changed: dict[int, Ticker] = {}
         self._sequence = 0
-        markets.listeners[self] = self._take
+        tickers.listeners[market] = self._take
 
     def close(self) -> None:
         """Stop."""
+        if self.is_alive:  # Else the listener may be that of a newer topic.
+            del self._tickers.listeners[self._market]
         super().close()
-        self._markets.listeners.pop(self, None)
 
     def _take(self, ticker: Ticker) -> None:
-        if self._market not in {0, ticker.market}:
-            return
         if not self._changed:  # Once for all that come together.
             asyncio.get_running_loop().call_soon(self._tell)
         self._changed[ticker.market] = ticker
@@ -126,7 +153,7 @@ class TickerTopic(Topic):
         self.publish(encode(TickersMessage("update", self._market, self._sequence, previous, data)))
 
     def _write_snapshot(self) -> bytes:
-        known = self._markets.tickers
+        known = self._tickers.markets.tickers
         wanted = known.values() if not self._market else filter(None, [known.get(self._market)])
         data = [ticker_view(one) for one in wanted]
         return encode(

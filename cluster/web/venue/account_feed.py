@@ -3,28 +3,40 @@
 import asyncio
 from collections import deque
 from collections.abc import Callable
+from functools import partial
 from typing import Final
 
 import structlog
 
-from quorumbook.client import ClientError
+from quorumbook.client import ClientError, NotConnectedError
 from quorumbook.client.event_types.events import Event, iterate_events
 from quorumbook.client.event_types.private_events import OrderFilled
 from quorumbook.client.streams.subscription import Subscription
 from quorumbook.cluster.web.venue.exchange import Exchange
+from quorumbook.cluster.web.venue.past_events import past_executions
+from quorumbook.cluster.web.venue.recent_orders import RecentOrders
 
 KEPT_MAX: Final = 512
 """Events, for readers that are slow or come back. What is older is asked of the cluster."""
+FRESH_SECONDS: Final = 2.5
+"""Nodes confirm every second that no event is missing."""
 _log = structlog.get_logger()
 
 
 class AccountFeed:
     """The newest events of an account, without gaps."""
 
-    def __init__(self, account: int, subscription: Subscription) -> None:
+    def __init__(self, exchange: Exchange, account: int, subscription: Subscription) -> None:
         """Follow a subscription that has just begun."""
         self.account: Final = account
+        self._exchange = exchange
         self._subscription = subscription
+        self.sequence = subscription.last_sequence
+        """The number of the newest event in the account's stream."""
+        self.recent_orders: Final = RecentOrders(
+            self.sequence, partial(past_executions, exchange, account)
+        )
+        self._catching_up: asyncio.Task[None] | None = None
         self.events: deque[Event] = deque(maxlen=KEPT_MAX)
         self.listeners: dict[object, Callable[[], None]] = {}
         """Called after events have come, and when the feed has ended."""
@@ -33,9 +45,10 @@ class AccountFeed:
         self._task = asyncio.create_task(self._run())
 
     @property
-    def sequence(self) -> int:
-        """The number of the newest event in the account's stream."""
-        return self._subscription.last_sequence
+    def is_fresh(self) -> bool:
+        """Whether a node that does not lag has lately confirmed that no event is missing."""
+        freshness = self._subscription.freshness
+        return freshness.is_connected and freshness.age_seconds < FRESH_SECONDS
 
     @property
     def oldest_sequence(self) -> int:
@@ -51,6 +64,24 @@ class AccountFeed:
             found.append(event)
         found.reverse()
         return found
+
+    async def catch_up(self) -> None:
+        """Return when all events from before this call are here. Raises ClientError.
+
+        Callers of the same moment share one query, and go on in the order of their calls.
+        """
+        if self._catching_up is None:
+            self._catching_up = asyncio.create_task(self._catch_up())
+        await asyncio.shield(self._catching_up)
+
+    async def _catch_up(self) -> None:
+        self._catching_up = None  # A later caller needs a later answer.
+        record = await self._exchange.client.queries.account(self.account)
+        while record is not None and self.sequence < record.stream_sequence:
+            if self.ended:
+                raise NotConnectedError(f"the stream of account {self.account} has ended")
+            self._news.clear()
+            await self._news.wait()
 
     async def fills(
         self, order_id: int, log_index: int, lots: int, seconds: float
@@ -92,7 +123,10 @@ class AccountFeed:
     async def _run(self) -> None:
         try:
             while frames := await self._subscription.batch():
-                self.events.extend(iterate_events(frames))
+                events = list(iterate_events(frames))
+                self.events.extend(events)
+                self.recent_orders.add(events)
+                self.sequence = events[-1].header.stream_sequence
                 self._tell()
         except ClientError as error:
             _log.warning("account_stream_lost", account=self.account, reason=str(error))
@@ -108,4 +142,4 @@ class AccountFeed:
 
 async def follow_account(exchange: Exchange, account: int) -> AccountFeed:
     """Return a new feed. Raises ClientError."""
-    return AccountFeed(account, await exchange.client.market_data.executions(account))
+    return AccountFeed(exchange, account, await exchange.client.market_data.executions(account))

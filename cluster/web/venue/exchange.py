@@ -1,17 +1,22 @@
 """The exchange as this process reaches it: one session to trade in, and connections to read."""
 
 import asyncio
-from collections.abc import Awaitable, Callable
-from contextlib import suppress
+import time
+from collections.abc import AsyncIterator, Awaitable, Callable
+from contextlib import asynccontextmanager, suppress
 from typing import Final
 
 import structlog
 
 from quorumbook.client import Client, ClientError, NotConnectedError, Reply, SessionOverError
 from quorumbook.config import Endpoint
+from quorumbook.node.domain.limits import Limit
 
 _log = structlog.get_logger()
 _AGAIN_SECONDS: Final = 1.0
+_LIMIT_SECONDS: Final = 10.0
+OTHER_CLIENTS_MAX: Final = 8
+"""At one time. Each takes an open file here, and makes a node search its past events."""
 
 
 class Exchange:
@@ -22,10 +27,19 @@ class Exchange:
         self._connect = connect
         self.client: Final = connect()
         self._opening = asyncio.Lock()
+        self._other_clients = asyncio.Semaphore(OTHER_CLIENTS_MAX)
+        self._remembered_ids = 0
+        self._limit_read_at = float("-inf")
 
-    def another_client(self) -> Client:
-        """Return a client of its own, for streams that this one follows already. Close it."""
-        return self._connect()
+    @asynccontextmanager
+    async def another_client(self) -> AsyncIterator[Client]:
+        """Lend a client of its own, for streams that this one follows already."""
+        async with self._other_clients:
+            client = self._connect()
+            try:
+                yield client
+            finally:
+                await client.close()
 
     async def run(self) -> None:
         """Open the session, however long the cluster takes to answer; then keep it open."""
@@ -64,6 +78,14 @@ class Exchange:
         except SessionOverError:
             await self._open()
             return await command()
+
+    async def remembered_ids(self) -> int:
+        """Return of how many closed orders of an account the exchange rejects the ids."""
+        if time.monotonic() - self._limit_read_at > _LIMIT_SECONDS:
+            status = await self.client.queries.status(linearizable=False)
+            self._remembered_ids = status.limits[Limit.RECENT_IDS_PER_ACCOUNT]
+            self._limit_read_at = time.monotonic()
+        return self._remembered_ids
 
     @property
     def log_index(self) -> int:

@@ -3,6 +3,7 @@
 import asyncio
 from collections import deque
 from collections.abc import Callable, Mapping, Sequence
+from functools import partial
 from itertools import islice
 from typing import Final, NamedTuple
 
@@ -37,10 +38,13 @@ class Change(NamedTuple):
 class MarketFeed:
     """A market's book, up to date."""
 
-    def __init__(self, feed: BookFeed, fills: Sequence[Fill]) -> None:
-        """Follow a book; `fills` are those before, the oldest first."""
+    def __init__(self, exchange: Exchange, feed: BookFeed) -> None:
+        """Follow a book."""
         self._feed = feed
-        self.fills: deque[Fill] = deque(fills, maxlen=TRADES_KEPT)
+        self.fills: deque[Fill] = deque(maxlen=TRADES_KEPT)
+        """The oldest first. Those from before this feed began are here after `load_trades`."""
+        self._read_past = partial(past_fills, exchange, feed.book.market, feed.book.sequence)
+        self._loading: asyncio.Task[None] | None = None
         self.listeners: dict[object, Callable[[Change], None]] = {}
         self.ended = False
         self._loop = asyncio.get_running_loop()
@@ -64,6 +68,16 @@ class MarketFeed:
         bids = sorted(book.bids.items(), reverse=True)[:depth]
         asks = sorted(book.asks.items())[:depth]
         return Book(book.market, self._told, _texts(bids), _texts(asks))
+
+    async def load_trades(self) -> None:
+        """Read the trades from before this feed began, once. A node must search for them."""
+        if self._loading is None:
+            self._loading = asyncio.create_task(self._load_trades())
+        await asyncio.shield(self._loading)
+
+    async def _load_trades(self) -> None:
+        past = await self._read_past()
+        self.fills = deque([*past, *self.fills], maxlen=TRADES_KEPT)
 
     def trades(self, most: int) -> list[Trade]:
         """Return the newest trades, the newest first."""
@@ -121,13 +135,7 @@ class MarketFeed:
 
 async def follow_market(exchange: Exchange, market: int) -> MarketFeed:
     """Return a new feed. Raises ClientError."""
-    feed = await exchange.client.market_data.book(market)
-    try:
-        fills = await past_fills(exchange, market, feed.book.sequence)
-    except BaseException:
-        feed.close()
-        raise
-    return MarketFeed(feed, fills)
+    return MarketFeed(exchange, await exchange.client.market_data.book(market))
 
 
 def _texts(levels: Sequence[tuple[int, int]]) -> list[Level]:

@@ -12,6 +12,7 @@ from quorumbook.cluster.web.venue.exchange import Exchange
 TRADES_EVENTS: Final = 1_000
 """Events of a market in which its newest trades are looked for."""
 _SECONDS: Final = 5.0
+"""Without a further event."""
 _TRADES_SECONDS: Final = 1.0
 
 
@@ -19,38 +20,38 @@ async def past_fills(exchange: Exchange, market: int, sequence: int) -> list[Fil
     """Return the newest trades of a market up to a sequence of its stream, the oldest first."""
     if not sequence:
         return []
-    client = exchange.another_client()
+    after = max(0, sequence - TRADES_EVENTS)
     try:
-        after = max(0, sequence - TRADES_EVENTS)
-        stream = await client.market_data.market(market, after=after, partial=True)
-        events = await _read(stream, sequence, _TRADES_SECONDS)
-        return [one for one in events if isinstance(one, Fill)]
+        async with exchange.another_client() as client:
+            async with asyncio.timeout(_SECONDS):
+                stream = await client.market_data.market(market, after=after, partial=True)
+            events = await _read(stream, sequence, _TRADES_SECONDS)
     except (ClientError, TimeoutError):
         return []  # The next trades come by themselves.
-    finally:
-        await client.close()
+    return [one for one in events if isinstance(one, Fill)]
 
 
-async def past_executions(exchange: Exchange, account: int, after: int) -> list[Event]:
-    """Return an account's events behind a sequence. Raises ClientError, TimeoutError."""
-    client = exchange.another_client()
-    try:
-        record = await client.queries.account(account)
-        newest = record.stream_sequence if record else 0
-        if newest <= after:
-            return []
-        stream = await client.market_data.executions(account, after=after, partial=True)
-        return await _read(stream, newest, _SECONDS)
-    finally:
-        await client.close()
+async def past_executions(exchange: Exchange, account: int, after: int, upto: int) -> list[Event]:
+    """Return an account's events between two sequences. Raises ClientError, TimeoutError."""
+    if upto <= after:
+        return []
+    async with exchange.another_client() as client:
+        async with asyncio.timeout(_SECONDS):
+            stream = await client.market_data.executions(account, after=after, partial=True)
+        return await _read(stream, upto, _SECONDS)
 
 
-async def _read(stream: Subscription, newest: int, seconds: float) -> list[Event]:
+async def _read(stream: Subscription, upto: int, seconds: float) -> list[Event]:
     found: list[Event] = []
-    async with asyncio.timeout(seconds):
-        while not found or found[-1].header.stream_sequence < newest:
-            frames = await stream.batch()
-            if not frames:
-                break
-            found += iterate_events(frames)
-    return [one for one in found if one.header.stream_sequence <= newest]
+    while not found or found[-1].header.stream_sequence < upto:
+        try:
+            async with asyncio.timeout(seconds):
+                frames = await stream.batch()
+        except TimeoutError:
+            if stream.last_sequence >= upto and not found:
+                break  # No node stores any of them.
+            raise
+        if not frames:
+            break
+        found += iterate_events(frames)
+    return [one for one in found if one.header.stream_sequence <= upto]

@@ -1,66 +1,127 @@
-"""What became of an order that was sent before, from the events of its account."""
+"""The orders that an account has placed, by client order id, from the events of its stream."""
 
-from __future__ import annotations
-
+from collections import OrderedDict
 from collections.abc import Iterable
-from typing import TYPE_CHECKING, Final
+from dataclasses import dataclass
+from typing import Final
 
 from quorumbook.client import NewOrder
 from quorumbook.client.event_types.events import Event
-from quorumbook.client.event_types.private_events import OrderClosed, OrderFilled, OrderRested
-from quorumbook.cluster.web.venue.past_events import past_executions
-from quorumbook.cluster.web.views.order_views import Placed, placed_with
+from quorumbook.client.event_types.private_events import (
+    OrderAmended,
+    OrderClosed,
+    OrderFilled,
+    OrderRested,
+)
+from quorumbook.client.record_types.records import OrderRecord
+from quorumbook.cluster.web.views.order_views import Money, Placed, placed_for
+from quorumbook.node.domain.terms import CloseReason, Liquidity, OrderFlag
 
-if TYPE_CHECKING:
-    from quorumbook.cluster.web.services import Services
-
-EVENTS_MAX: Final = 8_192
-"""How far back to look: the exchange remembers the ids of an account's last 256 orders."""
+_ON_ARRIVAL: Final = frozenset(
+    {CloseReason.IMMEDIATE, CloseReason.SPENT, CloseReason.FILL_LIMIT, CloseReason.SELF_TRADE}
+)
+"""Why an order can be closed before it has rested or filled."""
 _OrderEvent = OrderRested | OrderFilled | OrderClosed
 
 
-async def find_order(services: Services, account: int, order: NewOrder) -> Placed | None:
-    """Return the answer that an order had, by its client order id; None if it is another order."""
-    record = await services.exchange.client.queries.account(account)
-    after = max(0, record.stream_sequence - EVENTS_MAX) if record else 0
-    return answer_in(await past_executions(services.exchange, account, after), order)
+@dataclass(slots=True)
+class PastOrder:
+    """An order as it arrived. Terms that its events do not show are None."""
+
+    order_id: int
+    log_index: int
+    stamp_ns: int
+    market: int
+    lots: int
+    intent: int | None = None
+    price: int | None = None
+    filled: int = 0
+    value: int = 0
+    fee: int = 0
+
+    @classmethod
+    def of_open_order(cls, one: OrderRecord, log_index: int) -> "PastOrder":
+        """Return an open order whose events are gone, and with them the prices of its fills."""
+        terms = (one.market, one.lots, one.intent, one.price)
+        return cls(one.order_id, log_index, 0, *terms, filled=one.lots - one.leaves)
+
+    def matches(self, order: NewOrder) -> bool:
+        """Return whether `order` has the same terms, as far as they are known."""
+        may_be_cut = bool(order.spend or order.flags & OrderFlag.REDUCE_ONLY)
+        return (
+            self.market == order.market
+            and self.intent in {None, order.intent}
+            and self.price in {None, order.price}
+            and (may_be_cut or self.lots == order.lots)
+        )
+
+    def answer(self, order: NewOrder) -> Placed:
+        """Return the answer for a request that repeats this order."""
+        money = Money(self.filled, self.value, self.fee)
+        names = (self.log_index, self.order_id, order.client_order_id)
+        return placed_for(*names, order.intent, money, repeated=True)
 
 
-async def find_open_order(
-    services: Services, account: int, order: NewOrder, log_index: int
-) -> Placed | None:
-    """Return what has become of an order that is still open, up to a log index."""
-    client_order_id = order.client_order_id or 0
-    one = await services.exchange.client.queries.order_by_client_id(client_order_id, account)
-    if one is None or (one.market, one.intent) != (order.market, order.intent):
-        return None
-    filled = one.lots - one.leaves
-    return placed_with(log_index, one.order_id, client_order_id, filled, (), repeated=True)
+class PastOrders:
+    """The newest order of each client order id, the oldest first."""
 
+    def __init__(self, events: Iterable[Event] = ()) -> None:
+        """Begin with the orders that arrived in these events."""
+        self._orders: OrderedDict[int, PastOrder] = OrderedDict()
+        self._amended = 0, 0
+        """An order and a log index. The events after an amendment look like an arrival."""
+        self.add(events)
 
-def answer_in(stream: Iterable[Event], order: NewOrder) -> Placed | None:
-    """Return the answer that an order had, if events of its account tell of it."""
-    events = [
-        one
-        for one in stream
-        if isinstance(one, _OrderEvent) and one.client_order_id == order.client_order_id
-    ]
-    if not events or events[0].market != order.market:
-        return None
-    first = events[0]
-    fills = [
-        one
-        for one in events
-        if isinstance(one, OrderFilled) and one.header.log_index == first.header.log_index
-    ]
-    intents = {one.intent for one in events if not isinstance(one, OrderClosed)}
-    if intents and intents != {order.intent}:
-        return None
-    return placed_with(
-        first.header.log_index,
-        first.order_id,
-        first.client_order_id,
-        sum(one.lots for one in fills),
-        fills,
-        repeated=True,
-    )
+    def __len__(self) -> int:
+        """Return how many orders are kept."""
+        return len(self._orders)
+
+    def get(self, client_order_id: int | None) -> PastOrder | None:
+        """Return the order with this id."""
+        return self._orders.get(client_order_id or 0)
+
+    def add(self, events: Iterable[Event]) -> list[int]:
+        """Take the next events. Return the client order ids of the orders that arrived in them."""
+        arrived = []
+        for event in events:
+            if isinstance(event, OrderAmended):
+                self._amended = event.order_id, event.header.log_index
+            elif isinstance(event, _OrderEvent) and self._is_arrival(event) and self._take(event):
+                arrived.append(event.client_order_id)
+        return arrived
+
+    def add_earlier(self, earlier: "PastOrders") -> None:
+        """Take the orders that arrived before these."""
+        self._orders = earlier._orders | self._orders  # noqa: SLF001 - of the same class
+
+    def remove_before(self, stamp_ns: int) -> None:
+        """Forget the orders that arrived before this time."""
+        while self._orders and next(iter(self._orders.values())).stamp_ns < stamp_ns:
+            self._orders.popitem(last=False)
+
+    def _is_arrival(self, event: _OrderEvent) -> bool:
+        if self._amended == (event.order_id, event.header.log_index):
+            return False
+        if isinstance(event, OrderFilled):
+            return event.liquidity == Liquidity.TAKER
+        return isinstance(event, OrderRested) or event.reason in _ON_ARRIVAL
+
+    def _take(self, event: _OrderEvent) -> bool:
+        """Note an event of an order's arrival; return whether it is the first."""
+        header, name = event.header, event.client_order_id
+        filled = event.lots if isinstance(event, OrderFilled) else 0
+        known = order = self._orders.get(name)
+        if order is None or order.order_id != event.order_id:
+            where = (event.order_id, header.log_index, header.stamp_ns, event.market)
+            order = self._orders[name] = PastOrder(*where, filled + event.leaves)
+            self._orders.move_to_end(name)
+        if order.log_index != header.log_index:
+            return False
+        if isinstance(event, OrderRested):
+            order.intent, order.price = event.intent, event.price
+        elif isinstance(event, OrderFilled):
+            order.intent = event.intent
+            order.filled += filled
+            order.value += filled * event.price
+            order.fee += event.fee
+        return order is not known

@@ -6,6 +6,7 @@ and call `place_order` with a client order id that is always the same for the sa
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Final
 
@@ -13,7 +14,9 @@ from blake3 import blake3
 
 from quorumbook.client import ClientError, NewOrder, RejectedError, Reply
 from quorumbook.client.event_types.private_events import OrderFilled
-from quorumbook.cluster.web.venue.past_orders import answer_in, find_open_order, find_order
+from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, refused
+from quorumbook.cluster.web.venue.past_events import past_executions
+from quorumbook.cluster.web.venue.past_orders import PastOrder, PastOrders
 from quorumbook.cluster.web.views.order_views import Placed, placed_with
 from quorumbook.node.domain.codes import Code
 
@@ -27,56 +30,126 @@ TERMS: Final = (
     *("market", "intent", "price", "lots", "time_in_force", "client_order_id", "expiry_ns"),
     *("self_trade", "spend", "flags"),
 )
-_CHECKED_FIRST: Final = frozenset(
-    {
-        *(Code.PAUSED_POST_ONLY, Code.PAUSED_CANCEL_ONLY, Code.PAUSED_HALTED),
-        *(Code.MARKET_NOT_OPEN, Code.MARKET_IN_AUCTION, Code.MARKET_UNCROSSING),
-        Code.PRICE_OUTSIDE_BAND,
-    }
+CHECK_SECONDS: Final = 10.0
+"""To find out whether an order was placed before. After that it is refused."""
+EVENTS_MAX: Final = 8_192
+"""How far back to look for an order whose id the exchange still knows."""
+_CHECKED_AFTER_ID: Final = frozenset(
+    {Code.INSUFFICIENT_FUNDS, Code.INSUFFICIENT_SHARES, Code.WOULD_CROSS, Code.CANNOT_FILL}
 )
-"""What may have changed since an order came first. The exchange checks it before the order's id."""
+"""Frequent rejections which show that the id was free."""
 
 
 def client_order_id_of(name: bytes) -> int:
-    """Return the client order id that a name always has, such as that of a request."""
+    """Return the client order id that a name always has, such as that of a request.
+
+    It has 62 bits, so answers show it as text. It must never change: a retry across an upgrade
+    would run twice.
+    """
     return (int.from_bytes(blake3(name).digest(length=8), "little") >> 2) + 1
 
 
 async def place_order(
-    services: Services, account: int, order: NewOrder, *, may_repeat: bool
+    services: Services, account: int, order: NewOrder, *, may_repeat: bool, is_own_id: bool = False
 ) -> Placed:
-    """Place an order, and return what it came to. Raises ClientError.
+    """Place an order, and return what it came to. Raises ClientError, Problem.
 
-    With `may_repeat` its client order id belongs to one request: if the exchange has the order
-    already, the answer is that of the first time.
+    With `may_repeat` its client order id belongs to one request: if the order was placed before,
+    the answer is that of the first time. `is_own_id` is as in `earlier_answer`.
     """
-    feed = await services.feed_of(account)
+    feed = await feed_for_orders(services, account, may_repeat=may_repeat)
+    before = earlier_answer(feed, order, is_own_id=is_own_id) if may_repeat else None
+    if before is not None:
+        return before
     orders = services.exchange.client.orders
     terms = {name: getattr(order, name) for name in TERMS}
+    if feed is not None:
+        feed.recent_orders.note_sent(order.client_order_id)
     try:
         reply = await services.exchange.trade(lambda: orders.place(account=account, **terms))
     except RejectedError as error:
-        before = await first_answer(services, account, order, error) if may_repeat else None
+        before = await first_answer(services, feed, order, error) if may_repeat else None
         if before is None:
             raise
         return before
     return await placed(feed, reply, order.client_order_id)
 
 
+async def feed_for_orders(
+    services: Services, account: int, *, may_repeat: bool
+) -> AccountFeed | None:
+    """Return an account's feed. Raises ClientError, Problem.
+
+    With `may_repeat`, the feed or the exchange knows each recent order of the account.
+    """
+    if not may_repeat:
+        return await services.feed_of(account)
+    feed = await services.account_feeds.of(account)
+    recent = feed.recent_orders
+    if recent.is_complete and feed.is_fresh and not recent.has_other_senders:
+        return feed
+    try:
+        async with asyncio.timeout(CHECK_SECONDS):
+            # An account cannot have closed more orders than it has events.
+            if not recent.is_complete and feed.sequence > await services.exchange.remembered_ids():
+                await recent.load()
+            if recent.has_other_senders or not feed.is_fresh:
+                await feed.catch_up()
+    except TimeoutError as error:
+        message = "the exchange has not shown in time whether this order was placed before"
+        raise refused("exchange_unavailable", message) from error
+    return feed
+
+
+def earlier_answer(feed: AccountFeed | None, order: NewOrder, *, is_own_id: bool) -> Placed | None:
+    """Return the first answer to an order that was placed in the last minutes. Raises Problem.
+
+    An id that the client chose itself may come again with other terms: the exchange decides then.
+    """
+    past = feed.recent_orders.get(order.client_order_id) if feed else None
+    if past is not None and past.matches(order):
+        return past.answer(order)
+    if past is not None and not is_own_id:
+        raise Problem(422, "idempotency_key_reused", "this request came before with other terms")
+    return None
+
+
 async def first_answer(
-    services: Services, account: int, order: NewOrder, error: ClientError
+    services: Services, feed: AccountFeed | None, order: NewOrder, error: ClientError
 ) -> Placed | None:
-    """Return the first answer to an order that was rejected because it came again."""
-    if not isinstance(error, RejectedError):
+    """Return the first answer to an order that the exchange has rejected, if it came before.
+
+    The exchange checks the id late: a retry can also be rejected because the market has closed.
+    """
+    if feed is None or not isinstance(error, RejectedError) or error.code in _CHECKED_AFTER_ID:
         return None
-    if error.code is Code.CLIENT_ORDER_ID_IN_USE:
-        found = await find_order(services, account, order)
-    elif error.code in _CHECKED_FIRST:
-        feed = await services.feed_of(account)
-        found = answer_in(feed.events, order) if feed else None
-    else:
-        return None
-    return found or await find_open_order(services, account, order, error.log_index)
+    is_known = error.code is Code.CLIENT_ORDER_ID_IN_USE
+    try:
+        async with asyncio.timeout(CHECK_SECONDS):
+            past = await _find(services, feed, order, error)
+    except (ClientError, TimeoutError) as failure:
+        if not is_known:
+            return None
+        message = "an order with this id exists, but its result cannot be read now: ask again"
+        raise Problem(504, "outcome_unknown", message, status=UNKNOWN) from failure
+    return past.answer(order) if past is not None and past.matches(order) else None
+
+
+async def _find(
+    services: Services, feed: AccountFeed, order: NewOrder, error: RejectedError
+) -> PastOrder | None:
+    name, is_known = order.client_order_id or 0, error.code is Code.CLIENT_ORDER_ID_IN_USE
+    await feed.recent_orders.load()
+    if is_known and feed.recent_orders.get(name) is None:
+        await feed.catch_up()
+    past = feed.recent_orders.get(name)
+    if past is None and is_known:
+        period = (max(0, feed.sequence - EVENTS_MAX), feed.sequence)
+        past = PastOrders(await past_executions(services.exchange, feed.account, *period)).get(name)
+    if past is None and not error.wait_ns:
+        one = await services.exchange.client.queries.order_by_client_id(name, feed.account)
+        past = None if one is None else PastOrder.of_open_order(one, error.log_index)
+    return past
 
 
 async def placed(feed: AccountFeed | None, reply: Reply, client_order_id: int | None) -> Placed:

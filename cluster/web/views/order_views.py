@@ -150,10 +150,11 @@ class Placed(msgspec.Struct, frozen=True):
 
 
 class Done(msgspec.Struct, frozen=True):
-    """A command that the exchange has executed."""
+    """A command that the exchange has executed. `repeated`: for an earlier, equal request."""
 
     log_index: int
     status: str = "accepted"
+    repeated: bool = False
 
 
 class CancelledAll(msgspec.Struct, frozen=True):
@@ -162,6 +163,7 @@ class CancelledAll(msgspec.Struct, frozen=True):
     log_index: int
     cancelled: int
     status: str = "accepted"
+    repeated: bool = False
 
 
 class OpenOrder(msgspec.Struct, frozen=True):
@@ -258,23 +260,34 @@ def placed_with(
     client_order_id: int | None,
     lots: int,
     fills: Sequence[OrderFilled],
+) -> Placed:
+    """Return the answer to an order that filled so many lots at once."""
+    intent, money = (fills[0].intent, fills_money(fills)) if fills else (0, Money(lots, 0, 0))
+    return placed_for(log_index, order_id, client_order_id, intent, money)
+
+
+def placed_for(
+    log_index: int,
+    order_id: int,
+    client_order_id: int | None,
+    intent: int,
+    money: Money,
     *,
     repeated: bool = False,
 ) -> Placed:
-    """Return the answer to an order that filled so many lots at once."""
+    """Return the answer to an order whose fills came to this; without a value, no prices."""
     name = str(client_order_id) if client_order_id else None
-    if not fills:
-        return Placed(log_index, str(order_id), name, shares_text(lots), repeated=repeated)
-    money = fills_money(fills)
+    if not money.value:
+        return Placed(log_index, str(order_id), name, shares_text(money.lots), repeated=repeated)
     return Placed(
         log_index,
         str(order_id),
         name,
-        shares_text(lots),
+        shares_text(money.lots),
         average_text(money.value, money.lots),
         money_text(money.value),
         money_text(money.fee),
-        money_text(total_of(fills[0].intent, money)),
+        money_text(total_of(intent, money)),
         repeated=repeated,
     )
 

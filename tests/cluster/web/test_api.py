@@ -23,7 +23,7 @@ ORDER = {"side": "buy", "outcome": "yes", "price": "0.62", "shares": "10"}
 
 @contextmanager
 def another_process(
-    venue: Venue, *settings: str
+    venue: Venue, *settings: str, prefix: tuple[str, ...] = ()
 ) -> Iterator[tuple[str, "subprocess.Popen[bytes]"]]:
     """Run a second web process with the same keys and database, and kill it at the end."""
     folder = venue.terminal.data / "web-1"
@@ -33,7 +33,7 @@ def another_process(
     file = folder / "second.toml"
     file.write_text("\n".join([*settings, *said]))
     words = [sys.executable, "-m", "quorumbook.cluster", "web", "run", "--config", str(file)]
-    with subprocess.Popen(words, stdout=subprocess.DEVNULL) as process:
+    with subprocess.Popen([*prefix, *words], stdout=subprocess.DEVNULL) as process:
         try:
             browser = Browser(f"http://{listen}")
             settle(lambda: answers(browser))

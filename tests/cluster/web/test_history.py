@@ -23,6 +23,10 @@ def test_the_past_of_a_market_and_an_account(venue: Venue) -> None:
     first = alice("GET", "/v1/fills?limit=1").json
     assert first["data"] == [sold]
     assert alice("GET", f"/v1/fills?cursor={first['next_cursor']}").json["data"] == [bought]
+    for period, fills in (("from", [sold]), ("to", [bought])):
+        assert alice("GET", f"/v1/fills?{period}={sold['time']}").json["data"] == fills
+    assert len(alice("GET", f"/v1/activity?from={sold['time']}").json["data"]) == 1
+    assert alice("GET", "/v1/fills?from=2&to=1").json["field"] == "to"
     amounts = [(one["kind"], one["amount"]) for one in alice("GET", "/v1/activity").json["data"]]
     assert amounts == [("fill", "2.8"), ("fill", "-6"), ("deposit", "1000")]
 

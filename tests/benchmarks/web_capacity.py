@@ -1,0 +1,216 @@
+"""Many accounts and books in one web process: `python -m tests.benchmarks.web_capacity`.
+
+Each of 10,000 accounts follows its stream over a WebSocket of its own, and ten more connections
+follow 5,000 books. Then every account places an order, and every book changes. That happens twice:
+the leader is killed in between. The run fails unless each subscriber gets each of its updates.
+"""
+
+import asyncio
+import hmac
+import json
+import resource
+import signal
+import time
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any, Final
+
+import uvloop
+from picows import WSFrame, WSListener, WSMsgType, WSTransport, ws_connect
+
+from quorumbook.client import Client
+from quorumbook.cluster.local.processes import signal_node
+from quorumbook.cluster.output.console import print_table
+from quorumbook.cluster.web.http.operations import Access
+from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.settings import load_settings
+from quorumbook.cluster.web.stream.connection import CHANNELS_MAX
+from quorumbook.node.domain.terms import Intent
+from tests.benchmarks.web import Stage, staged
+
+ACCOUNTS: Final = 10_000
+BOOKS: Final = 5_000
+IDLE_SECONDS: Final = 10
+_PATIENCE_SECONDS: Final = 300
+_AT_ONCE: Final = 100
+_MARKETS_PER_EVENT: Final = 100
+
+
+class Subscriber(WSListener):
+    """Subscribes to channels, and counts the messages of each."""
+
+    def __init__(self, channel: str, markets: list[int]) -> None:
+        """Follow a channel for each of these markets."""
+        self._channel = channel
+        self.counts = dict.fromkeys(markets, 0)
+        self.errors: list[Any] = []
+
+    def on_ws_connected(self, transport: WSTransport) -> None:
+        """Subscribe."""
+        for market in self.counts:
+            request = {"op": "subscribe", "channel": self._channel, "market": market}
+            transport.send(WSMsgType.TEXT, json.dumps(request))
+
+    def on_ws_frame(self, transport: WSTransport, frame: WSFrame) -> None:
+        """Count a snapshot or an update."""
+        del transport
+        content = frame.get_payload_as_bytes()
+        if frame.msg_type != WSMsgType.TEXT or b'"heartbeat"' in content:
+            return
+        message = json.loads(content)
+        if message["type"] == "error":
+            self.errors.append(message)
+        else:
+            self.counts[message.get("market", 0)] += 1
+
+
+async def _in_parts(count: int, call: Callable[[int], Any]) -> list[Any]:
+    found = []
+    for start in range(0, count, _AT_ONCE):
+        found += await asyncio.gather(*map(call, range(start, min(count, start + _AT_ONCE))))
+    return found
+
+
+async def _open_accounts(client: Client, count: int) -> list[int]:
+    async def open_account(number: int) -> int:
+        name = (number + 2).to_bytes(32)
+        return (await client.admin.open_account(name[-20:], name)).result
+
+    accounts = await _in_parts(count, open_account)
+    await _in_parts(count, lambda at: client.admin.deposit(accounts[at], 10**9, at + 2))
+    return accounts
+
+
+async def _open_markets(client: Client, count: int) -> list[int]:
+    events = await _in_parts(
+        -(-count // _MARKETS_PER_EVENT),
+        lambda number: client.admin.create_event(f"Event {number}", exclusive=False),
+    )
+
+    async def open_market(number: int) -> int:
+        event = events[number // _MARKETS_PER_EVENT].result
+        market = (await client.admin.create_market(event, f"Market {number}")).result
+        await client.admin.open_market(market)
+        return market
+
+    return await _in_parts(count, open_market)
+
+
+async def _create_keys(stage: Stage, accounts: list[int]) -> list[tuple[str, str]]:
+    services = Services(load_settings(stage.deployment.root / "web-1" / "web.toml"))
+    try:
+        made = [await services.logins.create_key(one, "", Access.READ, (), 0) for one in accounts]
+    finally:
+        await services.close()
+    return [(key.id, secret) for key, secret in made]
+
+
+async def _subscribe(
+    stage: Stage, keys: list[tuple[str, str]], markets: list[int]
+) -> list[tuple[WSTransport, Any]]:
+    url = f"ws://{stage.host}:{stage.port}/v1/stream"
+
+    async def follow(subscriber: Subscriber, headers: dict[str, str]) -> Any:
+        return await ws_connect(
+            lambda: subscriber, url, extra_headers=headers, websocket_handshake_timeout=60
+        )
+
+    async def follow_account(number: int) -> Any:
+        (name, secret), now = keys[number], str(time.time_ns() // 1_000_000)
+        signature = hmac.digest(secret.encode(), f"{now}GET/v1/stream".encode(), "sha256").hex()
+        headers = {"X-API-Key": name, "X-Timestamp": now, "X-Signature": signature}
+        return await follow(Subscriber("account", [0]), headers)
+
+    found = await _in_parts(len(keys), follow_account)
+    for start in range(0, len(markets), CHANNELS_MAX):
+        found += [await follow(Subscriber("book", markets[start : start + CHANNELS_MAX]), {})]
+    return found
+
+
+async def _until_all_have_more(subscribers: list[Subscriber], before: list[list[int]]) -> None:
+    deadline = time.monotonic() + _PATIENCE_SECONDS
+    while True:
+        errors = [error for one in subscribers for error in one.errors]
+        assert not errors, f"{len(errors)} errors, such as {errors[0]}"
+        waiting = sum(
+            now == then
+            for one, counts in zip(subscribers, before, strict=True)
+            for now, then in zip(one.counts.values(), counts, strict=True)
+        )
+        if not waiting:
+            return
+        assert time.monotonic() < deadline, f"{waiting} subscriptions got nothing"
+        await asyncio.sleep(0.5)
+
+
+async def _trade(
+    client: Client, accounts: list[int], markets: list[int], subscribers: list[Subscriber]
+) -> None:
+    """Have every account and every book change; return when all subscribers know."""
+    before = [list(one.counts.values()) for one in subscribers]
+    await _in_parts(
+        max(len(accounts), len(markets)),
+        lambda at: client.orders.place(
+            markets[at % len(markets)],
+            Intent.BUY_YES,
+            1_000,
+            100,
+            account=accounts[at % len(accounts)],
+        ),
+    )
+    await _until_all_have_more(subscribers, before)
+
+
+async def _run(stage: Stage, account_count: int, book_count: int) -> dict[str, float]:
+    async with Client.local(stage.deployment.root) as client:
+        accounts = await _open_accounts(client, account_count)
+        markets = await _open_markets(client, book_count)
+        keys = await _create_keys(stage, accounts)
+        marks = [stage.processor_seconds()]
+        connections = await _subscribe(stage, keys, markets)
+        subscribers = [subscriber for _, subscriber in connections]
+        try:
+            await _until_all_have_more(subscribers, [[0] * len(one.counts) for one in subscribers])
+            marks.append(stage.processor_seconds())
+            await _trade(client, accounts, markets, subscribers)
+            marks.append(stage.processor_seconds())
+            await asyncio.sleep(IDLE_SECONDS)
+            marks.append(stage.processor_seconds())
+            _kill_leader(stage, client)
+            await _trade(client, accounts, markets, subscribers)
+        finally:
+            for transport, _ in connections:
+                transport.disconnect(graceful=False)
+    return {
+        "accounts": account_count,
+        "books": book_count,
+        "cpu_seconds_to_subscribe": round(marks[1] - marks[0], 1),
+        "cpu_seconds_to_update_all": round(marks[2] - marks[1], 1),
+        "cpu_percent_idle": round(100 * (marks[3] - marks[2]) / IDLE_SECONDS),
+        "memory_mib": _memory_mib(stage.process),
+    }
+
+
+def _memory_mib(process: int) -> int:
+    pages = int(Path(f"/proc/{process}/statm").read_text().split()[1])
+    return pages * resource.getpagesize() >> 20
+
+
+def _kill_leader(stage: Stage, client: Client) -> None:
+    (leader,) = (one for one in stage.deployment.members if one.client == client.session.leader)
+    signal_node(stage.deployment, leader.number, signal.SIGKILL)
+
+
+def measure(accounts: int = ACCOUNTS, books: int = BOOKS) -> dict[str, float]:
+    """Return the figures. Raises AssertionError if a subscriber misses an update."""
+    _, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
+    resource.setrlimit(resource.RLIMIT_NOFILE, (1_024, hard))  # The usual limit, for the servers.
+    with staged() as stage:
+        resource.setrlimit(resource.RLIMIT_NOFILE, (hard, hard))
+        return uvloop.run(_run(stage, accounts, books))
+
+
+if __name__ == "__main__":
+    figures = measure()
+    print_table("capacity of a web process", ("what", "figure"), list(figures.items()))
+    print(json.dumps(figures))

@@ -1,0 +1,101 @@
+"""A web process serves many accounts and books, and refuses clearly beyond its limits."""
+
+import asyncio
+from dataclasses import dataclass, field
+from typing import Any
+
+import pytest
+
+from quorumbook.cluster.web.http.problems import Problem
+from quorumbook.cluster.web.stream.connection import CHANNELS_MAX
+from quorumbook.cluster.web.venue.kept_feeds import IN_USE_SECONDS, KeptFeeds
+from tests.benchmarks.web_capacity import ACCOUNTS, BOOKS, measure
+from tests.cluster.web.conftest import Venue
+from tests.cluster.web.test_api import another_process
+from tests.cluster.web.test_idempotency import through
+from tests.cluster.web.test_streams import order, stream
+
+
+@dataclass
+class Feed:
+    """What KeptFeeds needs of a feed."""
+
+    ended: bool = False
+    listeners: dict[object, Any] = field(default_factory=dict)
+
+    def close(self) -> None:
+        """End."""
+        self.ended = True
+
+
+def test_only_an_unused_feed_makes_room_for_a_new_one() -> None:
+    """A feed that was just returned counts as used."""
+    now = [0.0]
+
+    async def start(_: int) -> Feed:
+        return Feed()
+
+    async def scenario() -> None:
+        feeds = KeptFeeds(start, 2, "books", lambda: now[0])
+        heard, unused = await feeds.of(1), await feeds.of(2)
+        heard.listeners["somebody"] = print
+        with pytest.raises(Problem, match="follows 2 books"):
+            await feeds.of(3)
+        now[0] += IN_USE_SECONDS + 1
+        new = await feeds.of(3)
+        assert (heard.ended, unused.ended, new.ended, len(feeds)) == (False, True, False, 2)
+
+    asyncio.run(scenario())
+
+
+def test_accounts_and_books_beyond_the_limits_are_refused(venue: Venue) -> None:
+    """Those within the limits go on, and cancels work for everybody."""
+    market = venue.open_market("Followed first")
+    with another_process(venue, "accounts = 1", "books = 1") as (url, _):
+        alice, bob = through(url, venue.trader()), through(url, venue.trader())
+        with stream(alice) as first, stream(bob) as second:
+            for request in ({"channel": "account"}, {"channel": "book", "market": market}):
+                first.say(op="subscribe", **request)
+                assert first.next()["type"] == "snapshot"
+            second.say(op="subscribe", channel="account")
+            assert second.next()["code"] == "too_many_accounts"
+            second.say(op="subscribe", channel="book", market=venue.market)
+            assert second.next()["code"] == "too_many_books"
+            assert bob("GET", f"/v1/markets/{venue.market}/book").status == 503
+            assert bob("DELETE", "/v1/orders").status == 200
+            alice("POST", "/v1/orders", order(market, "buy", "yes", "0.4", "1"))
+            assert {first.next()["channel"], first.next()["channel"]} == {"account", "book"}
+
+
+def test_a_connection_may_send_all_its_subscriptions_at_once(venue: Venue) -> None:
+    """The rate limit allows that, and the last request about a channel counts."""
+    market = venue.open_market("Left at once")
+    with stream(venue.reader) as public:
+        for _ in range(CHANNELS_MAX // 2):
+            public.say(op="subscribe", channel="book", market=market)
+            public.say(op="unsubscribe", channel="book", market=market)
+        public.say(op="ping")
+        while (message := public.next())["type"] != "pong":
+            assert message["type"] == "snapshot"
+        venue.trader()("POST", "/v1/orders", order(market, "buy", "yes", "0.4", "1"))
+        public.say(op="ping")
+        assert public.next() == {"type": "pong"}
+
+
+def test_an_account_that_resumes_after_an_unknown_sequence_gets_a_snapshot(venue: Venue) -> None:
+    """That happens after a restore. It would otherwise miss the next events."""
+    with stream(venue.reader) as own:
+        own.say(op="subscribe", channel="account", after=10**9)
+        assert own.next()["type"] == "snapshot"
+
+
+@pytest.mark.parametrize(
+    ("accounts", "books"),
+    [
+        pytest.param(1_100, 600, marks=pytest.mark.slow),
+        pytest.param(ACCOUNTS, BOOKS, marks=pytest.mark.soak),
+    ],
+)
+def test_every_subscriber_gets_its_updates_also_after_a_failover(accounts: int, books: int) -> None:
+    """There are more of them than one connection to a node can follow."""
+    assert measure(accounts, books)["accounts"] == accounts

@@ -1,0 +1,205 @@
+"""A request runs once however it is repeated, and two requests never count as one."""
+
+import asyncio
+import json
+from collections.abc import Iterator
+from typing import Any
+
+import pytest
+
+from quorumbook.client import Client, SyncClient
+from quorumbook.cluster.web.http.idempotency import WINDOW_SECONDS, Idempotency
+from tests.cluster.web.conftest import Venue
+from tests.cluster.web.test_api import another_process
+from tests.support.web.browser import Browser
+
+ORDER = {"side": "buy", "outcome": "no", "price": "0.4", "shares": "10"}
+CLOSED_ORDERS = 300
+"""More than the exchange remembers."""
+
+
+@pytest.fixture(scope="module")
+def second_url(venue: Venue) -> Iterator[str]:
+    """Run a second web process."""
+    with another_process(venue) as (url, _):
+        yield url
+
+
+def program(venue: Venue) -> Browser:
+    """Return a client with the API key of a new account."""
+    made = venue.trader()(
+        "POST", "/v1/api-keys", {"label": "bot", "scopes": ["read", "trade"]}
+    ).json
+    client = Browser(venue.url)
+    client.key = (made["key"]["id"], made["secret"])
+    return client
+
+
+def through(url: str, client: Browser) -> Browser:
+    """Return the same client at another process."""
+    other = Browser(url)
+    other.cookie, other.token, other.key = client.cookie, client.token, client.key
+    return other
+
+
+class SignedOrder:
+    """A request that is signed once, and can be sent often."""
+
+    def __init__(self, client: Browser, order: dict[str, object]) -> None:
+        """Sign it."""
+        self._body = json.dumps(order).encode()
+        self.headers = client.signature("POST", "/v1/orders", self._body)
+
+    def send(self, url: str, changes: dict[str, str] | None = None) -> Any:
+        """Send a copy with some headers changed, and return the answer."""
+        headers = {"Content-Type": "application/json", **self.headers, **(changes or {})}
+        return Browser(url).send("POST", "/v1/orders", self._body, headers).json
+
+
+def open_orders(client: Browser) -> int:
+    """Return how many orders rest."""
+    return len(client("GET", "/v1/orders").json["data"])
+
+
+def close_many_orders(client: Browser, market: int) -> None:
+    """Have the exchange forget the ids of the account's closed orders."""
+    order = {**ORDER, "market": market, "price": "0.01", "time_in_force": "ioc"}
+    for part in range(CLOSED_ORDERS // 100):
+        batch = {"orders": [order] * 100}
+        answer = client("POST", "/v1/orders/batch", batch, Idempotency_Key=f"filler-{part}")
+        assert {one["status"] for one in answer.json["results"]} == {"accepted"}
+
+
+@pytest.mark.parametrize("first_headers", [{}, {"Idempotency-Key": "original"}])
+def test_a_copy_of_a_signed_order_does_not_run(venue: Venue, first_headers: dict[str, str]) -> None:
+    """Unsigned headers change nothing, in either process, and the answer says `repeated`."""
+    client = program(venue)
+    signed = SignedOrder(client, {**ORDER, "market": venue.market, "price": "0.01"})
+    first = signed.send(venue.url, first_headers)
+    assert first["repeated"] is False
+    capitals = {"X-Signature": signed.headers["X-Signature"].upper()}
+    for url in (venue.url,):
+        for changes in ({"Idempotency-Key": "added"}, capitals, {}, first_headers):
+            assert signed.send(url, changes) == {**first, "repeated": True}
+    assert open_orders(client) == 1
+    client("DELETE", "/v1/orders")
+
+
+def test_equal_orders_with_their_own_signatures_all_run(venue: Venue, second_url: str) -> None:
+    """Also if they were signed before the first one was sent."""
+    client, signed = program(venue), {}
+    while len(signed) < 4:
+        one = SignedOrder(client, {**ORDER, "market": venue.market, "price": "0.01"})
+        signed[one.headers["X-Signature"]] = one
+    for number, one in enumerate(signed.values()):
+        answer = one.send((venue.url, second_url)[number % 2], {"Idempotency-Key": str(number)})
+        assert answer["repeated"] is False
+    assert open_orders(client) == 4
+    client("DELETE", "/v1/orders")
+
+
+def test_a_copy_of_a_rejected_order_does_not_run_later(venue: Venue) -> None:
+    """The account has the money by then."""
+    client, market = program(venue), venue.open_market("Too dear")
+    order = {**ORDER, "market": market, "shares": "2000"}
+    assert client("POST", "/v1/orders", order).status == 200
+    signed = SignedOrder(client, {**order, "shares": "1000"})
+    assert signed.send(venue.url)["code"] == "insufficient_funds"
+    client("DELETE", "/v1/orders")
+    assert signed.send(venue.url, {"Idempotency-Key": "new"})["code"] == "insufficient_funds"
+
+
+@pytest.mark.parametrize("has_seen_the_account", [False, True])
+def test_a_retry_through_another_process_is_recognised_after_many_orders(
+    venue: Venue, second_url: str, has_seen_the_account: bool
+) -> None:
+    """Orders that filled, were cancelled or did nothing, alone and in a batch."""
+    alice, market = venue.trader(), venue.open_market(f"Retried {has_seen_the_account}")
+    elsewhere, order = through(second_url, alice), {**ORDER, "market": market}
+    if has_seen_the_account:
+        elsewhere("POST", "/v1/orders", {**order, "time_in_force": "ioc"}, Idempotency_Key="hello")
+    venue.trader()(
+        "POST", "/v1/orders", {**order, "outcome": "yes", "price": "0.7", "shares": "14"}
+    )
+    requests = [
+        ("/v1/orders", order),
+        ("/v1/orders", order),
+        ("/v1/orders", {**order, "time_in_force": "ioc"}),
+        ("/v1/orders", {**order, "client_order_id": "77"}),
+        ("/v1/orders/batch", {"orders": [order, order]}),
+    ]
+    first = [alice("POST", *one, Idempotency_Key=str(at)) for at, one in enumerate(requests)]
+    assert [one.json["filled"] for one in first[:3]] == ["10", "4", "0"]
+    alice("DELETE", "/v1/orders")
+    close_many_orders(alice, market)
+    for at, one in enumerate(requests):
+        again = elsewhere("POST", *one, Idempotency_Key=str(at))
+        assert again.content == first[at].content.replace(b'"repeated":false', b'"repeated":true')
+    assert open_orders(alice) == 0
+
+
+def test_a_retry_gets_its_first_answer_after_the_market_has_closed(
+    venue: Venue, second_url: str
+) -> None:
+    """`rejected` would mean that nothing has happened."""
+    alice, market = venue.trader(), venue.open_market("Closing")
+    order = {**ORDER, "market": market}
+    first = alice("POST", "/v1/orders", order, Idempotency_Key="one").json
+    with SyncClient(lambda: Client.local(venue.terminal.data)) as operator:
+        operator.admin.close_market(market)
+    again = through(second_url, alice)("POST", "/v1/orders", order, Idempotency_Key="one")
+    assert again.json == {**first, "repeated": True}
+
+
+def test_different_requests_with_one_key_or_id_do_not_count_as_one(
+    venue: Venue, second_url: str
+) -> None:
+    """They differ in the query, the price or the size."""
+    alice, market = venue.trader(), venue.open_market("Different")
+    order = {**ORDER, "market": market}
+    alice("DELETE", f"/v1/orders?market={venue.market}", Idempotency_Key="cancel")
+    other = alice("DELETE", f"/v1/orders?market={market}", Idempotency_Key="cancel")
+    assert other.json["code"] == "idempotency_key_reused"
+    alice("POST", "/v1/orders", order, Idempotency_Key="order")
+    alice("POST", "/v1/orders", {**order, "client_order_id": "5"}, Idempotency_Key="own")
+    for number, change in enumerate(({"price": "0.3"}, {"shares": "11"})):
+        changed = through(second_url, alice)(
+            "POST", "/v1/orders", order | change, Idempotency_Key="order"
+        )
+        assert changed.status == 422
+        own = {**order, **change, "client_order_id": "5"}
+        answer = alice("POST", "/v1/orders", own, Idempotency_Key=str(number))
+        assert answer.json["code"] == "client_order_id_in_use"
+    assert open_orders(alice) == 2
+
+
+def test_random_client_order_ids_are_exact_in_javascript(venue: Venue) -> None:
+    """Tools that show them as JSON numbers would round larger ones."""
+    order = {**ORDER, "market": venue.market, "price": "0.01", "time_in_force": "ioc"}
+    results = venue.trader()("POST", "/v1/orders/batch", {"orders": [order] * 10}).json["results"]
+    assert max(int(one["client_order_id"]) for one in results) < 1 << 53
+
+
+def test_answers_are_kept_for_the_window_unless_a_part_is_not_final() -> None:
+    """However many requests come in between."""
+    now, runs = [0.0], []
+
+    async def send(idempotency: Idempotency, key: str, answer: bytes = b"{}") -> None:
+        async def work() -> bytes:
+            runs.append(key)
+            return answer
+
+        await idempotency.run((1, key), (), work)
+
+    async def scenario() -> None:
+        idempotency = Idempotency(kept=1, clock=lambda: now[0])
+        for key in "abca":
+            await send(idempotency, key)
+        for _ in range(2):
+            await send(idempotency, "u", b'{"results":[{"status":"unknown"}]}')
+        now[0] = WINDOW_SECONDS + 1
+        for key in "da":
+            await send(idempotency, key)
+
+    asyncio.run(scenario())
+    assert "".join(runs) == "abcuuda"

@@ -1,0 +1,102 @@
+"""Input that is not understood is rejected, and never makes the server fail."""
+
+import json
+import re
+
+import msgspec
+import pytest
+
+from quorumbook.cluster.web.app import OPERATIONS
+from quorumbook.cluster.web.http.headers import UNKNOWN_ADDRESS, Proxies, combine
+from quorumbook.cluster.web.http.json_input import DEPTH_MAX, JsonDecoder
+from quorumbook.cluster.web.http.operations import Access
+from tests.cluster.web.conftest import Venue
+from tests.support.web.browser import Browser
+
+WRITES = [one for one in OPERATIONS if one.method != "GET" and one.access is not Access.OPERATOR]
+DEEP = b"[" * 20_000 + b"]" * 20_000
+
+
+def test_a_cancel_with_a_misplaced_filter_cancels_nothing(venue: Venue) -> None:
+    """An empty object counts as no body."""
+    alice, market = venue.trader(), venue.market
+    order = {"market": market, "side": "buy", "outcome": "yes", "price": "0.01", "shares": "5"}
+    alice("POST", "/v1/orders", order)
+    for query, body, code in (
+        ("", {"market": market + 1}, "body_unexpected"),
+        ("", [], "body_unexpected"),
+        ("?market_id=2", None, "query_invalid"),
+        ("?Market=2", None, "query_invalid"),
+        ("?2", None, "query_invalid"),
+        ("?market=", None, "field_invalid"),
+        ("?market=null", None, "field_invalid"),
+    ):
+        assert alice("DELETE", f"/v1/orders{query}", body).json["code"] == code
+    assert alice("DELETE", "/v1/orders/").status == 405
+    assert alice("DELETE", "/v1/orders", {}).json["cancelled"] == 1
+
+
+def test_every_write_rejects_unknown_parameters_and_fields(venue: Venue) -> None:
+    """Operations that take no body reject one."""
+    alice = venue.trader()
+    for one in WRITES:
+        path = re.sub(r"\{[^}]*\}", "1", one.path)
+        answer = alice(one.method, f"{path}?dry_run=true").json
+        assert (answer["code"], answer["field"]) == ("query_invalid", "dry_run"), one.path
+        answer = alice(one.method, path, {"dry_run": True}).json
+        assert answer["code"] == "body_unexpected" or "dry_run" in answer["message"], one.path
+
+
+def test_deep_json_is_rejected_by_all_three_apis(venue: Venue) -> None:
+    """Also within a field that takes any value, or one that is skipped."""
+    login = {"Cookie": venue.reader.cookie, "X-CSRF-Token": venue.reader.token}
+    headers = {**login, "Content-Type": "application/json"}
+    for path in ("/v1/orders", "/v1/test-wallet", "/polymarket/books", "/forkast/rpc"):
+        for body in (DEEP, b'{"method":"x","params":%b}' % DEEP, b'[{"other":%b}]' % DEEP):
+            answer = Browser(venue.url).send("POST", path, body, headers)
+            assert (answer.status, answer.json["code"]) == (400, "json_invalid"), path
+
+
+def test_only_brackets_outside_of_strings_count_as_depth() -> None:
+    """Long flat lists are fine too."""
+    decoder = JsonDecoder(list[object])
+    for value in (['\\"[' * 100, "\\", "{" * 100], [[]] * 100):
+        assert decoder.decode(json.dumps(value)) == value
+    assert decoder.decode("[" * DEPTH_MAX + "]" * DEPTH_MAX)
+    for text in ('["\\\\",' + "[" * DEPTH_MAX + "]" * DEPTH_MAX + "]", '["\ud800"]', b'["\xff"]'):
+        with pytest.raises(msgspec.DecodeError):
+            decoder.decode(text)
+
+
+def test_a_number_with_thousands_of_digits_is_not_found(venue: Venue) -> None:
+    """Python refuses to convert it."""
+    for path in ("orders/", "orders/by-client-id/", "markets/", "events/"):
+        assert venue.reader("GET", f"/v1/{path}{'9' * 5_000}").status == 404
+
+
+@pytest.mark.parametrize(
+    ("lines", "client"),
+    [
+        ([], "127.0.0.1"),
+        (["203.0.113.7"], "203.0.113.7"),
+        (["10.9.9.9, 203.0.113.7:51234"], "203.0.113.7"),
+        (["10.9.9.9", "203.0.113.7"], "203.0.113.7"),
+        (["203.0.113.7", "192.0.2.1:80"], "203.0.113.7"),
+        (["10.9.9.9,203.0.113.7 , ,192.0.2.1"], "203.0.113.7"),
+        (["10.9.9.9, 2001:db8::1"], "2001:db8::1"),
+        (["10.9.9.9, [2001:DB8::1]"], "2001:db8::1"),
+        (['10.9.9.9, "[2001:db8::1]:443"'], "2001:db8::1"),
+        (["10.9.9.9, fe80::1%eth0"], "fe80::1"),
+        (["10.9.9.9, ::ffff:203.0.113.7, ::ffff:192.0.2.1"], "203.0.113.7"),
+        (["10.9.9.9, unknown"], UNKNOWN_ADDRESS),
+        (["10.9.9.9, unix:"], UNKNOWN_ADDRESS),
+        (["10.9.9.9, [2001:db8::1"], UNKNOWN_ADDRESS),
+        (["nonsense, 203.0.113.7"], "203.0.113.7"),
+    ],
+)
+def test_the_client_is_the_last_hop_that_is_no_trusted_proxy(lines: list[str], client: str) -> None:
+    """What others send as X-Forwarded-For does not count."""
+    proxies = Proxies(["127.0.0.1/32", "192.0.2.0/24"])
+    headers = combine([(b"x-forwarded-for", one.encode()) for one in lines])
+    assert proxies.client_address(headers, "127.0.0.1") == client
+    assert proxies.client_address(headers, "198.51.100.1") == "198.51.100.1"
