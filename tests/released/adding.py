@@ -1,8 +1,9 @@
 """Adds the files of a new release: `python -m tests.released.adding NAME`.
 
 Run it on the day of the release; it takes some minutes. Before that, add to `filling` what the
-state can hold now, and to `PACKAGES` in `python_names` what users import now. Later versions are
-checked with these files, which never change.
+state can hold now, to `PACKAGES` in `python_names` what users import now, and to the package `web`
+what is new in the web APIs. It needs PostgreSQL and NATS. Later versions are checked with these
+files, which never change.
 """
 
 import argparse
@@ -17,27 +18,23 @@ from pathlib import Path
 from typing import Any, Final
 
 from tests.released import filling
+from tests.released.contract_code import contracts
 from tests.released.http_page import served
 from tests.released.installed import (
     BrokenError,
     Cluster,
     Installed,
+    pack,
+    packed_member,
     replayed,
     unpack,
     unpack_cluster,
+    until_final,
 )
 from tests.released.release import RELEASES, Release, releases
+from tests.released.web.adding import add_web
 from tests.support.installations import ROOT
 
-_LEFT_OUT: Final = {
-    "node.lock",
-    "process.lock",
-    "state.lmdb-lock",
-    "node.jsonl",
-    "stderr.log",
-    "output.log",
-    "__pycache__",
-}
 _CLIENT: Final = (
     "client",
     "config",
@@ -81,7 +78,7 @@ class Addition:
         """Write all files."""
         release = self._release
         release.folder.mkdir()
-        _pack(self._programs, release.archive("programs"))
+        pack(self._programs, release.archive("programs"))
         _pack_client(release.archive("client"))
         histories = self._work / "histories"
         expected = {
@@ -90,16 +87,18 @@ class Addition:
             "vault": self._vault(histories / "vault"),
         }
         self._histories(histories)
-        _pack(histories, release.archive("histories"))
+        pack(histories, release.archive("histories"))
         expected["histories"] = {
             folder.name: replayed(self._installed, folder) for folder in sorted(histories.iterdir())
         }
         release.write("expected", expected)
+        add_web(release, self._installed, self._work)
         words = ("-m", "tests.released.surface")
         surface = json.loads(self._installed.python(*words, variables={"QUORUMBOOK_PURE": "1"}))
         with Cluster(self._installed, self._work / "new") as cluster:
             cluster.create()
             surface["http"] = served(cluster.data)
+        surface["contracts"] = contracts(self._installed.sources)
         (release.folder / "corrections.json").write_text("[]\n")
         release.write("api", surface)  # Last: it makes the release complete.
 
@@ -120,10 +119,10 @@ class Addition:
             session = filling.second(data)
             cluster.quorumbook("node", "start", leader)
             cluster.quorumbook("upgrade", "--check")
-        _pack(data, release.archive("cluster-data"))
+        pack(data, release.archive("cluster-data"))
         backup = self._work / "backup"
         installed.quorumbook("backup", "create", "1", backup, "--data", data)
-        _pack(backup, release.archive("backup"))
+        pack(backup, release.archive("backup"))
         state = self._state(installed, "cluster-data", "again")
         with Cluster(installed, self._work / "again") as cluster:
             cluster.up()
@@ -186,7 +185,7 @@ class Addition:
             _trade(cluster, "1", "0.4", "10", "7")
             _trade(cluster, "3", "0.3", "100", "40")
             run("account", "withdraw", "alice", "100")
-            _until_final(cluster)
+            until_final(cluster)
             run("settlement", "claim", "alice", "--now")
             run("down")
             _keep_history(data, history)
@@ -201,7 +200,7 @@ class Addition:
             run("snapshot", "create")
             run("account", "withdraw", "bob", "30")
             _trade(cluster, "3", "0.35", "10", "10")
-        _pack(data, self._release.archive("vault-data"))
+        pack(data, self._release.archive("vault-data"))
         state = self._state(self._installed, "vault-data", "settled", seconds=20)
         del state["venue"]  # Settlers open sessions.
         nodes = sorted(data.glob("node-*"))
@@ -240,34 +239,12 @@ def _trade(cluster: Cluster, market: str, price: str, bid: str, taken: str) -> N
     cluster.quorumbook(*place, "bob", *no)
 
 
-def _until_final(cluster: Cluster) -> None:
-    """Wait until nothing is left to settle."""
-    for _ in range(180):
-        time.sleep(1)
-        vault = cluster.ask("settlement", "status")["vault"]
-        if vault["sequence"] and vault["final"] == vault["sequence"]:
-            return
-    raise BrokenError("the vault's batches do not become final")
-
-
-def _kept(member: tarfile.TarInfo) -> tarfile.TarInfo | None:
-    member.uid = member.gid = 0
-    member.uname = member.gname = ""
-    return None if Path(member.name).name in _LEFT_OUT else member
-
-
-def _pack(folder: Path, archive: Path) -> None:
-    """Write the content of a folder, without locks and logs."""
-    with tarfile.open(archive, "w:xz", preset=9) as packed:
-        packed.add(folder, ".", filter=_kept)
-
-
 def _pack_client(archive: Path) -> None:
     """Write this version's client, as its users have it installed."""
 
     def sources(member: tarfile.TarInfo) -> tarfile.TarInfo | None:
         is_source = member.isdir() or member.issym() or member.name.endswith((".py", ".pyi"))
-        return _kept(member) if is_source else None
+        return packed_member(member) if is_source else None
 
     with tarfile.open(archive, "w:xz", preset=9) as packed:
         for name in _CLIENT:

@@ -5,6 +5,7 @@ import os
 import re
 import subprocess
 import tarfile
+import time
 from collections.abc import Collection, Mapping
 from contextlib import suppress
 from pathlib import Path
@@ -17,6 +18,16 @@ from quorumbook.cluster.output.failure import DeploymentError
 from tests.support.installations import ROOT, install
 
 SECONDS_MAX: Final = 300
+_DAY_NS: Final = 86_400 * 10**9
+_LEFT_OUT: Final = {
+    "node.lock",
+    "process.lock",
+    "state.lmdb-lock",
+    "node.jsonl",
+    "stderr.log",
+    "output.log",
+    "__pycache__",
+}
 _LAST_LINES: Final = 5
 _PORT: Final = re.compile(r"(port = |127\.0\.0\.1:)(\d+)")
 
@@ -47,20 +58,13 @@ class Installed:
         Raises BrokenError with the end of its error messages if it fails.
         """
         words = [str(word) for word in command]
-        own = {name: one for name, one in os.environ.items() if not name.startswith("QUORUMBOOK_")}
-        environment = {
-            **own,
-            "PATH": f"{self.commands}{os.pathsep}{own.get('PATH', os.defpath)}",
-            "PYTHONPATH": self.path,
-            **(variables or {}),
-        }
         try:
             done = subprocess.run(
                 words,
                 capture_output=True,
                 text=True,
                 timeout=seconds,
-                env=environment,
+                env={**self._environment(), **(variables or {})},
                 cwd=self.commands,  # Python would import packages of a checkout in this folder.
                 check=False,
             )
@@ -71,6 +75,22 @@ class Installed:
             lines = [line.strip() for line in printed if line.strip(" ^~")]
             raise BrokenError("\n".join([f"code {done.returncode}, after:", *lines[-_LAST_LINES:]]))
         return done.stdout
+
+    def start(self, *words: str) -> "subprocess.Popen[str]":
+        """Start a command that runs until it is stopped."""
+        return subprocess.Popen(
+            [self.commands / "quorumbook", *words],
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            text=True,
+            env=self._environment(),
+            cwd=self.commands,
+        )
+
+    def _environment(self) -> dict[str, str]:
+        own = {name: one for name, one in os.environ.items() if not name.startswith("QUORUMBOOK_")}
+        path = f"{self.commands}{os.pathsep}{own.get('PATH', os.defpath)}"
+        return {**own, "PATH": path, "PYTHONPATH": self.path}
 
     def python(self, *words: str | Path, variables: Mapping[str, str] | None = None) -> str:
         """Run a Python program with this version's packages."""
@@ -107,9 +127,15 @@ class Cluster:
         """Create and start a cluster at ports that are free."""
         self.quorumbook("up", "--detach", "--base-port", str(free_base_port()), *words)
 
-    def up(self) -> dict[str, Any]:
+    def start(self, made_ns: int, *words: str) -> None:
+        """Start on data from that time, with new certificates if the old ones have expired."""
+        if time.time_ns() - made_ns > 360 * _DAY_NS:
+            self.quorumbook("keys", "rotate")
+        self.up(*words)
+
+    def up(self, *words: str) -> dict[str, Any]:
         """Start what is stopped, and return what `up --json` says."""
-        started = self.ask("up", "--detach")
+        started = self.ask("up", "--detach", *words)
         assert isinstance(started, dict)
         return started
 
@@ -139,6 +165,29 @@ def replayed(installed: Installed, *folders: Path) -> list[dict[str, Any]]:
     return [{name: node[name] for name in kept} for node in report["nodes"]]
 
 
+def until_final(cluster: Cluster) -> None:
+    """Wait until nothing is left to settle."""
+    for _ in range(180):
+        time.sleep(1)
+        vault = cluster.ask("settlement", "status")["vault"]
+        if vault["sequence"] and vault["final"] == vault["sequence"]:
+            return
+    raise BrokenError("the vault's batches do not become final")
+
+
+def packed_member(member: tarfile.TarInfo) -> tarfile.TarInfo | None:
+    """Return a file as archives have it: without its owner; None for locks and logs."""
+    member.uid = member.gid = 0
+    member.uname = member.gname = ""
+    return None if Path(member.name).name in _LEFT_OUT else member
+
+
+def pack(folder: Path, archive: Path) -> None:
+    """Write the content of a folder, without locks and logs."""
+    with tarfile.open(archive, "w:xz", preset=9) as packed:
+        packed.add(folder, ".", filter=packed_member)
+
+
 def unpack(archive: Path, folder: Path) -> None:
     """Unpack an archive of ours into a new folder, with the modes that secrets have."""
     with tarfile.open(archive) as packed:
@@ -151,7 +200,7 @@ def unpack_cluster(archive: Path, data: Path) -> None:
     first = re.search(r"client_port = (\d+)", (data / "node-1" / "node.toml").read_text())
     assert first is not None
     shift = free_base_port() + 10 - int(first[1])
-    patterns = ("node-*/node.toml", "settler-*/settler.toml", "chain/vault.json")
+    patterns = ("node-*/node.toml", "settler-*/settler.toml", "web-*/web.toml", "chain/vault.json")
     for file in (file for pattern in patterns for file in data.glob(pattern)):
         text = file.read_text()
         file.write_text(_PORT.sub(lambda found: f"{found[1]}{int(found[2]) + shift}", text))

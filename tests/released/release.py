@@ -7,6 +7,8 @@
     client.tar.xz        its client package
     cluster-data.tar.xz  the folder of a cluster of three
     vault-data.tar.xz    the folder of a cluster with a vault and a chain
+    web-data.tar.xz      the folder of a cluster with a web process, SQLite and a PostgreSQL dump
+    web.json.xz          its API keys and logins, its answers, and its messages in NATS
     histories.tar.xz     whole logs
     backup.tar.xz        a backup of node 1
 
@@ -48,5 +50,6 @@ class Release:
 
 
 def releases() -> list[Release]:
-    """Return all releases whose files are here."""
-    return [Release(file.parent) for file in sorted(RELEASES.glob("*/api.json.xz"))]
+    """Return all releases whose files are here, the oldest first."""
+    found = [Release(file.parent) for file in RELEASES.glob("*/api.json.xz")]
+    return sorted(found, key=lambda release: release.read("expected")["made_ns"])

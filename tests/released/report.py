@@ -24,12 +24,12 @@ class Report:
             findings = str(error).splitlines()
         except Exception as error:  # noqa: BLE001 - whatever this version answers is a finding
             findings = [f"{type(error).__name__}: {error}"]
+        broken = self.uncorrected(findings)
         known = {
-            finding: self._corrections[change]
+            finding: self._corrections[comparison.change(finding)]
             for finding in findings
-            if (change := comparison.change(finding)) in self._corrections
+            if finding not in broken
         }
-        broken = [finding for finding in findings if finding not in known]
         if broken:
             self.broken += 1
             _print("BROKEN", promise, broken)
@@ -40,6 +40,10 @@ class Report:
             self.kept += 1
             _print("kept", promise)
         return not broken
+
+    def uncorrected(self, findings: Iterable[str]) -> list[str]:
+        """Return the findings that are not listed as corrections."""
+        return [one for one in findings if comparison.change(one) not in self._corrections]
 
     def skip(self, promise: str, reason: str) -> None:
         """Print a promise that cannot be checked here."""

@@ -3,6 +3,7 @@
 Nothing is downloaded: they share the dependencies of the one that runs the tests.
 """
 
+import sys
 import sysconfig
 import venv
 from pathlib import Path
@@ -21,7 +22,7 @@ def install(folder: Path, sources: Path = ROOT) -> Path:
     """Make a virtual environment that runs `sources`; return the folder of its commands."""
     venv.create(folder, with_pip=False)
     packages = sysconfig.get_path("purelib", vars={"base": str(folder)})
-    places = (sources, sysconfig.get_path("purelib"))
+    places = (sources, *(place for place in sys.path if place.endswith("-packages")))
     (Path(packages) / "release.pth").write_text("".join(f"{place}\n" for place in places))
     commands = folder / "bin"
     app = "quorumbook.cluster.app" if (sources / "quorumbook").exists() else "cluster.app"
