@@ -39,6 +39,7 @@ from quorumbook.node.telemetry.disk_reserve import NO_ROOM
 from quorumbook.node.telemetry.http_page import OperatorPage
 from quorumbook.node.telemetry.readings import Build
 from quorumbook.node.telemetry.trace_exporter import TraceExporter
+from quorumbook.node.telemetry.trace_senders import is_tracing_on
 from quorumbook.node.tls.credentials import Credentials
 from quorumbook.node.tls.current import Current
 from quorumbook.node.tls.expiry_watch import ExpiryWatch
@@ -154,7 +155,7 @@ class Runtime:
 
     def _open_traces(self, cluster_id: bytes) -> TraceExporter | None:
         endpoint = self._config.tracing.endpoint
-        if not endpoint:
+        if not is_tracing_on(endpoint):
             return None
         resource = {
             "service.name": "quorumbook-node",
@@ -162,7 +163,11 @@ class Runtime:
             "service.instance.id": str(self._config.number),
             "quorumbook.cluster": cluster_id.hex(),
         }
-        return TraceExporter(endpoint, resource)
+        try:
+            return TraceExporter(endpoint, resource)
+        except (OSError, ValueError, RuntimeError) as error:  # No reason to stop trading.
+            log.warning("traces_not_sent", reason=str(error))
+            return None
 
     def _draw(self) -> NodeStatus:
         parts = self._assembly

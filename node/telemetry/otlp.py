@@ -11,6 +11,8 @@ INTERNAL: Final = 1
 SERVER: Final = 2
 TRACE_ID_SIZE: Final = 16
 SPAN_ID_SIZE: Final = 8
+BREAK_SECONDS: Final = 0.000_05
+"""A thread that encodes spans sleeps this long between traces, so that the event loop can run."""
 
 _VARINT: Final = 0
 _FIXED_64: Final = 1

@@ -1,26 +1,25 @@
 """Sends traces to a receiver of OTLP over HTTP, in a thread.
 
 Nothing waits for it: traces that find no room, or no receiver, are dropped and counted.
+OpenTelemetry's exporter sends them if it is installed, otherwise a plain request does.
 """
 
 from collections import deque
 from collections.abc import Iterable
-from http.client import HTTPConnection, HTTPException, HTTPSConnection
+from http.client import HTTPException
 from threading import Event, Thread
 from typing import Final, Protocol
-from urllib.parse import urlsplit
 
 import structlog
 
-from quorumbook.node.telemetry.otlp import Attributes, Span, encode_request, encode_span
+from quorumbook.node.telemetry.otlp import BREAK_SECONDS, Attributes, Span
+from quorumbook.node.telemetry.trace_senders import open_sender
 
 EXPORT_SECONDS: Final = 1.0
 """Time between two requests."""
 MOST_WAITING: Final = 2_000
-_PATH: Final = "/v1/traces"
-_TIMEOUT_SECONDS: Final = 5.0
 _STOP_SECONDS: Final = 2.0
-_BREAK_SECONDS: Final = 0.000_05
+_CLOSE_SECONDS: Final = 0.5
 
 log = structlog.get_logger("traces")
 
@@ -38,10 +37,10 @@ class TraceExporter:
     def __init__(self, endpoint: str, resource: Attributes) -> None:
         """Send to `endpoint`, an http or https address without the path `/v1/traces`.
 
-        `resource` describes this process.
+        If it is empty, OpenTelemetry's variables name the receiver. `resource` describes this
+        process. Raises ValueError or OSError if nothing can be sent with these settings.
         """
-        self._address = urlsplit(endpoint)
-        self._resource = resource
+        self._sender = open_sender(endpoint, resource)
         self._waiting: deque[Trace] = deque()
         self._refused = 0
         self._lost = 0
@@ -62,6 +61,8 @@ class TraceExporter:
         self._stopping.set()
         if self._thread.ident is not None:
             self._thread.join(_STOP_SECONDS)
+            self._sender.close()
+            self._thread.join(_CLOSE_SECONDS)
 
     def put(self, trace: Trace) -> None:
         """Have `trace` sent. Never waits. Only the event loop calls this."""
@@ -80,16 +81,15 @@ class TraceExporter:
         self._export()
 
     def _export(self) -> None:
-        spans: list[bytes] = []
         count = len(self._waiting)
         if not count:
             return
         for _ in range(count):
-            spans += map(encode_span, self._waiting.popleft().spans())
+            self._sender.add(self._waiting.popleft().spans())
             # Encoding holds the interpreter's lock. The event loop can take it in the breaks.
-            self._stopping.wait(_BREAK_SECONDS)
+            self._stopping.wait(BREAK_SECONDS)
         try:
-            self._send(encode_request(self._resource, spans))
+            self._sender.send()
         except (OSError, HTTPException, ValueError) as error:  # ValueError: no usable address.
             self._lost += count
             if not self._is_failing:
@@ -97,18 +97,3 @@ class TraceExporter:
             self._is_failing = True
         else:
             self._is_failing = False
-
-    def _send(self, body: bytes) -> None:
-        """Send a request. Raises OSError or HTTPException if the receiver does not accept it."""
-        address = self._address
-        kind = HTTPSConnection if address.scheme == "https" else HTTPConnection
-        connection = kind(address.hostname or "", address.port, timeout=_TIMEOUT_SECONDS)
-        try:
-            headers = {"Content-Type": "application/x-protobuf"}
-            connection.request("POST", address.path.rstrip("/") + _PATH, body, headers)
-            answer = connection.getresponse()
-            answer.read()
-        finally:
-            connection.close()
-        if answer.status // 100 != 2:
-            raise HTTPException(f"the receiver answered {answer.status} {answer.reason}")

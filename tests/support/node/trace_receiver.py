@@ -33,6 +33,9 @@ class TraceReceiver(ThreadingHTTPServer):
         """Listen on a free port."""
         super().__init__(("127.0.0.1", 0), _Handler)
         self.status = 200
+        self.first_statuses: list[int] = []
+        """Of the next answers, before `status` applies."""
+        self.authorization: str | None = None
         self._spans: list[ReceivedSpan] = []
         self._changed = Condition()
 
@@ -73,9 +76,12 @@ class _Handler(BaseHTTPRequestHandler):
     def do_POST(self) -> None:
         receiver = cast("TraceReceiver", self.server)
         body = self.rfile.read(int(self.headers["Content-Length"]))
-        if receiver.status == 200:
+        status = receiver.first_statuses.pop(0) if receiver.first_statuses else receiver.status
+        if self.headers["Authorization"] != receiver.authorization:
+            status = 401
+        if status == 200:
             receiver.take(self.path, self.headers["Content-Type"], body)
-        self.send_response(receiver.status)
+        self.send_response(status)
         self.send_header("Content-Length", "0")
         self.end_headers()
 

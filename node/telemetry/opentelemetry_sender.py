@@ -1,0 +1,93 @@
+"""Sends spans with OpenTelemetry's exporter, which reads its own variables and retries.
+
+Importing this module needs the extra `opentelemetry`.
+"""
+
+import logging
+import os
+import time
+from collections.abc import Iterable, Iterator
+from typing import Final
+
+import structlog
+from opentelemetry.exporter.otlp.proto.http.trace_exporter import OTLPSpanExporter
+from opentelemetry.sdk.resources import OTELResourceDetector, Resource
+from opentelemetry.sdk.trace import ReadableSpan
+from opentelemetry.sdk.trace.export import SpanExportResult
+from opentelemetry.sdk.util.instrumentation import InstrumentationScope
+from opentelemetry.trace import Link, SpanContext, SpanKind, TraceFlags
+
+from quorumbook.node.telemetry.otlp import BREAK_SECONDS, SERVER, Attributes, Span
+
+_SCOPE: Final = InstrumentationScope("quorumbook")
+
+log = structlog.get_logger("traces")
+
+
+class OpenTelemetrySender:
+    """Hands finished spans to the exporter."""
+
+    def __init__(self, url: str, resource: Attributes) -> None:
+        """Send to `url`, or where the environment says if it is empty."""
+        self._messages = _Messages()
+        library = logging.getLogger("opentelemetry")
+        library.handlers, library.propagate = [self._messages], False
+        self._exporter = OTLPSpanExporter(endpoint=url or None)
+        self._resource = Resource(resource).merge(OTELResourceDetector().detect())
+        self._spans = _Spans()
+        if self._messages.first:  # Not its text: it quotes the value, which may be a token.
+            names = sorted(name for name in os.environ if name.startswith("OTEL_"))
+            log.warning("trace_variable_invalid", one_of=names)
+
+    def add(self, spans: Iterable[Span]) -> None:
+        """Add the spans of one trace to the next request."""
+        self._spans += (
+            ReadableSpan(
+                name=span.name,
+                context=_context(span.trace_id, span.span_id),
+                parent=_context(span.trace_id, span.parent) if span.parent else None,
+                resource=self._resource,
+                attributes=span.attributes,
+                links=[Link(_context(*link)) for link in span.links],
+                kind=SpanKind.SERVER if span.kind == SERVER else SpanKind.INTERNAL,
+                start_time=span.start_ns,
+                end_time=span.end_ns,
+                instrumentation_scope=_SCOPE,
+            )
+            for span in spans
+        )
+
+    def send(self) -> None:
+        """Send a request, again if need be. Raises OSError if the receiver does not accept it."""
+        spans, self._spans = self._spans, _Spans()
+        self._messages.first = ""
+        if self._exporter.export(spans) is not SpanExportResult.SUCCESS:
+            raise ConnectionError(self._messages.first)
+
+    def close(self) -> None:
+        """Give up what is being retried."""
+        self._exporter.shutdown()  # type: ignore[no-untyped-call,unused-ignore]
+
+
+class _Spans(list[ReadableSpan]):
+    """Spans that the exporter encodes with breaks, in which the event loop can run."""
+
+    def __iter__(self) -> Iterator[ReadableSpan]:
+        for span in super().__iter__():
+            if span.kind is SpanKind.SERVER:  # The first of a command's trace.
+                time.sleep(BREAK_SECONDS)
+            yield span
+
+
+class _Messages(logging.Handler):
+    """Keeps the library's first warning, which has the cause, and prints none."""
+
+    first = ""
+
+    def emit(self, record: logging.LogRecord) -> None:
+        self.first = self.first or record.getMessage()
+
+
+def _context(trace_id: bytes, span_id: bytes) -> SpanContext:
+    numbers = int.from_bytes(trace_id, "big"), int.from_bytes(span_id, "big")
+    return SpanContext(*numbers, is_remote=False, trace_flags=TraceFlags(TraceFlags.SAMPLED))

@@ -1,0 +1,99 @@
+"""Chooses how spans reach a receiver, and sends them where OpenTelemetry is not installed."""
+
+import os
+from collections.abc import Iterable
+from http.client import HTTPConnection, HTTPException, HTTPSConnection
+from typing import Final, Protocol
+from urllib.parse import urlsplit
+
+import structlog
+
+from quorumbook.node.telemetry.otlp import Attributes, Span, encode_request, encode_span
+
+_PATH: Final = "/v1/traces"
+_TIMEOUT_SECONDS: Final = 5.0
+_PREFIX: Final = "OTEL_EXPORTER_OTLP_"
+_INSTALL: Final = "pip install 'quorumbook[opentelemetry]'"
+
+log = structlog.get_logger("traces")
+
+
+class Sender(Protocol):
+    """Collects spans and sends them in one request."""
+
+    def add(self, spans: Iterable[Span]) -> None:
+        """Add the spans of one trace to the next request."""
+
+    def send(self) -> None:
+        """Send and forget them. Raises OSError or HTTPException if they were not accepted."""
+
+    def close(self) -> None:
+        """Give up what is being retried. May be called in any thread."""
+
+
+def is_tracing_on(endpoint: str) -> bool:
+    """Return whether the setting or the environment names a receiver, and allows traces."""
+    is_off = (
+        os.environ.get("OTEL_SDK_DISABLED", "").strip().lower() == "true"
+        or os.environ.get("OTEL_TRACES_EXPORTER", "").strip().lower() == "none"
+    )
+    return bool(endpoint or _variable("ENDPOINT")) and not is_off
+
+
+def open_sender(endpoint: str, resource: Attributes) -> Sender:
+    """Return OpenTelemetry's exporter if it is installed, else a plain sender.
+
+    Without an `endpoint` the environment names the receiver. Raises ValueError for settings with
+    which nothing can be sent.
+    """
+    url = endpoint and endpoint.rstrip("/") + _PATH
+    if not url and _variable("PROTOCOL") == "grpc":
+        raise ValueError(f"{_PREFIX}PROTOCOL is grpc, but nodes send traces as http/protobuf")
+    try:
+        from quorumbook.node.telemetry.opentelemetry_sender import OpenTelemetrySender  # noqa: PLC0415 - optional
+    except ImportError as error:
+        if not url:
+            raise ValueError(f"{_PREFIX}ENDPOINT needs another package: {_INSTALL}") from error
+        if names := sorted(name for name in os.environ if name.startswith(_PREFIX)):
+            log.warning("trace_variables_ignored", variables=names, advice=_INSTALL)
+        return PlainSender(url, resource)
+    return OpenTelemetrySender(url, resource)
+
+
+def _variable(name: str) -> str:
+    """Return the value of an exporter's variable; that for traces comes first."""
+    return os.environ.get(f"{_PREFIX}TRACES_{name}") or os.environ.get(_PREFIX + name, "")
+
+
+class PlainSender:
+    """Sends each request once, without credentials."""
+
+    def __init__(self, url: str, resource: Attributes) -> None:
+        """Send to `url`; `resource` describes this process."""
+        self._address = urlsplit(url)
+        self._resource = resource
+        self._spans: list[bytes] = []
+
+    def add(self, spans: Iterable[Span]) -> None:
+        """Add the spans of one trace to the next request."""
+        self._spans += map(encode_span, spans)
+
+    def send(self) -> None:
+        """Send a request. Raises OSError or HTTPException if the receiver does not accept it."""
+        body, self._spans = encode_request(self._resource, self._spans), []
+        address = self._address
+        kind = HTTPSConnection if address.scheme == "https" else HTTPConnection
+        connection = kind(address.hostname or "", address.port, timeout=_TIMEOUT_SECONDS)
+        try:
+            connection.request(
+                "POST", address.path, body, {"Content-Type": "application/x-protobuf"}
+            )
+            answer = connection.getresponse()
+            answer.read()
+        finally:
+            connection.close()
+        if answer.status // 100 != 2:
+            raise HTTPException(f"the receiver answered {answer.status} {answer.reason}")
+
+    def close(self) -> None:
+        """Do nothing: no connection is kept, and nothing is retried."""

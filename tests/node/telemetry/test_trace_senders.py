@@ -1,0 +1,100 @@
+"""Traces reach a receiver with OpenTelemetry's exporter, and without it."""
+
+import sys
+from collections.abc import Iterator
+
+import pytest
+from structlog.testing import capture_logs
+
+from quorumbook.node.telemetry.otlp import INTERNAL, SERVER, Link, Span
+from quorumbook.node.telemetry.trace_senders import Sender, is_tracing_on, open_sender
+from tests.support.node.trace_receiver import TraceReceiver, trace_receiver
+
+pytest.importorskip("opentelemetry.exporter.otlp.proto.http")
+
+RESOURCE = {"service.name": "a test", "node": 2}
+TRACE_ID, SPAN_ID = bytes(range(16)), bytes(range(8))
+SPANS = (
+    Span(TRACE_ID, SPAN_ID, b"", "PLACE", SERVER, 10**18, 10**18 + 5, {"code": "OK", "index": 7}),
+    Span(TRACE_ID, b"12345678", SPAN_ID, "apply", INTERNAL, 1, 2, {}, [Link(TRACE_ID, SPAN_ID)]),
+)
+
+
+@pytest.fixture
+def receiver() -> Iterator[TraceReceiver]:
+    """Run a receiver."""
+    with trace_receiver() as running:
+        yield running
+
+
+def uninstall_exporter(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Make the import fail as it does without the extra."""
+    monkeypatch.setitem(sys.modules, "quorumbook.node.telemetry.opentelemetry_sender", None)
+
+
+def send(sender: Sender) -> None:
+    """Send one trace."""
+    try:
+        sender.add(SPANS)
+        sender.send()
+    finally:
+        sender.close()
+
+
+def test_both_senders_send_the_same_spans(
+    receiver: TraceReceiver, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    send(open_sender(receiver.endpoint, RESOURCE))
+    uninstall_exporter(monkeypatch)
+    send(open_sender(receiver.endpoint + "/", RESOURCE))
+    assert len(receiver.spans) == 4
+    assert receiver.spans[:2] == receiver.spans[2:]
+
+
+def test_the_environment_names_receiver_token_and_service(
+    receiver: TraceReceiver, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    receiver.authorization = "Bearer secret"
+    monkeypatch.setenv("OTEL_EXPORTER_OTLP_ENDPOINT", receiver.endpoint)
+    with pytest.raises(ConnectionError, match="401"):
+        send(open_sender("", RESOURCE))
+    monkeypatch.setenv("OTEL_EXPORTER_OTLP_HEADERS", "Authorization=Bearer%20secret")
+    monkeypatch.setenv("OTEL_SERVICE_NAME", "exchange")
+    send(open_sender("", RESOURCE))
+    assert receiver.spans[0].resource == {"service.name": "exchange", "node": 2}
+
+
+def test_a_request_is_retried_while_the_receiver_is_busy(receiver: TraceReceiver) -> None:
+    receiver.first_statuses = [503]
+    send(open_sender(receiver.endpoint, RESOURCE))
+    assert [span.name for span in receiver.spans] == ["PLACE", "apply"]
+
+
+def test_a_malformed_token_is_reported_but_not_logged(
+    receiver: TraceReceiver, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("OTEL_EXPORTER_OTLP_HEADERS", "Authorization: Bearer secret")
+    with capture_logs() as logs:
+        open_sender(receiver.endpoint, RESOURCE).close()
+    assert [line["event"] for line in logs] == ["trace_variable_invalid"]
+    assert "secret" not in str(logs)
+
+
+def test_variables_are_not_ignored_in_silence_without_the_exporter(
+    receiver: TraceReceiver, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    uninstall_exporter(monkeypatch)
+    monkeypatch.setenv("OTEL_EXPORTER_OTLP_ENDPOINT", receiver.endpoint)
+    with pytest.raises(ValueError, match=r"quorumbook\[opentelemetry\]"):
+        open_sender("", RESOURCE)
+    with capture_logs() as logs:
+        open_sender(receiver.endpoint, RESOURCE)
+    assert logs[0]["variables"] == ["OTEL_EXPORTER_OTLP_ENDPOINT"]
+
+
+def test_the_environment_turns_tracing_on_and_off(monkeypatch: pytest.MonkeyPatch) -> None:
+    assert not is_tracing_on("")
+    monkeypatch.setenv("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", "http://127.0.0.1:4318/v1/traces")
+    assert is_tracing_on("")
+    monkeypatch.setenv("OTEL_SDK_DISABLED", "true")
+    assert not is_tracing_on("http://127.0.0.1:4318")
