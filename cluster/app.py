@@ -3,9 +3,11 @@
 import os
 import sys
 from importlib import import_module
+from pathlib import Path
 
 import click
 
+from quorumbook.cluster.local.ownership import owners_kept
 from quorumbook.cluster.output.failure import (
     FAILED,
     INTERRUPTED,
@@ -113,7 +115,8 @@ def app() -> None:
 def main() -> None:
     """Run the command line; exit with 0 for success, 1 for a failure, 2 for wrong usage."""
     try:
-        sys.exit(app.main(standalone_mode=False))  # The command may have set the code.
+        with owners_kept(_named_paths()):
+            sys.exit(app.main(standalone_mode=False))  # The command may have set the code.
     except click.ClickException as error:
         if isinstance(error.__cause__, OSError) and os.environ.get(TRACEBACK_VARIABLE):
             raise
@@ -128,6 +131,14 @@ def main() -> None:
             raise
         report_failure(f"{reason_of(error)} ({TRACEBACK_VARIABLE}=1 shows where)")
         sys.exit(FAILED)
+
+
+def _named_paths() -> list[Path]:
+    """Return the default folder of the cluster, and every argument as if it were a path."""
+    words = [word.partition("=")[2] if word.startswith("-") else word for word in sys.argv[1:]]
+    return [
+        Path(word) for word in (os.environ.get("QUORUMBOOK_DATA", ".quorumbook"), *words) if word
+    ]
 
 
 def _report(error: click.ClickException) -> None:

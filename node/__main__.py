@@ -28,6 +28,7 @@ from quorumbook.node.runtime import Runtime
 from quorumbook.node.storage.data_directory import DataDirectory
 from quorumbook.node.storage.errors import StorageError
 from quorumbook.node.storage.first_start import set_damaged_aside
+from quorumbook.node.storage.folder_owner import FolderOwner, other_owner
 from quorumbook.node.storage.start_notice import START_NOTICE
 from quorumbook.node.telemetry.logs import configure_logs
 from quorumbook.node.tls.credentials import CredentialsError
@@ -55,6 +56,8 @@ def main(arguments: list[str] | None = None) -> int:
     except ConfigError as error:
         print(error, file=sys.stderr)
         return _EXIT_CONFIG
+    if owner := other_owner(DataDirectory(Path(config.data)).lock_file):
+        return _run_as(owner, given.config, recover=given.recover)
     signal.signal(signal.SIGTERM, _end_while_loading)
     try:
         configure_logs(Path(config.data) / "log", config.logging.level, config.number)
@@ -69,6 +72,20 @@ def main(arguments: list[str] | None = None) -> int:
     finally:
         with suppress(OSError):
             (Path(config.data) / START_NOTICE).unlink()
+
+
+def _run_as(owner: FolderOwner, config: Path, *, recover: bool) -> int:
+    """Replace this process of root with one of the folder's owner; return only if that fails."""
+    words = ["-P", "-m", "quorumbook.node", "--config", str(config.resolve())]
+    try:
+        os.setgroups(owner.groups)
+        os.setgid(owner.group)
+        os.setuid(owner.user)
+        os.execv(sys.executable, [sys.executable, *words, *["--recover"] * recover])  # noqa: S606 - this program again
+    except OSError as error:
+        error.filename = sys.executable
+        print(owner.cannot_run(error), file=sys.stderr)
+    return _EXIT_CONFIG
 
 
 def _cannot_run(kind: str, reason: str) -> int:

@@ -13,6 +13,7 @@ from typing import Final, NamedTuple
 from quorumbook.cluster.local.addresses import addresses_in_use, is_free
 from quorumbook.cluster.local.deployment import CLUSTER_KEY, Deployment
 from quorumbook.cluster.local.folder_lock import locked
+from quorumbook.cluster.local.ownership import hand_over
 from quorumbook.cluster.local.process_table import UnseenProcessError, signal_lock_holder
 from quorumbook.cluster.local.programs import Program
 from quorumbook.cluster.local.secret_files import make_folder
@@ -254,6 +255,7 @@ def spawn_node(
     # Signals are delayed between the start and its record; otherwise an unknown process could
     # remain.
     with _stderr_file(deployment, number).open("ab") as errors, postponed():
+        hand_over()  # A node that root starts runs as the owner of its folder.
         process = subprocess.Popen(
             command,
             stdin=subprocess.DEVNULL,

@@ -10,6 +10,8 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Final
 
+from quorumbook.cluster.local.ownership import hand_over
+
 _FILE_MODE: Final = 0o600
 _FOLDER_MODE: Final = 0o700
 
@@ -27,6 +29,7 @@ def create(file: Path, content: bytes) -> None:
         except OSError:  # A file system without hard links, such as a USB stick's.
             file.touch(_FILE_MODE, exist_ok=False)
             draft.replace(file)
+    hand_over()
     sync_folder(file.parent)
 
 
@@ -34,6 +37,7 @@ def replace(file: Path, content: bytes) -> None:
     """Write or replace a file: after a power loss it has all old bytes or all new ones."""
     with _written(file, content) as draft:
         draft.replace(file)
+    hand_over()  # At once, because a running node may read the file.
     sync_folder(file.parent)
 
 

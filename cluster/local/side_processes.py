@@ -9,10 +9,12 @@ import os
 import signal
 import subprocess
 import time
-from collections.abc import Container, Iterable, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Final, NamedTuple
 
+from quorumbook.cluster.local.ownership import hand_over
 from quorumbook.cluster.local.process_table import (
     UnseenProcessError,
     lock_holder,
@@ -21,6 +23,7 @@ from quorumbook.cluster.local.process_table import (
 from quorumbook.cluster.local.programs import Program, Running
 from quorumbook.cluster.local.secret_files import make_folder
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.node.storage.folder_owner import FolderOwner, other_owner
 
 STOP_SECONDS_MAX: Final = 15.0
 _LOCK: Final = "process.lock"
@@ -81,7 +84,7 @@ def _start(
         if not _take(lock):
             return False
         os.ftruncate(lock, 0)
-        with open(companion.log, "ab", opener=_private) as log:
+        with open(companion.log, "ab", opener=_private) as log, _user(companion.folder) as owner:
             child = subprocess.Popen(
                 [
                     program.python,
@@ -94,7 +97,10 @@ def _start(
                 stderr=log,
                 # The child inherits the lock, which is released when both have closed it.
                 pass_fds=(lock,),
-                env={**program.variables(), **variables},
+                env={**program.variables(), **variables, **({"HOME": owner.home} if owner else {})},
+                user=owner.user if owner else None,
+                group=owner.group if owner else None,
+                extra_groups=owner.groups if owner else None,
                 cwd=place,
                 start_new_session=True,
             )
@@ -103,6 +109,19 @@ def _start(
     finally:
         os.close(lock)
     return True
+
+
+@contextmanager
+def _user(folder: Path) -> Iterator[FolderOwner | None]:
+    """Return the user as whom root starts the process in a folder; None for this process' user."""
+    hand_over()
+    owner = other_owner(folder / _LOCK)
+    try:
+        yield owner
+    except PermissionError as error:
+        if owner is None:
+            raise
+        raise DeploymentError(owner.cannot_run(error)) from error
 
 
 def _take(lock: int) -> bool:

@@ -1,0 +1,109 @@
+"""Commands that root runs in the cluster of a service's user leave no files of root."""
+
+import os
+import shutil
+import subprocess
+import sys
+import tempfile
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from quorumbook.cluster.load.demonstration import free_base_port
+from quorumbook.cluster.local.deployment import Plan, create_deployment, open_deployment
+from quorumbook.cluster.local.ownership import owners_kept
+from quorumbook.cluster.local.processes import stop_all
+from quorumbook.cluster.local.secret_files import replace
+from quorumbook.node.storage.folder_owner import other_owner
+from tests.support.installations import install
+
+pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root")
+SERVICE = 65534
+
+
+@pytest.fixture
+def data() -> Iterator[Path]:
+    """Return a stopped cluster of the service's user, who cannot enter pytest's folder."""
+    place = Path(tempfile.mkdtemp(prefix="quorumbook-owner-", dir="/tmp"))
+    place.chmod(0o755)
+    deployment = create_deployment(place / "cluster", Plan(3, free_base_port(), "dev"))
+    for path in (deployment.root, *deployment.root.rglob("*")):
+        os.chown(path, SERVICE, SERVICE)
+    yield deployment.root
+    stop_all(deployment)
+    shutil.rmtree(place)
+
+
+def files_of_root(data: Path) -> list[str]:
+    """Return the names of the entries that belong to root."""
+    return sorted(path.name for path in data.rglob("*") if path.lstat().st_uid == 0)
+
+
+def quorumbook(*words: str | Path, python: str | Path = sys.executable) -> str:
+    """Run a command as root, and return its error; "" if it succeeds."""
+    command = [python, "-m", "quorumbook.cluster", *words]
+    done = subprocess.run(command, capture_output=True, text=True, check=False, cwd="/")
+    return done.stderr if done.returncode else ""
+
+
+def can_run(python: str | Path) -> bool:
+    """Return whether the service's user can run Quorumbook with this interpreter."""
+    words = [python, "-c", "import quorumbook.node.runtime"]
+    try:
+        return not subprocess.run(words, user=SERVICE, cwd="/", check=False).returncode
+    except OSError:
+        return False
+
+
+def test_commands_give_new_files_to_the_owner(data: Path) -> None:
+    backup = data.parent / "backup"
+    assert not quorumbook("keys", "init", "desk", "--data", data)
+    assert not quorumbook("keys", "rotate", f"--data={data}")
+    assert not quorumbook("backup", "create", "1", backup, "--data", data)
+    shutil.move(data / "node-1", data.parent / "lost")
+    assert not quorumbook("backup", "restore", backup, data / "node-1")
+    assert files_of_root(data) == []
+    assert backup.stat().st_uid == 0
+
+
+def test_files_of_root_stay_with_root(data: Path) -> None:
+    outside = data.parent / "secret"
+    outside.touch()
+    for name in ("operator.key", "cluster.txt"):
+        (data / name).touch()
+        os.chown(data / name, 0, 0)
+    with owners_kept([data]):
+        replace(data / "operator.key", b"new")
+        (data / "cluster.txt").rename(data / "renamed")
+        (data / "hard").hardlink_to(outside)
+        (data / "soft").symlink_to(outside)
+    assert files_of_root(data) == ["hard", "operator.key", "renamed", "soft"]
+    assert outside.stat().st_uid == 0
+
+
+def test_a_node_that_has_always_run_as_root_goes_on(data: Path) -> None:
+    lock = data / "node-1" / "node.lock"
+    lock.unlink(missing_ok=True)
+    assert other_owner(lock) is not None
+    lock.touch()
+    assert other_owner(lock) is None
+
+
+def test_a_node_is_not_started_if_its_owner_cannot_run_it(data: Path, tmp_path: Path) -> None:
+    tmp_path.chmod(0o700)
+    python = install(tmp_path / "private") / "python"
+    error = quorumbook("node", "start", "1", "--recover", "--data", data, python=python)
+    assert "who cannot run this installation" in error
+    assert files_of_root(data) == []
+
+
+def test_root_starts_nodes_and_the_recorder_as_the_owner(data: Path) -> None:
+    python = os.environ.get("QUORUMBOOK_TEST_PYTHON", sys.executable)
+    if not can_run(python):
+        pytest.skip("other users cannot run this Python; QUORUMBOOK_TEST_PYTHON can name another")
+    assert not quorumbook("up", "--history", "--detach", "--data", data, python=python)
+    assert not quorumbook("node", "stop", "3", "--data", data, python=python)
+    assert not quorumbook("node", "start", "3", "--recover", "--data", data, python=python)
+    assert Path(f"/proc/{open_deployment(data).running(3)}").stat().st_uid == SERVICE
+    assert files_of_root(data) == []
