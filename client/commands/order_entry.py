@@ -21,6 +21,7 @@ from quorumbook.client.units import (
     money_units,
     price_units,
 )
+from quorumbook.client.wide_numbers import ID_BITS
 from quorumbook.node.domain.commands import QUOTE_LEGS
 from quorumbook.node.domain.identifiers import OUTCOMES_SIZE
 from quorumbook.node.domain.terms import Intent, SelfTrade, Side, TimeInForce
@@ -379,7 +380,7 @@ class OrderEntry:
         return await self._sender.execute(lambda frames: frames.redeem(owner, market))
 
     def _name(self, client_order_id: int | None) -> int:
-        return self._random.getrandbits(62) + 1 if client_order_id is None else client_order_id
+        return self._random.getrandbits(ID_BITS) + 1 if client_order_id is None else client_order_id
 
 
 def _placing(terms: Terms, more: MoreTerms) -> Write:

@@ -37,7 +37,10 @@ class Timestamp(click.ParamType[int]):
             self.fail(f"{value!r} has no time zone; for UTC write {utc}Z", param, ctx)
         if moment <= EPOCH:
             self.fail(f"{value!r} is before 1970", param, ctx)
-        return (moment - EPOCH) // _MICROSECOND * 1_000
+        microseconds = (moment - EPOCH) // _MICROSECOND
+        if value.strip().isdigit() and int(value) // 1_000 == microseconds:
+            return int(value)  # Nanoseconds as --json prints them, which datetime cannot hold.
+        return microseconds * 1_000
 
 
 def _moment(text: str) -> datetime | None:

@@ -1,7 +1,7 @@
 """`quorumbook order`: places, changes and lists orders by hand."""
 
 from pathlib import Path
-from secrets import randbelow
+from secrets import randbits
 from typing import Any
 
 import click
@@ -9,6 +9,7 @@ import click
 from quorumbook.client import Client, ClientError, Reply
 from quorumbook.client.commands.batch import QuoteLeg
 from quorumbook.client.record_types.records import OrderRecord
+from quorumbook.client.wide_numbers import ID_BITS
 from quorumbook.cluster.cli.clients import (
     NUMBER_OR_ALL,
     ORDER_ID,
@@ -180,7 +181,7 @@ def quote(
             lots=lots,
             replaces=old or 0,
             group=group,
-            client_order_id=randbelow((1 << 63) - 1) + 1,
+            client_order_id=randbits(ID_BITS) + 1,
         )
         for intent, side, old in ((Intent.BUY_YES, bid, old_bid), (Intent.BUY_NO, ask, old_ask))
         if side is not None

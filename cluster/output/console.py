@@ -76,8 +76,10 @@ def print_lines(*lines: str, err: bool = False) -> None:
 
 
 def print_json(content: Mapping[str, Any] | Sequence[Any]) -> None:
-    """Print one JSON value on one line."""
-    _write(visible_json(orjson.dumps(content, option=orjson.OPT_NON_STR_KEYS)))
+    """Print one JSON value on one line, with a text form of each number that jq may round."""
+    from quorumbook.client.wide_numbers import with_text_forms  # Loads the client, which is slow.
+
+    _write(visible_json(orjson.dumps(with_text_forms(content), option=orjson.OPT_NON_STR_KEYS)))
 
 
 def print_table(title: str, columns: Sequence[str], rows: Iterable[Sequence[object]]) -> None:
