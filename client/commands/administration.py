@@ -268,8 +268,9 @@ class Administration:
     ) -> Reply:
         """Set the price band and the circuit breaker of a market. What you leave out is removed.
 
-        Orders further than `band` from the reference price are rejected. The reference is the last
-        fill, or what you set here. A fill that would move the price by more than `move` within
+        Orders further than `band` from the reference price are rejected. You can set that price
+        here. It then follows the fills: under rules 1 at once, under rules 2 only when the market
+        keeps trading at the new price. A fill that would move the price by more than `move` within
         `window_ns` halts the market for `pause_ns` instead.
         """
         market = await self._sender.names.market(market)

@@ -53,3 +53,21 @@ class Amount(click.ParamType[int]):
         except InvalidOperation:
             number = written_number(digits, ",")
         return number / _PERCENT if is_percentage else number
+
+
+class Tick(Amount):
+    """A price such as 0.01, or a whole number of price units such as 100."""
+
+    def __init__(self) -> None:
+        """Accept one price unit at least."""
+        super().__init__("tick", PRICE_SCALE, PRICE_SCALE)
+
+    def convert(self, value: Any, param: click.Parameter | None, ctx: click.Context | None) -> int:  # noqa: ANN401
+        """Return `value` in price units."""
+        try:
+            units = int(value)
+        except ValueError:
+            units = super().convert(value, param, ctx)
+        if not 1 <= units <= PRICE_SCALE:
+            self.fail(f"{value} is no price like 0.01, and not in 1..{PRICE_SCALE}", param, ctx)
+        return units

@@ -136,7 +136,8 @@ def set_guards(market: int, *, reference: int, data: Path, **chosen: int | None)
 
     The price band rejects orders too far from the reference price. The circuit breaker halts the
     market before a fill that would move the price too far. Settings that you leave out stay as they
-    are. While MARKET is open, its last fill is the reference.
+    are. The reference price follows the market's fills: under rules 1 at once, under rules 2 only
+    when the market keeps trading at the new price.
 
     Example: quorumbook market circuit-breaker 1 --band 0.2 --move 0.1 --window 60 --pause 30
     """

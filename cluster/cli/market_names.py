@@ -7,6 +7,7 @@ from typing import Any, Final, NamedTuple
 import click
 
 from quorumbook.cluster.cli.clients import NUMBER, NUMBER_OR_ALL, OPERATOR, owner_of, read
+from quorumbook.cluster.cli.typed_names import plain_name
 from quorumbook.cluster.output.visible_text import visible
 from quorumbook.node.domain.terms import MarketState
 
@@ -47,7 +48,9 @@ class MarketType(click.ParamType[int]):
         markets = ctx.meta.get(__name__)
         if markets is None:
             markets = ctx.meta[__name__] = self.markets(ctx.params["data"], ctx)
-        found = [one for one in markets if _printed(one.name) == _printed(value)]
+        found = [one for one in markets if _printed(one.name) == _printed(value)] or [
+            one for one in markets if _printed(plain_name(one.name)) == _printed(plain_name(value))
+        ]
         if len(found) != 1:
             self.fail(_explanation(value, found, markets), param, ctx)
         return found[0].number

@@ -85,7 +85,7 @@ def guards_text(rules: RulesRecord) -> str:
     """Return a sentence about the price band and the circuit breaker, in whole seconds."""
     parts = []
     if rules.band:
-        parts.append(f"price band {price(rules.band)} around the last fill")
+        parts.append(f"price band {price(rules.band)} around the reference price")
     if rules.move:
         window = rules.window_ns // NANOSECONDS_PER_SECOND
         pause = rules.pause_ns // NANOSECONDS_PER_SECOND

@@ -8,6 +8,7 @@ from quorumbook.client import Client
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
 from quorumbook.cluster.cli.clients import NAME, NUMBER, read, trade
 from quorumbook.cluster.cli.market_table import COLUMNS, as_dict, row
+from quorumbook.cluster.cli.settled_markets import for_event
 from quorumbook.cluster.output.console import (
     data_option,
     wide_option,
@@ -64,7 +65,9 @@ def resolve(event: int, winner: int, *, data: Path) -> Result:
 
     Example: quorumbook event resolve 1 3
     """
-    index = trade(data, lambda client: client.admin.resolve_event(event, winner)).log_index
+    index = trade(
+        data, lambda client: for_event(client, event, client.admin.resolve_event(event, winner))
+    ).log_index
     return Result(
         {"event": event, "winner": winner, "log_index": index},
         f"event {event} is resolved as of log index {index}: market {winner} has won",

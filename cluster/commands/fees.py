@@ -126,18 +126,24 @@ def name_account(account: str, *, data: Path) -> Result:
     )
 
 
-@command.command("list", short_help="list fee schedules")
+@command.command("list", short_help="list fee schedules and the fee account")
 @data_option
 @prints_result
 def list_schedules(*, data: Path) -> Result:
-    """List fee schedules.
+    """List fee schedules, and the account that receives the fees.
 
     Example: quorumbook fees list --json
     """
-    found = read(data, lambda client: client.queries.fee_schedules())
+
+    async def work(client: Client) -> tuple[list[ScheduleRecord], int]:
+        return await client.queries.fee_schedules(), (await client.queries.treasury()).fee_account
+
+    found, account = read(data, work)
+    receiver = {"fee_account": account or None}
     return Result(
-        [{**one._asdict(), "shape": FeeShape(one.shape).name.lower()} for one in found],
+        [{**one._asdict(), "shape": FeeShape(one.shape).name.lower(), **receiver} for one in found],
         Table(COLUMNS, [row(one) for one in found]),
+        f"fee account: {account or 'none; `quorumbook fees account` sets one'}",
     )
 
 

@@ -7,6 +7,7 @@ import click
 
 from quorumbook.client import Client, Reply
 from quorumbook.client.record_types.life_records import TimersRecord, TimesRecord
+from quorumbook.cluster.cli.amounts import Tick
 from quorumbook.cluster.cli.clients import FEE_BPS, NAME, NUMBER, NUMBER_OR_ALL, PRICE, read, trade
 from quorumbook.cluster.cli.market_commands import COMMANDS
 from quorumbook.cluster.cli.market_names import MARKET
@@ -22,7 +23,9 @@ from quorumbook.cluster.cli.market_table import (
     times_text,
 )
 from quorumbook.cluster.cli.renamed_commands import RenamedGroup
+from quorumbook.cluster.cli.settled_markets import for_market
 from quorumbook.cluster.cli.timestamps import TIME, at_text
+from quorumbook.cluster.cli.typed_names import plain_name
 from quorumbook.cluster.output.console import (
     data_option,
     price,
@@ -32,7 +35,6 @@ from quorumbook.cluster.output.console import (
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.pages import Page, page_options
 from quorumbook.cluster.output.result import Result, Table, prints_result
-from quorumbook.node.domain.units import PRICE_SCALE
 
 
 @click.group(
@@ -57,10 +59,10 @@ for _one in COMMANDS:
 @click.argument("name", type=NAME, required=False)
 @click.option(
     "--tick",
-    type=click.IntRange(1, PRICE_SCALE),
+    type=Tick(),
     default=1,
     show_default=True,
-    help="Distance between two valid prices, in units of 0.0001.",
+    help="Distance between two valid prices, such as 0.01. A whole number counts units of 0.0001.",
 )
 @click.option(
     "--taker-fee-bps",
@@ -106,7 +108,7 @@ def create(
     Without a NAME, create a placeholder in an augmented event; `quorumbook market name` names it
     later.
 
-    Example: quorumbook market create 1 "Red Rum" --tick 10 --taker-fee-bps 25
+    Example: quorumbook market create 1 "Red Rum" --tick 0.001 --taker-fee-bps 25
     """
 
     async def work(client: Client) -> int:
@@ -300,10 +302,11 @@ def list_markets(event: int, state: str | None, part: str, *, page: Page, data: 
     Example: quorumbook market list --state open --name rain
     """
     markets = read(data, lambda client: client.queries.markets(event))
+    text = plain_name(part).casefold()
     wanted = [
         one
         for one in markets
-        if state in {None, state_of(one)} and part.casefold() in one.name.casefold()
+        if state in {None, state_of(one)} and text in plain_name(one.name).casefold()
     ]
     found = page.of(wanted, lambda one: one.number)
     return Result(map(as_dict, found), Table(COLUMNS, map(row, found)))
@@ -334,7 +337,7 @@ async def _require_rivals(client: Client, number: int, market: str, least: int) 
 def _advance(
     data: Path, market: int, state: str, step: Callable[[Client], Awaitable[Reply]]
 ) -> Result:
-    index = trade(data, step).log_index
+    index = trade(data, lambda client: for_market(client, market, step(client))).log_index
     return Result(
         {"market": market, "state": state, "log_index": index},
         f"market {market} is {state} as of log index {index}",

@@ -10,6 +10,7 @@ from quorumbook.client import Client, Reply
 from quorumbook.client.commands.resolving import Attestation
 from quorumbook.cluster.cli.clients import OPERATOR, PRICE, read, trade
 from quorumbook.cluster.cli.market_names import MARKET
+from quorumbook.cluster.cli.settled_markets import for_market
 from quorumbook.cluster.cli.timestamps import at_text
 from quorumbook.cluster.local.deployment import open_deployment, read_key
 from quorumbook.cluster.output.console import (
@@ -212,7 +213,7 @@ def _say(
     *,
     key: str = OPERATOR,
 ) -> Result:
-    index = trade(data, work, key).log_index
+    index = trade(data, lambda client: for_market(client, market, work(client)), key).log_index
     return Result(
         {"market": market, "step": step, "log_index": index},
         f"market {market}: {step} as of log index {index}",

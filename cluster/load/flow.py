@@ -14,6 +14,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Final, NamedTuple
 
+from quorumbook.cluster.cli.typed_names import plain_name
 from quorumbook.cluster.cli.written_numbers import is_shortened, written_whole_number
 from quorumbook.cluster.load.delimited_text import DelimitedText, DelimitedTextError
 from quorumbook.config.text_files import TextFileError, decode
@@ -108,7 +109,7 @@ def _rows(source: str, table: DelimitedText, runners: dict[str, int]) -> Iterato
     for line, (t_ms, market, action, ref, side, price, lots) in table.rows():
         try:
             if market not in names:
-                names[market] = _runner(market, thousands)
+                names[market] = _runner(plain_name(market), thousands)
             row = FlowRow(
                 _whole("t_ms", t_ms, thousands),
                 runners.setdefault(names[market], len(runners)),

@@ -134,3 +134,20 @@ def test_numbers_are_read_as_they_are_written() -> None:
     for text in ("1.234", "1.6E+12", "1,23,456", "12 34", "1,2,3", "", ".", "ten", "1.2.3", "0x10"):
         with pytest.raises(ValueError, match="'"):
             written_number(text, ",")
+
+
+@pytest.mark.parametrize(
+    "name",
+    [
+        "Zo\u00eb's\u00a0Red-Rum",
+        "Zo\u00eb's\u202fRed-Rum",
+        "Zo\u00eb's  Red-Rum\u200b",
+        "Zoe\u0308's Red-Rum",
+        "Zo\u00eb\u2019s Red\u2011Rum",
+    ],
+)
+def test_names_that_look_the_same_are_one_market(tmp_path: Path, name: str) -> None:
+    plain = "Zo\u00eb's Red-Rum"
+    text = CLEAN.replace("46315468", name, 1).replace("46315468", plain)
+    (tmp_path / "race.csv").write_text(text, encoding="utf-8")
+    assert read_flow(tmp_path / "race.csv").runners == (plain, "41930470")
