@@ -23,12 +23,12 @@ import uvloop
 from quorumbook.config import ConfigError, NodeConfig, load_node
 from quorumbook.node.consensus.errors import ConsensusError
 from quorumbook.node.engine.snapshot.format import SnapshotError
+from quorumbook.node.folder_owner import FolderOwner, other_owner
 from quorumbook.node.machine import EXIT_FAILED
 from quorumbook.node.runtime import Runtime
 from quorumbook.node.storage.data_directory import DataDirectory
 from quorumbook.node.storage.errors import StorageError
 from quorumbook.node.storage.first_start import set_damaged_aside
-from quorumbook.node.storage.folder_owner import FolderOwner, other_owner
 from quorumbook.node.storage.start_notice import START_NOTICE
 from quorumbook.node.telemetry.logs import configure_logs
 from quorumbook.node.tls.credentials import CredentialsError

@@ -23,7 +23,7 @@ from quorumbook.cluster.local.process_table import (
 from quorumbook.cluster.local.programs import Program, Running
 from quorumbook.cluster.local.secret_files import make_folder
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.node.storage.folder_owner import FolderOwner, other_owner
+from quorumbook.node.folder_owner import FolderOwner, other_owner
 
 STOP_SECONDS_MAX: Final = 15.0
 _LOCK: Final = "process.lock"

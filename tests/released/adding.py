@@ -33,7 +33,7 @@ from tests.released.installed import (
 )
 from tests.released.release import RELEASES, Release, releases
 from tests.released.web.adding import add_web
-from tests.support.installations import ROOT
+from tests.support.paths import ROOT
 
 _CLIENT: Final = (
     "client",

@@ -15,7 +15,8 @@ from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.deployment import open_to_stop
 from quorumbook.cluster.local.processes import stop_all
 from quorumbook.cluster.output.failure import DeploymentError
-from tests.support.installations import ROOT, install
+from tests.support.installations import install
+from tests.support.paths import ROOT
 
 SECONDS_MAX: Final = 300
 _DAY_NS: Final = 86_400 * 10**9

@@ -20,7 +20,7 @@ from pathlib import Path
 from typing import Any, Final
 
 from tests.released.installed import BrokenError, Cluster, Installed, replayed
-from tests.support.installations import ROOT
+from tests.support.paths import ROOT
 
 FIRST_RELEASE: Final = "fc3a754"
 _TRADER: Final = Path(__file__).with_name("steady_orders.py")

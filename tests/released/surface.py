@@ -22,7 +22,7 @@ from tests.released.python_names import (
     looked_up,
     modules_of,
 )
-from tests.support.installations import ROOT
+from tests.support.paths import ROOT
 
 _MESSAGE: Final = re.compile(r"^### ([\w ]+?)(?:: type (\d+),|:) (\d+) bytes(.*)$")
 _FIELD: Final = re.compile(r"^\| (\d+) \| ([\w ]+) \| (\w+) \|")

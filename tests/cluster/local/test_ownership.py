@@ -15,7 +15,7 @@ from quorumbook.cluster.local.deployment import Plan, create_deployment, open_de
 from quorumbook.cluster.local.ownership import owners_kept
 from quorumbook.cluster.local.processes import stop_all
 from quorumbook.cluster.local.secret_files import replace
-from quorumbook.node.storage.folder_owner import other_owner
+from quorumbook.node.folder_owner import other_owner
 from tests.support.installations import install
 
 pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root")

@@ -12,7 +12,7 @@ from tests.support.node.trace_receiver import TraceReceiver, trace_receiver
 
 pytest.importorskip("opentelemetry.exporter.otlp.proto.http")
 
-RESOURCE = {"service.name": "a test", "node": 2}
+RESOURCE: dict[str, str | int] = {"service.name": "a test", "node": 2}
 TRACE_ID, SPAN_ID = bytes(range(16)), bytes(range(8))
 SPANS = (
     Span(TRACE_ID, SPAN_ID, b"", "PLACE", SERVER, 10**18, 10**18 + 5, {"code": "OK", "index": 7}),

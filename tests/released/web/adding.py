@@ -40,7 +40,7 @@ def add_web(release: Release, installed: Installed, work: Path) -> None:
 
 def _create(release: Release, installed: Installed, work: Path) -> dict[str, Any]:
     """Store one cluster with both databases; return the credentials in each."""
-    credentials = {}
+    credentials: dict[str, Any] = {}
     with Cluster(installed, work / "web") as cluster, databases.empty_postgresql() as postgresql:
         cluster.create("--web")
         cluster.quorumbook("config", "limit", "batch_seconds", "1")
@@ -102,11 +102,13 @@ def _answers(cluster: Cluster, credentials: dict[str, Any]) -> dict[str, Any]:
     time.sleep(5)  # The web process reads the catalogue and the prices.
     users = callers(databases.web_address(cluster.data), cluster.data, credentials)
     commands = _HISTORY.strip().splitlines()
-    history = cluster.installed.python("-m", "tests.released.answers", cluster.data, *commands)
+    printed = cluster.installed.python("-m", "tests.released.answers", cluster.data, *commands)
+    history = json.loads(printed)
+    del history["history book 1"]["log_index"]  # The newest one, which every start changes.
     return {
         "credentials": credentials,
         "values": reading.values(reading.read(users, reading.requests(users)[0])),
-        "history": json.loads(history),
+        "history": history,
     }
 
 

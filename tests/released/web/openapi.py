@@ -73,7 +73,7 @@ def _compare(old: _Schema, new: _Schema, at: str, *, is_request: bool) -> Iterat
         yield f"{at} had the default {old.get('default')!r}, now {new['default']!r}"
     for kind in sorted(before.keys() & now.keys()):
         one, other = before[kind], now[kind]
-        if gone := set(one.get("enum", ())) - set(other.get("enum", one.get("enum", ()))):
+        if "enum" in other and (gone := set(one.get("enum", ())) - set(other["enum"])):
             yield f"{at} could be {', '.join(sorted(map(str, gone)))}"
         if is_request:
             yield from _new_demands(one, other, at)
