@@ -56,8 +56,8 @@ class FollowedStreams:
     def refuse_twice(self, wanted: Feed) -> None:
         """Raise ClientError when events would come twice over this connection."""
         keys = (wanted.key, route_key(wanted.feed, 0))
-        others = filter(None, map(self._feeds.get, keys)) if wanted.stream else iter(self)
-        for one in others:
+        near = [self._feeds[one] for one in keys if one in self._feeds]
+        for one in near if wanted.stream else list(self):
             if one.key == wanted.key or (
                 isinstance(one, Subscription)
                 and one.feed == wanted.feed

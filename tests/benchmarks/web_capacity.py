@@ -197,7 +197,9 @@ def _memory_mib(process: int) -> int:
 
 
 def _kill_leader(stage: Stage, client: Client) -> None:
-    (leader,) = (one for one in stage.deployment.members if one.client == client.session.leader)
+    address = client.session.leader
+    assert address is not None
+    (leader,) = (one for one in stage.deployment.members if one.client_port == address.port)
     signal_node(stage.deployment, leader.number, signal.SIGKILL)
 
 

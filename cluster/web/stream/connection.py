@@ -182,14 +182,14 @@ class StreamConnection(WSListener):
             said = error if isinstance(error, Problem) else problem_of(error)
             self._refuse(said.code, said.message, channel, request.market)
 
-    def _check_room(self, channel: Channel, market: int) -> None:
+    def _check_channel_count(self, channel: Channel, market: int) -> None:
         if len(self._public) >= CHANNELS_MAX and (channel, market) not in self._public:
             raise Problem(422, "too_many_channels", f"a connection follows up to {CHANNELS_MAX}")
 
     async def _follow(self, channel: Channel, market: int) -> None:
-        self._check_room(channel, market)
+        self._check_channel_count(channel, market)
         topic = await self._hub.topic(channel, market)
-        self._check_room(channel, market)  # Other subscriptions have finished meanwhile.
+        self._check_channel_count(channel, market)  # Other subscriptions have finished meanwhile.
         if self._transport is None:
             return
         before = self._public.get((channel, market))

@@ -87,7 +87,8 @@ def test_a_copy_of_a_signed_order_does_not_run(venue: Venue, first_headers: dict
 
 def test_equal_orders_with_their_own_signatures_all_run(venue: Venue, second_url: str) -> None:
     """Also if they were signed before the first one was sent."""
-    client, signed = program(venue), {}
+    client = program(venue)
+    signed: dict[str, SignedOrder] = {}
     while len(signed) < 4:
         one = SignedOrder(client, {**ORDER, "market": venue.market, "price": "0.01"})
         signed[one.headers["X-Signature"]] = one

@@ -60,7 +60,7 @@ def test_deep_json_is_rejected_by_all_three_apis(venue: Venue) -> None:
 def test_only_brackets_outside_of_strings_count_as_depth() -> None:
     """Long flat lists are fine too."""
     decoder = JsonDecoder(list[object])
-    for value in (['\\"[' * 100, "\\", "{" * 100], [[]] * 100):
+    for value in (['\\"[' * 100, "\\", "{" * 100], [[1]] * 100):
         assert decoder.decode(json.dumps(value)) == value
     assert decoder.decode("[" * DEPTH_MAX + "]" * DEPTH_MAX)
     for text in ('["\\\\",' + "[" * DEPTH_MAX + "]" * DEPTH_MAX + "]", '["\ud800"]', b'["\xff"]'):
