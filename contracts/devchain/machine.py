@@ -2,7 +2,7 @@
 
 from typing import Final, NamedTuple
 
-from eth.abc import SignedTransactionAPI, StateAPI
+from eth.abc import ComputationAPI, SignedTransactionAPI, StateAPI
 from eth.db.atomic import AtomicDB
 from eth.vm.execution_context import ExecutionContext
 from eth.vm.forks.cancun import CancunVM
@@ -58,6 +58,15 @@ class Call(NamedTuple):
     gas: int
 
 
+class Trace(NamedTuple):
+    """A call, and the calls that it has made. `to` is empty where a contract was created."""
+
+    sender: bytes
+    to: bytes
+    data: bytes
+    calls: "tuple[Trace, ...]"
+
+
 class Machine:
     """Executes against any state there ever was, by its root."""
 
@@ -82,6 +91,16 @@ class Machine:
         state = self._state(root, where)
         outcomes = [self._apply(state, transaction) for transaction in transactions]
         return _kept(state), outcomes
+
+    def trace(
+        self, root: bytes, where: Surroundings, transactions: list[SignedTransactionAPI]
+    ) -> Trace:
+        """Apply transactions in order, keep nothing, and return the calls of the last one."""
+        state = self._state(root, where)
+        for transaction in transactions[:-1]:
+            self._apply(state, transaction)
+        state.lock_changes()
+        return _traced(state.apply_transaction(transactions[-1]))
 
     def call(self, root: bytes, where: Surroundings, call: Call) -> Outcome:
         """Return what a call would give; no fee is taken, and nothing is kept."""
@@ -157,6 +176,12 @@ class Machine:
             excess_blob_gas=0,
         )
         return CancunState(self._database, context, Hash32(root))
+
+
+def _traced(run: ComputationAPI) -> Trace:
+    message = run.msg
+    data = message.code if message.is_create else message.data_as_bytes
+    return Trace(message.sender, message.to, data, tuple(map(_traced, run.children)))
 
 
 def _kept(state: StateAPI) -> bytes:

@@ -4,7 +4,7 @@ from collections.abc import Callable, Mapping
 from typing import Any, Final, NamedTuple
 
 from quorumbook.contracts.devchain.blocks import Block, Blocks, RefusedTransactionError
-from quorumbook.contracts.devchain.machine import GAS_LIMIT, Call, Outcome, Surroundings
+from quorumbook.contracts.devchain.machine import GAS_LIMIT, Call, Outcome, Surroundings, Trace
 
 LOGS_RANGE_MAX: Final = 10_000
 """Blocks that one question for logs may cover, as hosted nodes have it."""
@@ -68,6 +68,7 @@ class Methods:
             "eth_getTransactionByHash": self._transaction,
             "eth_getTransactionReceipt": self._receipt,
             "eth_getLogs": self._logs,
+            "debug_traceTransaction": self._trace,
             "evm_mine": self._mine,
             "evm_snapshot": lambda: hex(blocks.keep()),
             "evm_revert": lambda number: blocks.go_back(int(number, 16)),
@@ -189,6 +190,18 @@ class Methods:
             "input": _hex(transaction.data),
         }
 
+    def _trace(self, digest: str, options: Mapping[str, Any]) -> dict[str, Any]:
+        if options != {"tracer": "callTracer"}:
+            raise RpcError(_BAD_PARAMETERS, "only callTracer is supported, without options")
+        found = self._blocks.find(_bytes(digest))
+        if found is None:
+            raise RpcError(_REFUSED, "transaction not found")
+        block, place = found
+        root = self._blocks.chain[block.number - 1].root
+        where = Surroundings(block.number, block.seconds, block.base_fee)
+        transactions = [one.transaction for one in block.mined[: place + 1]]
+        return _call_frame(self._blocks.machine.trace(root, where, transactions))
+
     def _receipt(self, digest: str) -> dict[str, Any] | None:
         found = self._blocks.find(_bytes(digest))
         if found is None:
@@ -241,6 +254,16 @@ class Methods:
         if not 0 < depth < len(self._blocks.chain):
             raise RpcError(_BAD_PARAMETERS, "the chain is not so long")
         self._blocks.reorganise(depth)
+
+
+def _call_frame(trace: Trace) -> dict[str, Any]:
+    """Return the fields of geth's call tracer that say who called whom with what."""
+    return {
+        "from": _hex(trace.sender),
+        "to": _hex(trace.to) if trace.to else None,
+        "input": _hex(trace.data),
+        "calls": [_call_frame(one) for one in trace.calls],
+    }
 
 
 def _logs_of(block: Block, place: int) -> list[dict[str, Any]]:

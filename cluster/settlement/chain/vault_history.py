@@ -1,9 +1,8 @@
 """The vault's history by the numbers of its events: entries, batches, parts and keys."""
 
 from contextlib import suppress
-from typing import Final
+from typing import Any, Final
 
-from eth_abi.exceptions import DecodingError
 from eth_typing import ChecksumAddress
 from web3.types import RPCEndpoint
 
@@ -14,12 +13,9 @@ from quorumbook.cluster.settlement.chain.event_search import (
     read_event,
 )
 from quorumbook.cluster.settlement.chain.rpc_nodes import BadNodeError, View
-from quorumbook.cluster.settlement.chain.typed_data import (
-    batch_digest,
-    domain_separator,
-    entry_hash,
-)
-from quorumbook.cluster.settlement.chain.vault_chain import Batch, Entry, Header, SettledPart
+from quorumbook.cluster.settlement.chain.settle_calldata import find_batch
+from quorumbook.cluster.settlement.chain.typed_data import domain_separator, entry_hash
+from quorumbook.cluster.settlement.chain.vault_chain import Batch, Entry, SettledPart
 from quorumbook.cluster.settlement.chain.vault_interface import vault_interface
 
 _TRANSACTIONS_AT_ONCE: Final = 10  # each of up to 95,000 bytes
@@ -98,12 +94,11 @@ class VaultHistory:
         answer = await view.web3.provider.make_request(
             RPCEndpoint("debug_traceTransaction"), [_hex(transaction), {"tracer": "callTracer"}]
         )
-        calls = [answer["result"]] if "result" in answer else []
+        calls: list[Any] = [answer["result"]] if answer.get("result") else []
         while calls:
             call = calls.pop()
-            if "calls" in call:
-                calls += call["calls"]
-            if "to" in call and str(call["to"]).lower() == self._vault.lower():
+            calls += call.get("calls") or []
+            if str(call.get("to")).lower() == self._vault.lower() and call.get("input"):
                 with suppress(BadNodeError):
                     return self.batch(bytes.fromhex(call["input"][2:]), digest)
         raise BadNodeError(
@@ -113,16 +108,10 @@ class VaultHistory:
 
     def batch(self, calldata: bytes, digest: bytes) -> Batch:
         """Find the call that settled the batch, whichever contract passed it on."""
-        selector = vault_interface().selector("settle")
-        start = calldata.find(selector)
-        while start >= 0:
-            with suppress(DecodingError, OverflowError):
-                fields, payload, _ = vault_interface().arguments("settle", calldata[start:])
-                header = Header(*fields)
-                if batch_digest(self._domain, header, payload) == digest:
-                    return Batch(header, payload, digest)
-            start = calldata.find(selector, start + 1)
-        raise BadNodeError(f"has no payload for the batch 0x{digest.hex()}")
+        found = find_batch(calldata, self._domain, digest)
+        if found is None:
+            raise BadNodeError(f"has no payload for the batch 0x{digest.hex()}")
+        return found
 
     async def parts(self, view: View, first: int, last: int) -> list[SettledPart]:
         """Return settled parts of batches by number, in order. Version 1 of the vault has none."""

@@ -42,10 +42,6 @@ class Interface:
         selector: bytes = found["selector"]
         return selector + encode(found["inputs"], arguments)
 
-    def arguments(self, function: str, calldata: bytes) -> tuple[Any, ...]:
-        """Return what a call was given. Raises eth_abi's errors for what is no such call."""
-        return decode(self._functions[function]["inputs"], calldata[SELECTOR_SIZE:])
-
     def selector(self, function: str) -> bytes:
         """Return the four bytes that a call of a function begins with."""
         selector: bytes = self._functions[function]["selector"]

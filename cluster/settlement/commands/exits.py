@@ -7,8 +7,7 @@ from quorumbook.cluster.settlement.chain.vault_chain import Chain, RefusedError
 from quorumbook.cluster.settlement.chain.vault_wallet import VaultWallet
 from quorumbook.cluster.settlement.chain.wallet import pass_time
 from quorumbook.cluster.settlement.chain.withdrawal_queue import Queued, cancelled, queued
-from quorumbook.cluster.settlement.ledger.history import settled_batches
-from quorumbook.cluster.settlement.ledger.payload import read
+from quorumbook.cluster.settlement.ledger.history import applied_since
 
 LEFT: Final = (1 << 40) - 1
 """In place of the time of a request: the owner has left a vault of version 2."""
@@ -146,8 +145,8 @@ def markets_of(own: VaultWallet, owner: bytes, first_block: int) -> list[int]:
 async def _traded(chain: Chain, account: int) -> set[int]:
     found: set[int] = set()
     last = (await chain.progress("latest")).sequence
-    async for batch in settled_batches(chain, 1, last):
-        for pool in read(batch.payload).moved:
+    async for payload in applied_since(chain, 0, last):
+        for pool in payload.moved:
             found |= {one.market for one in pool.markets if account in dict(one.lots)}
     return found
 

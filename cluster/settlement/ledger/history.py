@@ -18,6 +18,7 @@ from quorumbook.cluster.settlement.chain.vault_chain import (
     SettledPart,
 )
 from quorumbook.cluster.settlement.ledger.ledger import EntryError, Ledger
+from quorumbook.cluster.settlement.ledger.payload import Payload, read
 
 ENTRIES_AT_ONCE: Final = 1_000
 BATCHES_AT_ONCE: Final = 100
@@ -53,6 +54,28 @@ async def settled_parts(chain: Chain, numbers: range) -> list[SettledPart]:
             raise ChainError(f"the chain does not show part {missing[0]}, which is settled")
         parts += more
     return parts
+
+
+async def applied_payloads(chain: Chain, first: int, last: int) -> AsyncIterator[Payload]:
+    """Yield what the vault has applied for some batches: their parts, themselves, or both.
+
+    The vault never reads the payload of a batch whose parts are complete, so it may be anything.
+    Raises ChainError.
+    """
+    async for batch in settled_batches(chain, first, last):
+        parts = await settled_parts(chain, await chain.part_numbers(batch.header.sequence))
+        for part in parts:
+            yield read(part.payload)
+        if not (parts and parts[-1].is_last and parts[-1].batch == batch.digest):
+            yield read(batch.payload)
+
+
+async def applied_since(chain: Chain, after: int, last: int) -> AsyncIterator[Payload]:
+    """Yield the same for the batches from `after` + 1 to the `last` one, and parts of the next."""
+    async for payload in applied_payloads(chain, after + 1, last):
+        yield payload
+    for part in await settled_parts(chain, await chain.part_numbers(last + 1)):
+        yield read(part.payload)
 
 
 async def take_settled(chain: Chain, ledger: Ledger, last: int) -> None:

@@ -1,0 +1,148 @@
+"""Whoever sends a batch chooses its calldata. Readers accept all that the vault accepts."""
+
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+from msgspec.structs import astuple
+
+from quorumbook.client.commands.depositing import Call
+from quorumbook.cluster.settlement.chain.typed_data import batch_digest, domain_separator
+from quorumbook.cluster.settlement.chain.vault_chain import Header, RefusedError
+from quorumbook.cluster.settlement.chain.vault_interface import vault_interface
+from quorumbook.cluster.settlement.chain.vault_wallet import opened
+from quorumbook.cluster.settlement.chain.web3_chain import Web3Chain
+from quorumbook.cluster.settlement.ledger.history import settled_ledger, take_entries
+from quorumbook.cluster.settlement.ledger.ledger import Ledger
+from quorumbook.cluster.settlement.ledger.payload import Payload, PoolBegun, write
+from quorumbook.cluster.settlement.reconciling import reconcile_vault
+from tests.cluster.settlement.test_batch_parts import settle_part
+from tests.cluster.settlement.test_exits import USDC, Owner, account_of
+from tests.cluster.settlement.test_undo import bought
+from tests.support.settlement.development_chain import Development
+
+ALICE = 4
+HEAD_SIZE = 9 * 32
+"""The header's seven words, and the offsets of payload and signatures."""
+
+Encoding = Callable[[bytes, bytes], tuple[int, int, bytes]]
+"""From payload and signatures, each after its length: their offsets in a tail, and that tail."""
+
+ENCODINGS: dict[str, Encoding] = {
+    "no padding": lambda payload, signatures: (0, len(payload), payload + signatures),
+    "dirty padding": lambda payload, signatures: (
+        0,
+        len(payload) + -len(payload) % 32,
+        payload + b"\1" * (-len(payload) % 32) + signatures + b"\1" * 30,
+    ),
+    "payload last": lambda payload, signatures: (len(signatures), 0, signatures + payload),
+    "gaps and a suffix": lambda payload, signatures: (
+        3,
+        len(payload) + 8,
+        b"gap" + payload + b"\xff" * 5 + signatures + vault_interface().selector("settle") + b"!",
+    ),
+}
+
+
+def calldata(header: Header, payload: bytes, signatures: bytes, encoding: Encoding) -> bytes:
+    """Return a call of `settle` in an encoding that no ABI library writes."""
+    head = vault_interface().call("settle", astuple(header), b"", b"")[: 4 + 7 * 32]
+    *offsets, tail = encoding(*(len(one).to_bytes(32) + one for one in (payload, signatures)))
+    return head + b"".join((HEAD_SIZE + one).to_bytes(32) for one in offsets) + tail
+
+
+def send(development: Development, to: bytes, data: bytes) -> None:
+    """Send a transaction with any calldata."""
+    with opened(development.url, development.deployed.address, None) as own:
+        own.send(Call(own.chain_id, to, data), gas=1_000_000)
+
+
+def deploy_relay(development: Development, change: str) -> bytes:
+    """Deploy a contract that copies its calldata to memory, runs `change`, and calls the vault."""
+    code = bytes.fromhex(
+        "365f5f37"  # calldatacopy(0, 0, calldatasize())
+        + change
+        + f"5f5f365f5f73{development.deployed.address[2:]}5af1"  # call(gas(), vault, 0, 0, size..)
+    )
+    constructor = bytes.fromhex(f"60{len(code):02x}8060095f395ff3")  # returns what follows it
+    factory = development.web3.eth.contract(abi=[], bytecode=constructor + code)
+    return bytes.fromhex(development.do(0, factory.constructor())["contractAddress"][2:])
+
+
+def exchange_batch(development: Development, payload: bytes) -> tuple[Header, bytes]:
+    """Return the next header with the right liabilities root, and its signatures."""
+    header = development.next_header()
+
+    async def ledger_before(chain: Web3Chain) -> Ledger:
+        ledger = await settled_ledger(chain)
+        await take_entries(chain, ledger, header.inbox_cursor, header.inbox_hash)
+        return ledger
+
+    header = development.run(ledger_before).complete(header, payload)
+    return header, development.sign(header, payload)
+
+
+@pytest.mark.parametrize("version", [pytest.param(1, marks=pytest.mark.slow), 2])
+def test_commands_read_batches_in_any_encoding(
+    chain_url: str, tmp_path: Path, version: int
+) -> None:
+    development = Development(chain_url, version=version)
+    development.deposit(ALICE, 100 * USDC)
+    alice, vault = account_of(development, ALICE), bytes.fromhex(development.deployed.address[2:])
+    inverts_first_word = deploy_relay(development, "5f51195f52")
+    routes: list[tuple[bytes, Encoding, Callable[[bytes], bytes]]] = [
+        *((vault, encoding, bytes) for encoding in ENCODINGS.values()),
+        (deploy_relay(development, ""), ENCODINGS["no padding"], bytes),
+        # Only a trace shows this call.
+        (
+            inverts_first_word,
+            ENCODINGS["dirty padding"],
+            lambda data: bytes(byte ^ 0xFF for byte in data[:32]) + data[32:],
+        ),
+    ]
+    markets = list(range(1, len(routes) + 1))
+    for market, (to, encoding, wrap) in zip(markets, routes, strict=True):
+        begun, moved = (PoolBegun(0, (market,)),), bought(market, alice, 1, 100)
+        payload = write(Payload(begun=begun, moved=moved, cash=((alice, -USDC),)))
+        header, signatures = exchange_batch(development, payload)
+        send(development, to, wrap(calldata(header, payload, signatures, encoding)))
+        assert development.vault.functions.progress().call()[0] == market
+
+    owner = Owner(development, ALICE, tmp_path)
+    assert development.run(reconcile_vault) == []
+    proof = owner.look("proof", development.accounts[ALICE].address)
+    assert proof["cash"] == (100 - len(markets)) * USDC
+    assert [one["market"] for one in owner("redeem")] == markets
+    assert owner.look("undo prepare", str(tmp_path / "undo.json"), "--after", "0")["lost"] == 0
+
+
+def test_vault_refuses_a_header_with_dirty_high_bits(development: Development) -> None:
+    """So readers need not mask them."""
+    header, payload = development.next_header(), write(Payload())
+    signatures = development.sign(header, payload)
+    data = calldata(header, payload, signatures, ENCODINGS["no padding"])
+    vault = bytes.fromhex(development.deployed.address[2:])
+    for place in (4, 36, 68):
+        with pytest.raises(RefusedError):
+            send(development, vault, data[:place] + b"\1" + data[place + 1 :])
+    send(development, vault, data)
+
+
+def test_redeem_finds_positions_that_only_parts_show(chain_url: str, tmp_path: Path) -> None:
+    """After its last part, the vault does not read a batch's payload: it can be any bytes."""
+    development = Development(chain_url, version=2)
+    development.deposit(ALICE, 100 * USDC)
+    alice, header = account_of(development, ALICE), development.next_header()
+    vault = bytes.fromhex(development.deployed.address[2:])
+    digest = batch_digest(domain_separator(development.web3.eth.chain_id, vault), header, b"?")
+
+    def part(market: int) -> Payload:
+        begun, moved = (PoolBegun(0, (market,)),), bought(market, alice, 1, 100)
+        return Payload(begun=begun, moved=moved, cash=((alice, -USDC),))
+
+    settle_part(development, digest, part(7), is_last=True)
+    signatures = development.sign(header, b"?")
+    development.do(0, development.vault.functions.settle(astuple(header), b"?", signatures))
+    settle_part(development, digest, part(8), is_last=False)
+
+    assert [one["market"] for one in Owner(development, ALICE, tmp_path)("redeem")] == [7, 8]
