@@ -8,7 +8,11 @@ import msgspec
 
 from quorumbook.cluster.output.result import Result, prints_result
 from quorumbook.cluster.settlement.commands.access import signer_option
-from quorumbook.cluster.settlement.commands.message_commands import file_errors_explained, sign_file
+from quorumbook.cluster.settlement.commands.message_commands import (
+    file_errors_explained,
+    series_signature_options,
+    sign_file,
+)
 from quorumbook.cluster.settlement.commands.rotation_commands import config_option
 from quorumbook.cluster.settlement.commands.settler_access import opened_by_settler, with_chain
 
@@ -115,13 +119,7 @@ def sign(*, parts: Path, where: str) -> Result:
 
 @split.command("send", short_help="send the signed parts")
 @_parts
-@click.option(
-    "--signature",
-    "signatures",
-    multiple=True,
-    required=True,
-    help="What `split sign` printed. Repeat it for each operator.",
-)
+@series_signature_options
 @config_option
 @prints_result
 def send(*, parts: Path, signatures: tuple[str, ...], file: Path) -> Result:

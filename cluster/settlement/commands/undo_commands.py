@@ -1,12 +1,14 @@
 """`quorumbook settlement undo`: takes back what batches of stolen keys have done."""
 
+from collections.abc import Sequence
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 import click
 
 from quorumbook.cluster.cli.clients import NUMBER, PRICE
 from quorumbook.cluster.output.console import failures_explained, usdc
-from quorumbook.cluster.output.result import Result, prints_result
+from quorumbook.cluster.output.result import Result, Table, prints_result
 from quorumbook.cluster.settlement.commands.access import (
     Access,
     access_options,
@@ -14,7 +16,14 @@ from quorumbook.cluster.settlement.commands.access import (
     place_options,
     signer_option,
 )
-from quorumbook.cluster.settlement.commands.message_commands import file_errors_explained, sign_file
+from quorumbook.cluster.settlement.commands.message_commands import (
+    file_errors_explained,
+    series_signature_options,
+    sign_file,
+)
+
+if TYPE_CHECKING:
+    from quorumbook.cluster.settlement.commands.undoing import Deposit
 
 _file = click.argument("file", type=click.Path(dir_okay=False, path_type=Path))
 
@@ -59,6 +68,15 @@ def give_back(*, access: Access) -> Result:
     "still open, take its current price.",
 )
 @click.option(
+    "--exclude-deposit",
+    "excluded",
+    type=NUMBER,
+    multiple=True,
+    metavar="ENTRY",
+    help="A listed deposit that may be stolen money. It covers what is missing, and its owner "
+    "gets only the rest. Repeat it for each one.",
+)
+@click.option(
     "--without-queued", is_flag=True, help="Count withdrawals as paid that could not be returned."
 )
 @click.option(
@@ -75,6 +93,7 @@ def prepare(
     file: Path,
     after: int,
     prices: tuple[tuple[int, int], ...],
+    excluded: tuple[int, ...],
     without_queued: bool,
     inbox: int | None,
     block: int,
@@ -82,9 +101,9 @@ def prepare(
 ) -> Result:
     """Write to FILE the batches that restore all balances as of a correct batch.
 
-    Deposits since then are kept, and owners who wait for an exit get it. If money is missing, all
-    owners lose the same part of their cash. With the same --inbox, each operator gets the same
-    file.
+    Deposits since then are listed, and kept unless you exclude them. Owners who wait for an exit
+    get it. If money is missing, all owners lose the same part of their cash. With the same options
+    and --inbox, each operator gets the same file.
 
     Example: quorumbook settlement undo prepare undo.json --after 1207 --vault 0x...
     """
@@ -92,19 +111,42 @@ def prepare(
     from quorumbook.cluster.settlement.commands import undoing
     from quorumbook.cluster.settlement.commands.multisig_message import write_message
 
+    choices = undoing.Choices(after, dict(prices), frozenset(excluded), inbox, without_queued)
     with file_errors_explained(), failures_explained(Alarm), access.open_reader() as vault:
-        made = undoing.prepare(
-            vault, after, block, prices=dict(prices), without_queued=without_queued, inbox=inbox
-        )
+        made, deposits = undoing.prepare(vault, choices, block)
         write_message(file, made)
     digest = made.messages[-1].digest.hex()
     return Result(
-        {"batches": len(made.batches), "lost": made.lost, "inbox": made.inbox, "digest": digest},
+        {
+            "batches": len(made.batches),
+            "lost": made.lost,
+            "inbox": made.inbox,
+            "digest": digest,
+            "deposits": [one._asdict() for one in deposits],
+        },
         f"{file}: restores the balances after batch {after}; batches to send: {len(made.batches)}",
-        f"missing: {usdc(max(made.lost, 0))} USDC",
-        f"other operators get the same file with --inbox {made.inbox}",
+        *_deposit_text(deposits, after, made.lost),
+        f"missing: {usdc(made.lost)} USDC",
+        f"other operators get the same file with the same options and --inbox {made.inbox}",
         f"digest of the last batch: {digest}",
     )
+
+
+def _deposit_text(deposits: Sequence["Deposit"], after: int, lost: int) -> list[str | Table]:
+    if not deposits:
+        return [f"no deposits since batch {after}"]
+    rows = [
+        (one.entry, one.account, one.owner, usdc(one.amount), "yes" if one.excluded else "no")
+        for one in deposits
+    ]
+    columns = ("entry", "account", "owner", "USDC", "excluded")
+    text: list[str | Table] = [Table(columns, rows, f"deposits since batch {after}")]
+    if lost and not all(one.excluded for one in deposits):
+        text.append(
+            "a thief can deposit stolen money from any wallet, and would be paid for it again: "
+            "check each deposit, and name such ones with --exclude-deposit ENTRY"
+        )
+    return text
 
 
 @undo.command("sign", short_help="sign the batches")
@@ -126,13 +168,7 @@ def sign(*, file: Path, where: str) -> Result:
 
 @undo.command("send", short_help="send the signed batches")
 @_file
-@click.option(
-    "--signature",
-    "signatures",
-    multiple=True,
-    required=True,
-    help="What `undo sign` printed. Repeat it for each operator.",
-)
+@series_signature_options
 @access_options
 @prints_result
 def send(*, file: Path, signatures: tuple[str, ...], access: Access) -> Result:

@@ -1,21 +1,21 @@
 """Takes back what batches have done that the exchange did not make."""
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from copy import deepcopy
-from typing import Final
+from typing import Final, NamedTuple
 
 import msgspec
 
 from quorumbook.cluster.settlement.chain.typed_data import batch_digest
 from quorumbook.cluster.settlement.chain.vault_chain import (
+    DEPOSITED,
     EXIT_REQUESTED,
     RETURNED,
     Chain,
     Entry,
     Header,
     RefusedError,
-    SettledPart,
 )
 from quorumbook.cluster.settlement.chain.vault_reader import VaultReader
 from quorumbook.cluster.settlement.chain.vault_wallet import VaultWallet
@@ -30,14 +30,15 @@ from quorumbook.cluster.settlement.commands.multisig_message import (
 )
 from quorumbook.cluster.settlement.ledger.batch_parts import divide, estimated_gas
 from quorumbook.cluster.settlement.ledger.history import (
+    applied_payloads,
+    applied_since,
     complete,
     new_ledger,
     next_entries,
     settled_batches,
-    settled_parts,
 )
 from quorumbook.cluster.settlement.ledger.ledger import Ledger
-from quorumbook.cluster.settlement.ledger.payload import Payload, read, write
+from quorumbook.cluster.settlement.ledger.payload import Payload, write
 from quorumbook.cluster.settlement.ledger.restoring import PricesNeededError, Restoration, listed
 
 GAS_MAX: Final = 8_000_000
@@ -58,7 +59,7 @@ class SignedBatch(MultisigMessage, frozen=True, forbid_unknown_fields=True):
         return batch_digest(self.domain, self.header, self.payload)
 
 
-class Undo(MessageSeries, frozen=True, forbid_unknown_fields=True):
+class Undo(MessageSeries, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
     """Batches that restore the balances after an earlier one."""
 
     after: int
@@ -66,6 +67,8 @@ class Undo(MessageSeries, frozen=True, forbid_unknown_fields=True):
     lost: int
     """What was paid out and is missing, in micro-USDC. All owners share it."""
     batches: tuple[tuple[Header, bytes], ...]
+    excluded: tuple[int, ...] = ()
+    """The inbox entries of the deposits that cover the loss first."""
 
     @property
     def inbox(self) -> int:
@@ -81,52 +84,73 @@ class Undo(MessageSeries, frozen=True, forbid_unknown_fields=True):
         ]
 
 
+class Choices(NamedTuple):
+    """What operators decide about an undo. With the same choices, all get the same batches."""
+
+    after: int
+    """The last correct batch."""
+    prices: Mapping[int, int]
+    """Positions in these markets become cash."""
+    excluded: Collection[int] = ()
+    """The inbox entries of deposits that may be stolen money."""
+    inbox: int | None = None
+    """The last inbox entry to take into account; by default the newest."""
+    without_queued: bool = False
+    """Whether withdrawals of later batches count as paid while they are still queued."""
+
+
+class Deposit(NamedTuple):
+    """A deposit that the last correct batch does not include."""
+
+    entry: int
+    account: int
+    owner: str
+    amount: int
+    """Micro-USDC."""
+    excluded: bool
+
+
 def give_back(own: VaultWallet) -> int:
-    """Return cancelled withdrawals to their owners' cash; return how many these were."""
+    """Return cancelled withdrawals to their owners' cash; return how many these were.
+
+    The largest come first, so that many small ones cannot delay them.
+    """
     numbers = cancelled(own)
     found = [one for one in queued(own) if one.number in numbers]
-    for one in found:
+    for one in sorted(found, key=lambda one: -one.amount):
         own.transact("returnWithdrawal", one.number)
     return len(found)
 
 
-def prepare(
-    vault: VaultReader,
-    after: int,
-    first_block: int,
-    *,
-    prices: Mapping[int, int],
-    without_queued: bool,
-    inbox: int | None = None,
-) -> Undo:
-    """Return the batches that restore the balances as of batch `after`, to be signed.
+def prepare(vault: VaultReader, choices: Choices, first_block: int) -> tuple[Undo, list[Deposit]]:
+    """Return the batches that restore the balances as of a correct batch, and the later deposits.
 
-    Deposits since then are kept. Owners who have asked for an exit get their withdrawal, so that
-    nobody can freeze the vault because of them. Positions in the markets of `prices` become cash.
-    `without_queued` counts withdrawals of later batches as paid that are still queued. `inbox` is
-    the last entry to take into account, by default the newest. Raises MessageFileError, ChainError.
+    These deposits are kept, unless they are excluded. Owners who have asked for an exit get their
+    withdrawal, so that nobody can freeze the vault because of them. Raises MessageFileError,
+    ChainError.
     """
-    waiting = [one.number for one in queued_after(vault, after, first_block)]
-    if waiting and not without_queued:
+    waiting = [one.number for one in queued_after(vault, choices.after, first_block)]
+    if waiting and not choices.without_queued:
         raise MessageFileError(
             f"later batches have queued {len(waiting)} withdrawals, from {waiting[0]} on: return "
             "them first with `quorumbook settlement guardian return` and `quorumbook settlement "
             "undo return`. With --without-queued, they count as paid"
         )
     # Before the exits are read: each one up to this entry must be among them.
-    last_entry = vault.call("progress")[3] if inbox is None else inbox
+    last_entry = vault.call("progress")[3] if choices.inbox is None else choices.inbox
     _, _, _, count = vault.call("totals")
     accounts = range(1, count + 1)
-    told = vault.call_each("accounts", accounts)
-    leaving = [
+    records = vault.call_each("accounts", accounts)
+    leaving = {
         account
-        for account, ((_, exit_at),) in zip(accounts, told, strict=True)
+        for account, ((_, exit_at),) in zip(accounts, records, strict=True)
         if exit_at not in {0, LEFT}
-    ]
-    lost, batches = vault.read_history(
-        lambda chain: _undo(chain, after, prices, set(leaving), last_entry), first_block
+    }
+    lost, batches, deposits = vault.read_history(
+        lambda chain: _undo(chain, choices, leaving, last_entry), first_block
     )
-    return Undo(vault.chain_id, vault.vault, after, lost, batches)
+    excluded = tuple(one.entry for one in deposits if one.excluded)
+    return Undo(vault.chain_id, vault.vault, choices.after, lost, batches, excluded), deposits
 
 
 def send(own: VaultWallet, undo: Undo, signatures: Sequence[str]) -> int:
@@ -148,11 +172,11 @@ def send(own: VaultWallet, undo: Undo, signatures: Sequence[str]) -> int:
 
 
 async def _undo(
-    chain: Chain, after: int, prices: Mapping[int, int], leaving: set[int], inbox: int
-) -> tuple[int, tuple[tuple[Header, bytes], ...]]:
+    chain: Chain, choices: Choices, leaving: set[int], inbox: int
+) -> tuple[int, tuple[tuple[Header, bytes], ...], list[Deposit]]:
+    after = choices.after
     progress, ledger = await chain.progress("latest"), await new_ledger(chain)
-    later = await _settled(chain, after + 1, progress.sequence)
-    later += [read(part.payload) for part in await _parts(chain, progress.sequence + 1)]
+    later = [one async for one in applied_since(chain, after, progress.sequence)]
     if after > progress.sequence or not later:
         raise MessageFileError(
             f"nothing has settled after batch {after}; the last one is {progress.sequence}"
@@ -162,22 +186,26 @@ async def _undo(
     # Entries only add cash, and a thief's batch can spend that of entries after its cursor.
     for entry in entries[:inbox]:
         ledger.apply_entry(entry)
+    cursor = await _inbox_cursor(chain, after)
+    deposits = _deposits(entries[cursor:inbox], choices.excluded)
+    correct = [one async for one in applied_payloads(chain, 1, after)]
     try:
-        restoration = Restoration(ledger, await _settled(chain, 1, after), later, prices)
+        restoration = Restoration(ledger, correct, later, choices.prices)
     except RefusedError as error:
         raise MessageFileError(
             f"batches have spent money of inbox entries after {inbox}: choose a higher --inbox"
         ) from error
     leaving -= {entry.account for entry in entries[inbox:] if entry.kind == EXIT_REQUESTED}
-    returned = await _returned_after(chain, after, entries)
+    returned = _by_account(entry for entry in entries[cursor:] if entry.kind == RETURNED)
+    excluded = _by_account(entries[one.entry - 1] for one in deposits if one.excluded)
     try:
-        lost, payloads = restoration.changes(returned, leaving)
+        lost, payloads = restoration.changes(returned, leaving, excluded)
     except PricesNeededError as error:
         raise MessageFileError(str(error)) from error
     now = restoration.now
     now.sequence, now.log_index = progress.sequence, progress.log_index
     now.last_batch = progress.last_batch
-    return lost, _batches(now, payloads)
+    return lost, _batches(now, payloads), deposits
 
 
 def _check_inbox(inbox: int, entries: Sequence[Entry], cursor: int) -> None:
@@ -187,31 +215,37 @@ def _check_inbox(inbox: int, entries: Sequence[Entry], cursor: int) -> None:
         raise MessageFileError(f"--inbox must be from {least} to {len(entries)}")
 
 
-async def _parts(chain: Chain, sequence: int) -> list[SettledPart]:
-    return await settled_parts(chain, await chain.part_numbers(sequence))
+async def _inbox_cursor(chain: Chain, sequence: int) -> int:
+    """Return the last inbox entry that a batch includes; 0 before the first batch."""
+    async for batch in settled_batches(chain, max(sequence, 1), sequence):
+        return batch.header.inbox_cursor
+    return 0
 
 
-async def _settled(chain: Chain, first: int, last: int) -> list[Payload]:
-    """Return what the vault has applied for some batches: their parts, themselves, or both."""
-    payloads = []
-    async for batch in settled_batches(chain, first, last):
-        parts = await _parts(chain, batch.header.sequence)
-        payloads += [read(part.payload) for part in parts]
-        if not (parts and parts[-1].is_last and parts[-1].batch == batch.digest):
-            payloads.append(read(batch.payload))
-    return payloads
+def _deposits(entries: Sequence[Entry], excluded: Collection[int]) -> list[Deposit]:
+    """Return the deposits among some entries. Raises MessageFileError if it lacks an excluded."""
+    deposits = [
+        Deposit(one.index, one.account, f"0x{one.owner.hex()}", _amount(one), one.index in excluded)
+        for one in entries
+        if one.kind == DEPOSITED
+    ]
+    if unknown := set(excluded) - {one.entry for one in deposits}:
+        raise MessageFileError(
+            f"--exclude-deposit {min(unknown)} is not a deposit since the last correct batch: "
+            "without this option, `undo prepare` lists them"
+        )
+    return deposits
 
 
-async def _returned_after(chain: Chain, after: int, entries: Sequence[Entry]) -> Counter[int]:
-    """Return the withdrawals that went back into cash after a batch, by account."""
-    cursor = 0
-    async for batch in settled_batches(chain, max(after, 1), after):
-        cursor = batch.header.inbox_cursor
-    returned: Counter[int] = Counter()
-    for entry in entries[cursor:]:
-        if entry.kind == RETURNED:
-            returned[entry.account] += int.from_bytes(entry.value, "big")
-    return returned
+def _by_account(entries: Iterable[Entry]) -> Counter[int]:
+    sums: Counter[int] = Counter()
+    for entry in entries:
+        sums[entry.account] += _amount(entry)
+    return sums
+
+
+def _amount(entry: Entry) -> int:
+    return int.from_bytes(entry.value, "big")
 
 
 def _batches(ledger: Ledger, payloads: Sequence[Payload]) -> tuple[tuple[Header, bytes], ...]:

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 from copy import deepcopy
+from itertools import chain
 from typing import Final
 
 from quorumbook.cluster.settlement.chain.vault_chain import RefusedError
@@ -52,7 +53,7 @@ def divide(ledger: Ledger, payload: Payload, gas_max: int) -> list[Payload]:
         gas += more
         words |= _words(step)
         parts[-1].append(step)
-    made = [_joined(steps) for steps in parts]
+    made = [joined(steps) for steps in parts]
     for part in made:
         ledger.settle_part(part)
     return made
@@ -60,7 +61,12 @@ def divide(ledger: Ledger, payload: Payload, gas_max: int) -> list[Payload]:
 
 def estimated_gas(payload: Payload) -> int:
     """Return the gas of a transaction with this payload, rounded up."""
-    return _FIXED_GAS + _gas(payload, set())
+    return _FIXED_GAS + added_gas(payload)
+
+
+def added_gas(payload: Payload) -> int:
+    """Return the most gas that this payload adds to a transaction."""
+    return _gas(payload, set())
 
 
 def _steps(ledger: Ledger, payload: Payload) -> Iterator[Payload]:
@@ -69,35 +75,40 @@ def _steps(ledger: Ledger, payload: Payload) -> Iterator[Payload]:
     Each one must be applied to the ledger before the next one is requested.
     """
     yield from (Payload(begun=(begun,)) for begun in payload.begun)
-    moved = {one.pool: one for one in payload.moved}
-    pools = ledger.pools.markets
-    yield from _final(ledger, payload, {market.pool for market in pools.values()} - moved.keys())
+    finals = _finals(ledger, payload)
+    for pool in sorted(finals.keys() - {one.pool for one in payload.moved}):
+        yield from finals[pool]
+    # Whatever frees collateral comes first, market by market: the others may need that money,
+    # also those of the same event. Pools that pay out come next, for the same reason.
+    changes = [(growth(ledger, one), one) for pool in payload.moved for one in divided(pool)]
+    changes.sort(key=lambda one: (one[0] > 0, one[1].pool not in finals, one[0]))
+    last = {change.pool: change for _, change in changes}
     cash = dict(payload.cash)
-    # Pools that pay out or free collateral come first: others may need that money.
-    paying = {pools[payout.market].pool for payout in payload.payouts}
-    order = sorted(moved.values(), key=lambda one: (one.pool not in paying, _growth(ledger, one)))
-    for pool in order:
-        for one in _divided(pool):
-            yield Payload(moved=(one,), cash=_paid(ledger, cash, one))
-        yield from _final(ledger, payload, {pool.pool})
+    for _, change in changes:
+        yield Payload(moved=(change,), cash=_paid(ledger, cash, change))
+        if change is last[change.pool]:
+            yield from finals.get(change.pool, ())
     yield from _transfers(cash)
     yield from (Payload(withdrawals=(one,)) for one in payload.withdrawals)
     yield from (Payload(dates=(one,)) for one in payload.dates)
 
 
-def _final(ledger: Ledger, payload: Payload, pools: set[int]) -> Iterator[Payload]:
-    """Yield the prices and then the payouts in some pools."""
-    markets = ledger.pools.markets
-    for market, price in payload.prices:
-        if market in markets and markets[market].pool in pools:
-            yield Payload(prices=((market, price),))
-    for payout in payload.payouts:
-        if payout.market in markets and markets[payout.market].pool in pools:
-            for account in payout.accounts:
-                yield Payload(payouts=(Payout(payout.market, (account,)),))
+def _finals(ledger: Ledger, payload: Payload) -> dict[int, list[Payload]]:
+    """Return the prices and then the payouts, one by one, for each pool."""
+    steps = [(market, Payload(prices=((market, price),))) for market, price in payload.prices]
+    steps += [
+        (payout.market, Payload(payouts=(Payout(payout.market, (account,)),)))
+        for payout in payload.payouts
+        for account in payout.accounts
+    ]
+    finals: dict[int, list[Payload]] = {}
+    for market, step in steps:
+        if market in ledger.pools.markets:
+            finals.setdefault(ledger.pools.markets[market].pool, []).append(step)
+    return finals
 
 
-def _divided(pool: PoolMoved) -> Iterator[PoolMoved]:
+def divided(pool: PoolMoved) -> Iterator[PoolMoved]:
     """Yield a pool's markets one by one, unless a complete set has come to all of them."""
     if pool.sets:
         yield pool
@@ -105,7 +116,7 @@ def _divided(pool: PoolMoved) -> Iterator[PoolMoved]:
         yield from (PoolMoved(pool.pool, 0, (market,)) for market in pool.markets)
 
 
-def _growth(ledger: Ledger, pool: PoolMoved) -> int:
+def growth(ledger: Ledger, pool: PoolMoved) -> int:
     """Return by how much the changes in a pool raise its collateral, in micro-USDC."""
     lots = pool.sets
     for market in pool.markets:
@@ -121,12 +132,13 @@ def _paid(ledger: Ledger, cash: dict[int, int], pool: PoolMoved) -> Amounts:
     `cash` is what the batch has yet to change. Whoever has traded in the pool comes first.
     """
     traders = {account for market in pool.markets for account, _ in market.lots}
-    accounts = [*sorted(traders), *sorted(cash.keys() - traders)]
-    left = -_growth(ledger, pool)
-    changes = dict.fromkeys(accounts, 0)
+    left = -growth(ledger, pool)
+    changes: dict[int, int] = {}
     for is_owed in (True, False):  # If all that is owed is not enough, others lend the rest.
-        for account in accounts:
-            owed = cash.get(account, 0) - changes[account]
+        for account in chain(sorted(traders), (one for one in cash if one not in traders)):
+            if not left:
+                break
+            owed = cash.get(account, 0) - changes.setdefault(account, 0)
             if left > 0:
                 change = min(left, max(owed, 0)) if is_owed else left
             else:
@@ -188,7 +200,7 @@ def _gas(step: Payload, words: set[tuple[int, int]]) -> int:
     )
 
 
-def _joined(steps: Sequence[Payload]) -> Payload:
+def joined(steps: Sequence[Payload]) -> Payload:
     """Return as one payload what some parts of a batch change that follow each other."""
     sets: dict[int, int] = {}
     markets: dict[int, list[MarketMoved]] = {}
@@ -209,7 +221,7 @@ def _joined(steps: Sequence[Payload]) -> Payload:
             for pool in sorted(markets)
         ),
         prices=_ascending(row for step in steps for row in step.prices),
-        payouts=tuple(Payout(market, tuple(payouts[market])) for market in sorted(payouts)),
+        payouts=tuple(Payout(market, tuple(sorted(payouts[market]))) for market in sorted(payouts)),
         cash=_amounts(cash),
         withdrawals=_ascending(row for step in steps for row in step.withdrawals),
         dates=_ascending(row for step in steps for row in step.dates),

@@ -1,9 +1,10 @@
 """Calculates the changes that give every account back what later batches have taken."""
 
-from collections import Counter, defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from copy import deepcopy
 
+from quorumbook.cluster.settlement.ledger.batch_parts import divided, growth
 from quorumbook.cluster.settlement.ledger.ledger import FEE_ACCOUNT, Ledger
 from quorumbook.cluster.settlement.ledger.payload import (
     Amounts,
@@ -13,6 +14,7 @@ from quorumbook.cluster.settlement.ledger.payload import (
     PoolMoved,
 )
 from quorumbook.cluster.settlement.ledger.pools import PRICE_SCALE
+from quorumbook.cluster.settlement.ledger.restore_order import Step, in_rounds
 from quorumbook.cluster.settlement.ledger.vault_balances import CASH
 
 
@@ -24,7 +26,7 @@ class Restoration:
     """The vault's ledger after the last correct batch, and after the later ones.
 
     Anybody can redeem a position of a settled market, and no batch shows it. So these ledgers pay
-    each position out as soon as its market has a price, and the first change does so in the vault.
+    each position out as soon as its market has a price, and the changes do so in the vault.
     """
 
     def __init__(
@@ -39,8 +41,8 @@ class Restoration:
         Positions in the markets of `prices` become cash at these prices.
         """
         self._prices = prices
-        self._unpaid: dict[int, set[int]] = defaultdict(set)
-        """By market, the accounts whose positions no batch has paid out."""
+        self._unpaid: dict[tuple[int, int], int] = {}
+        """By market and account, the value of the settled positions that no batch has paid out."""
         self._withdrawn: Counter[int] = Counter()
         self._right = ledger
         for payload in correct:
@@ -49,42 +51,57 @@ class Restoration:
         for payload in later:
             self._apply(self.now, payload)
             self._withdrawn.update(dict(payload.withdrawals))
-        self._last_prices = self._closing_prices()
+        self._closing = self._closing_pools()
+        self._last_prices = dict(self._closing_prices())
         self._closed = deepcopy(self.now)
-        self._apply(self._closed, Payload(prices=self._last_prices))
+        self._apply(self._closed, Payload(prices=tuple(self._last_prices.items())))
 
     def _apply(self, ledger: Ledger, payload: Payload) -> None:
         ledger.settle_part(payload)
         for payout in payload.payouts:
-            self._unpaid[payout.market] -= set(payout.accounts)
+            for account in payout.accounts:
+                self._unpaid.pop((payout.market, account), None)
         for market, _ in payload.prices:
-            if holders := tuple(account for account, _ in ledger.balances.items(market)):
+            holders = tuple(account for account, _ in ledger.balances.items(market))
+            for account in holders:
+                self._unpaid[market, account] = ledger.pools.settled_value(account, market)
+            if holders:
                 ledger.settle_part(Payload(payouts=(Payout(market, holders),)))
-                self._unpaid[market] = set(holders)
+
+    def _closing_pools(self) -> set[int]:
+        """Return the pools whose positions do not come back.
+
+        Later batches have created these pools or settled one of their markets, or operators have
+        named a price. The prices of an event add up to 1 USDC, so one wrong price makes the others
+        wrong, too.
+        """
+        right = self._right.pools.pools
+        return {
+            number
+            for number, pool in self.now.pools.pools.items()
+            if number not in right
+            or pool.settled > right[number].settled
+            or any(market in self._prices for market in pool.markets)
+        }
 
     def _closing_prices(self) -> Amounts:
-        """Return prices for the open markets of the events whose positions do not come back.
+        """Return prices that free the collateral of these pools. Cash makes up for any valid ones.
 
-        Later batches have created these events or settled one of their markets, or operators have
-        named a price. The prices of an event add up to 1 USDC, so one wrong price makes the others
-        wrong, too. Any valid prices free the collateral, and cash makes up for them.
+        A market without positions needs none, so a thief gains no time by creating such markets.
         """
-        prices = []
-        for number, pool in self.now.pools.pools.items():
-            before = self._right.pools.pools.get(number)
-            is_named = any(market in self._prices for market in pool.markets)
-            if before is None or pool.settled > before.settled or is_named:
-                markets = [one for one in pool.markets if self.now.pools.markets[one].price is None]
-                prices += [(market, 0) for market in markets[1:]]
-                prices += [(market, PRICE_SCALE - pool.price_sum) for market in markets[:1]]
+        held, prices = set(self.now.balances.numbers()), []
+        for number in self._closing:
+            pool = self.now.pools.pools[number]
+            markets = [market for market in pool.markets if market in held]
+            prices += [(market, PRICE_SCALE - pool.price_sum) for market in markets[:1]]
+            prices += [(market, 0) for market in markets[1:]]
         return tuple(sorted(prices))
 
     def _held(self, *, closed: bool) -> list[int]:
         """Return the markets with right positions that become cash, or that come back."""
+        markets = self._right.pools.markets
         held = [market for market in self._right.balances.numbers() if market != CASH]
-        return [
-            one for one in held if (self._closed.pools.markets[one].price is not None) == closed
-        ]
+        return [one for one in held if (markets[one].pool in self._closing) == closed]
 
     def _check_prices(self) -> None:
         """Raise PricesNeededError unless the prices fit the positions that become cash."""
@@ -106,17 +123,19 @@ class Restoration:
                     "exactly one of them wins"
                 )
 
-    def changes(self, returned: Counter[int], leaving: Iterable[int]) -> tuple[int, list[Payload]]:
+    def changes(
+        self, returned: Counter[int], leaving: Iterable[int], excluded: Counter[int] | None = None
+    ) -> tuple[int, list[Payload]]:
         """Return how much is missing, and the payloads that restore the balances, in order.
 
         `returned` is what has gone back from withdrawals into cash since the last correct batch.
-        Accounts that are `leaving` withdraw all their cash. Raises PricesNeededError.
+        Accounts that are `leaving` withdraw all their cash. `excluded` deposits, by account, get
+        only what is left when all else is paid. Raises PricesNeededError.
         """
         self._check_prices()
-        closed = self._closed
-        moved = tuple(one for pool in sorted(closed.pools.pools) if (one := self._moved(pool)))
-        has = dict(closed.balances.items(CASH))
-        available = sum(has.values()) - deepcopy(closed).pools.move(moved, len(closed.owners))
+        steps = [*self._payouts(), *self._position_changes()]
+        has = Counter(dict(self._closed.balances.items(CASH)))
+        available = has.total() + sum(step.freed for step in steps if not step.payee)
         if available < 0:
             raise PricesNeededError(
                 "more is missing than all owners have in cash. Positions become cash if you name "
@@ -125,20 +144,29 @@ class Restoration:
         received = self._withdrawn - returned
         # The ledger has all returns as cash, but those of later batches were never owed.
         owed = self._owed() - (self._withdrawn & returned)
-        cash = share(available, owed, received)
-        differences = ((one, cash[one] - has.get(one, 0)) for one in sorted(cash.keys() | has))
-        payouts = [
-            Payout(market, tuple(sorted(one))) for market, one in self._unpaid.items() if one
-        ]
-        payouts.sort(key=lambda payout: payout.market)
-        return (owed - received).total() - available, [
-            Payload(prices=self._last_prices, payouts=tuple(payouts)),
-            Payload(
-                moved=moved,
-                cash=tuple((account, change) for account, change in differences if change),
-                withdrawals=tuple((account, cash[account]) for account in sorted(leaving)),
-            ),
-        ]
+        first = owed - (excluded or Counter())
+        missing = (first - received).total() - available
+        if missing >= 0:
+            cash = share(available, first, received)
+        else:
+            cash = first - received
+            cash += share(-missing, owed - received - cash, Counter())
+        return max(missing, 0), in_rounds(steps, has, cash, leaving)
+
+    def _payouts(self) -> Iterator[Step]:
+        """Yield the payouts of settled positions, each with its price if the vault lacks that."""
+        for (market, account), value in sorted(self._unpaid.items()):
+            price = self._last_prices.get(market)
+            prices = () if price is None else ((market, price),)
+            payout = Payout(market, (account,))
+            yield Step(Payload(prices=prices, payouts=(payout,)), value, account)
+
+    def _position_changes(self) -> Iterator[Step]:
+        """Yield the smallest changes that bring the right positions back."""
+        for pool in sorted(self._closed.pools.pools.keys() - self._closing):
+            if moved := self._moved(pool):
+                for one in divided(moved):
+                    yield Step(Payload(moved=(one,)), -growth(self._closed, one))
 
     def _owed(self) -> Counter[int]:
         """Return the cash after the last correct batch, with the positions that become cash."""

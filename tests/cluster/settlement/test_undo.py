@@ -18,10 +18,11 @@ from quorumbook.cluster.settlement.ledger.restoring import Restoration, share
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.cluster.settlement.test_exits import DAY, USDC, Owner, account_of, settle
 from tests.cluster.settlement.test_guardian import rob
-from tests.cluster.settlement.test_vault_version_2 import signed
+from tests.cluster.settlement.test_vault_version_2 import balance, signed
 from tests.support.settlement.development_chain import Development
 
 ALICE, BOB, THIEF, GUARDIAN = 4, 5, 6, 8
+SECOND_WALLET = 7
 TRADED, THIEFS = 7, 99
 
 
@@ -245,3 +246,80 @@ def test_all_cash_is_shared_and_nobody_gets_too_much(
     assert shares.total() == available
     assert 0 <= shares.pop(1) <= max(len(owed), available - (owed - received).total())
     assert all(0 <= shares[one] <= (owed - received)[one] for one in shares)
+
+
+def deposit_stolen_money(development: Development, folder: Path) -> int:
+    """Let a thief claim 1,000 USDC by depositing each claim again; return the daily limit.
+
+    A deposit refills the limit. The guardian pauses only afterwards.
+    """
+    vault, usdc = development.vault.functions, development.usdc.functions
+    development.deposit(ALICE, 1_000 * USDC)
+    development.deposit(THIEF, 1)
+    alice, thief = account_of(development, ALICE), account_of(development, THIEF)
+    settle(development, Payload())
+    wallet.pass_time(development.web3, 7 * DAY)
+    limit: int = vault.available().call()
+    rob(development, alice, thief, 1_000 * USDC)
+    wallet.pass_time(development.web3, 600)
+    second = development.accounts[SECOND_WALLET].address
+    development.do(THIEF, usdc.approve(development.deployed.address, 1_000 * USDC))
+    development.do(THIEF, vault.claim(1))
+    while vault.withdrawals(1).call()[1]:  # A contract does all this in one transaction.
+        development.do(THIEF, vault.deposit(second, balance(development, THIEF)))
+        development.do(THIEF, vault.claim(1))
+    Owner(development, GUARDIAN, folder)("guardian pause")
+    return limit
+
+
+@pytest.mark.slow
+@pytest.mark.xfail(
+    raises=AssertionError,
+    reason="waits for version 3 of the vault: in version 2, a deposit refills the daily limit",
+)
+def test_thief_keeps_one_daily_limit_at_most(chain_url: str, tmp_path: Path) -> None:
+    development = Development(chain_url, version=2)
+    limit = deposit_stolen_money(development, tmp_path)
+
+    take_back(development, tmp_path, 1)
+
+    assert 1_000 * USDC - cash(development, ALICE) <= limit * 1.01
+
+
+def test_excluded_deposits_limit_the_loss_to_what_has_left(chain_url: str, tmp_path: Path) -> None:
+    development = Development(chain_url, version=2)
+    limit = deposit_stolen_money(development, tmp_path)
+    anybody = Owner(development, BOB, tmp_path)
+    prepare = ("undo prepare", str(tmp_path / "undo.json"), "--after", "1")
+
+    deposits = anybody.look(*prepare)["deposits"]
+    second = development.accounts[SECOND_WALLET].address.lower()
+    assert {one["owner"] for one in deposits} == {second}
+    assert sum(one["amount"] for one in deposits) == cash(development, SECOND_WALLET)
+    assert "is not a deposit since" in anybody.look(*prepare, "--exclude-deposit", "1", code=1)
+    excluded = [f"--exclude-deposit={one['entry']}" for one in deposits]
+    lost = take_back(development, tmp_path, 1, *excluded)
+
+    assert lost == balance(development, THIEF) - 1 <= limit
+    assert cash(development, ALICE) == 1_000 * USDC - lost
+    assert cash(development, SECOND_WALLET) == 0
+
+
+def test_excluded_deposit_loses_no_more_than_is_missing(chain_url: str, tmp_path: Path) -> None:
+    """The signatures come from files here, as they must for more than 1,008 batches."""
+    development = Development(chain_url, version=2)
+    development.deposit(ALICE, 100 * USDC)
+    settle(development, Payload())
+    development.deposit(BOB, 50 * USDC)
+    rob(development, account_of(development, ALICE), 1, 20 * USDC)
+    anybody, file = Owner(development, BOB, tmp_path), str(tmp_path / "undo.json")
+
+    choices = ("--after", "1", "--without-queued", "--exclude-deposit", "2")
+    assert anybody.look("undo prepare", file, *choices)["lost"] == 0
+    options = []
+    for number, signature in enumerate(signed(file, "undo", tmp_path)[1::2]):
+        (tmp_path / f"{number}.sig").write_text(f"{signature}\n")
+        options.append(f"--signature-file={tmp_path}/{number}.sig")
+    anybody("undo send", file, *options)
+
+    assert [cash(development, one) for one in (ALICE, BOB)] == [100 * USDC, 30 * USDC]
