@@ -16,6 +16,7 @@ FEE_MAX: Final = 100_000_000_000
 TIMEOUT_MS: Final = 10_000
 LOGS_RANGE: Final = 10_000
 EVERY_MS: Final = 5_000
+ANNOUNCEMENTS: Final = "announced-keys.txt"
 
 
 class ChainConfig(Struct, frozen=True, forbid_unknown_fields=True):
@@ -56,6 +57,8 @@ class SettlerConfig(Struct, frozen=True, forbid_unknown_fields=True):
     """Between two looks at the chain. While nothing happens there they become rarer."""
     http_port: Port | None = None
     """Where metrics are served, at the node's own address."""
+    announcements: Name = ANNOUNCEMENTS
+    """The file in which `rotate announce` lists the proposals of signers that raise no alarm."""
 
 
 def load_settler(file: Path) -> SettlerConfig:
@@ -64,7 +67,8 @@ def load_settler(file: Path) -> SettlerConfig:
     Raises ConfigError when the file is missing, is not TOML, or says something unknown.
     """
     said = read(file)
-    for name in ("node", "key", "ledger"):
+    said.setdefault("announcements", ANNOUNCEMENTS)
+    for name in ("node", "key", "ledger", "announcements"):
         if isinstance(said.get(name), str):
             said[name] = str((file.parent / said[name]).resolve())
     for name in ("signer", "next_signer", "sender"):

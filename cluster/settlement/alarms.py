@@ -1,5 +1,8 @@
 """What a settler cannot mend by itself: what happened, and what somebody should do."""
 
+from collections.abc import Sequence
+from datetime import UTC, datetime
+
 
 class Alarm(Exception):  # noqa: N818 - it is raised to be told, and it ends nothing
     """A problem that needs a person.
@@ -178,6 +181,23 @@ class NoSignerAlarm(Alarm):
         super().__init__(
             f"0x{address.hex()} is not among the vault's keys of set {key_set}: start this settler "
             "with the key that was installed, or rotate this one in"
+        )
+
+
+class UnannouncedKeysAlarm(Alarm):
+    """A quorum has proposed new signers, and the operator has not announced that proposal."""
+
+    name = "unannounced_keys"
+
+    def __init__(self, signers: Sequence[bytes], ready_at: int, problem: str = "") -> None:
+        addresses = ", ".join(f"0x{signer.hex()}" for signer in signers)
+        ready = datetime.fromtimestamp(ready_at, UTC)
+        super().__init__(
+            f"new signers can be installed from {ready:%Y-%m-%d %H:%M} UTC, and nobody has "
+            f"announced them to this settler{f' ({problem})' if problem else ''}: {addresses}. "
+            "If you have signed this proposal, run `quorumbook settlement rotate announce`. If "
+            "the operators have not, a quorum's keys are stolen: have the vault's guardian run "
+            "`quorumbook settlement guardian pause` and `guardian veto` at once"
         )
 
 

@@ -191,6 +191,14 @@ groups:
           summary: "The vault settles batches that are not the exchange's. Call the vault's guardian NOW: there are ten minutes"
           runbook_url: docs/settlement.md#when-settlers-alarm-foreign_batch
 
+      - alert: QuorumbookUnannouncedKeys
+        # One settler is enough: a thief who has a settler's machine can announce the keys there.
+        expr: count by (cluster) (quorumbook_settler_alarm{alarm="unannounced_keys"} == 1) > 0
+        labels: { severity: critical }
+        annotations:
+          summary: "New signers wait in the vault, and nobody has announced them. Unless the operators have proposed them, call the vault's guardian NOW"
+          runbook_url: docs/settlement.md#when-settlers-alarm-unannounced_keys
+
       - alert: QuorumbookSettlerAlarm
         expr: quorumbook_settler_alarm == 1
         labels: { severity: critical }

@@ -26,6 +26,7 @@ FAULTS: Final[dict[Callable[[Terminal], AbstractContextManager[None]], set[str]]
         "QuorumbookGasExpensive",
     },
     settlement_faults.wrong_signer: {"QuorumbookSettlerAlarm"},
+    settlement_faults.unannounced_keys: {"QuorumbookUnannouncedKeys"},
     settlement_faults.ended_settler: {"QuorumbookSettlerDown"},
 }
 

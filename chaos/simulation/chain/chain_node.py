@@ -83,6 +83,9 @@ class SimulatedChainNode:
         await self._answer()
         return self._chain.vault.terms
 
+    async def proposed_keys(self) -> None:
+        """Return no proposal: the simulated vault keeps its signers."""
+
     async def progress(self, depth: Depth) -> Progress:
         """Return the vault's progress."""
         await self._answer()

@@ -12,6 +12,7 @@ from quorumbook.cluster.settlement.chain.vault_chain import (
     Entry,
     Header,
     Progress,
+    ProposedKeys,
     SettledPart,
     VaultSettings,
 )
@@ -46,6 +47,10 @@ class RecentChain:
     async def terms(self) -> VaultSettings:
         """Return the vault's signers."""
         return await self._recent("terms", self._chain.terms)
+
+    async def proposed_keys(self) -> ProposedKeys | None:
+        """Return the proposal of signers that waits, as `Chain` does."""
+        return await self._chain.proposed_keys()
 
     async def progress(self, depth: Depth) -> Progress:
         """Return the vault's progress."""

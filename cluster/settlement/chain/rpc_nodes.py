@@ -76,28 +76,34 @@ class View(NamedTuple):
         return "0x" + bytes(self.block["hash"]).hex() if block is None else hex(block)
 
     async def read(
-        self, contract: ChecksumAddress, *questions: tuple[Any, ...], block: int | None = None
+        self,
+        contract: ChecksumAddress,
+        *questions: tuple[Any, ...],
+        block: int | None = None,
+        version: int = 1,
     ) -> list[tuple[Any, ...]]:
         """Return the results of functions of the vault, each given as a name with arguments.
 
         At this block, or at an older one.
         """
-        calls = [call(contract, self.at(block), *question) for question in questions]
+        calls = [
+            call(contract, self.at(block), *question, version=version) for question in questions
+        ]
         results = []
         for (function, *_), answer in zip(
             questions, await self.node.provider.ask(calls), strict=True
         ):
             if not (output := output_of(answer)):
                 raise BadNodeError(f"has no vault at {contract} as of block {self.block['number']}")
-            results.append(vault_interface().result(function, output))
+            results.append(vault_interface(version).result(function, output))
         return results
 
 
 def call(
-    contract: ChecksumAddress, where: str, function: str, *arguments: object
+    contract: ChecksumAddress, where: str, function: str, *arguments: object, version: int = 1
 ) -> tuple[str, list[Any]]:
     """Return the request that calls a function of the vault at a block."""
-    data = "0x" + vault_interface().call(function, *arguments).hex()
+    data = "0x" + vault_interface(version).call(function, *arguments).hex()
     return "eth_call", [{"to": contract, "data": data}, where]
 
 

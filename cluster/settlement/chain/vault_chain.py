@@ -82,6 +82,16 @@ class VaultSettings(msgspec.Struct, frozen=True):
     """Of the contract."""
 
 
+class ProposedKeys(msgspec.Struct, frozen=True):
+    """Signers that a quorum has proposed, and that are neither installed nor vetoed."""
+
+    signers: tuple[bytes, ...]
+    ready_at: int
+    """From when anybody can install them, in seconds since 1970."""
+    digest: bytes
+    """What the quorum has signed. No other proposal has the same."""
+
+
 class ChainError(Exception):
     """The chain did not answer, or not in time. The request may or may not have been executed."""
 
@@ -99,6 +109,9 @@ class Chain(Protocol):
 
     async def terms(self) -> VaultSettings:
         """Return the vault's current signers."""
+
+    async def proposed_keys(self) -> ProposedKeys | None:
+        """Return the proposal of signers that waits in the newest block, if there is one."""
 
     async def progress(self, depth: Depth) -> Progress:
         """Return the vault's progress."""

@@ -7,7 +7,7 @@ import msgspec
 from eth_typing import ChecksumAddress
 from eth_utils.address import to_checksum_address
 
-from quorumbook.cluster.settlement.chain import event_search
+from quorumbook.cluster.settlement.chain import event_search, typed_data
 from quorumbook.cluster.settlement.chain.batch_sender import BatchSender
 from quorumbook.cluster.settlement.chain.rpc_nodes import BEHIND_MAX, RpcNodes, View, output_of
 from quorumbook.cluster.settlement.chain.vault_chain import (
@@ -17,6 +17,7 @@ from quorumbook.cluster.settlement.chain.vault_chain import (
     Entry,
     Header,
     Progress,
+    ProposedKeys,
     SettledPart,
     VaultSettings,
 )
@@ -115,6 +116,29 @@ class Web3Chain:
             says_version = vault_interface(2).selector("VERSION") in output_of(answer)
             self._version = 2 if says_version else 1
         return self._version
+
+    async def proposed_keys(self) -> ProposedKeys | None:
+        """Return the proposal of signers that waits in the newest block, if there is one."""
+        return await self._nodes.ask("latest", self._proposed_keys)
+
+    async def _proposed_keys(self, view: View) -> ProposedKeys | None:
+        (((ready_at, threshold, named),),) = await view.read(self._vault, ("rotationProposed",))
+        if ready_at == 0:
+            return None
+        signers = tuple(bytes.fromhex(signer[2:]) for signer in named)
+        domain = typed_data.domain_separator(self._settings.chain_id, self._settings.vault)
+        if await self._version_of(view) == 1:
+            ((number,),) = await view.read(self._vault, ("rotations",))
+            digest = typed_data.rotation_digest(domain, number, threshold, signers)
+        else:
+            (proposer,), (deadline,) = await view.read(
+                self._vault, ("rotationProposer",), ("rotationDeadline",)
+            )
+            ((number,),) = await view.read(self._vault, ("rotations", proposer), version=2)
+            digest = typed_data.rotation_digest_v2(
+                domain, bytes.fromhex(proposer[2:]), number, threshold, signers, deadline
+            )
+        return ProposedKeys(signers, ready_at, digest)
 
     async def progress(self, depth: Depth) -> Progress:
         """Return the vault's progress."""

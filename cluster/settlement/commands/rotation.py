@@ -4,6 +4,7 @@ The current signers propose new keys; a day later they can be installed.
 """
 
 from collections.abc import Sequence
+from pathlib import Path
 from typing import Final, NamedTuple
 
 from quorumbook.client.commands.depositing import Call
@@ -18,6 +19,8 @@ from quorumbook.cluster.settlement.commands.multisig_message import (
     in_force,
     quorum,
 )
+from quorumbook.cluster.settlement.settler import rotation_watcher
+from quorumbook.config import SettlerConfig
 from quorumbook.contracts import deploy
 
 _ANYBODY: Final = "0x" + 40 * "0"
@@ -93,6 +96,14 @@ def prepare(
         number = found.call("rotations", proposer or _ANYBODY) + 1
         deadline = found.now() + days * _SECONDS_PER_DAY
         return Proposal(found.chain_id, vault, number, enough, ascending, deadline, proposer)
+
+
+def announce(config: SettlerConfig, proposal: Proposal) -> None:
+    """Tell a settler to raise no alarm for a proposal. Raises RotationError, OSError."""
+    chain = config.chain
+    if (proposal.chain_id, from_hex(proposal.vault)) != (chain.chain_id, from_hex(chain.vault)):
+        raise RotationError(f"this proposal is for {proposal.vault} on chain {proposal.chain_id}")
+    rotation_watcher.announce(Path(config.announcements), proposal.digest)
 
 
 def read_status(url: str, vault: str) -> RotationStatus:

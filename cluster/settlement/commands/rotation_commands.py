@@ -51,8 +51,8 @@ _proposal = click.argument("proposal", type=click.Path(dir_okay=False, path_type
 def rotate() -> None:
     """Replace the vault's signers, while batches continue.
 
-    Run the commands in this order: prepare, sign (each operator), propose, and after a day of delay
-    finish. The guardian may veto the new keys in between. See "Rotating keys" in
+    Run the commands in this order: prepare, sign and announce (each operator), propose, and after a
+    day of delay finish. The guardian may veto the new keys in between. See "Rotating keys" in
     docs/settlement.md.
 
     Example: quorumbook settlement rotate status --config settler.toml
@@ -138,6 +138,31 @@ def sign(*, proposal: Path, where: str) -> Result:
         {"signature": signature},
         Table(("signer",), rows, f"{found.threshold} of these would sign for {found.vault}"),
         signature,
+    )
+
+
+@rotate.command("announce", short_help="tell a settler to expect a proposal")
+@_proposal
+@config_option
+@prints_result
+def announce(*, proposal: Path, file: Path) -> Result:
+    """Tell a settler to expect a PROPOSAL. It raises an alarm for every other one.
+
+    Run this on each settler's machine, as the user that runs the settler. It needs no network and
+    no restart. Announce only a proposal whose addresses you have compared.
+
+    Example: quorumbook settlement rotate announce keys.json --config settler.toml
+    """
+    from quorumbook.cluster.settlement.commands import rotation
+    from quorumbook.cluster.settlement.commands.multisig_message import read_message
+
+    with _explained():
+        config, found = load_settler(file), read_message(proposal, rotation.Proposal)
+        rotation.announce(config, found)
+    rows = [(one,) for one in found.signers]
+    return Result(
+        {"digest": found.digest.hex(), "file": config.announcements},
+        Table(("signer",), rows, f"rotation {found.number} raises no alarm at this settler"),
     )
 
 

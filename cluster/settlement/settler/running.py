@@ -31,7 +31,8 @@ async def run(config: SettlerConfig) -> None:
     async with opened(config) as (chain, exchange), AsyncExitStack() as ending:
         ledger = Path(config.ledger) if config.ledger else None
         pace = PollIntervals(every_s=config.every_ms / 1_000)
-        settler = Settler(chain, exchange, signers, config.chain.depth, pace, ledger)
+        announcements = Path(config.announcements)
+        settler = Settler(chain, exchange, signers, config.chain.depth, pace, ledger, announcements)
         if config.http_port is not None:
             price = GasPrice(lambda: chain.gas_price, config.chain.fee_max)
             metrics = SettlerMetrics(settler, _cluster_id(Path(node.data)), price)

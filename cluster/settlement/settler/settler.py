@@ -16,6 +16,7 @@ from quorumbook.cluster.settlement.settler.batch_signer import BatchSigner
 from quorumbook.cluster.settlement.settler.batch_submitter import BatchSubmitter
 from quorumbook.cluster.settlement.settler.batch_verifier import BatchVerifier
 from quorumbook.cluster.settlement.settler.chain_watcher import ChainWatcher
+from quorumbook.cluster.settlement.settler.rotation_watcher import RotationWatcher
 from quorumbook.cluster.settlement.settler.venue_client import VenueClient
 from quorumbook.cluster.settlement.signers.signers import Signer, SignerError
 
@@ -34,12 +35,13 @@ class PollIntervals(msgspec.Struct, frozen=True):
     every_s: float = 1.0
     """Between two looks at the chain."""
     every_s_max: float = 30.0
+    """The longest pause after failures, and the time between two checks for proposed signers."""
     turn_s: float = 15.0
     """How long a settler has for sending a batch before the next one sends it too."""
 
 
 class Settler:
-    """Runs three tasks beside one node, each at its own interval.
+    """Runs four tasks beside one node, each at its own interval.
 
     So a dead chain node delays no signature. Each task checks the current state and does what is
     missing. Everything that it stores can be rebuilt from the chain and the node, so it may be
@@ -54,11 +56,12 @@ class Settler:
         depth: Depth = "finalized",
         pace: PollIntervals | None = None,
         ledger: Path | None = None,
+        announcements: Path | None = None,
     ) -> None:
         """Sign with the one of `keys` that the vault accepts now.
 
         Report entries once they are `depth`. `ledger` is a file that may be lost: it makes the next
-        start faster.
+        start faster. `announcements` is the file with the proposals of signers that are expected.
         """
         self._pace: Final = pace or PollIntervals()
         chain = self._chain = RecentChain(chain)
@@ -69,19 +72,23 @@ class Settler:
         self.submitter: Final = BatchSubmitter(
             chain, exchange, self.verifier, addresses, self._pace.turn_s
         )
+        self._rotations: Final = RotationWatcher(chain, announcements)
         self.alarms: Final[dict[str, Alarm]] = {}
         """The active alarms, by task."""
-        self.troubles: Final[dict[str, int]] = {"watch": 0, "sign": 0, "send": 0}
+        self.troubles: Final[dict[str, int]] = {"watch": 0, "sign": 0, "send": 0, "keys": 0}
         """How often a duty got no answer."""
         self._doubted: Final = set[str]()
         """Duties whose last answered look raised an alarm."""
 
     async def run(self) -> None:
         """Work until cancelled."""
+        node_s = min(self._pace.every_s, _NODE_S)
         async with asyncio.TaskGroup() as group:
-            group.create_task(self._repeat("watch", self._watch))
-            group.create_task(self._repeat("sign", self._sign))
-            group.create_task(self._repeat("send", self.submitter.step))
+            group.create_task(self._repeat("watch", self._watch, self._pace.every_s))
+            group.create_task(self._repeat("sign", self._sign, node_s))
+            group.create_task(self._repeat("send", self.submitter.step, node_s))
+            # A task of its own: neither another alarm nor a node that is down may hide this one.
+            group.create_task(self._repeat("keys", self._rotations.step, self._pace.every_s_max))
 
     async def _watch(self) -> None:
         self._chain.clear()  # The other tasks use what is read now.
@@ -91,8 +98,7 @@ class Settler:
         others = [alarm for duty, alarm in self.alarms.items() if duty != "sign"]
         await self.signer.step(withheld=any(alarm.withholds for alarm in others))
 
-    async def _repeat(self, duty: str, step: Callable[[], Awaitable[None]]) -> None:
-        usual = self._pace.every_s if duty == "watch" else min(self._pace.every_s, _NODE_S)
+    async def _repeat(self, duty: str, step: Callable[[], Awaitable[None]], usual: float) -> None:
         pause = usual
         while True:
             done = await self._try(duty, step)

@@ -8,6 +8,7 @@ from typing import Any
 
 import pytest
 from click.testing import CliRunner
+from structlog.testing import capture_logs
 
 from quorumbook.client import Client, LoginRefusedError
 from quorumbook.cluster.app import app
@@ -60,7 +61,8 @@ class Operators:
     ) -> Any:
         """Run a command of the group; return its JSON, or what it complains of."""
         config = ("--config", str(self.folder / "settler.toml")) if configured else ()
-        result = CliRunner().invoke(app, ["settlement", group, *words, *config, "--json"])
+        with capture_logs():  # Settlers of this process would log into the command's output.
+            result = CliRunner().invoke(app, ["settlement", group, *words, *config, "--json"])
         assert result.exit_code == code, (words, result.output)
         return result.output if code else json.loads(result.stdout)
 
@@ -104,6 +106,7 @@ def test_batches_settle_before_while_and_after_all_keys_change(
                     NaiveExchange(venue, number),
                     [development.signers[number], operators.signers[number]],
                     pace=PACE,
+                    announcements=tmp_path / "announced-keys.txt",
                 )
                 for number in range(2)
             ]
@@ -118,11 +121,13 @@ def test_batches_settle_before_while_and_after_all_keys_change(
             await settle_next()
             assert operators.prepare()["number"] == 1
             signatures = operators.sign([*operators.old[:2], *operators.new])
+            operators.type("announce", operators.proposal)
             waiting = await asyncio.to_thread(
                 operators.type, "propose", operators.proposal, *signatures
             )
             assert waiting["ready_at"] - waiting["now"] >= 86_000
             await settle_next()
+            assert [settler.alarms for settler in settlers] == [{}, {}]
             early = await asyncio.to_thread(operators.type, "finish", code=1)
             assert "can be installed in" in early
             venue.seal_batch()  # Signed by the old keys, if by any, when the new ones come.

@@ -107,6 +107,9 @@ CASES: Final[dict[str, Case]] = {
             0, 1
         ),
     },
+    "QuorumbookUnannouncedKeys": {
+        f'quorumbook_settler_alarm{{{_SETTLER},alarm="unannounced_keys"}}': gauge(0, 1)
+    },
     "QuorumbookSettlerAlarm": {
         f'quorumbook_settler_alarm{{{_SETTLER},alarm="no_signer"}}': gauge(0, 1)
     },

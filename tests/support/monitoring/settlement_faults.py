@@ -7,10 +7,12 @@ from typing import Final
 from web3 import HTTPProvider, Web3
 
 from quorumbook.cluster.local.side_processes import stop_side_processes
+from quorumbook.cluster.settlement.commands import rotation
 from quorumbook.cluster.settlement.embedded import await_settled, bound_vault
 from quorumbook.cluster.settlement.ledger.payload import Payload, write
 from quorumbook.cluster.settlement.signers.key_signers import KeySigner, make_key, read_key
 from quorumbook.contracts import deploy
+from quorumbook.contracts.devchain.accounts import development_keys
 from tests.support.monitoring.background_trading import trading
 from tests.support.settlement.development_chain import Development
 from tests.support.terminal import Terminal
@@ -81,6 +83,20 @@ class BoundVault(Development):
         self.signers = sorted((KeySigner(key) for key in keys), key=lambda one: one.address)
         self.deployed = deploy.Deployed(Web3.to_checksum_address(bound.vault), 0)
         self.vault = self._contract("Vault", self.deployed.address)
+
+
+@contextmanager
+def unannounced_keys(cluster: Terminal) -> Iterator[None]:
+    """Somebody proposes another signer with a quorum's keys, until the guardian vetoes that."""
+    bound = bound_vault(cluster.data)
+    assert bound is not None
+    own_key = development_keys()[_OUTSIDER]
+    keys = [own_key, *(read_key(cluster.data / name / "signer.key") for name in SETTLERS[:2])]
+    signers = [deploy.local_account(own_key).address]
+    proposal = rotation.prepare(bound.url, bound.vault, signers, None)
+    rotation.propose(bound.url, proposal, [proposal.sign(key) for key in keys], own_key)
+    yield
+    cluster("settlement", "guardian", "veto")
 
 
 @contextmanager

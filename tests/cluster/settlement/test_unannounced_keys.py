@@ -1,0 +1,86 @@
+"""A thief with a quorum's keys can propose other signers, and settle no batch."""
+
+import asyncio
+from pathlib import Path
+
+import pytest
+
+from quorumbook.cluster.settlement.alarms import UnannouncedKeysAlarm
+from quorumbook.cluster.settlement.chain.web3_chain import Web3Chain
+from quorumbook.cluster.settlement.ledger.payload import Payload
+from quorumbook.cluster.settlement.settler.metrics import SettlerMetrics
+from quorumbook.cluster.settlement.settler.rotation_watcher import RotationWatcher
+from quorumbook.cluster.settlement.settler.settler import Settler
+from quorumbook.config import load_settler
+from tests.cluster.settlement.test_exits import Owner, settle
+from tests.cluster.settlement.test_key_rotation import GUARDIAN, Operators
+from tests.cluster.settlement.test_settlers_on_chain import DEADLINE_S, PACE, until
+from tests.support.reference_model.settlement import NaiveExchange, NaiveVenue
+from tests.support.settlement.development_chain import Development
+
+
+def propose(operators: Operators) -> None:
+    """Propose the new keys of some operators."""
+    operators.prepare()
+    signatures = operators.sign([*operators.old[:2], *operators.new])
+    operators.type("propose", operators.proposal, *signatures)
+
+
+def check(development: Development, operators: Operators) -> None:
+    """Check once, as the settler of these operators does."""
+    file = Path(load_settler(operators.folder / "settler.toml").announcements)
+    development.run(lambda chain: RotationWatcher(chain, file).step())
+
+
+def test_proposal_raises_an_alarm_beside_others_until_it_is_vetoed(
+    chain_url: str, tmp_path: Path
+) -> None:
+    development = Development(chain_url, version=2)
+    guardian = Owner(development, GUARDIAN, tmp_path)
+
+    async def watch(chain: Web3Chain) -> None:
+        exchange = NaiveExchange(NaiveVenue(3, await chain.terms()), 0)
+        settler = Settler(chain, exchange, development.signers[:1], pace=PACE)
+
+        def alarms() -> set[str]:
+            samples = next(SettlerMetrics(settler).collect()).samples
+            return {sample.labels["alarm"] for sample in samples if sample.value}
+
+        task = asyncio.create_task(settler.run())
+        async with asyncio.timeout(DEADLINE_S):
+            propose(Operators(development, tmp_path))
+            await until(lambda: alarms() == {"unannounced_keys"})
+            await asyncio.to_thread(settle, development, Payload())
+            await until(lambda: alarms() == {"unannounced_keys", "foreign_batch"})
+            guardian("guardian veto")
+            await until(lambda: alarms() == {"foreign_batch"})
+        task.cancel()
+        await asyncio.gather(task, return_exceptions=True)
+
+    development.run(watch)
+
+
+@pytest.mark.parametrize("version", [pytest.param(1, marks=pytest.mark.slow), 2])
+def test_announcement_covers_one_proposal_only(
+    chain_url: str, tmp_path: Path, version: int
+) -> None:
+    """A thief who proposes the operators' own keys again would restart the day for ever."""
+    development = Development(chain_url, version=version)
+    operators = Operators(development, tmp_path)
+    check(development, operators)
+
+    propose(operators)
+    with pytest.raises(UnannouncedKeysAlarm, match=operators.signers[0].address.hex()):
+        check(development, operators)
+    operators.type("announce", operators.proposal)
+    check(development, operators)
+
+    propose(operators)
+    with pytest.raises(UnannouncedKeysAlarm):
+        check(development, operators)
+
+    file = Path(operators.type("announce", operators.proposal)["file"])
+    file.unlink()
+    file.mkdir()
+    with pytest.raises(UnannouncedKeysAlarm, match="cannot be read"):
+        check(development, operators)
