@@ -9,7 +9,7 @@ import click
 from quorumbook.contracts import adversary, artefacts
 from quorumbook.contracts.toolchain import FOLDER, ToolchainError, forge, install
 
-SNAPSHOTS: Final = FOLDER / "snapshots" / "Vault.json"
+SNAPSHOTS: Final = FOLDER / "snapshots" / "VaultV2.json"
 _OF_VERSION_2: Final = "test/v2/*"
 _OF_VERSION_1: Final = "KeysTest|DailyCapTest|PricesTest|InvariantsTest"
 """Tests of what has changed in version 2 of the vault, which passes all others, too."""

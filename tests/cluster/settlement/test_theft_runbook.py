@@ -1,0 +1,124 @@
+"""The commands of the runbook for stolen keys, as the page has them, against an active thief."""
+
+import json
+import re
+import shlex
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+import pytest
+from click.testing import CliRunner
+
+from quorumbook.cluster.app import app
+from quorumbook.cluster.settlement.chain import wallet
+from quorumbook.cluster.settlement.chain.vault_chain import RefusedError
+from quorumbook.cluster.settlement.commands import rotation
+from quorumbook.cluster.settlement.commands.multisig_message import MessageFileError
+from quorumbook.cluster.settlement.ledger.payload import Payload
+from quorumbook.cluster.settlement.settler.rotation_watcher import RotationWatcher
+from quorumbook.contracts.devchain.accounts import development_keys
+from tests.cluster.settlement.test_exits import DAY, USDC, Owner, account_of, settle
+from tests.cluster.settlement.test_guardian import rob
+from tests.cluster.settlement.test_key_rotation import Operators
+from tests.cluster.settlement.test_undo import ALICE, BOB, GUARDIAN, THIEF, cash
+from tests.cluster.settlement.test_vault_version_2 import balance
+from tests.support.paths import ROOT
+from tests.support.settlement.development_chain import Development
+
+HEADING = "### When settlers alarm `foreign_batch`"
+OF_THE_EXCHANGE = {"settlement status", "pause halted"}
+"""These need a cluster, and do not concern the vault."""
+
+
+def runbook() -> list[str]:
+    """Return the commands in the section's blocks of code, in order."""
+    section = (ROOT / "docs/settlement.md").read_text().split(HEADING)[1].split("\n### ")[0]
+    lines = re.findall(r"^ *quorumbook ([^#\n]+)", section, re.MULTILINE)
+    return [line.strip() for line in lines if line.strip() not in OF_THE_EXCHANGE]
+
+
+class Thief:
+    """Has the old keys, and proposes a key of his own at every opportunity."""
+
+    def __init__(self, development: Development) -> None:
+        self._development = development
+        self.proposals = 0
+
+    def propose_keys(self) -> None:
+        url, vault = self._development.url, self._development.deployed.address
+        proposal = rotation.prepare(url, vault, [self._development.accounts[THIEF].address], None)
+        keys = [development_keys()[number] for number in (1, 2, THIEF)]
+        with suppress(RefusedError, MessageFileError):
+            rotation.propose(url, proposal, [proposal.sign(key) for key in keys], keys[-1])
+            self.proposals += 1
+
+
+class Responders:
+    """Operators and guardian. They fill in what the page leaves open."""
+
+    def __init__(self, development: Development, folder: Path) -> None:
+        self._operators = Operators(development, folder)
+        self._place = ["--vault", development.deployed.address]
+        self._signatures: list[str] = []
+        self._write_key("guardian.key", development_keys()[GUARDIAN])
+        self._write_key("wallet.key", development_keys()[BOB])
+
+    def _write_key(self, name: str, key: bytes) -> None:
+        Path(name).touch(mode=0o600)
+        Path(name).write_text(key.hex())
+
+    def run(self, line: str) -> None:
+        """Run a line; one that signs, once for each key that must sign."""
+        if " sign " in line:
+            is_old = "file:signer.key" in line
+            for key in self._operators.old[:2] if is_old else self._operators.new:
+                self._write_key("signer.key" if is_old else "next.key", key)
+                self._signatures.append(self._invoke(line)["signature"])
+            return
+        signers = [f"0x{one.address.hex()}" for one in self._operators.signers]
+        for option, values in (("--signer", signers), ("--signature", self._signatures)):
+            given = "".join(f" {option} {value}" for value in values)
+            line = re.sub(rf"( {option} 0x\.\.\.)+", given, line)
+        if "--signature" in line:
+            self._signatures = []
+        place = [] if " rotate " in line else self._place
+        self._invoke(line.replace("NUMBER", "1"), *place)
+
+    def _invoke(self, line: str, *more: str) -> Any:
+        result = CliRunner().invoke(app, [*shlex.split(line), *more, "--json"])
+        assert result.exit_code == 0, (line, result.output)
+        return json.loads(result.stdout)
+
+
+def test_runbook_beats_a_thief_who_keeps_proposing_keys(
+    chain_url: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("QUORUMBOOK_RPC", chain_url)
+    development = Development(chain_url, version=2)
+    development.deposit(ALICE, 100 * USDC)
+    development.deposit(THIEF, USDC)
+    alice, account = account_of(development, ALICE), account_of(development, THIEF)
+    settle(development, Payload())
+    rob(development, alice, account, 60 * USDC)
+    thief, thiefs_wallet = Thief(development), Owner(development, THIEF, tmp_path)
+    thiefs_wallet("exit")
+    responders = Responders(development, tmp_path)
+
+    for line in runbook():
+        thief.propose_keys()
+        if "rotate finish" in line:
+            announced = tmp_path / "announced-keys.txt"
+            development.run(lambda chain, file=announced: RotationWatcher(chain, file).step())  # type: ignore[misc]
+            wallet.pass_time(development.web3, DAY)
+            rob(development, alice, account, 40 * USDC)  # The old keys' last batch.
+            thief.propose_keys()
+        responders.run(line)
+
+    assert thief.proposals > 3
+    assert cash(development, ALICE) == 100 * USDC
+    wallet.pass_time(development.web3, 7 * DAY)
+    assert "there is no exit request" in thiefs_wallet("freeze", code=1)
+    thiefs_wallet("claim", development.accounts[THIEF].address)
+    assert balance(development, THIEF) == USDC

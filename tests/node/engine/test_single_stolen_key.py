@@ -1,0 +1,90 @@
+"""No single key of the exchange should take an owner's cash in the vault. Today some can.
+
+The owner never signs or sends anything. The batches are the exchange's own, so every settler signs
+them and none has an alarm. docs/security.md lists these keys.
+"""
+
+import pytest
+
+from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.terms import Intent, Role
+from tests.node.engine.test_vault import wait
+from tests.node.engine.test_vault_rules_2 import CASH, bound
+from tests.support.commands import accounts as a
+from tests.support.commands import basic as c
+from tests.support.commands.vault import InboxSeen
+from tests.support.engine.vault_venue import REPLICAS, BoundVenue
+from tests.support.engine.venue_driver import address_of, key_of
+from tests.support.reference_model.vault_contract import DEPOSITED
+
+VICTIM, ACCOMPLICE = 2, 3
+WEB = b"web".ljust(32, b".")
+
+
+def exchange() -> BoundVenue:
+    """Return an exchange with default limits, a vault, one market, and 1,000 USDC for each."""
+    venue: BoundVenue = bound(accounts=3)
+    venue.execute(c.EventCreate())
+    venue.execute(c.MarketCreate(1))
+    venue.execute(c.MarketOpen(1))
+    return venue
+
+
+def cash_in_vault(venue: BoundVenue, account: int) -> int:
+    assert venue.vault is not None
+    return venue.vault.balances[0][account]
+
+
+def drain(venue: BoundVenue, session: int | None) -> None:
+    """The victim buys at 0.99 and sells at 0.01, twice. The accomplice withdraws."""
+    own = venue.open_session(key_of(ACCOMPLICE))
+    for turn in (10, 20):
+        lots = venue.cash(VICTIM)[0] // 9_900
+        venue.try_execute(c.Place(ACCOMPLICE, 1, Intent.BUY_NO, 100, lots, turn), own)
+        venue.try_execute(c.Place(VICTIM, 1, Intent.BUY_YES, 9_900, lots, turn), session)
+        venue.try_execute(c.Place(ACCOMPLICE, 1, Intent.SELL_NO, 9_900, lots, turn + 1), own)
+        venue.try_execute(c.Place(VICTIM, 1, Intent.SELL_YES, 100, lots, turn + 1), session)
+    venue.try_execute(a.WithdrawRequest(ACCOMPLICE, venue.cash(ACCOMPLICE)[0]), own)
+    wait(venue)
+
+
+@pytest.mark.xfail(
+    raises=AssertionError,
+    reason="waits for trading rules 3: a broker needs the owner's approval, with a budget",
+)
+def test_broker_key_cannot_take_an_owners_cash() -> None:
+    venue = exchange()
+    venue.execute(c.KeyGrant(WEB, Role.BROKER))
+    drain(venue, venue.open_session(WEB))
+    assert cash_in_vault(venue, VICTIM) == CASH
+
+
+@pytest.mark.xfail(
+    raises=AssertionError,
+    reason="waits for trading rules 3: operators do not trade for accounts",
+)
+def test_operator_key_cannot_take_an_owners_cash() -> None:
+    venue = exchange()
+    drain(venue, None)
+    assert cash_in_vault(venue, VICTIM) == CASH
+
+
+@pytest.mark.xfail(
+    raises=AssertionError,
+    reason="waits for trading rules 3: a change of replicas' keys takes several operators",
+)
+def test_operator_key_cannot_forge_a_deposit() -> None:
+    """After a forged entry the exchange's inbox is not the vault's, and no batch settles again."""
+    venue = exchange()
+    venue.vault, state = None, venue.venue.state  # The model of the vault would object.
+    assert state.vault is not None
+    cursor = state.vault.inbox_cursor
+    for key in REPLICAS:
+        venue.try_execute(c.KeyRevoke(key))
+    own = b"forged".ljust(32, b".")
+    venue.try_execute(c.KeyGrant(own, Role.REPLICA))
+    code, session = venue.try_session(own)
+    if code == Code.OK:
+        entry = (cursor + 1, DEPOSITED, ACCOMPLICE, address_of(ACCOMPLICE), CASH.to_bytes(32))
+        venue.try_execute(InboxSeen(*entry, bytes(32)), session)
+    assert venue.cash(ACCOMPLICE)[0] == CASH, "a deposit was credited that nobody has made"
