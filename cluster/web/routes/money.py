@@ -20,12 +20,14 @@ from quorumbook.cluster.settlement.ledger.payload import read as read_payload
 from quorumbook.cluster.web.http.json_input import JsonDecoder
 from quorumbook.cluster.web.http.operations import Access, Call, Operations, Weight
 from quorumbook.cluster.web.http.problems import Problem, invalid, not_found
+from quorumbook.cluster.web.login.exchange_orders import signer_of
 from quorumbook.cluster.web.venue.forwarded_login import ForwardedLogin
 from quorumbook.cluster.web.venue.vault_queue import Queue, read_queue
 from quorumbook.cluster.web.views.amounts import MONEY_PLACES, Amount, money_text
 from quorumbook.cluster.web.views.order_views import read_units
 from quorumbook.node.domain.rights import Rights
 from quorumbook.node.wallet.registration import Registration, SigningDomain
+from quorumbook.node.wallet.signature import V_FIRST
 
 operations: Final = Operations("Deposits and withdrawals")
 KEY_DAYS: Final = 365
@@ -33,7 +35,7 @@ BATCHES_MAX: Final = 100
 """Batches to look at where nobody can say which of them the vault has taken."""
 _MS: Final = 1_000_000
 PublicKey = Annotated[str, Meta(pattern="^[0-9a-f]{64}$", description="An Ed25519 key in hex")]
-HexSignature = Annotated[str, Meta(pattern="^(0x)?[0-9a-fA-F]{130}$")]
+HexSignature = Annotated[str, Meta(pattern="^(0x)?([0-9a-fA-F]{2})*$")]
 
 
 class AmountRequest(msgspec.Struct, forbid_unknown_fields=True):
@@ -209,6 +211,10 @@ async def register_withdrawal_key(call: Call, body: KeyRegistration) -> Register
     domain, owner = await _domain(call), await _owner(call)
     said = Registration(domain, owner, kept.public_key, Rights.WITHDRAW, kept.expiry_ns, kept.nonce)
     signature = bytes.fromhex(body.signature.removeprefix("0x"))
+    if signer_of(said.digest(), signature) != owner:
+        raise await _wrong_signature(call, owner, said.digest(), signature)
+    if signature[-1] < V_FIRST:  # Hardware wallets write 0 and 1 for 27 and 28.
+        signature = signature[:-1] + bytes([signature[-1] + V_FIRST])
     try:
         done = await _registry(call).register(said, signature)
     except LoginRefusedError as error:
@@ -285,6 +291,20 @@ async def claim_withdrawal(call: Call) -> Transactions:
                 vault.chain_id, [Transaction("0x" + vault.address.hex(), one.claim, "claim")]
             )
     raise not_found("withdrawal at the vault")
+
+
+async def _wrong_signature(call: Call, owner: bytes, digest: bytes, signature: bytes) -> Problem:
+    """Return why a signature that is not by the owner's key registers nothing."""
+    chain = call.services.chain
+    if chain is not None and await chain.is_valid_signature(owner, digest, signature):
+        # The nodes cannot ask a chain, so they cannot check such a signature.
+        return Problem(
+            422,
+            "contract_wallet_unsupported",
+            "a contract wallet cannot register a key for withdrawals: it withdraws all its money "
+            "by calling `requestExit` on the vault",
+        )
+    return Problem(401, "signature_invalid", "the wallet has not signed this")
 
 
 async def _vault_accounts(call: Call) -> set[int]:

@@ -1,14 +1,17 @@
 """Operations about the server and the exchange as a whole."""
 
+import asyncio
 import time
 from typing import Final
 
 import msgspec
 
 from quorumbook.cluster.web.http.operations import Call, Operations
+from quorumbook.cluster.web.venue.chain import Chain, ChainError
 from quorumbook.contracts.addresses import checksummed
 
 operations: Final = Operations("System")
+_CHAIN_SECONDS: Final = 2.0
 
 
 class Time(msgspec.Struct, frozen=True):
@@ -18,11 +21,12 @@ class Time(msgspec.Struct, frozen=True):
 
 
 class VaultView(msgspec.Struct, frozen=True):
-    """The contract that holds the money."""
+    """The contract that holds the money. `rpc` is a node that wallets can use for its chain."""
 
     chain_id: int
     address: str
     usdc: str | None
+    rpc: str | None
 
 
 class Status(msgspec.Struct, frozen=True):
@@ -51,8 +55,9 @@ async def get_status(call: Call) -> Status:
     vault, chain = await services.vault(), services.chain
     view = None
     if vault is not None:
-        usdc = await chain.usdc(vault.address) if chain else None
-        view = VaultView(vault.chain_id, checksummed(vault.address), usdc)
+        usdc = await _usdc(chain, vault.address) if chain else None
+        rpc = None
+        view = VaultView(vault.chain_id, checksummed(vault.address), usdc, rpc)
     return Status(
         accepts_orders=services.exchange.is_connected,
         live=services.markets.is_live,
@@ -62,3 +67,12 @@ async def get_status(call: Call) -> Status:
         test_wallet=bool(chain and chain.settings.is_development),
         vault=view,
     )
+
+
+async def _usdc(chain: Chain, vault: bytes) -> str | None:
+    """Return None while the chain's node is down: the page needs the status to trade."""
+    try:
+        async with asyncio.timeout(_CHAIN_SECONDS):
+            return await chain.usdc(vault)
+    except (ChainError, TimeoutError):
+        return None

@@ -1,80 +1,111 @@
 """A node of the vault's chain, as far as the web process needs one."""
 
 import asyncio
-import json
-import urllib.request
+from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any, Final
 
-from quorumbook.client import ClientError
+import structlog
+
+from quorumbook.cluster.web.http.problems import REFUSED, Problem
 from quorumbook.cluster.web.settings import ChainSettings
+from quorumbook.cluster.web.venue import contract_wallets
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.node.wallet.keccak import keccak
 
-_SECONDS: Final = 10.0
-_ANSWER_BYTES_MAX: Final = 4 << 20
-_THREADS_MAX: Final = 4
-_IS_VALID: Final = keccak(b"isValidSignature(bytes32,bytes)")[:4]
-"""Of ERC-1271: what the function is called with, and what it returns for a valid signature."""
+_log = structlog.get_logger()
+ANSWER_SECONDS: Final = 8.0
+"""Includes the wait for a thread. The page waits for ten seconds."""
+_THREADS_MAX: Final = 8
+_RETRY_MS: Final = 2_000
+_WORD_SIZE: Final = 32
 
 
-class ChainError(ClientError):
-    """The chain's node did not answer, or refused."""
+class ChainError(Problem):
+    """The chain's node gave no usable answer."""
+
+    def __init__(self, reason: str) -> None:
+        """Continue the sentence "the chain's node ..."."""
+        message = f"the chain's node {reason}"
+        super().__init__(
+            503, "chain_unavailable", message, status=REFUSED, retry_after_ms=_RETRY_MS
+        )
 
 
 class Chain:
     """Asks a node, in threads of its own: while it is slow, logins and orders go on."""
 
     def __init__(self, settings: ChainSettings) -> None:
-        """Connect with each question."""
+        """Connect with the first request."""
+        from quorumbook.contracts.node_provider import NodeProvider  # web3 is slow to import.
+
         self.settings: Final = settings
         self._usdc = settings.usdc
         self._threads = ThreadPoolExecutor(_THREADS_MAX, "chain")
-        handlers = [urllib.request.ProxyHandler({})] if settings.is_development else []
-        self._opener = urllib.request.build_opener(*handlers)
+        self._provider = NodeProvider(settings.url, ANSWER_SECONDS)
+        self._is_failing = False
 
     async def ask(self, method: str, *parameters: object) -> Any:  # noqa: ANN401 - whatever a node answers
         """Return the result of one call. Raises ChainError."""
-        loop = asyncio.get_running_loop()
-        return await loop.run_in_executor(self._threads, self._ask, method, parameters)
+        (result,) = await self._ask_all([(method, parameters)])
+        return result
 
     async def usdc(self, vault: bytes) -> str:
         """Return the address of the USDC that a vault takes. Raises ChainError."""
         if not self._usdc:
-            word = await self.call("0x" + vault.hex(), keccak(b"usdc()")[:4])
+            (word,) = await self.call(vault, [keccak(b"usdc()")[:4]])
+            if len(word) != _WORD_SIZE:
+                raise self.failure("has no vault at the vault's address")
             self._usdc = checksummed(word[-20:])
         return self._usdc
 
     async def is_valid_signature(self, wallet: bytes, digest: bytes, signature: bytes) -> bool:
-        """Return whether a contract wallet says that it has signed a digest (ERC-1271)."""
-        size = len(signature)
-        padded = signature.ljust(-(-size // 32) * 32, b"\0")
-        data = _IS_VALID + digest + (64).to_bytes(32, "big") + size.to_bytes(32, "big") + padded
-        try:
-            return (await self.call("0x" + wallet.hex(), data))[:4] == _IS_VALID
-        except ChainError:
-            return False  # No contract, or one that reverts.
+        """Return whether a contract wallet has signed a digest (ERC-1271 and ERC-6492).
 
-    async def call(self, to: str, data: bytes, block: str = "latest") -> bytes:
-        """Return what a contract's function returns, as of a block. Raises ChainError."""
-        result = await self.ask("eth_call", {"to": to, "data": "0x" + data.hex()}, block)
-        try:
-            return bytes.fromhex(str(result).removeprefix("0x"))
-        except ValueError as error:
-            raise ChainError("the chain's node gave no usable answer") from error
+        Raises ChainError if the node cannot tell.
+        """
+        for check in contract_wallets.checks(wallet, digest, signature):
+            outputs = await self._outputs(check, "latest")
+            if any(len(one) != contract_wallets.OUTPUT_SIZE for one in outputs):
+                raise self.failure("does not run calls without a recipient")
+            if contract_wallets.is_accepted(outputs):
+                return True
+        return False
 
-    def _ask(self, method: str, parameters: tuple[object, ...]) -> Any:  # noqa: ANN401
-        asked = {"jsonrpc": "2.0", "id": 1, "method": method, "params": parameters}
-        request = urllib.request.Request(  # noqa: S310 - the settings allow http and https only
-            self.settings.url, json.dumps(asked).encode(), {"Content-Type": "application/json"}
-        )
+    async def call(self, to: bytes, inputs: Sequence[bytes], block: str = "latest") -> list[bytes]:
+        """Return what a contract returns for each input, as of a block. Raises ChainError."""
+        calls = [{"to": "0x" + to.hex(), "data": "0x" + one.hex()} for one in inputs]
+        return await self._outputs(calls, block)
+
+    def failure(self, reason: str) -> ChainError:
+        """Return the error for a caller, and log the reason once per outage."""
+        if not self._is_failing:
+            _log.warning("chain_unavailable", reason=reason)
+        self._is_failing = True
+        # The reason can describe the operator's plan with a provider.
+        return ChainError(reason if self.settings.is_development else "is unavailable: try again")
+
+    async def _outputs(self, calls: Sequence[dict[str, str]], block: str) -> list[bytes]:
+        results = await self._ask_all([("eth_call", (one, block)) for one in calls])
         try:
-            with self._opener.open(request, timeout=_SECONDS) as answer:
-                said = json.loads(answer.read(_ANSWER_BYTES_MAX))
-        except (OSError, ValueError) as error:  # Its text may hold the address, and a key in it.
-            raise ChainError("the chain's node does not answer") from error
-        if not isinstance(said, dict) or "result" not in said:
-            why = said.get("error") if isinstance(said, dict) else None
-            message = why.get("message") if isinstance(why, dict) else "it gave no answer"
-            raise ChainError(f"the chain's node refused: {message}")
-        return said["result"]
+            return [bytes.fromhex(one.removeprefix("0x")) for one in results]
+        except (AttributeError, ValueError) as error:
+            raise self.failure("answers a call with something other than bytes") from error
+
+    async def _ask_all(self, calls: list[Any]) -> list[Any]:
+        from quorumbook.contracts.json_rpc import NodeError
+
+        loop = asyncio.get_running_loop()
+        try:
+            async with asyncio.timeout(ANSWER_SECONDS):
+                send = self._provider.make_batch_request
+                answers = await loop.run_in_executor(self._threads, send, calls)
+        except TimeoutError as error:
+            raise self.failure("does not answer in time") from error
+        except NodeError as error:
+            raise self.failure(str(error)) from error
+        for answer in answers:
+            if "error" in answer:
+                raise self.failure(f"answers: {answer['error']['message']}")
+        self._is_failing = False
+        return [answer["result"] for answer in answers]

@@ -1,11 +1,12 @@
 """Withdrawals that the vault has yet to pay."""
 
-import asyncio
 import time
 from typing import Any, Final, NamedTuple
 
+from eth_abi.exceptions import DecodingError
+
 from quorumbook.cluster.settlement.chain.vault_interface import vault_interface
-from quorumbook.cluster.web.venue.chain import Chain, ChainError
+from quorumbook.cluster.web.venue.chain import Chain
 
 LOOKED_AT_MAX: Final = 500
 """The newest withdrawals; who has an older one claims it with `quorumbook settlement claim`."""
@@ -41,18 +42,20 @@ class Queue(NamedTuple):
 async def read_queue(chain: Chain, vault: bytes) -> Queue:
     """Return what waits, all as of one block. Raises ChainError."""
     block: str = await chain.ask("eth_blockNumber")
+    interface = vault_interface()
 
-    async def ask(function: str, *arguments: int) -> tuple[Any, ...]:
-        interface = vault_interface()
-        data = interface.call(function, *arguments)
-        output = await chain.call("0x" + vault.hex(), data, block)
+    async def ask(questions: list[tuple[Any, ...]]) -> list[tuple[Any, ...]]:
+        outputs = await chain.call(vault, [interface.call(*one) for one in questions], block)
         try:
-            return interface.result(function, output)
-        except ValueError as error:
-            raise ChainError("there is no vault at its address") from error
+            return [
+                interface.result(function, output)
+                for (function, *_), output in zip(questions, outputs, strict=True)
+            ]
+        except DecodingError as error:
+            raise chain.failure("has no vault at the vault's address") from error
 
-    (progress,), (last,) = await asyncio.gather(ask("progress"), ask("withdrawalCount"))
+    (progress,), (last,) = await ask([("progress",), ("withdrawalCount",)])
     numbers = range(max(1, last - LOOKED_AT_MAX + 1), last + 1)
-    told = await asyncio.gather(*(ask("withdrawals", one) for one in numbers))
-    found = [QueuedWithdrawal(number, *one) for number, one in zip(numbers, told, strict=True)]
+    records = await ask([("withdrawals", one) for one in numbers])
+    found = [QueuedWithdrawal(number, *one) for number, one in zip(numbers, records, strict=True)]
     return Queue(progress[0], [one for one in found if one.amount])

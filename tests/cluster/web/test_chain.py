@@ -2,6 +2,10 @@
 
 import asyncio
 
+import pytest
+from aiohttp import web
+from aiohttp.test_utils import RawTestServer
+
 from quorumbook.cluster.web.settings import ChainSettings
 from quorumbook.cluster.web.venue.chain import Chain, ChainError
 
@@ -31,3 +35,35 @@ def test_a_silent_node_holds_up_nobody_else() -> None:
         assert {type(one) for one in answers} == {ChainError}
 
     asyncio.run(ask())
+
+
+@pytest.mark.parametrize(
+    ("status", "body"),
+    [
+        (403, "blocked"),
+        (502, "<html>Bad gateway</html>"),
+        (200, '{"id": 1, "error": {"code": -32000, "message": "header not found"}}'),
+        (200, '{"id": 1, "result": null}'),
+        (200, '{"id": 1, "result": "0x"}'),
+    ],
+)
+def test_failing_node_is_an_outage_and_no_wrong_signature(status: int, body: str) -> None:
+    agents: list[str] = []
+
+    async def answer(request: web.BaseRequest) -> web.Response:
+        agents.append(request.headers["User-Agent"])
+        return web.Response(status=status, text=body)
+
+    async def ask() -> None:
+        async with RawTestServer(answer) as server:
+            chain = Chain(ChainSettings(str(server.make_url("/secret-key"))))
+            await chain.is_valid_signature(b"\1" * 20, bytes(32), b"\0")
+
+    with pytest.raises(ChainError) as raised:
+        asyncio.run(ask())
+    problem = raised.value
+    assert (problem.http_status, problem.code) == (503, "chain_unavailable")
+    assert problem.status == "refused"
+    assert "secret-key" not in problem.message
+    assert agents
+    assert not any("urllib" in one for one in agents)

@@ -1,8 +1,11 @@
-"""Wallets that are contracts (ERC-1271), on the development chain."""
+"""Wallets that are contracts (ERC-1271, ERC-6492), on the development chain."""
 
 import asyncio
+from collections.abc import Callable
 from typing import Any
 
+import pytest
+from eth_abi.abi import encode
 from eth_account import Account
 
 from quorumbook.cluster.settlement.embedded import bound_vault, deposit
@@ -10,9 +13,10 @@ from quorumbook.cluster.web.settings import ChainSettings
 from quorumbook.cluster.web.venue.chain import Chain
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.contracts.devchain.accounts import development_keys
+from quorumbook.node.wallet.keccak import keccak
 from tests.cluster.web.conftest import Venue
 from tests.support.terminal import settle
-from tests.support.web.browser import Browser, Wallet
+from tests.support.web.browser import Answer, Browser, Wallet
 
 DEPLOYER = 9
 """The development account that pays for the contract: no part of an exchange uses it."""
@@ -31,6 +35,15 @@ _CODE = (
     "60005260206000f3"
 )
 """`isValidSignature(bytes32,bytes)` of a wallet that one key controls."""
+_FACTORY = "365f5f375f365f5ff500"
+"""Creates a contract from its input with CREATE2 and the salt 0."""
+_NO_WALLETS = {
+    "echoes its input": "365f5f37365ff3",
+    "echoes the selector": "5f3560e01c60e01b5f5260205ff3",
+    "returns four bytes": "631626ba7e60e01b5f5260045ff3",
+    "reverts with the right answer": "631626ba7e60e01b5f5260205ffd",
+    "uses all gas": "fe",
+}
 
 
 class Node:
@@ -48,11 +61,16 @@ class Node:
 
     def deploy(self, code: str) -> bytes:
         """Return the address of a new contract."""
+        receipt = self.send({"data": "0x" + _COPY.format(size=len(code) // 2) + code})
+        return bytes.fromhex(receipt["contractAddress"][2:])
+
+    def send(self, call: dict[str, str]) -> Any:
+        """Send a transaction and return its receipt."""
         payer = Account.from_key(development_keys()[DEPLOYER])
         terms = {
             "chainId": int(self("eth_chainId"), 16),
             "nonce": int(self("eth_getTransactionCount", payer.address, "pending"), 16),
-            "data": "0x" + _COPY.format(size=len(code) // 2) + code,
+            **call,
             "value": 0,
             "gas": 200_000,
             "gasPrice": 2 * int(self("eth_gasPrice"), 16),
@@ -60,7 +78,7 @@ class Node:
         raw = payer.sign_transaction(terms).raw_transaction
         sent = self("eth_sendRawTransaction", "0x" + bytes(raw).hex())
         settle(lambda: self("eth_getTransactionReceipt", sent) is not None)
-        return bytes.fromhex(self("eth_getTransactionReceipt", sent)["contractAddress"][2:])
+        return self("eth_getTransactionReceipt", sent)
 
 
 def test_a_contract_s_owner_logs_in_and_trades(venue: Venue) -> None:
@@ -79,3 +97,60 @@ def test_a_contract_s_owner_logs_in_and_trades(venue: Venue) -> None:
     order = {"market": venue.market, "side": "buy", "outcome": "yes", "price": "0.1", "shares": "1"}
     assert browser("POST", "/v1/orders", order).json["status"] == "accepted"
     assert browser("DELETE", "/v1/orders").status == 200
+
+    key = {"public_key": "ab" * 32}
+    prepared = browser("POST", "/v1/withdrawal-keys/prepare", key).json
+    signed = Account.sign_typed_data(b"\7" * 32, full_message=prepared["typed_data"])
+    body = {"registration": prepared["registration"], "signature": signed.signature.hex()}
+    refusal = browser("POST", "/v1/withdrawal-keys", body).json
+    assert refusal["code"] == "contract_wallet_unsupported"
+    assert "requestExit" in refusal["message"]
+
+
+def try_login(venue: Venue, address: bytes, sign: Callable[[str], str]) -> Answer:
+    """Return the answer to a login with whatever `sign` makes of the text."""
+    browser = Browser(venue.url)
+    text = browser("POST", "/v1/login/challenge", {"address": checksummed(address)}).json["message"]
+    return browser("POST", "/v1/login", {"message": text, "signature": sign(text)})
+
+
+def test_wallet_logs_in_before_and_after_it_is_deployed(venue: Venue) -> None:
+    node, owner, stranger = Node(venue), Wallet(b"\x09" * 32), Wallet(b"\x0a" * 32)
+    factory = node.deploy(_FACTORY)
+
+    def creation(key: Wallet) -> bytes:
+        code = _CODE.format(owner=key.address[2:].lower())
+        return bytes.fromhex(_COPY.format(size=len(code) // 2) + code)
+
+    address = keccak(b"\xff" + factory + bytes(32) + keccak(creation(owner)))[12:]
+
+    def log_in(signer: Wallet, created_for: Wallet) -> int:
+        def sign(text: str) -> str:
+            parts = (factory, creation(created_for), bytes.fromhex(signer.sign(text)[2:]))
+            return "0x" + encode(("address", "bytes", "bytes"), parts).hex() + "6492" * 16
+
+        return try_login(venue, address, sign).status
+
+    assert try_login(venue, address, owner.sign).status == 401
+    assert log_in(stranger, owner) == log_in(stranger, stranger) == 401
+    assert log_in(owner, owner) == 200
+    assert node("eth_getCode", "0x" + address.hex(), "latest") == "0x"
+
+    node.send({"to": checksummed(factory), "data": "0x" + creation(owner).hex()})
+    assert log_in(owner, owner) == try_login(venue, address, owner.sign).status == 200
+    assert log_in(stranger, stranger) == 401
+
+
+@pytest.mark.parametrize(
+    "signature", ["0x", "0x00", "0x" + "6492" * 16, "0x" + "ff" * 96 + "6492" * 16]
+)
+def test_precompiles_cannot_log_in(venue: Venue, signature: str) -> None:
+    for number in (0, 2, 4, 5):
+        answer = try_login(venue, number.to_bytes(20, "big"), lambda _: signature)
+        assert answer.json["code"] == "signature_invalid", number
+
+
+@pytest.mark.parametrize("behaviour", _NO_WALLETS)
+def test_contract_that_is_no_wallet_cannot_log_in(venue: Venue, behaviour: str) -> None:
+    contract = Node(venue).deploy(_NO_WALLETS[behaviour])
+    assert try_login(venue, contract, lambda _: "0x00").json["code"] == "signature_invalid"
