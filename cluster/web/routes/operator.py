@@ -2,7 +2,7 @@
 
 import asyncio
 from contextlib import suppress
-from typing import Final, Literal
+from typing import Final, Literal, get_args
 
 import msgspec
 
@@ -13,19 +13,26 @@ from quorumbook.cluster.web.http.operations import Access, Call, Operations
 from quorumbook.cluster.web.node_metrics import Measured, measure_nodes, milliseconds
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.settings import endpoint_of
+from quorumbook.cluster.web.venue.markets import Markets
 from quorumbook.node.domain.limits import Limit
-from quorumbook.node.domain.terms import PauseLevel, PauseScope, Scope
+from quorumbook.node.domain.terms import MarketState, PauseLevel, PauseScope, Scope
 
 operations: Final = Operations("Operator")
 ANSWER_SECONDS: Final = 3.0
 """For the exchange, which may be down: that is when somebody looks."""
-_Subject = Literal["exchange", "event", "market"]
+_Subject = Literal["exchange", "event", "market", "account", "key"]
 _PAUSES: Final[dict[int, _Subject]] = {
     PauseScope.VENUE: "exchange",
     PauseScope.EVENT: "event",
     PauseScope.MARKET: "market",
+    PauseScope.ACCOUNT: "account",
 }
-_STOPS: Final[dict[int, _Subject]] = {Scope.VENUE: "exchange", Scope.MARKET: "market"}
+_STOPS: Final[dict[int, _Subject]] = {
+    Scope.VENUE: "exchange",
+    Scope.MARKET: "market",
+    Scope.ACCOUNT: "account",
+    Scope.KEY: "key",
+}
 
 
 class NodeView(msgspec.Struct, frozen=True):
@@ -54,12 +61,14 @@ class PauseView(msgspec.Struct, frozen=True):
     """What does not trade as usual, and the command that ends it.
 
     `level` says what is left: `post_only`, `cancel_only`, `halted`, or `stopped` by a kill switch.
+    The `name` of an account or a key is its number. Only a market has an `event_name`.
     """
 
     what: _Subject
     name: str
     level: str
     command: str
+    event_name: str
 
 
 class AlertView(msgspec.Struct, frozen=True):
@@ -162,31 +171,44 @@ def _batch(one: BatchRecord, vault: VaultRecord) -> BatchView:
 
 
 async def _pauses(services: Services, client: Client) -> list[PauseView]:
-    """Return what holds more than one account up; those of single accounts are daily business."""
+    """Return all pauses, kill switches and halted markets; those of accounts and keys last."""
     paused, stopped = await asyncio.gather(
         client.queries.pauses(0, linearizable=False),
         client.queries.kill_switches(0, linearizable=False),
     )
+    markets = services.markets
     found = [
-        _pause(services, _PAUSES[one.scope], one.subject, PauseLevel(one.level).name.lower())
+        _pause(markets, _PAUSES[one.scope], one.subject, PauseLevel(one.level).name.lower())
         for one in paused
-        if one.scope in _PAUSES
     ]
-    return found + [
-        _pause(services, _STOPS[one.scope], one.subject, "stopped")
-        for one in stopped
-        if one.scope in _STOPS
+    found += [_pause(markets, _STOPS[one.scope], one.subject, "stopped") for one in stopped]
+    found += [
+        _view(markets, "market", one, "cancel_only", f"market open {one}")
+        for one in markets.markets
+        if markets.state(one) == MarketState.HALTED
     ]
+    return sorted(found, key=lambda one: get_args(_Subject).index(one.what))
 
 
-def _pause(services: Services, what: _Subject, number: int, level: str) -> PauseView:
+def _pause(markets: Markets, what: _Subject, number: int, level: str) -> PauseView:
     if what == "exchange":
         command = "risk lift venue" if level == "stopped" else "pause none"
-        return PauseView(what, "", level, f"quorumbook {command}")
-    known = services.markets.events if what == "event" else services.markets.markets
-    name = known[number].name if number in known else str(number)
-    command = f"risk lift {what}" if level == "stopped" else f"pause none --{what}"
-    return PauseView(what, name, level, f"quorumbook {command} {number}")
+    elif level == "stopped":
+        command = f"risk lift {what} {number}"
+    else:
+        command = f"pause none --{what} {number}"
+    return _view(markets, what, number, level, command)
+
+
+def _view(markets: Markets, what: _Subject, number: int, level: str, command: str) -> PauseView:
+    name, event_name = "" if what == "exchange" else str(number), ""
+    if what == "event" and number in markets.events:
+        name = markets.events[number].name
+    elif what == "market" and number in markets.markets:
+        market = markets.markets[number]
+        event = markets.events.get(market.event)
+        name, event_name = market.name, event.name if event else ""
+    return PauseView(what, name, level, f"quorumbook {command}", event_name)
 
 
 async def _alerts(prometheus: str) -> list[AlertView] | None:

@@ -169,7 +169,7 @@ async def list_markets(call: Call, query: MarketsQuery) -> Page[MarketView]:
         for one in services.markets.markets.values()
         if (not query.ids or one.number in named)
         and (query.event is None or one.event == query.event)
-        and (not query.state or state_name(_state(services, one.number)) == query.state)
+        and (not query.state or state_name(services.markets.state(one.number)) == query.state)
         and (query.cursor is None or one.number < query.cursor)
     ]
     numbers.sort(reverse=True)
@@ -260,7 +260,8 @@ async def show_market(services: Services, number: int) -> MarketView:
     schedule = markets.schedules.get(details.rules.schedule) if details.rules else None
     about = services.catalogue.about(Kind.MARKET, number, record.name)
     ticker = markets.tickers.get(number)
-    return market_view(Known(record, ticker, details, schedule, about, change))
+    event = markets.events.get(record.event)
+    return market_view(Known(record, event, ticker, details, schedule, about, change))
 
 
 async def _market(call: Call) -> int:
@@ -278,7 +279,7 @@ def _matches(services: Services, event: EventRecord, query: EventsQuery, words: 
         return False
     markets = services.markets.of_event.get(event.number, [])
     if query.state != "all":
-        states = [_state(services, one) for one in markets]
+        states = [services.markets.state(one) for one in markets]
         wanted = _OPEN if query.state == "open" else _OVER
         if query.state == "open" and not any(one in wanted for one in states):
             return False
@@ -297,8 +298,3 @@ def _volume(services: Services, event: int) -> int:
         markets.tickers[one].volume if one in markets.tickers else markets.markets[one].volume
         for one in markets.of_event.get(event, [])
     )
-
-
-def _state(services: Services, market: int) -> int:
-    ticker = services.markets.tickers.get(market)
-    return ticker.state if ticker else services.markets.markets[market].state

@@ -15,6 +15,8 @@ from quorumbook.client.record_types.records import (
     ScheduleRecord,
 )
 from quorumbook.client.streams.tickers import Ticker, TickerFeed
+from quorumbook.cluster.web.venue.closing_times import CLOSED_STATES, ClosingTimes
+from quorumbook.cluster.web.venue.past import Past
 
 _log = structlog.get_logger()
 LISTS_SECONDS: Final = 10.0
@@ -36,8 +38,10 @@ class Details(NamedTuple):
 class Markets:
     """All events and markets, with the newest prices."""
 
-    def __init__(self, client: Client, clock: Callable[[], float]) -> None:
-        """Read through a client."""
+    def __init__(
+        self, client: Client, clock: Callable[[], float], past: Past | None = None
+    ) -> None:
+        """Read through a client; the history has the closing times of closed markets."""
         self._client = client
         self._clock = clock
         self.events: dict[int, EventRecord] = {}
@@ -50,6 +54,9 @@ class Markets:
         self._feed: TickerFeed | None = None
         self._read_at = float("-inf")
         self._reading: asyncio.Task[None] | None = None
+        self._state_changes = 0
+        """A state that changes while it is read makes the answer outdated."""
+        self._closings = ClosingTimes(past, clock)
         self._details: dict[int, tuple[float, Details]] = {}
 
     @property
@@ -71,9 +78,12 @@ class Markets:
     async def _follow(self, feed: TickerFeed) -> None:
         self.tickers = feed.latest
         self._feed = feed
+        self._closings.restart(feed.latest.values())
         async for ticker in feed:
+            self._closings.note_ticker(ticker)
             known = self.markets.get(ticker.market)
             if known is None or known.state != ticker.state:
+                self._state_changes += 1
                 self._read_at = float("-inf")
                 self._details.pop(ticker.market, None)
             for listener in list(self.listeners.values()):
@@ -94,6 +104,7 @@ class Markets:
     async def _read(self) -> None:
         try:
             asked_at, queries = self._clock(), self._client.queries
+            changes = self._state_changes
             events, markets, schedules = await asyncio.gather(
                 queries.events(linearizable=False),
                 queries.markets(linearizable=False),
@@ -106,7 +117,8 @@ class Markets:
             for one in markets:
                 of_event.setdefault(one.event, []).append(one.number)
             self.of_event = of_event
-            self._read_at = asked_at
+            if changes == self._state_changes:
+                self._read_at = asked_at
         finally:
             self._reading = None
 
@@ -115,19 +127,29 @@ class Markets:
         kept = self._details.get(market)
         if kept is not None and self._clock() - kept[0] < DETAILS_SECONDS:
             return kept[1]
-        queries = self._client.queries
-        found = Details(
-            *await asyncio.gather(
-                queries.rules(market, linearizable=False),
-                queries.market_times(market, linearizable=False),
-                queries.resolution(market, linearizable=False),
-            )
+        queries, state = self._client.queries, self.state(market)
+        rules, times, resolution = await asyncio.gather(
+            queries.rules(market, linearizable=False),
+            queries.market_times(market, linearizable=False),
+            queries.resolution(market, linearizable=False),
         )
-        self._details[market] = self._clock(), found
+        if self.state(market) in CLOSED_STATES:
+            times = TimesRecord(market, 0, await self._closings.of(market), 0)
+        elif times is not None:
+            self._closings.note_schedule(market, times.closes_at_ns)
+        found = Details(rules, times, resolution)
+        if state == self.state(market):
+            self._details[market] = self._clock(), found
         return found
+
+    def state(self, market: int) -> int:
+        """Return the newest state of a market; 0 for an unknown market."""
+        known = self.tickers.get(market) or self.markets.get(market)
+        return known.state if known else 0
 
     async def closing_at(self, event: int) -> int:
         """Return when the next market of an event closes, in ns; the latest time if none does."""
-        found = [await self.details(one) for one in self.of_event.get(event, ())]
+        numbers = self.of_event.get(event, ())
+        found = [await self.details(one) for one in numbers if self.state(one) not in CLOSED_STATES]
         times = [one.times.closes_at_ns for one in found if one.times and one.times.closes_at_ns]
         return min(times, default=1 << 62)

@@ -11,6 +11,7 @@ from quorumbook.client.history.records import TradeRecord
 from quorumbook.client.record_types.life_records import ResolutionRecord
 from quorumbook.client.record_types.records import EventRecord, MarketRecord, ScheduleRecord
 from quorumbook.client.streams.tickers import Ticker
+from quorumbook.cluster.web.venue.closing_times import CLOSED_STATES
 from quorumbook.cluster.web.venue.markets import Details
 from quorumbook.cluster.web.views.amounts import (
     PRICE_PLACES,
@@ -27,6 +28,7 @@ SHAPES: Final = {FeeShape.SHAPED: "price_times_complement", FeeShape.FLAT: "pric
 _SIDES: Final = {0: None, 1: "buy", 2: "sell"}
 _STATES: Final = {int(one): one.name.lower() for one in MarketState}
 _FINAL: Final = frozenset({MarketState.RESOLVED, MarketState.VOIDED})
+_CLOSED_NAMES: Final = frozenset(_STATES[one] for one in CLOSED_STATES)
 
 
 Level = Annotated[
@@ -81,10 +83,15 @@ class TickerView(msgspec.Struct, frozen=True):
 
 
 class MarketView(msgspec.Struct, frozen=True):
-    """A market. `result` is what a YES share pays, once that is final."""
+    """A market. `result` is what a YES share pays, once that is final.
+
+    For a market that no longer trades, `closes_at` is when it was closed.
+    """
 
     id: int
     event: int
+    event_name: str
+    event_kind: str
     name: str
     slug: str
     state: str
@@ -156,6 +163,8 @@ class Known(NamedTuple):
     """All that there is to say about a market."""
 
     record: MarketRecord
+    event: EventRecord | None
+    """None for a moment, if the event is newer than the list of events."""
     ticker: Ticker | None
     details: Details
     schedule: ScheduleRecord | None
@@ -219,13 +228,15 @@ def past_trade(trade: TradeRecord) -> Trade:
 
 def market_view(known: Known) -> MarketView:
     """Return a market as the API shows it."""
-    record, ticker, details, schedule, about, change = known
+    record, event, ticker, details, schedule, about, change = known
     newest = ticker or record
     state = newest.state
     rules, times = details.rules, details.times
     return MarketView(
         id=record.number,
         event=record.event,
+        event_name=event.name if event else "",
+        event_kind=_kind(event.exclusive if event else EventKind.INDEPENDENT),
         name=record.name,
         slug=about.slug,
         state=_STATES[state],
@@ -244,7 +255,7 @@ def market_view(known: Known) -> MarketView:
         change_24h=None if change is None else write_amount(change, PRICE_PLACES),
         opens_at=time_ms(times.opens_at_ns) if times else None,
         closes_at=time_ms(times.closes_at_ns) if times else None,
-        result=price_text(record.price) if state in _FINAL else None,
+        result=price_text(record.price) if record.state in _FINAL else None,
         proposal=_proposal(details.resolution),
         fee=_fee(record, schedule),
         category=about.category,
@@ -261,12 +272,13 @@ def event_view(
 ) -> EventView:
     """Return an event as the API shows it; `lots` is what all its markets have traded."""
     shown = list(markets)
-    closing = [one.closes_at for one in shown if one.closes_at]
+    trading = [one for one in shown if one.state not in _CLOSED_NAMES]
+    closing = [one.closes_at for one in trading or shown if one.closes_at]
     return EventView(
         id=record.number,
         name=record.name,
         slug=about.slug,
-        kind=EventKind(record.exclusive).name.lower(),
+        kind=_kind(record.exclusive),
         category=about.category,
         description=about.description,
         rules=about.rules,
@@ -277,6 +289,10 @@ def event_view(
         closes_at=max(closing, default=None),
         markets=shown,
     )
+
+
+def _kind(kind: int) -> str:
+    return EventKind(kind).name.lower()
 
 
 def _proposal(found: ResolutionRecord | None) -> Proposal | None:
