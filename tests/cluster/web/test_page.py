@@ -10,7 +10,9 @@ from playwright.sync_api import Browser as Chromium
 from playwright.sync_api import Page, Route, expect, sync_playwright
 
 from tests.cluster.web.conftest import Venue
+from tests.support.web import strict_wallet
 from tests.support.web.browser import Browser, Wallet
+from tests.support.web.strict_wallet import StrictWallet
 
 PATIENCE_MS = 60_000
 WIDTHS = (390, 768, 1440)
@@ -51,17 +53,24 @@ class Visitor:
         self.page.on("pageerror", lambda error: self.errors.append(str(error)))
         expect.set_options(timeout=PATIENCE_MS)
 
+    def install(self, wallet: StrictWallet) -> None:
+        """Add a second wallet to the browser."""
+        self._context.expose_function("strictWallet", wallet.request)
+        self._context.add_init_script(f"{{{strict_wallet.ANNOUNCE}}}")
+
     def _sign(self, call: dict[str, Any]) -> object:
         if call["method"] == "eth_requestAccounts":
             return [self._wallet.address]
+        if call["method"] == "eth_chainId":
+            return hex(strict_wallet.MAINNET)
         assert call["method"] == "personal_sign"
         return self._wallet.sign(bytes.fromhex(call["params"][0][2:]).decode())
 
     def log_in(self) -> None:
         """Connect the wallet."""
-        self.page.get_by_role("button", name="Connect wallet").click()
+        self.page.get_by_role("button", name="Connect wallet").first.click()
         self.page.get_by_role("button", name="Signer").click()
-        expect(self.page.get_by_role("link", name="Cash")).to_be_visible()
+        expect(self.page.locator(".cash")).to_contain_text("Cash")
 
     def leave(self) -> None:
         """Close the browser."""

@@ -12,7 +12,7 @@ export interface Status {
   accepts_orders: boolean;
   history: boolean;
   test_wallet: boolean;
-  vault: { chain_id: number; address: string; usdc: string; rpc: string | null } | null;
+  vault: { chain_id: number; address: string; usdc: string | null; rpc: string | null } | null;
 }
 
 export interface Session {
@@ -44,6 +44,8 @@ export interface Described {
 export interface Market extends Omit<Ticker, 'market'>, Described {
   id: number;
   event: number;
+  event_name: string;
+  event_kind: Event['kind'];
   name: string;
   tick: Decimal;
   least_shares: Decimal;
@@ -179,8 +181,9 @@ export interface Overview {
 
 /** What does not trade as usual, and the command that ends it. */
 export interface Pause {
-  what: 'exchange' | 'event' | 'market';
+  what: 'exchange' | 'event' | 'market' | 'account' | 'key';
   name: string;
+  event_name: string;
   level: 'post_only' | 'cancel_only' | 'halted' | 'stopped';
   command: string;
 }

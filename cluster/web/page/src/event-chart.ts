@@ -9,16 +9,20 @@ import './price-chart';
 import { choice } from './tabs';
 import { View } from './view';
 
-const HOUR_MS = 3_600_000;
-const RANGES = {
-  Day: { interval: '5m', step: HOUR_MS / 12, length: 24 * HOUR_MS },
-  Week: { interval: '1h', step: HOUR_MS, length: 7 * 24 * HOUR_MS },
-  Month: { interval: '1h', step: HOUR_MS, length: 30 * 24 * HOUR_MS },
-  All: { interval: '1d', step: 24 * HOUR_MS, length: 10 * 365 * 24 * HOUR_MS },
-};
+const MINUTE_MS = 60_000;
+const DAY_MS = 1_440 * MINUTE_MS;
+const RANGES = { Day: DAY_MS, Week: 7 * DAY_MS, Month: 30 * DAY_MS, All: 3_650 * DAY_MS };
+const INTERVALS = { '1m': 1, '5m': 5, '15m': 15, '1h': 60, '6h': 360, '1d': 1_440 }; // in minutes
+const MOST_CANDLES = 750;
 type Range = keyof typeof RANGES;
 const MOST_LINES = 5; // more cannot be told apart
-const GROWS_EVERY_MS = 10_000;
+const GROWS_EVERY_MS = 1_000;
+
+interface Candles {
+  step: number;
+  data: Record<number, Candle[]>;
+}
+const NO_CANDLES: Candles = { step: MINUTE_MS, data: {} };
 
 /** The chance of each answer over time, and now. */
 @customElement('event-chart')
@@ -26,18 +30,23 @@ export class EventChart extends View {
   @property({ attribute: false }) markets: Market[] = [];
   @property({ attribute: false }) chosen!: Market;
   @state() private range: Range = 'Month';
-  @state() private candles: Record<number, Candle[]> = {};
-  #loaded = '';
+  @state() private candles = NO_CANDLES;
+  #wanted = '';
+
+  /** The chosen market and the most likely others. */
+  get #shown(): Market[] {
+    const likely = [...this.markets].sort((a, b) => Number(chanceOf(b)) - Number(chanceOf(a)));
+    return [this.chosen, ...likely.filter(({ id }) => id !== this.chosen.id)].slice(0, MOST_LINES);
+  }
 
   protected override willUpdate(_changes: PropertyValues): void {
-    const ids = this.markets.map(({ id }) => id).join();
-    const wanted = `markets=${ids}&interval=${RANGES[this.range].interval}`;
-    if (`${wanted} ${this.range}` === this.#loaded) return;
-    this.#loaded = `${wanted} ${this.range}`;
-    const from = Date.now() - RANGES[this.range].length;
-    get<{ data: Record<number, Candle[]> }>(`/v1/candles?${wanted}&from=${from}`)
-      .then(({ data }) => (this.candles = data))
-      .catch(() => (this.candles = {})); // the last trades are drawn
+    const ids = this.#shown.map(({ id }) => id).sort();
+    const wanted = `${ids} ${this.range}`;
+    if (wanted === this.#wanted) return;
+    this.#wanted = wanted;
+    void loadCandles(ids, Date.now() - RANGES[this.range])
+      .catch(() => NO_CANDLES) // the last trades are drawn
+      .then((candles) => wanted === this.#wanted && (this.candles = candles));
   }
 
   protected override render(): TemplateResult {
@@ -46,12 +55,10 @@ export class EventChart extends View {
     const now = isOver(chosen)
       ? html`<p class="now"><b>${answerOf(chosen)}</b></p>`
       : html`<p class="now"><b class="live">${price ? chance(price) : '–'}</b> chance of YES ${changeView(chosen)}</p>`;
-    const likely = [...markets].sort((a, b) => Number(chanceOf(b)) - Number(chanceOf(a)));
-    const shown = [chosen, ...likely.filter(({ id }) => id !== chosen.id)].slice(0, MOST_LINES);
-    const lines = shown.map((market) => ({
+    const lines = this.#shown.map((market) => ({
       name: market.name,
       chosen: market === chosen,
-      points: pointsOf(market, this.candles[market.id] ?? [], RANGES[this.range].step),
+      points: pointsOf(market, this.candles.data[market.id] ?? [], this.candles.step),
     }));
     const ranges: Record<Range, string> = { Day: 'Day', Week: 'Week', Month: 'Month', All: 'All' };
     return html`<section aria-label="Chance over time">
@@ -68,25 +75,36 @@ export class EventChart extends View {
   }
 }
 
-/** Closing prices, or the last trades before there are any; then the present price. */
+/** Loads the finest candles that fit. A market that is younger than the range gets finer ones. */
+async function loadCandles(markets: number[], from: number, coarser?: Candles): Promise<Candles> {
+  const fits = ([, minutes]: [string, number]): boolean => Date.now() - from <= MOST_CANDLES * minutes * MINUTE_MS;
+  const [interval, minutes] = Object.entries(INTERVALS).find(fits) ?? ['1d', INTERVALS['1d']];
+  const step = minutes * MINUTE_MS;
+  if (coarser && step >= coarser.step) return coarser;
+  const { data } = await get<Pick<Candles, 'data'>>(`/v1/candles?markets=${markets}&interval=${interval}&from=${from}`);
+  const first = Math.min(...Object.values(data).map((candles) => candles[0]?.[0] ?? Infinity));
+  return first === Infinity ? { step, data } : loadCandles(markets, Math.max(from, first), { step, data });
+}
+
+/** The candles, the trades since, and the present price. A line has two points or none, and its times rise. */
 function pointsOf(market: Market, candles: Candle[], step: number): [time: number, chance: number][] {
   const points: [number, number][] = [];
-  const add = (time: number, price: string, pause: number): void => {
+  const add = (time: number, price: string): void => {
     const before = points.at(-1);
-    if (before && time - before[0] > 1.5 * pause) points.push([time - pause, before[1]]); // no trade, no change
-    points.push([time, Number(price)]);
+    if (before && time - before[0] > 1.5 * step) points.push([time - step, before[1]]); // no trade, no change
+    points.push([Math.max(time, (before?.[0] ?? 0) + 1), Number(price)]);
   };
-  for (const [time, , , , close] of candles) add(Math.min(time + step, Date.now()), close, step);
-  if (!points.length)
-    exchange.trades
-      .get(market.id)
-      ?.toReversed()
-      .forEach(({ time, price }) => add(time, price, 1));
-  const now = Math.floor(exchange.stream.heard / GROWS_EVERY_MS) * GROWS_EVERY_MS; // the line ends where data ends
-  const price = chanceOf(market);
-  if (price && points.length && !isOver(market)) {
-    if (now > points.at(-1)![0]) add(now, price, step);
-    else points.at(-1)![1] = Number(price);
-  }
+  const trades = exchange.trades.get(market.id)?.toReversed() ?? [];
+  const now = Math.ceil(exchange.stream.heard / GROWS_EVERY_MS) * GROWS_EVERY_MS; // the line ends where data ends
+  const closed = isOver(market) ? market.closes_at : null;
+  const start = candles[0]?.[0] ?? (trades[0] && trades[0].time - (trades[0].time % MINUTE_MS));
+  if (start === undefined) return points;
+  const end = closed && closed > start ? closed : now;
+  add(start, candles[0]?.[1] ?? trades[0]!.price);
+  // The last candle was not complete when it was loaded.
+  for (const [time, , , , close] of candles.slice(0, -1)) if (time + step < end) add(time + step, close);
+  for (const { time, price } of trades) if (time > points.at(-1)![0]) add(time, price);
+  const last = isOver(market) ? market.last_price : chanceOf(market);
+  add(end, last ?? String(points.at(-1)![1]));
   return points;
 }

@@ -5,8 +5,8 @@ import { get } from './api';
 import type { Candle, Event, List, Market } from './contract';
 import { exchange } from './exchange';
 import { Loading } from './loading';
-import { priceText, chanceOf, chanceView, isOver, titleOf } from './market-words';
-import { date, volume } from './numbers';
+import { priceText, chanceOf, chanceView, closingWords, isOver, subtitleOf, titleOf, tradedIn } from './market-words';
+import { date } from './numbers';
 import { entitle, eventPath, go, parameter } from './routes';
 import { choice } from './tabs';
 import { View } from './view';
@@ -57,7 +57,7 @@ export class EventList extends View {
       .map((event) => leader(event)?.id)
       .filter(Boolean)
       .join();
-    if (!markets || !exchange.status?.history) return;
+    if (!markets || exchange.status?.history === false) return;
     const from = Date.now() - 30 * DAY_MS;
     const { data } = await get<{ data: Record<number, Candle[]> }>(
       `/v1/candles?markets=${markets}&interval=1d&from=${from}`,
@@ -122,12 +122,14 @@ export class EventList extends View {
 
   #row(event: Event): TemplateResult {
     const first = leader(event);
-    const several = event.markets.length > 1;
+    const markets = event.markets.map((market) => exchange.fresh(market));
+    const several = markets.length > 1;
     const facts = [
-      several && first && `${first.name} leads`,
+      several && first && chanceOf(first) && `${first.name} leads`,
+      subtitleOf(event),
       event.category,
-      event.closes_at && `closes ${date(event.closes_at)}`,
-      `${volume(event.volume)} traded`,
+      closingWords(markets, event.closes_at, date),
+      tradedIn(markets),
     ];
     const price = (outcome: 'yes' | 'no') =>
       html`<a class="button ${outcome}" href=${eventPath(event.slug, { side: outcome })}>
@@ -151,7 +153,8 @@ function leader({ markets }: Event): Market | undefined {
 }
 
 function sparkline(candles: Candle[] = []): TemplateResult {
-  const closes = candles.map(([, , , , close]) => Number(close));
+  // The first price gives a market of one day a line, too.
+  const closes = candles.flatMap(([, open, , , close], index) => (index ? [close] : [open, close])).map(Number);
   const [low, high] = [Math.min(...closes), Math.max(...closes)];
   const point = (close: number, index: number): string =>
     `${((96 * index) / (closes.length - 1)).toFixed(1)} ${(high > low ? 26 - (24 * (close - low)) / (high - low) : 14).toFixed(1)}`;

@@ -4,10 +4,23 @@ import { get } from './api';
 import './catalogue-editor';
 import type { Described, Event, Market, Outcome } from './contract';
 import './event-chart';
-import { exchange } from './exchange';
+import { exchange, RELOAD_MS } from './exchange';
 import { Loading } from './loading';
-import { answerOf, priceText, bid, chanceOf, chanceView, isOver, titleOf } from './market-words';
-import { average, closing, dollars, gain, shares, volume } from './numbers';
+import {
+  answerOf,
+  priceText,
+  bid,
+  chanceOf,
+  chanceView,
+  closingWords,
+  eventNameOf,
+  isOutdated,
+  isOver,
+  subtitleOf,
+  titleOf,
+  tradedIn,
+} from './market-words';
+import { average, closing, dollars, gain, shares } from './numbers';
 import './order-book';
 import './order-ticket';
 import type { OrderTicket } from './order-ticket';
@@ -22,10 +35,17 @@ export class EventPage extends View {
   #chosen = 0;
   #outcome: Outcome = 'yes';
   #leave?: () => void;
+  #timer?: ReturnType<typeof setInterval>;
   readonly #event = new Loading(() => this.#load());
+
+  override connectedCallback(): void {
+    super.connectedCallback();
+    this.#timer = setInterval(() => this.#refresh(), RELOAD_MS);
+  }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
+    clearInterval(this.#timer);
     this.#leave?.();
     this.#leave = undefined;
   }
@@ -37,8 +57,21 @@ export class EventPage extends View {
     void this.#event.start();
   }
 
+  #fetch(): Promise<Event> {
+    return get<Event>(`/v1/events/${encodeURIComponent(this.slug)}`);
+  }
+
+  /** Loads closing times, proposals and results. A failure leaves the page as it is. */
+  async #refresh(): Promise<void> {
+    const shown = this.#event.value;
+    if (!shown?.markets.some((market) => isOutdated(market, exchange.fresh(market)))) return;
+    const event = await this.#fetch().catch(() => shown);
+    if (this.#event.value === shown) this.#event.value = event;
+    this.requestUpdate();
+  }
+
   async #load(): Promise<Event> {
-    const event = await get<Event>(`/v1/events/${encodeURIComponent(this.slug)}`);
+    const event = await this.#fetch();
     const likely = [...event.markets].sort((a, b) => Number(chanceOf(b)) - Number(chanceOf(a)));
     const first =
       event.markets.find(({ id }) => id === Number(parameter('market'))) ??
@@ -78,7 +111,7 @@ export class EventPage extends View {
       return html`<h1>${event.name}</h1>
         <p class="empty">This event has no answers yet.</p>`;
     const several = markets.length > 1;
-    const closes = event.closes_at ?? market.closes_at;
+    const facts = [subtitleOf(event), closingWords(markets, event.closes_at, closing), tradedIn(markets)];
     const isOperator = exchange.session?.scopes.includes('operator');
     const rule = (several ? event : market).description || event.description;
     const sourced = market.source || market.source_url ? market : event; // never one's name with the other's address
@@ -87,7 +120,7 @@ export class EventPage extends View {
           <section>
             <small
               >${event.category ? html`<a href="/?category=${encodeURIComponent(event.category)}">${event.category}</a> · ` : ''}
-              ${closes ? `closes ${closing(closes)} · ` : ''}${volume(event.volume)} traded</small
+              ${facts.filter(Boolean).join(' · ')}</small
             >
             <h1>${titleOf(event)}</h1>
             <p>
@@ -224,7 +257,7 @@ export class EventPage extends View {
     const title =
       market.state === 'closed' && proposal ? answerOf({ ...market, result: proposal.price }) : answerOf(market);
     return html`<section class="panel answer" aria-label="Answer">
-      <small>${market.name}</small>
+      <small>${[eventNameOf(market), market.name].filter(Boolean).join(' · ')}</small>
       <h2>${title}</h2>
       <p>${text}</p>
       ${
@@ -250,7 +283,8 @@ export class EventPage extends View {
 const sourceView = ({ source, source_url: url }: Described): TemplateResult | string =>
   /^https?:/i.test(url) ? html`<a href=${url} rel="noreferrer nofollow" target="_blank">${source || url}</a>` : source;
 
-function rulesView(texts: Described, { closes_at: closes }: Market): TemplateResult {
+function rulesView(texts: Described, market: Market): TemplateResult {
+  const withoutTime = isOver(market) ? 'The market is closed.' : 'when the operator closes the market.';
   return html`<section id="rules">
     <h2>Rules</h2>
     ${texts.rules ? html`<p class="text">${texts.rules}</p>` : ''}
@@ -261,8 +295,8 @@ function rulesView(texts: Described, { closes_at: closes }: Market): TemplateRes
               <dd>${sourceView(texts)}</dd>`
           : ''
       }
-      <dt>Trading ends</dt>
-      <dd>${closes ? `${closing(closes)}.` : 'when the operator closes the market.'}</dd>
+      <dt>${isOver(market) ? 'Trading ended' : 'Trading ends'}</dt>
+      <dd>${market.closes_at ? `${closing(market.closes_at)}.` : withoutTime}</dd>
       <dt>Payout</dt>
       <dd>The answer is published after trading has ended. Then each right share pays $1.00 into your cash.</dd>
     </dl>

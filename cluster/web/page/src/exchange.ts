@@ -14,6 +14,7 @@ import type {
   Ticker,
   Trade,
 } from './contract';
+import { isOutdated } from './market-words';
 import { Stream, type Message } from './stream';
 import { redraw } from './view';
 
@@ -48,6 +49,9 @@ export class Book {
 }
 
 const SHOWN_TRADES = 50;
+const MARKETS_AT_ONCE = 500;
+export const RECORDED_MS = 2_000; // the history has an event a moment after the stream
+export const RELOAD_MS = 3_000;
 
 class Exchange {
   status?: Status;
@@ -59,10 +63,12 @@ class Exchange {
   readonly books = new Map<number, Book>();
   readonly trades = new Map<number, Trade[]>();
   readonly #tickers = new Map<number, Ticker>();
+  readonly #askAgainAt = new Map<number, number>();
   readonly stream = new Stream(redraw);
   /** Called with each event of the own account. */
   readonly listeners = new Set<(event: { kind: string; [field: string]: unknown }) => void>();
   #leaveAccount?: () => void;
+  #costsTimer?: ReturnType<typeof setTimeout>;
 
   async start(): Promise<void> {
     this.stream.subscribe('tickers', undefined, ({ data }) => {
@@ -138,13 +144,22 @@ class Exchange {
     return () => leave.forEach((end) => end());
   }
 
-  /** Loads the markets of these numbers that are not known yet. */
+  /** Loads the markets of these numbers that are unknown or outdated, each at most once in a few seconds. */
   async learn(numbers: Iterable<number>): Promise<void> {
-    const missing = [...new Set(numbers)].filter((id) => !this.markets.has(id));
-    if (!missing.length) return;
-    const { data } = await get<List<Market>>(`/v1/markets?ids=${missing.join()}&limit=500`);
-    for (const market of data) this.markets.set(market.id, market);
-    redraw();
+    const wanted = [...new Set(numbers)].filter((id) => {
+      const known = this.markets.get(id);
+      const isDue = performance.now() >= (this.#askAgainAt.get(id) ?? 0);
+      return isDue && (!known || isOutdated(known, this.fresh(known)));
+    });
+    if (!wanted.length) return;
+    for (const id of wanted) this.#askAgainAt.set(id, performance.now() + RELOAD_MS);
+    setTimeout(redraw, RELOAD_MS + 1); // pages ask again when they render
+    while (wanted.length) {
+      const ids = wanted.splice(0, MARKETS_AT_ONCE).join();
+      const { data } = await get<List<Market>>(`/v1/markets?ids=${ids}&limit=${MARKETS_AT_ONCE}`);
+      for (const market of data) this.markets.set(market.id, market);
+      redraw();
+    }
   }
 
   /** Returns the next event of this kind of the own account. */
@@ -174,7 +189,19 @@ class Exchange {
       else if (known >= 0) this.orders[known] = changed(this.orders[known]!, event);
       this.listeners.forEach((listener) => listener(event));
     }
+    if (this.positions.length) this.#readCostsSoon();
     redraw();
+  }
+
+  /** Average prices come from the history, which does not have a fill yet when the stream reports it. */
+  #readCostsSoon(): void {
+    clearTimeout(this.#costsTimer);
+    this.#costsTimer = setTimeout(async () => {
+      const shown = this.positions;
+      const read = shown.length ? await get<List<Position>>('/v1/positions').catch(() => undefined) : undefined;
+      if (read && this.positions === shown) this.positions = read.data;
+      redraw();
+    }, RECORDED_MS);
   }
 }
 

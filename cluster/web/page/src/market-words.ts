@@ -1,11 +1,27 @@
 // How events and markets are named, and what their prices mean in words.
 import { html, type TemplateResult } from 'lit';
 import type { Event, Market, Outcome, Side, Ticker } from './contract';
-import { cents, chance, complement, decimal } from './numbers';
+import { cents, chance, complement, decimal, volume } from './numbers';
 
 /** Of an event with one market, the title is whichever name is a question. */
 export const titleOf = ({ name, markets }: Event): string =>
   markets.length === 1 && !name.trim().endsWith('?') ? markets[0]!.name : name;
+
+/** The event's name, unless the market has the same. "Draw" means nothing without its match. */
+export const eventNameOf = ({ name, event_name: event }: Pick<Market, 'name' | 'event_name'>): string =>
+  event === name ? '' : event;
+
+/** The name that the title of an event with one market leaves out. */
+export const subtitleOf = (event: Event): string =>
+  (event.markets.length === 1 && [event.name, event.markets[0]!.name].find((name) => name !== titleOf(event))) || '';
+
+/** What the markets of an event have traded. */
+export const tradedIn = (markets: Market[]): string =>
+  `${volume(markets.reduce((sum, market) => sum + Number(market.volume), 0))} traded`;
+
+/** "closes 11 Mar" or "closed 11 Mar"; empty without a closing time. */
+export const closingWords = (markets: Market[], time: number | null, write: (time: number) => string): string =>
+  time ? `${markets.every(isOver) ? 'closed' : 'closes'} ${write(time)}` : '';
 
 /** What a share costs now: what sellers ask. */
 export const ask = ({ bid, ask: offer }: Pick<Ticker, 'bid' | 'ask'>, outcome: Outcome): string | null =>
@@ -14,6 +30,12 @@ export const ask = ({ bid, ask: offer }: Pick<Ticker, 'bid' | 'ask'>, outcome: O
 /** What a share brings now: what buyers pay. */
 export const bid = ({ bid: offer, ask: other }: Pick<Ticker, 'bid' | 'ask'>, outcome: Outcome): string | null =>
   outcome === 'yes' ? offer : other && complement(other);
+
+/** What a share is worth: its payout if that is final, else what buyers pay, else its last price. */
+export function worthOf(market: Market, outcome: Outcome): string | null {
+  const ofOutcome = (price: string | null): string | null => (price && outcome === 'no' ? complement(price) : price);
+  return ofOutcome(market.result) ?? (isOver(market) ? null : bid(market, outcome)) ?? ofOutcome(market.last_price);
+}
 
 /** The price at which an order would fill now. */
 export const priceText = (market: Market, outcome: Outcome, side: Side = 'buy'): string => {
@@ -29,6 +51,10 @@ export function chanceOf({ last_price: last, bid: low, ask: high }: Market): str
 }
 
 export const isOver = ({ state }: Market): boolean => ['closed', 'resolved', 'voided'].includes(state);
+
+/** Whether a market must be loaded again. Tickers have its state, but no times, proposal or result. */
+export const isOutdated = (loaded: Market, fresh: Market): boolean =>
+  isOver(fresh) && (loaded.state !== fresh.state || loaded.result === null);
 
 /** What a market has come to: YES, NO, or a price between them. */
 export const answerOf = ({ state, result }: Market): string => {

@@ -3,11 +3,12 @@ import { customElement, state } from 'lit/decorators.js';
 import { get } from './api';
 import type { Withdrawal } from './contract';
 import { exchange } from './exchange';
+import { networkName } from './network';
 import { decimal, dollars, hour, read, shares, shortAddress } from './numbers';
 import { tabs } from './tabs';
 import { View } from './view';
 import { deposit, send, Step, usdcOf, withdraw } from './transfers';
-import { currentWallet, walletTrouble } from './wallet';
+import { currentWallet, isContract, walletTrouble } from './wallet';
 
 const STEPS = ['Wallet connected', 'Confirm in your wallet', 'The network confirms', 'The exchange books it'];
 const EVERY_MS = 2_000;
@@ -22,31 +23,48 @@ export class MoneyPanel extends View {
   @state() private trouble = '';
   @state() private done = '';
   #holds?: number;
+  #isElsewhere = false; // the wallet is on another network
+  #isListOld = false;
+  #isContract?: boolean;
   #withdrawals: Withdrawal[] = [];
-  #timer?: ReturnType<typeof setInterval>;
+  #timer?: ReturnType<typeof setTimeout>;
 
   override connectedCallback(): void {
     super.connectedCallback();
     void this.#look();
-    this.#timer = setInterval(() => this.#look(), EVERY_MS);
   }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
-    clearInterval(this.#timer);
+    clearTimeout(this.#timer);
   }
 
-  /** Reads what the wallet holds and which withdrawals are on their way. Failures are tried again. */
+  /** Reads what the wallet holds and which withdrawals are on their way, and does so again after the answers. */
   async #look(): Promise<void> {
-    const { session, status } = exchange;
-    const wallet = currentWallet();
-    if (!session?.address || !status?.vault) return;
-    if (wallet && (this.#holds === undefined || this.step))
-      this.#holds = await usdcOf(wallet, status.vault.usdc, session.address).catch(() => undefined);
-    if (session.account)
-      this.#withdrawals = (
-        await get<{ data: Withdrawal[] }>('/v1/withdrawals').catch(() => ({ data: this.#withdrawals }))
-      ).data;
+    await Promise.all([this.#readWallet(), this.#readWithdrawals()]);
+    clearTimeout(this.#timer);
+    if (this.isConnected) this.#timer = setTimeout(() => this.#look(), EVERY_MS);
+  }
+
+  async #readWallet(): Promise<void> {
+    const [wallet, owner] = [currentWallet(), exchange.session?.address];
+    if (!wallet || !owner || !exchange.status?.vault) return;
+    try {
+      this.#holds = await usdcOf(wallet, owner);
+      this.#isElsewhere = this.#holds === undefined;
+    } catch {
+      this.#holds = undefined;
+      this.#isElsewhere = false;
+    }
+    if (!this.#isElsewhere) this.#isContract ??= await isContract(wallet, owner).catch(() => undefined);
+    this.requestUpdate();
+  }
+
+  async #readWithdrawals(): Promise<void> {
+    if (!exchange.session?.account || !exchange.status?.vault) return;
+    const list = await get<{ data: Withdrawal[] }>('/v1/withdrawals').catch(() => undefined);
+    this.#withdrawals = list?.data ?? this.#withdrawals;
+    this.#isListOld = !list;
     this.requestUpdate();
   }
 
@@ -82,6 +100,9 @@ export class MoneyPanel extends View {
           <p class="note" role="status">${this.trouble || this.done}</p>
         </form>
       </div>
+      ${this.#isElsewhere ? html`<small>Your wallet is on another network. This exchange uses ${networkName(status.vault.chain_id)}.</small>` : ''}
+      ${this.#isContract ? html`<p>A contract wallet cannot withdraw on this page. It withdraws all its cash by calling <code>requestExit</code> on the vault, ${status.vault.address}.</p>` : ''}
+      ${this.#isListOld ? html`<small>The state of your withdrawals cannot be read at the moment.</small>` : ''}
       ${this.#onTheWay()}
     </section>`;
   }
@@ -115,7 +136,13 @@ export class MoneyPanel extends View {
   #withdraw(): TemplateResult {
     const cash = Number(exchange.balances?.cash ?? 0);
     const wanted = read(this.amount);
-    const text = !wanted ? 'Enter an amount' : wanted > cash ? 'More than your cash' : `Withdraw ${dollars(wanted)}`;
+    const text = !wanted
+      ? 'Enter an amount'
+      : wanted > cash
+        ? 'More than your cash'
+        : currentWallet()
+          ? `Withdraw ${dollars(wanted)}`
+          : 'Open the wallet first';
     return html` <small
         >You can withdraw up to ${dollars(Math.floor(cash * 100) / 100)}. It can be paid to wallet
         ${shortAddress(exchange.session!.address!)} about 12 minutes later.</small
@@ -135,10 +162,11 @@ export class MoneyPanel extends View {
     try {
       if (this.tab === 'withdraw') {
         await withdraw(wallet, session.address, decimal(amount));
-        await this.#look();
+        await this.#readWithdrawals();
         this.done = `${dollars(amount)} will be paid out.`;
       } else {
         await deposit(wallet, decimal(amount), (step) => (this.step = step));
+        await this.#readWallet();
         this.done = `${dollars(amount)} is in your cash.`;
       }
     } catch (error) {
@@ -164,7 +192,7 @@ export class MoneyPanel extends View {
           <ol class="steps">
             ${names.map((name, index) => html`<li class=${index < step ? 'done' : ''} aria-current=${index === step ? 'step' : nothing}>${name}</li>`)}
           </ol>
-          ${one.state === 'payable' ? html`<button class="main" ?disabled=${this.works} @click=${() => this.#claim(one)}>Have ${dollars(one.amount)} paid</button>` : ''}`;
+          ${one.state === 'payable' ? html`<button class="main" ?disabled=${this.works || !currentWallet()} @click=${() => this.#claim(one)}>Have ${dollars(one.amount)} paid</button>` : ''}`;
       })}
     </div>`;
   }

@@ -19,10 +19,11 @@ export const bytes = (value: number): string => `${whole.format(value / 1e9)} GB
 /** A fee below a cent is not nothing. */
 export const fee = (value: Amount): string => (Number(value) > 0 && Number(value) < 0.01 ? '<$0.01' : dollars(value));
 
-/** +$7.20 or −$9.00, and the class that colours it. */
+/** +$7.20, −$9.00 or $0.00, and the class that colours it. */
 export const gain = (value: Amount): { text: string; tone: string } => {
   const cents = Math.round(Number(value) * 100) / 100;
-  return { text: `${cents < 0 ? '' : '+'}${dollars(cents + 0)}`, tone: cents < 0 ? 'down' : 'up' };
+  if (!cents) return { text: dollars(0), tone: '' };
+  return { text: `${cents < 0 ? '' : '+'}${dollars(cents)}`, tone: cents < 0 ? 'down' : 'up' };
 };
 
 /** $845k, $1.24m: only for what was traded. */

@@ -4,7 +4,7 @@ import { get, post, reason } from './api';
 import type { List, Market, Overview, Pause, Session } from './contract';
 import { exchange } from './exchange';
 import { Loading } from './loading';
-import { answerOf } from './market-words';
+import { answerOf, eventNameOf } from './market-words';
 import { bytes, closing, count, shares, when } from './numbers';
 import { entitle } from './routes';
 import { View } from './view';
@@ -26,7 +26,7 @@ export class OperatorPage extends View {
   @state() private copied = '';
   #timer?: ReturnType<typeof setTimeout>;
   readonly #overview = new Loading(() => get<Overview>('/v1/operator'));
-  readonly #markets = new Loading(async () => (await get<List<Market>>('/v1/markets?state=closed&limit=500')).data);
+  readonly #markets = new Loading(closedMarkets);
 
   readonly #opened = (): void => void this.#logIn();
 
@@ -86,7 +86,7 @@ export class OperatorPage extends View {
     challenge_seconds: challenge,
     ...now
   }: Overview): TemplateResult {
-    const markets = this.#markets.value ?? [];
+    const markets = undecided(this.#markets.value ?? []);
     const open = markets.filter(({ proposal }) => !proposal || proposal.disputed).length;
     const silent = nodes.filter(({ node }) => node === null).length;
     const need = open + silent + pauses.length + (alerts?.length ?? 0);
@@ -200,11 +200,20 @@ export class OperatorPage extends View {
     </p>`;
   }
 
-  #pause({ what, name, level, command }: Pause): TemplateResult {
+  #pause(pause: Pause): TemplateResult {
+    const { what, name, level, command } = pause;
+    const subject = {
+      exchange: 'The exchange',
+      event: name,
+      market: name,
+      account: `Account ${name}`,
+      key: `Key ${name}`,
+    };
+    const event = eventNameOf(pause);
     return html`<li class="alarm">
-      <b class="down">▲ Paused</b>
+      <b class="down">▲ ${level === 'stopped' ? 'Stopped' : 'Paused'}</b>
       <div>
-        ${what === 'exchange' ? 'The exchange' : name} ${LEVELS[level]} ${this.#command(command, 'Copy, to end this')}
+        ${event && `${event}: `}${subject[what]} ${LEVELS[level]} ${this.#command(command, 'Copy, to end this')}
       </div>
     </li>`;
   }
@@ -217,9 +226,12 @@ export class OperatorPage extends View {
       : proposal.disputed
         ? html`<b class="down">▲ Disputed</b>`
         : html`<span>○ Proposed</span>`;
+    const event = eventNameOf({ ...market, name });
     const facts = [
+      market.closes_at && `closed ${closing(market.closes_at)}`,
       proposed && `proposed ${proposed}`,
       proposal?.final_at && !proposal.disputed && `final at ${closing(proposal.final_at)}, unless disputed`,
+      namesWinner({ ...market, proposal }) && 'this also decides the other answers of the event',
       `${shares(market.open_interest)} shares wait`,
     ];
     const choice = (answer: string, price: number): TemplateResult =>
@@ -228,12 +240,31 @@ export class OperatorPage extends View {
     return html`<li class="alarm">
       ${look}
       <div>
-        <a href="/events/${market.event}?market=${id}">${name}</a><br />
+        ${event && `${event}: `}<a href="/events/${market.event}?market=${id}">${name}</a><br />
         <small>${facts.filter(Boolean).join(' · ')}</small>
         ${waits ? this.#command(`quorumbook resolution dispute ${id}`, 'Copy, if this is wrong') : [choice('YES', 1), choice('NO', 0)]}
       </div>
     </li>`;
   }
+}
+
+async function closedMarkets(): Promise<Market[]> {
+  const markets: Market[] = [];
+  for (let cursor: string | null = ''; cursor !== null;) {
+    const page: List<Market> = await get(`/v1/markets?state=closed&limit=500${cursor && `&cursor=${cursor}`}`);
+    markets.push(...page.data);
+    cursor = page.next_cursor;
+  }
+  return markets;
+}
+
+const namesWinner = ({ event_kind: kind, proposal }: Pick<Market, 'event_kind' | 'proposal'>): boolean =>
+  kind !== 'independent' && Number(proposal?.price) === 1;
+
+/** Leaves out the markets that the proposed winner of their event decides. */
+function undecided(markets: Market[]): Market[] {
+  const won = new Set(markets.filter(namesWinner).map(({ event }) => event));
+  return markets.filter(({ event, proposal }) => proposal || !won.has(event));
 }
 
 const alertView = ({ name, severity, summary }: NonNullable<Overview['alerts']>[number]): TemplateResult =>

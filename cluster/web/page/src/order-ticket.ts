@@ -3,7 +3,7 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { Failure, newKey, post, reason } from './api';
 import type { Market, NewOrder, Outcome, PlacedOrder, Preview, Side } from './contract';
 import { exchange } from './exchange';
-import { priceText } from './market-words';
+import { eventNameOf, priceText } from './market-words';
 import { dollars, shares } from './numbers';
 import { type Draft, firstPrice, type Kind, orderOf, stepPrice, type Unit } from './order-draft';
 import { go } from './routes';
@@ -160,7 +160,10 @@ export class OrderTicket extends View {
       @toggle=${({ newState }: ToggleEvent) => this.#keepFocus(newState === 'open')}
     >
       <div class="bar">
-        <h2 class="name">${market.name}</h2>
+        <div class="name">
+          <small>${eventNameOf(market)}</small>
+          <h2>${market.name}</h2>
+        </div>
         <button type="button" class="close" popovertarget="ticket" popovertargetaction="hide" aria-label="Close">
           ✕
         </button>

@@ -2,9 +2,9 @@ import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { get, reason, remove } from './api';
 import type { Activity, List, OpenOrder, Outcome, Position } from './contract';
-import { exchange } from './exchange';
+import { exchange, RECORDED_MS } from './exchange';
 import { Loading } from './loading';
-import { answerOf, bid, isOver } from './market-words';
+import { answerOf, bid, eventNameOf, isOver, worthOf } from './market-words';
 import './money-panel';
 import { average, cents, dollars, gain, shares, shortAddress, when } from './numbers';
 import { entitle } from './routes';
@@ -29,7 +29,14 @@ export class PortfolioPage extends View {
   #activity: Activity[] = [];
   #next: string | null = null;
   readonly #history = new Loading(() => this.#load(null));
-  readonly #heard = (): void => void (this.tab === 'history' && this.#history.start());
+  #timer?: ReturnType<typeof setTimeout>;
+  readonly #heard = (): void => {
+    if (this.tab !== 'history' || this.#timer) return;
+    this.#timer = setTimeout(() => {
+      this.#timer = undefined;
+      void this.#history.start();
+    }, RECORDED_MS);
+  };
 
   override connectedCallback(): void {
     super.connectedCallback();
@@ -47,7 +54,6 @@ export class PortfolioPage extends View {
     );
     this.#activity = cursor ? [...this.#activity, ...data] : data;
     this.#next = next;
-    await exchange.learn(data.flatMap(({ market }) => market ?? []));
     this.requestUpdate();
     return true;
   }
@@ -64,9 +70,10 @@ export class PortfolioPage extends View {
           </button>
         </p>`;
     }
-    void exchange.learn([...positions, ...orders].map(({ market }) => market)).catch(() => undefined);
+    const named = [...positions, ...orders, ...this.#activity].flatMap(({ market }) => market ?? []);
+    void exchange.learn(named).catch(() => undefined);
     const held = positions.flatMap(holdings);
-    const worth = held.reduce((sum, { held: count, now }) => sum + count * (now ?? 0), 0);
+    const worth = held.reduce((sum, { held: count, now, paid }) => sum + count * (now ?? paid ?? 0), 0);
     const profit = held.reduce(
       (sum, { held: count, now, paid }) => sum + (now !== null && paid !== null ? count * (now - paid) : 0),
       0,
@@ -191,7 +198,8 @@ function holdings(position: Position): Holding[] {
   return (['yes', 'no'] as const)
     .filter((outcome) => Number(position[outcome]))
     .map((outcome) => {
-      const price = market && bid(market, outcome);
+      // In a market that never traded, YES and NO together are still worth $1.00.
+      const price = (market && worthOf(market, outcome)) ?? (both ? '0.5' : null);
       return {
         market: position.market,
         outcome,
@@ -217,16 +225,18 @@ function positionsView(held: Holding[]): TemplateResult {
       ${held.map(({ market, outcome, held: count, paid, now }) => {
         const profit = paid !== null && now !== null ? gain(count * (now - paid)) : undefined;
         const known = exchange.markets.get(market);
-        const over = known && isOver(exchange.fresh(known));
-        const words = [paid !== null && `bought at ${average(paid)}`, now !== null && `now ${average(now)}`]
-          .filter(Boolean)
-          .join(', ');
+        const fresh = known && exchange.fresh(known);
+        const over = fresh && isOver(fresh);
+        const hasBuyers = fresh && !over && bid(fresh, outcome);
+        const words = [
+          over && answerOf(fresh),
+          paid !== null && `bought at ${average(paid)}`,
+          now !== null && hasBuyers && `now ${average(now)}`,
+          now !== null && !hasBuyers && fresh?.last_price && !fresh.result && `last traded at ${average(now)}`,
+          fresh && !over && !hasBuyers && 'nobody buys at the moment',
+        ];
         return html`<tr>
-          <td>
-            ${amount(outcome, count)} ${marketLink(market)}<small
-              >${over ? answerOf(exchange.fresh(known)) : words || 'nobody buys at the moment'}</small
-            >
-          </td>
+          <td>${amount(outcome, count)} ${marketLink(market)}<small>${words.filter(Boolean).join(', ')}</small></td>
           <td class="far">${dollars(count)}</td>
           <td>
             <b class="live">${now === null ? '–' : dollars(count * now)}</b
@@ -246,7 +256,9 @@ const amount = (outcome: Outcome, count: string | number): TemplateResult =>
 
 function marketLink(id: number | null): TemplateResult | string {
   const market = id ? exchange.markets.get(id) : undefined;
-  return market ? html`<a href="/events/${market.event}?market=${market.id}">${market.name}</a>` : '';
+  if (!market) return '';
+  return html`<a href="/events/${market.event}?market=${market.id}">${market.name}</a>
+    <small>${eventNameOf(market)}</small>`;
 }
 
 const OTHER_KINDS: Record<string, string> = {
@@ -274,8 +286,16 @@ function activityWords({
     if (Number(sum) > 0) return 'Withdrawal came back';
     return exchange.session?.address ? `Withdrawal to ${shortAddress(exchange.session.address)}` : 'Withdrawal';
   }
-  if (kind === 'redeem') return html`Paid out ${outcome && count ? amount(outcome, count) : ''} ${marketLink(market)}`;
+  if (kind === 'redeem') return html`${payoutWords(price, count, sum)} ${marketLink(market)}`;
   if (kind === 'fill' && outcome && count && price)
     return html`${side === 'buy' ? 'Bought' : 'Sold'} ${amount(outcome, count)} at ${cents(price)} ${marketLink(market)}`;
   return html`${OTHER_KINDS[kind] ?? (Number(sum) < 0 ? 'Paid' : 'Received')} ${marketLink(market)}`;
+}
+
+/** `result` is what a YES share paid, and `count` the larger of the YES and NO shares. */
+function payoutWords(result: string | null, count: string | null, sum: string): TemplateResult | string {
+  const winner = ({ '1': 'yes', '0': 'no' } as const)[result as '0' | '1'] as Outcome | undefined;
+  if (!winner || !count) return result ? `Paid out at ${cents(result)} for YES` : 'Paid out';
+  if (Number(sum)) return html`Paid out ${amount(winner, sum)}`; // each share pays $1.00
+  return html`Lost ${amount(winner === 'yes' ? 'no' : 'yes', count)}`;
 }

@@ -18,6 +18,7 @@ const MINUTE = 60;
 const HOUR = 60 * MINUTE;
 const DAY = 24 * HOUR;
 const STEPS = [
+  ...[1, 2, 5, 10, 30],
   ...[1, 5, 10, 30].map((count) => count * MINUTE),
   ...[1, 2, 4, 6, 12].map((count) => count * HOUR),
   ...[1, 2, 3, 7, 14, 30, 90, 180, 365].map((count) => count * DAY),
@@ -198,7 +199,7 @@ export class PriceChart extends View {
 /** The smallest range of two round steps that has room for the lines. */
 function limits(low: number, high: number): [number, number] {
   for (const step of [5, 10, 25]) {
-    const start = step * Math.floor(low / step);
+    const start = Math.max(0, step * (Math.ceil(low / step) - 1)); // below the line, which would hide on the axis
     if (high <= start + 2 * step && start + 2 * step <= 100) return [start, start + 2 * step];
   }
   return [0, 100];
@@ -211,12 +212,13 @@ const cutOff = ({ scales }: uPlot, time: number): boolean =>
   time - scales.x!.min! < 0.04 * (scales.x!.max! - scales.x!.min!);
 
 const labels = {
+  second: new Intl.DateTimeFormat('en-GB', { hour: '2-digit', minute: '2-digit', second: '2-digit' }),
   hour: new Intl.DateTimeFormat('en-GB', { hour: '2-digit', minute: '2-digit' }),
   day: new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short' }),
   month: new Intl.DateTimeFormat('en-GB', { month: 'short', year: 'numeric' }),
 };
 const timeLabel = (time: number, step: number): string =>
-  labels[step < DAY ? 'hour' : step < 28 * DAY ? 'day' : 'month'].format(time);
+  labels[step < MINUTE ? 'second' : step < DAY ? 'hour' : step < 28 * DAY ? 'day' : 'month'].format(time);
 
 function shorten(ctx: CanvasRenderingContext2D, text: string, width: number): string {
   if (ctx.measureText(text).width <= width) return text;

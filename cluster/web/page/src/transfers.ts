@@ -2,29 +2,17 @@
 import { get, post } from './api';
 import type { Transaction } from './contract';
 import { exchange } from './exchange';
+import { chainIdOf, isOn, prepareWallet } from './network';
 import { toHex, type Wallet } from './wallet';
-
-const UNKNOWN_CHAIN = 4902;
-
-/** Has the wallet use the network of the exchange. */
-async function useNetwork(wallet: Wallet, chain: number): Promise<void> {
-  const chainId = `0x${chain.toString(16)}`;
-  if (Number(await wallet.request({ method: 'eth_chainId' })) === chain) return;
-  try {
-    await wallet.request({ method: 'wallet_switchEthereumChain', params: [{ chainId }] });
-  } catch (error) {
-    if ((error as { code?: number }).code !== UNKNOWN_CHAIN) throw error;
-    throw new Error(`Your wallet does not know network ${chain}. Add it there, then try again.`);
-  }
-}
 
 const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 1_000));
 
 async function succeeded(wallet: Wallet, hash: unknown): Promise<boolean> {
   for (;;) {
-    const receipt = (await wallet.request({ method: 'eth_getTransactionReceipt', params: [hash] })) as {
-      status: string;
-    } | null;
+    // The transaction is sent. A failed look must not be reported as a failed transaction.
+    const receipt = (await wallet
+      .request({ method: 'eth_getTransactionReceipt', params: [hash] })
+      .catch(() => null)) as { status: string } | null;
     if (receipt) return Number(receipt.status) === 1;
     await pause();
   }
@@ -36,10 +24,10 @@ async function succeeded(wallet: Wallet, hash: unknown): Promise<boolean> {
  */
 export async function send(wallet: Wallet, path: string, body: object, confirmed?: () => void): Promise<void> {
   const prepared = await post<{ chain_id: number; transactions: Transaction[] }>(path, body);
-  await useNetwork(wallet, prepared.chain_id);
-  const from = exchange.session?.address;
+  const [from, chainId] = [exchange.session!.address!, chainIdOf(prepared.chain_id)];
   for (const [index, { to, data }] of prepared.transactions.entries()) {
-    const hash = await wallet.request({ method: 'eth_sendTransaction', params: [{ from, to, data }] });
+    await prepareWallet(wallet, from, prepared.chain_id);
+    const hash = await wallet.request({ method: 'eth_sendTransaction', params: [{ from, to, data, chainId }] });
     if (index === prepared.transactions.length - 1) confirmed?.();
     if (!(await succeeded(wallet, hash))) {
       throw new Error('The network refused the transaction. Your money is still in your wallet.');
@@ -66,13 +54,17 @@ export async function deposit(wallet: Wallet, amount: string, reached: (step: St
 
 const BALANCE_OF = '0x70a08231';
 
-/** What a wallet holds, in USDC. */
-export async function usdcOf(wallet: Wallet, usdc: string, owner: string): Promise<number> {
+/** What a wallet holds, in USDC; undefined while it is on another network. */
+export async function usdcOf(wallet: Wallet, owner: string): Promise<number | undefined> {
+  const { chain_id: chain, usdc } = exchange.status!.vault!;
+  if (!(await isOn(wallet, chain))) return undefined;
+  if (!usdc) throw new Error('The address of USDC is not known.');
   const data = BALANCE_OF + owner.slice(2).toLowerCase().padStart(64, '0');
-  return Number(await wallet.request({ method: 'eth_call', params: [{ to: usdc, data }, 'latest'] })) / 1e6;
+  const word = await wallet.request({ method: 'eth_call', params: [{ to: usdc, data }, 'latest'] });
+  return Number(BigInt(word as string)) / 1e6;
 }
 
-// Withdrawals are signed by a key that never leaves the browser: the server cannot move money.
+// Withdrawals are signed by a key that never leaves the browser: the server cannot withdraw.
 const withStore = <T>(mode: IDBTransactionMode, use: (store: IDBObjectStore) => IDBRequest<T>): Promise<T> =>
   new Promise((resolve, reject) => {
     const opening = indexedDB.open('quorumbook', 1);
@@ -98,6 +90,7 @@ async function withdrawalKey(wallet: Wallet, owner: string): Promise<{ key: Cryp
   const { data } = await get<{ data: { public_key: string; expires_at: number | null }[] }>('/v1/withdrawal-keys');
   const usable = data.some((key) => key.public_key === publicKey && (key.expires_at ?? Infinity) > Date.now());
   if (!usable) {
+    await prepareWallet(wallet, owner, exchange.status!.vault!.chain_id);
     const prepared = await post<{ registration: string; typed_data: object }>('/v1/withdrawal-keys/prepare', {
       public_key: publicKey,
     });

@@ -1,7 +1,8 @@
 // Wallets in the browser (EIP-1193, found by EIP-6963), the test wallet of development chains, and logging in with either.
-import { post } from './api';
+import { Failure, post } from './api';
 import type { Session } from './contract';
 import { exchange } from './exchange';
+import { ALREADY_ASKED, codeOf, isOn, REFUSED_BY_USER, useNetwork } from './network';
 import { redraw } from './view';
 
 export interface Wallet {
@@ -55,21 +56,42 @@ export const toHex = (bytes: Uint8Array): string => Array.from(bytes, hexadecima
 /** Has the wallet sign that it wants to log in here. */
 export async function logIn(wallet: Wallet): Promise<void> {
   const [address] = (await wallet.request({ method: 'eth_requestAccounts' })) as string[];
-  const { message } = await post<{ message: string }>('/v1/login/challenge', { address });
-  const text = `0x${toHex(new TextEncoder().encode(message))}`;
-  const signature = await wallet.request({ method: 'personal_sign', params: [text, address] });
-  const session = await post<Session>('/v1/login', { message, signature });
+  if (!address) throw new Error('Your wallet shows no account. Unlock it, then try again.');
+  const session = await signIn(wallet, address).catch(async (error) => {
+    // A contract wallet's signature is valid on one network only. Other wallets log in on any.
+    const chain = exchange.status?.vault?.chain_id;
+    const isInvalid = error instanceof Failure && error.code === 'signature_invalid';
+    if (!isInvalid || !chain || (await isOn(wallet, chain))) throw error;
+    await useNetwork(wallet, chain);
+    return signIn(wallet, address);
+  });
   localStorage.wallet = wallet.id;
   exchange.enter(session);
 }
 
-const REFUSED_BY_USER = 4001;
-const ALREADY_ASKED = -32002;
+async function signIn(wallet: Wallet, address: string): Promise<Session> {
+  const { message } = await post<{ message: string }>('/v1/login/challenge', { address });
+  const text = `0x${toHex(new TextEncoder().encode(message))}`;
+  const signature = await wallet.request({ method: 'personal_sign', params: [text, address] });
+  const session = await post<Session>('/v1/login', { message, signature });
+  localStorage.contractWallet = String(signature).length === KEY_SIGNATURE_LENGTH ? '' : session.address;
+  return session;
+}
+
+const KEY_SIGNATURE_LENGTH = 132; // 0x and 65 bytes
+const DELEGATION = '0xef0100'; // the code of an account that still has its own key (EIP-7702)
+
+/** Whether an address is a contract wallet. One that is not deployed yet is known by its signature. */
+export async function isContract(wallet: Wallet, address: string): Promise<boolean> {
+  const code = String(await wallet.request({ method: 'eth_getCode', params: [address, 'latest'] }));
+  return code === '0x' ? localStorage.contractWallet === address : !code.startsWith(DELEGATION);
+}
 
 /** What went wrong in a wallet, in one sentence. */
 export function walletTrouble(error: unknown): string {
-  const { code, message } = (error ?? {}) as { code?: number | string; message?: string };
-  if (code === REFUSED_BY_USER) return 'You refused in your wallet. Nothing was sent.';
+  const [code, { message }] = [codeOf(error), (error ?? {}) as { message?: string }];
+  if (code === 'chain_unavailable') return 'The exchange cannot reach the network at the moment. Try again later.';
+  if (code === REFUSED_BY_USER) return 'You refused in your wallet. No money was moved.';
   if (code === ALREADY_ASKED) return 'Your wallet already waits for your answer. Open it.';
   return message || 'The wallet did not answer.';
 }
