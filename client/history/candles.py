@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import time
 from typing import Final
 
 from quorumbook.client.errors import ArgumentError
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.records import Candle
+from quorumbook.client.history.source import read_source
 
 MINUTE_NS: Final = 60 * 10**9
 HOUR_NS: Final = 60 * MINUTE_NS
@@ -46,11 +48,17 @@ def read_candles(
             _fill_gap(candles, start, candle.start_ns, width_ns, price)
         candles.append(candle)
         price, start = candle.close, candle.start_ns + width_ns
-    newest = transaction.row("SELECT MAX(stamp_ns) FROM history_streams")
-    if price and newest:
+    if price:
         # An interval is known when it has begun.
-        _fill_gap(candles, start, min(until_ns, int(newest[0]) + 1), width_ns, price)
+        _fill_gap(candles, start, min(until_ns, _known_until(transaction) + 1), width_ns, price)
     return candles
+
+
+def _known_until(transaction: Transaction) -> int:
+    """Return the time up to which no trade is missing: now, while a recorder keeps up."""
+    ((newest_ns,),) = transaction.rows("SELECT MAX(stamp_ns) FROM history_streams")
+    source = read_source(transaction)
+    return max(int(newest_ns or 0), time.time_ns() if source.is_current else source.confirmed_ns)
 
 
 def _fill_gap(candles: list[Candle], start: int, end: int, width_ns: int, price: int) -> None:

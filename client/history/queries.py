@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any, Final, NamedTuple, Self, TypeVar
 
@@ -33,6 +34,7 @@ from quorumbook.client.history.records import (
     TradeRecord,
 )
 from quorumbook.client.history.schema import check_recorded
+from quorumbook.client.history.source import Source, read_source, require_readable
 from quorumbook.client.history.tax_lots import disposals_of
 from quorumbook.client.local_cluster import folder_of
 from quorumbook.node.domain.terms import ASK, BID, CLOSED, RESOLVED, VOIDED
@@ -54,7 +56,8 @@ class History:
 
     Prices are in units of 0.0001 USDC, sizes in lots of 0.01 share, money in micro-USDC, and times
     in nanoseconds since 1970. Periods include `since_ns` and end before `until_ns`. Whoever can
-    read the database can read all accounts.
+    read the database can read all accounts. Queries raise HistoryMismatchError if the cluster has
+    lost events that are recorded.
     """
 
     def __init__(self, database: Database) -> None:
@@ -94,11 +97,22 @@ class History:
         """Where the history is, without a password."""
         return self._database.name
 
+    @contextmanager
+    def _reading(self) -> Iterator[Transaction]:
+        with self._database.transaction(read_only=True) as transaction:
+            require_readable(transaction)
+            yield transaction
+
     # How far it is.
+
+    def source(self) -> Source:
+        """Return which cluster the history belongs to, and whether it may be read."""
+        with self._database.transaction(read_only=True) as transaction:
+            return read_source(transaction)
 
     def recorded_index(self) -> int:
         """Return the log index up to which everything is recorded."""
-        with self._database.transaction(read_only=True) as transaction:
+        with self._reading() as transaction:
             return _recorded_index(transaction)
 
     # Lists, the newest first.
@@ -210,7 +224,7 @@ class History:
     def last_key(self, record: type[Any]) -> int:
         """Return the highest account, or market of trades, in what `scan` returns."""
         table, (key, *_), _ = _SCANNED[record]
-        with self._database.transaction(read_only=True) as transaction:
+        with self._reading() as transaction:
             row = transaction.row(f"SELECT MAX({key}) FROM {table}")  # noqa: S608
         return int(row[0] or 0) if row else 0
 
@@ -220,18 +234,18 @@ class History:
         """Return the candles of a market, oldest first, from its first trade on.
 
         Intervals begin at multiples of `width_ns` since 1970. One without a trade has the last
-        price before it.
+        price before it. They end now, or where the recorder has stopped.
         """
         if width_ns < 1:
             raise ArgumentError("width_ns", width_ns, "above 0")
-        with self._database.transaction(read_only=True) as transaction:
+        with self._reading() as transaction:
             return read_candles(transaction, market, width_ns, since_ns, until_ns)
 
     def markets(
         self, *, event: int = 0, since_ns: int = 0, until_ns: int = FOREVER_NS
     ) -> list[MarketSummary]:
         """Return the markets with what was traded in whole hours of a period."""
-        with self._database.transaction(read_only=True) as transaction:
+        with self._reading() as transaction:
             rows = transaction.rows(
                 _MARKETS + ("WHERE m.event = ? " if event else "") + "ORDER BY m.market",
                 (since_ns, until_ns, *([event] if event else [])),
@@ -240,7 +254,7 @@ class History:
 
     def closing_times(self) -> dict[int, int]:
         """Return when each market that no longer trades was closed, in nanoseconds."""
-        with self._database.transaction(read_only=True) as transaction:
+        with self._reading() as transaction:
             rows = transaction.rows(
                 "SELECT market, stamp_ns FROM history_market_states WHERE state = ?",
                 (CLOSED,),
@@ -249,7 +263,7 @@ class History:
 
     def book(self, market: int, log_index: int = 0) -> BookRecord:
         """Return a market's depth after a log entry, by default the last recorded one."""
-        with self._database.transaction(read_only=True) as transaction:
+        with self._reading() as transaction:
             index = _check_recorded(transaction, log_index)
             _check_kept(transaction, index)
             levels = levels_at(transaction, market, index)
@@ -261,7 +275,7 @@ class History:
 
     def balance(self, account: int, *, log_index: int = 0, at_ns: int = 0) -> PastBalance:
         """Return an account's cash."""
-        with self._database.transaction(read_only=True) as transaction:
+        with self._reading() as transaction:
             moment = _moment(transaction, log_index, at_ns)
             row = transaction.row(
                 "SELECT account, cash, log_index FROM history_entries WHERE account = ? "
@@ -275,7 +289,7 @@ class History:
         self, account: int, *, market: int = 0, log_index: int = 0, at_ns: int = 0
     ) -> list[PastPosition]:
         """Return an account's positions with their profit, also those that are closed."""
-        with self._database.transaction(read_only=True) as transaction:
+        with self._reading() as transaction:
             moment = _moment(transaction, log_index, at_ns)
             one = "AND p.market = ? " if market else ""
             rows = transaction.rows(
@@ -291,7 +305,7 @@ class History:
 
         The period is for the sales; purchases can be older.
         """
-        with self._database.transaction(read_only=True) as transaction:
+        with self._reading() as transaction:
             names = ", ".join(StatementEntry._fields)
             rows = transaction.iterate(
                 f"SELECT {names} FROM history_entries WHERE account = ? AND stamp_ns < ? "  # noqa: S608
@@ -306,7 +320,7 @@ class History:
         if by not in Standing._fields[1:]:
             raise ArgumentError("by", by, f"one of {', '.join(Standing._fields[1:])}")
         condition = "WHERE market = ? " if market else ""
-        with self._database.transaction(read_only=True) as transaction:
+        with self._reading() as transaction:
             rows = transaction.rows(
                 "SELECT account, SUM(profit) AS profit, SUM(volume) AS volume, SUM(fees) AS fees "  # noqa: S608
                 f"FROM history_positions {condition}GROUP BY account "
@@ -323,7 +337,7 @@ class History:
         chosen = " AND ".join(text for text, _ in conditions) or "1 = 1"
         statement = f"SELECT {', '.join(names)} FROM {table} WHERE {chosen} {order.clause} LIMIT ?"  # noqa: S608 - names of this program
         values = [value for _, own in conditions for value in own]
-        with self._database.transaction(read_only=True) as transaction:
+        with self._reading() as transaction:
             rows = transaction.rows(statement, (*values, _limited(limit) + 1))
         items = [record(*row) for row in rows[:limit]]
         if len(rows) <= limit:

@@ -7,7 +7,7 @@ import os
 import sqlite3
 import time
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager, suppress
+from contextlib import closing, contextmanager, suppress
 from pathlib import Path
 from typing import Final
 
@@ -56,7 +56,7 @@ class _Connection(sqlite3.Connection):
         super().rollback()
 
 
-class _FileReplacedError(OSError):
+class _FileReplacedError(DatabaseUnavailableError):
     """Another file has taken the name of the one that is open."""
 
 
@@ -141,7 +141,7 @@ class SqliteDatabase(Database):
         """Create the file if it is missing, or raise DatabaseError if `create` is False."""
         super().__init__(str(path), limits)
         self._path = path
-        with self._errors_named():
+        with self._file_errors_named():
             if create:
                 path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
                 # Closing a file that exists would drop the locks of this process's connections.
@@ -154,7 +154,7 @@ class SqliteDatabase(Database):
 
     def claim(self, name: str, seconds: float = CLAIM_SECONDS) -> Claim | None:  # noqa: ARG002 - it ends with the machine
         """Lock a file beside the database, which the system unlocks when the process ends."""
-        with self._errors_named():
+        with self._file_errors_named():
             path = self._path.with_name(f"{self._path.name}.{name}")
             lock = os.open(path, os.O_CREAT | os.O_RDWR | os.O_CLOEXEC, 0o600)
             try:
@@ -181,6 +181,16 @@ class SqliteDatabase(Database):
                 raise UnsuitableDatabaseError(str(error)) from error
             raise
 
+    def copy_to(self, path: Path) -> None:
+        """Write a consistent copy to a new file, readable for its owner only."""
+        with (
+            self._file_errors_named(),
+            self._errors_named(),
+            closing(self._connect()) as connection,
+        ):
+            os.close(os.open(path, os.O_CREAT | os.O_EXCL | os.O_CLOEXEC, 0o600))
+            connection.execute("VACUUM INTO ?", (str(path),))
+
     def _connect(self) -> _Connection:
         file = self._file()  # First, because SQLite would create a missing file.
         connection = sqlite3.connect(
@@ -203,12 +213,13 @@ class SqliteDatabase(Database):
         return connection
 
     def _file(self) -> tuple[int, int]:
-        status = self._path.stat()
+        with self._file_errors_named():
+            status = self._path.stat()
         return status.st_dev, status.st_ino
 
     def _begin(self, connection: _Connection, limits: WaitLimits, *, read_only: bool) -> None:
         if connection.file != self._file():  # Nobody else would see what is written to the old one.
-            raise _FileReplacedError("the file was replaced")
+            raise _FileReplacedError(f"{self.name}: the file was replaced")
         connection.statement_seconds = limits.statement
         connection.timed().execute(f"PRAGMA busy_timeout = {round(limits.lock * 1_000)}")
         # A writer takes the lock at once: a reader that wants to write later can be refused.
@@ -221,13 +232,20 @@ class SqliteDatabase(Database):
         return isinstance(error, _FileReplacedError)
 
     @contextmanager
+    def _file_errors_named(self) -> Iterator[None]:
+        try:
+            yield
+        except OSError as error:
+            raise DatabaseUnavailableError(f"{self.name}: {error}") from error
+
+    @contextmanager
     def _errors_named(self) -> Iterator[None]:
         """Raise the errors of the interface in place of SQLite's."""
         try:
             yield
         except sqlite3.IntegrityError as error:
             raise ConstraintError(f"{self.name}: {error}") from error
-        except (sqlite3.OperationalError, OSError) as error:
+        except sqlite3.OperationalError as error:
             is_late = _code_of(error) == sqlite3.SQLITE_INTERRUPT
             reason = "statement timeout" if is_late else error
             raise DatabaseUnavailableError(f"{self.name}: {reason}") from error

@@ -8,7 +8,12 @@ import click
 from click.core import ParameterSource
 
 from quorumbook.cluster.cli.unreadable_nodes import warn_unreadable
-from quorumbook.cluster.history.embedded import has_history, history_process, start_history
+from quorumbook.cluster.history.embedded import (
+    has_history,
+    history_process,
+    require_database,
+    start_history,
+)
 from quorumbook.cluster.local.addresses import addresses_in_use
 from quorumbook.cluster.local.deployment import (
     DEFAULT_BASE_PORT,
@@ -174,6 +179,12 @@ class Beside(NamedTuple):
     """The database, "" for the usual one, None for no wish."""
     web: bool
 
+    def check(self, deployment: Deployment) -> None:
+        """Raise DeploymentError for a database that is asked for and cannot be used."""
+        is_first = (self.web or self.history is not None) and not has_history(deployment.root)
+        if self.history or is_first:
+            require_database(deployment, self.history or "")
+
     def start(self, deployment: Deployment) -> None:
         """Start what is asked for, and what the cluster had before.
 
@@ -257,6 +268,7 @@ def _start(
     All nodes but `spare` must start. On any other failure or signal, stop the nodes that were
     started, and all settlers, and delete the files of a chain without a vault.
     """
+    beside.check(deployment)
     folders = settlement_folders(deployment.root)
     try:
         begin(deployment, wish)

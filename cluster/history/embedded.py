@@ -6,19 +6,38 @@ DATA/keys/      history.key, with which the recorder reads
 
 from __future__ import annotations
 
+import os
+from contextlib import closing
 from pathlib import Path
 from typing import Final
 
-from quorumbook.client import Client, RejectedError
-from quorumbook.client.history.location import ADDRESS_FILE, FOLDER
+from quorumbook.client import (
+    Client,
+    ClientError,
+    RejectedError,
+)
+from quorumbook.client.history import History
+from quorumbook.client.history.database import (
+    DatabaseError,
+    DatabaseUnavailableError,
+    LoginError,
+    open_database,
+)
+from quorumbook.client.history.location import ADDRESS_FILE, FOLDER, VARIABLE, history_address
+from quorumbook.client.history.log_marks import check_cluster, check_mark, read_mark
+from quorumbook.client.history.source import HistoryMismatchError
+from quorumbook.client.timing import ClientTiming
 from quorumbook.cluster.cli.clients import trade
-from quorumbook.cluster.local.deployment import Deployment, ensure_key
+from quorumbook.cluster.local.deployment import Deployment, ensure_key, open_deployment
 from quorumbook.cluster.local.secret_files import make_folder, replace
 from quorumbook.cluster.local.side_processes import SideProcess, running, start
+from quorumbook.cluster.output.console import print_lines
+from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import Role
 
 KEY: Final = "history"
+_BRIEFLY: Final = ClientTiming(open=2.0, reply=2.0)
 
 
 def has_history(root: Path) -> bool:
@@ -29,6 +48,22 @@ def has_history(root: Path) -> bool:
 def history_process(root: Path) -> int | None:
     """Return the process id of a cluster's recorder; None if it does not run."""
     return running(root / FOLDER)
+
+
+def require_database(deployment: Deployment, address: str = "") -> None:
+    """Raise DeploymentError if a cluster cannot record into a database, by default its usual one.
+
+    A server that does not answer is no obstacle: the recorder waits for it.
+    """
+    from quorumbook.cluster.history.binding import prepare
+
+    try:
+        with closing(open_database(address or history_address(deployment.root))) as database:
+            check_cluster(read_mark(database), bytes.fromhex(deployment.cluster_id))
+            prepare(database)
+    except DatabaseError as error:
+        if isinstance(error, LoginError) or not isinstance(error, DatabaseUnavailableError):
+            raise DeploymentError(str(error)) from error
 
 
 def start_history(deployment: Deployment, address: str = "") -> None:
@@ -50,4 +85,49 @@ def start_history(deployment: Deployment, address: str = "") -> None:
     make_folder(root / FOLDER)
     if address:
         replace(root / FOLDER / ADDRESS_FILE, address.encode() + b"\n")
+    _warn_unless_recordable(root)
     start(SideProcess(root / FOLDER, ("history", "record", "--data", str(root))))
+
+
+def _warn_unless_recordable(root: Path) -> None:
+    """Compare the history with the log now, so that no query answers from one that was lost."""
+    from quorumbook.cluster.history.binding import bind, prepare
+    from quorumbook.cluster.history.running import find_source
+
+    try:
+        with closing(open_database(history_address(root))) as database:
+            prepare(database)
+            find_source(root).ask(lambda reader: bind(database, reader))
+    except ClientError as error:
+        print_lines(f"warning: nothing is recorded: {error}", err=True)
+
+
+def open_history(root: Path) -> History:
+    """Open the history of the cluster in `root`. Raises DatabaseError.
+
+    While no recorder compares it with the log, this does, if the nodes run.
+    """
+    history = History.local(root)
+    try:
+        if not os.environ.get(VARIABLE) and has_history(root) and not history_process(root):
+            _compare_with_log(root)
+    except BaseException:
+        history.close()
+        raise
+    return history
+
+
+def _compare_with_log(root: Path) -> None:
+    from quorumbook.cluster.history.running import find_source
+
+    with closing(open_database(history_address(root), create=False)) as database:
+        mark = read_mark(database)
+    try:
+        deployment = open_deployment(root)
+        check_cluster(mark, bytes.fromhex(deployment.cluster_id))
+        if any(deployment.running(number) for number in deployment.numbers_here()):
+            find_source(root).ask(lambda reader: check_mark(mark, reader), _BRIEFLY)
+    except HistoryMismatchError:
+        raise
+    except (ClientError, DeploymentError):
+        return  # A history can be read without its exchange.

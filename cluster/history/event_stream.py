@@ -9,6 +9,7 @@ from quorumbook.client.streams.reader import Reader
 from quorumbook.client.streams.subscription import Subscription
 from quorumbook.cluster.history.writer import StreamPosition
 from quorumbook.node.protocol import messages
+from quorumbook.node.protocol.encoding import encode_subscribe
 
 WAITING_MOST: Final = 16 << 20
 """Bytes of events that wait; above it nothing more is read, and the past waits at the node."""
@@ -31,6 +32,7 @@ class EventStream(Subscription):
         )
         self.last_ordinal = position.ordinal if position.log_index else _WHOLE_ENTRY
         self._on_news = on_news
+        self._complete_index = position.complete_index
         self.is_live = False
         """Whether the node sends events as they happen: the past has come."""
         self.applied_index = 0
@@ -42,6 +44,17 @@ class EventStream(Subscription):
         are market data, of which a node may still be sending some."""
         self.is_answer_awaited = False
         """Whether something else is to come over the connection: then reading must go on."""
+
+    def request_frame(self) -> bytes:
+        """Resume where the feed is complete: a quiet feed's last event may be too old."""
+        if self._is_single or self._complete_index < max(self.last_log_index, 1):
+            return super().request_frame()
+        return encode_subscribe(self.request, self.feed, 0, 0, self._complete_index, 0)
+
+    def close(self) -> None:
+        """End the subscription, and leave the connection readable."""
+        self._set_reading(on=True)
+        super().close()
 
     def take_message(self, kind: int, frame: bytes) -> None:
         """Begin with the past after each new connection."""

@@ -52,6 +52,8 @@ class State(msgspec.Struct):
     rows: int = 0
     size: int = 0
     """Bytes of a CSV file, or number of Parquet files."""
+    rewinds: int = 0
+    """Of the history. After another one, the rows so far may be of lost events."""
 
 
 class Output(Protocol):
@@ -174,7 +176,8 @@ def export(
     if target.exists():
         raise DeploymentError(f"{target} exists already; choose another name")
     state_file = target.with_name(f"{target.name}.state")
-    state = _state_of(state_file, selection)
+    rewinds = history.source().rewinds
+    state = _state_of(state_file, selection, rewinds)
     selection = state.selection
     output = make_output(state)
     record = KINDS[selection.kind]
@@ -189,6 +192,8 @@ def export(
             limit=page_rows,
             cursor=state.cursor,
         )
+        if history.source().rewinds != rewinds:
+            raise DeploymentError("the history was rewound during the export: run it again")
         if page.items or not state.rows:
             state.size = output.write(page.items)
         state.rows += len(page.items)
@@ -223,15 +228,16 @@ class _Progress:
         return (time_ns - self._first_ns) / max(self._until_ns - self._first_ns, 1)
 
 
-def _state_of(file: Path, selection: Selection) -> State:
+def _state_of(file: Path, selection: Selection, rewinds: int) -> State:
     """Return where an interrupted export of the same rows is, or the beginning."""
     try:
         state = msgspec.json.decode(file.read_bytes(), type=State)
     except (FileNotFoundError, msgspec.MsgspecError):
         state = None
-    if state is not None and selection == _until(state.selection, selection.until_ns):
+    is_same = state is not None and selection == _until(state.selection, selection.until_ns)
+    if state is not None and is_same and state.rewinds == rewinds:
         return state
-    return State(_until(selection, selection.until_ns or time.time_ns()))
+    return State(_until(selection, selection.until_ns or time.time_ns()), rewinds=rewinds)
 
 
 def _until(selection: Selection, until_ns: int) -> Selection:

@@ -60,7 +60,7 @@ def export(
 
     Example: quorumbook history export fills fills.csv --account alice
     """
-    from quorumbook.client.history import History
+    from quorumbook.cluster.history.embedded import open_history
     from quorumbook.cluster.history.export import KINDS, CsvOutput, ParquetOutput, Selection
     from quorumbook.cluster.history.export import export as run
 
@@ -79,7 +79,7 @@ def export(
         return CsvOutput(target, record, state, decimal_comma=decimal_comma)
 
     rows = 0
-    with failures_explained(ClientError), History.local(data) as history, Progress() as progress:
+    with failures_explained(ClientError), open_history(data) as history, Progress() as progress:
         for rows, share in run(history, selection, target, make_output):
             done = int(share * _BAR)
             progress(f"[{'#' * done}{'.' * (_BAR - done)}] {share:.0%}, {rows:,} rows")

@@ -5,11 +5,13 @@ from __future__ import annotations
 import asyncio
 import time
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from struct import Struct
 from typing import Final
 
+from quorumbook.client.history.database import Claim, DatabaseUnavailableError
 from quorumbook.client.streams.reader import Reader
+from quorumbook.client.transport.connection import Connection
 from quorumbook.cluster.history.event_stream import EventStream
 from quorumbook.cluster.history.progress import Progress
 from quorumbook.cluster.history.writer import HistoryWriter
@@ -21,6 +23,8 @@ WRITE_BYTES: Final = 8 << 20
 """Of each feed, in one transaction."""
 PAUSE_SECONDS: Final = 0.05
 """Between two transactions, so that each has many events when there are many."""
+CONFIRM_SECONDS: Final = 2.0
+"""Without news, so often the node is asked, and the database is told that nothing has happened."""
 _HEAD: Final = Struct("<ihxxq")
 _WHOLE_ENTRY: Final = 0x7FFFFFFF
 
@@ -33,29 +37,39 @@ class Following:
     later, and is written as it comes.
     """
 
-    def __init__(self, reader: Reader, writer: HistoryWriter, progress: Progress) -> None:
+    def __init__(
+        self, reader: Reader, writer: HistoryWriter, progress: Progress, claim: Claim
+    ) -> None:
         """Begin where the writer is."""
         self._reader = reader
         self._writer = writer
         self._progress = progress
+        self._claim = claim
+        self._confirmed_at = -CONFIRM_SECONDS
         self._news = asyncio.Event()
         self._streams: dict[int, EventStream] = {}
         self._held = {VENUE: b"", EXECUTIONS: b""}
         self._whole = {feed: one.complete_index for feed, one in writer.positions.items()}
         """Up to here all events of a feed have come."""
 
-    async def run(self) -> None:
-        """Follow until something fails."""
-        answer = await self._reader.ask(STATUS, linearizable=False)
-        self._progress.advance(answer.log_index, min(self._whole.values()))
-        # What private events refer to comes first: accounts and markets.
-        for feed in (VENUE, MARKET_DATA):
-            await self._begin(feed)
-        while not self._is_nearly_drained():
-            await self._turn()
-        await self._begin(EXECUTIONS)
-        while True:
-            await self._turn()
+    async def run(self, connection: Connection) -> None:
+        """Follow until something fails, or until `connection` has ended.
+
+        The next node may have another log, so nothing that it sends is written.
+        """
+        try:
+            answer = await self._reader.ask(STATUS, linearizable=False)
+            self._progress.advance(answer.log_index, min(self._whole.values()))
+            # What private events refer to comes first: accounts and markets.
+            for feed in (VENUE, MARKET_DATA):
+                await self._begin(feed)
+            while connection.is_open:
+                if EXECUTIONS not in self._streams and self._is_nearly_drained():
+                    await self._begin(EXECUTIONS)
+                await self._turn(connection)
+        finally:
+            for stream in self._streams.values():
+                stream.close()
 
     async def _begin(self, feed: int) -> None:
         position = self._writer.positions[feed]
@@ -81,12 +95,18 @@ class Following:
             for stream in self._streams.values():
                 stream.is_answer_awaited = False
 
-    async def _turn(self) -> None:
+    async def _turn(self, connection: Connection) -> None:
         """Wait for news, and write what is complete."""
-        await self._news.wait()
+        with suppress(TimeoutError):
+            async with asyncio.timeout(CONFIRM_SECONDS):
+                await self._news.wait()
         self._news.clear()
         began = time.monotonic()
         applied = await self._ask_applied()
+        if self._claim.lost:
+            raise DatabaseUnavailableError(f"the claim to record has ended: {self._claim.lost}")
+        if not connection.is_open:
+            return
         new = {feed: stream.drain(WRITE_BYTES) for feed, stream in self._streams.items()}
         ready = {MARKET_DATA: self._take_public(new[MARKET_DATA])} if MARKET_DATA in new else {}
         for feed in (VENUE, EXECUTIONS):
@@ -147,17 +167,27 @@ class Following:
         self._whole[feed] = max(self._whole[feed], whole)
         return frames[: len(frames) - len(rest)]
 
+    def _confirmation(self) -> int:
+        """Return when a node last confirmed that all market data has come; 0 if it is not due."""
+        stream, now = self._streams[MARKET_DATA], time.monotonic()
+        if not stream.is_live or not stream.is_empty or now - self._confirmed_at < CONFIRM_SECONDS:
+            return 0
+        self._confirmed_at = now
+        return time.time_ns() - int(stream.freshness.age_seconds * 1e9)
+
     async def _write(self, ready: dict[int, bytes]) -> None:
         positions = self._writer.positions
         is_new = any(self._whole[feed] > positions[feed].complete_index for feed in ready)
-        if not is_new and not any(ready.values()):
+        confirmed_ns = self._confirmation()
+        if not is_new and not any(ready.values()) and not confirmed_ns:
             return
         before = sum(one.events for one in positions.values())
-        await asyncio.to_thread(self._writer.write, ready, dict(self._whole))
+        await asyncio.to_thread(self._writer.write, ready, dict(self._whole), confirmed_ns)
         written = self._writer.positions.values()
         progress = self._progress
         progress.events += sum(one.events for one in written) - before
         progress.transactions += 1
+        progress.trouble = ""
         if any(ready.values()):
             newest_ns = max(one.stamp_ns for one in written)
             progress.delay_seconds = max(0.0, (time.time_ns() - newest_ns) / 1e9)

@@ -12,6 +12,11 @@ from prometheus_client.registry import Collector
 from quorumbook.cluster.history.progress import Progress, PublisherProgress
 
 PREFIX: Final = "quorumbook_history"
+LAG_SECONDS_MAX: Final = 60
+
+
+def _lateness(seconds: float) -> str:
+    return f"{seconds:.0f} s behind" if seconds > LAG_SECONDS_MAX else ""
 
 
 class RecorderMetrics(Collector):
@@ -21,6 +26,12 @@ class RecorderMetrics(Collector):
         """Read `progress`."""
         self._progress = progress
         self._process = ProcessCollector(registry=None)
+
+    def trouble(self) -> str:
+        """Return why the process is not healthy; "" if it is."""
+        return self._progress.trouble or _lateness(
+            self._progress.lag_seconds if self._progress.is_recording else 0
+        )
 
     def collect(self) -> Iterator[Metric]:
         """Yield every figure; docs/history.md has the same list."""
@@ -55,12 +66,16 @@ class PublisherMetrics(Collector):
         self._progress = progress
         self._process = ProcessCollector(registry=None)
 
+    def trouble(self) -> str:
+        """Return why the process is not healthy; "" if it is."""
+        return self._progress.trouble or _lateness(self._progress.lag_seconds)
+
     def collect(self) -> Iterator[Metric]:
         """Yield every figure; docs/history.md has the same list."""
         now = self._progress
         yield GaugeMetricFamily(
             f"{PREFIX}_publisher_lag_seconds",
-            "Age of the oldest recorded event that is not published",
+            "Age of the oldest event that is not published, or of a failure",
             value=now.lag_seconds,
         )
         yield CounterMetricFamily(

@@ -20,6 +20,8 @@ class Progress:
         self.delay_seconds = 0.0
         """From the log's time to the database, for the newest event of the last transaction."""
         self.failures = {"database": 0, "exchange": 0}
+        self.trouble = "starting"
+        """Why this process neither records nor stands by; "" if it does."""
         self._behind_since: float | None = time.monotonic()
         self._awaited_index = 0
         """Where the exchange was at that time."""
@@ -34,9 +36,10 @@ class Progress:
             # While others trade, the exchange is always a little ahead.
             self._behind_since, self._awaited_index = time.monotonic(), self.applied_index
 
-    def fail(self, part: str) -> None:
+    def fail(self, part: str, reason: str = "") -> None:
         """Count a failure of the database or the exchange; until it works again, we are behind."""
         self.failures[part] += 1
+        self.trouble = reason or f"the {part} has failed"
         if self._behind_since is None:
             self._behind_since = time.monotonic()
 
@@ -53,6 +56,10 @@ class PublisherProgress:
         """Begin with nothing published."""
         self.events = 0
         self.failures = 0
+        self.trouble = "starting"
+        """Why this process does not publish; "" if it does."""
+        self.has_worked = False
+        self._failing_since: float | None = time.monotonic()
         self._waiting: dict[str, int] = {}
         """By feed, the time of the oldest event that was recorded and not published."""
 
@@ -64,8 +71,24 @@ class PublisherProgress:
         """Note that all events of a feed are published."""
         self._waiting.pop(feed, None)
 
+    def fail(self, reason: str) -> None:
+        """Count a failure of the broker or the database."""
+        self.failures += 1
+        self.trouble = reason
+        if self._failing_since is None:
+            self._failing_since = time.monotonic()
+
+    def succeed(self) -> None:
+        """Note that all feeds work."""
+        self.trouble, self.has_worked, self._failing_since = "", True, None
+
     @property
     def lag_seconds(self) -> float:
-        """The age of the oldest event that waits; 0 if there is none."""
+        """The age of the oldest event that waits; 0 if there is none.
+
+        During a failure nobody knows what waits, so it is at least as long as the failure.
+        """
         oldest_ns = min([*self._waiting.values()], default=0)
-        return max(0.0, (time.time_ns() - oldest_ns) / 1e9) if oldest_ns else 0.0
+        age = (time.time_ns() - oldest_ns) / 1e9 if oldest_ns else 0.0
+        since = self._failing_since
+        return max(age, 0.0 if since is None else time.monotonic() - since)

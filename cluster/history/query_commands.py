@@ -42,9 +42,9 @@ _until = click.option("--until", "until_ns", type=TIME, default=FOREVER_NS, help
 
 
 def _ask(data: Path, question: Callable[["History"], _T]) -> _T:
-    from quorumbook.client.history.queries import History
+    from quorumbook.cluster.history.embedded import open_history
 
-    with failures_explained(ClientError), History.local(data) as history:
+    with failures_explained(ClientError), open_history(data) as history:
         return question(history)
 
 

@@ -6,10 +6,20 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Final
 
+from quorumbook.client.event_types.events import iterate_events
 from quorumbook.client.history.database import Database
+from quorumbook.client.history.log_marks import (
+    LogMark,
+    check_cluster,
+    check_not_rewinding,
+    lost_event_error,
+    read_mark,
+)
+from quorumbook.client.history.source import update_source
+from quorumbook.cluster.history.binding import prepare
 from quorumbook.cluster.history.writer import FEEDS, HistoryWriter
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.node.audit.saved_log import replay_events
+from quorumbook.node.audit.saved_log import read_genesis, replay_events
 from quorumbook.node.protocol.event_routes import behind_position, select_events
 
 WRITE_BYTES: Final = 16 << 20
@@ -18,31 +28,52 @@ WRITE_BYTES: Final = 16 << 20
 def rebuild(database: Database, folders: Sequence[Path]) -> Iterator[int]:
     """Replay the logs in `folders`, write what the database lacks, and yield the log indexes.
 
-    Raises DeploymentError while a recorder works with the database, and what reading a log does.
+    Raises DeploymentError while a recorder works with the database, HistoryMismatchError if the
+    database has events of another log, and what reading a log does.
     """
     give_up = database.claim("recorder")
     if give_up is None:
         raise DeploymentError(f"a recorder works with {database.name}: stop it first")
     try:
+        prepare(database)
+        mark, cluster_id = read_mark(database), read_genesis(folders).cluster_id
+        check_not_rewinding(mark)
+        check_cluster(mark, cluster_id)
+        newest = mark.newest
         writer = HistoryWriter(database)
-        recorded = min(one.complete_index for one in writer.positions.values())
+        unverified = newest.log_index if newest else 0
+        recorded = min(unverified, *(one.complete_index for one in writer.positions.values()))
         waiting: list[bytes] = []
         size = last = 0
         for index, events in replay_events(folders):
             last = index
+            if newest is not None and 0 < unverified <= index:
+                _require_event(events, newest)
+                unverified = 0
             if index <= recorded:
                 continue
             waiting.append(events)
             size += len(events)
-            if size >= WRITE_BYTES:
+            if size >= WRITE_BYTES and not unverified:
                 _write(writer, b"".join(waiting), index)
                 waiting, size = [], 0
                 yield index
-        if last > recorded:
+        if last > recorded and not unverified:
             _write(writer, b"".join(waiting), last)
-        yield max(last, recorded)
+            with database.transaction() as transaction:
+                update_source(transaction, cluster_id=cluster_id)
+        yield min(one.complete_index for one in writer.positions.values())
     finally:
         give_up()
+
+
+def _require_event(events: bytes, mark: LogMark) -> None:
+    """Raise HistoryMismatchError unless the newest recorded event is among those of an entry."""
+    headers = (one.header for one in iterate_events(select_events(events, mark.feed, 0, 0)))
+    if mark not in (
+        LogMark(mark.feed, one.log_index, one.ordinal, one.stamp_ns) for one in headers
+    ):
+        raise lost_event_error(mark.log_index)
 
 
 def _write(writer: HistoryWriter, events: bytes, index: int) -> None:

@@ -16,10 +16,10 @@ class RecordedMarketType(MarketType):
 
     def markets(self, data: Path, ctx: click.Context) -> list[NamedMarket]:
         """Return all markets in the database."""
-        from quorumbook.client.history.queries import History
+        from quorumbook.cluster.history.embedded import open_history
 
         del ctx
-        with failures_explained(ClientError), History.local(data) as history:
+        with failures_explained(ClientError), open_history(data) as history:
             found = history.markets(until_ns=0)  # Without what was traded, which takes longer.
         return [NamedMarket(one.market, one.name, one.event, one.state) for one in found]
 

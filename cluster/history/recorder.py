@@ -14,8 +14,17 @@ from typing import Final
 import structlog
 
 from quorumbook.client import ClientError, SubscriptionRefusedError
-from quorumbook.client.history.database import Database, DatabaseError, open_database
+from quorumbook.client.history.database import (
+    Claim,
+    Database,
+    DatabaseError,
+    LoginError,
+    UnsuitableDatabaseError,
+    open_database,
+)
+from quorumbook.client.history.source import HistoryMismatchError, OtherClusterError
 from quorumbook.client.streams.reader import Reader
+from quorumbook.cluster.history.binding import bind, prepare
 from quorumbook.cluster.history.following import Following
 from quorumbook.cluster.history.progress import Progress
 from quorumbook.cluster.history.writer import HistoryWriter, OtherRecorderError
@@ -23,6 +32,8 @@ from quorumbook.node.protocol.refusals import Refusal
 
 RETRY_SECONDS: Final = (0.5, 1.0, 2.0, 5.0)
 STANDBY_SECONDS: Final = 1.0
+SETUP_ERRORS: Final = (UnsuitableDatabaseError, LoginError, OtherClusterError)
+"""Waiting does not help with these. They end a recorder that has not recorded yet."""
 _log = structlog.get_logger()
 
 
@@ -36,7 +47,7 @@ class Recorder:
         self.progress = Progress()
 
     async def run(self) -> None:
-        """Record, and begin again after errors."""
+        """Record, and begin again after errors. Raises SETUP_ERRORS."""
         attempt = 0
         while True:
             before = self.progress.events
@@ -45,9 +56,14 @@ class Recorder:
             except OtherRecorderError as error:
                 _log.warning("history_interrupted", part="recorder", reason=str(error))
             except (ClientError, OSError) as error:
+                if isinstance(error, SETUP_ERRORS) and not self.progress.transactions:
+                    raise
                 part = "database" if isinstance(error, DatabaseError) else "exchange"
-                self.progress.fail(part)
-                _log.warning("history_interrupted", part=part, reason=_explained(error))
+                self.progress.fail(part, _explained(error))
+                if isinstance(error, HistoryMismatchError):
+                    _log.error("history_mismatch", reason=str(error))
+                else:
+                    _log.warning("history_interrupted", part=part, reason=_explained(error))
             finally:
                 self.progress.is_recording = False
             attempt = 0 if self.progress.events > before else attempt + 1
@@ -56,40 +72,45 @@ class Recorder:
     async def _record(self) -> None:
         database = await asyncio.to_thread(open_database, self._address)
         try:
+            await asyncio.to_thread(prepare, database)
             give_up = await self._claim(database)
             try:
-                await self._follow(database)
+                await self._follow(database, give_up)
             finally:
                 give_up()
         finally:
             database.close()
 
-    async def _claim(self, database: Database) -> Callable[[], None]:
+    async def _claim(self, database: Database) -> Claim:
         """Wait until no other recorder works with this database."""
         is_told = False
         while True:
             give_up = await _claim_once(database)
             if give_up is not None:
                 return give_up
+            self.progress.trouble = ""
             if not is_told:
                 _log.info("history_standby", database=database.name)
                 is_told = True
             await asyncio.sleep(STANDBY_SECONDS)
 
-    async def _follow(self, database: Database) -> None:
-        writer = await asyncio.to_thread(HistoryWriter, database)
+    async def _follow(self, database: Database, claim: Claim) -> None:
         reader = self._make_reader()
+        writer = None
         try:
-            await reader.connected()
-            positions = writer.positions.values()
-            _log.info(
-                "history_recording",
-                database=database.name,
-                log_index=min(one.complete_index for one in positions),
-                events=sum(one.events for one in positions),
-            )
-            self.progress.is_recording = True
-            await Following(reader, writer, self.progress).run()
+            while True:
+                verified = await bind(database, reader)
+                writer = writer or await asyncio.to_thread(HistoryWriter, database)
+                await asyncio.to_thread(writer.limit_complete, verified.log_index)
+                positions = writer.positions.values()
+                _log.info(
+                    "history_recording",
+                    database=database.name,
+                    log_index=min(one.complete_index for one in positions),
+                    events=sum(one.events for one in positions),
+                )
+                self.progress.is_recording = True
+                await Following(reader, writer, self.progress, claim).run(verified.connection)
         finally:
             await reader.close()
 
@@ -104,7 +125,7 @@ def _explained(error: Exception) -> str:
     return str(error)
 
 
-async def _claim_once(database: Database) -> Callable[[], None] | None:
+async def _claim_once(database: Database) -> Claim | None:
     """Claim the database if it is free; whoever is cancelled meanwhile gives it up again."""
     claiming = asyncio.ensure_future(asyncio.to_thread(database.claim, "recorder"))
     try:
@@ -114,7 +135,7 @@ async def _claim_once(database: Database) -> Callable[[], None] | None:
         raise
 
 
-def _give_up(claiming: asyncio.Future[Callable[[], None] | None]) -> None:
+def _give_up(claiming: asyncio.Future[Claim | None]) -> None:
     if not claiming.cancelled() and claiming.exception() is None:
         give_up = claiming.result()
         if give_up is not None:

@@ -2,6 +2,7 @@
 
 import asyncio
 import time
+from collections.abc import Callable
 from contextlib import closing, suppress
 from pathlib import Path
 from typing import Final
@@ -10,10 +11,8 @@ import click
 
 from quorumbook.client import ClientError
 from quorumbook.client.history.location import history_address
-from quorumbook.client.local_cluster import find_cluster
 from quorumbook.client.transport.connection import Address
-from quorumbook.client.transport.tls import client_context
-from quorumbook.cluster.local.deployment import read_key
+from quorumbook.cluster.cli.timestamps import at_text
 from quorumbook.cluster.local.signals import end_on_sigterm
 from quorumbook.cluster.output.console import (
     data_option,
@@ -49,24 +48,29 @@ metrics_option = click.option(
 )
 
 
+def source_options(command: Callable[..., None]) -> Callable[..., None]:
+    """Add the options that name the exchange."""
+    file = click.Path(dir_okay=False, path_type=Path)
+    nodes = click.option(
+        "--node",
+        "nodes",
+        type=Place(),
+        multiple=True,
+        help="A node's address for clients; may be repeated. By default those in --data.",
+    )
+    key = click.option(
+        "--key", type=file, help="A broker's key. By default keys/history.key in --data."
+    )
+    authorities = click.option(
+        "--authorities",
+        type=file,
+        help="With --node, if clients must speak TLS: the cluster's authorities.pem.",
+    )
+    return nodes(key(authorities(command)))
+
+
 @click.command("record")
-@click.option(
-    "--node",
-    "nodes",
-    type=Place(),
-    multiple=True,
-    help="A node's address for clients; may be repeated. By default those in --data.",
-)
-@click.option(
-    "--key",
-    type=click.Path(dir_okay=False, path_type=Path),
-    help="A broker's key. By default keys/history.key in --data.",
-)
-@click.option(
-    "--authorities",
-    type=click.Path(dir_okay=False, path_type=Path),
-    help="With --node, if clients must speak TLS: the cluster's authorities.pem.",
-)
+@source_options
 @metrics_option
 @data_option
 @json_option
@@ -87,20 +91,12 @@ def record(
 
     Example: quorumbook history record --node 10.0.0.1:7410 --key recorder.key
     """
-    from quorumbook.cluster.history.running import Source, run
+    from quorumbook.cluster.history.running import find_source, run
     from quorumbook.cluster.settlement.logs import log_to_output
 
     log_to_output(as_json=as_json)
     with failures_explained(ClientError):
-        if nodes:
-            places = list(nodes)
-        else:
-            cluster = find_cluster(data)
-            places = [Address(*address) for address in cluster.addresses]
-            authorities = cluster.tls
-        if authorities is not None:
-            client_context(authorities)  # A file that cannot be used is a mistake now.
-        source = Source(places, read_key(key or data / "keys" / "history.key"), authorities)
+        source = find_source(data, nodes, key, authorities)
         asyncio.run(run(source, history_address(data), metrics))
 
 
@@ -112,17 +108,26 @@ def status(*, data: Path, as_json: bool) -> None:
 
     Example: quorumbook history status --json
     """
-    from quorumbook.client.history.queries import History
-    from quorumbook.cluster.history.embedded import history_process
+    from quorumbook.cluster.history.embedded import history_process, open_history
 
-    with failures_explained(ClientError), History.local(data) as history:
-        index, name = history.recorded_index(), history.name
+    with failures_explained(ClientError), open_history(data) as history:
+        index, name, source = history.recorded_index(), history.name, history.source()
     process = history_process(data)
     if as_json:
-        print_json({"recorded_index": index, "database": name, "process": process})
-    else:
-        recorder = f"process {process}" if process else "no recorder runs here"
-        print_lines(f"recorded up to log index {index} in {name}; {recorder}")
+        print_json(
+            {
+                "recorded_index": index,
+                "database": name,
+                "process": process,
+                "cluster_id": source.cluster_id.hex() or None,
+                "confirmed_ns": source.confirmed_ns or None,
+            }
+        )
+        return
+    recorder = f"process {process}" if process else "no recorder runs here"
+    print_lines(f"recorded up to log index {index} in {name}; {recorder}")
+    if source.confirmed_ns and not source.is_current:
+        print_lines(f"warning: not recorded since {at_text(source.confirmed_ns)}", err=True)
 
 
 @click.command("archive")
@@ -187,4 +192,52 @@ def rebuild(*, folders: tuple[Path, ...], data: Path, as_json: bool) -> None:
         print_lines(f"recorded up to log index {index} in {database.name}")
 
 
-COMMANDS: Final = (record, status, archive, rebuild)
+@click.command("rewind")
+@click.option(
+    "--to",
+    "log_index",
+    type=click.IntRange(0),
+    help="The last log index to keep. By default the nodes are asked.",
+)
+@source_options
+@data_option
+@json_option
+def rewind(
+    *,
+    log_index: int | None,
+    nodes: tuple[Address, ...],
+    key: Path | None,
+    authorities: Path | None,
+    data: Path,
+    as_json: bool,
+) -> None:
+    """After the cluster was restored from backups: take the lost events out of the history.
+
+    The history as it was is kept as a copy. Run it again after an interruption.
+
+    Example: quorumbook history rewind
+    """
+    from quorumbook.client.history.database import open_database
+    from quorumbook.cluster.history.rewind import last_shared_index
+    from quorumbook.cluster.history.rewind import rewind as run
+    from quorumbook.cluster.history.running import find_source
+
+    def find_index() -> int:
+        if log_index is not None:
+            return log_index
+        source = find_source(data, nodes, key, authorities)
+        return source.ask(lambda reader: last_shared_index(database, reader))
+
+    with (
+        failures_explained(ClientError),
+        closing(open_database(history_address(data), create=False)) as database,
+        Progress(quiet=as_json) as progress,
+    ):
+        done = run(database, find_index, lambda events: progress(f"{events:,} events kept"))
+    if as_json:
+        print_json({"recorded_index": done.log_index, "copy": done.copy})
+    else:
+        print_lines(f"rewound to log index {done.log_index}; the lost events are in {done.copy}")
+
+
+COMMANDS: Final = (record, status, archive, rebuild, rewind)

@@ -12,7 +12,8 @@ from typing import Final
 from quorumbook.client.history.database import MAINTENANCE_LIMITS, Database, Transaction
 from quorumbook.client.history.event_log import WHOLE_ENTRY, pack_frames, unpack_frames
 from quorumbook.client.history.records import EntryType, OrderState
-from quorumbook.client.history.schema import ENTRY_COLUMNS, MIGRATIONS, PARTITIONED, SCHEMA
+from quorumbook.client.history.schema import ENTRY_COLUMNS, PARTITIONED
+from quorumbook.cluster.history.binding import create_tables
 from quorumbook.cluster.history.other_servers import (
     MONTHS_LOCK,
     ORDERS,
@@ -46,13 +47,13 @@ def remove_before(
     require_beginning(before_ns)
     if detach and database.kind == "sqlite":
         raise DeploymentError("SQLite has no partitions to detach: export what you want to keep")
-    database.migrate(SCHEMA, MIGRATIONS)
+    create_tables(database)
     with database.transaction(limits=MAINTENANCE_LIMITS) as transaction:
         transaction.lock(MONTHS_LOCK)
         transaction.lock("history")
-        index = max(
-            _cut_log(transaction, feed, before_ns) for feed in (VENUE, MARKET_DATA, EXECUTIONS)
-        )
+        feeds = (VENUE, MARKET_DATA, EXECUTIONS)
+        ends = [(feed, _cut_log(transaction, feed, before_ns)) for feed in feeds]
+        index = max(end for _, end in ends)
         if not index:
             raise DeploymentError("there are no events before that time")
         newest = transaction.row("SELECT MAX(stamp_ns) FROM history_streams")
@@ -63,6 +64,8 @@ def remove_before(
         gone = _remove_rows(transaction, before_ns, with_orders=with_orders, detach=detach)
         transaction.execute("DELETE FROM history_removed")
         transaction.execute("INSERT INTO history_removed VALUES (?, ?)", (before_ns, index))
+        ends = [(feed, end) for feed, end in ends if end]
+        transaction.upsert("history_removed_feeds", ("feed", "log_index"), ends, key=("feed",))
     if gone:
         drop_remote(database, gone)
     return index

@@ -1,27 +1,42 @@
-"""The process of a recorder: what it reads from, what it serves, and its end."""
+"""The processes of a recorder and a publisher: what they read, what they serve, and their end."""
 
 from __future__ import annotations
 
 import asyncio
 import random
 import signal
+from collections.abc import Awaitable, Callable, Sequence
 from contextlib import ExitStack, suppress
+from functools import partial
 from pathlib import Path
-from typing import NamedTuple
+from typing import TYPE_CHECKING, Final, NamedTuple, TypeVar
 
 import structlog
 from nacl.signing import SigningKey
 
+from quorumbook.client.history.database import Database
+from quorumbook.client.history.schema import check_recorded
+from quorumbook.client.local_cluster import find_cluster
 from quorumbook.client.streams.reader import Reader
 from quorumbook.client.timing import ClientTiming
 from quorumbook.client.transport.connection import Address
-from quorumbook.cluster.history.metrics import RecorderMetrics
+from quorumbook.client.transport.tls import client_context
+from quorumbook.cluster.history.metrics import PublisherMetrics, RecorderMetrics
+from quorumbook.cluster.history.progress import PublisherProgress
+from quorumbook.cluster.history.publisher import BrokerSetupError, keep_publishing
 from quorumbook.cluster.history.recorder import Recorder
+from quorumbook.cluster.local.deployment import read_key
+from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.log_rotation import reopen_on_signal
 from quorumbook.cluster.settlement.settler.metrics import serve
 
+if TYPE_CHECKING:
+    from quorumbook.cluster.history.nats_connection import NatsOptions
+
 SILENCE_SECONDS: float = 60.0
 """Without a byte from a node: while a transaction takes long, nothing is read."""
+_TIMING: Final = ClientTiming(silence=SILENCE_SECONDS)
+_T = TypeVar("_T")
 _log = structlog.get_logger()
 
 
@@ -32,29 +47,77 @@ class Source(NamedTuple):
     key: SigningKey
     authorities: Path | None
 
-
-async def run(source: Source, address: str, metrics: Address | None) -> None:
-    """Record into the database at `address` until SIGTERM or SIGINT. Raises OSError."""
-
-    def make_reader() -> Reader:
-        timing = ClientTiming(silence=SILENCE_SECONDS)
+    def reader(self, timing: ClientTiming = _TIMING) -> Reader:
+        """Return a new reader of the exchange."""
         return Reader(
-            source.nodes,
-            source.key,
-            timing=timing,
-            random=random.SystemRandom(),
-            tls=source.authorities,
+            self.nodes, self.key, timing=timing, random=random.SystemRandom(), tls=self.authorities
         )
 
-    recorder = Recorder(address, make_reader)
+    def ask(self, work: Callable[[Reader], Awaitable[_T]], timing: ClientTiming = _TIMING) -> _T:
+        """Return what `work` finds out with a reader of its own."""
+
+        async def with_reader() -> _T:
+            reader = self.reader(timing)
+            try:
+                return await work(reader)
+            finally:
+                await reader.close()
+
+        return asyncio.run(with_reader())
+
+
+def find_source(
+    data: Path,
+    nodes: Sequence[Address] = (),
+    key: Path | None = None,
+    authorities: Path | None = None,
+) -> Source:
+    """Return the exchange to record; what is not given comes from the cluster in `data`."""
+    if not nodes:
+        cluster = find_cluster(data)
+        nodes, authorities = [Address(*address) for address in cluster.addresses], cluster.tls
+    if authorities is not None:
+        client_context(authorities)  # A file that cannot be used is a mistake now.
+    return Source(list(nodes), read_key(key or data / "keys" / "history.key"), authorities)
+
+
+async def run(source: Source, address: str, metrics: Address | None) -> None:
+    """Record into the database at `address` until SIGTERM or SIGINT.
+
+    Raises OSError, and DatabaseError if the database is set up wrongly.
+    """
+    recorder = Recorder(address, source.reader)
+    await _until_stopped(recorder.run, RecorderMetrics(recorder.progress), metrics)
+    _log.info("history_stopped", log_index=recorder.progress.recorded_index)
+
+
+async def run_publisher(
+    database: Database, server: str, options: NatsOptions, metrics: Address | None
+) -> None:
+    """Publish to NATS until SIGTERM or SIGINT. Raises DatabaseError, OSError, DeploymentError."""
+    from quorumbook.cluster.history.nats_broker import NatsBroker  # Its client is optional.
+
+    check_recorded(database)
+    progress = PublisherProgress()
+    work = partial(keep_publishing, database, partial(NatsBroker.opened, server, options), progress)
+    try:
+        await _until_stopped(work, PublisherMetrics(progress), metrics)
+    except BrokerSetupError as error:
+        raise DeploymentError(str(error)) from error
+
+
+async def _until_stopped(
+    work: Callable[[], Awaitable[None]],
+    figures: RecorderMetrics | PublisherMetrics,
+    metrics: Address | None,
+) -> None:
     with ExitStack() as ending:
         if metrics is not None:
-            ending.callback(serve(RecorderMetrics(recorder.progress), *metrics))
-        work = asyncio.create_task(recorder.run())
+            ending.callback(serve(figures, *metrics, trouble=figures.trouble))
+        task = asyncio.ensure_future(work())
         loop = asyncio.get_running_loop()
         for number in (signal.SIGTERM, signal.SIGINT):
-            loop.add_signal_handler(number, work.cancel)
+            loop.add_signal_handler(number, task.cancel)
         reopen_on_signal()
         with suppress(asyncio.CancelledError):
-            await work
-    _log.info("history_stopped", log_index=recorder.progress.recorded_index)
+            await task

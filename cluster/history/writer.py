@@ -10,8 +10,10 @@ from typing import Any, Final, NamedTuple
 from quorumbook.client.history.books import ALL_MARKETS
 from quorumbook.client.history.database import Database, Transaction
 from quorumbook.client.history.event_log import pack_frames
-from quorumbook.client.history.schema import ENTRY_COLUMNS, MIGRATIONS, SCHEMA, TRADE_COLUMNS
+from quorumbook.client.history.schema import ENTRY_COLUMNS, TRADE_COLUMNS
+from quorumbook.client.history.source import update_source
 from quorumbook.cluster.history.accounting import Accounting, Balance, Position
+from quorumbook.cluster.history.binding import create_tables
 from quorumbook.cluster.history.event_rows import ORDER_COLUMNS, EventRows, Market
 from quorumbook.cluster.history.partitions import Month, Partitions, partition_of
 from quorumbook.cluster.history.saved_books import save_books
@@ -67,7 +69,7 @@ class HistoryWriter:
 
     def __init__(self, database: Database) -> None:
         """Create the tables if they are missing, and read how far they are."""
-        database.migrate(SCHEMA, MIGRATIONS)
+        create_tables(database)
         self._database = database
         self._accounting = Accounting(self._load_balance, self._load_position)
         self._rows = EventRows(self._accounting)
@@ -114,16 +116,17 @@ class HistoryWriter:
             for account, *balance in balances:
                 accounting.balances[account] = Balance(*balance, is_net=self._rows.is_net(account))
 
-    def write(self, frames: dict[int, bytes], complete: dict[int, int]) -> None:
+    def write(
+        self, frames: dict[int, bytes], complete: dict[int, int], confirmed_ns: int = 0
+    ) -> None:
         """Write new events of each feed, and up to which log index each is complete.
 
-        Private events and those of the exchange come in whole log entries. Raises
-        OtherRecorderError, and DatabaseError: then nothing was written.
+        Private events and those of the exchange come in whole log entries. `confirmed_ns` is a time
+        at which there was no more market data. Raises OtherRecorderError, and DatabaseError: then
+        nothing was written.
         """
         with self._database.transaction() as transaction:
-            transaction.lock("history")
-            if _read_positions(transaction) != self.positions:
-                raise OtherRecorderError("another recorder writes to the same database")
+            self._lock(transaction)
             self._loading = transaction
             positions = dict(self.positions)
             for feed in FEEDS:
@@ -139,9 +142,27 @@ class HistoryWriter:
                 if position != self.positions[feed]
             ]
             transaction.upsert("history_streams", _STREAM_COLUMNS, changed, key=("feed",))
+            if confirmed_ns:
+                update_source(transaction, confirmed_ns=confirmed_ns, mismatch="")
         self.positions = positions
         self._loading = None
         self._forget()
+
+    def limit_complete(self, log_index: int) -> None:
+        """Count no feed as complete after a log index."""
+        if any(one.complete_index > log_index for one in self.positions.values()):
+            with self._database.transaction() as transaction:
+                self._lock(transaction)
+                transaction.execute(
+                    "UPDATE history_streams SET complete_index = ? WHERE complete_index > ?",
+                    (log_index, log_index),
+                )
+                self.positions = _read_positions(transaction)
+
+    def _lock(self, transaction: Transaction) -> None:
+        transaction.lock("history")
+        if _read_positions(transaction) != self.positions:
+            raise OtherRecorderError("another recorder has written, or the database was restored")
 
     def _take(self, transaction: Transaction, feed: int, frames: bytes) -> None:
         take = {

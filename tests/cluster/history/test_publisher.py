@@ -56,7 +56,7 @@ def test_each_event_is_published_once(server: str, tmp_path: Path) -> None:
                 await asyncio.wait_for(publish_all(database, broker, progress), 0.02 * attempts)
             last = [await broker.last(name) for name in FEEDS.values()]
             if all(
-                one is not None and one.message_id == ids[-1]
+                one is not None and one.position.message_id == ids[-1]
                 for one, ids in zip(last, expected.values(), strict=True)
             ):
                 break
@@ -77,4 +77,8 @@ def test_each_event_is_published_once(server: str, tmp_path: Path) -> None:
     fill = next(one for one in messages["markets"] if one.subject == "quorumbook.markets.1.fill")
     body = json.loads(fill.data)
     assert (body["type"], body["price"], body["lots"]) == ("fill", 4_000, 100)
+    assert body["stamp_ns_text"] == str(body["stamp_ns"])
+    orders = [json.loads(one.data) for one in messages["executions"] if b"client_order" in one.data]
+    assert orders
+    assert all(one["client_order_id_text"] == str(one["client_order_id"]) for one in orders)
     database.close()

@@ -22,15 +22,18 @@ class NatsServer(NamedTuple):
 
 
 @contextmanager
-def nats_server(folder: Path) -> Iterator[NatsServer]:
+def nats_server(folder: Path, settings: str = "", port: int = -1) -> Iterator[NatsServer]:
     """Run a server that keeps its files in `folder`; skip where the program is not installed."""
     pytest.importorskip("nats")
     program = shutil.which("nats-server")
     if program is None:
         pytest.skip("apt install nats-server")
     ports = folder / "ports"
-    ports.mkdir()
-    words = ["-a", "127.0.0.1", "-p", "-1", "-js", "-sd", str(folder / "js")]
+    shutil.rmtree(ports, ignore_errors=True)
+    ports.mkdir(parents=True)
+    (folder / "nats.conf").write_text(settings or "debug: false")
+    words = ["-a", "127.0.0.1", "-p", str(port), "-js", "-sd", str(folder / "js")]
+    words += ["-c", str(folder / "nats.conf")]
     process = subprocess.Popen(
         [program, *words, "--ports_file_dir", str(ports)],
         stdout=subprocess.DEVNULL,
