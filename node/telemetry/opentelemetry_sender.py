@@ -5,8 +5,8 @@ Importing this module needs the extra `opentelemetry`.
 
 import logging
 import os
-import time
 from collections.abc import Iterable, Iterator
+from threading import Event
 from typing import Final
 
 import structlog
@@ -73,9 +73,10 @@ class _Spans(list[ReadableSpan]):
     """Spans that the exporter encodes with breaks, in which the event loop can run."""
 
     def __iter__(self) -> Iterator[ReadableSpan]:
+        pause = Event()
         for span in super().__iter__():
             if span.kind is SpanKind.SERVER:  # The first of a command's trace.
-                time.sleep(BREAK_SECONDS)
+                pause.wait(BREAK_SECONDS)
             yield span
 
 

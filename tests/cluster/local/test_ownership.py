@@ -4,8 +4,10 @@ import os
 import shutil
 import subprocess
 import sys
+import sysconfig
 import tempfile
 from collections.abc import Iterator
+from contextlib import suppress
 from pathlib import Path
 
 import pytest
@@ -47,13 +49,22 @@ def quorumbook(*words: str | Path, python: str | Path = sys.executable) -> str:
     return done.stderr if done.returncode else ""
 
 
-def can_run(python: str | Path) -> bool:
-    """Return whether the service's user can run Quorumbook with this interpreter."""
-    words = [python, "-c", "import quorumbook.node.runtime"]
-    try:
-        return not subprocess.run(words, user=SERVICE, cwd="/", check=False).returncode
-    except OSError:
-        return False
+def python_for_service(folder: Path) -> str:
+    """Return an interpreter with which the service's user can run this checkout, or skip."""
+    choices = [sys.executable]
+    system = Path(f"/usr/bin/python3.{sys.version_info.minor}")
+    if system.exists():  # Ours may be in root's home.
+        subprocess.run([system, "-m", "venv", "--without-pip", folder], check=True)
+        (packages,) = folder.glob("lib/*/site-packages")
+        ours = sysconfig.get_path("purelib")
+        (packages / "checkout.pth").write_text(f"import site; site.addsitedir({ours!r})\n")
+        choices.append(str(folder / "bin" / "python"))
+    for python in choices:
+        with suppress(OSError, subprocess.CalledProcessError):
+            words = [python, "-c", "import quorumbook.node.runtime"]
+            subprocess.run(words, user=SERVICE, cwd="/", check=True, capture_output=True)
+            return python
+    pytest.skip("other users cannot read this checkout or its Python")
 
 
 def test_commands_give_new_files_to_the_owner(data: Path) -> None:
@@ -98,10 +109,9 @@ def test_a_node_is_not_started_if_its_owner_cannot_run_it(data: Path, tmp_path: 
     assert files_of_root(data) == []
 
 
+@pytest.mark.slow
 def test_root_starts_nodes_and_the_recorder_as_the_owner(data: Path) -> None:
-    python = os.environ.get("QUORUMBOOK_TEST_PYTHON", sys.executable)
-    if not can_run(python):
-        pytest.skip("other users cannot run this Python; QUORUMBOOK_TEST_PYTHON can name another")
+    python = python_for_service(data.parent / "python")
     assert not quorumbook("up", "--history", "--detach", "--data", data, python=python)
     assert not quorumbook("node", "stop", "3", "--data", data, python=python)
     assert not quorumbook("node", "start", "3", "--recover", "--data", data, python=python)
