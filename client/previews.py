@@ -6,10 +6,10 @@ import struct
 from decimal import Decimal
 from typing import NamedTuple
 
+from quorumbook.client.formats import records as formats
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import MatchKind
 
-_HEAD = struct.Struct("<iiqqqqqq")
 _FILL = struct.Struct("<iiq")
 
 
@@ -47,10 +47,12 @@ class Preview(NamedTuple):
 
 def parse_preview(log_index: int, record: bytes) -> Preview:
     """Read the record of a preview."""
-    code, count, stamp_ns, filled, rested, value, fee, cash_free = _HEAD.unpack_from(record)
+    code, count, stamp_ns, filled, rested, value, fee, cash_free = formats.PREVIEWED.unpack_from(
+        record
+    )
     fills = [
         PreviewFill(price, MatchKind(kind), lots)
-        for price, kind, lots in _FILL.iter_unpack(record[_HEAD.size :])
+        for price, kind, lots in _FILL.iter_unpack(record[formats.PREVIEWED.size :])
     ]
     assert len(fills) == count
     return Preview(log_index, stamp_ns, Code(code), filled, rested, value, fee, cash_free, fills)

@@ -1,15 +1,14 @@
 """The reply to one command."""
 
-import struct
 from decimal import Decimal
 from typing import NamedTuple
 
 from quorumbook.client.display import lots_in_shares, prints
 from quorumbook.client.errors import RejectedError
+from quorumbook.client.formats import messages as formats
 from quorumbook.node.domain.codes import Code
 
-_LAYOUT = struct.Struct("<8xiiqqqq")
-REPLY_BYTES = _LAYOUT.size
+REPLY_BYTES = formats.REPLY.size
 
 
 @prints(code=Code)
@@ -40,4 +39,4 @@ class Reply(NamedTuple):
 
 def parse_replies(frames: bytes) -> list[Reply]:
     """Read all reply frames in `frames`."""
-    return [Reply._make(fields) for fields in _LAYOUT.iter_unpack(frames)]
+    return [Reply._make(fields) for fields in formats.REPLY.iter_unpack(frames)]

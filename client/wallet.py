@@ -10,7 +10,6 @@ async with Client(addresses, key) as client: ...
 from __future__ import annotations
 
 import random as randomness
-import struct
 import time
 from collections.abc import Awaitable, Callable, Sequence
 from pathlib import Path
@@ -20,6 +19,7 @@ from coincurve import PrivateKey
 
 from quorumbook.client.arguments import checked
 from quorumbook.client.errors import LoginRefusedError, NotRegisteredError
+from quorumbook.client.formats import messages as formats
 from quorumbook.client.keys import read_seed
 from quorumbook.client.local_cluster import find_cluster, find_vault, folder_of
 from quorumbook.client.timing import ClientTiming
@@ -33,7 +33,6 @@ from quorumbook.node.protocol.refusals import Refusal
 from quorumbook.node.wallet.registration import NO_VAULT, Registration, SigningDomain
 from quorumbook.node.wallet.signature import V_FIRST, address_of
 
-_REGISTERED: Final = struct.Struct("<16xiiq")
 _DAY_NS: Final = 86_400 * 10**9
 _Found = TypeVar("_Found")
 
@@ -145,7 +144,7 @@ class KeyRegistry:
             if error.reason is Refusal.KEY_NOT_REGISTERED:
                 raise NotRegisteredError(Code(error.detail)) from error
             raise
-        return Registered._make(_REGISTERED.unpack_from(answer))
+        return Registered._make(formats.REGISTERED.unpack_from(answer)[1:])
 
     async def _ask(self, ask: Callable[[Connection], Awaitable[_Found]]) -> _Found:
         async def visit(address: Address) -> _Found:

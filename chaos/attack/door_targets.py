@@ -6,8 +6,7 @@ from struct import Struct
 from typing import Any, Final
 
 from quorumbook.chaos.attack.target import BrokenPromiseError, Forms, Target
-from quorumbook.node.domain.command_sizes import COMMAND_SIZES
-from quorumbook.node.domain.commands import MAX_CLIENT_COMMAND
+from quorumbook.node.domain.command_sizes import CLIENT_COMMAND_SIZES
 from quorumbook.node.domain.events import EventType
 from quorumbook.node.domain.replies import REPLY, REPLY_SIZE
 from quorumbook.node.protocol import encoding, messages
@@ -40,8 +39,7 @@ def client_frames() -> list[bytes]:
     frames.reduce(1, 1, 0, 77, 50)
     run = frames.take()
     corpus = [run]
-    for kind in range(1, MAX_CLIENT_COMMAND + 1):
-        size = COMMAND_SIZES.get(kind, 0)
+    for kind, size in enumerate(CLIENT_COMMAND_SIZES):
         if size:
             body = bytes(place % 256 for place in range(size - 16))
             corpus.append(_HEAD.pack(size, kind, 0) + (1).to_bytes(8, "little") + body)

@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-import struct
 from typing import NamedTuple
 
-_HEADER = struct.Struct("<4xhxxqiiqq")
+from quorumbook.client.formats.events import HEADER_FIELDS
 
 
 class Header(NamedTuple):
@@ -25,4 +24,4 @@ class Header(NamedTuple):
 
 def parse_header(frames: bytes, offset: int = 0) -> Header:
     """Read the header of the event at `offset`."""
-    return Header._make(_HEADER.unpack_from(frames, offset))
+    return Header._make(HEADER_FIELDS.unpack_from(frames, offset))

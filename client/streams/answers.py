@@ -3,17 +3,15 @@
 from __future__ import annotations
 
 import asyncio
-import struct
 from typing import TYPE_CHECKING, NamedTuple
 
 from quorumbook.client.errors import QueryRefusedError
+from quorumbook.client.formats import messages as formats
 from quorumbook.node.protocol import messages
 from quorumbook.node.protocol.fields import field_i64
 
 if TYPE_CHECKING:
     from quorumbook.client.transport.connection import Connection, RefusedMessage
-
-_ANSWER = struct.Struct("<8xqhhiqqq")
 
 
 class Answer(NamedTuple):
@@ -44,7 +42,7 @@ class Answers:
             answer: bytes = await future
         finally:
             self._waiting.pop(request, None)
-        _, _, _, size, log_index, next_cursor, _ = _ANSWER.unpack_from(answer)
+        _, _, _, size, log_index, next_cursor, _ = formats.ANSWER.unpack_from(answer)
         return Answer(log_index, size, answer[messages.ANSWER_RECORDS :], next_cursor)
 
     def take(self, frame: bytes) -> None:

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-import struct
 from collections.abc import AsyncIterator
 from typing import TYPE_CHECKING, NamedTuple
 
 from quorumbook.client.display import prints
+from quorumbook.client.formats import messages as formats
+from quorumbook.client.formats.records import BOOKED
 from quorumbook.client.gap import StreamGap
 from quorumbook.client.streams.state_feed import StateFeed
 from quorumbook.client.streams.steps import Steps
@@ -16,9 +17,6 @@ from quorumbook.node.protocol import messages
 
 if TYPE_CHECKING:
     from quorumbook.client.streams.reader import Reader
-
-_BOOK = struct.Struct("<8xiiqqqq")
-_BOOKED = struct.Struct("<qihhq")
 
 
 @prints(side=Side)
@@ -71,7 +69,7 @@ class OrderQueues:
 
     def apply(self, records: bytes) -> None:
         """Apply BOOKED records. Those about unknown orders change nothing."""
-        for order_id, price, what, side, leaves in _BOOKED.iter_unpack(records):
+        for order_id, price, what, side, leaves in BOOKED.iter_unpack(records):
             if what == ADDED:
                 self._orders[order_id] = QueuedOrder(order_id, side, price, leaves)
                 self._queues.setdefault((side, price), {})[order_id] = None
@@ -135,7 +133,7 @@ class OrderFeed(StateFeed):
 
         After a gap, or when a node lags behind the one before, another one is asked.
         """
-        _, more, log_index, first, last, _ = _BOOK.unpack_from(frame)
+        _, more, log_index, first, last, _ = formats.BOOK_ORDERS.unpack_from(frame)
         queues = self.queues
         if last < queues.sequence:
             self.reader.restart()

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import struct
 from collections import deque
 from collections.abc import AsyncIterator, Iterator
 from typing import TYPE_CHECKING, Final
@@ -11,6 +10,7 @@ from typing import TYPE_CHECKING, Final
 from quorumbook.client.errors import ClientError, StreamGapError, SubscriptionRefusedError
 from quorumbook.client.event_types.event_header import parse_header
 from quorumbook.client.event_types.events import Event, iterate_events
+from quorumbook.client.formats import messages as formats
 from quorumbook.client.gap import StreamGap
 from quorumbook.client.streams.freshness import Freshness
 from quorumbook.client.streams.steps import Steps
@@ -30,7 +30,6 @@ if TYPE_CHECKING:
     from quorumbook.client.streams.reader import Reader
     from quorumbook.client.transport.connection import RefusedMessage
 
-_SUBSCRIBED = struct.Struct("<8xqhhiqq")
 BUFFERED_BYTES_MOST: Final = 64 << 20
 """A consumer that is further behind than this gets an error and not more memory."""
 BOOK_BYTES_MOST: Final = 4 << 20
@@ -177,7 +176,7 @@ class Subscription(StaysHere):
 
     def _subscribed(self, frame: bytes) -> None:
         """Begin, or go on; with a depth begin anew: the node has skipped what came too fast."""
-        _, _, options, _, log_index, sequence = _SUBSCRIBED.unpack_from(frame)
+        _, _, options, _, log_index, sequence = formats.SUBSCRIBED.unpack_from(frame)
         self._lagging_nodes = 0
         with_depth = options == messages.WITH_DEPTH
         if with_depth or not self._has_position:

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import struct
 from collections import OrderedDict
 from collections.abc import AsyncIterator
 from decimal import Decimal
 from typing import TYPE_CHECKING, NamedTuple
 
 from quorumbook.client.display import price_in_usdc, prints
+from quorumbook.client.formats import messages as formats
 from quorumbook.client.streams.state_feed import StateFeed
 from quorumbook.client.streams.steps import Steps
 from quorumbook.node.domain.terms import ASK, BID, MarketState, Side
@@ -17,8 +17,6 @@ from quorumbook.node.protocol import messages
 
 if TYPE_CHECKING:
     from quorumbook.client.streams.reader import Reader
-
-_TICKER = struct.Struct("<8xqqiiqiiqqiiqqqiiq")
 
 
 @prints(state=MarketState, last_side=Side)
@@ -110,7 +108,7 @@ class TickerFeed(StateFeed):
 
         A node that lags behind the one before sends such.
         """
-        ticker = Ticker._make(_TICKER.unpack_from(frame))
+        ticker = Ticker._make(formats.TICKER.unpack_from(frame))
         known = self.latest.get(ticker.market)
         if known is None or known.log_index < ticker.log_index:
             self._sequences += ticker.sequence - (known.sequence if known is not None else 0)

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import asyncio
-import struct
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, NamedTuple, Protocol, cast
 
 from quorumbook.client.errors import ArgumentError, KeyFileError, LoginRefusedError
+from quorumbook.client.formats import messages as formats
 from quorumbook.client.transport.host_names import addresses_behind
 from quorumbook.client.transport.tls import Tls, context_of, why_not_connected
 from quorumbook.node.domain.commands import FRAME_TYPE
@@ -23,11 +23,6 @@ if TYPE_CHECKING:
     from nacl.signing import SigningKey
 
     from quorumbook.client.timing import ClientTiming
-
-_CHALLENGE = struct.Struct("<8xhhi16s32sii")
-_ACCEPTED = struct.Struct("<8xiiqqiihhhh")
-_REFUSED = struct.Struct("<8xiiqqq")
-_REDIRECT = struct.Struct("<8xii64s")
 
 
 class Address(NamedTuple):
@@ -64,7 +59,7 @@ class RefusedMessage(NamedTuple):
     @classmethod
     def parse(cls, frame: bytes) -> RefusedMessage:
         """Read a REFUSED."""
-        return cls._make(_REFUSED.unpack_from(frame))
+        return cls._make(formats.REFUSED.unpack_from(frame))
 
     @property
     def refusal(self) -> Refusal:
@@ -222,7 +217,7 @@ class Connection(asyncio.Protocol):
     async def cluster_id(self) -> bytes:
         """Return the id of the cluster that the node says it is of; errors as in `connect`."""
         challenge = await self._challenged()
-        cluster_id: bytes = _CHALLENGE.unpack_from(challenge)[3]
+        cluster_id: bytes = formats.CHALLENGE.unpack_from(challenge)[3]
         return cluster_id
 
     async def register(self, frame: bytes) -> bytes:
@@ -236,7 +231,9 @@ class Connection(asyncio.Protocol):
     ) -> Accepted:
         """Answer the challenge and return what the node says to that; errors as in `connect`."""
         challenge = await self._challenged()
-        oldest, newest, self.node, self.cluster, nonce, _, _ = _CHALLENGE.unpack_from(challenge)
+        oldest, newest, self.node, self.cluster, nonce, _, _ = formats.CHALLENGE.unpack_from(
+            challenge
+        )
         version = choose_version(oldest, newest)
         if not version:
             raise LoginRefusedError(Refusal.VERSION_UNSUPPORTED, newest)
@@ -248,7 +245,7 @@ class Connection(asyncio.Protocol):
         self._taker = taker
         self.write(encoding.encode_login(version, purpose, session, window, public, signature))
         frame = await self._awaited(self._answer, self._timing.login, "no answer")
-        accepted = Accepted._make(_ACCEPTED.unpack_from(frame)[:9])
+        accepted = Accepted._make(formats.LOGIN_ACCEPTED.unpack_from(frame))
         self.log_index = accepted.log_index
         self.version = accepted.version
         self._schedule_beat()
@@ -388,7 +385,7 @@ class Connection(asyncio.Protocol):
 
 def _leader_in(frame: bytes) -> Address:
     """Return where a REDIRECT leads; nowhere when no connection could be made to what it says."""
-    _, port, raw = _REDIRECT.unpack_from(frame)
+    _, port, raw = formats.REDIRECT.unpack_from(frame)
     try:
         host = raw.rstrip(b"\x00").decode()
     except UnicodeDecodeError:

@@ -7,9 +7,9 @@ there are no objects for single events.
 from __future__ import annotations
 
 from collections.abc import Callable
-from struct import Struct
 from typing import Final, NamedTuple
 
+from quorumbook.client.formats import events as formats
 from quorumbook.client.history.records import EntryType, OrderState
 from quorumbook.client.names import text_of
 from quorumbook.cluster.history.accounting import Accounting, Event
@@ -20,27 +20,6 @@ from quorumbook.node.domain.terms import NET, REJECTED, REQUESTED, SELL_NO, SELL
 MINUTE_NS: Final = 60 * 10**9
 HOUR_NS: Final = 60 * MINUTE_NS
 
-_HEADER: Final = Struct("<ihxxqiiqq")
-_RESTED: Final = Struct("<qqiiqh")
-_FILLED: Final = Struct("<qqiiqqqqhxxi")
-_REDUCED: Final = Struct("<qqi4xqq")
-_AMENDED: Final = Struct("<qqiiqq")
-_CLOSED: Final = Struct("<qqiiq")
-_FEE_RECEIVED: Final = Struct("<qqi4xqq")
-_AMOUNT: Final = Struct("<q")
-_SETS: Final = Struct("<i4xq")
-_REDEEMED: Final = Struct("<iiqqq")
-_CONVERTED: Final = Struct("<i4xqqq128s")
-_TRANSFERRED: Final = Struct("<i4xq")
-_WITHDRAWAL: Final = Struct("<qqqi")
-_SHARES_MOVED: Final = Struct("<iiqq")
-_FILL: Final = Struct("<qiiqi4xqq")
-_STATE: Final = Struct("<ii")
-_MARKET: Final = Struct("<iiii64s")
-_NAME: Final = Struct("<64s")
-_ACCOUNT: Final = Struct("<ii20s")
-_SUBACCOUNT: Final = Struct("<ii")
-_EVENT: Final = Struct("<ii64s")
 
 _SALES: Final = frozenset({SELL_YES, SELL_NO})
 
@@ -102,16 +81,17 @@ class EventRows:
         size, offset, last_index = len(frames), 0, 0
         accounting, orders = self.accounting, self.orders
         offers = accounting.offers
-        header, rested, closed = _HEADER.unpack_from, _RESTED.unpack_from, _CLOSED.unpack_from
+        header = formats.HEADER.unpack_from
+        rested, closed = formats.ORDER_RESTED.unpack_from, formats.ORDER_CLOSED.unpack_from
         while offset < size:
             length, kind, log_index, ordinal, account, _, stamp_ns = header(frames, offset)
             if log_index != last_index:
                 accounting.end_group()
                 last_index = log_index
-            body = offset + layout.EVENT_HEADER_SIZE
+            start = offset
             offset += length
             if kind == layout.ORDER_RESTED:
-                order_id, own_id, market, price, leaves, intent = rested(frames, body)
+                order_id, own_id, market, price, leaves, intent = rested(frames, start)
                 order = orders.get(order_id)
                 if order is None:
                     orders[order_id] = [
@@ -125,7 +105,7 @@ class EventRows:
                 if intent in _SALES and self.is_net(account):
                     accounting.offer(account, market, order_id, intent, leaves)
             elif kind == layout.ORDER_CLOSED:
-                order_id, own_id, market, reason, leaves = closed(frames, body)
+                order_id, own_id, market, reason, leaves = closed(frames, start)
                 order = orders.get(order_id)
                 if order is None:
                     orders[order_id] = [
@@ -142,17 +122,19 @@ class EventRows:
                 if order_id in offers:
                     accounting.change_offer(Event(stamp_ns, log_index, ordinal), order_id, 0)
             elif kind == layout.ORDER_REDUCED:
-                order_id, own_id, market, _, leaves = _REDUCED.unpack_from(frames, body)
+                order_id, own_id, market, _, leaves = formats.ORDER_REDUCED.unpack_from(
+                    frames, start
+                )
                 self._order(account, order_id, own_id, market, stamp_ns)[_AT_LEAVES] = leaves
                 if order_id in offers:
                     accounting.change_offer(Event(stamp_ns, log_index, ordinal), order_id, leaves)
             elif kind == layout.ORDER_FILLED:
                 event = Event(stamp_ns, log_index, ordinal)
-                self._filled(event, account, *_FILLED.unpack_from(frames, body))
+                self._filled(event, account, *formats.ORDER_FILLED.unpack_from(frames, start))
             else:
                 take = self._private.get(kind)
                 if take is not None:
-                    take(Event(stamp_ns, log_index, ordinal), account, frames, body)
+                    take(Event(stamp_ns, log_index, ordinal), account, frames, start)
         accounting.end_group()
 
     def _order(
@@ -195,40 +177,42 @@ class EventRows:
             *(account, market, order_id, own_id, fill_id, intent, liquidity, price, lots, fee),
         )
 
-    def _amended(self, event: Event, account: int, frames: bytes, body: int) -> None:
-        order_id, own_id, market, price, _, leaves = _AMENDED.unpack_from(frames, body)
+    def _amended(self, event: Event, account: int, frames: bytes, start: int) -> None:
+        order_id, own_id, market, price, _, leaves, _ = formats.ORDER_AMENDED.unpack_from(
+            frames, start
+        )
         order = self._order(account, order_id, own_id, market, event.stamp_ns)
         order[_AT_PRICE : _AT_LEAVES + 1] = price, leaves
         self.accounting.change_offer(event, order_id, leaves)
 
-    def _fee_received(self, event: Event, account: int, frames: bytes, body: int) -> None:
-        order_id, _, market, fill_id, amount = _FEE_RECEIVED.unpack_from(frames, body)
+    def _fee_received(self, event: Event, account: int, frames: bytes, start: int) -> None:
+        order_id, _, market, fill_id, amount = formats.FEE_RECEIVED.unpack_from(frames, start)
         self.accounting.fee_received(event, account, market, order_id, fill_id, amount)
 
-    def _deposited(self, event: Event, account: int, frames: bytes, body: int) -> None:
-        (amount,) = _AMOUNT.unpack_from(frames, body)
+    def _deposited(self, event: Event, account: int, frames: bytes, start: int) -> None:
+        amount, _, _ = formats.DEPOSITED.unpack_from(frames, start)
         self.accounting.move_cash(event, account, EntryType.DEPOSIT, amount)
 
-    def _sets_changed(self, event: Event, account: int, frames: bytes, body: int) -> None:
-        market, lots = _SETS.unpack_from(frames, body)
+    def _sets_changed(self, event: Event, account: int, frames: bytes, start: int) -> None:
+        market, lots, _ = formats.SETS_CHANGED.unpack_from(frames, start)
         if lots > 0:
             self.accounting.split(event, account, market, lots)
         else:
             self.accounting.merge(event, account, market, -lots)
 
-    def _redeemed(self, event: Event, account: int, frames: bytes, body: int) -> None:
-        self.accounting.redeem(event, account, *_REDEEMED.unpack_from(frames, body))
+    def _redeemed(self, event: Event, account: int, frames: bytes, start: int) -> None:
+        self.accounting.redeem(event, account, *formats.REDEEMED.unpack_from(frames, start))
 
-    def _converted(self, event: Event, account: int, frames: bytes, body: int) -> None:
-        number, lots, cash, _, bits = _CONVERTED.unpack_from(frames, body)
+    def _converted(self, event: Event, account: int, frames: bytes, start: int) -> None:
+        number, lots, cash, _, bits = formats.CONVERTED.unpack_from(frames, start)
         chosen = int.from_bytes(bits, "little")
         markets = self._markets_of(number, event.log_index)
         named = [market for place, market in enumerate(markets) if chosen >> place & 1]
         others = [market for place, market in enumerate(markets) if not chosen >> place & 1]
         self.accounting.convert(event, account, named, others, lots, cash)
 
-    def _outcomes_merged(self, event: Event, account: int, frames: bytes, body: int) -> None:
-        number, lots = _SETS.unpack_from(frames, body)
+    def _outcomes_merged(self, event: Event, account: int, frames: bytes, start: int) -> None:
+        number, lots, _ = formats.OUTCOMES_MERGED.unpack_from(frames, start)
         markets = self._markets_of(number, event.log_index)
         self.accounting.merge_outcomes(event, account, markets, lots)
 
@@ -240,33 +224,34 @@ class EventRows:
             if market.event == event and market.log_index <= log_index
         )
 
-    def _transferred(self, event: Event, account: int, frames: bytes, body: int) -> None:
-        _, amount = _TRANSFERRED.unpack_from(frames, body)
+    def _transferred(self, event: Event, account: int, frames: bytes, start: int) -> None:
+        _, amount, _, _ = formats.TRANSFERRED.unpack_from(frames, start)
         self.accounting.move_cash(event, account, EntryType.TRANSFER, amount)
 
-    def _withdrawal(self, event: Event, account: int, frames: bytes, body: int) -> None:
-        _, amount, _, state = _WITHDRAWAL.unpack_from(frames, body)
+    def _withdrawal(self, event: Event, account: int, frames: bytes, start: int) -> None:
+        _, amount, _, state = formats.WITHDRAWAL.unpack_from(frames, start)
         if state == REQUESTED:
             self.accounting.move_cash(event, account, EntryType.WITHDRAWAL, -amount)
         elif state == REJECTED:
             self.accounting.move_cash(event, account, EntryType.WITHDRAWAL, amount)
 
-    def _shares_moved(self, event: Event, account: int, frames: bytes, body: int) -> None:
-        self.accounting.move_shares(event, account, *_SHARES_MOVED.unpack_from(frames, body))
+    def _shares_moved(self, event: Event, account: int, frames: bytes, start: int) -> None:
+        fields = formats.SHARES_MOVED.unpack_from(frames, start)
+        self.accounting.move_shares(event, account, *fields)
 
     # Public events.
 
     def take_public(self, frames: bytes) -> None:
         """Take events of markets."""
-        size, offset, header = len(frames), 0, _HEADER.unpack_from
+        size, offset, header = len(frames), 0, formats.HEADER.unpack_from
         while offset < size:
             length, kind, log_index, ordinal, market, _, stamp_ns = header(frames, offset)
-            body = offset + layout.EVENT_HEADER_SIZE
+            start = offset
             offset += length
             if kind == layout.DEPTH:
                 continue  # The log has it: see `history_books`.
             if kind == layout.FILL:
-                fields = _FILL.unpack_from(frames, body)
+                fields = formats.FILL.unpack_from(frames, start)
                 fill_id, price, match, lots, side, maker, taker = fields
                 self.trades.append(
                     (
@@ -276,14 +261,14 @@ class EventRows:
                 )
                 self._count_trade(market, stamp_ns, price, lots)
             elif kind == layout.MARKET_STATE:
-                state, price = _STATE.unpack_from(frames, body)
+                state, price = formats.MARKET_STATE.unpack_from(frames, start)
                 self.market_states.append((market, stamp_ns, log_index, ordinal, state, price))
             elif kind == layout.MARKET_CREATED:
-                event, _, _, _, name = _MARKET.unpack_from(frames, body)
+                event, _, _, _, name = formats.MARKET_CREATED.unpack_from(frames, start)
                 self.markets[market] = created = Market(event, stamp_ns, log_index)
                 self.new_markets[market] = market, _text(name), *created
             elif kind == layout.OUTCOME_NAMED:
-                (name,) = _NAME.unpack_from(frames, body)
+                (name,) = formats.OUTCOME_NAMED.unpack_from(frames, start)
                 self.new_markets[market] = market, _text(name), *self.markets[market]
 
     def _count_trade(self, market: int, stamp_ns: int, price: int, lots: int) -> None:
@@ -308,19 +293,19 @@ class EventRows:
         """Take the events of whole log entries about the exchange itself."""
         size, offset = len(frames), 0
         while offset < size:
-            length, kind, log_index, _, _, _, stamp_ns = _HEADER.unpack_from(frames, offset)
-            body = offset + layout.EVENT_HEADER_SIZE
+            length, kind, log_index, _, _, _, stamp_ns = formats.HEADER.unpack_from(frames, offset)
+            start = offset
             offset += length
             if kind == layout.ACCOUNT_OPENED:
-                account, mode, address = _ACCOUNT.unpack_from(frames, body)
+                account, mode, address = formats.ACCOUNT_OPENED.unpack_from(frames, start)
                 self.modes[account] = mode
                 self.new_accounts[account] = account, mode, 0, address, stamp_ns, log_index
             elif kind == layout.SUBACCOUNT_OPENED:
-                account, owner = _SUBACCOUNT.unpack_from(frames, body)
+                account, owner, _ = formats.SUBACCOUNT_OPENED.unpack_from(frames, start)
                 opened = self.new_accounts[account]  # By the event before.
                 self.new_accounts[account] = *opened[:2], owner, *opened[3:]
             elif kind == layout.EVENT_CREATED:
-                event, exclusive, name = _EVENT.unpack_from(frames, body)
+                event, exclusive, name = formats.EVENT_CREATED.unpack_from(frames, start)
                 self.new_events.append((event, exclusive, _text(name), stamp_ns, log_index))
 
     def is_net(self, account: int) -> bool:

@@ -5,8 +5,8 @@ from __future__ import annotations
 from librt.strings import read_i64_le
 from mypy_extensions import i64
 
+from quorumbook.node.domain import command_senders, rights, terms, vault_commands
 from quorumbook.node.domain import commands as layout
-from quorumbook.node.domain import rights, terms, vault_commands
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.engine import venue_settings
 from quorumbook.node.engine.accounts import accounts, agents, cancel_on_disconnect, keys
@@ -62,14 +62,14 @@ class Dispatcher:
         granter = None if key.agent is None else key.agent.granter
         if granter is not None and 0 < granter.expiry_ns <= self.state.stamp_ns:
             return Code.KEY_REVOKED
-        is_resolution = kind == layout.ATTEST or kind == layout.DISPUTE
-        if kind < layout.RULES_SET and not is_resolution:
+        sender: i64 = command_senders.COMMAND_SENDERS[kind]
+        if sender == command_senders.ACCOUNT:
             if key.role >= terms.RESOLVER:
                 return Code.NOT_PERMITTED
             return self.act_for_account(kind, session, frame, offset)
-        if is_resolution:
+        if sender == command_senders.RESOLVER:
             return self.resolve(kind, key, frame, offset)
-        if kind >= vault_commands.VAULT_BIND:
+        if sender == command_senders.REPLICA:
             return self.settle_vault(kind, key, frame, offset)
         return self.administer(kind, key, frame, offset)
 
@@ -81,16 +81,14 @@ class Dispatcher:
             return code
         if kind == layout.DISPUTE:
             return resolution.dispute(self.state, key, frame, offset)
+        require(kind == layout.ATTEST, "a resolver's command without a handler")
         return resolution.attest(self.state, frame, offset)
 
     def settle_vault(self, kind: i64, key: Key, frame: bytes, offset: i64) -> Code:
-        """Execute a command about the vault: an operator binds it, replicas report on it."""
-        binds = kind == vault_commands.VAULT_BIND
-        code = check_role(key, terms.OPERATOR if binds else terms.REPLICA)
+        """Execute a replica's report about the vault."""
+        code = check_role(key, terms.REPLICA)
         if code is not Code.OK:
             return code
-        if binds:
-            return batch_confirmations.bind(self.state, frame, offset, self.result)
         return batch_confirmations.execute_replica_command(
             self.state, kind, key, frame, offset, self.result
         )
@@ -242,6 +240,8 @@ class Dispatcher:
             return venue_settings.configure(state, frame, offset, result)
         if kind == layout.RULES_SET:
             return venue_settings.set_rules(state, frame, offset, result)
+        if kind == vault_commands.VAULT_BIND:
+            return batch_confirmations.bind(state, frame, offset, result)
         if kind == layout.CHECKPOINT:
             state.checkpoint_due = True
             result.value = state.log_index
@@ -282,8 +282,8 @@ def check_role(key: Key, role: i64) -> Code:
 def may_manage(key: Key, kind: i64) -> bool:
     """Return whether a key may send a command that is not about orders.
 
-    A broker's key moves no money.
+    A broker's key moves no money, and sends no command with a higher number unless it is listed.
     """
     if kind == layout.WITHDRAW_REQUEST and 0 < key.rights < rights.WITHDRAW:
         return False
-    return key.role != terms.BROKER or kind > layout.DEADLINE_SET
+    return key.role != terms.BROKER or layout.DEADLINE_SET < kind <= layout.ON_DISCONNECT

@@ -15,11 +15,8 @@ from quorumbook.node.domain import commands as layout
 from quorumbook.node.domain import groups, limits, terms
 from quorumbook.node.domain import replies as reply_layout
 from quorumbook.node.domain.codes import Code
-from quorumbook.node.domain.command_sizes import (
-    CLIENT_COMMAND_SIZES,
-    COMMAND_SIZES,
-    FIRST_COMMAND_SIZES,
-)
+from quorumbook.node.domain.command_senders import COMMAND_SENDERS, COMMAND_SINCE, LEADER
+from quorumbook.node.domain.command_sizes import CLIENT_COMMAND_SIZES, COMMAND_SIZES
 from quorumbook.node.domain.genesis import Genesis
 from quorumbook.node.domain.records import PAGE_MASK, PAGE_SHIFT
 from quorumbook.node.domain.units import LATEST_STAMP
@@ -208,7 +205,7 @@ class Venue:
         """
         if not current:
             code = Code.RULES_VERSION_MISMATCH
-        elif kind < layout.SESSION_OPEN or kind > layout.KEY_REGISTER:
+        elif not self.is_in_rules(kind) or COMMAND_SENDERS[kind] != LEADER:
             code = Code.UNKNOWN_COMMAND
         elif length != COMMAND_SIZES[kind]:
             code = Code.MALFORMED
@@ -219,6 +216,7 @@ class Venue:
         elif kind == layout.KEY_REGISTER:
             code = register(self.state, group, frame)
         else:
+            require(kind == layout.RESUME, "a leader's command without a handler")
             code = pause_after_failover(self.state)
         self.write_reply(0, code.value, 0, self.state.log_index, 0, 0)
 
@@ -297,17 +295,22 @@ class Venue:
         """Check a command's form, and have it executed."""
         if not current:
             return Code.RULES_VERSION_MISMATCH
-        if kind < 0 or kind > layout.MAX_CLIENT_COMMAND:
-            return Code.UNKNOWN_COMMAND
-        expected: i64 = FIRST_COMMAND_SIZES[kind]
+        expected: i64 = CLIENT_COMMAND_SIZES[kind] if self.is_in_rules(kind) else 0
         if expected == 0:
-            if self.state.rules_version >= 2:
-                expected = CLIENT_COMMAND_SIZES[kind]
-            if expected == 0:
-                return Code.UNKNOWN_COMMAND
+            return Code.UNKNOWN_COMMAND
         if length != expected:
             return Code.MALFORMED
         return self.dispatcher.execute(session, kind, group, frame)
+
+    def is_in_rules(self, kind: i64) -> bool:
+        """Return whether the rules in force allow a command with this number, if one exists.
+
+        A newer command must get the reply that it gets from a program that does not know it.
+        """
+        if kind < 0 or kind > layout.MAX_COMMAND:
+            return False
+        since: i64 = COMMAND_SINCE[kind]
+        return since <= self.state.rules_version
 
     def refuse(self, session: i64, code: Code, sequence: i64) -> None:
         """Reply with a refusal that uses no sequence and is not stored."""

@@ -1,4 +1,4 @@
-"""Acts among the records of a group: what administers the venue, not what trades on it."""
+"""Finds the admin commands in a log entry, for the audit log."""
 
 from typing import Final
 
@@ -11,7 +11,7 @@ from quorumbook.node.domain.command_sizes import COMMAND_SIZES
 
 _RECORD_FRAME: Final[i64] = layout.RECORD_FRAME
 _LEAST_FRAME: Final[i64] = layout.COMMAND_BODY
-_LAST_COMMAND: Final[i64] = layout.KEY_REGISTER
+_LAST_COMMAND: Final[i64] = layout.MAX_COMMAND
 _ORDINARY: Final = (
     layout.DEADLINE_SET,
     layout.CONVERT,
@@ -34,7 +34,7 @@ def _acts() -> list[bool]:
     """Return, by type of command, whether it can be an admin command."""
     return [
         kind >= layout.SUBACCOUNT_OPEN and kind in COMMAND_SIZES and kind not in _ORDINARY
-        for kind in range(layout.KEY_REGISTER + 1)
+        for kind in range(layout.MAX_COMMAND + 1)
     ]
 
 

@@ -13,6 +13,7 @@ from quorumbook.node.domain.commands import (
     ATTEST,
     COMMAND_SEQUENCE,
     MAX_CLIENT_COMMAND,
+    MAX_COMMAND,
     RECORD_FRAME,
     RULES_SET,
     RULES_SET_VERSION,
@@ -36,6 +37,8 @@ from quorumbook.node.protocol.refusals import (
 
 HEADER: Final[i64] = 8
 LAST_COMMAND: Final[i64] = MAX_CLIENT_COMMAND
+"""The end of the first range of commands. Released programs may use it."""
+COMMANDS_TO: Final[i64] = MAX_COMMAND
 ATTEST_KIND: Final[i64] = ATTEST
 RULES_SET_KIND: Final[i64] = RULES_SET
 RULES_SET_SINCE: Final[i64] = 2
@@ -152,7 +155,7 @@ class FrameScanner:
                 return offset
             if length > size - offset:
                 return offset
-            if kind <= LAST_COMMAND:
+            if kind <= COMMANDS_TO:
                 if not self._command(data, offset, length):
                     return offset
                 if kind == ATTEST_KIND:
@@ -165,7 +168,7 @@ class FrameScanner:
                     return offset
                 if size - offset < length + COMMAND_START:
                     return offset
-                if i64(read_i16_le(data, offset + length + 4)) <= LAST_COMMAND:
+                if self._command_size(i64(read_i16_le(data, offset + length + 4))) != 0:
                     # It waits for the whole command: both must be results of the same chunk.
                     following: i64 = i64(read_i32_le(data, offset + length))
                     if size - offset - length < following <= self._max_frame:
@@ -185,14 +188,16 @@ class FrameScanner:
             self.rules_asked = version
             self.rules_sequence = read_i64_le(data, offset + COMMAND_SEQUENCE)
 
+    def _command_size(self, kind: i64) -> i64:
+        """Return the size of a command that clients may send; 0 for any other type."""
+        return i64(self._command_sizes[kind]) if 0 < kind <= COMMANDS_TO else 0
+
     def _check_header(self, length: i64, kind: i64, flags: i64) -> bool:
         if length < HEADER or length > self._max_frame:
             self._end(FRAME_LENGTH_INVALID, length)
             return False
-        required: i64 = 0
-        if 0 < kind <= LAST_COMMAND:
-            required = i64(self._command_sizes[kind])
-        elif MESSAGES_FROM <= kind <= MESSAGES_TO:
+        required = self._command_size(kind)
+        if MESSAGES_FROM <= kind <= MESSAGES_TO:
             required = i64(self._message_sizes[kind - MESSAGES_FROM])
         if required == 0:
             self._end(FRAME_TYPE_UNKNOWN, kind)

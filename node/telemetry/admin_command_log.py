@@ -9,16 +9,9 @@ import structlog
 
 from quorumbook.node.domain import terms
 from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.command_senders import ACCOUNT, COMMAND_SENDERS
 from quorumbook.node.domain.command_types import CommandType
-from quorumbook.node.domain.commands import (
-    ATTEST,
-    COMMAND_BODY,
-    DISPUTE,
-    KEY_REGISTER,
-    RECORD_FRAME,
-    REGISTER_SIZE,
-    RULES_SET,
-)
+from quorumbook.node.domain.commands import COMMAND_BODY, KEY_REGISTER, RECORD_FRAME, REGISTER_SIZE
 from quorumbook.node.domain.replies import REPLY_SIZE
 from quorumbook.node.protocol.admin_commands import ActFinder
 from quorumbook.node.telemetry.audit_log import LogRateLimit
@@ -106,7 +99,7 @@ class AdminCommandLog:
         key = known.key if known is not None else None
         role = key.role if key is not None else 0  # Its session may be closed by now.
         is_ordinary = role in {terms.TRADER, terms.REPLICA}
-        if is_ordinary and kind < RULES_SET and kind not in {ATTEST, DISPUTE}:
+        if is_ordinary and COMMAND_SENDERS[kind] == ACCOUNT:
             return
         event = ATTEMPT if is_ordinary or code == Code.NOT_PERMITTED else ACT
         start = at + RECORD_FRAME

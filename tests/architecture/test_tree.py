@@ -24,6 +24,7 @@ TOP_LEVEL = {
     "pyproject.toml",
     "quorumbook",
     "quorumbook-client",
+    "schema",
     "setup.py",
 }
 VAGUE_NAMES = {

@@ -4,7 +4,7 @@ import pytest
 
 from quorumbook.client.event_types.event_header import Header
 from quorumbook.client.event_types.events import OtherEvent, parse_event
-from tests.protocol_layouts import WIDTHS, Section, sections, size_of
+from tests.support.node.protocol_manual import WIDTHS, Section, sections, size_of
 
 EVENTS = [one for one in sections() if one.is_event]
 

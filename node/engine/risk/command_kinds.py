@@ -1,4 +1,8 @@
-"""Says which commands cancel, add risk or move money: checks treat them differently."""
+"""Says which commands cancel, add risk or move money: checks treat them differently.
+
+A new command for an account is restricted until it is listed here: it may add risk, and agents
+cannot send it.
+"""
 
 from __future__ import annotations
 
@@ -50,7 +54,7 @@ def is_owner_privilege(kind: i64) -> bool:
 
 def may_add_risk(kind: i64) -> bool:
     """Return whether a command may add to an account's risk. Other commands are never blocked."""
-    if kind >= layout.SUBACCOUNT_OPEN:
+    if layout.SUBACCOUNT_OPEN <= kind <= layout.ON_DISCONNECT:
         return kind == layout.CONVERT
     if kind == layout.CANCEL or kind == layout.CANCEL_ALL or kind == layout.REDUCE:
         return False
@@ -69,4 +73,4 @@ def is_forbidden_for_agents(kind: i64) -> bool:
         return True
     if kind == layout.STOP_LIFT or kind == layout.ORDER_GROUP_RESET:
         return True
-    return layout.SUBACCOUNT_OPEN <= kind <= layout.WITHDRAW_REQUEST
+    return layout.SUBACCOUNT_OPEN <= kind <= layout.WITHDRAW_REQUEST or kind > layout.ON_DISCONNECT

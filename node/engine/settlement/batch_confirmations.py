@@ -27,6 +27,7 @@ from quorumbook.node.engine.settlement.inbox import (
 from quorumbook.node.engine.settlement.position_changes import update_backlog
 from quorumbook.node.engine.state import ledger
 from quorumbook.node.engine.state.command_result import CommandResult
+from quorumbook.node.engine.state.invariants import require
 from quorumbook.node.engine.state.state import State
 
 BATCHES_A_COMMAND: Final[i64] = 64
@@ -44,6 +45,7 @@ def execute_replica_command(
         return record_inbox_entry(state, vault, key, frame, offset, result)
     if kind == vault_commands.BATCH_SIGN:
         return add_signature(state, vault, key, frame, offset, result)
+    require(kind == vault_commands.VAULT_SEEN, "a replica's command without a handler")
     return record_vault_progress(state, vault, key, frame, offset, result)
 
 

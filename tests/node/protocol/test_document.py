@@ -19,39 +19,7 @@ from quorumbook.node.protocol.encoding import (
 )
 from quorumbook.node.protocol.login import LOGIN_STATEMENT_SIZE, login_statement
 from quorumbook.node.protocol.refusals import Refusal
-from tests.protocol_layouts import DOCUMENT, Section, rows_of, sections, size_of
-from tests.protocol_tables import DESCRIPTIONS, LAYOUTS, fields_from, fields_of, rewritten
-
-
-@pytest.fixture(scope="module")
-def page() -> str:
-    """Return the text of the document."""
-    return DOCUMENT.read_text()
-
-
-def test_tables_are_up_to_date(page: str) -> None:
-    """If this fails, run `python -m tests.protocol_tables`."""
-    assert rewritten(page) == page
-
-
-def test_wrong_headings_and_tables_are_replaced(page: str) -> None:
-    """A wrong type, size or row is corrected, and the text around it stays."""
-    wrong = page.replace("### PLACE: type 1, 48 bytes,", "### PLACE: type 2, 0 bytes,")
-    wrong = wrong.replace("| 0 | OK |", "| 7 | FINE |")
-    assert wrong != page
-    assert rewritten(wrong) == page
-
-
-def test_every_description_belongs_to_a_field() -> None:
-    """A description is found by the name of its field, so a wrong name would hide it."""
-    for name, descriptions in DESCRIPTIONS.items():
-        if name in LAYOUTS:
-            fields = {field.name for field in fields_of(name)} | {"records"}
-        elif "." in name:
-            fields = {field.name for field in fields_from(name)}
-        else:
-            continue
-        assert set(descriptions) <= fields, name
+from tests.support.node.protocol_manual import DOCUMENT, Section, rows_of, sections, size_of
 
 
 @pytest.mark.parametrize("section", sections(), ids=lambda section: section.name)

@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from quorumbook.node.domain import commands, events
-from quorumbook.node.domain.command_sizes import COMMAND_SIZES
+from quorumbook.node.domain.command_sizes import CLIENT_COMMAND_SIZES, COMMAND_SIZES
 from quorumbook.node.domain.replies import REPLY, REPLY_SIZE
 from quorumbook.node.protocol import messages, refusals
 from quorumbook.node.protocol.command_frames import CommandFrames, bytes_of_frames, renumber
@@ -31,6 +31,7 @@ from quorumbook.node.protocol.stream import NodeStream
 
 SESSION = 7
 WINDOW = 100
+CLIENT_COMMANDS = [kind for kind, size in enumerate(CLIENT_COMMAND_SIZES) if size]
 
 
 def scanner(*, next_sequence: int = 1, window: int = WINDOW) -> FrameScanner:
@@ -107,7 +108,7 @@ def test_every_event_is_whole_words_long() -> None:
     assert all(size % 8 == 0 for size in sizes.values()), sizes
 
 
-@pytest.mark.parametrize("kind", [k for k in COMMAND_SIZES if k <= commands.MAX_CLIENT_COMMAND])
+@pytest.mark.parametrize("kind", CLIENT_COMMANDS)
 def test_each_command_is_taken_at_its_exact_size_only(kind: int) -> None:
     """A command one word shorter or longer than its layout is refused.
 
@@ -231,7 +232,7 @@ def test_the_tail_never_grows_beyond_one_frame() -> None:
 def is_good_frame(one: bytes) -> bool:
     """Judge one command by the document, not by the scanner."""
     length, kind, flags, sequence = struct.unpack_from("<ihhq", one)
-    is_command = 1 <= kind <= commands.MAX_CLIENT_COMMAND
+    is_command = kind in CLIENT_COMMANDS
     is_whole = COMMAND_SIZES.get(kind) == length == len(one)
     return is_command and is_whole and flags == 0 and bool(sequence >= 1)
 

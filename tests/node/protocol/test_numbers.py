@@ -15,3 +15,9 @@ def test_a_number_is_refused_and_not_cut_to_its_field(field: str, number: int) -
     numbers[FIELDS[field]] = number
     with pytest.raises(ValueError, match="too large or too small"):
         CommandFrames(1).place(*numbers)
+
+
+def test_number_does_not_overflow_into_reserved_bytes() -> None:
+    """The engine reads 32 bits, so account 2^32 + 1 would be account 1."""
+    with pytest.raises(ValueError, match="too large or too small"):
+        CommandFrames(1).fee_account_name((1 << 32) + 1)

@@ -2,7 +2,7 @@
 
 import json
 
-from tests.protocol_layouts import sections
+from tests.support.node.protocol_manual import sections
 from tests.support.node.protocol_vectors import VECTORS, text
 
 

@@ -30,8 +30,8 @@ from quorumbook.node.protocol.messages import Subject
 from quorumbook.node.protocol.refusals import Refusal
 from quorumbook.node.wallet.registration import SigningDomain
 from tests.node.engine.scenarios.test_scenarios import scenarios
-from tests.protocol_layouts import DOCUMENT, Section, sections, size_of
 from tests.support.commands.frames import split_frames
+from tests.support.node.protocol_manual import DOCUMENT, Section, sections, size_of
 from tests.support.scenarios.transcript import Transcript
 from tests.support.wallets import Wallet
 
@@ -81,15 +81,23 @@ def main() -> None:
 
 
 def text() -> str:
-    """Return the file as it must be."""
+    """Return the file as it must be.
+
+    A published vector stays as long as the code still writes it, whatever scenarios are added.
+    """
+    vectors = json.loads(VECTORS.read_text())["vectors"]
+    published = {one["name"]: bytes.fromhex(one["bytes"]) for one in vectors}
     layouts = {section.name: section for section in sections()}
     best: dict[str, bytes] = {}
     most: dict[str, int] = {}
     full: set[str] = set()
     for name, data in found(full):
-        if name not in full and (fullness := _fullness(layouts[name], data)) > most.get(name, -1):
+        if data == published.get(name):
+            best[name] = data
+            full.add(name)
+        elif name not in full and (fullness := _fullness(layouts[name], data)) > most.get(name, -1):
             best[name], most[name] = data, fullness
-            if fullness == len(layouts[name].rows):
+            if fullness == len(layouts[name].rows) and name not in published:
                 full.add(name)
     header = layouts["Event header"]
     vectors = [vector(layouts[name], header, best[name]) for name in layouts if name in best]

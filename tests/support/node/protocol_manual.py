@@ -1,10 +1,11 @@
-"""The layouts of docs/protocol.md, read from its tables."""
+"""Reads the tables of docs/protocol.md as the author of a client does, without the schema."""
 
 import re
-from pathlib import Path
 from typing import NamedTuple
 
-DOCUMENT = Path(__file__).parents[1] / "docs" / "protocol.md"
+from tests.support.paths import ROOT
+
+DOCUMENT = ROOT / "docs" / "protocol.md"
 WIDTHS = {"i16": 2, "i32": 4, "i64": 8}
 
 

@@ -1,0 +1,1 @@
+"""The struct formats of everything that a node sends, generated from the schema."""

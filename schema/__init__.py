@@ -1,0 +1,1 @@
+"""The layouts of all commands, events, records and messages. README.md explains the files."""

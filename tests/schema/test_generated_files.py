@@ -1,0 +1,106 @@
+"""The committed files are what the schema gives, and a wrong schema is refused."""
+
+import re
+import shutil
+from pathlib import Path
+from textwrap import dedent
+
+import pytest
+
+from schema.generator.definitions import SCHEMA, SchemaError
+from schema.generator.files import generated_files, generated_modules
+from schema.generator.layouts import Schema, load
+from schema.generator.manual import rewritten
+from tests.support.node.protocol_manual import DOCUMENT
+from tests.support.paths import ROOT
+
+GUIDE = (ROOT / "docs" / "development.md").read_text()
+EXAMPLES = [dedent(block) for block in re.findall(r"```toml\n(.*?) *```", GUIDE, re.DOTALL)]
+NEW_EVENT, NEW_COMMAND = (one for one in EXAMPLES if one.startswith("[MARKET_NOTE"))
+SMALL_COMMAND = """
+[MARKET_NOTE]
+number = 127
+doc = "Notes a price."
+sender = "operator"
+since = 3
+fields = [{ name = "price", type = "i64", doc = "price of YES" }]
+"""
+
+
+def schema_with(folder: Path, source: str, text: str) -> Schema:
+    """Return the schema of a copy in which one file has more text."""
+    shutil.copytree(SCHEMA, folder, dirs_exist_ok=True, ignore=shutil.ignore_patterns("generator"))
+    with (folder / source).open("a") as file:
+        file.write(text)
+    return load(folder)
+
+
+def test_generated_files_are_up_to_date() -> None:
+    """If this fails, run `python -m schema`."""
+    files = generated_files(load())
+    assert [name for name, text in files if (ROOT / name).read_text() != text] == []
+
+
+def test_generated_modules_are_marked_in_gitattributes() -> None:
+    lines = (ROOT / ".gitattributes").read_text().splitlines()
+    marked = {line.split()[0] for line in lines if line.endswith(" linguist-generated")}
+    assert generated_modules(load()).keys() <= marked
+
+
+def test_wrong_headings_and_rows_of_the_manual_are_corrected() -> None:
+    page = DOCUMENT.read_text()
+    wrong = page.replace("### PLACE: type 1, 48 bytes,", "### PLACE: type 2, 0 bytes,")
+    wrong = wrong.replace("| 0 | OK |", "| 7 | FINE |")
+    assert wrong != page
+    assert rewritten(load(), wrong) == page
+
+
+def test_new_event_gets_constants_decoder_export_and_table(tmp_path: Path) -> None:
+    files = dict(generated_files(schema_with(tmp_path, "events/public.toml", NEW_EVENT)))
+
+    assert "MARKET_NOTED_UNTIL: Final = 48" in files["node/domain/events.py"]
+    assert 'MARKET_NOTED: Final = Struct("<40xi4xq")' in files["client/formats/events.py"]
+    assert "class MarketNoted(NamedTuple):" in files["client/event_types/public_events.py"]
+    assert "layout.MARKET_NOTED: (" in files["client/event_types/events.py"]
+    assert files["quorumbook/__init__.py"].count("MarketNoted") == 2
+    public = files["docs/protocol.md"].split("### Public events")[1].split("### Events of")[0]
+    assert "### MARKET_NOTED: type 223, 56 bytes, to the client" in public
+    assert "| 48 | i64 | until | time at which the note ends |" in public
+
+
+def test_new_command_gets_size_sender_rules_encoder_and_table(tmp_path: Path) -> None:
+    files = dict(generated_files(schema_with(tmp_path, "commands/markets.toml", NEW_COMMAND)))
+
+    assert "MARKET_NOTE: commands.MARKET_NOTE_SIZE," in files["node/domain/command_sizes.py"]
+    assert "MARKET_NOTE: OPERATOR," in files["node/domain/command_senders.py"]
+    assert "MARKET_NOTE: 3," in files["node/domain/command_senders.py"]
+    assert "def market_note(self, market: i64, " in files["node/protocol/lifecycle_frames.py"]
+    assert "### MARKET_NOTE: type 127, 32 bytes, to the node" in files["docs/protocol.md"]
+
+
+@pytest.mark.parametrize(
+    ("right", "wrong", "message"),
+    [
+        ("number = 127", "number = 1", "has the number 1 already"),
+        ("number = 127", "number = 128", "`number` must be one for commands"),
+        ("since = 3", "snice = 3", "unknown field `snice`"),
+        ('"operator"', '"anybody"', "`sender` must be"),
+        ('"operator"', '"account"', "begins with"),
+        ('"i64"', '"f64"', "unknown type 'f64'"),
+        ('"i64"', '"i32"', "end with { reserved = 4 }"),
+        ("[{ name", "[{ reserved = 2 }, { name", "put { reserved = 6 } before it"),
+        ("}]", '}, { include = "FOR_ACCOUNT" }]', "begins at offset 16, not 24"),
+        ("[{ name", '[{ include = "NOTHING" }, { name', "must be defined before"),
+        (', doc = "price of YES"', "", "needs a `doc`"),
+        ("since = 3", 'prefix = "PLACE"', "PLACE_PRICE is 32 already"),
+        ("since = 3", 'encoder = "note(cost)"', "`encoder` may name only"),
+        ("[MARKET_NOTE]", "[DEPOSIT]", "another file has this name"),
+    ],
+)
+def test_wrong_layout_is_refused_with_the_reason(
+    tmp_path: Path, right: str, wrong: str, message: str
+) -> None:
+    text = SMALL_COMMAND.replace(right, wrong)
+    with pytest.raises(SchemaError) as error:
+        generated_modules(schema_with(tmp_path, "commands/markets.toml", text))
+    assert message in str(error.value)
