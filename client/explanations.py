@@ -106,7 +106,9 @@ EXPLANATIONS: Final[dict[Code, str]] = {
         "this is not possible in the market's state, or while rival markets trade"
     ),
     Code.RESOLUTION_PRICE_OUT_OF_RANGE: "a market resolves to a price from 0 to 1 USDC",
-    Code.RESOLUTION_SUM_INVALID: "the prices in an exclusive event must add up to exactly 1 USDC",
+    Code.RESOLUTION_SUM_INVALID: (
+        "the prices in an exclusive event must add up to exactly 1 USDC, or it is resolved already"
+    ),
     Code.MARKET_SWEEPING: (
         "the market is still cancelling orders or paying positions; retry in a moment"
     ),
