@@ -5,7 +5,7 @@ from random import Random
 from quorumbook.chaos.workloads.knowledge import Knowledge
 from quorumbook.chaos.workloads.registry import OPERATOR, REPLICA, TRADER, write_one
 from quorumbook.node.domain import commands
-from quorumbook.node.domain.command_sizes import COMMAND_SIZES
+from quorumbook.node.domain.command_sizes import CLIENT_COMMAND_SIZES, COMMAND_SIZES
 from quorumbook.node.protocol.command_frames import CommandFrames
 
 
@@ -15,7 +15,7 @@ def test_every_command_has_a_workload() -> None:
     But for RULES_SET, which simulated upgrades send: the leader refuses it while a node is missing.
     """
     known = {workload.kind for workload in (*TRADER, *OPERATOR, *REPLICA)}
-    sent_by_clients = {kind for kind in COMMAND_SIZES if kind <= commands.MAX_CLIENT_COMMAND}
+    sent_by_clients = {kind for kind, size in enumerate(CLIENT_COMMAND_SIZES) if size}
 
     assert known == sent_by_clients - {commands.RULES_SET}
 
