@@ -21,6 +21,7 @@ from quorumbook.cluster.cli.holdings import Holdings, accounts_of_owner, last_tr
 from quorumbook.cluster.cli.subjects import account_number, account_record, payee_record
 from quorumbook.cluster.cli.timestamps import at_text
 from quorumbook.cluster.cli.withdrawal_commands import COMMANDS
+from quorumbook.cluster.commands.settlement.vault_options import Access, key_option, rpc_option
 from quorumbook.cluster.local.deployment import ensure_key, open_deployment
 from quorumbook.cluster.local.status import find_other_processes
 from quorumbook.cluster.output.console import (
@@ -33,10 +34,9 @@ from quorumbook.cluster.output.console import (
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.pages import Page, page_options
 from quorumbook.cluster.output.result import Result, Table, prints_result
-from quorumbook.cluster.settlement.commands.access import Access, key_option, rpc_option
-from quorumbook.cluster.settlement.commands.wallet_registration import wallet_address
 from quorumbook.cluster.settlement.embedded import bound_vault, owner_address
 from quorumbook.cluster.settlement.embedded import deposit as deposit_by_vault
+from quorumbook.cluster.settlement.procedures.wallet_registration import wallet_address
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.identifiers import ADDRESS_SIZE
 from quorumbook.node.domain.rights import Rights

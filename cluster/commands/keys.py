@@ -240,8 +240,10 @@ def register(
     Example: quorumbook keys register laptop --wallet alice-wallet.key
     """
     from quorumbook.client import ClientError
-    from quorumbook.cluster.settlement.commands.wallet_registration import KeyOptions
-    from quorumbook.cluster.settlement.commands.wallet_registration import register as register_key
+    from quorumbook.cluster.settlement.procedures.wallet_registration import KeyOptions
+    from quorumbook.cluster.settlement.procedures.wallet_registration import (
+        register as register_key,
+    )
 
     with failures_explained(ClientError):
         if name == OPERATOR or not is_key_name(name):

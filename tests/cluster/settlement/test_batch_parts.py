@@ -15,11 +15,6 @@ from quorumbook.cluster.settlement.alarms import Alarm, BatchInPartsAlarm, Forei
 from quorumbook.cluster.settlement.chain.vault_chain import Header
 from quorumbook.cluster.settlement.chain.vault_wallet import opened
 from quorumbook.cluster.settlement.chain.web3_chain import Web3Chain
-from quorumbook.cluster.settlement.commands import splitting
-from quorumbook.cluster.settlement.commands.multisig_message import (
-    MessageFileError,
-    write_message,
-)
 from quorumbook.cluster.settlement.ledger.batch_parts import divide
 from quorumbook.cluster.settlement.ledger.history import next_entries
 from quorumbook.cluster.settlement.ledger.ledger import Ledger, Totals
@@ -33,6 +28,11 @@ from quorumbook.cluster.settlement.ledger.payload import (
     write,
 )
 from quorumbook.cluster.settlement.ledger.remainder import NotInBatchError, remainder
+from quorumbook.cluster.settlement.procedures import splitting
+from quorumbook.cluster.settlement.procedures.multisig_message import (
+    MessageFileError,
+    write_message,
+)
 from quorumbook.cluster.settlement.reconciling import reconcile_vault
 from quorumbook.cluster.settlement.settler.batch_verifier import header_of
 from quorumbook.cluster.settlement.settler.settler import Settler

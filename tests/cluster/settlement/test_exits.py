@@ -13,7 +13,6 @@ from quorumbook.cluster.app import app
 from quorumbook.cluster.settlement.chain import wallet
 from quorumbook.cluster.settlement.chain.batch_sender import InsufficientGasFundsError
 from quorumbook.cluster.settlement.chain.vault_wallet import opened
-from quorumbook.cluster.settlement.commands import exits
 from quorumbook.cluster.settlement.ledger.payload import (
     MarketMoved,
     Payload,
@@ -21,6 +20,7 @@ from quorumbook.cluster.settlement.ledger.payload import (
     PoolMoved,
     write,
 )
+from quorumbook.cluster.settlement.procedures import exits
 from quorumbook.contracts.deploy import DeploymentRefusedError, local_account
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.support.settlement.development_chain import Development

@@ -13,9 +13,9 @@ from click.testing import CliRunner
 from quorumbook.cluster.app import app
 from quorumbook.cluster.settlement.chain import wallet
 from quorumbook.cluster.settlement.chain.vault_chain import RefusedError
-from quorumbook.cluster.settlement.commands import rotation
-from quorumbook.cluster.settlement.commands.multisig_message import MessageFileError
 from quorumbook.cluster.settlement.ledger.payload import Payload
+from quorumbook.cluster.settlement.procedures import rotation
+from quorumbook.cluster.settlement.procedures.multisig_message import MessageFileError
 from quorumbook.cluster.settlement.settler.rotation_watcher import RotationWatcher
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.cluster.settlement.test_exits import DAY, USDC, Owner, account_of, settle

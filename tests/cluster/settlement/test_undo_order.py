@@ -9,7 +9,6 @@ from random import Random
 import pytest
 
 from quorumbook.cluster.settlement.chain.vault_chain import RefusedError
-from quorumbook.cluster.settlement.commands import undoing
 from quorumbook.cluster.settlement.ledger import restore_order
 from quorumbook.cluster.settlement.ledger.batch_parts import growth
 from quorumbook.cluster.settlement.ledger.ledger import Ledger, Totals
@@ -23,6 +22,7 @@ from quorumbook.cluster.settlement.ledger.payload import (
 )
 from quorumbook.cluster.settlement.ledger.restoring import Restoration
 from quorumbook.cluster.settlement.ledger.vault_balances import CASH
+from quorumbook.cluster.settlement.procedures import undoing
 
 USDC = 1_000_000
 FEES, ALICE, BOB, THIEF = ACCOUNTS = (1, 2, 3, 4)

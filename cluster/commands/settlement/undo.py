@@ -7,23 +7,23 @@ from typing import TYPE_CHECKING
 import click
 
 from quorumbook.cluster.cli.clients import NUMBER, PRICE
-from quorumbook.cluster.output.console import failures_explained, usdc
-from quorumbook.cluster.output.result import Result, Table, prints_result
-from quorumbook.cluster.settlement.commands.access import (
+from quorumbook.cluster.commands.settlement.signed_files import (
+    file_errors_explained,
+    series_signature_options,
+    sign_file,
+)
+from quorumbook.cluster.commands.settlement.vault_options import (
     Access,
     access_options,
     block_option,
     place_options,
     signer_option,
 )
-from quorumbook.cluster.settlement.commands.message_commands import (
-    file_errors_explained,
-    series_signature_options,
-    sign_file,
-)
+from quorumbook.cluster.output.console import failures_explained, usdc
+from quorumbook.cluster.output.result import Result, Table, prints_result
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.settlement.commands.undoing import Deposit
+    from quorumbook.cluster.settlement.procedures.undoing import Deposit
 
 _file = click.argument("file", type=click.Path(dir_okay=False, path_type=Path))
 
@@ -49,7 +49,7 @@ def give_back(*, access: Access) -> Result:
 
     Example: quorumbook settlement undo return --key wallet.key
     """
-    from quorumbook.cluster.settlement.commands import undoing
+    from quorumbook.cluster.settlement.procedures import undoing
 
     with access.opened() as own:
         count = undoing.give_back(own)
@@ -108,8 +108,8 @@ def prepare(
     Example: quorumbook settlement undo prepare undo.json --after 1207 --vault 0x...
     """
     from quorumbook.cluster.settlement.alarms import Alarm
-    from quorumbook.cluster.settlement.commands import undoing
-    from quorumbook.cluster.settlement.commands.multisig_message import write_message
+    from quorumbook.cluster.settlement.procedures import undoing
+    from quorumbook.cluster.settlement.procedures.multisig_message import write_message
 
     choices = undoing.Choices(after, dict(prices), frozenset(excluded), inbox, without_queued)
     with file_errors_explained(), failures_explained(Alarm), access.open_reader() as vault:
@@ -160,7 +160,7 @@ def sign(*, file: Path, where: str) -> Result:
 
     Example: quorumbook settlement undo sign undo.json --key file:next.key
     """
-    from quorumbook.cluster.settlement.commands.undoing import Undo
+    from quorumbook.cluster.settlement.procedures.undoing import Undo
 
     signature = sign_file(file, Undo, where)
     return Result({"signature": signature}, signature)
@@ -178,8 +178,8 @@ def send(*, file: Path, signatures: tuple[str, ...], access: Access) -> Result:
 
     Example: quorumbook settlement undo send undo.json --signature 0x... --signature 0x...
     """
-    from quorumbook.cluster.settlement.commands import undoing
-    from quorumbook.cluster.settlement.commands.multisig_message import read_message
+    from quorumbook.cluster.settlement.procedures import undoing
+    from quorumbook.cluster.settlement.procedures.multisig_message import read_message
 
     with file_errors_explained(), access.opened() as own:
         sent = undoing.send(own, read_message(file, undoing.Undo), signatures)

@@ -6,20 +6,23 @@ from typing import TYPE_CHECKING, Final
 import click
 import msgspec
 
-from quorumbook.cluster.output.result import Result, prints_result
-from quorumbook.cluster.settlement.commands.access import signer_option
-from quorumbook.cluster.settlement.commands.message_commands import (
+from quorumbook.cluster.commands.settlement.settler_options import (
+    config_option,
+    opened_by_settler,
+    with_chain,
+)
+from quorumbook.cluster.commands.settlement.signed_files import (
     file_errors_explained,
     series_signature_options,
     sign_file,
 )
-from quorumbook.cluster.settlement.commands.rotation_commands import config_option
-from quorumbook.cluster.settlement.commands.settler_access import opened_by_settler, with_chain
+from quorumbook.cluster.commands.settlement.vault_options import signer_option
+from quorumbook.cluster.output.result import Result, prints_result
 
 if TYPE_CHECKING:
     from quorumbook.cluster.settlement.chain.vault_chain import Chain
-    from quorumbook.cluster.settlement.commands.splitting import Split
     from quorumbook.cluster.settlement.ledger.payload import Payout
+    from quorumbook.cluster.settlement.procedures.splitting import Split
     from quorumbook.cluster.settlement.settler.venue_client import VenueClient
 
 _PART_GAS: Final = 8_000_000
@@ -40,14 +43,14 @@ def payouts(*, file: Path) -> Result:
     """
 
     async def work(chain: "Chain", exchange: "VenueClient") -> "tuple[Payout, ...]":
-        from quorumbook.cluster.settlement.commands import splitting
+        from quorumbook.cluster.settlement.procedures import splitting
 
         return await splitting.payouts_of_next(chain, exchange)
 
     with file_errors_explained():
         found = with_chain(file, work)
     with opened_by_settler(file) as own:
-        from quorumbook.cluster.settlement.commands import splitting
+        from quorumbook.cluster.settlement.procedures import splitting
 
         paid = splitting.pay_out(own, found)
     return Result({"paid": paid}, f"{paid} positions of the next batch are paid out")
@@ -86,11 +89,11 @@ def prepare(*, parts: Path, gas: int, file: Path) -> Result:
     """
 
     async def work(chain: "Chain", exchange: "VenueClient") -> "Split":
-        from quorumbook.cluster.settlement.commands import splitting
+        from quorumbook.cluster.settlement.procedures import splitting
 
         return await splitting.prepare(chain, exchange, gas)
 
-    from quorumbook.cluster.settlement.commands.multisig_message import write_message
+    from quorumbook.cluster.settlement.procedures.multisig_message import write_message
 
     with file_errors_explained():
         made = with_chain(file, work)
@@ -111,7 +114,7 @@ def sign(*, parts: Path, where: str) -> Result:
 
     Example: quorumbook settlement split sign parts.json --key file:signer.key
     """
-    from quorumbook.cluster.settlement.commands.splitting import Split
+    from quorumbook.cluster.settlement.procedures.splitting import Split
 
     signature = sign_file(parts, Split, where)
     return Result({"signature": signature}, signature)
@@ -129,8 +132,8 @@ def send(*, parts: Path, signatures: tuple[str, ...], file: Path) -> Result:
 
     Example: quorumbook settlement split send parts.json --signature 0x... --config settler.toml
     """
-    from quorumbook.cluster.settlement.commands import splitting
-    from quorumbook.cluster.settlement.commands.multisig_message import read_message
+    from quorumbook.cluster.settlement.procedures import splitting
+    from quorumbook.cluster.settlement.procedures.multisig_message import read_message
 
     with file_errors_explained(), opened_by_settler(file) as own:
         found = read_message(parts, splitting.Split)

@@ -10,20 +10,20 @@ import click
 from quorumbook.client.commands.depositing import Call
 from quorumbook.cluster.cli.clients import NUMBER
 from quorumbook.cluster.cli.timestamps import chain_time
-from quorumbook.cluster.output.console import failures_explained, price, usdc
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.result import Result, Table, prints_result
-from quorumbook.cluster.settlement.commands.access import (
+from quorumbook.cluster.commands.settlement.rotate import pending_keys
+from quorumbook.cluster.commands.settlement.vault_options import (
     Access,
     access_options,
     block_option,
     place_options,
 )
-from quorumbook.cluster.settlement.commands.rotation_commands import pending_keys
+from quorumbook.cluster.output.console import failures_explained, price, usdc
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.output.result import Result, Table, prints_result
 
 if TYPE_CHECKING:
     from quorumbook.cluster.settlement.chain.vault_reader import VaultReader
-    from quorumbook.cluster.settlement.commands.guardian import GuardianStatus
+    from quorumbook.cluster.settlement.procedures.guardian import GuardianStatus
 
 _PAUSE_HOURS_MAX: Final = 72
 """PAUSE_MAX of contracts/src/Guardian.sol."""
@@ -74,7 +74,7 @@ def sends_calls(
 
 
 def _standing(vault: "VaultReader") -> Result:
-    from quorumbook.cluster.settlement.commands.guardian import read_status
+    from quorumbook.cluster.settlement.procedures.guardian import read_status
 
     return _shown(read_status(vault))
 
@@ -134,7 +134,7 @@ def give_back(
             "give the numbers of withdrawals, or the last correct batch with --after"
         )
     from quorumbook.cluster.settlement.chain.withdrawal_queue import queued
-    from quorumbook.cluster.settlement.commands.guardian import returns, returns_after
+    from quorumbook.cluster.settlement.procedures.guardian import returns, returns_after
 
     if after is not None:
         return returns_after(vault, after, block)
@@ -181,11 +181,11 @@ def propose(*, vault: "VaultReader", proposal: Path, signatures: tuple[str, ...]
 
     Example: quorumbook settlement guardian propose keys.json --signature 0x... --key guardian.key
     """
-    from quorumbook.cluster.settlement.commands.multisig_message import (
+    from quorumbook.cluster.settlement.procedures.multisig_message import (
         MessageFileError,
         read_message,
     )
-    from quorumbook.cluster.settlement.commands.rotation import Proposal, proposal_call
+    from quorumbook.cluster.settlement.procedures.rotation import Proposal, proposal_call
 
     _need_version_2(vault)
     with failures_explained(MessageFileError):

@@ -20,14 +20,6 @@ from quorumbook.cluster.settlement.chain.vault_chain import (
 from quorumbook.cluster.settlement.chain.vault_reader import VaultReader
 from quorumbook.cluster.settlement.chain.vault_wallet import VaultWallet
 from quorumbook.cluster.settlement.chain.withdrawal_queue import cancelled, queued, queued_after
-from quorumbook.cluster.settlement.commands.exits import LEFT
-from quorumbook.cluster.settlement.commands.multisig_message import (
-    MessageFileError,
-    MessageSeries,
-    MultisigMessage,
-    from_hex,
-    quorum,
-)
 from quorumbook.cluster.settlement.ledger.batch_parts import divide, estimated_gas
 from quorumbook.cluster.settlement.ledger.history import (
     applied_payloads,
@@ -40,6 +32,14 @@ from quorumbook.cluster.settlement.ledger.history import (
 from quorumbook.cluster.settlement.ledger.ledger import Ledger
 from quorumbook.cluster.settlement.ledger.payload import Payload, write
 from quorumbook.cluster.settlement.ledger.restoring import PricesNeededError, Restoration, listed
+from quorumbook.cluster.settlement.procedures.exits import LEFT
+from quorumbook.cluster.settlement.procedures.multisig_message import (
+    MessageFileError,
+    MessageSeries,
+    MultisigMessage,
+    from_hex,
+    quorum,
+)
 
 GAS_MAX: Final = 8_000_000
 """Of one batch: a quarter of what Arbitrum allows for a transaction."""

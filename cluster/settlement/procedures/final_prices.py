@@ -10,12 +10,12 @@ from quorumbook.cluster.settlement.chain.vault_interface import vault_interface
 from quorumbook.cluster.settlement.chain.vault_reader import VaultReader
 from quorumbook.cluster.settlement.chain.vault_wallet import VaultWallet
 from quorumbook.cluster.settlement.chain.wallet import call_vault
-from quorumbook.cluster.settlement.commands.multisig_message import (
+from quorumbook.cluster.settlement.ledger.payload import read_prices, write_prices
+from quorumbook.cluster.settlement.procedures.multisig_message import (
     MessageFileError,
     MultisigMessage,
     quorum,
 )
-from quorumbook.cluster.settlement.ledger.payload import read_prices, write_prices
 
 _DAYS: Final = 14
 _SECONDS_PER_DAY: Final = 86_400

@@ -10,23 +10,23 @@ import msgspec
 
 from quorumbook.client.commands.depositing import Call
 from quorumbook.cluster.cli.timestamps import chain_time
-from quorumbook.cluster.output.console import failures_explained, usdc
-from quorumbook.cluster.output.result import Result, Table, prints_result
-from quorumbook.cluster.settlement.commands.access import (
+from quorumbook.cluster.commands.settlement.guardian import sends_calls
+from quorumbook.cluster.commands.settlement.vault_options import (
     Access,
     access_options,
     place_options,
     signer_option,
 )
-from quorumbook.cluster.settlement.commands.guardian_commands import sends_calls
+from quorumbook.cluster.output.console import failures_explained, usdc
+from quorumbook.cluster.output.result import Result, Table, prints_result
 
 if TYPE_CHECKING:
     from quorumbook.cluster.settlement.chain.vault_reader import VaultReader
-    from quorumbook.cluster.settlement.commands.moving import MoveStatus
+    from quorumbook.cluster.settlement.procedures.moving import MoveStatus
 
 
 def _standing(vault: "VaultReader") -> Result:
-    from quorumbook.cluster.settlement.commands import moving
+    from quorumbook.cluster.settlement.procedures import moving
 
     found, now = moving.read_status(vault), vault.now()
     amounts = {"cash": found.cash, "in positions": found.locked, "withdrawn": found.pending}
@@ -67,8 +67,8 @@ def prepare(*, file: Path, successor: str, days: int, access: Access) -> Result:
 
     Example: quorumbook settlement move prepare move.json --to 0x... --vault 0x...
     """
-    from quorumbook.cluster.settlement.commands import moving
-    from quorumbook.cluster.settlement.commands.multisig_message import write_message
+    from quorumbook.cluster.settlement.procedures import moving
+    from quorumbook.cluster.settlement.procedures.multisig_message import write_message
 
     with _explained(), access.open_reader() as vault:
         made = moving.prepare(vault, successor, days)
@@ -88,8 +88,8 @@ def sign(*, file: Path, where: str) -> Result:
 
     Example: quorumbook settlement move sign move.json --key file:signer.key
     """
-    from quorumbook.cluster.settlement.commands.moving import Move
-    from quorumbook.cluster.settlement.commands.multisig_message import read_message
+    from quorumbook.cluster.settlement.procedures.moving import Move
+    from quorumbook.cluster.settlement.procedures.multisig_message import read_message
     from quorumbook.cluster.settlement.signers.key_signers import private_key
     from quorumbook.cluster.settlement.signers.signers import SignerError
 
@@ -109,8 +109,8 @@ def announce(*, vault: "VaultReader", file: Path, signatures: tuple[str, ...]) -
 
     Example: quorumbook settlement move announce move.json --signature 0x... --key guardian.key
     """
-    from quorumbook.cluster.settlement.commands import moving
-    from quorumbook.cluster.settlement.commands.multisig_message import read_message
+    from quorumbook.cluster.settlement.procedures import moving
+    from quorumbook.cluster.settlement.procedures.multisig_message import read_message
 
     with _explained():
         return [moving.announce(vault, read_message(file, moving.Move), signatures)]
@@ -138,7 +138,7 @@ def begin(*, vault: "VaultReader", with_positions: bool, now: bool) -> list[Call
 
     Example: quorumbook settlement move begin --key guardian.key
     """
-    from quorumbook.cluster.settlement.commands import moving
+    from quorumbook.cluster.settlement.procedures import moving
 
     with _explained():
         return [moving.begin(vault, with_positions=with_positions, wait=not now)]
@@ -155,7 +155,7 @@ def finish(*, access: Access) -> Result:
     Example: quorumbook settlement move finish --key wallet.key
     """
     with access.opened() as own:
-        from quorumbook.cluster.settlement.commands import moving
+        from quorumbook.cluster.settlement.procedures import moving
 
         carried = moving.carry(own)
     text = f"{usdc(carried.moved)} USDC moved, {usdc(carried.paid)} USDC paid"
@@ -196,7 +196,7 @@ def _next_step(found: "MoveStatus", now: int) -> str:
 
 @contextmanager
 def _explained() -> Iterator[None]:
-    from quorumbook.cluster.settlement.commands.multisig_message import MessageFileError
+    from quorumbook.cluster.settlement.procedures.multisig_message import MessageFileError
 
     with failures_explained(MessageFileError):
         yield

@@ -11,14 +11,14 @@ import click
 from quorumbook.cluster.cli.clients import NUMBER
 from quorumbook.cluster.cli.subjects import payee_record
 from quorumbook.cluster.cli.timestamps import chain_time
-from quorumbook.cluster.output.console import usdc
-from quorumbook.cluster.output.result import Result, prints_result
-from quorumbook.cluster.settlement.commands.access import (
+from quorumbook.cluster.commands.settlement.vault_options import (
     Access,
     access_options,
     address,
     block_option,
 )
+from quorumbook.cluster.output.console import usdc
+from quorumbook.cluster.output.result import Result, prints_result
 
 _Command = TypeVar("_Command", bound=Callable[..., Any])
 
@@ -45,7 +45,7 @@ def claim(*, account: str, now: bool, access: Access) -> Result:
     is_address = account.startswith("0x")
     owner = address(account) if is_address else payee_record(access.data, account).address
     with access.opened() as own:
-        from quorumbook.cluster.settlement.commands import exits
+        from quorumbook.cluster.settlement.procedures import exits
         from quorumbook.contracts.deploy import DEVELOPMENT_CHAINS
 
         if now and own.chain_id not in DEVELOPMENT_CHAINS:
@@ -80,7 +80,7 @@ def leave(*, access: Access) -> Result:
     Example: quorumbook settlement exit --key wallet.key
     """
     with access.opened() as own:
-        from quorumbook.cluster.settlement.commands import exits
+        from quorumbook.cluster.settlement.procedures import exits
 
         asked = exits.request_exit(own)
     return Result(
@@ -102,7 +102,7 @@ def freeze(*, owner: str | None, access: Access) -> Result:
     Example: quorumbook settlement freeze --key wallet.key
     """
     with access.opened() as own:
-        from quorumbook.cluster.settlement.commands import exits
+        from quorumbook.cluster.settlement.procedures import exits
 
         exits.freeze(own, address(owner) if owner else own.address)
     return Result(
@@ -128,7 +128,7 @@ def redeem(*, markets: tuple[int, ...], block: int, owner: str | None, access: A
     Example: quorumbook settlement redeem --key wallet.key
     """
     with access.opened() as own:
-        from quorumbook.cluster.settlement.commands import exits
+        from quorumbook.cluster.settlement.procedures import exits
 
         whose = address(owner) if owner else own.address
         named = markets or exits.markets_of(own, whose, block)
@@ -157,7 +157,7 @@ def escape(*, owner: str | None, access: Access) -> Result:
     Example: quorumbook settlement escape --key wallet.key
     """
     with access.opened() as own:
-        from quorumbook.cluster.settlement.commands import exits
+        from quorumbook.cluster.settlement.procedures import exits
 
         whose = address(owner) if owner else own.address
         paid = exits.escape(own, whose)

@@ -12,7 +12,7 @@ from quorumbook.cluster.settlement.chain import wallet
 from quorumbook.cluster.settlement.chain.typed_data import rotation_digest, rotation_digest_v2
 from quorumbook.cluster.settlement.chain.vault_reader import VaultReader, open_vault
 from quorumbook.cluster.settlement.chain.vault_wallet import opened
-from quorumbook.cluster.settlement.commands.multisig_message import (
+from quorumbook.cluster.settlement.procedures.multisig_message import (
     MessageFileError,
     MultisigMessage,
     from_hex,

@@ -1,17 +1,19 @@
-"""What commands do with a settler's configuration: its chain, its node, and the key for gas."""
+"""The option `--config`, with which commands use a settler's chain, node and key for gas."""
 
 import asyncio
 from collections.abc import Awaitable, Callable, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeVar
+
+import click
 
 from quorumbook.client import ClientError
 from quorumbook.cluster.cli.error_hints import advised_refusal
 from quorumbook.cluster.output.console import failures_explained
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.config import SettlerConfig, load_settler
-from quorumbook.config.settler import ChainConfig
+from quorumbook.cluster.settlement.procedures.settler_chain import answering, payer
+from quorumbook.config import load_settler
 
 if TYPE_CHECKING:
     from quorumbook.cluster.settlement.chain.vault_chain import Chain
@@ -19,6 +21,16 @@ if TYPE_CHECKING:
     from quorumbook.cluster.settlement.settler.venue_client import VenueClient
 
 _T = TypeVar("_T")
+
+config_option = click.option(
+    "--config",
+    "file",
+    type=click.Path(dir_okay=False, path_type=Path),
+    required=True,
+    envvar="QUORUMBOOK_SETTLER",
+    help="Configuration file of a settler. It names the vault, a chain node and the key that "
+    "pays the gas.",
+)
 
 
 def with_chain(file: Path, work: Callable[["Chain", "VenueClient"], Awaitable[_T]]) -> _T:
@@ -34,24 +46,6 @@ def with_chain(file: Path, work: Callable[["Chain", "VenueClient"], Awaitable[_T
 
     with failures_explained(Alarm, ChainError, ClientError, SignerError):
         return asyncio.run(run())
-
-
-def answering(chain: ChainConfig) -> str:
-    """Return the first node that answers for the right chain; if none does, the first one."""
-    from quorumbook.contracts import deploy
-
-    for url in chain.urls:
-        with suppress(*deploy.FAILURES), deploy.connect(url) as web3:
-            if web3.eth.chain_id == chain.chain_id:
-                return url
-    return chain.urls[0]
-
-
-def payer(config: SettlerConfig) -> bytes | None:
-    """Return the key that pays a settler's gas."""
-    from quorumbook.cluster.settlement.signers.key_signers import private_key
-
-    return private_key(config.sender) if config.sender else None
 
 
 @contextmanager

@@ -16,6 +16,8 @@ from quorumbook.client import Client
 from quorumbook.cluster.cli.clients import trade
 from quorumbook.cluster.cli.error_hints import advised_refusal
 from quorumbook.cluster.cli.timestamps import chain_time
+from quorumbook.cluster.commands.settlement.settler_options import config_option
+from quorumbook.cluster.commands.settlement.vault_options import signer_option
 from quorumbook.cluster.local.deployment import read_key
 from quorumbook.cluster.output.console import (
     data_option,
@@ -23,24 +25,14 @@ from quorumbook.cluster.output.console import (
 )
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.result import Result, Table, prints_result
-from quorumbook.cluster.settlement.commands.access import signer_option
-from quorumbook.cluster.settlement.commands.settler_access import answering, payer
+from quorumbook.cluster.settlement.procedures.settler_chain import answering, payer
 from quorumbook.config import SettlerConfig, load_settler
 from quorumbook.node.domain.identifiers import PUBLIC_KEY_SIZE
 from quorumbook.node.domain.terms import Role
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.settlement.commands.rotation import RotationStatus
+    from quorumbook.cluster.settlement.procedures.rotation import RotationStatus
 
-config_option = click.option(
-    "--config",
-    "file",
-    type=click.Path(dir_okay=False, path_type=Path),
-    required=True,
-    envvar="QUORUMBOOK_SETTLER",
-    help="Configuration file of a settler. It names the vault, a chain node and the key that "
-    "pays the gas.",
-)
 _gas_option = click.option(
     "--gas", type=click.IntRange(min=21_000), help="Gas limit. Default: an estimate."
 )
@@ -100,8 +92,8 @@ def prepare(
 
     Example: quorumbook settlement rotate prepare keys.json --signer 0x... --config settler.toml
     """
-    from quorumbook.cluster.settlement.commands import rotation
-    from quorumbook.cluster.settlement.commands.multisig_message import write_message
+    from quorumbook.cluster.settlement.procedures import rotation
+    from quorumbook.cluster.settlement.procedures.multisig_message import write_message
 
     with _explained():
         chain = load_settler(file).chain
@@ -126,8 +118,8 @@ def sign(*, proposal: Path, where: str) -> Result:
 
     Example: quorumbook settlement rotate sign keys.json --key file:signer.key
     """
-    from quorumbook.cluster.settlement.commands.multisig_message import read_message
-    from quorumbook.cluster.settlement.commands.rotation import Proposal
+    from quorumbook.cluster.settlement.procedures.multisig_message import read_message
+    from quorumbook.cluster.settlement.procedures.rotation import Proposal
     from quorumbook.cluster.settlement.signers.key_signers import private_key
 
     with _explained():
@@ -153,8 +145,8 @@ def announce(*, proposal: Path, file: Path) -> Result:
 
     Example: quorumbook settlement rotate announce keys.json --config settler.toml
     """
-    from quorumbook.cluster.settlement.commands import rotation
-    from quorumbook.cluster.settlement.commands.multisig_message import read_message
+    from quorumbook.cluster.settlement.procedures import rotation
+    from quorumbook.cluster.settlement.procedures.multisig_message import read_message
 
     with _explained():
         config, found = load_settler(file), read_message(proposal, rotation.Proposal)
@@ -200,8 +192,8 @@ def propose(
 
     Example: quorumbook settlement rotate propose keys.json --signature 0x... --config settler.toml
     """
-    from quorumbook.cluster.settlement.commands import rotation
-    from quorumbook.cluster.settlement.commands.multisig_message import read_message
+    from quorumbook.cluster.settlement.procedures import rotation
+    from quorumbook.cluster.settlement.procedures.multisig_message import read_message
 
     with _explained():
         config = load_settler(file)
@@ -251,7 +243,7 @@ def finish(
 
     Example: quorumbook settlement rotate finish --config settler.toml
     """
-    from quorumbook.cluster.settlement.commands import rotation
+    from quorumbook.cluster.settlement.procedures import rotation
 
     with _explained():
         config = load_settler(file)
@@ -264,7 +256,7 @@ def finish(
 
 
 def _standing(config: SettlerConfig) -> Result:
-    from quorumbook.cluster.settlement.commands import rotation
+    from quorumbook.cluster.settlement.procedures import rotation
 
     with _explained():
         standing = rotation.read_status(answering(config.chain), config.chain.vault)
@@ -307,7 +299,7 @@ def _public_key(text: str) -> bytes:
 @contextmanager
 def _explained() -> Iterator[None]:
     from quorumbook.cluster.settlement.chain.vault_chain import ChainError, RefusedError
-    from quorumbook.cluster.settlement.commands.multisig_message import MessageFileError
+    from quorumbook.cluster.settlement.procedures.multisig_message import MessageFileError
     from quorumbook.cluster.settlement.signers.signers import SignerError
     from quorumbook.contracts.deploy import FAILURES
 

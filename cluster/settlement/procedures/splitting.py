@@ -7,13 +7,6 @@ from quorumbook.client.record_types.vault_records import WholeBatch
 from quorumbook.cluster.settlement.chain.typed_data import after_all_parts, part_digest
 from quorumbook.cluster.settlement.chain.vault_chain import Chain, RefusedError
 from quorumbook.cluster.settlement.chain.vault_wallet import VaultWallet
-from quorumbook.cluster.settlement.commands.multisig_message import (
-    MessageFileError,
-    MessageSeries,
-    MultisigMessage,
-    from_hex,
-    quorum,
-)
 from quorumbook.cluster.settlement.ledger.batch_parts import divide
 from quorumbook.cluster.settlement.ledger.history import (
     complete,
@@ -24,6 +17,13 @@ from quorumbook.cluster.settlement.ledger.history import (
 )
 from quorumbook.cluster.settlement.ledger.payload import Payload, Payout, read, write
 from quorumbook.cluster.settlement.ledger.remainder import NotInBatchError, remainder
+from quorumbook.cluster.settlement.procedures.multisig_message import (
+    MessageFileError,
+    MessageSeries,
+    MultisigMessage,
+    from_hex,
+    quorum,
+)
 from quorumbook.cluster.settlement.settler.batch_verifier import check_vault, header_of
 from quorumbook.cluster.settlement.settler.venue_client import VenueClient
 

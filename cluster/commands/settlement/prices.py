@@ -9,17 +9,17 @@ from quorumbook.client import Client
 from quorumbook.cluster.cli.clients import NUMBER, PRICE, read
 from quorumbook.cluster.cli.market_table import RESOLVED
 from quorumbook.cluster.cli.timestamps import chain_time
-from quorumbook.cluster.output.console import (
-    failures_explained,
-    price,
-)
-from quorumbook.cluster.output.result import Result, Table, prints_result
-from quorumbook.cluster.settlement.commands.access import (
+from quorumbook.cluster.commands.settlement.vault_options import (
     Access,
     access_options,
     place_options,
     signer_option,
 )
+from quorumbook.cluster.output.console import (
+    failures_explained,
+    price,
+)
+from quorumbook.cluster.output.result import Result, Table, prints_result
 
 _file = click.argument("file", type=click.Path(dir_okay=False, path_type=Path))
 
@@ -52,8 +52,8 @@ def prepare(*, file: Path, named: tuple[tuple[int, int], ...], access: Access) -
 
     Example: quorumbook settlement prices prepare prices.json --price 17 1 --price 23 0
     """
-    from quorumbook.cluster.settlement.commands import final_prices
-    from quorumbook.cluster.settlement.commands.multisig_message import (
+    from quorumbook.cluster.settlement.procedures import final_prices
+    from quorumbook.cluster.settlement.procedures.multisig_message import (
         MessageFileError,
         write_message,
     )
@@ -76,8 +76,8 @@ def sign(*, file: Path, where: str) -> Result:
 
     Example: quorumbook settlement prices sign prices.json --key file:signer.key
     """
-    from quorumbook.cluster.settlement.commands.final_prices import Prices
-    from quorumbook.cluster.settlement.commands.multisig_message import (
+    from quorumbook.cluster.settlement.procedures.final_prices import Prices
+    from quorumbook.cluster.settlement.procedures.multisig_message import (
         MessageFileError,
         read_message,
     )
@@ -113,8 +113,8 @@ def settle(*, file: Path, signatures: tuple[str, ...], access: Access) -> Result
 
     Example: quorumbook settlement prices settle prices.json --signature 0x... --signature 0x...
     """
-    from quorumbook.cluster.settlement.commands import final_prices
-    from quorumbook.cluster.settlement.commands.multisig_message import (
+    from quorumbook.cluster.settlement.procedures import final_prices
+    from quorumbook.cluster.settlement.procedures.multisig_message import (
         MessageFileError,
         read_message,
     )

@@ -1,11 +1,12 @@
-"""`quorumbook settlement`: the vault contract that holds the venue's USDC, and its chain."""
+"""The commands of `quorumbook settlement` that set things up: chains, keys, signers, the vault."""
 
 import os
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Final
 
 import click
 
+from quorumbook.cluster.commands.settlement.vault_options import signer_option
 from quorumbook.cluster.local.deployment import LOCAL_HOST
 from quorumbook.cluster.output.console import (
     failures_explained,
@@ -14,8 +15,6 @@ from quorumbook.cluster.output.console import (
     print_lines,
 )
 from quorumbook.cluster.output.result import Result, Table, prints_result
-from quorumbook.cluster.settlement.commands.access import signer_option
-from quorumbook.cluster.settlement.commands.commands import COMMANDS
 
 if TYPE_CHECKING:
     from quorumbook.contracts.deploy import Finding
@@ -23,19 +22,7 @@ if TYPE_CHECKING:
 _MICRO = 1_000_000
 
 
-@click.group("settlement", short_help="deploy the vault, run a development chain, sign batches")
-def command() -> None:
-    """Deploy the vault, run a development chain, sign batches, withdraw from the vault.
-
-    Example: quorumbook settlement devchain
-    """
-
-
-for _one in COMMANDS:
-    command.add_command(_one)
-
-
-@command.command("devchain", short_help="run a development chain")
+@click.command("devchain", short_help="run a development chain")
 @click.option(
     "--port",
     type=click.IntRange(0, 65_535),
@@ -93,7 +80,7 @@ def devchain(
     run(Settings(port, CHAIN_ID, block_ms, Depths(safe, finalized), keep), tell)
 
 
-@command.command("anvil", short_help="run anvil with a chain that survives restarts")
+@click.command("anvil", short_help="run anvil with a chain that survives restarts")
 @click.option(
     "--port",
     type=click.IntRange(1, 65_535),
@@ -125,7 +112,7 @@ def anvil(*, port: int, keep: Path, as_json: bool) -> None:
     os.execv(words[0], words)  # noqa: S606 - so that stopping this process stops anvil
 
 
-@command.command("key", short_help="create a wallet key")
+@click.command("key", short_help="create a wallet key")
 @click.argument("file", type=click.Path(dir_okay=False, path_type=Path))
 @prints_result
 def key(file: Path) -> Result:
@@ -143,7 +130,7 @@ def key(file: Path) -> Result:
     return Result({"file": str(file), "address": address}, f"{file}: {address}")
 
 
-@command.command("signer", short_help="run a signer for a replica's key")
+@click.command("signer", short_help="run a signer for a replica's key")
 @click.option(
     "--socket",
     type=click.Path(path_type=Path),
@@ -181,7 +168,7 @@ def signer(*, socket: Path, where: str, record: Path, as_json: bool) -> None:
             asyncio.run(SignerServer(key, signed).serve(socket))
 
 
-@command.command("deploy", short_help="deploy or check a vault")
+@click.command("deploy", short_help="deploy or check a vault")
 @click.option(
     "--rpc",
     default="http://127.0.0.1:8545",
@@ -306,3 +293,6 @@ def _checklist(vault: str, block: int, findings: list["Finding"]) -> list[str | 
         "  every signer's key has signed once, and no machine has two of them",
         "  settlers are configured with the vault's address and its block",
     ]
+
+
+COMMANDS: Final = (devchain, anvil, key, signer, deploy)

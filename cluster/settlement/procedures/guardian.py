@@ -13,8 +13,8 @@ from quorumbook.cluster.settlement.chain.withdrawal_queue import (
     queued_after,
     queued_until,
 )
-from quorumbook.cluster.settlement.commands.final_prices import ProposedPrice, waiting_prices
-from quorumbook.cluster.settlement.commands.rotation import RotationStatus, standing_of
+from quorumbook.cluster.settlement.procedures.final_prices import ProposedPrice, waiting_prices
+from quorumbook.cluster.settlement.procedures.rotation import RotationStatus, standing_of
 
 
 class GuardianStatus(NamedTuple):

@@ -10,6 +10,13 @@ from quorumbook.client import Client, ClientError
 from quorumbook.client.record_types.vault_records import BatchRecord, ReplicaRecord, VaultRecord
 from quorumbook.cluster.cli.clients import read, trade
 from quorumbook.cluster.cli.timestamps import at_text
+from quorumbook.cluster.commands.settlement.settler_options import config_option, with_chain
+from quorumbook.cluster.commands.settlement.vault_options import (
+    Access,
+    address,
+    block_option,
+    place_options,
+)
 from quorumbook.cluster.output.console import (
     data_option,
     failures_explained,
@@ -18,20 +25,6 @@ from quorumbook.cluster.output.console import (
 )
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.result import Result, Table, prints_result
-from quorumbook.cluster.settlement.commands.access import (
-    Access,
-    address,
-    block_option,
-    place_options,
-)
-from quorumbook.cluster.settlement.commands.exit_commands import COMMANDS as LEAVING
-from quorumbook.cluster.settlement.commands.guardian_commands import guardian
-from quorumbook.cluster.settlement.commands.move_commands import move
-from quorumbook.cluster.settlement.commands.prices_commands import prices
-from quorumbook.cluster.settlement.commands.rotation_commands import config_option, rotate
-from quorumbook.cluster.settlement.commands.settler_access import with_chain
-from quorumbook.cluster.settlement.commands.split_commands import payouts, split
-from quorumbook.cluster.settlement.commands.undo_commands import undo
 
 if TYPE_CHECKING:
     from quorumbook.cluster.settlement.chain.vault_chain import Chain
@@ -257,20 +250,4 @@ def reconcile(*, file: Path) -> Result:
     return Result(found, Table(tuple(found[0]), rows, "differences"), failed=True)
 
 
-COMMANDS: Final = (
-    run,
-    bind,
-    status,
-    batches,
-    resubmit,
-    proof,
-    reconcile,
-    *LEAVING,
-    rotate,
-    prices,
-    guardian,
-    move,
-    payouts,
-    split,
-    undo,
-)
+COMMANDS: Final = (run, bind, status, batches, resubmit, proof, reconcile)

@@ -10,7 +10,7 @@ from quorumbook.cluster.settlement.chain.vault_reader import VaultReader
 from quorumbook.cluster.settlement.chain.vault_wallet import VaultWallet
 from quorumbook.cluster.settlement.chain.wallet import call_vault, pass_time
 from quorumbook.cluster.settlement.chain.withdrawal_queue import queued
-from quorumbook.cluster.settlement.commands.multisig_message import (
+from quorumbook.cluster.settlement.procedures.multisig_message import (
     MessageFileError,
     MultisigMessage,
     from_hex,

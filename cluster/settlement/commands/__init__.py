@@ -1,1 +1,0 @@
-"""Commands for the vault: status, exits, the guardian, key changes, final prices."""

@@ -1,0 +1,1 @@
+"""What owners, operators and the guardian do with a vault by hand: exit, rotate, undo and more."""
