@@ -40,6 +40,7 @@ except ImportError as error:
         "PostgreSQL needs its driver: pip install 'quorumbook[postgresql]'"
     ) from error
 
+CONNECT_SECONDS: Final = round(USUAL_LIMITS.connect)
 COPIED_LEAST: Final = 500
 """Rows from which on a temporary table costs less than a statement for each."""
 _LOCKS: Final = 0x51424B  # Keeps our locks apart from those of other programs in the database.

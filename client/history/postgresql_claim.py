@@ -37,7 +37,7 @@ class PostgresqlClaim(Claim):
             self._connection.begin(self._limits, read_only=False)
             # Without parameters: a statement with them keeps its snapshot, which holds up VACUUM.
             answer = self._connection.execute(f"SELECT pg_try_advisory_xact_lock({self._key})")
-            is_taken = answer.fetchone() == (True,)
+            is_taken = bool(answer.fetchone() == (True,))
             if not is_taken:
                 self._connection.rollback()  # Or a pooler would drop its own connection.
         finally:

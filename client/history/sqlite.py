@@ -27,6 +27,8 @@ from quorumbook.client.history.database import (
     on_conflict,
 )
 
+BUSY_SECONDS: Final = USUAL_LIMITS.lock
+"""How long a transaction usually waits for the writer before it."""
 LOG_BYTES_KEPT: Final = 32 << 20
 """The write-ahead log grows while somebody keeps a read open. Afterwards it is cut to this size."""
 _STEPS_A_CHECK: Final = 200_000

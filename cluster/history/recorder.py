@@ -96,11 +96,12 @@ class Recorder:
 
     async def _follow(self, database: Database, claim: Claim) -> None:
         reader = self._make_reader()
-        writer = None
+        writer: HistoryWriter | None = None
         try:
             while True:
                 verified = await bind(database, reader)
-                writer = writer or await asyncio.to_thread(HistoryWriter, database)
+                if writer is None:
+                    writer = await asyncio.to_thread(HistoryWriter, database)
                 await asyncio.to_thread(writer.limit_complete, verified.log_index)
                 positions = writer.positions.values()
                 _log.info(

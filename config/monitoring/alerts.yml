@@ -1,4 +1,6 @@
-# Alert rules for Prometheus: nodes are the job "quorumbook", settlers "quorumbook-settler".
+# Alert rules for Prometheus: nodes are the job "quorumbook", settlers "quorumbook-settler",
+# recorders and publishers "quorumbook-history".
+# A process that is down has no series. So critical alerts read ALERTS, and stay until it answers again.
 # severity: critical = act now; warning = act within the working day.
 # docs/monitoring.md says how to load the rules, and how to make the links open from a pager.
 
@@ -6,8 +8,13 @@ groups:
   - name: quorumbook-cluster
     rules:
       - alert: QuorumbookNoLeader
-        # Nodes that have ended have no series any more, so the last hour says which clusters there are.
-        expr: count by (cluster) (last_over_time(quorumbook_is_leader[1h])) unless on (cluster) (quorumbook_is_leader == 1)
+        # The last hour says which clusters there are; after that, the alert itself does.
+        expr: |
+          (
+            count by (cluster) (last_over_time(quorumbook_is_leader[1h]))
+            or count by (cluster) (ALERTS{alertname="QuorumbookNoLeader", cluster!=""}) and on () (min(up{job="quorumbook"}) == 0 or absent(quorumbook_is_leader))
+          ) unless on (cluster) (quorumbook_is_leader == 1)
+          or on () max(up{job="quorumbook"}) == 0
         for: 5s
         labels: { severity: critical }
         annotations:
@@ -15,10 +22,12 @@ groups:
           runbook_url: docs/operations.md#no-leader
 
       - alert: QuorumbookStatesDiffer
-        expr: quorumbook_diverged_peers > 0
+        expr: |
+          quorumbook_diverged_peers > 0
+          or on (job, instance) max without (alertname, alertstate, severity) (ALERTS{alertname="QuorumbookStatesDiffer", alertstate="firing"}) and on (job, instance) up == 0
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.instance }} and {{ $value }} other nodes have different states. Stop trading"
+          summary: "{{ $labels.instance }} and other nodes have different states. Stop trading"
           runbook_url: docs/operations.md#nodes-have-different-states
 
       - alert: QuorumbookNodeDown
@@ -109,10 +118,12 @@ groups:
           runbook_url: docs/operations.md#a-full-disk
 
       - alert: QuorumbookDiskFull
-        expr: quorumbook_disk_free_bytes < 2e9
+        expr: |
+          quorumbook_disk_free_bytes < 2e9
+          or on (job, instance) max without (alertname, alertstate, severity) (ALERTS{alertname="QuorumbookDiskFull", alertstate="firing"}) and on (job, instance) up == 0
         labels: { severity: critical }
         annotations:
-          summary: "The disk of {{ $labels.instance }} has {{ $value | humanize1024 }}B left: snapshots stop, then the node"
+          summary: "The disk of {{ $labels.instance }} has less than 2 GB left: snapshots stop, then the node"
           runbook_url: docs/operations.md#a-full-disk
 
       - alert: QuorumbookNoSnapshots
@@ -185,7 +196,7 @@ groups:
     rules:
       - alert: QuorumbookVaultAttacked
         # One settler alone may have a chain node that lies; two or more do not err in the same way.
-        expr: count by (cluster) (quorumbook_settler_alarm{alarm=~"foreign_batch|other_batch"} == 1) > 1
+        expr: count by (cluster) (quorumbook_settler_alarm{alarm=~"foreign_batch|other_batch"} == 1 or on (job, instance, alarm) ALERTS{alertname="QuorumbookSettlerAlarm", alarm=~"foreign_batch|other_batch"} and on (job, instance) up == 0) > 1
         labels: { severity: critical }
         annotations:
           summary: "The vault settles batches that are not the exchange's. Call the vault's guardian NOW: there are ten minutes"
@@ -193,14 +204,16 @@ groups:
 
       - alert: QuorumbookUnannouncedKeys
         # One settler is enough: a thief who has a settler's machine can announce the keys there.
-        expr: count by (cluster) (quorumbook_settler_alarm{alarm="unannounced_keys"} == 1) > 0
+        expr: count by (cluster) (quorumbook_settler_alarm{alarm="unannounced_keys"} == 1 or on (job, instance, alarm) ALERTS{alertname="QuorumbookSettlerAlarm", alarm="unannounced_keys"} and on (job, instance) up == 0) > 0
         labels: { severity: critical }
         annotations:
           summary: "New signers wait in the vault, and nobody has announced them. Unless the operators have proposed them, call the vault's guardian NOW"
           runbook_url: docs/settlement.md#when-settlers-alarm-unannounced_keys
 
       - alert: QuorumbookSettlerAlarm
-        expr: quorumbook_settler_alarm == 1
+        expr: |
+          quorumbook_settler_alarm == 1
+          or on (job, instance, alarm) max without (alertname, alertstate, severity) (ALERTS{alertname="QuorumbookSettlerAlarm", alertstate="firing"}) and on (job, instance) up == 0
         labels: { severity: critical }
         annotations:
           summary: "The settler {{ $labels.instance }} has the alarm {{ $labels.alarm }}"
@@ -212,6 +225,15 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The settler {{ $labels.instance }} does not answer"
+          runbook_url: docs/operations.md#a-settler-is-down
+
+      - alert: QuorumbookNoSettler
+        # Without a settler, no other alert of this group can begin.
+        expr: max by (job) (up{job="quorumbook-settler"}) == 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "No settler answers: nothing is settled, and nobody watches the vault"
           runbook_url: docs/operations.md#a-settler-is-down
 
       - alert: QuorumbookBatchWaits
@@ -260,7 +282,7 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "No recorder writes the history"
+          summary: "{{ if $labels.instance }}The recorder or publisher {{ $labels.instance }} does not answer{{ else }}No recorder writes the history{{ end }}"
           runbook_url: docs/history.md#when-it-is-behind
 
       - alert: QuorumbookHistoryUnpublished
@@ -268,5 +290,5 @@ groups:
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: "Recorded events have not been published for {{ $value | humanizeDuration }}"
+          summary: "The publisher has been behind or failing for {{ $value | humanizeDuration }}"
           runbook_url: docs/history.md#when-it-is-behind

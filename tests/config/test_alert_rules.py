@@ -12,6 +12,9 @@ import pytest
 from tests.support.monitoring.alert_cases import CASES, FAULTY_AT, HEALTHY_AT, REPAIRED_AT, Case
 from tests.support.monitoring.rule_file import ROOT, RULES, read_rules
 
+_SETTLERS = "quorumbook-settler"
+_ALARM = 'quorumbook_settler_alarm{alarm="%s",'
+
 
 def test_each_alert_fires_for_its_fault_and_clears_after_the_repair(tmp_path: Path) -> None:
     """Prometheus itself evaluates the rules over recorded values."""
@@ -26,6 +29,52 @@ def test_each_alert_fires_for_its_fault_and_clears_after_the_repair(tmp_path: Pa
     )
 
     assert said.returncode == 0, said.stdout + said.stderr
+
+
+def test_critical_alerts_stay_while_their_source_is_down(tmp_path: Path) -> None:
+    """The source answers for ten minutes, is down for two hours, and is healthy afterwards."""
+    if shutil.which("promtool") is None:
+        pytest.skip("alert rules need promtool, from Debian's package prometheus")
+    faults = {
+        "QuorumbookNoLeader": ("quorumbook", "quorumbook_is_leader{", 1, 1),
+        "QuorumbookStatesDiffer": ("quorumbook", "quorumbook_diverged_peers{", 1, 0),
+        "QuorumbookDiskFull": ("quorumbook", "quorumbook_disk_free_bytes{", 1e9, 9e9),
+        "QuorumbookSettlerAlarm": (_SETTLERS, _ALARM % "no_signer", 1, 0),
+        "QuorumbookVaultAttacked": (_SETTLERS, _ALARM % "foreign_batch", 1, 0),
+        "QuorumbookUnannouncedKeys": (_SETTLERS, _ALARM % "unannounced_keys", 1, 0),
+    }
+    tests = []
+    for alert, (job, metric, before, after) in faults.items():
+        series = {'quorumbook_is_leader{cluster="other"}': "1x150", f'up{{job="{job}"}}': "1x150"}
+        for number in (1, 2):
+            labels = f'job="{job}",instance="{number}"'
+            series[f"up{{{labels}}}"] = "1x9 0x119 1x20"
+            series[f'{metric}cluster="c",{labels}}}'] = f"{before}x9 stale _x119 {after}x20"
+        tests.append(_firing_test(alert, series, {"2h9m": True, "2h20m": False}))
+    never_seen = {'up{job="quorumbook",instance="1"}': "0x150"}
+    tests.append(_firing_test("QuorumbookNoLeader", never_seen, {"2h9m": True}))
+    file = tmp_path / "rules_test.yml"
+    file.write_text(json.dumps({"rule_files": [str(RULES)], "tests": tests}))
+
+    result = subprocess.run(
+        ["promtool", "test", "rules", str(file)], capture_output=True, text=True, check=False
+    )
+
+    assert result.returncode == 0, result.stdout + result.stderr
+
+
+def _firing_test(alert: str, series: Case, expected: dict[str, bool]) -> dict[str, Any]:
+    expression = f'group(ALERTS{{alertname="{alert}",alertstate="firing"}})'
+    firing = [{"labels": "{}", "value": 1}]
+    return {
+        "name": alert,
+        "interval": "1m",
+        "input_series": [{"series": name, "values": values} for name, values in series.items()],
+        "promql_expr_test": [
+            {"expr": expression, "eval_time": at, "exp_samples": firing if fires else []}
+            for at, fires in expected.items()
+        ],
+    }
 
 
 def test_every_alert_has_a_case() -> None:

@@ -8,6 +8,7 @@ import pytest
 
 from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.processes import stop_all
+from quorumbook.cluster.local.side_processes import stop_side_processes
 from quorumbook.cluster.settlement.embedded import METRICS_PORT
 from tests.support.monitoring import settlement_faults
 from tests.support.monitoring.alert_stack import alert_stack
@@ -66,6 +67,12 @@ def test_a_fault_raises_its_alerts(
     alerts.await_silence(FAULTS[fault])
     with fault(cluster):
         alerts.await_firing(FAULTS[fault])
+
+
+def test_end_of_all_settlers_is_critical(cluster: Terminal, alerts: CausedAlerts) -> None:
+    stop_side_processes(cluster.data, {"settler-1", "settler-2", "settler-3"})
+    alerts.await_firing({"QuorumbookNoSettler"})
+    cluster("up", "--detach")
 
 
 def test_the_repairs_have_cleared_all_alerts(alerts: CausedAlerts) -> None:

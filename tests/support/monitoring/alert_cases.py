@@ -114,6 +114,10 @@ CASES: Final[dict[str, Case]] = {
         f'quorumbook_settler_alarm{{{_SETTLER},alarm="no_signer"}}': gauge(0, 1)
     },
     "QuorumbookSettlerDown": {'up{instance="settler-1",job="quorumbook-settler"}': gauge(1, 0)},
+    "QuorumbookNoSettler": {
+        'up{instance="settler-1",job="quorumbook-settler"}': gauge(1, 0),
+        'up{instance="settler-2",job="quorumbook-settler"}': gauge(0, 0),
+    },
     "QuorumbookBatchWaits": {
         f"quorumbook_settler_batch_waiting_seconds{{{_SETTLER}}}": gauge(30, 700)
     },
