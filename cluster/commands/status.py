@@ -16,7 +16,7 @@ from quorumbook.cluster.output.console import (
     wide_option,
 )
 from quorumbook.cluster.output.result import Result, Table, prints_result
-from quorumbook.cluster.web.processes import find_web
+from quorumbook.cluster.web.processes import find_web, health_of
 
 _DIGITS = 12
 
@@ -46,9 +46,10 @@ def command(*, data: Path) -> Result:
     if beside:
         rows = [(name, process or "-") for name, process in beside.items()]
         text.append(Table(("", "process"), rows, "settlement"))
+    health = {one.name: health_of(root, one) for one in web}
     if web:
-        addresses = [(name, process or "-", url) for name, process, url in web]
-        text.append(Table(("", "process", "address"), addresses, "web"))
+        addresses = [(name, process or "-", url, health[name]) for name, process, url in web]
+        text.append(Table(("", "process", "address", "health"), addresses, "web"))
     if has_history(root):
         text.append(f"history: process {history or '-'}")
     return Result(
@@ -56,7 +57,7 @@ def command(*, data: Path) -> Result:
             "leader": leader,
             "nodes": [_as_json(deployment, *one) for one in statuses.items()],
             "settlement": beside,
-            "web": [one._asdict() for one in web],
+            "web": [{**one._asdict(), "health": health[one.name]} for one in web],
             "history": history,
         },
         *text,

@@ -8,7 +8,7 @@ import click
 from quorumbook.client import ClientError
 from quorumbook.cluster.cli.clients import NUMBER
 from quorumbook.cluster.cli.market_names import MARKET
-from quorumbook.cluster.cli.subjects import account_number
+from quorumbook.cluster.cli.subjects import account_number, account_record
 from quorumbook.cluster.cli.timestamps import Timestamp
 from quorumbook.cluster.output.console import (
     data_option,
@@ -52,8 +52,10 @@ def run(*, file: Path, as_json: bool) -> None:
     log_to_output(as_json=as_json)
     with failures_explained(ClientError):
         settings = load_settings(file)
-        with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
-            runner.run(server.run(settings))
+        is_restored = True
+        while is_restored:  # Nothing that the process knew holds in a restored cluster.
+            with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
+                is_restored = runner.run(server.run(settings))
 
 
 @command.command("login", short_help="print an address that opens the operator's page")
@@ -104,7 +106,7 @@ def key(
 ) -> None:
     """Create an API key for ACCOUNT and print its id and its secret.
 
-    The secret is stored nowhere: keep it. `DELETE /v1/api-keys/ID` revokes the key.
+    The secret is stored nowhere: keep it. `quorumbook web revoke ID` revokes the key.
 
     Example: quorumbook web key alice
     """
@@ -119,6 +121,64 @@ def key(
         print_json({"id": found.id, "secret": secret, "account": number})
     else:
         print_lines(f"{found.id} {secret}")
+
+
+@command.command("keys", short_help="list the API keys of an account")
+@click.argument("account")
+@data_option
+@json_option
+def keys(account: str, *, data: Path, as_json: bool) -> None:
+    """List the API keys of ACCOUNT that have not been revoked, the newest first.
+
+    Example: quorumbook web keys alice
+    """
+    from quorumbook.cluster.web.administration import list_keys
+    from quorumbook.cluster.web.http.operations import Access
+
+    with failures_explained(ClientError, ValueError):
+        found = list_keys(data, account_number(data, account))
+    rows = [
+        {"id": one.id, "access": Access(one.access).name.lower(), "label": one.label}
+        for one in found
+    ]
+    if as_json:
+        print_json({"keys": rows})
+    else:
+        lines = [f"{one['id']} {one['access']} {one['label']!r}" for one in rows]
+        print_lines(*lines or ["no API keys"])
+
+
+@command.command("revoke", short_help="revoke API keys, and end logins")
+@click.argument("ids", nargs=-1, metavar="[ID]...")
+@click.option("--account", help="Revoke all keys of this account, and end its wallet's logins.")
+@click.option("--all", "is_all", is_flag=True, help="Revoke all keys, and end all logins.")
+@data_option
+@json_option
+def revoke(
+    ids: tuple[str, ...], account: str | None, *, is_all: bool, data: Path, as_json: bool
+) -> None:
+    """Revoke API keys. Within five seconds all web processes refuse them and end their streams.
+
+    Open orders stay in the book.
+
+    Example: quorumbook web revoke --account alice
+    """
+    from quorumbook.cluster.web.administration import revoke_all, revoke_keys
+
+    if [bool(ids), account is not None, is_all].count(True) != 1:
+        raise click.UsageError("give one of: the ids of keys, --account, --all")
+    with failures_explained(ClientError, ValueError):
+        if ids:
+            revoked, ended = revoke_keys(data, ids), 0
+        elif account is None:
+            revoked, ended = revoke_all(data, 0, b"")
+        else:
+            record = account_record(data, account)
+            revoked, ended = revoke_all(data, record.number, record.address)
+    if as_json:
+        print_json({"keys": revoked, "logins": ended})
+    else:
+        print_lines(f"API keys revoked: {revoked}; logins ended: {ended}")
 
 
 @command.command("describe", short_help="set the texts about an event or a market")

@@ -2,20 +2,35 @@
 
 import asyncio
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from pathlib import Path
+from random import Random
 
-from quorumbook.client.history.database import open_database
+from quorumbook.client import NotConnectedError
+from quorumbook.client.history.database import DatabaseError, open_database
 from quorumbook.client.history.location import history_address
-from quorumbook.cluster.local.deployment import open_deployment
+from quorumbook.client.queries import Queries
+from quorumbook.client.streams.reader import Reader
+from quorumbook.client.timing import ClientTiming
+from quorumbook.client.transport.connection import Address
+from quorumbook.cluster.local.deployment import open_deployment, read_key
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.web.catalogue import Kind, write_entry, write_picture
+from quorumbook.cluster.web.adoption import adopt, read_subjects
+from quorumbook.cluster.web.catalogue import Kind, Subjects, write_entry, write_picture
 from quorumbook.cluster.web.embedded import server_key_file
 from quorumbook.cluster.web.http.operations import Access
-from quorumbook.cluster.web.login.logins import ApiKey, Logins, new_operator_token, read_networks
+from quorumbook.cluster.web.login.local_copy import LocalCopy
+from quorumbook.cluster.web.login.logins import (
+    key_secret,
+    new_key,
+    new_operator_token,
+    read_networks,
+)
 from quorumbook.cluster.web.login.server_key import read_server_key
+from quorumbook.cluster.web.login.tables import KEYS, LOGINS, ApiKey, Permission, Table
 from quorumbook.cluster.web.processes import find_web
-from quorumbook.cluster.web.store import Store
+from quorumbook.cluster.web.store import Store, now_ms
+from quorumbook.cluster.web.venue.owners import owner_text
 
 
 def create_key(
@@ -26,23 +41,65 @@ def create_key(
     networks: Sequence[str],
     expires_at: int,
 ) -> tuple[ApiKey, str]:
-    """Return a new API key and its secret. Raises ValueError for what is no network."""
+    """Return a new API key and its secret. Raises DeploymentError, ValueError for a bad network."""
+    allowed = read_networks(networks)
+    key = new_key(
+        account, asyncio.run(_owner_of(data, account)), label, access, allowed, expires_at
+    )
+    secret = key_secret(read_server_key(server_key_file(data)), key.id)
+    with _store(data) as store, store.database.transaction() as transaction:
+        KEYS.insert(transaction, key)
+    with _copy(data) as copy:
+        copy.add(KEYS, [key])
+    return key, secret
 
-    async def work(store: Store) -> tuple[ApiKey, str]:
-        logins = Logins(store, read_server_key(server_key_file(data)), _nobody)
-        return await logins.create_key(account, label, access, read_networks(networks), expires_at)
 
-    with _store(data) as store:
-        return asyncio.run(work(store))
+def list_keys(data: Path, account: int) -> list[ApiKey]:
+    """Return the keys for an account's number that have not been revoked, the newest first."""
+    with _store(data) as store, store.database.transaction(read_only=True) as transaction:
+        keys = KEYS.select(transaction, "account = ? AND revoked_at = 0", (account,))
+    owner = asyncio.run(_owner_of(data, account))
+    with _copy(data) as copy:
+        keys = [one for one in copy.with_ends(KEYS, keys) if not one.revoked_at]
+    own = [one for one in keys if not owner or one.owner in {"", owner}]
+    return sorted(own, key=lambda one: (-one.created_at, one.id))
+
+
+def revoke_keys(data: Path, ids: Sequence[str]) -> int:
+    """Revoke API keys; return how many were valid. Raises DeploymentError for an unknown one."""
+    with _copy(data) as copy:
+        copy.end(KEYS, [one.id for one in copy.find(KEYS, ids)])
+        with _shared(data) as store, store.database.transaction() as transaction:
+            unknown = set(ids) - {one.id for one in KEYS.find(transaction, ids)}
+            copy.end(KEYS, list(set(ids) - unknown))
+            count = KEYS.end(transaction, ids, now_ms())
+    if unknown:
+        raise DeploymentError(f"there is no API key {', '.join(sorted(unknown))}")
+    return count
+
+
+def revoke_all(data: Path, account: int, address: bytes) -> tuple[int, int]:
+    """End the keys and logins of an account, or with 0 of everybody. Return how many of each."""
+    keys = ("account = ?", (account,)) if account else ("1 = 1", ())
+    logins = ("address = ?", (address,)) if account else ("1 = 1", ())
+    with _copy(data) as copy:
+        copy.end(KEYS, [one.id for one in copy.select(KEYS, *keys)])
+        copy.end(LOGINS, [one.name for one in copy.select(LOGINS, *logins)])
+        with _shared(data) as store:
+            return _end_all(store, copy, KEYS, *keys), _end_all(store, copy, LOGINS, *logins)
 
 
 def describe(
     data: Path, kind: Kind, number: int, changes: Mapping[str, str], picture: Path | None
 ) -> dict[str, str]:
     """Change an entry of the catalogue, and return all of it. Raises CatalogueError."""
-    with _store(data) as store, store.database.transaction() as transaction:
-        shown = {"picture": write_picture(transaction, picture.read_bytes())} if picture else {}
-        return write_entry(transaction, kind, number, {**changes, **shown})
+    with _store(data) as store:
+        subjects = asyncio.run(_subjects(data, store))
+        if subjects is not None and not subjects.of(kind, number):
+            raise DeploymentError(f"there is no {kind.value} {number}")
+        with store.database.transaction() as transaction:
+            shown = {"picture": write_picture(transaction, picture.read_bytes())} if picture else {}
+            return write_entry(transaction, kind, number, {**changes, **shown}, subjects)
 
 
 def operator_address(data: Path) -> str:
@@ -54,18 +111,75 @@ def operator_address(data: Path) -> str:
     return f"{running[0].url}/operator#{token}"
 
 
+def _end_all(
+    store: Store,
+    copy: LocalCopy,
+    table: Table[Permission],
+    condition: str,
+    values: Sequence[object],
+) -> int:
+    with store.database.transaction() as transaction:
+        names = [row[0] for row in table.select(transaction, condition, values)]
+        copy.end(table, names)
+        return table.end(transaction, names, now_ms())
+
+
 @contextmanager
 def _store(data: Path) -> Iterator[Store]:
-    database = open_database(history_address(open_deployment(data).root))
-    try:
-        store = Store(database)
+    with closing(Store(open_database(history_address(open_deployment(data).root)))) as store:
         store.migrate()
         yield store
+
+
+@contextmanager
+def _shared(data: Path) -> Iterator[Store]:
+    """Open the database to tell other machines of ends that the copy has already."""
+    try:
+        with _store(data) as store:
+            yield store
+    except DatabaseError as error:
+        raise DeploymentError(
+            f"{error}. Web processes on this machine refuse what you have revoked. Others may "
+            "accept it until the database is back: run this again then"
+        ) from error
+
+
+def _copy(data: Path) -> closing[LocalCopy]:
+    return closing(LocalCopy(server_key_file(open_deployment(data).root).parent))
+
+
+def _reader(data: Path) -> Reader:
+    deployment = open_deployment(data)
+    return Reader(
+        [Address(*member.client) for member in deployment.members],
+        read_key(deployment.root / "operator.key"),
+        timing=ClientTiming(reply=5.0),
+        random=Random(),
+        tls=deployment.client_authorities(),
+    )
+
+
+async def _owner_of(data: Path, account: int) -> str:
+    """Return the owner of an account. Without the cluster "": a web process finds out later."""
+    reader = _reader(data)
+    try:
+        record = await Queries(reader).account(account)
+        if record is None:
+            raise DeploymentError(f"there is no account {account}")
+        return owner_text((await reader.connected()).cluster, record.address)
+    except NotConnectedError:
+        return ""
     finally:
-        database.close()
+        await reader.close()
 
 
-async def _nobody(address: bytes) -> int:
-    """Own no account: keys are made for accounts by their number."""
-    del address
-    return 0
+async def _subjects(data: Path, store: Store) -> Subjects | None:
+    """Return the events and markets, once all entries have their subject; None without cluster."""
+    reader = _reader(data)
+    try:
+        await adopt(store, reader)
+        return await read_subjects(reader)
+    except NotConnectedError:
+        return None
+    finally:
+        await reader.close()

@@ -16,6 +16,7 @@ from starlette.routing import Route
 
 from quorumbook.cluster.output.version import installed_version
 from quorumbook.cluster.web.forkast.routes import forkast_routes
+from quorumbook.cluster.web.health import health_routes
 from quorumbook.cluster.web.http.endpoint import Endpoint
 from quorumbook.cluster.web.http.operations import Operation
 from quorumbook.cluster.web.http.problems import ProblemAnswer
@@ -56,6 +57,7 @@ def make_app(services: Services, pages: Path) -> Starlette:
     routes = routes_of([Endpoint(one, services) for one in OPERATIONS])
     routes += forkast_routes(services)
     routes += clob_routes(services)
+    routes += health_routes(services)
     routes += [
         _fixed("/v1/openapi.json", msgspec.json.encode(document), "application/json"),
         _fixed("/docs", make_page(document).encode(), "text/html"),

@@ -1,19 +1,28 @@
 """What people write about events and markets, beyond the names in the log."""
 
+import asyncio
 import re
 import time
 import unicodedata
-from collections.abc import Callable, Mapping
+from collections.abc import Awaitable, Callable, Mapping
+from contextlib import suppress
 from enum import Enum
-from typing import Final
+from functools import lru_cache
+from typing import Final, NamedTuple
 
 from blake3 import blake3
 
+from quorumbook.client import ClientError
 from quorumbook.client.history.database import Transaction
+from quorumbook.client.record_types.records import EventRecord, MarketRecord
 from quorumbook.cluster.web.store import Store
 from quorumbook.cluster.web.views.market_views import About
 
 FRESH_SECONDS: Final = 5.0
+WAIT_SECONDS: Final = 1.0
+"""How long after its start a reading is waited for."""
+LOST: Final = "lost"
+"""The subject of an entry, or the owner of an API key, that a restore has lost."""
 PICTURE_BYTES_MAX: Final = 2 << 20
 SLUG: Final = re.compile(r"[a-z0-9]+(?:-[a-z0-9]+)*")
 _FIELDS: Final = ("slug", "category", "description", "rules", "source", "source_url", "picture")
@@ -36,6 +45,29 @@ class CatalogueError(ValueError):
     """An entry cannot be like that; the message says why."""
 
 
+class Subjects(NamedTuple):
+    """Identifies events and markets: after a restore, their numbers may be given to others."""
+
+    cluster: bytes
+    events: Mapping[int, EventRecord]
+    markets: Mapping[int, MarketRecord]
+
+    def of(self, kind: Kind, number: int) -> str:
+        """Return a digest of the cluster and the names; "" if there is no such thing."""
+        if kind is Kind.EVENT:
+            event = self.events.get(number)
+            return _digest(self.cluster, event.name) if event else ""
+        market = self.markets.get(number)
+        if market is None or market.event not in self.events:
+            return ""
+        return _digest(self.cluster, self.events[market.event].name, market.name)
+
+
+@lru_cache(maxsize=1 << 16)
+def _digest(cluster: bytes, *names: str) -> str:
+    return blake3(cluster + "\0".join(names).encode()).hexdigest(length=16)
+
+
 def slug_of(name: str, number: int) -> str:
     """Return a readable part of an address for a name; the number keeps it apart from others."""
     plain = unicodedata.normalize("NFKD", name).encode("ascii", "ignore").decode().lower()
@@ -44,41 +76,60 @@ def slug_of(name: str, number: int) -> str:
 
 
 def read_entries(transaction: Transaction) -> dict[tuple[str, int], dict[str, str]]:
-    """Return all entries by kind and number."""
-    rows = transaction.rows(f"SELECT kind, number, {', '.join(_FIELDS)} FROM web_catalogue")  # noqa: S608 - names from the program
-    return {(row[0], row[1]): dict(zip(_FIELDS, row[2:], strict=True)) for row in rows}
+    """Return all entries by kind and number, each with its `subject`."""
+    names = (*_FIELDS, "subject")
+    rows = transaction.rows(f"SELECT kind, number, {', '.join(names)} FROM web_catalogue")  # noqa: S608 - names from the program
+    return {(row[0], row[1]): dict(zip(names, row[2:], strict=True)) for row in rows}
 
 
 def write_entry(
-    transaction: Transaction, kind: Kind, number: int, changes: Mapping[str, str]
+    transaction: Transaction,
+    kind: Kind,
+    number: int,
+    changes: Mapping[str, str],
+    subjects: Subjects | None,
 ) -> dict[str, str]:
-    """Change fields of an entry and return all; the others stay. Raises CatalogueError."""
+    """Change fields of an entry and return all; the others stay. Raises CatalogueError.
+
+    `subjects` is None while the cluster is stopped. Otherwise adopt the entries first.
+    """
+    transaction.lock("web_catalogue")
+    entries = {
+        other: entry
+        for (its_kind, other), entry in read_entries(transaction).items()
+        if its_kind == kind.value
+        and entry["subject"] != LOST
+        and (subjects is None or entry["subject"] == subjects.of(kind, other))
+    }
+    _check(changes)
+    slug = changes.get("slug", "")
+    if slug and any(one["slug"] == slug for other, one in entries.items() if other != number):
+        raise CatalogueError(f"another {kind.value} has the slug {slug!r}")
+    before = entries.get(number, {})
+    entry = {name: changes.get(name, before.get(name, "")) for name in _FIELDS}
+    row: dict[str, object] = {"kind": kind.value, "number": number, **entry}
+    row["subject"] = before.get("subject", "") if subjects is None else subjects.of(kind, number)
+    row["changed_at"] = time.time_ns()
+    # An entry without a subject is adopted by the age of its oldest text.
+    kept = {"changed_at": "web_catalogue.changed_at"} if before and not row["subject"] else {}
+    transaction.upsert(
+        "web_catalogue", list(row), [list(row.values())], key=("kind", "number"), changes=kept
+    )
+    return entry
+
+
+def _check(changes: Mapping[str, str]) -> None:
     slug = changes.get("slug", "")
     if slug and (not SLUG.fullmatch(slug) or slug.rpartition("-")[2].isdigit()):
         raise CatalogueError(
             f"{slug!r} is not a slug: small letters, digits and single hyphens, and no number at "
             "the end"
         )
-    if slug and transaction.row(
-        "SELECT 1 FROM web_catalogue WHERE kind = ? AND slug = ? AND number <> ?",
-        (kind.value, slug, number),
-    ):
-        raise CatalogueError(f"another {kind.value} has the slug {slug!r}")
     if any("\0" in text for text in changes.values()):
         raise CatalogueError("a text has a character with the number 0: remove it")
     url = changes.get("source_url", "")
     if url and not url.startswith(("https://", "http://")):
         raise CatalogueError("the address of a source begins with https:// or http://")
-    before = read_entries(transaction).get((kind.value, number), {})
-    entry = {name: changes.get(name, before.get(name, "")) for name in _FIELDS}
-    transaction.execute(
-        "DELETE FROM web_catalogue WHERE kind = ? AND number = ?", (kind.value, number)
-    )
-    transaction.execute(
-        "INSERT INTO web_catalogue VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
-        (kind.value, number, *entry.values(), time.time_ns()),
-    )
-    return entry
 
 
 def write_picture(transaction: Transaction, content: bytes) -> str:
@@ -97,35 +148,68 @@ def write_picture(transaction: Transaction, content: bytes) -> str:
 
 
 class Catalogue:
-    """All entries, read again every few seconds."""
+    """All entries, read again every few seconds. While the database fails, the last ones stay."""
 
-    def __init__(self, store: Store, clock: Callable[[], float]) -> None:
-        """Read from the store."""
+    def __init__(
+        self,
+        store: Store,
+        clock: Callable[[], float],
+        subjects: Callable[[], Subjects],
+        adopt: Callable[[], Awaitable[None]],
+    ) -> None:
+        """Read from the store; `adopt` gives entries their subject."""
         self._store = store
         self._clock = clock
+        self._subjects = subjects
+        self._adopt = adopt
         self._read_at = float("-inf")
+        self._reading: asyncio.Task[None] | None = None
+        self._awaited_until = 0.0
         self._entries: dict[tuple[str, int], dict[str, str]] = {}
-        self._slugs: dict[tuple[str, str], int] = {}
+        self._slugs: dict[tuple[str, str], list[int]] = {}
 
     async def fresh(self) -> None:
-        """Return when the entries are fresh enough. Raises DatabaseError."""
-        if self._clock() - self._read_at < FRESH_SECONDS:
-            return
-        self._read_at = self._clock()  # One reads, the others go on with what there is.
-        self._entries = await self._store.read(read_entries)
-        self._slugs = {
-            (kind, entry["slug"]): number
-            for (kind, number), entry in self._entries.items()
-            if entry["slug"]
-        }
+        """Read the entries again if they are old, but wait only briefly for that."""
+        now = self._clock()
+        if now - self._read_at >= FRESH_SECONDS and (not self._reading or self._reading.done()):
+            self._read_at, self._awaited_until = now, now + WAIT_SECONDS
+            self._reading = asyncio.create_task(self._read())
+        if self._reading and not self._reading.done() and now < self._awaited_until:
+            await asyncio.wait([self._reading], timeout=self._awaited_until - now)
 
-    def invalidate(self) -> None:
-        """Read everything again when somebody asks next."""
-        self._read_at = float("-inf")
+    async def write(self, kind: Kind, number: int, changes: Mapping[str, str]) -> dict[str, str]:
+        """Change fields of an entry and return all. Raises CatalogueError, ClientError."""
+        await self._adopt()
+        subjects = self._subjects()
+        entry = await self._store.write(
+            lambda one: write_entry(one, kind, number, changes, subjects)
+        )
+        await self._read()
+        return entry
+
+    async def _read(self) -> None:
+        with suppress(ClientError):  # Database and cluster have their own alerts.
+            self._keep(await self._store.read(read_entries))
+            if not all(one["subject"] for one in self._entries.values()):
+                await self._adopt()
+                self._keep(await self._store.read(read_entries))
+
+    def _keep(self, entries: dict[tuple[str, int], dict[str, str]]) -> None:
+        self._entries, self._slugs = entries, {}
+        for (kind, number), entry in entries.items():
+            if entry["slug"]:
+                self._slugs.setdefault((kind, entry["slug"]), []).append(number)
+
+    def _entry(self, kind: Kind, number: int) -> dict[str, str] | None:
+        """Return an entry, unless it is about an earlier holder of the number."""
+        entry = self._entries.get((kind.value, number))
+        if entry and entry["subject"] and entry["subject"] == self._subjects().of(kind, number):
+            return entry
+        return None
 
     def about(self, kind: Kind, number: int, name: str) -> About:
         """Return what is written about an event or a market."""
-        entry = self._entries.get((kind.value, number))
+        entry = self._entry(kind, number)
         if entry is None:
             return About(slug_of(name, number))
         picture = entry["picture"]
@@ -141,9 +225,9 @@ class Catalogue:
 
     def number(self, kind: Kind, text: str) -> int:
         """Return the number that a number or a slug means, 0 for none."""
-        number = self._slugs.get((kind.value, text))
-        if number is not None:
-            return number
+        for number in self._slugs.get((kind.value, text), ()):
+            if self._entry(kind, number):
+                return number
         last = text.rpartition("-")[2]
         return int(last) if last.isascii() and last.isdigit() and len(last) < 11 else 0
 

@@ -1,5 +1,6 @@
 """The files of the trading page."""
 
+import re
 from collections.abc import Mapping
 from mimetypes import guess_type
 from pathlib import Path
@@ -19,11 +20,13 @@ _HEADERS: Final = {
     "X-Content-Type-Options": "nosniff",
     "Referrer-Policy": "no-referrer",
 }
+_PAGES: Final = re.compile(r"(index\.html|events(/[^/]+)?|portfolio|operator)?/?")
+"""The paths that page/src/main.ts shows something for."""
 _MISSING: Final = b"The trading page is not built here. The API is described at /docs.\n"
 
 
 class Pages:
-    """Serves a folder from memory; every other path without a suffix gets `index.html`."""
+    """Serves a folder from memory; the page's own paths get `index.html`."""
 
     def __init__(self, folder: Path) -> None:
         """Read all files: there are few, and they do not change while the server runs."""
@@ -52,5 +55,6 @@ class Pages:
             return Response(_MISSING, 404, media_type="text/plain")
         if "." in path.rpartition("/")[2] and path != "index.html":
             return Response(b"There is no such file.\n", 404, media_type="text/plain")
-        headers = {**_HEADERS, "Cache-Control": "no-cache"}
-        return Response(index, media_type="text/html", headers=headers)
+        # For any other path the page tells people that it is wrong, and the status tells programs.
+        status = 200 if _PAGES.fullmatch(path) else 404
+        return Response(index, status, {**_HEADERS, "Cache-Control": "no-cache"}, "text/html")

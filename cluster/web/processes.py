@@ -1,9 +1,14 @@
 """The web processes of a cluster on this machine."""
 
+from contextlib import closing
+from http.client import HTTPConnection, HTTPException
 from pathlib import Path
 from typing import Final, NamedTuple
 
+import orjson
+
 from quorumbook.cluster.local.side_processes import running
+from quorumbook.cluster.local.status import TIMEOUT_SECONDS
 from quorumbook.cluster.web.settings import load_settings
 from quorumbook.config import ConfigError
 
@@ -28,3 +33,18 @@ def find_web(root: Path) -> list[WebProcess]:
             url = ""
         found.append(WebProcess(file.parent.name, running(file.parent), url))
     return found
+
+
+def health_of(root: Path, web: WebProcess) -> str:
+    """Return what a web process says about itself, such as `ok` or `degraded: database`."""
+    if web.process is None:
+        return "stopped"
+    try:
+        address = load_settings(root / web.name / FILE).own
+        with closing(HTTPConnection(*address, timeout=TIMEOUT_SECONDS)) as connection:
+            connection.request("GET", "/readyz")
+            answer = orjson.loads(connection.getresponse().read())
+    except (ConfigError, OSError, HTTPException, ValueError):
+        return "no answer"
+    failed = ", ".join(name for name, is_ok in answer["checks"].items() if not is_ok)
+    return f"{answer['status']}: {failed}" if failed else "ok"

@@ -29,9 +29,10 @@ _END_SECONDS: Final = 5
 _log = structlog.get_logger()
 
 
-async def run(settings: WebSettings, ready: Callable[[str], None] = lambda _: None) -> None:
+async def run(settings: WebSettings, ready: Callable[[str], None] = lambda _: None) -> bool:
     """Serve until SIGTERM or SIGINT. `ready` is told the address once it can be opened.
 
+    Returns True if it has ended because the cluster was restored: run it again.
     Raises OSError when the address is in use, ClientError for keys or a database that fail.
     """
     services = Services(settings)
@@ -57,13 +58,16 @@ async def run(settings: WebSettings, ready: Callable[[str], None] = lambda _: No
     )
     listening = _listen(settings)
     services.start()
-    beating = asyncio.create_task(hub.send_heartbeats())
+    services.keep_running(hub.send_heartbeats())
+    server, interrupted = uvicorn.Server(config), asyncio.create_task(services.interrupted())
+    interrupted.add_done_callback(lambda _: setattr(server, "should_exit", True))
     _log.info("web_started", url=settings.url, nodes=list(settings.nodes))
     ready(settings.url)
     try:
-        await uvicorn.Server(config).serve([listening])
+        await server.serve([listening])
+        return interrupted.done() and interrupted.result()
     finally:
-        beating.cancel()
+        interrupted.cancel()
         hub.close()
         await services.close()
         _log.info("web_stopped", url=settings.url)

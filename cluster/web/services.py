@@ -3,23 +3,31 @@
 import asyncio
 import time
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Coroutine, Mapping
 from contextlib import suppress
 from functools import partial
 from pathlib import Path
+from random import Random
 from typing import Final
 
 from quorumbook.client import Client, ClientError, load_key
 from quorumbook.client.history.database import open_database
 from quorumbook.client.record_types.vault_records import VaultRecord
-from quorumbook.cluster.web.catalogue import Catalogue
+from quorumbook.client.streams.reader import Reader
+from quorumbook.client.timing import ClientTiming
+from quorumbook.client.transport.connection import Address
+from quorumbook.cluster.web.adoption import Adoption
+from quorumbook.cluster.web.catalogue import Catalogue, Subjects
 from quorumbook.cluster.web.http.headers import Proxies
 from quorumbook.cluster.web.http.idempotency import Idempotency
+from quorumbook.cluster.web.http.operations import Caller, Weight
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.http.rates import Rate, RateLimits
 from quorumbook.cluster.web.login.logins import Logins
+from quorumbook.cluster.web.login.permissions import open_permissions
 from quorumbook.cluster.web.login.server_key import ServerKey, read_server_key
 from quorumbook.cluster.web.settings import WebSettings, endpoint_of
+from quorumbook.cluster.web.store import LIMITS as STORE_LIMITS
 from quorumbook.cluster.web.store import Store
 from quorumbook.cluster.web.venue.account_feed import AccountFeed, follow_account
 from quorumbook.cluster.web.venue.chain import Chain
@@ -29,7 +37,8 @@ from quorumbook.cluster.web.venue.kept_feeds import KeptFeeds
 from quorumbook.cluster.web.venue.market_feed import follow_market
 from quorumbook.cluster.web.venue.markets import Markets
 from quorumbook.cluster.web.venue.owners import Owners
-from quorumbook.cluster.web.venue.past import Past
+from quorumbook.cluster.web.venue.past import LIMITS as HISTORY_LIMITS
+from quorumbook.cluster.web.venue.past import Past, asker
 
 VAULT_SECONDS: Final = 10.0
 
@@ -54,16 +63,18 @@ class Services:
         self.waiting_logins: Final = WaitingLogins()
         self._broker = load_key(Path(settings.key))
         self.key: Final[ServerKey] = read_server_key(Path(settings.server_key))
-        self.store: Final = Store(open_database(settings.database))
-        self.store.migrate()
         clock = time.monotonic
+        self.store: Final = Store(open_database(settings.database, limits=STORE_LIMITS))
+        self.permissions: Final = open_permissions(self.store, settings)
         self.exchange: Final = Exchange(self._client)
         client = self.exchange.client
+        self.owners: Final = Owners(self._reader(), clock)
+        history = open_database(settings.database, limits=HISTORY_LIMITS)
+        self.past: Final = Past(history, self.store, self.owners, self._reader, clock)
         self.markets: Final = Markets(client, clock)
-        self.past: Final = Past(self.store.database, clock)
-        self.catalogue: Final = Catalogue(self.store, clock)
-        self.owners: Final = Owners(client)
-        self.logins: Final = Logins(self.store, self.key, self.owners.account_of)
+        self._adoption = Adoption(self.store, self._reader, self.permissions.refresh)
+        self.catalogue: Final = Catalogue(self.store, clock, self._subjects, self._adoption.now)
+        self.logins: Final = Logins(self.permissions, self.key, self.owners, self._adoption.now)
         self.account_feeds: Final = KeptFeeds(
             partial(follow_account, self.exchange), settings.accounts, "accounts"
         )
@@ -85,9 +96,24 @@ class Services:
 
     def start(self) -> None:
         """Connect to the cluster, and go on for as long as the process runs."""
-        self._tasks = [
-            asyncio.create_task(work()) for work in (self.exchange.run, self.markets.run)
-        ]
+        parts = (self.exchange, self.markets, self.owners, self.past, self._adoption)
+        for part in (*parts, self.permissions, self.logins.streams):
+            self.keep_running(part.run())
+
+    def keep_running(self, work: Coroutine[None, None, None]) -> None:
+        """Run work that never ends. If it does, the process must end, too: see `interrupted`."""
+        self._tasks.append(asyncio.create_task(work))
+
+    async def interrupted(self) -> bool:
+        """Return True once the cluster was restored. Raises the error of a part that ends."""
+        restored = asyncio.create_task(self.owners.restored.wait())
+        try:
+            done, _ = await asyncio.wait([restored, *self._tasks], return_when="FIRST_COMPLETED")
+            for task in done:
+                task.result()
+            return restored in done
+        finally:
+            restored.cancel()
 
     async def close(self) -> None:
         """Log out everywhere."""
@@ -95,11 +121,20 @@ class Services:
             task.cancel()
         await asyncio.gather(*self._tasks, return_exceptions=True)
         await self.exchange.close()
-        self.store.database.close()
+        for part in (self.past, self.permissions, self.store):
+            part.close()
+
+    def admit(self, caller: Caller, peer: str, weight: Weight) -> None:
+        """Count a request. Raises Problem if it may not run now."""
+        self.logins.admit(caller, weight)
+        self.rates.take(caller.account or peer, weight)
+        asker.set(caller.account or peer)
 
     async def fresh(self) -> None:
         """Return when what is known of events and markets is fresh enough."""
         await self.markets.fresh()
+        if not self.owners.cluster:
+            await self.owners.current()  # The catalogue needs the cluster's ID.
         await self.catalogue.fresh()
 
     async def feed_of(self, account: int) -> AccountFeed | None:
@@ -119,6 +154,14 @@ class Services:
     def peer_of(self, headers: Mapping[bytes, bytes], address: str) -> str:
         """Return from where a request came: what trusted proxies say of it counts."""
         return self._proxies.client_address(headers, address)
+
+    def _subjects(self) -> Subjects:
+        return Subjects(self.owners.cluster, self.markets.events, self.markets.markets)
+
+    def _reader(self) -> Reader:
+        nodes = [Address(*one) for one in self.nodes]
+        timing = ClientTiming()
+        return Reader(nodes, self._broker, timing=timing, random=Random(), tls=self.authorities)
 
     def _client(self) -> Client:
         nodes = [(one.host, one.port) for one in self.nodes]

@@ -11,6 +11,10 @@ from quorumbook.config import ConfigError, Endpoint
 from quorumbook.config.loading import convert, read
 
 _LOOPBACK: Final = ("127.0.0.1", "[::1]", "localhost")
+_PRIVATE_NETWORKS: Final = (
+    *("127.0.0.0/8", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"),
+    *("::1/128", "fc00::/7"),
+)
 Positive = Annotated[float, Meta(gt=0)]
 
 
@@ -63,6 +67,12 @@ class WebSettings(Struct, frozen=True, forbid_unknown_fields=True):
     """That stream or trade at one time."""
     books: Annotated[int, Meta(ge=1)] = 10_000
     """Markets whose order book or trades are followed at one time."""
+    state: str = ""
+    """The folder of this machine's copy of keys and logins; by default that of `server_key`."""
+    database_outage_seconds: Positive = 3_600.0
+    """For how long keys and logins work without the database. After that they only cancel."""
+    metrics_networks: tuple[str, ...] = _PRIVATE_NETWORKS
+    """From where /metrics may be read."""
     chain: ChainSettings | None = None
     rates: RateSettings = RateSettings()
 
@@ -109,16 +119,16 @@ def origin_of(url: str) -> str:
 
 def load_settings(file: Path) -> WebSettings:
     """Return the settings in a file; relative paths start at its folder. Raises ConfigError."""
-    said = read(file)
-    for name in ("key", "server_key", "authorities", "database"):
-        value = said.get(name)
+    given = read(file)
+    for name in ("key", "server_key", "authorities", "database", "state"):
+        value = given.get(name)
         if isinstance(value, str) and value and "://" not in value:
-            said[name] = str((file.parent / value).resolve())
-    loaded = convert(said, WebSettings, str(file))
+            given[name] = str((file.parent / value).resolve())
+    loaded = convert(given, WebSettings, str(file))
     try:
         for one in (loaded.listen, *loaded.nodes, *loaded.status):
             endpoint_of(one)
-        for one in loaded.proxies:
+        for one in (*loaded.proxies, *loaded.metrics_networks):
             ipaddress.ip_network(one)
         addresses = (*loaded.urls, *loaded.cors_origins, *filter(None, [loaded.prometheus]))
         for one in addresses:

@@ -1,13 +1,25 @@
 """The tables of the web processes, in the database that the history is in, too."""
 
 import asyncio
+import time
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from typing import Final, TypeVar
 
-from quorumbook.client.history.database import Database, Transaction
+from quorumbook.client.history.database import (
+    Database,
+    DatabaseError,
+    DatabaseUnavailableError,
+    Transaction,
+    WaitLimits,
+)
 
 _Found = TypeVar("_Found")
 SCHEMA: Final = "web"
+LIMITS: Final = WaitLimits(connect=3.0, lock=5.0, statement=5.0, idle=10.0)
+WAIT_SECONDS: Final = 8.0
+"""The longest wait of a request for these tables, with its wait for a thread."""
+_THREADS: Final = 4
 
 
 def _create(transaction: Transaction) -> None:
@@ -37,28 +49,80 @@ def _add_access(transaction: Transaction) -> None:
     transaction.execute("ALTER TABLE web_logins ADD COLUMN access BIGINT NOT NULL DEFAULT 2")
 
 
-MIGRATIONS: Final = [_create, _add_access]
+def _add_identities(transaction: Transaction) -> None:
+    """Say whom a row is about: after a restore, the cluster gives its numbers to others."""
+    for table, column in (
+        ("web_keys", "owner TEXT NOT NULL DEFAULT ''"),
+        ("web_catalogue", "subject TEXT NOT NULL DEFAULT ''"),
+        ("web_logins", "cluster TEXT NOT NULL DEFAULT ''"),
+        ("web_logins", "ended_at BIGINT NOT NULL DEFAULT 0"),
+    ):
+        transaction.execute(f"ALTER TABLE {table} ADD COLUMN {column}")
+    transaction.execute("UPDATE web_logins SET ended_at = ? WHERE expires_at = 0", (now_ms(),))
+
+
+MIGRATIONS: Final = [_create, _add_access, _add_identities]
+
+
+def now_ms() -> int:
+    """Return the time in the unit of keys and logins."""
+    return time.time_ns() // 1_000_000
 
 
 class Store:
-    """Runs transactions in threads, so that the server goes on meanwhile."""
+    """Runs transactions in threads of its own, each with a time limit."""
 
     def __init__(self, database: Database) -> None:
         """Use a database; `migrate` it first."""
         self.database: Final = database
+        self.failure = ""
+        """Why the last regular check of the database failed. Until one succeeds, nobody waits."""
+        self._had_tables = False
+        self._threads = ThreadPoolExecutor(_THREADS, "store")
 
     def migrate(self) -> None:
         """Make the tables, or bring them up to date. Raises DatabaseError."""
-        self.database.migrate(SCHEMA, MIGRATIONS)
+        version = self.database.version(SCHEMA)
+        if self._had_tables and not version:
+            # A dump is being restored, which would fail on tables that we create meanwhile.
+            raise DatabaseUnavailableError(
+                f"{self.database.name} has lost its tables: restore it, or restart this process"
+            )
+        if version != len(MIGRATIONS):
+            self.database.migrate(SCHEMA, MIGRATIONS)
+        self._had_tables = True
 
     async def read(self, work: Callable[[Transaction], _Found]) -> _Found:
         """Return what `work` reads. Raises DatabaseError."""
-        return await asyncio.to_thread(self._run, work, read_only=True)
+        return await self._in_thread(work, read_only=True)
 
     async def write(self, work: Callable[[Transaction], _Found]) -> _Found:
         """Return what `work` returns once its changes are durable. Raises DatabaseError."""
-        return await asyncio.to_thread(self._run, work, read_only=False)
+        return await self._in_thread(work, read_only=False)
 
-    def _run(self, work: Callable[[Transaction], _Found], *, read_only: bool) -> _Found:
-        with self.database.transaction(read_only=read_only) as transaction:
-            return work(transaction)
+    def check(self) -> None:
+        """Raise DatabaseError if the database is known to fail."""
+        if self.failure:
+            raise DatabaseUnavailableError(self.failure)
+
+    def close(self) -> None:
+        """Drop the work that waits, and close the connections."""
+        self._threads.shutdown(wait=False, cancel_futures=True)
+        self.database.close()
+
+    async def _in_thread(self, work: Callable[[Transaction], _Found], *, read_only: bool) -> _Found:
+        def run() -> _Found:
+            with self.database.transaction(read_only=read_only) as transaction:
+                return work(transaction)
+
+        self.check()
+        try:
+            async with asyncio.timeout(WAIT_SECONDS):
+                return await asyncio.wrap_future(self._threads.submit(run))
+        except TimeoutError as error:
+            raise too_slow(self.database, WAIT_SECONDS) from error
+
+
+def too_slow(database: Database, seconds: float) -> DatabaseError:
+    """Return the error for a wait that has reached its limit."""
+    return DatabaseUnavailableError(f"{database.name} did not answer within {seconds:g} s")

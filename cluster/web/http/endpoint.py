@@ -93,7 +93,7 @@ class Endpoint:
                 target = scope["raw_path"] + (b"?" + query if query else b"")
                 caller = await self.identify(headers, target, body, peer)
                 self._check(caller, headers)
-            services.rates.take(caller.account or peer, operation.weight)
+            services.admit(caller, peer, operation.weight)
             call = Call(
                 services, caller, scope["path_params"], _idempotency_key(headers), peer, headers
             )

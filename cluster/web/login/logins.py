@@ -1,82 +1,38 @@
 """Who sends a request: a browser with a login's cookie, or a program with an API key."""
 
+import asyncio
 import hmac
 import ipaddress
 import secrets
-import time
-from collections import OrderedDict
 from collections.abc import Awaitable, Callable, Mapping, Sequence
-from typing import Final, Generic, NamedTuple, TypeVar
+from typing import Final
 
-from quorumbook.client.history.database import ConstraintError, Row
-from quorumbook.cluster.web.http.operations import Access, Caller
-from quorumbook.cluster.web.http.problems import Problem
+from quorumbook.client.history.database import ConstraintError, DatabaseError
+from quorumbook.cluster.web.http.operations import Access, Caller, Weight
+from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, refused
+from quorumbook.cluster.web.login.permissions import Permissions
 from quorumbook.cluster.web.login.server_key import ServerKey
-from quorumbook.cluster.web.store import Store
+from quorumbook.cluster.web.login.stream_watch import StreamWatch
+from quorumbook.cluster.web.login.tables import (
+    KEYS,
+    LOGIN_SECONDS,
+    LOGINS,
+    ApiKey,
+    Login,
+    Permission,
+    Table,
+)
+from quorumbook.cluster.web.store import WAIT_SECONDS, now_ms
+from quorumbook.cluster.web.venue.owners import Owners
 
+__all__ = ["COOKIE", "LOGIN_SECONDS", "ApiKey", "Logins"]
 COOKIE: Final = "quorumbook_login"
-LOGIN_SECONDS: Final = 7 * 86_400
 TOKEN_SECONDS: Final = 600
 """For the operator to open the address that the command line has printed."""
-KNOWN_SECONDS: Final = 5.0
-"""For so long after its end a login or a key may still be accepted by other processes."""
 CLOCK_MS_MAX: Final = 30_000
 """How far the time in a signed request may be from ours."""
 NONCE_SIZE: Final = 16
 """Characters of a challenge's nonce that are random: they name the login."""
-_KNOWN_MAX: Final = 50_000
-_KEY_COLUMNS: Final = "id, account, label, access, networks, created_at, expires_at, revoked_at"
-_Found = TypeVar("_Found")
-
-
-class ApiKey(NamedTuple):
-    """What is stored of an API key: all but its secret. Times are in ms, 0 for never."""
-
-    id: str
-    account: int
-    label: str
-    access: int
-    networks: str
-    created_at: int
-    expires_at: int
-    revoked_at: int
-
-
-class Login(NamedTuple):
-    """A wallet that is logged in."""
-
-    name: str
-    address: bytes
-    """Empty for the operator."""
-    expires_at: int
-    access: int
-
-
-class Known(Generic[_Found]):
-    """Rows that were read a moment ago."""
-
-    def __init__(
-        self, read: Callable[[str], Awaitable[_Found]], clock: Callable[[], float]
-    ) -> None:
-        self._read = read
-        self._clock = clock
-        self._found: OrderedDict[str, tuple[float, _Found]] = OrderedDict()
-
-    async def get(self, name: str) -> _Found:
-        """Return what there is under a name, at most some seconds old."""
-        kept = self._found.get(name)
-        if kept is not None and self._clock() - kept[0] < KNOWN_SECONDS:
-            return kept[1]
-        found = await self._read(name)
-        self._found[name] = self._clock(), found
-        self._found.move_to_end(name)
-        if len(self._found) > _KNOWN_MAX:
-            self._found.popitem(last=False)
-        return found
-
-    def invalidate(self, name: str) -> None:
-        """Read it again next time."""
-        self._found.pop(name, None)
 
 
 class Logins:
@@ -84,40 +40,52 @@ class Logins:
 
     def __init__(
         self,
-        store: Store,
+        permissions: Permissions,
         key: ServerKey,
-        account_of: Callable[[bytes], Awaitable[int]],
-        clock: Callable[[], float] = time.monotonic,
+        owners: Owners,
+        adopt: Callable[[], Awaitable[None]],
     ) -> None:
-        """`account_of` returns the account that a wallet owns, 0 for none."""
-        self._store = store
+        """`adopt` finds the owners of keys that name only an account's number."""
+        self._permissions = permissions
         self._key = key
-        self._account_of = account_of
-        self._logins = Known(self._read_login, clock)
-        self._keys = Known(self._read_key, clock)
+        self._owners = owners
+        self._adopt = adopt
+        self.streams: Final = StreamWatch(self._check_streams)
 
     async def identify(
         self, headers: Mapping[bytes, bytes], method: str, target: bytes, body: bytes, peer: str
     ) -> Caller:
-        """Return who sends a request; nobody if it says nothing. Raises Problem, DatabaseError."""
+        """Return who sends a request; nobody if it says nothing. Raises Problem, ClientError."""
         if b"x-api-key" in headers:
             return await self._by_key(headers, method, target, body, peer)
-        return await self.of_cookie(headers)
+        caller = await self.of_cookie(headers)
+        if caller.address:
+            caller.account = await self._owners.account_of(caller.address)
+        return caller
+
+    def admit(self, caller: Caller, weight: Weight) -> None:
+        """Raise Problem for all but a cancel if a revocation may have gone unnoticed for long."""
+        is_stored = caller.key or caller.session
+        if is_stored and weight is not Weight.CANCEL and self._permissions.is_outdated:
+            raise _outdated()
 
     async def of_cookie(self, headers: Mapping[bytes, bytes]) -> Caller:
-        """Return whose browser it is; nobody without a login."""
+        """Return whose browser it is, also without the cluster. To permit things, `identify`."""
         token = cookie_of(headers)
         if not token:
             return Caller()
         name = token[:NONCE_SIZE]
         if not hmac.compare_digest(token.encode(), self._token_of(name).encode()):
             return Caller()
-        login = await self._logins.get(name)
-        if login is None or login.expires_at < _now_ms():
+        login = await self._permissions.find(LOGINS, name)
+        if login is None or not self._is_valid(login):
             return Caller()
+        if login.address and not self._owners.cluster:
+            await self._owners.current()  # The process has just started.
+            return await self.of_cookie(headers)
         return Caller(
             address=login.address,
-            account=await self._account_of(login.address) if login.address else 0,
+            account=self._owners.last_account_of(login.address),
             access=Access(login.access),
             session=name,
             csrf_token=self._key.derive("csrf", name)[:32],
@@ -131,39 +99,28 @@ class Logins:
 
         `name` is the random part of the challenge's nonce, and works once.
         """
-        expires_at = _now_ms() + LOGIN_SECONDS * 1_000
+        expires_at = now_ms() + LOGIN_SECONDS * 1_000
+        login = Login(name, address, expires_at, access, self._owners.cluster.hex(), 0)
+        used = Problem(401, "challenge_used", "the message was used: ask for a new one")
         try:
-            await self._store.write(
-                lambda one: (
-                    one.execute("DELETE FROM web_logins WHERE expires_at < ?", (_now_ms(),)),
-                    one.execute(
-                        "INSERT INTO web_logins VALUES (?, ?, ?, ?)",
-                        (name, address, expires_at, access),
-                    ),
-                )
-            )
+            await self._permissions.add(LOGINS, login)
         except ConstraintError as error:
-            raise Problem(
-                401, "challenge_used", "the message was used: ask for a new one"
-            ) from error
-        self._logins.invalidate(name)
+            raise used from error
         token = self._token_of(name)
-        return token, await self.of_cookie({b"cookie": f"{COOKIE}={token}".encode()})
+        caller = await self.of_cookie({b"cookie": f"{COOKIE}={token}".encode()})
+        if not caller.session:
+            raise used  # It has ended, and a restored database has forgotten it.
+        return token, caller
 
     async def log_out(self, caller: Caller) -> None:
-        """End a login."""
-        await self._store.write(
-            lambda one: one.execute(
-                "UPDATE web_logins SET expires_at = 0 WHERE name = ?", (caller.session,)
-            )
-        )
-        self._logins.invalidate(caller.session)
+        """End a login. Raises Problem."""
+        await self._end(LOGINS, caller.session)
 
     async def log_operator_in(self, token: str) -> tuple[str, Caller]:
         """Do the same for the operator, whose token works once. Raises Problem."""
         name, expires_at = token[:NONCE_SIZE], token[NONCE_SIZE:].partition("-")[0]
         is_ours = hmac.compare_digest(token.encode(), operator_token(self._key, name, expires_at))
-        if not is_ours or int(expires_at) < _now_ms():
+        if not is_ours or int(expires_at) < now_ms():
             message = "`quorumbook web login` prints a new address"
             raise Problem(401, "token_invalid", message)
         return await self.log_in(b"", name, Access.OPERATOR)
@@ -174,47 +131,31 @@ class Logins:
         self, account: int, label: str, access: Access, networks: Sequence[str], expires_at: int
     ) -> tuple[ApiKey, str]:
         """Return a new key and its secret, which is shown once."""
-        found = ApiKey(
-            secrets.token_hex(8),
-            account,
-            label,
-            access,
-            " ".join(networks),
-            _now_ms(),
-            expires_at,
-            0,
-        )
-        await self._store.write(
-            lambda one: one.execute("INSERT INTO web_keys VALUES (?, ?, ?, ?, ?, ?, ?, ?)", found)
-        )
-        return found, self.secret_of(found.id)
+        owner = await self._owners.owner_of(account)
+        key = new_key(account, owner, label, access, networks, expires_at)
+        await self._permissions.add(KEYS, key)
+        return key, self.secret_of(key.id)
 
     async def keys_of(self, account: int) -> list[ApiKey]:
         """Return an account's keys that have not been revoked, the newest first."""
-        rows = await self._store.read(
-            lambda one: one.rows(
-                f"SELECT {_KEY_COLUMNS} FROM web_keys WHERE account = ? AND revoked_at = 0 "  # noqa: S608 - names from the program
-                "ORDER BY created_at DESC, id",
-                (account,),
-            )
-        )
-        return [ApiKey._make(row) for row in rows]
+        keys = await self._permissions.keys_of(account)
+        if not all(one.owner for one in keys):
+            await self._await_adoption()
+            keys = await self._permissions.keys_of(account)
+        owner = await self._owners.owner_of(account)
+        own = [one for one in keys if one.owner and one.owner == owner]
+        return sorted(own, key=lambda one: (-one.created_at, one.id))
 
     async def revoke_key(self, account: int, name: str) -> bool:
-        """End a key of an account; return False if there is none."""
-        changed = await self._store.write(
-            lambda one: one.execute(
-                "UPDATE web_keys SET revoked_at = ? "
-                "WHERE id = ? AND account = ? AND revoked_at = 0",
-                (_now_ms(), name, account),
-            )
-        )
-        self._keys.invalidate(name)
-        return changed > 0
+        """End a key of an account; return False if there is none. Raises Problem."""
+        if name not in {one.id for one in await self.keys_of(account)}:
+            return False
+        await self._end(KEYS, name)
+        return True
 
     def secret_of(self, name: str) -> str:
         """Return the secret of a key, which is stored nowhere."""
-        return self._key.derive("api key", name)
+        return key_secret(self._key, name)
 
     async def _by_key(
         self, headers: Mapping[bytes, bytes], method: str, target: bytes, body: bytes, peer: str
@@ -231,30 +172,73 @@ class Logins:
                 "X-Signature is not the HMAC-SHA256, with the key's secret, of X-Timestamp, "
                 "method, path with query, and body",
             )
-        if not sent_at.isdigit() or abs(int(sent_at) - _now_ms()) > CLOCK_MS_MAX:
+        if not sent_at.isdigit() or abs(int(sent_at) - now_ms()) > CLOCK_MS_MAX:
             raise Problem(
                 401, "timestamp_invalid", "X-Timestamp is in ms, and within 30 s of GET /v1/time"
             )
-        found = await self._keys.get(name)
-        if found is None or found.revoked_at or 0 < found.expires_at < _now_ms():
-            raise Problem(401, "key_invalid", "this API key has ended")
+        found = await self._find_key(name)
+        if found is None or found.owner != await self._owners.owner_of(found.account):
+            raise _key_ended()
         if found.networks and not _is_in(peer, found.networks):
             raise Problem(403, "address_not_allowed", f"this API key may not be used from {peer}")
         return Caller(account=found.account, access=Access(found.access), key=name)
 
-    async def _read_login(self, name: str) -> Login | None:
-        row = await self._store.read(
-            lambda one: one.row(
-                "SELECT name, address, expires_at, access FROM web_logins WHERE name = ?", (name,)
-            )
-        )
-        return Login(row[0], bytes(row[1]), *row[2:]) if row else None
+    async def _find_key(self, name: str) -> ApiKey | None:
+        """Return a key with its owner; None if it has ended. Raises Problem, ClientError."""
+        for _ in range(3):  # An adoption that runs already may not know the key.
+            found = await self._permissions.find(KEYS, name)
+            if found is None or _has_ended(found):
+                return None
+            if found.owner:
+                return found
+            await self._await_adoption()
+        raise refused("unavailable", "the owner of this API key is not known yet")
 
-    async def _read_key(self, name: str) -> ApiKey | None:
-        row: Row | None = await self._store.read(
-            lambda one: one.row(f"SELECT {_KEY_COLUMNS} FROM web_keys WHERE id = ?", (name,))  # noqa: S608 - names from the program
-        )
-        return ApiKey._make(row) if row else None
+    async def _await_adoption(self) -> None:
+        try:
+            async with asyncio.timeout(WAIT_SECONDS):
+                await self._adopt()
+        except TimeoutError as error:
+            raise refused("unavailable", "the owners of API keys are not known yet") from error
+
+    async def _end(self, table: Table[Permission], name: str) -> None:
+        try:
+            await self._permissions.end(table, [name])
+        except DatabaseError as error:
+            message = (
+                "it has ended on this machine, but the database does not answer: "
+                "other machines may accept it until the database is back"
+            )
+            raise Problem(504, "outcome_unknown", message, status=UNKNOWN) from error
+
+    def _is_valid(self, login: Login) -> bool:
+        cluster = self._owners.cluster.hex()
+        is_foreign = login.cluster and cluster and login.cluster != cluster
+        return not (is_foreign or login.ended_at or login.expires_at < now_ms())
+
+    async def _check_streams(self, callers: Sequence[Caller]) -> list[Problem | None]:
+        """Return for each caller why its stream must end, or None."""
+        if not callers or self._permissions.is_outdated:
+            return [_outdated() for _ in callers]
+        find, owners = self._permissions.find_all, self._owners
+        keys = await find(KEYS, list({one.key for one in callers if one.key}))
+        logins = await find(LOGINS, list({one.session for one in callers if one.session}))
+        valid_keys = {
+            one.id
+            for one in keys
+            if not _has_ended(one) and owners.last_owner_of(one.account) in {"", one.owner}
+        }
+        valid_logins = {one.name for one in logins if self._is_valid(one)}
+
+        def problem(caller: Caller) -> Problem | None:
+            if caller.key:
+                return None if caller.key in valid_keys else _key_ended()
+            is_owner = caller.account in {0, owners.last_account_of(caller.address)}
+            if caller.session in valid_logins and is_owner:
+                return None
+            return Problem(401, "login_required", "this login has ended")
+
+        return [problem(one) for one in callers]
 
     def _token_of(self, name: str) -> str:
         """Return the token of a login, which is stored nowhere."""
@@ -263,7 +247,7 @@ class Logins:
 
 def new_operator_token(key: ServerKey) -> str:
     """Return a token with which somebody can log in as the operator, once and soon."""
-    expires_at = str(_now_ms() + TOKEN_SECONDS * 1_000)
+    expires_at = str(now_ms() + TOKEN_SECONDS * 1_000)
     return operator_token(key, secrets.token_hex(NONCE_SIZE // 2), expires_at).decode()
 
 
@@ -291,5 +275,27 @@ def _is_in(peer: str, networks: str) -> bool:
     return any(address in ipaddress.ip_network(one) for one in networks.split())
 
 
-def _now_ms() -> int:
-    return time.time_ns() // 1_000_000
+def new_key(
+    account: int, owner: str, label: str, access: Access, networks: Sequence[str], expires_at: int
+) -> ApiKey:
+    """Return the row of a new API key."""
+    name, allowed = secrets.token_hex(8), " ".join(networks)
+    return ApiKey(name, account, label, access, allowed, now_ms(), expires_at, owner, 0)
+
+
+def key_secret(key: ServerKey, name: str) -> str:
+    """Return the secret of an API key."""
+    return key.derive("api key", name)
+
+
+def _has_ended(key: ApiKey) -> bool:
+    return bool(key.revoked_at) or 0 < key.expires_at < now_ms()
+
+
+def _key_ended() -> Problem:
+    return Problem(401, "key_invalid", "this API key has ended")
+
+
+def _outdated() -> Problem:
+    message = "the database has been gone for long: only cancels are accepted"
+    return refused("database_unavailable", message)

@@ -150,7 +150,7 @@ async def get_order(call: Call) -> OrderView:
         return (await _open_orders(call, [record]))[0]
     if name is not None and name.order_id:
         await wait_for_account(services, call.account)
-        page = await services.past.try_ask(
+        page = await services.past.ask_if_recorded(
             lambda history: history.orders(call.account, cursor=str(name.order_id + 1), limit=1)
         )
         if page and page.items and page.items[0].order_id == name.order_id:

@@ -268,6 +268,7 @@ class ClobSocket(StreamConnection):
             return self._user
         record = await services.exchange.client.queries.account(caller.account, linearizable=False)
         owner = Owner(auth.api_key, record.address if record else bytes(20))
+        self._end_with(caller)
         return UserChannel(services, caller.account, self, owner)
 
     async def _run_user(self, channel: UserChannel) -> None:

@@ -5,7 +5,7 @@ from typing import Annotated, Final
 import msgspec
 from msgspec import Meta
 
-from quorumbook.cluster.web.catalogue import CatalogueError, Kind, write_entry
+from quorumbook.cluster.web.catalogue import CatalogueError, Kind
 from quorumbook.cluster.web.http.operations import Access, Call, Operations
 from quorumbook.cluster.web.http.problems import Problem, not_found
 
@@ -41,6 +41,7 @@ class Written(msgspec.Struct, frozen=True):
 async def write_catalogue(call: Call, body: Entry) -> Written:
     """Describe an event or a market. `kind` is `event` or `market`."""
     services, number = call.services, call.path["number"]
+    await services.owners.current()
     await services.markets.fresh()
     events, markets = services.markets.events, services.markets.markets
     try:
@@ -49,11 +50,10 @@ async def write_catalogue(call: Call, body: Entry) -> Written:
         raise not_found("kind: it is event or market") from None
     if number not in (events if kind is Kind.EVENT else markets):
         raise not_found(kind.value)
-    said = msgspec.structs.asdict(body)
-    changes = {name: text for name, text in said.items() if text is not None}
+    given = msgspec.structs.asdict(body)
+    changes = {name: text for name, text in given.items() if text is not None}
     try:
-        entry = await services.store.write(lambda one: write_entry(one, kind, number, changes))
+        entry = await services.catalogue.write(kind, number, changes)
     except CatalogueError as error:
         raise Problem(422, "entry_invalid", str(error)) from error
-    services.catalogue.invalidate()
     return Written(**entry)

@@ -208,7 +208,7 @@ async def list_trades(call: Call, query: TradesQuery) -> Page[Trade]:
     missing = query.limit - len(newest)
     if not missing:
         return Page(newest, cursor)
-    older = await call.services.past.try_ask(
+    older = await call.services.past.ask_if_recorded(
         lambda history: history.trades(market, cursor=cursor, limit=missing)
     )
     if older is None:

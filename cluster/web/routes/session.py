@@ -111,7 +111,7 @@ async def create_challenge(call: Call, body: ChallengeRequest) -> ChallengeText:
     found = make_challenge(
         call.services.key,
         address,
-        _origin(call),
+        _origin(call, call.services.settings.public_origins),
         await _chain_id(call),
         secrets.token_hex(8),
         issued,
@@ -125,12 +125,17 @@ async def log_in(call: Call, body: LoginRequest) -> Session:
 
     A wallet that is a contract signs as in ERC-1271.
     """
-    _origin(call)
+    origins = call.services.settings.public_origins
+    _origin(call, origins)
+    # A wallet may have signed a text for localhost for any program on its user's machine.
+    if not any(f"\nURI: {one}\n" in body.message for one in origins):
+        raise invalid("message", "this is not a message of POST /v1/login/challenge of this server")
     chain = call.services.chain
     is_valid = chain.is_valid_signature if chain else None
     signed = await check_answer(
         call.services.key, body.message, body.signature, await _chain_id(call), is_valid
     )
+    await call.services.owners.current()  # A login names its cluster.
     token, caller = await call.services.logins.log_in(signed.address, signed.nonce)
     call.response_headers.append((b"set-cookie", _cookie(call, token, LOGIN_SECONDS)))
     return _shown(caller)
@@ -150,9 +155,9 @@ async def log_out(call: Call) -> Ended:
     """Log a browser out."""
     _origin(call)
     caller = await call.services.logins.of_cookie(call.headers)
+    call.response_headers.append((b"set-cookie", _cookie(call, "", 0)))
     if caller.session:
         await call.services.logins.log_out(caller)
-    call.response_headers.append((b"set-cookie", _cookie(call, "", 0)))
     return Ended()
 
 
@@ -179,9 +184,12 @@ async def create_key(call: Call, body: KeyRequest) -> NewKey:
     return NewKey(_key_view(found), secret)
 
 
-@operations.delete("/v1/api-keys/{key}", weight=Weight.WRITE)
+@operations.delete("/v1/api-keys/{key}", Access.READ, Weight.WRITE)
 async def revoke_key(call: Call) -> Ended:
-    """Revoke an API key. All processes refuse it within five seconds."""
+    """Revoke an API key.
+
+    Every key may revoke itself. Within five seconds all processes refuse it and end its streams.
+    """
     if call.caller.key != call.path["key"]:
         _require_wallet(call.caller)
     if not await call.services.logins.revoke_key(call.account, call.path["key"]):
@@ -194,12 +202,12 @@ def _require_wallet(caller: Caller) -> None:
         raise Problem(403, "wallet_login_required", "only a wallet's login may do this")
 
 
-def _origin(call: Call) -> str:
+def _origin(call: Call, allowed: frozenset[str] | None = None) -> str:
     """Return the origin of the page that the caller has open. Raises Problem for another site's."""
-    allowed = call.services.settings.origins
-    said = call.headers.get(b"origin")
+    allowed = allowed or call.services.settings.origins
+    given = call.headers.get(b"origin")
     host = call.headers.get(b"host", b"").decode("latin-1").lower()
-    origin = said.decode("latin-1").lower() if said else ""
+    origin = given.decode("latin-1").lower() if given else ""
     if not origin:
         origin = next((one for one in allowed if one.partition("://")[2] == host), "")
     if origin not in allowed:

@@ -59,7 +59,7 @@ async def get_status(call: Call) -> Status:
         rpc = None
         view = VaultView(vault.chain_id, checksummed(vault.address), usdc, rpc)
     return Status(
-        accepts_orders=services.exchange.is_connected,
+        accepts_orders=services.exchange.is_connected and not services.permissions.is_outdated,
         live=services.markets.is_live,
         log_index=services.exchange.log_index,
         time=time.time_ns() // 1_000_000,

@@ -1,7 +1,7 @@
 """One WebSocket connection."""
 
 import asyncio
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from typing import Any, Final
 
 import msgspec
@@ -47,6 +47,7 @@ class StreamConnection(WSListener):
         self._writable = asyncio.Event()
         self._writable.set()
         self._too_slow: asyncio.TimerHandle | None = None
+        self._stop_watching: Callable[[], object] = lambda: None
         self.is_slow = False
 
     # For topics and channels.
@@ -78,12 +79,14 @@ class StreamConnection(WSListener):
         """Begin."""
         self._transport = transport
         self._hub.connections.add(self)
+        self._caller.add_done_callback(self._identified)
 
     def on_ws_disconnected(self, transport: WSTransport) -> None:
         """End everything that this client follows."""
         del transport
         self._transport = None
         self._hub.connections.discard(self)
+        self._stop_watching()
         for topic in self._public.values():
             topic.remove(self)
         self._public.clear()
@@ -130,6 +133,20 @@ class StreamConnection(WSListener):
         for topic in list(self._public.values()):
             if not self.is_slow:
                 topic.catch_up(self)
+
+    def _identified(self, task: "asyncio.Task[Caller]") -> None:
+        if not task.cancelled() and task.exception() is None:
+            self._end_with(task.result())
+
+    def _end_with(self, caller: Caller) -> None:
+        """End this connection when the caller's API key or login ends."""
+        if self._transport is not None and caller.access is not Access.PUBLIC:
+            self._stop_watching()
+            self._stop_watching = self._hub.services.logins.streams.watch(caller, self._end)
+
+    def _end(self, problem: Problem) -> None:
+        self._refuse(problem.code, problem.message)
+        self.close(WSCloseCode.POLICY_VIOLATION, problem.code)
 
     def _give_up(self) -> None:
         if self._transport is not None:

@@ -1,54 +1,175 @@
-"""Which account a wallet owns."""
+"""Which wallet owns which account, in the log that the cluster has now."""
 
 import asyncio
+from collections.abc import Callable
+from contextlib import suppress
+from typing import Final
 
 import structlog
 
-from quorumbook.client import Client, ClientError
+from quorumbook.client import ClientError, NotConnectedError
+from quorumbook.client.event_types.events import iterate_events
 from quorumbook.client.event_types.venue_events import AccountOpened
+from quorumbook.client.queries import Queries
+from quorumbook.client.streams.reader import Reader
 from quorumbook.client.streams.subscription import Subscription
+from quorumbook.client.transport.connection import Connection
+from quorumbook.node.protocol.messages import VENUE
 
+WAIT_SECONDS: Final = 10.0
+_CONNECTED_SECONDS: Final = 6.0
+"""How long an answer counts while its connection is open. A silent node is left sooner."""
+_DISCONNECTED_SECONDS: Final = 2.0
+"""How long it counts afterwards. No cluster is restored and serves again in that time."""
+_ASK_SECONDS: Final = 0.5
 _log = structlog.get_logger()
 
 
-class Owners:
-    """The first account of each address, read at the first login and followed from then on."""
+def owner_text(cluster: bytes, address: bytes) -> str:
+    """Return what identifies an account even when its number is given to somebody else."""
+    return f"{cluster.hex()} {address.hex()}"
 
-    def __init__(self, client: Client) -> None:
-        """Read through a broker's client."""
-        self._client = client
+
+class Owners:
+    """All accounts with their addresses.
+
+    A restored cluster gives the numbers of lost accounts to new ones. A restore ends every
+    connection, so the accounts are read again with each new connection, and callers wait for that.
+    """
+
+    def __init__(self, reader: Reader, clock: Callable[[], float]) -> None:
+        """Read through a broker's connection that nobody else uses."""
+        self._reader = reader
+        self._queries = Queries(reader)
+        self._clock = clock
         self._accounts: dict[bytes, int] = {}
-        self._reading = asyncio.Lock()
-        self._follower: asyncio.Task[None] | None = None
+        self._addresses: dict[int, bytes] = {}
+        self._connection: Connection | None = None
+        self._log_index = 0
+        self._confirmed_at = float("-inf")
+        self._confirmed = asyncio.Event()
+        self.cluster = b""
+        """The cluster's ID; empty until a node has answered."""
+        self.readings = 0
+        """How often all accounts were read. The log may be another one after each time."""
+        self.restored: Final = asyncio.Event()
+        """Set when the log has lost entries that this process has seen."""
+
+    @property
+    def is_current(self) -> bool:
+        """Return whether a node has confirmed the accounts a moment ago."""
+        if self.restored.is_set():
+            return False  # All else in this process is of the lost log. It starts again.
+        is_open = self._connection is not None and self._connection.is_open
+        age = self._clock() - self._confirmed_at
+        return age < (_CONNECTED_SECONDS if is_open else _DISCONNECTED_SECONDS)
+
+    async def current(self) -> None:
+        """Return when the accounts are confirmed. Raises NotConnectedError."""
+        if self.is_current:
+            return
+        try:
+            async with asyncio.timeout(WAIT_SECONDS):
+                while not self.is_current:
+                    if self.restored.is_set():
+                        raise NotConnectedError("the cluster was restored")
+                    self._confirmed.clear()
+                    await self._confirmed.wait()
+        except TimeoutError as error:
+            raise NotConnectedError("no node says who owns the accounts") from error
 
     async def account_of(self, address: bytes) -> int:
         """Return the account that an address owns, 0 for none. Raises ClientError."""
-        if self._follower is None:
-            async with self._reading:
-                if self._follower is None:
-                    await self._read()
+        await self.current()
+        return self.last_account_of(address)
+
+    def last_account_of(self, address: bytes) -> int:
+        """Return the same without waiting. It may be shown, but permits nothing."""
         return self._accounts.get(address, 0)
 
-    async def _read(self) -> None:
-        stream = await self._client.market_data.venue()  # First: nobody is missed between the two.
+    async def owner_of(self, account: int) -> str:
+        """Return the `owner_text` of an account, "" if there is none. Raises ClientError."""
+        await self.current()
+        if account in self._addresses:
+            return self.last_owner_of(account)
+        record = await self._queries.account(account)  # Our node may be a moment late.
+        return owner_text(self.cluster, record.address) if record else ""
+
+    def last_owner_of(self, account: int) -> str:
+        """Return the same without waiting. It permits nothing."""
+        address = self._addresses.get(account)
+        return "" if address is None else owner_text(self.cluster, address)
+
+    async def run(self) -> None:
+        """Follow the accounts, however often the cluster is gone."""
         try:
-            for one in await self._client.queries.accounts(linearizable=False):
-                self._add(one.address, one.number)
-        except BaseException:
+            while True:
+                try:
+                    await self._follow()
+                except ClientError as error:
+                    _log.warning("accounts_unavailable", reason=str(error))
+                    await asyncio.sleep(_ASK_SECONDS)
+        finally:
+            await self._reader.close()
+
+    async def _follow(self) -> None:
+        """Read all accounts and follow new ones, until the connection ends."""
+        if (await self._queries.status()).log_index < self._log_index:
+            # This moves to the leader. Only in another log can the leader lag, too.
+            newest = (await self._queries.status(linearizable=True)).log_index
+            if newest < self._log_index:
+                self._note_restore()
+                self._log_index = newest
+        connection = await self._reader.connected()
+        if (await self._queries.status()).log_index < self._log_index:
+            return
+        stream = await self._reader.subscribe(VENUE, 0)  # First: nobody is missed between the two.
+        try:
+            accounts = await self._queries.accounts(linearizable=False)
+            if not connection.is_open:
+                return
+            self._replace(connection, {one.number: one.address for one in accounts})
+            while await self._confirm(connection):
+                await self._take_new(connection, stream)
+        finally:
             stream.close()
-            raise
-        self._follower = asyncio.create_task(self._follow(stream))
+
+    def _replace(self, connection: Connection, addresses: dict[int, bytes]) -> None:
+        is_same = self.cluster in {b"", connection.cluster}
+        if not is_same or not self._addresses.items() <= addresses.items():
+            self._note_restore()
+        self.cluster, self._connection = connection.cluster, connection
+        self.readings += 1
+        self._accounts, self._addresses = {}, {}
+        for account, address in addresses.items():
+            self._add(address, account)
+
+    async def _confirm(self, connection: Connection) -> bool:
+        asked_at = self._clock()
+        status = await self._queries.status() if connection.is_open else None
+        if status is None or not connection.is_open:
+            return False
+        self._log_index = max(self._log_index, status.log_index)
+        self._confirmed_at = asked_at
+        self._confirmed.set()
+        return True
+
+    async def _take_new(self, connection: Connection, stream: Subscription) -> None:
+        with suppress(TimeoutError):
+            async with asyncio.timeout(_ASK_SECONDS):
+                while (frames := await stream.batch()) and connection.is_open:
+                    for event in iterate_events(frames):
+                        self._log_index = max(self._log_index, event.header.log_index)
+                        if isinstance(event, AccountOpened):
+                            self._add(event.address, event.account)
 
     def _add(self, address: bytes, account: int) -> None:
-        """Note an owner's account; subaccounts have larger numbers than the first one."""
+        """Note an account. Of two with one address, the first is the owner's."""
+        self._addresses[account] = address
         self._accounts[address] = min(account, self._accounts.get(address, account))
 
-    async def _follow(self, stream: Subscription) -> None:
-        try:
-            async for event in stream:
-                if isinstance(event, AccountOpened):
-                    self._add(event.address, event.account)
-        except ClientError as error:
-            _log.warning("venue_stream_lost", reason=str(error))
-        finally:
-            self._follower = None  # The next who asks reads everything again.
+    def _note_restore(self) -> None:
+        if not self.restored.is_set():
+            _log.warning("cluster_restored", seen_index=self._log_index)
+            self.restored.set()
+            self._confirmed.set()

@@ -2,45 +2,133 @@
 
 import asyncio
 import time
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Hashable, Iterable, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+from contextvars import ContextVar
 from typing import Final, TypeVar
+from weakref import WeakValueDictionary
 
+import structlog
+
+from quorumbook.client import ClientError, SubscriptionRefusedError
 from quorumbook.client.history import History
-from quorumbook.client.history.database import Database, DatabaseError
+from quorumbook.client.history.database import (
+    Database,
+    DatabaseError,
+    DatabaseUnavailableError,
+    WaitLimits,
+)
+from quorumbook.client.history.log_marks import check_mark, read_mark
 from quorumbook.client.history.records import PastPosition
-from quorumbook.cluster.web.http.problems import refused
+from quorumbook.client.history.source import HistoryMismatchError
+from quorumbook.client.streams.reader import Reader
+from quorumbook.cluster.web.http.problems import Problem, refused
+from quorumbook.cluster.web.store import Store, too_slow
+from quorumbook.cluster.web.venue.owners import Owners
 
 DAY_NS: Final = 86_400 * 10**9
 CHANGES_SECONDS: Final = 60.0
+LIMITS: Final = WaitLimits(connect=3.0, lock=5.0, statement=10.0, idle=10.0)
+WAIT_SECONDS: Final = 12.0
+OPTIONAL_SECONDS: Final = 2.0
+"""For what an answer can do without."""
+THREADS: Final = 8
+THREADS_PER_ASKER: Final = 2
+_CHECK_SECONDS: Final = 30.0
+_CHECK_AGAIN_SECONDS: Final = 2.0
+asker: Final[ContextVar[Hashable]] = ContextVar("asker", default=0)
+"""The account or the address whose request is being answered."""
 _Found = TypeVar("_Found")
+_log = structlog.get_logger()
 
 
 class Past:
-    """Asks the history in threads. There may be none, or not yet."""
+    """Asks the history in threads that nothing else uses. There may be none, or not yet.
 
-    def __init__(self, database: Database, clock: Callable[[], float]) -> None:
-        """Read from the database that the web process uses anyway."""
+    It is read only after the nodes have confirmed that its events are those of their log.
+    """
+
+    def __init__(
+        self,
+        database: Database,
+        store: Store,
+        owners: Owners,
+        connect: Callable[[], Reader],
+        clock: Callable[[], float],
+    ) -> None:
+        """Read from the store's database, through connections of its own."""
         self._database = database
+        self._store = store
+        self._owners = owners
+        self._connect = connect
         self._clock = clock
         self._history: History | None = None
         self._changes: dict[int, tuple[float, int | None]] = {}
+        self._threads = ThreadPoolExecutor(THREADS, "history")
+        self._turns: WeakValueDictionary[Hashable, asyncio.Semaphore] = WeakValueDictionary()
+        self._checking: asyncio.Task[None] | None = None
+        self._checked_for = -1
+        """The reading of the accounts after which the history was last compared with the log."""
+        self.mismatch = ""
+        """Why the history is not shown although it is there."""
+
+    def close(self) -> None:
+        """Drop the questions that wait, and close the connections."""
+        if self._checking is not None:
+            self._checking.cancel()
+        self._threads.shutdown(wait=False, cancel_futures=True)
+        self._database.close()
+
+    async def run(self) -> None:
+        """Compare the history with the log now and then: the database may be replaced."""
+        while True:
+            with suppress(ClientError):  # Database and cluster have their own alerts.
+                await self._owners.current()
+                await self._check()
+            is_fine = self._checked_for == self._owners.readings and not self.mismatch
+            await asyncio.sleep(_CHECK_SECONDS if is_fine else _CHECK_AGAIN_SECONDS)
 
     async def ask(self, question: Callable[[History], _Found]) -> _Found:
-        """Return an answer. Raises Problem where nothing is recorded, DatabaseError."""
-        found = await self.try_ask(question)
+        """Return an answer. Raises Problem where nothing is recorded, ClientError."""
+        found = await self.ask_if_recorded(question)
         if found is None:
             raise refused(
                 "history_unavailable", "nothing is recorded here: `quorumbook up --history`"
             )
         return found
 
+    async def ask_if_recorded(
+        self, question: Callable[[History], _Found], seconds: float = WAIT_SECONDS
+    ) -> _Found | None:
+        """Return an answer, or None where nothing is recorded. Raises Problem, ClientError."""
+        self._store.check()
+        try:
+            async with asyncio.timeout(seconds):
+                if self._history is None and not await self._in_turn(self._open):
+                    return None
+                while self._checked_for != self._owners.readings:
+                    await self._check()
+                history = self._history
+                if self.mismatch or history is None:
+                    raise _mismatch()
+                return await self._in_turn(lambda: question(history))
+        except TimeoutError as error:
+            raise too_slow(self._database, seconds) from error
+        except HistoryMismatchError as error:
+            raise _mismatch() from error
+
     async def try_ask(self, question: Callable[[History], _Found]) -> _Found | None:
-        """Return an answer, or None where nothing is recorded."""
-        return await asyncio.to_thread(self._ask, question)
+        """Return what adds to an answer; None if the history does not have it at once."""
+        with suppress(ClientError, Problem):
+            return await self.ask_if_recorded(question, OPTIONAL_SECONDS)
+        return None
 
     async def is_there(self) -> bool:
-        """Return whether something is recorded."""
-        return self._history is not None or await self.try_ask(lambda _: True) is not None
+        """Return whether the history can be read."""
+        if self._history is not None and self._checked_for == self._owners.readings:
+            return not (self._store.failure or self.mismatch)
+        return await self.try_ask(lambda _: True) is not None
 
     async def positions(self, account: int) -> dict[int, PastPosition]:
         """Return an account's positions with their cost, by market; nothing without a history."""
@@ -58,16 +146,61 @@ class Past:
         if wanted:
             since_ns = time.time_ns() - DAY_NS
             found = await self.try_ask(lambda history: _changes(history, wanted, since_ns))
-            self._changes |= {one: (now, (found or {}).get(one)) for one in wanted}
+            # Without an answer, ask again soon.
+            at = now if found is not None else now - CHANGES_SECONDS + _CHECK_AGAIN_SECONDS
+            self._changes |= {one: (at, (found or {}).get(one)) for one in wanted}
         return {one: self._changes[one][1] for one in markets}
 
-    def _ask(self, question: Callable[[History], _Found]) -> _Found | None:
-        if self._history is None:
-            try:
-                self._history = History(self._database)
-            except DatabaseError:
-                return None
-        return question(self._history)
+    def _open(self) -> bool:
+        try:
+            self._history = History(self._database)
+        except (DatabaseUnavailableError, HistoryMismatchError):
+            raise
+        except DatabaseError:
+            return False
+        return True
+
+    async def _in_turn(self, work: Callable[[], _Found]) -> _Found:
+        """Run `work` in a thread. Its asker's turn lasts to its end, also if nobody waits."""
+        turn = self._turns.setdefault(asker.get(), asyncio.Semaphore(THREADS_PER_ASKER))
+        await turn.acquire()
+        loop = asyncio.get_running_loop()
+
+        def release(_: object) -> None:
+            with suppress(RuntimeError):  # The loop has ended.
+                loop.call_soon_threadsafe(turn.release)
+
+        running = self._threads.submit(work)
+        running.add_done_callback(release)
+        return await asyncio.wrap_future(running)
+
+    async def _check(self) -> None:
+        if self._checking is None or self._checking.done():
+            self._checking = asyncio.create_task(self._compare())
+        await asyncio.shield(self._checking)
+
+    async def _compare(self) -> None:
+        self._store.check()
+        readings, reader, mismatch = self._owners.readings, self._connect(), ""
+        try:
+            mark = await asyncio.wrap_future(self._threads.submit(read_mark, self._database))
+            await check_mark(mark, reader)
+        except HistoryMismatchError as error:
+            mismatch = str(error)
+        except SubscriptionRefusedError as error:
+            if self._checked_for == readings:
+                return  # The log is the same as at the last comparison.
+            mismatch = f"the nodes cannot confirm the history: {error}"
+        finally:
+            await reader.close()
+        if mismatch and not self.mismatch:
+            _log.error("history_mismatch", reason=mismatch)
+        self._checked_for, self.mismatch = readings, mismatch
+
+
+def _mismatch() -> Problem:
+    message = "the history does not agree with the exchange's log; its operator must repair it"
+    return refused("history_unavailable", message)
 
 
 def _changes(history: History, markets: Iterable[int], since_ns: int) -> dict[int, int | None]:

@@ -1,0 +1,122 @@
+"""What a web process tells load balancers and Prometheus about itself."""
+
+import ipaddress
+import time
+from collections.abc import Callable, Iterator
+from typing import Final
+
+from prometheus_client import CollectorRegistry, ProcessCollector
+from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
+from prometheus_client.exposition import CONTENT_TYPE_PLAIN_0_0_4, generate_latest
+from prometheus_client.registry import Collector
+from starlette.requests import Request
+from starlette.responses import JSONResponse, PlainTextResponse, Response
+from starlette.routing import Route
+
+from quorumbook.cluster.web.http.http_protocol import WebProtocol
+from quorumbook.cluster.web.services import Services
+
+PREFIX: Final = "quorumbook_web"
+_FOR_ORDERS: Final = ("exchange", "accounts", "permissions")
+"""The checks without which no order is accepted. With only others failing, trading goes on."""
+_UNCACHED: Final = {"Cache-Control": "no-store"}
+_FORWARDED: Final = ("x-forwarded-for", "forwarded", "x-real-ip")
+
+
+def checks_of(services: Services) -> dict[str, bool]:
+    """Return which parts work, without asking any of them. docs/monitoring.md explains each."""
+    permissions = services.permissions
+    return {
+        "exchange": services.exchange.is_connected,
+        "accounts": services.owners.is_current,
+        "permissions": not permissions.is_outdated,
+        "prices": services.markets.is_live,
+        "database": not services.store.failure,
+        "copy": permissions.is_durable and not permissions.copy_failure,
+        "history": not services.past.mismatch,
+    }
+
+
+class WebMetrics(Collector):
+    """Reads the figures of a web process whenever Prometheus asks."""
+
+    def __init__(self, services: Services) -> None:
+        """Read `services`."""
+        self._services = services
+
+    def collect(self) -> Iterator[Metric]:
+        """Yield every figure; docs/monitoring.md has the same list."""
+        services, sockets = self._services, WebProtocol.sockets
+        checks = checks_of(services)
+        ready = all(checks[name] for name in _FOR_ORDERS)
+        yield GaugeMetricFamily(f"{PREFIX}_ready", "1 while orders are accepted", value=ready)
+        works = GaugeMetricFamily(f"{PREFIX}_check_ok", "1 while a part works", labels=["check"])
+        for name, is_ok in checks.items():
+            works.add_metric([name], is_ok)
+        yield works
+        yield GaugeMetricFamily(
+            f"{PREFIX}_permissions_age_seconds",
+            "Time since API keys and logins were compared with the database",
+            value=max(0.0, time.time() - services.permissions.compared_at / 1_000),
+        )
+        requests = CounterMetricFamily(
+            f"{PREFIX}_requests", "Answers, by operation and status", labels=["path", "status"]
+        )
+        # Alerts need a 0 to see the first failure as an increase.
+        counts = {("", 500): 0, ("", 503): 0, **services.counters.requests}
+        for (path, status), count in counts.items():
+            requests.add_metric([path, str(status)], count)
+        yield requests
+        used = GaugeMetricFamily(f"{PREFIX}_used", "What is open or followed", labels=["resource"])
+        most = GaugeMetricFamily(f"{PREFIX}_limit", "The limit of that", labels=["resource"])
+        for name, count, limit in (
+            ("connections", sockets.open_count(), sockets.connections_max),
+            ("accounts", len(services.account_feeds), services.account_feeds.limit),
+            ("books", len(services.market_feeds), services.market_feeds.limit),
+        ):
+            used.add_metric([name], count)
+            most.add_metric([name], limit)
+        yield from (used, most)
+
+
+def health_routes(services: Services) -> list[Route]:
+    """Return /livez, /healthz, /readyz and /metrics, which mean the same as on a node."""
+    registry = CollectorRegistry()
+    registry.register(WebMetrics(services))
+    ProcessCollector(registry=registry)
+    may_read = _metrics_guard(services)
+
+    async def live(_: Request) -> Response:
+        return PlainTextResponse("ok\n", headers=_UNCACHED)
+
+    async def ready(_: Request) -> Response:
+        checks = checks_of(services)
+        is_ready = all(checks[name] for name in _FOR_ORDERS)
+        status = "ok" if all(checks.values()) else "degraded" if is_ready else "failing"
+        body = {"status": status, "checks": checks}
+        return JSONResponse(body, 200 if is_ready else 503, _UNCACHED)
+
+    async def metrics(request: Request) -> Response:
+        if not may_read(request):
+            return PlainTextResponse("metrics are for the operator's networks\n", 403)
+        return Response(generate_latest(registry), 200, _UNCACHED, CONTENT_TYPE_PLAIN_0_0_4)
+
+    return [
+        Route("/livez", live),
+        Route("/healthz", ready),
+        Route("/readyz", ready),
+        Route("/metrics", metrics),
+    ]
+
+
+def _metrics_guard(services: Services) -> Callable[[Request], bool]:
+    networks = [ipaddress.ip_network(one) for one in services.settings.metrics_networks]
+
+    def may_read(request: Request) -> bool:
+        # A proxy's own address is private, whoever has asked it.
+        if request.client is None or any(name in request.headers for name in _FORWARDED):
+            return False
+        address = ipaddress.ip_address(request.client.host)
+        return any(address in one for one in networks)
+
+    return may_read

@@ -1,0 +1,254 @@
+"""API keys and logins: written to the database, and read from this machine's copy."""
+
+import asyncio
+import os
+from collections.abc import Callable, Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager, suppress
+from pathlib import Path
+from typing import Final, TypeVar
+
+import structlog
+
+from quorumbook.client.history.database import (
+    DatabaseError,
+    DatabaseUnavailableError,
+    Row,
+    Transaction,
+)
+from quorumbook.cluster.web.login.local_copy import LocalCopy
+from quorumbook.cluster.web.login.tables import (
+    KEYS,
+    LOGINS,
+    ApiKey,
+    Login,
+    Permission,
+    Table,
+    remove_old_logins,
+)
+from quorumbook.cluster.web.settings import WebSettings
+from quorumbook.cluster.web.store import Store, now_ms
+
+COMPARE_SECONDS: Final = 1.0
+_SAVE_MS: Final = 30_000
+"""Between two writes of the time of the last comparison."""
+_BUCKETS_MAX: Final = 32
+"""In one transaction, so that the first copy of a large table stays within the time limits."""
+_COPY_SECONDS: Final = 5.0
+_Found = TypeVar("_Found")
+_log = structlog.get_logger()
+
+
+class _CopyError(Exception):
+    """The copy has failed, not the database."""
+
+
+class Permissions:
+    """Keeps the copy up to date, and tells the database of ends that it lacks.
+
+    The database says which keys and logins exist. One has ended if either of the two says so.
+    """
+
+    def __init__(self, store: Store, copy: LocalCopy, outage_seconds: float) -> None:
+        """Trust the copy for `outage_seconds` without the database. Raises DatabaseError."""
+        self._outage_ms = outage_seconds * 1_000
+        self._store = store
+        self._copy = copy
+        self._checksums: dict[str, dict[str, Row]] = {
+            # An earlier process may have left rows in any bucket.
+            table.name: {f"{bucket:02x}": () for bucket in range(256)}
+            for table in (KEYS, LOGINS)
+        }
+        self._comparing = ThreadPoolExecutor(1, "comparing")
+        self._copying = ThreadPoolExecutor(2, "copying")  # Never busy with a database that hangs.
+        self._saved_at = 0
+        self.is_durable: Final = copy.is_durable
+        self.compared_at = copy.compared_at()
+        """When the copy last agreed with the database, in ms; 0 for never."""
+        self.copy_failure = ""
+        """Why the copy cannot be kept up to date. Meanwhile the database is asked each time."""
+
+    @property
+    def is_outdated(self) -> bool:
+        """Return whether the database has been gone for too long to trust the copy."""
+        return bool(self._store.failure) and now_ms() - self.compared_at > self._outage_ms
+
+    def close(self) -> None:
+        """Stop the threads, and close the copy."""
+        for threads in (self._comparing, self._copying):
+            threads.shutdown(wait=False, cancel_futures=True)
+        self._copy.close()
+
+    async def find(self, table: Table[Permission], name: str) -> Permission | None:
+        """Return a key or a login. Raises DatabaseError if only the database could know it."""
+        kept: list[Permission] = []
+        with suppress(DatabaseError):
+            kept = self._copy.find(table, [name])  # In this thread: it takes microseconds.
+        if kept and not self.copy_failure:
+            return kept[0]
+        try:
+            found = await self._read(table, lambda one: table.find(one, [name]))
+        except DatabaseError:
+            if not kept:
+                raise
+            return kept[0]
+        if found and not kept:
+            await self._in_copy(lambda: self._copy.add(table, found))
+        return found[0] if found else None
+
+    async def find_all(self, table: Table[Permission], names: Sequence[str]) -> list[Permission]:
+        """Return those of many keys or logins that exist. Raises DatabaseError."""
+        kept = None
+        if not self.copy_failure or self._store.failure:
+            kept = await self._in_copy(lambda: self._copy.find(table, names))
+        rows: list[Permission] = kept or []
+        missing = list(set(names) - {row[0] for row in rows})
+        if missing and (kept is None or not self._store.failure):
+            rows += await self._read(table, lambda one: table.find(one, missing))
+        return rows
+
+    async def keys_of(self, account: int) -> list[ApiKey]:
+        """Return the keys for an account number that were not revoked. Raises DatabaseError."""
+        condition = "account = ? AND revoked_at = 0"
+        try:
+            keys = await self._read(KEYS, lambda one: KEYS.select(one, condition, (account,)))
+        except DatabaseError:
+            keys = self._copy.select(KEYS, condition, (account,))
+        return [one for one in keys if not one.revoked_at]
+
+    async def add(self, table: Table[Permission], row: Permission) -> None:
+        """Save a new key or login. Raises DatabaseError, ConstraintError if its name is taken."""
+
+        def write(transaction: Transaction) -> None:
+            if isinstance(row, Login):
+                remove_old_logins(transaction, now_ms())
+            table.insert(transaction, row)
+
+        await self._store.write(write)
+        await self._in_copy(lambda: self._copy.add(table, [row]))
+
+    async def end(self, table: Table[Permission], names: Sequence[str]) -> None:
+        """End keys or logins.
+
+        Raises DatabaseError if other machines cannot be told now. This one then tells them later.
+        """
+        await self._in_copy(lambda: self._copy.end(table, names))
+        await self._store.write(lambda one: table.end(one, names, now_ms()))
+
+    async def run(self) -> None:
+        """Compare the copy with the database every second."""
+        while True:
+            await asyncio.sleep(COMPARE_SECONDS)
+            await self.refresh()
+
+    async def refresh(self) -> None:
+        """Compare now. A failure is noted, not raised."""
+        with suppress(DatabaseError):
+            await asyncio.wrap_future(self._comparing.submit(self.compare))
+
+    def compare(self) -> None:
+        """Copy what has changed, and report ends. It blocks. Raises DatabaseError."""
+        store, before = self._store, (self._store.failure, self.copy_failure)
+        try:
+            self._compare()
+            store.failure = self.copy_failure = ""
+        except _CopyError as error:
+            store.failure, self.copy_failure = "", str(error)
+        except DatabaseError as error:
+            store.failure = str(error)
+            raise
+        finally:
+            for part, old, new in zip(
+                ("database", "copy"), before, (store.failure, self.copy_failure), strict=True
+            ):
+                if new and not old:
+                    _log.warning(f"{part}_failed", reason=new)
+                elif old and not new:
+                    _log.info(f"{part}_recovered")
+
+    def _compare(self) -> None:
+        began = now_ms()
+        self._store.migrate()  # A restored dump may be that of an older version.
+        self._pull(KEYS)
+        self._pull(LOGINS)
+        self.compared_at = began
+        if abs(began - self._saved_at) > _SAVE_MS:
+            with _copy_errors():
+                self._copy.note_compared(began)
+            self._saved_at = began
+        self._push(KEYS)
+        self._push(LOGINS)
+
+    def _pull(self, table: Table[Permission]) -> None:
+        database, known = self._store.database, self._checksums[table.name]
+        with database.transaction(read_only=True) as transaction:
+            checksums = table.checksums(transaction)
+        changed = _changed_buckets(known, checksums)
+        for begin in range(0, len(changed), _BUCKETS_MAX):
+            buckets = changed[begin : begin + _BUCKETS_MAX]
+            with database.transaction(read_only=True) as transaction:
+                rows = table.select(transaction, table.in_buckets(buckets), buckets)
+            with _copy_errors():
+                self._copy.replace(table, buckets, rows)
+        self._checksums[table.name] = checksums
+
+    def _push(self, table: Table[Permission]) -> None:
+        with _copy_errors():
+            names = self._copy.unreported_ends(table)
+        if not names:
+            return
+        with self._store.database.transaction() as transaction:
+            count = table.end(transaction, names, now_ms())
+        for name in names:  # Read them again, whatever the checksum says.
+            self._checksums[table.name][name[:2]] = ()
+        if count:
+            _log.info("ends_reported", table=table.name, count=count)
+
+    async def _read(
+        self, table: Table[Permission], work: Callable[[Transaction], list[Permission]]
+    ) -> list[Permission]:
+        rows: list[Permission] = await self._store.read(work)
+        with suppress(DatabaseError):  # A copy that cannot be read is reported by `compare`.
+            return self._copy.with_ends(table, rows)
+        return rows
+
+    async def _in_copy(self, work: Callable[[], _Found]) -> _Found | None:
+        """Return what `work` returns; None if the copy fails, because the database may do."""
+        try:
+            async with asyncio.timeout(_COPY_SECONDS):
+                return await asyncio.wrap_future(self._copying.submit(work))
+        except (DatabaseError, TimeoutError) as error:
+            self.copy_failure = str(error) or "the copy of keys and logins is too slow"
+            _log.warning("copy_failed", reason=self.copy_failure)
+            return None
+
+
+def open_permissions(store: Store, settings: WebSettings) -> Permissions:
+    """Return keys and logins, compared with the database. It blocks. Raises DatabaseError.
+
+    A process starts without the database if this machine has a copy from earlier.
+    """
+    folder = Path(settings.state or Path(settings.server_key).parent)
+    is_durable = bool(settings.state) or os.access(folder, os.W_OK)
+    if not is_durable:  # Settings from before the copy existed may name a read-only folder.
+        _log.error("copy_not_durable", folder=str(folder), advice="set `state` in the settings")
+    copy = LocalCopy(folder if is_durable else None)
+    permissions = Permissions(store, copy, settings.database_outage_seconds)
+    try:
+        permissions.compare()
+    except DatabaseUnavailableError:
+        if not permissions.compared_at:
+            raise
+    return permissions
+
+
+def _changed_buckets(old: dict[str, Row], new: dict[str, Row]) -> list[str]:
+    return sorted(one for one in {*old, *new} if old.get(one) != new.get(one))
+
+
+@contextmanager
+def _copy_errors() -> Iterator[None]:
+    try:
+        yield
+    except DatabaseError as error:
+        raise _CopyError(str(error)) from error

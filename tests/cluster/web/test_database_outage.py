@@ -1,0 +1,178 @@
+"""Trading goes on while PostgreSQL is down, frozen or slow, and a restored dump revives nothing."""
+
+import secrets
+import subprocess
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+from typing import NamedTuple
+
+import pytest
+
+from quorumbook.client.history.database import open_database
+from quorumbook.cluster.web.venue.past import THREADS
+from tests.support.history.postgresql_server import PostgresqlServer, find_programs
+from tests.support.terminal import Terminal, running_cluster, settle
+from tests.support.web.browser import Browser
+from tests.support.web.web_process import (
+    OtherWeb,
+    account_stream,
+    at,
+    checks_of,
+    closing_of,
+    is_ready,
+    new_program,
+    new_trader,
+    revoke_itself,
+    status_of,
+)
+
+pytestmark = [pytest.mark.slow, pytest.mark.xdist_group("web-outage")]
+ORDER = {"market": 1, "side": "buy", "outcome": "yes", "price": "0.4", "shares": "10"}
+
+
+class Site(NamedTuple):
+    """A cluster with one market, a web process and a recorder, on PostgreSQL."""
+
+    terminal: Terminal
+    server: PostgresqlServer
+    url: str
+
+    def trader(self) -> Browser:
+        """Return somebody with a new account, logged in."""
+        return new_trader(self.terminal, self.url)
+
+
+@pytest.fixture(scope="module")
+def running_site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
+    server = PostgresqlServer()
+    try:
+        server.start()
+        with running_cluster(tmp_path_factory.mktemp("outage") / "cluster") as terminal:
+            terminal("up", "--detach", "--web", "--history", server.create_database("past"))
+            terminal("event", "create", "Weather", "--independent")
+            terminal("market", "create", "1", "Rain", "--open")
+            terminal("web", "describe", "market", "1", "--rules", "If it rains.")
+            yield Site(terminal, server, terminal("status")["web"][0]["url"])
+    finally:
+        server.remove()
+
+
+@pytest.fixture
+def site(running_site: Site) -> Site:
+    settle(lambda: all(checks_of(running_site.url).values()), 60)
+    return running_site
+
+
+def assert_trades(browser: Browser) -> None:
+    """Do what a trading program does: read, place, list and cancel."""
+    for path in ("/v1/markets/1", "/v1/events", "/v1/balances", "/v1/positions", "/v1/status"):
+        assert status_of(browser, path) == 200, path
+    assert browser("POST", "/v1/orders", ORDER).status == 200
+    assert len(browser("GET", "/v1/orders").json["data"]) == 1
+    assert browser("DELETE", "/v1/orders").status == 200
+    assert browser("GET", "/v1/orders").json["data"] == []
+
+
+def test_trading_goes_on_without_the_database_also_after_a_restart(
+    site: Site, tmp_path: Path
+) -> None:
+    alice = site.trader()
+    bot, stolen = new_program(alice), new_program(alice)
+    settle(lambda: b"If it rains." in alice("GET", "/v1/markets/1").content)
+    other = OtherWeb(site.terminal.data, tmp_path)
+    with other.running():
+        pass  # It has seen neither the keys nor the login in a request.
+    site.server.kill()
+    try:
+        settle(lambda: not checks_of(site.url)["database"])
+        assert_trades(alice)
+        assert b"If it rains." in alice("GET", "/v1/markets/1").content
+        assert alice("GET", "/v1/status").json["history"] is False
+        assert alice("GET", "/v1/fills").json["code"] == "database_unavailable"
+        assert site.terminal("status")["web"][0]["health"] == "degraded: database"
+        with other.running():
+            assert_trades(at(other.url, bot))
+            assert_trades(at(other.url, alice))
+        assert (revoke_itself(stolen), status_of(stolen)) == (504, 401)
+    finally:
+        site.server.start()
+    with other.running():
+        settle(lambda: status_of(at(other.url, stolen)) == 401)
+
+
+def test_after_a_long_outage_keys_only_cancel(site: Site, tmp_path: Path) -> None:
+    other = OtherWeb(site.terminal.data, tmp_path, database_outage_seconds=1)
+    bot = at(other.url, new_program(site.trader()))
+    with other.running(), account_stream(bot) as stream:
+        assert bot("POST", "/v1/orders", ORDER).status == 200
+        site.server.kill()
+        try:
+            settle(lambda: not is_ready(other.url))
+            assert bot("POST", "/v1/orders", ORDER).json["code"] == "database_unavailable"
+            assert closing_of(stream) == (1008, "database_unavailable")
+            assert bot("DELETE", "/v1/orders").status == 200
+            assert at(site.url, bot)("GET", "/v1/orders").json["data"] == []
+        finally:
+            site.server.start()
+        settle(lambda: status_of(bot) == 200)
+
+
+def test_trading_goes_on_while_every_query_hangs(site: Site) -> None:
+    alice = site.trader()
+    bot = new_program(alice)
+    database = open_database(site.server.address("past"))
+    with database.transaction() as transaction:
+        transaction.execute("LOCK web_keys, web_logins, web_catalogue, history_positions")
+        assert_trades(bot)
+        assert alice("POST", "/v1/api-keys", {}).json["code"] == "database_unavailable"
+        settle(lambda: not checks_of(site.url)["database"])
+        assert_trades(alice)
+    database.close()
+
+
+def test_slow_history_queries_of_one_user_block_nobody_else(site: Site) -> None:
+    slow, alice = site.trader(), site.trader()
+    settle(lambda: status_of(slow, "/v1/fills") == 200)
+    database = open_database(site.server.address("past"))
+
+    def waiting() -> int:
+        with database.transaction(read_only=True) as one:
+            statement = "SELECT 1 FROM pg_locks WHERE NOT granted AND mode = 'AccessShareLock'"
+            return len(one.rows(statement))
+
+    with ThreadPoolExecutor(4 * THREADS) as threads:
+        with database.transaction() as transaction:
+            transaction.execute("LOCK history_entries")
+            asked = [threads.submit(status_of, slow, "/v1/fills") for _ in range(4 * THREADS)]
+            settle(lambda: waiting() >= 2)
+            assert alice("DELETE", "/v1/orders").status == 200
+            assert status_of(alice, "/v1/markets/1/trades") == 200
+            assert waiting() <= 2
+        assert {one.result() for one in asked} <= {200, 503}
+    database.close()
+
+
+def test_restored_dump_revives_no_key_and_no_login(site: Site, tmp_path: Path) -> None:
+    programs = find_programs()
+    assert programs is not None
+    alice, bob = site.trader(), site.trader()
+    revoked, kept = new_program(alice), new_program(alice)
+    dump = tmp_path / "night.dump"
+    subprocess.run(
+        [programs / "pg_dump", "-Fc", "-f", dump, site.server.address("past")], check=True
+    )
+    assert revoke_itself(revoked) == bob("POST", "/v1/logout").status == 200
+    name = f"restored_{secrets.token_hex(4)}"
+    address = site.server.create_database(name)
+    subprocess.run([programs / "pg_restore", "-d", address, dump], check=True)
+
+    # The first has the copy of the machine that took the revocation. The second is a new machine.
+    state = str(site.terminal.data / "web")
+    first = OtherWeb(site.terminal.data, tmp_path / "first", database=address, state=state)
+    second = OtherWeb(site.terminal.data, tmp_path / "second", database=address)
+    for web in (first, second):
+        with web.running():
+            statuses = [status_of(at(web.url, one)) for one in (revoked, bob, kept, alice)]
+            assert statuses == [401, 401, 200, 200]
+            assert len(at(web.url, alice)("GET", "/v1/api-keys").json["data"]) == 1
