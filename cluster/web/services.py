@@ -71,7 +71,7 @@ class Services:
         self.owners: Final = Owners(self._reader(), clock)
         history = open_database(settings.database, limits=HISTORY_LIMITS)
         self.past: Final = Past(history, self.store, self.owners, self._reader, clock)
-        self.markets: Final = Markets(client, clock)
+        self.markets: Final = Markets(client, clock, self.past)
         self._adoption = Adoption(self.store, self._reader, self.permissions.refresh)
         self.catalogue: Final = Catalogue(self.store, clock, self._subjects, self._adoption.now)
         self.logins: Final = Logins(self.permissions, self.key, self.owners, self._adoption.now)

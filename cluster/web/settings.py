@@ -27,6 +27,17 @@ class ChainSettings(Struct, frozen=True, forbid_unknown_fields=True):
     """The address of USDC; asked of the vault if it is missing."""
     is_development: bool = False
     """Whether people without a wallet get one for tests."""
+    public_url: Annotated[str, Meta(pattern="^(https?://.+)?$")] = ""
+    """A node that everybody may use, for wallets that do not know the chain."""
+
+    @property
+    def url_for_wallets(self) -> str | None:
+        """Return `public_url`, or else the address of a development chain on this machine."""
+        parts = urlsplit(self.url)
+        is_local = parts.netloc.rpartition(":")[0] in _LOOPBACK
+        has_no_key = not (parts.path.strip("/") or parts.query)
+        is_public = self.is_development and is_local and has_no_key
+        return self.public_url or (self.url if is_public else None)
 
 
 class RateSettings(Struct, frozen=True, forbid_unknown_fields=True):

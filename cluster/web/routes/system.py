@@ -56,7 +56,7 @@ async def get_status(call: Call) -> Status:
     view = None
     if vault is not None:
         usdc = await _usdc(chain, vault.address) if chain else None
-        rpc = None
+        rpc = chain.settings.url_for_wallets if chain else None
         view = VaultView(vault.chain_id, checksummed(vault.address), usdc, rpc)
     return Status(
         accepts_orders=services.exchange.is_connected and not services.permissions.is_outdated,

@@ -2,25 +2,21 @@
 
 import asyncio
 from collections.abc import Callable, Iterable
-from contextlib import suppress
 from typing import Final
 
-from quorumbook.client import ClientError
 from quorumbook.client.streams.tickers import Ticker
-from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.venue.past import Past
 from quorumbook.node.domain.terms import MarketState
 
 CLOSED_STATES: Final = frozenset({MarketState.CLOSED, MarketState.RESOLVED, MarketState.VOIDED})
 _READ_AGAIN_SECONDS: Final = 5.0
-_HISTORY_SECONDS: Final = 2.0
 _TIMER_DELAY_NS: Final = 5 * 10**9
 
 
 class ClosingTimes:
     """Takes closing times from the tickers, and from the history for closings that it missed."""
 
-    def __init__(self, past: Past | None, clock: Callable[[], float]) -> None:
+    def __init__(self, past: Past, clock: Callable[[], float]) -> None:
         """Start with none."""
         self._past = past
         self._clock = clock
@@ -57,10 +53,8 @@ class ClosingTimes:
 
     async def _read(self) -> None:
         async with self._reading:
-            if self._past is None or self._clock() - self._read_at < _READ_AGAIN_SECONDS:
+            if self._clock() - self._read_at < _READ_AGAIN_SECONDS:
                 return
-            with suppress(ClientError, Problem, TimeoutError):  # Markets are shown without it.
-                async with asyncio.timeout(_HISTORY_SECONDS):
-                    found = await self._past.try_ask(lambda history: history.closing_times())
-                self._closed_ns |= found or {}
+            found = await self._past.try_ask(lambda history: history.closing_times())
+            self._closed_ns |= found or {}
             self._read_at = self._clock()

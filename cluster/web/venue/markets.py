@@ -38,9 +38,7 @@ class Details(NamedTuple):
 class Markets:
     """All events and markets, with the newest prices."""
 
-    def __init__(
-        self, client: Client, clock: Callable[[], float], past: Past | None = None
-    ) -> None:
+    def __init__(self, client: Client, clock: Callable[[], float], past: Past) -> None:
         """Read through a client; the history has the closing times of closed markets."""
         self._client = client
         self._clock = clock

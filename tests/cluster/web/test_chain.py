@@ -67,3 +67,19 @@ def test_failing_node_is_an_outage_and_no_wrong_signature(status: int, body: str
     assert "secret-key" not in problem.message
     assert agents
     assert not any("urllib" in one for one in agents)
+
+
+@pytest.mark.parametrize(
+    ("settings", "shown"),
+    [
+        (ChainSettings("http://127.0.0.1:8545", is_development=True), "http://127.0.0.1:8545"),
+        (ChainSettings("http://127.0.0.1:8545"), None),
+        (ChainSettings("http://127.0.0.1:8545/key", is_development=True), None),
+        (ChainSettings("https://key.node.example", is_development=True), None),
+        (ChainSettings("https://a.example", public_url="https://b.example"), "https://b.example"),
+    ],
+)
+def test_wallets_get_no_address_that_can_hold_a_key(
+    settings: ChainSettings, shown: str | None
+) -> None:
+    assert settings.url_for_wallets == shown

@@ -1,0 +1,88 @@
+"""The trading page with a wallet that is as strict as MetaMask."""
+
+from typing import Any
+
+from playwright.sync_api import expect
+
+from tests.cluster.web.test_page import Visitor, chromium, visitor
+from tests.support.web.strict_wallet import MAINNET, StrictWallet
+
+__all__ = ["chromium", "visitor"]
+SWITCH, ADD = "wallet_switchEthereumChain", "wallet_addEthereumChain"
+SEND, SIGN = "eth_sendTransaction", "eth_signTypedData_v4"
+
+
+def connect(visitor: Visitor) -> StrictWallet:
+    """Open the portfolio and log in with a new wallet that is on another network."""
+    wallet, page = StrictWallet(visitor.venue.url), visitor.page
+    visitor.install(wallet)
+    page.goto("/portfolio")
+    page.get_by_role("button", name="Connect wallet").first.click()
+    page.get_by_role("button", name="Strict").click()
+    expect(page.get_by_text("Your wallet is on another network.")).to_be_visible()
+    assert wallet.approved == ["personal_sign"]
+    wallet.approved.clear()
+    return wallet
+
+
+def test_network_is_added_and_switched_before_the_wallet_signs(visitor: Visitor) -> None:
+    wallet, page = connect(visitor), visitor.page
+    page.get_by_role("button", name="Deposit $200.00").click()
+    expect(page.get_by_text("$200.00 is in your cash.")).to_be_visible()
+    expect(page.get_by_text("holds 9,800")).to_be_visible()
+    assert wallet.approved == [ADD, SEND, SEND]
+
+    wallet.chain, wallet.is_connected, wallet.approved = MAINNET, False, []
+    page.get_by_role("tab", name="Withdraw").click()
+    page.get_by_role("button", name="Withdraw $200.00").click()
+    expect(page.get_by_text("$200.00 will be paid out.")).to_be_visible()
+    assert wallet.approved == [SWITCH, SIGN]
+
+    # Money arrives in the wallet, as it does after a claim.
+    page.get_by_role("tab", name="Deposit").click()
+    expect(page.get_by_text("holds 9,800")).to_be_visible()
+    usdc = visitor.venue.reader("GET", "/v1/status").json["vault"]["usdc"]
+    mint = f"0x40c10f19{wallet.address[2:]:0>64}{5_000_000:064x}"
+    wallet.forward(SEND, [{"to": usdc, "data": mint}])
+    expect(page.get_by_text("holds 9,805")).to_be_visible()
+
+
+def test_refusals_and_another_account_are_explained(visitor: Visitor) -> None:
+    wallet, page = connect(visitor), visitor.page
+    wallet.is_phone = True
+    deposit = page.get_by_role("button", name="Deposit $200.00")
+    refused = page.get_by_text("You refused in your wallet.")
+
+    wallet.rejects = {ADD}
+    deposit.click()
+    expect(refused).to_be_visible()
+
+    wallet.selected = "0x" + "12" * 20
+    deposit.click()
+    expect(page.get_by_text("Your wallet uses another account.")).to_be_visible()
+    assert wallet.approved == []
+
+    wallet.selected, wallet.rejects = wallet.address, {SEND}
+    deposit.click()
+    expect(refused).to_be_visible()
+    assert wallet.approved == [ADD, SWITCH]
+
+
+class SmartWallet(StrictWallet):
+    """Looks like a contract wallet: it has code, and its signatures hold on one network."""
+
+    def forward(self, method: str, params: list[Any]) -> Any:
+        """Return what such a wallet answers."""
+        if method == "personal_sign" and self.chain == MAINNET:
+            return "0x" + "11" * 100
+        return "0x6000" if method == "eth_getCode" else super().forward(method, params)
+
+
+def test_contract_wallet_logs_in_on_the_right_network_and_is_warned(visitor: Visitor) -> None:
+    wallet, page = SmartWallet(visitor.venue.url), visitor.page
+    visitor.install(wallet)
+    page.goto("/portfolio")
+    page.get_by_role("button", name="Connect wallet").first.click()
+    page.get_by_role("button", name="Strict").click()
+    expect(page.get_by_text("A contract wallet cannot withdraw on this page.")).to_be_visible()
+    assert wallet.approved == ["personal_sign", ADD, "personal_sign"]
