@@ -11,6 +11,7 @@ from quorumbook.cluster.local.ownership import owners_kept
 from quorumbook.cluster.output.failure import (
     FAILED,
     INTERRUPTED,
+    DeploymentError,
     reason_of,
     report_failure,
     wants_json,
@@ -124,6 +125,9 @@ def main() -> None:
         sys.exit(error.exit_code)
     except (click.Abort, KeyboardInterrupt):
         report_failure(INTERRUPTED)
+        sys.exit(FAILED)
+    except DeploymentError as error:
+        report_failure(str(error))
         sys.exit(FAILED)
     except (OSError, ValueError) as error:
         # An external error that no command expected. Assertions are not caught.

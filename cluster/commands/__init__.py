@@ -1,4 +1,5 @@
-"""One module a command of `quorumbook`.
+"""The commands of `quorumbook`: all click code of `cluster`, and nothing else.
 
-Each has a `command`, and is imported only when it is called.
+Each command has a module or a folder of its name with a `command`, and is imported only when it is
+called. `options` and `reporting` have what commands share.
 """

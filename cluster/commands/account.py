@@ -8,35 +8,30 @@ from blake3 import blake3
 
 from quorumbook.client import Client, RejectedError
 from quorumbook.client.record_types.records import AccountRecord
-from quorumbook.cluster.cli.clients import (
-    OPERATOR,
-    USDC,
-    is_key_name,
-    is_number,
-    owner_of,
-    read,
-    trade,
+from quorumbook.cluster.commands.account_withdrawals import COMMANDS
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.subjects import (
+    account_number,
+    account_record,
+    payee_record,
 )
-from quorumbook.cluster.cli.holdings import Holdings, accounts_of_owner, last_transfer
-from quorumbook.cluster.cli.subjects import account_number, account_record, payee_record
-from quorumbook.cluster.cli.timestamps import at_text
-from quorumbook.cluster.cli.withdrawal_commands import COMMANDS
+from quorumbook.cluster.commands.options.values import USDC, is_key_name, is_number, owner_of
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.output_options import wide_option
+from quorumbook.cluster.commands.reporting.pages import Page, page_options
+from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.commands.settlement.vault_options import Access, key_option, rpc_option
+from quorumbook.cluster.commands.venue_access import read, trade
 from quorumbook.cluster.local.deployment import ensure_key, open_deployment
 from quorumbook.cluster.local.status import find_other_processes
-from quorumbook.cluster.output.console import (
-    data_option,
-    failures_explained,
-    shares,
-    usdc,
-    wide_option,
-)
+from quorumbook.cluster.output.console import shares, usdc
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.pages import Page, page_options
-from quorumbook.cluster.output.result import Result, Table, prints_result
+from quorumbook.cluster.output.times import at_text
 from quorumbook.cluster.settlement.embedded import bound_vault, owner_address
 from quorumbook.cluster.settlement.embedded import deposit as deposit_by_vault
 from quorumbook.cluster.settlement.procedures.wallet_registration import wallet_address
+from quorumbook.cluster.venue.clients import OPERATOR
+from quorumbook.cluster.venue.holdings import Holdings, accounts_of_owner, last_transfer
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.identifiers import ADDRESS_SIZE
 from quorumbook.node.domain.rights import Rights

@@ -9,15 +9,12 @@ from typing import TYPE_CHECKING, Any, Final
 
 import click
 
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.output_options import json_option
+from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.local.deployment import Deployment, open_deployment
-from quorumbook.cluster.output.console import (
-    data_option,
-    failures_explained,
-    json_option,
-    print_json,
-    print_lines,
-)
-from quorumbook.cluster.output.result import Result, Table, prints_result
+from quorumbook.cluster.output.console import print_json, print_lines
 
 if TYPE_CHECKING:
     from quorumbook.node.audit.trail import AuditLogReport, Head

@@ -6,14 +6,12 @@ from typing import TYPE_CHECKING, Final
 import click
 
 from quorumbook.cluster.commands.log import damage_explained
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.result import Result, prints_result
 from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.local.folder_lock import locked
-from quorumbook.cluster.output.console import (
-    data_option,
-    failures_explained,
-)
 from quorumbook.cluster.output.progress import Progress
-from quorumbook.cluster.output.result import Result, prints_result
 
 if TYPE_CHECKING:
     from quorumbook.node.audit.archive import BackupManifest

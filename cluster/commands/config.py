@@ -5,14 +5,12 @@ from pathlib import Path
 import click
 import msgspec
 
-from quorumbook.cluster.cli.clients import read, trade
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.commands.venue_access import read, trade
 from quorumbook.cluster.local.deployment import genesis_limits, open_deployment
 from quorumbook.cluster.local.status import poll_status
-from quorumbook.cluster.output.console import (
-    data_option,
-    failures_explained,
-)
-from quorumbook.cluster.output.result import Result, Table, prints_result
 from quorumbook.config import load_node, load_profile, profile_names
 from quorumbook.node.domain.groups import NEWEST_RULES, RULES_VERSION
 from quorumbook.node.domain.limits import LIMIT_RANGES, Limit

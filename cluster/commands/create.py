@@ -7,19 +7,16 @@ from typing import Final
 
 import click
 
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.local.deployment import (
     DEFAULT_BASE_PORT,
     Plan,
     create_deployment,
     holds_cluster,
 )
-from quorumbook.cluster.output.console import (
-    data_option,
-    failures_explained,
-    json_option,
-    print_json,
-    print_lines,
-)
+from quorumbook.cluster.output.console import print_json, print_lines
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.config import profile_names
 

@@ -8,6 +8,9 @@ from pathlib import Path
 import click
 
 from quorumbook.client import ClientError
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.output_options import json_option
+from quorumbook.cluster.commands.reporting.result import Result, Table
 from quorumbook.cluster.history.embedded import start_history
 from quorumbook.cluster.load.demonstration import ROWS, DemoReport, free_base_port, run_demo
 from quorumbook.cluster.load.flow import FlowError, read_flow
@@ -29,16 +32,8 @@ from quorumbook.cluster.local.processes import (
     start_node,
     stop_all,
 )
-from quorumbook.cluster.output.console import (
-    FAILED,
-    failures_explained,
-    json_option,
-    print_lines,
-    shares,
-    usdc,
-)
+from quorumbook.cluster.output.console import FAILED, print_lines, shares, usdc
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.result import Result, Table
 from quorumbook.cluster.settlement.embedded import DEVELOPMENT, SettlementOptions, begin, complete
 from quorumbook.node._pure import build_form
 

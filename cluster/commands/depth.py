@@ -5,14 +5,11 @@ from pathlib import Path
 
 import click
 
-from quorumbook.cluster.cli.clients import read
-from quorumbook.cluster.cli.market_names import MARKET
-from quorumbook.cluster.output.console import (
-    data_option,
-    price,
-    shares,
-)
-from quorumbook.cluster.output.result import Result, Table, prints_result
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.market_names import MARKET
+from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.commands.venue_access import read
+from quorumbook.cluster.output.console import price, shares
 
 
 @click.command("depth", short_help="show a market's book by price")

@@ -7,19 +7,14 @@ from pathlib import Path
 
 import click
 
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.output_options import json_option, wide_option
 from quorumbook.cluster.local.deployment import Deployment, holds_cluster, open_deployment
 from quorumbook.cluster.local.status import poll_status
 from quorumbook.cluster.monitoring import file_checks, machine_checks
 from quorumbook.cluster.monitoring.finding import Finding
-from quorumbook.cluster.output.console import (
-    FAILED,
-    data_option,
-    failures_explained,
-    json_option,
-    print_json,
-    print_table,
-    wide_option,
-)
+from quorumbook.cluster.output.console import FAILED, print_json, print_table
 from quorumbook.cluster.output.version import installed_version
 from quorumbook.config import ConfigError, load_profile
 

@@ -4,14 +4,12 @@ from pathlib import Path
 
 import click
 
-from quorumbook.cluster.cli.unreadable_nodes import warn_unreadable
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.result import Result, prints_result
 from quorumbook.cluster.local.deployment import open_to_stop
 from quorumbook.cluster.local.processes import stop_all
-from quorumbook.cluster.output.console import (
-    data_option,
-    failures_explained,
-)
-from quorumbook.cluster.output.result import Result, prints_result
+from quorumbook.cluster.local.unreadable_nodes import warn_unreadable
 
 
 @click.command("down", short_help="stop every node of the cluster")

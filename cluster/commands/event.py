@@ -6,16 +6,15 @@ import click
 
 from quorumbook.client import Client
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
-from quorumbook.cluster.cli.clients import NAME, NUMBER, read, trade
-from quorumbook.cluster.cli.market_table import COLUMNS, as_dict, row
-from quorumbook.cluster.cli.settled_markets import for_event
-from quorumbook.cluster.output.console import (
-    data_option,
-    wide_option,
-)
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.values import NAME, NUMBER
+from quorumbook.cluster.commands.reporting.output_options import wide_option
+from quorumbook.cluster.commands.reporting.pages import Page, page_options
+from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.commands.venue_access import read, trade
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.pages import Page, page_options
-from quorumbook.cluster.output.result import Result, Table, prints_result
+from quorumbook.cluster.output.market_table import COLUMNS, as_dict, row
+from quorumbook.cluster.venue.settled_markets import for_event
 from quorumbook.node.domain.terms import EventKind
 
 

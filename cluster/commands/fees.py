@@ -6,14 +6,13 @@ import click
 
 from quorumbook.client import Client
 from quorumbook.client.record_types.records import ScheduleRecord
-from quorumbook.cluster.cli.clients import FEE_BPS, NUMBER, USDC, read, trade
-from quorumbook.cluster.cli.market_names import MARKET
-from quorumbook.cluster.cli.subjects import account_number
-from quorumbook.cluster.output.console import (
-    data_option,
-    usdc,
-)
-from quorumbook.cluster.output.result import Result, Table, prints_result
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.market_names import MARKET
+from quorumbook.cluster.commands.options.subjects import account_number
+from quorumbook.cluster.commands.options.values import FEE_BPS, NUMBER, USDC
+from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.commands.venue_access import read, trade
+from quorumbook.cluster.output.console import usdc
 from quorumbook.node.domain.terms import FeeShape
 
 COLUMNS = ("schedule", "shape", "taker, bps", "maker, bps", "rebate, bps of taker's", "cap, USDC")

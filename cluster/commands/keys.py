@@ -9,18 +9,18 @@ from typing import TYPE_CHECKING
 import click
 from nacl.signing import SigningKey
 
-from quorumbook.cluster.cli.clients import NUMBER, OPERATOR, is_key_name, read, trade
-from quorumbook.cluster.cli.renamed_commands import RenamedGroup
-from quorumbook.cluster.cli.subjects import public_key
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.renamed_commands import RenamedGroup
+from quorumbook.cluster.commands.options.subjects import public_key
+from quorumbook.cluster.commands.options.values import NUMBER, is_key_name
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.commands.venue_access import read, trade
 from quorumbook.cluster.local.deployment import open_deployment, read_key, write_key
 from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.local.secret_files import make_folder
-from quorumbook.cluster.output.console import (
-    data_option,
-    failures_explained,
-)
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.result import Result, Table, prints_result
+from quorumbook.cluster.venue.clients import OPERATOR
 from quorumbook.node.domain.rights import Rights
 from quorumbook.node.domain.terms import Role
 

@@ -7,16 +7,14 @@ from tempfile import TemporaryDirectory
 
 import click
 
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.output_options import json_option
+from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.output.console import (
-    data_option,
-    failures_explained,
-    json_option,
-    print_json,
-)
+from quorumbook.cluster.output.console import print_json
 from quorumbook.cluster.output.failure import reason_of
 from quorumbook.cluster.output.progress import Progress
-from quorumbook.cluster.output.result import Result, Table, prints_result
 
 
 @click.group("log", short_help="inspect a node's journal offline")

@@ -7,12 +7,20 @@ import click
 
 from quorumbook.client import Client, Reply
 from quorumbook.client.record_types.life_records import TimersRecord, TimesRecord
-from quorumbook.cluster.cli.amounts import Tick
-from quorumbook.cluster.cli.clients import FEE_BPS, NAME, NUMBER, NUMBER_OR_ALL, PRICE, read, trade
-from quorumbook.cluster.cli.market_commands import COMMANDS
-from quorumbook.cluster.cli.market_names import MARKET
-from quorumbook.cluster.cli.market_rules import MarketTemplate, give_rules, model_of
-from quorumbook.cluster.cli.market_table import (
+from quorumbook.cluster.commands.market_settings import COMMANDS
+from quorumbook.cluster.commands.options.amounts import Tick
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.market_names import MARKET
+from quorumbook.cluster.commands.options.renamed_commands import RenamedGroup
+from quorumbook.cluster.commands.options.timestamps import TIME
+from quorumbook.cluster.commands.options.values import FEE_BPS, NAME, NUMBER, NUMBER_OR_ALL, PRICE
+from quorumbook.cluster.commands.reporting.output_options import wide_option
+from quorumbook.cluster.commands.reporting.pages import Page, page_options
+from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.commands.venue_access import read, trade
+from quorumbook.cluster.output.console import price, shares
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.output.market_table import (
     COLUMNS,
     STATES,
     as_dict,
@@ -22,19 +30,10 @@ from quorumbook.cluster.cli.market_table import (
     state_of,
     times_text,
 )
-from quorumbook.cluster.cli.renamed_commands import RenamedGroup
-from quorumbook.cluster.cli.settled_markets import for_market
-from quorumbook.cluster.cli.timestamps import TIME, at_text
-from quorumbook.cluster.cli.typed_names import plain_name
-from quorumbook.cluster.output.console import (
-    data_option,
-    price,
-    shares,
-    wide_option,
-)
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.pages import Page, page_options
-from quorumbook.cluster.output.result import Result, Table, prints_result
+from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.parsing.typed_names import plain_name
+from quorumbook.cluster.venue.market_rules import MarketTemplate, give_rules, model_of
+from quorumbook.cluster.venue.settled_markets import for_market
 
 
 @click.group(

@@ -10,18 +10,16 @@ from typing import TextIO
 
 import click
 
-from quorumbook.cluster.cli.unreadable_nodes import warn_unreadable
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.output_options import json_option
+from quorumbook.cluster.commands.reporting.result import Result, prints_result
 from quorumbook.cluster.local.deployment import Deployment, open_deployment, open_to_stop
 from quorumbook.cluster.local.processes import await_stopped, signal_node, start_node
 from quorumbook.cluster.local.status import poll_status
-from quorumbook.cluster.output.console import (
-    data_option,
-    failures_explained,
-    json_option,
-    print_lines,
-)
+from quorumbook.cluster.local.unreadable_nodes import warn_unreadable
+from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.result import Result, prints_result
 
 _FOLLOW_SECONDS = 0.2
 

@@ -10,6 +10,9 @@ import uvloop
 
 from quorumbook.client import ClientError
 from quorumbook.cluster.commands.log import damage_explained
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.load.bulk_session import WINDOW
 from quorumbook.cluster.load.flow import Flow, FlowError, read_flow
 from quorumbook.cluster.load.flow_rejections import (
@@ -26,13 +29,8 @@ from quorumbook.cluster.load.replaying import (
 )
 from quorumbook.cluster.local.deployment import Deployment, open_deployment
 from quorumbook.cluster.local.processes import await_leader
-from quorumbook.cluster.output.console import (
-    data_option,
-    failures_explained,
-)
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.progress import Progress
-from quorumbook.cluster.output.result import Result, Table, prints_result
 
 
 @click.command("replay", short_help="send recorded orders to the cluster")

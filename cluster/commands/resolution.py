@@ -8,18 +8,18 @@ from nacl.signing import SigningKey
 
 from quorumbook.client import Client, Reply
 from quorumbook.client.commands.resolving import Attestation
-from quorumbook.cluster.cli.clients import OPERATOR, PRICE, read, trade
-from quorumbook.cluster.cli.market_names import MARKET
-from quorumbook.cluster.cli.settled_markets import for_market
-from quorumbook.cluster.cli.timestamps import at_text
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.market_names import MARKET
+from quorumbook.cluster.commands.options.values import PRICE
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.commands.venue_access import read, trade
 from quorumbook.cluster.local.deployment import open_deployment, read_key
-from quorumbook.cluster.output.console import (
-    data_option,
-    failures_explained,
-    price,
-)
+from quorumbook.cluster.output.console import price
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.result import Result, Table, prints_result
+from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.venue.clients import OPERATOR
+from quorumbook.cluster.venue.settled_markets import for_market
 from quorumbook.node.domain.identifiers import EVIDENCE_SIZE
 from quorumbook.node.domain.terms import ResolutionStage
 

@@ -10,16 +10,15 @@ from quorumbook.client import Client, Reply
 from quorumbook.client.commands.administration import TradingLimits
 from quorumbook.client.record_types.life_records import KillSwitchRecord, PauseRecord
 from quorumbook.client.record_types.owner_records import TradingLimitsRecord
-from quorumbook.cluster.cli.agent_commands import COMMANDS
-from quorumbook.cluster.cli.clients import NUMBER, OPERATOR, SHARES, USDC, read, trade
-from quorumbook.cluster.cli.renamed_commands import RenamedGroup
-from quorumbook.cluster.cli.subjects import subject_number
-from quorumbook.cluster.output.console import (
-    data_option,
-    shares,
-    usdc,
-)
-from quorumbook.cluster.output.result import Result, Table, prints_result
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.renamed_commands import RenamedGroup
+from quorumbook.cluster.commands.options.subjects import subject_number
+from quorumbook.cluster.commands.options.values import NUMBER, SHARES, USDC
+from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.commands.risk_agents import COMMANDS
+from quorumbook.cluster.commands.venue_access import read, trade
+from quorumbook.cluster.output.console import shares, usdc
+from quorumbook.cluster.venue.clients import OPERATOR
 from quorumbook.node.domain.terms import PauseLevel, PauseScope, Scope, StopReason
 
 SCOPES = click.Choice([scope.name.lower() for scope in Scope])

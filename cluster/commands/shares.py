@@ -6,12 +6,14 @@ from pathlib import Path
 import click
 
 from quorumbook.client import Client, Reply
-from quorumbook.cluster.cli.clients import NUMBER, SHARES, owner_of, trade
-from quorumbook.cluster.cli.market_names import MARKET
-from quorumbook.cluster.cli.renamed_commands import RenamedGroup
-from quorumbook.cluster.output.console import data_option, usdc
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.market_names import MARKET
+from quorumbook.cluster.commands.options.renamed_commands import RenamedGroup
+from quorumbook.cluster.commands.options.values import NUMBER, SHARES, owner_of
+from quorumbook.cluster.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.commands.venue_access import trade
+from quorumbook.cluster.output.console import usdc
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.result import Result, prints_result
 
 
 @click.group(

@@ -8,15 +8,13 @@ import click
 import uvloop
 
 from quorumbook.client import ClientError
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.load.flow_setup import FlowSetupError, execute
 from quorumbook.cluster.load.replaying import operator_session
 from quorumbook.cluster.local.deployment import Deployment, open_deployment
-from quorumbook.cluster.output.console import (
-    data_option,
-    failures_explained,
-    print_lines,
-)
-from quorumbook.cluster.output.result import Result, Table, prints_result
+from quorumbook.cluster.output.console import print_lines
 
 
 @click.group("snapshot", short_help="create and list snapshots")

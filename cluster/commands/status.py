@@ -5,17 +5,15 @@ from pathlib import Path
 import click
 import msgspec
 
-from quorumbook.cluster.cli.unreadable_nodes import warn_unreadable
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.output_options import wide_option
+from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.history.embedded import has_history, history_process
 from quorumbook.cluster.local.deployment import Deployment, open_deployment
 from quorumbook.cluster.local.side_processes import found
 from quorumbook.cluster.local.status import NodeStatus, other_process_at, poll_status
-from quorumbook.cluster.output.console import (
-    data_option,
-    failures_explained,
-    wide_option,
-)
-from quorumbook.cluster.output.result import Result, Table, prints_result
+from quorumbook.cluster.local.unreadable_nodes import warn_unreadable
 from quorumbook.cluster.web.processes import find_web, health_of
 
 _DIGITS = 12

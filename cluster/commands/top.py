@@ -6,15 +6,13 @@ from pathlib import Path
 
 import click
 
-from quorumbook.cluster.cli.clients import read
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.output_options import json_option
+from quorumbook.cluster.commands.venue_access import read
 from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.monitoring.live_figures import Figures, Report, compare, report
-from quorumbook.cluster.output.console import (
-    data_option,
-    failures_explained,
-    json_option,
-    print_json,
-)
+from quorumbook.cluster.output.console import print_json
 
 
 @click.command("top", short_help="watch nodes, latency, markets, settlement and alerts")

@@ -7,7 +7,10 @@ from typing import NamedTuple
 import click
 from click.core import ParameterSource
 
-from quorumbook.cluster.cli.unreadable_nodes import warn_unreadable
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.output_options import json_option
+from quorumbook.cluster.commands.reporting.result import Result
 from quorumbook.cluster.history.embedded import (
     has_history,
     history_process,
@@ -36,14 +39,9 @@ from quorumbook.cluster.local.processes import (
 )
 from quorumbook.cluster.local.side_processes import found, stop_side_processes
 from quorumbook.cluster.local.status import NodeStatus
-from quorumbook.cluster.output.console import (
-    data_option,
-    failures_explained,
-    json_option,
-    print_lines,
-)
+from quorumbook.cluster.local.unreadable_nodes import warn_unreadable
+from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.result import Result
 from quorumbook.cluster.settlement.embedded import (
     DEVELOPMENT,
     NONE,

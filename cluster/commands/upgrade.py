@@ -4,6 +4,9 @@ from pathlib import Path
 
 import click
 
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.local.deployment import Deployment, open_deployment
 from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.local.programs import Program, running_program
@@ -12,8 +15,7 @@ from quorumbook.cluster.local.signals import end_on_sigterm
 from quorumbook.cluster.local.status import poll_status
 from quorumbook.cluster.local.upgrade_record import FOLDER
 from quorumbook.cluster.local.upgrading import Upgrade
-from quorumbook.cluster.output.console import data_option, failures_explained, print_lines
-from quorumbook.cluster.output.result import Result, Table, prints_result
+from quorumbook.cluster.output.console import print_lines
 from quorumbook.node.domain.groups import NEWEST_RULES
 
 

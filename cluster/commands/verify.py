@@ -5,17 +5,13 @@ from typing import TYPE_CHECKING
 
 import click
 
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.output_options import json_option, wide_option
+from quorumbook.cluster.commands.reporting.result import Result, Table
 from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.output.console import (
-    data_option,
-    failures_explained,
-    json_option,
-    print_lines,
-    usdc,
-    wide_option,
-)
+from quorumbook.cluster.output.console import print_lines, usdc
 from quorumbook.cluster.output.progress import Progress
-from quorumbook.cluster.output.result import Result, Table
 
 if TYPE_CHECKING:
     from quorumbook.node.audit.report import AuditReport

@@ -6,17 +6,14 @@ from pathlib import Path
 import click
 
 from quorumbook.client import ClientError
-from quorumbook.cluster.cli.clients import NUMBER
-from quorumbook.cluster.cli.market_names import MARKET
-from quorumbook.cluster.cli.subjects import account_number, account_record
-from quorumbook.cluster.cli.timestamps import Timestamp
-from quorumbook.cluster.output.console import (
-    data_option,
-    failures_explained,
-    json_option,
-    print_json,
-    print_lines,
-)
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.market_names import MARKET
+from quorumbook.cluster.commands.options.subjects import account_number, account_record
+from quorumbook.cluster.commands.options.timestamps import Timestamp
+from quorumbook.cluster.commands.options.values import NUMBER
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.output_options import json_option
+from quorumbook.cluster.output.console import print_json, print_lines
 
 
 @click.group("web", short_help="run the web API; API keys and catalogue")

@@ -27,12 +27,12 @@ from quorumbook.client.history.location import ADDRESS_FILE, FOLDER, VARIABLE, h
 from quorumbook.client.history.log_marks import check_cluster, check_mark, read_mark
 from quorumbook.client.history.source import HistoryMismatchError
 from quorumbook.client.timing import ClientTiming
-from quorumbook.cluster.cli.clients import trade
 from quorumbook.cluster.local.deployment import Deployment, ensure_key, open_deployment
 from quorumbook.cluster.local.secret_files import make_folder, replace
 from quorumbook.cluster.local.side_processes import SideProcess, running, start
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.venue.clients import trade
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import Role
 

@@ -7,8 +7,8 @@ from enum import IntEnum
 from typing import Any, Final, NamedTuple
 
 from quorumbook.client.history.records import EntryType, OrderState
-from quorumbook.cluster.cli.timestamps import at_text
 from quorumbook.cluster.output.console import price, print_json, print_table, shares, usdc
+from quorumbook.cluster.output.times import at_text
 from quorumbook.node.domain.terms import (
     CloseReason,
     Intent,

@@ -6,8 +6,6 @@ import time
 from types import TracebackType
 from typing import Final, Self
 
-import click
-
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.visible_text import visible
 
@@ -58,5 +56,5 @@ class Progress:
         if not self._in_terminal or not (text or self._shown):
             return
         text = visible(text)[: shutil.get_terminal_size().columns - 1]
-        click.echo(f"\r{text:<{self._shown}}\r{text}", nl=False, err=True)
+        print(f"\r{text:<{self._shown}}\r{text}", end="", file=sys.stderr, flush=True)
         self._shown = len(text)

@@ -16,7 +16,6 @@ import msgspec
 from nacl.signing import SigningKey
 
 from quorumbook.client import Client, RejectedError
-from quorumbook.cluster.cli.clients import read, trade
 from quorumbook.cluster.local.addresses import in_use, is_free
 from quorumbook.cluster.local.deployment import LOCAL_HOST, Deployment, ensure_key, read_key
 from quorumbook.cluster.local.folder_lock import locked
@@ -31,6 +30,7 @@ from quorumbook.cluster.local.side_processes import (
 )
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.venue.clients import read, trade
 from quorumbook.config import Endpoint
 from quorumbook.config.settler import EVERY_MS
 from quorumbook.node.domain.codes import Code

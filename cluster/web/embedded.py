@@ -15,7 +15,6 @@ import orjson
 
 from quorumbook.client import Client, RejectedError
 from quorumbook.client.history.location import history_address
-from quorumbook.cluster.cli.clients import trade
 from quorumbook.cluster.local.addresses import in_use
 from quorumbook.cluster.local.deployment import LOCAL_HOST, PORTS_PER_NODE, Deployment, ensure_key
 from quorumbook.cluster.local.processes import POLL_SECONDS
@@ -24,6 +23,7 @@ from quorumbook.cluster.local.side_processes import SideProcess, require, runnin
 from quorumbook.cluster.local.status import TIMEOUT_SECONDS
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.embedded import BoundVault, bound_vault
+from quorumbook.cluster.venue.clients import trade
 from quorumbook.cluster.web.processes import FILE
 from quorumbook.cluster.web.settings import load_settings
 from quorumbook.config import Endpoint

@@ -6,15 +6,12 @@ from typing import TYPE_CHECKING, Final
 
 import click
 
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.output_options import json_option
+from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.commands.settlement.vault_options import signer_option
 from quorumbook.cluster.local.deployment import LOCAL_HOST
-from quorumbook.cluster.output.console import (
-    failures_explained,
-    json_option,
-    print_json,
-    print_lines,
-)
-from quorumbook.cluster.output.result import Result, Table, prints_result
+from quorumbook.cluster.output.console import print_json, print_lines
 
 if TYPE_CHECKING:
     from quorumbook.contracts.deploy import Finding

@@ -8,9 +8,9 @@ from typing import Any, Final, TypeVar
 
 import click
 
-from quorumbook.cluster.cli.clients import NUMBER
-from quorumbook.cluster.cli.subjects import payee_record
-from quorumbook.cluster.cli.timestamps import chain_time
+from quorumbook.cluster.commands.options.subjects import payee_record
+from quorumbook.cluster.commands.options.values import NUMBER
+from quorumbook.cluster.commands.reporting.result import Result, prints_result
 from quorumbook.cluster.commands.settlement.vault_options import (
     Access,
     access_options,
@@ -18,7 +18,7 @@ from quorumbook.cluster.commands.settlement.vault_options import (
     block_option,
 )
 from quorumbook.cluster.output.console import usdc
-from quorumbook.cluster.output.result import Result, prints_result
+from quorumbook.cluster.output.times import chain_time
 
 _Command = TypeVar("_Command", bound=Callable[..., Any])
 

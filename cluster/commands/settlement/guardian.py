@@ -8,8 +8,9 @@ from typing import TYPE_CHECKING, Final
 import click
 
 from quorumbook.client.commands.depositing import Call
-from quorumbook.cluster.cli.clients import NUMBER
-from quorumbook.cluster.cli.timestamps import chain_time
+from quorumbook.cluster.commands.options.values import NUMBER
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.commands.settlement.rotate import pending_keys
 from quorumbook.cluster.commands.settlement.vault_options import (
     Access,
@@ -17,9 +18,9 @@ from quorumbook.cluster.commands.settlement.vault_options import (
     block_option,
     place_options,
 )
-from quorumbook.cluster.output.console import failures_explained, price, usdc
+from quorumbook.cluster.output.console import price, usdc
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.result import Result, Table, prints_result
+from quorumbook.cluster.output.times import chain_time
 
 if TYPE_CHECKING:
     from quorumbook.cluster.settlement.chain.vault_reader import VaultReader

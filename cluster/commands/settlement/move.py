@@ -9,7 +9,8 @@ import click
 import msgspec
 
 from quorumbook.client.commands.depositing import Call
-from quorumbook.cluster.cli.timestamps import chain_time
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.commands.settlement.guardian import sends_calls
 from quorumbook.cluster.commands.settlement.vault_options import (
     Access,
@@ -17,8 +18,8 @@ from quorumbook.cluster.commands.settlement.vault_options import (
     place_options,
     signer_option,
 )
-from quorumbook.cluster.output.console import failures_explained, usdc
-from quorumbook.cluster.output.result import Result, Table, prints_result
+from quorumbook.cluster.output.console import usdc
+from quorumbook.cluster.output.times import chain_time
 
 if TYPE_CHECKING:
     from quorumbook.cluster.settlement.chain.vault_reader import VaultReader

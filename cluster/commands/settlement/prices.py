@@ -6,20 +6,19 @@ import click
 import msgspec
 
 from quorumbook.client import Client
-from quorumbook.cluster.cli.clients import NUMBER, PRICE, read
-from quorumbook.cluster.cli.market_table import RESOLVED
-from quorumbook.cluster.cli.timestamps import chain_time
+from quorumbook.cluster.commands.options.values import NUMBER, PRICE
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.commands.settlement.vault_options import (
     Access,
     access_options,
     place_options,
     signer_option,
 )
-from quorumbook.cluster.output.console import (
-    failures_explained,
-    price,
-)
-from quorumbook.cluster.output.result import Result, Table, prints_result
+from quorumbook.cluster.commands.venue_access import read
+from quorumbook.cluster.output.console import price
+from quorumbook.cluster.output.market_table import RESOLVED
+from quorumbook.cluster.output.times import chain_time
 
 _file = click.argument("file", type=click.Path(dir_okay=False, path_type=Path))
 

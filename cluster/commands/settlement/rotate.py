@@ -13,18 +13,16 @@ import click
 import msgspec
 
 from quorumbook.client import Client
-from quorumbook.cluster.cli.clients import trade
-from quorumbook.cluster.cli.error_hints import advised_refusal
-from quorumbook.cluster.cli.timestamps import chain_time
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.commands.settlement.settler_options import config_option
 from quorumbook.cluster.commands.settlement.vault_options import signer_option
+from quorumbook.cluster.commands.venue_access import trade
 from quorumbook.cluster.local.deployment import read_key
-from quorumbook.cluster.output.console import (
-    data_option,
-    failures_explained,
-)
+from quorumbook.cluster.output.error_hints import advised_refusal
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.result import Result, Table, prints_result
+from quorumbook.cluster.output.times import chain_time
 from quorumbook.cluster.settlement.procedures.settler_chain import answering, payer
 from quorumbook.config import SettlerConfig, load_settler
 from quorumbook.node.domain.identifiers import PUBLIC_KEY_SIZE

@@ -8,8 +8,10 @@ import click
 
 from quorumbook.client import Client, ClientError
 from quorumbook.client.record_types.vault_records import BatchRecord, ReplicaRecord, VaultRecord
-from quorumbook.cluster.cli.clients import read, trade
-from quorumbook.cluster.cli.timestamps import at_text
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.output_options import json_option
+from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.commands.settlement.settler_options import config_option, with_chain
 from quorumbook.cluster.commands.settlement.vault_options import (
     Access,
@@ -17,14 +19,10 @@ from quorumbook.cluster.commands.settlement.vault_options import (
     block_option,
     place_options,
 )
-from quorumbook.cluster.output.console import (
-    data_option,
-    failures_explained,
-    json_option,
-    usdc,
-)
+from quorumbook.cluster.commands.venue_access import read, trade
+from quorumbook.cluster.output.console import usdc
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.result import Result, Table, prints_result
+from quorumbook.cluster.output.times import at_text
 
 if TYPE_CHECKING:
     from quorumbook.cluster.settlement.chain.vault_chain import Chain

@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING, TypeVar
 import click
 
 from quorumbook.client import ClientError
-from quorumbook.cluster.cli.error_hints import advised_refusal
-from quorumbook.cluster.output.console import failures_explained
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.output.error_hints import advised_refusal
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.procedures.settler_chain import answering, payer
 from quorumbook.config import load_settler

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 import click
 
-from quorumbook.cluster.output.console import failures_explained
+from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.config.text_files import TextFileError, read_text
 
 if TYPE_CHECKING:

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Final
 import click
 import msgspec
 
+from quorumbook.cluster.commands.reporting.result import Result, prints_result
 from quorumbook.cluster.commands.settlement.settler_options import (
     config_option,
     opened_by_settler,
@@ -17,7 +18,6 @@ from quorumbook.cluster.commands.settlement.signed_files import (
     sign_file,
 )
 from quorumbook.cluster.commands.settlement.vault_options import signer_option
-from quorumbook.cluster.output.result import Result, prints_result
 
 if TYPE_CHECKING:
     from quorumbook.cluster.settlement.chain.vault_chain import Chain

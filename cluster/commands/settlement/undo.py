@@ -6,7 +6,9 @@ from typing import TYPE_CHECKING
 
 import click
 
-from quorumbook.cluster.cli.clients import NUMBER, PRICE
+from quorumbook.cluster.commands.options.values import NUMBER, PRICE
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.commands.settlement.signed_files import (
     file_errors_explained,
     series_signature_options,
@@ -19,8 +21,7 @@ from quorumbook.cluster.commands.settlement.vault_options import (
     place_options,
     signer_option,
 )
-from quorumbook.cluster.output.console import failures_explained, usdc
-from quorumbook.cluster.output.result import Result, Table, prints_result
+from quorumbook.cluster.output.console import usdc
 
 if TYPE_CHECKING:
     from quorumbook.cluster.settlement.procedures.undoing import Deposit

@@ -8,8 +8,9 @@ from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
 import click
 
-from quorumbook.cluster.cli.error_hints import advised_refusal
-from quorumbook.cluster.output.console import data_option, failures_explained
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.output.error_hints import advised_refusal
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.embedded import bound_vault
 from quorumbook.config.settler import is_http_address

@@ -7,8 +7,9 @@ import pytest
 from click.testing import CliRunner
 
 from quorumbook.cluster.app import app
-from quorumbook.cluster.cli.amounts import Amount
-from quorumbook.cluster.cli.timestamps import TIME, TIME_OR_NEVER, at_text
+from quorumbook.cluster.commands.options.amounts import Amount
+from quorumbook.cluster.commands.options.timestamps import TIME, TIME_OR_NEVER
+from quorumbook.cluster.output.times import at_text
 from quorumbook.node.domain.units import MAX_SUPPLY, MICRO_USDC_PER_USDC, PRICE_SCALE
 
 PRICE = Amount("price", PRICE_SCALE, PRICE_SCALE)

@@ -13,9 +13,9 @@ from click.testing import CliRunner
 
 from quorumbook.client.commands.accounts import Budget
 from quorumbook.cluster.app import app, main
-from quorumbook.cluster.cli.agent_commands import changes_of
-from quorumbook.cluster.cli.clients import PRICE, SHARES, USDC, owner_of
-from quorumbook.cluster.cli.order_options import order_of
+from quorumbook.cluster.commands.options.order_options import order_of
+from quorumbook.cluster.commands.options.values import PRICE, SHARES, USDC, owner_of
+from quorumbook.cluster.commands.risk_agents import changes_of
 from quorumbook.cluster.local.deployment import Plan, create_deployment
 from quorumbook.cluster.output.console import price, shares, usdc
 from quorumbook.node.domain.limits import Limit

@@ -10,7 +10,7 @@ import pytest
 from click.testing import CliRunner
 
 from quorumbook.cluster.app import app
-from quorumbook.cluster.cli.error_hints import ADVICE, VAULT_ADVICE
+from quorumbook.cluster.output.error_hints import ADVICE, VAULT_ADVICE
 
 STARTS_PROCESSES = {"bench", "demo", "up"}
 """Run without a cluster, all others say that there is none; these would make one."""

@@ -8,9 +8,9 @@ import pytest
 from textual.widgets import DataTable, Static
 
 from quorumbook.client import Client
-from quorumbook.cluster.cli.clients import read
 from quorumbook.cluster.monitoring.live_figures import quantile
 from quorumbook.cluster.monitoring.top_screen import TopScreen
+from quorumbook.cluster.venue.clients import read
 from tests.support.terminal import SETTLE_SECONDS, Terminal, running_cluster
 
 INFINITY = float("inf")

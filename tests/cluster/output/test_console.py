@@ -29,7 +29,8 @@ COLUMNS = ("market", "name", "state", "volume, shares", "event")
 PROGRAM = """
 import sys
 import click
-from quorumbook.cluster.output.console import print_lines, print_table, wide_option
+from quorumbook.cluster.commands.reporting.output_options import wide_option
+from quorumbook.cluster.output.console import print_lines, print_table
 
 @click.command()
 @wide_option

@@ -14,7 +14,7 @@ from click.testing import CliRunner
 
 from quorumbook.client.commands.vault import Stage
 from quorumbook.cluster.app import app
-from quorumbook.cluster.cli.clients import read
+from quorumbook.cluster.venue.clients import read
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.support.settlement.development_chain import DEVCHAIN, Development, running
 from tests.support.terminal import Terminal, settle

@@ -10,9 +10,11 @@ import click
 from quorumbook.client import ClientError
 from quorumbook.client.history.location import history_address
 from quorumbook.client.transport.connection import Address
-from quorumbook.cluster.history.durations import DURATION
-from quorumbook.cluster.history.recorder_commands import metrics_option
-from quorumbook.cluster.output.console import data_option, failures_explained, json_option
+from quorumbook.cluster.commands.history.durations import DURATION
+from quorumbook.cluster.commands.history.recorder import metrics_option
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.output_options import json_option
 
 _FILE = click.Path(exists=True, dir_okay=False, path_type=Path)
 

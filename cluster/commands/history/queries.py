@@ -10,24 +10,17 @@ import click
 
 from quorumbook.client import ClientError
 from quorumbook.client.history.records import EntryType
-from quorumbook.cluster.cli.clients import NUMBER_OR_ALL
-from quorumbook.cluster.cli.subjects import account_number
-from quorumbook.cluster.cli.timestamps import TIME
+from quorumbook.cluster.commands.history.durations import DURATION
+from quorumbook.cluster.commands.history.recorded_markets import MARKET, MARKET_OR_ALL
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.subjects import account_number
+from quorumbook.cluster.commands.options.timestamps import TIME
+from quorumbook.cluster.commands.options.values import NUMBER_OR_ALL
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.output_options import json_option, wide_option
 from quorumbook.cluster.history import views
-from quorumbook.cluster.history.durations import DURATION
-from quorumbook.cluster.history.recorded_markets import MARKET, MARKET_OR_ALL
-from quorumbook.cluster.output.console import (
-    data_option,
-    failures_explained,
-    json_option,
-    print_json,
-    print_lines,
-    print_table,
-    shares,
-    usdc,
-    wide_option,
-)
 from quorumbook.cluster.output.console import price as price_text
+from quorumbook.cluster.output.console import print_json, print_lines, print_table, shares, usdc
 
 if TYPE_CHECKING:
     from quorumbook.client.history.paging import Page

@@ -6,16 +6,13 @@ from typing import TYPE_CHECKING, Final
 import click
 
 from quorumbook.client import ClientError
-from quorumbook.cluster.cli.subjects import account_number
-from quorumbook.cluster.cli.timestamps import TIME
-from quorumbook.cluster.history.recorded_markets import MARKET_OR_ALL
-from quorumbook.cluster.output.console import (
-    data_option,
-    failures_explained,
-    json_option,
-    print_json,
-    print_lines,
-)
+from quorumbook.cluster.commands.history.recorded_markets import MARKET_OR_ALL
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.subjects import account_number
+from quorumbook.cluster.commands.options.timestamps import TIME
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.output_options import json_option
+from quorumbook.cluster.output.console import print_json, print_lines
 from quorumbook.cluster.output.progress import Progress
 
 if TYPE_CHECKING:

@@ -1,27 +1,11 @@
-"""Runs a command's work with a client of the cluster, using a key from the cluster's folder."""
+"""The types of common arguments: accounts, names, numbers and amounts."""
 
-import asyncio
-from collections.abc import Awaitable, Callable
-from pathlib import Path
-from typing import Any, Final, NamedTuple, TypeVar
+from typing import Any, Final, NamedTuple
 
 import click
 
-from quorumbook.client import Client, ClientError, RejectedError
-from quorumbook.client.errors import (
-    LoginRefusedError,
-    NotConnectedError,
-    OutcomeUnknownError,
-    QueryRefusedError,
-    SessionOverError,
-)
-from quorumbook.client.transport.connection import Address
-from quorumbook.cluster.cli.amounts import Amount
-from quorumbook.cluster.cli.error_hints import advised
-from quorumbook.cluster.local.deployment import open_deployment, read_key
-from quorumbook.cluster.local.status import why_unserved
-from quorumbook.cluster.output.console import failures_explained
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.commands.options.amounts import Amount
+from quorumbook.cluster.venue.clients import OPERATOR
 from quorumbook.node.domain.identifiers import NAME_SIZE
 from quorumbook.node.domain.units import (
     BPS_SCALE,
@@ -30,16 +14,6 @@ from quorumbook.node.domain.units import (
     MAX_SUPPLY,
     MICRO_USDC_PER_USDC,
     PRICE_SCALE,
-)
-
-_T = TypeVar("_T")
-OPERATOR: Final = "operator"
-_UNSERVED: Final = (
-    LoginRefusedError,
-    NotConnectedError,
-    OutcomeUnknownError,
-    QueryRefusedError,
-    SessionOverError,
 )
 
 
@@ -78,43 +52,6 @@ def is_number(text: str) -> bool:
 def is_key_name(text: str) -> bool:
     """Return whether `text` can be the name of a key, which is also the name of its file."""
     return text.isascii() and text.replace("-", "").replace("_", "").isalnum()
-
-
-def trade(data: Path, work: Callable[[Client], Awaitable[_T]], key: str = OPERATOR) -> _T:
-    """Run `work` in an open session of `key`; a failure ends the program with its reason."""
-    return _run(data, key, work, opened=True)
-
-
-def read(data: Path, work: Callable[[Client], Awaitable[_T]], key: str = OPERATOR) -> _T:
-    """Run `work`, which only sends queries, without opening a session."""
-    return _run(data, key, work, opened=False)
-
-
-def _run(data: Path, key: str, work: Callable[[Client], Awaitable[_T]], *, opened: bool) -> _T:
-    async def run() -> _T:
-        deployment = open_deployment(data)
-        file = deployment.root / "operator.key" if key == OPERATOR else deployment.key_file(key)
-        if not file.exists():
-            raise DeploymentError(
-                f"there is no key {key!r}; `quorumbook account create {key}` makes one"
-            )
-        addresses = [Address(*member.client) for member in deployment.members]
-        client = Client(addresses, read_key(file), tls=deployment.client_authorities())
-        try:
-            if opened:
-                await client.open()
-            return await work(client)
-        finally:
-            await client.close()
-
-    with failures_explained(ClientError):
-        try:
-            return asyncio.run(run())
-        except RejectedError as error:
-            raise DeploymentError(advised(error)) from error
-        except _UNSERVED as error:
-            reasons = why_unserved(open_deployment(data))
-            raise DeploymentError("; ".join([str(error), *reasons])) from error
 
 
 class EntityName(click.ParamType[str]):

@@ -6,9 +6,9 @@ from typing import Final
 import click
 
 from quorumbook.client import ClientError
-from quorumbook.cluster.cli.clients import NUMBER, NUMBER_OR_ALL
-from quorumbook.cluster.cli.market_names import MarketType, NamedMarket
-from quorumbook.cluster.output.console import failures_explained
+from quorumbook.cluster.commands.options.market_names import MarketType, NamedMarket
+from quorumbook.cluster.commands.options.values import NUMBER, NUMBER_OR_ALL
+from quorumbook.cluster.commands.reporting.failures import failures_explained
 
 
 class RecordedMarketType(MarketType):

@@ -1,15 +1,14 @@
 """Times on the command line: ISO 8601 with a time zone, as nanoseconds since 1970."""
 
 import re
-from datetime import UTC, datetime, timedelta
+from datetime import datetime, timedelta
 from email.utils import parsedate_to_datetime
 from typing import Any, Final
 
 import click
 
-from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
+from quorumbook.cluster.output.times import EPOCH
 
-EPOCH: Final = datetime(1970, 1, 1, tzinfo=UTC)
 _MICROSECOND: Final = timedelta(microseconds=1)
 _YEAR_FIRST: Final = re.compile(r"^(\d{4})[/.](\d{2})[/.](\d{2})")
 _ZONE_NAME: Final = re.compile(r"\s*(?:utc|gmt|z)$", re.IGNORECASE)
@@ -72,13 +71,3 @@ class MomentOrNever(Timestamp):
 
 TIME: Final = Timestamp()
 TIME_OR_NEVER: Final = MomentOrNever()
-
-
-def at_text(time_ns: int) -> str:
-    """Return a time in the form that TIME accepts, to the microsecond."""
-    return (EPOCH + timedelta(microseconds=time_ns // 1_000)).isoformat().replace("+00:00", "Z")
-
-
-def chain_time(seconds: int) -> str:
-    """Return a chain's timestamp, in seconds since 1970, in the form that TIME accepts."""
-    return at_text(seconds * NANOSECONDS_PER_SECOND)

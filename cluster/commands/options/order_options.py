@@ -5,9 +5,9 @@ from typing import Any, Final, TypeVar
 
 import click
 
-from quorumbook.cluster.cli.clients import NUMBER_OR_ALL, PRICE, SHARES, USDC
-from quorumbook.cluster.cli.market_names import MARKET
-from quorumbook.cluster.cli.timestamps import TIME
+from quorumbook.cluster.commands.options.market_names import MARKET
+from quorumbook.cluster.commands.options.timestamps import TIME
+from quorumbook.cluster.commands.options.values import NUMBER_OR_ALL, PRICE, SHARES, USDC
 from quorumbook.cluster.output.console import shares
 from quorumbook.node.domain.terms import Intent, OrderFlag, SelfTrade, TimeInForce
 

@@ -7,12 +7,14 @@ import click
 
 from quorumbook.client import Client
 from quorumbook.client.record_types.records import AccountRecord
-from quorumbook.cluster.cli.clients import NUMBER_MAX, OPERATOR, is_number, owner_of, read
-from quorumbook.cluster.cli.holdings import accounts_of_owner
-from quorumbook.cluster.cli.market_names import MARKET
+from quorumbook.cluster.commands.options.market_names import MARKET
+from quorumbook.cluster.commands.options.values import NUMBER_MAX, is_number, owner_of
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.venue_access import read
 from quorumbook.cluster.local.deployment import open_deployment, read_key
-from quorumbook.cluster.output.console import failures_explained
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.venue.clients import OPERATOR
+from quorumbook.cluster.venue.holdings import accounts_of_owner
 from quorumbook.node.domain.identifiers import PUBLIC_KEY_SIZE
 from quorumbook.node.domain.terms import Scope
 

@@ -8,14 +8,11 @@ import click
 
 from quorumbook.client import ClientError
 from quorumbook.client.history.location import history_address
-from quorumbook.cluster.cli.timestamps import TIME
-from quorumbook.cluster.output.console import (
-    data_option,
-    failures_explained,
-    json_option,
-    print_json,
-    print_lines,
-)
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.timestamps import TIME
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.output_options import json_option
+from quorumbook.cluster.output.console import print_json, print_lines
 from quorumbook.cluster.output.progress import Progress
 
 _before = click.option(

@@ -12,14 +12,16 @@ import click
 from quorumbook.client import Client
 from quorumbook.client.record_types.life_records import TimersRecord, TimesRecord
 from quorumbook.client.record_types.records import RulesRecord
-from quorumbook.cluster.cli.changed_options import named_of
-from quorumbook.cluster.cli.clients import PRICE, SECONDS, SHARES, USDC, trade
-from quorumbook.cluster.cli.market_names import MARKET
-from quorumbook.cluster.cli.market_rules import give_grid, give_guards, model_of
-from quorumbook.cluster.cli.market_table import grid_text, guards_text, times_text
-from quorumbook.cluster.cli.timestamps import TIME_OR_NEVER
-from quorumbook.cluster.output.console import data_option, price
-from quorumbook.cluster.output.result import Result, prints_result
+from quorumbook.cluster.commands.options.changed_options import named_of
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.market_names import MARKET
+from quorumbook.cluster.commands.options.timestamps import TIME_OR_NEVER
+from quorumbook.cluster.commands.options.values import PRICE, SECONDS, SHARES, USDC
+from quorumbook.cluster.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.commands.venue_access import trade
+from quorumbook.cluster.output.console import price
+from quorumbook.cluster.output.market_table import grid_text, guards_text, times_text
+from quorumbook.cluster.venue.market_rules import give_grid, give_guards, model_of
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 

@@ -6,12 +6,12 @@ from typing import Final
 import click
 
 from quorumbook.client import Client
-from quorumbook.cluster.cli.clients import OPERATOR, USDC, Owner, owner_of, read, trade
-from quorumbook.cluster.output.console import (
-    data_option,
-    usdc,
-)
-from quorumbook.cluster.output.result import Result, Table, prints_result
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.values import USDC, Owner, owner_of
+from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.commands.venue_access import read, trade
+from quorumbook.cluster.output.console import usdc
+from quorumbook.cluster.venue.clients import OPERATOR
 
 
 @click.command("withdraw", short_help="request a withdrawal")

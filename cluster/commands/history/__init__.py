@@ -2,11 +2,7 @@
 
 import click
 
-from quorumbook.cluster.history.export_command import export
-from quorumbook.cluster.history.publish_command import publish
-from quorumbook.cluster.history.query_commands import COMMANDS as QUERIES
-from quorumbook.cluster.history.recorder_commands import COMMANDS as RECORDER
-from quorumbook.cluster.history.storage_commands import COMMANDS as STORAGE
+from quorumbook.cluster.commands.history import export, publish, queries, recorder, storage
 
 
 @click.group("history", short_help="fills, orders, candles, positions and profit of the past")
@@ -20,5 +16,11 @@ def command() -> None:
     """
 
 
-for one in (*QUERIES, export, *RECORDER, *STORAGE, publish):
+for one in (
+    *queries.COMMANDS,
+    export.export,
+    *recorder.COMMANDS,
+    *storage.COMMANDS,
+    publish.publish,
+):
     command.add_command(one)

@@ -6,9 +6,11 @@ from typing import Any, Final, NamedTuple
 
 import click
 
-from quorumbook.cluster.cli.clients import NUMBER, NUMBER_OR_ALL, OPERATOR, owner_of, read
-from quorumbook.cluster.cli.typed_names import plain_name
+from quorumbook.cluster.commands.options.values import NUMBER, NUMBER_OR_ALL, owner_of
+from quorumbook.cluster.commands.venue_access import read
 from quorumbook.cluster.output.visible_text import visible
+from quorumbook.cluster.parsing.typed_names import plain_name
+from quorumbook.cluster.venue.clients import OPERATOR
 from quorumbook.node.domain.terms import MarketState
 
 _CANDIDATES_MAX: Final = 10

@@ -12,16 +12,13 @@ import click
 from quorumbook.client import ClientError
 from quorumbook.client.history.location import history_address
 from quorumbook.client.transport.connection import Address
-from quorumbook.cluster.cli.timestamps import at_text
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.local.signals import end_on_sigterm
-from quorumbook.cluster.output.console import (
-    data_option,
-    failures_explained,
-    json_option,
-    print_json,
-    print_lines,
-)
+from quorumbook.cluster.output.console import print_json, print_lines
 from quorumbook.cluster.output.progress import Progress
+from quorumbook.cluster.output.times import at_text
 
 _LOOK_SECONDS: Final = 1.0
 

@@ -1,1 +1,0 @@
-"""Code that several commands share: options, units, and tables of accounts, markets and orders."""

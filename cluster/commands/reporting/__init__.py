@@ -1,0 +1,1 @@
+"""How commands report results and failures: as text or JSON, with an exit code."""

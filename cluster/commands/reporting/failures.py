@@ -1,0 +1,20 @@
+"""Turns expected errors into a sentence and exit code 1."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+import click
+
+from quorumbook.cluster.output import failure
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.config import ConfigError
+
+
+@contextmanager
+def failures_explained(*kinds: type[Exception]) -> Iterator[None]:
+    """End the program with code 1 and one sentence for a known error, or for one of `kinds`."""
+    explained: tuple[type[Exception], ...] = (DeploymentError, ConfigError, OSError, *kinds)
+    try:
+        yield
+    except explained as error:
+        raise click.ClickException(failure.reason_of(error)) from error

@@ -1,0 +1,23 @@
+"""Runs a command's work with a client. A failure ends the program with its reason."""
+
+from collections.abc import Awaitable, Callable
+from pathlib import Path
+from typing import TypeVar
+
+from quorumbook.client import Client
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.venue import clients
+
+_T = TypeVar("_T")
+
+
+def trade(data: Path, work: Callable[[Client], Awaitable[_T]], key: str = clients.OPERATOR) -> _T:
+    """Run `work` in an open session of `key`."""
+    with failures_explained():
+        return clients.trade(data, work, key)
+
+
+def read(data: Path, work: Callable[[Client], Awaitable[_T]], key: str = clients.OPERATOR) -> _T:
+    """Run `work`, which only sends queries, without opening a session."""
+    with failures_explained():
+        return clients.read(data, work, key)

@@ -1,0 +1,1 @@
+"""Work with a running cluster through a client: its accounts and its markets."""

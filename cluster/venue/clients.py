@@ -1,0 +1,68 @@
+"""Runs work with a client of the cluster, using a key from the cluster's folder."""
+
+import asyncio
+from collections.abc import Awaitable, Callable
+from pathlib import Path
+from typing import Final, TypeVar
+
+from quorumbook.client import Client, ClientError, RejectedError
+from quorumbook.client.errors import (
+    LoginRefusedError,
+    NotConnectedError,
+    OutcomeUnknownError,
+    QueryRefusedError,
+    SessionOverError,
+)
+from quorumbook.client.transport.connection import Address
+from quorumbook.cluster.local.deployment import open_deployment, read_key
+from quorumbook.cluster.local.status import why_unserved
+from quorumbook.cluster.output.error_hints import advised
+from quorumbook.cluster.output.failure import DeploymentError, reason_of
+
+_T = TypeVar("_T")
+OPERATOR: Final = "operator"
+_UNSERVED: Final = (
+    LoginRefusedError,
+    NotConnectedError,
+    OutcomeUnknownError,
+    QueryRefusedError,
+    SessionOverError,
+)
+
+
+def trade(data: Path, work: Callable[[Client], Awaitable[_T]], key: str = OPERATOR) -> _T:
+    """Run `work` in an open session of `key`. Raises DeploymentError with the reason."""
+    return _run(data, key, work, opened=True)
+
+
+def read(data: Path, work: Callable[[Client], Awaitable[_T]], key: str = OPERATOR) -> _T:
+    """Run `work`, which only sends queries, without opening a session."""
+    return _run(data, key, work, opened=False)
+
+
+def _run(data: Path, key: str, work: Callable[[Client], Awaitable[_T]], *, opened: bool) -> _T:
+    async def run() -> _T:
+        deployment = open_deployment(data)
+        file = deployment.root / "operator.key" if key == OPERATOR else deployment.key_file(key)
+        if not file.exists():
+            raise DeploymentError(
+                f"there is no key {key!r}; `quorumbook account create {key}` makes one"
+            )
+        addresses = [Address(*member.client) for member in deployment.members]
+        client = Client(addresses, read_key(file), tls=deployment.client_authorities())
+        try:
+            if opened:
+                await client.open()
+            return await work(client)
+        finally:
+            await client.close()
+
+    try:
+        return asyncio.run(run())
+    except RejectedError as error:
+        raise DeploymentError(advised(error)) from error
+    except _UNSERVED as error:
+        reasons = why_unserved(open_deployment(data))
+        raise DeploymentError("; ".join([str(error), *reasons])) from error
+    except ClientError as error:
+        raise DeploymentError(reason_of(error)) from error
