@@ -61,7 +61,15 @@ def _add_identities(transaction: Transaction) -> None:
     transaction.execute("UPDATE web_logins SET ended_at = ? WHERE expires_at = 0", (now_ms(),))
 
 
-MIGRATIONS: Final = [_create, _add_access, _add_identities]
+def _add_signatures(transaction: Transaction) -> None:
+    transaction.execute(
+        "CREATE TABLE web_signatures (signature TEXT PRIMARY KEY, idempotency_key TEXT NOT NULL, "
+        "expires_at BIGINT NOT NULL)"
+    )
+    transaction.execute("CREATE INDEX web_signatures_by_end ON web_signatures (expires_at)")
+
+
+MIGRATIONS: Final = [_create, _add_access, _add_identities, _add_signatures]
 
 
 def now_ms() -> int:

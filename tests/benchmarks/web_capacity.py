@@ -12,6 +12,7 @@ import resource
 import signal
 import time
 from collections.abc import Callable
+from contextlib import closing
 from pathlib import Path
 from typing import Any, Final
 
@@ -19,12 +20,17 @@ import uvloop
 from picows import WSFrame, WSListener, WSMsgType, WSTransport, ws_connect
 
 from quorumbook.client import Client
+from quorumbook.client.history.database import open_database
+from quorumbook.client.history.location import history_address
 from quorumbook.cluster.local.processes import signal_node
 from quorumbook.cluster.output.console import print_table
+from quorumbook.cluster.web.embedded import server_key_file
 from quorumbook.cluster.web.http.operations import Access
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.settings import load_settings
+from quorumbook.cluster.web.login.logins import key_secret, new_key
+from quorumbook.cluster.web.login.server_key import read_server_key
+from quorumbook.cluster.web.login.tables import KEYS
 from quorumbook.cluster.web.stream.connection import CHANNELS_MAX
+from quorumbook.cluster.web.venue.owners import owner_text
 from quorumbook.node.domain.terms import Intent
 from tests.benchmarks.web import Stage, staged
 
@@ -71,9 +77,14 @@ async def _in_parts(count: int, call: Callable[[int], Any]) -> list[Any]:
     return found
 
 
+def _name(number: int) -> bytes:
+    """Return an account's public key, which ends with its address."""
+    return (number + 2).to_bytes(32)
+
+
 async def _open_accounts(client: Client, count: int) -> list[int]:
     async def open_account(number: int) -> int:
-        name = (number + 2).to_bytes(32)
+        name = _name(number)
         return (await client.admin.open_account(name[-20:], name)).result
 
     accounts = await _in_parts(count, open_account)
@@ -96,13 +107,17 @@ async def _open_markets(client: Client, count: int) -> list[int]:
     return await _in_parts(count, open_market)
 
 
-async def _create_keys(stage: Stage, accounts: list[int]) -> list[tuple[str, str]]:
-    services = Services(load_settings(stage.deployment.root / "web-1" / "web.toml"))
-    try:
-        made = [await services.logins.create_key(one, "", Access.READ, (), 0) for one in accounts]
-    finally:
-        await services.close()
-    return [(key.id, secret) for key, secret in made]
+def _create_keys(stage: Stage, cluster: bytes, accounts: list[int]) -> list[tuple[str, str]]:
+    root = stage.deployment.root
+    keys = [
+        new_key(account, owner_text(cluster, _name(number)[-20:]), "", Access.READ, (), 0)
+        for number, account in enumerate(accounts)
+    ]
+    with closing(open_database(history_address(root))) as database, database.transaction() as one:
+        for key in keys:
+            KEYS.insert(one, key)
+    server_key = read_server_key(server_key_file(root))
+    return [(key.id, key_secret(server_key, key.id)) for key in keys]
 
 
 async def _subscribe(
@@ -165,7 +180,7 @@ async def _run(stage: Stage, account_count: int, book_count: int) -> dict[str, f
     async with Client.local(stage.deployment.root) as client:
         accounts = await _open_accounts(client, account_count)
         markets = await _open_markets(client, book_count)
-        keys = await _create_keys(stage, accounts)
+        keys = _create_keys(stage, client.cluster_id, accounts)
         marks = [stage.processor_seconds()]
         connections = await _subscribe(stage, keys, markets)
         subscribers = [subscriber for _, subscriber in connections]

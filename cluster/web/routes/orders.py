@@ -94,6 +94,7 @@ async def create_order(call: Call, body: OrderRequest) -> Placed:
     It is answered when the exchange has executed it, which is final. After status `unknown`, or no
     answer at all, send the same request again with the same Idempotency-Key: the order runs once.
     """
+    await _use_first_key(call)
     order = body.terms(_client_order_id(call))
     return await place_order(
         call.services,
@@ -186,6 +187,7 @@ async def place_orders(call: Call, body: Batch) -> BatchPlaced:
     none of the others.
     """
     call.services.rates.take(call.account, Weight.WRITE, len(body.orders) - 1)
+    await _use_first_key(call)
     orders = [one.terms(_client_order_id(call, number)) for number, one in enumerate(body.orders)]
     feed = await feed_for_orders(call.services, call.account, may_repeat=bool(call.idempotency_key))
     earlier = [_earlier(call, feed, *both) for both in zip(orders, body.orders, strict=True)]
@@ -260,6 +262,18 @@ def _shown(record: OrderRecord | None) -> OpenOrder:
     if record is None:
         raise not_found("open order")
     return open_order(record)
+
+
+async def _use_first_key(call: Call) -> None:
+    """Give a copy of a signed request the idempotency key that the original had."""
+    if not call.signature:
+        return
+    signatures = call.services.signatures
+    recent = (await call.services.account_feeds.of(call.account)).recent_orders
+    # Otherwise each recent order came through this process, which knows its signature.
+    if recent.has_other_senders or not recent.is_complete:
+        call.idempotency_key = await signatures.key_of(call.signature) or call.idempotency_key
+    signatures.add(call.signature, call.idempotency_key)
 
 
 def _client_order_id(call: Call, number: int = 0) -> int:

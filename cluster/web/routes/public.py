@@ -201,6 +201,7 @@ async def list_trades(call: Call, query: TradesQuery) -> Page[Trade]:
     newest, cursor = [], query.cursor
     if not cursor:
         feed = await call.services.market_feeds.of(market)
+        await feed.load_trades()
         newest = feed.trades(query.limit)
         if newest:
             last = feed.fills[-len(newest)].header

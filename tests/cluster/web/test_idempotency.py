@@ -3,14 +3,19 @@
 import asyncio
 import json
 from collections.abc import Iterator
+from contextlib import closing
 from typing import Any
 
 import pytest
 
 from quorumbook.client import Client, SyncClient
+from quorumbook.client.history.database import open_database
+from quorumbook.client.history.location import history_address
 from quorumbook.cluster.web.http.idempotency import WINDOW_SECONDS, Idempotency
 from tests.cluster.web.conftest import Venue
 from tests.cluster.web.test_api import another_process
+from tests.cluster.web.test_forkast import Program
+from tests.support.terminal import settle
 from tests.support.web.browser import Browser
 
 ORDER = {"side": "buy", "outcome": "no", "price": "0.4", "shares": "10"}
@@ -56,6 +61,15 @@ class SignedOrder:
         return Browser(url).send("POST", "/v1/orders", self._body, headers).json
 
 
+def is_stored(venue: Venue, signature: str) -> bool:
+    """Return whether other processes can know a signature. It is written in the background."""
+    database = open_database(history_address(venue.terminal.data))
+    with closing(database), database.transaction(read_only=True) as transaction:
+        return bool(
+            transaction.row("SELECT 1 FROM web_signatures WHERE signature = ?", [signature])
+        )
+
+
 def open_orders(client: Browser) -> int:
     """Return how many orders rest."""
     return len(client("GET", "/v1/orders").json["data"])
@@ -71,14 +85,17 @@ def close_many_orders(client: Browser, market: int) -> None:
 
 
 @pytest.mark.parametrize("first_headers", [{}, {"Idempotency-Key": "original"}])
-def test_a_copy_of_a_signed_order_does_not_run(venue: Venue, first_headers: dict[str, str]) -> None:
+def test_a_copy_of_a_signed_order_does_not_run(
+    venue: Venue, second_url: str, first_headers: dict[str, str]
+) -> None:
     """Unsigned headers change nothing, in either process, and the answer says `repeated`."""
     client = program(venue)
     signed = SignedOrder(client, {**ORDER, "market": venue.market, "price": "0.01"})
     first = signed.send(venue.url, first_headers)
     assert first["repeated"] is False
     capitals = {"X-Signature": signed.headers["X-Signature"].upper()}
-    for url in (venue.url,):
+    settle(lambda: is_stored(venue, signed.headers["X-Signature"]))
+    for url in (venue.url, second_url):
         for changes in ({"Idempotency-Key": "added"}, capitals, {}, first_headers):
             assert signed.send(url, changes) == {**first, "repeated": True}
     assert open_orders(client) == 1
@@ -137,6 +154,21 @@ def test_a_retry_through_another_process_is_recognised_after_many_orders(
         again = elsewhere("POST", *one, Idempotency_Key=str(at))
         assert again.content == first[at].content.replace(b'"repeated":false', b'"repeated":true')
     assert open_orders(alice) == 0
+
+
+def test_an_order_signed_by_a_wallet_runs_once_after_many_orders(
+    venue: Venue, second_url: str
+) -> None:
+    """The imitated APIs place orders in the same way."""
+    forkast, market = Program(venue), venue.open_market("Signed by a wallet")
+    owner, order = Browser(venue.url), forkast.order(market)
+    owner.log_in(forkast.wallet)
+    first = forkast("POST", "order/place/v2", order).json["data"]
+    owner("DELETE", "/v1/orders")
+    close_many_orders(owner, market)
+    forkast.browser = Browser(second_url)
+    assert forkast("POST", "order/place/v2", order).json["data"] == {**first, "repeated": True}
+    assert open_orders(owner) == 0
 
 
 def test_a_retry_gets_its_first_answer_after_the_market_has_closed(
