@@ -9,7 +9,7 @@ COMPILED := $(shell find node/domain node/engine node/protocol node/consensus no
 # Processes start often here, and sooner with the bytecode of those before.
 export PYTHONDONTWRITEBYTECODE :=
 
-.PHONY: build run test test-pure coverage mutation lint types imports bench chaos soak format clean
+.PHONY: build run quick test test-slow test-pure coverage mutation lint types imports bench chaos soak format clean
 build: $(VENV)/.installed $(VENV)/.test
 
 # ONCE=1 ends after the report, with code 0 only if every claim in it held; FLOW=file replays a recorded flow.
@@ -17,12 +17,20 @@ run: $(VENV)/.installed
 	$(BIN)/quorumbook demo $(if $(FLOW),--flow '$(FLOW)') $(if $(ONCE),--once)
 
 # The `ci` profile draws the same examples each time; run pytest itself, or HYPOTHESIS_PROFILE=soak, to look further.
-test test-pure coverage: export HYPOTHESIS_PROFILE ?= ci
+test test-slow test-pure coverage: export HYPOTHESIS_PROFILE ?= ci
 # A worker for each core, and two more, as many tests wait; tests/conftest.py says what stays together.
 WORKERS ?= $(shell echo $$(($$(nproc) + 2)))
 PYTEST := $(BIN)/python -m pytest -n $(WORKERS) --dist loadgroup --no-loadscope-reorder
 test: build
-	$(PYTEST) $(TESTS)
+	$(PYTEST) -m 'not slow and not soak' --durations 15 $(TESTS)
+
+# Long fault runs, installations and the contracts' own tests. `.ci/run` calls it.
+test-slow: build
+	$(PYTEST) -m 'slow and not soak' --durations 15 $(TESTS)
+
+# The tests that need no process, socket or chain, with five examples for each property.
+quick: build
+	HYPOTHESIS_PROFILE=quick $(BIN)/python -m pytest --quick -n $$(nproc) --dist worksteal $(TESTS)
 
 # The rules again, interpreted: what the compiled core hides (or wraps) shows here.
 test-pure: build

@@ -16,9 +16,11 @@ import pytest
 from hypothesis import HealthCheck, settings
 
 from quorumbook.node.domain.groups import NEWEST_RULES
-from tests.support.example_counts import BRIEF
+from tests.support.example_counts import BRIEF, QUICK
 from tests.support.paths import ROOT
 from tests.support.terminal import Terminal, running_cluster
+
+pytest_plugins = ["tests.support.quick"]
 
 # Who runs in the background ignores these, and so would all that a test starts.
 signal.signal(signal.SIGINT, signal.default_int_handler)
@@ -26,11 +28,12 @@ signal.signal(signal.SIGHUP, signal.SIG_DFL)
 # Workers have the width of a terminal that they do not write to: tables would be cut to it.
 os.environ.pop("COLUMNS", None)
 
-# Machines differ, so nothing has a deadline. `ci` is the same run every time, and so is `brief`, a
-# short one; `dev` and `soak` look further.
+# Machines differ, so nothing has a deadline. `ci`, `brief` and `quick` draw the same examples every
+# time; `dev` and `soak` draw new ones.
 settings.register_profile("dev", deadline=None, max_examples=100)
 settings.register_profile("ci", deadline=None, max_examples=50, derandomize=True, print_blob=True)
 settings.register_profile(BRIEF, settings.get_profile("ci"), max_examples=20)
+settings.register_profile(QUICK, settings.get_profile("ci"), max_examples=5)
 settings.register_profile(
     "soak",
     deadline=None,

@@ -61,6 +61,7 @@ def tracked_files() -> list[str]:
     return result.stdout.splitlines()
 
 
+@pytest.mark.integration
 def test_the_top_level_is_what_the_architecture_says() -> None:
     """Nobody adds a top-level folder without saying so here and in docs/architecture.md."""
     found = {name.split("/")[0] for name in tracked_files()}

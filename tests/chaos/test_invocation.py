@@ -12,6 +12,8 @@ from quorumbook.chaos.report.run_report import from_json
 from quorumbook.chaos.simulation.seed_run import Case
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.integration
+
 SOURCES = ROOT
 BARE = {"PATH": "/usr/bin:/bin"}
 """A shell in which no environment was activated."""

@@ -167,6 +167,8 @@ def measure(folder: Path, *words: str) -> "subprocess.Popen[bytes]":
     )
 
 
+@pytest.mark.slow
+@pytest.mark.integration
 def test_a_killed_leader_costs_nobody_an_acknowledged_command(tmp_path: Path) -> None:
     """The quick form fills the report whole, finds everything afterwards, and leaves nothing."""
     with measure(tmp_path, "failover", "--quick", "--times", "1") as process:
@@ -181,6 +183,7 @@ def test_a_killed_leader_costs_nobody_an_acknowledged_command(tmp_path: Path) ->
     assert list(tmp_path.glob("quorumbook-*")) == []
 
 
+@pytest.mark.integration
 def test_an_interrupted_measurement_leaves_nothing(tmp_path: Path) -> None:
     """Nodes and folders are gone with the run, which tells what it had."""
     with measure(tmp_path, "recovery", "--quick") as process:
@@ -193,6 +196,7 @@ def test_an_interrupted_measurement_leaves_nothing(tmp_path: Path) -> None:
     assert list(tmp_path.glob("quorumbook-*")) == []
 
 
+@pytest.mark.integration
 def test_the_next_run_ends_the_nodes_of_a_killed_measurement(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

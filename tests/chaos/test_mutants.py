@@ -23,6 +23,8 @@ from quorumbook.chaos.report.run_report import from_json
 from quorumbook.chaos.simulation.invariants.registry import INVARIANTS
 from tests.support.chaos.processes import await_true
 
+pytestmark = pytest.mark.integration
+
 
 def test_there_are_enough_of_them_everywhere() -> None:
     """The log, the journal, the rules, sessions, snapshots and the gateway each have some."""
@@ -80,6 +82,7 @@ def test_a_patch_brings_no_chance_of_its_own(mutant: Mutant) -> None:
     assert len(_CHANCE.findall(mutant.new)) <= len(_CHANCE.findall(mutant.old))
 
 
+@pytest.mark.slow
 def test_a_planted_bug_shows_the_same_way_again(monkeypatch: pytest.MonkeyPatch) -> None:
     """With the same seed, invariant and words, whatever the hash seed."""
     verdicts = []
@@ -107,6 +110,7 @@ def test_a_copy_is_gone_afterwards() -> None:
     assert not root.exists()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "name",
     [
@@ -127,6 +131,7 @@ def test_the_simulation_sees(name: str) -> None:
     assert "--seeds" in verdict.reproduce
 
 
+@pytest.mark.slow
 def test_without_a_bug_the_same_seeds_hold() -> None:
     """What sees the bugs sees nothing where there is none."""
     verdict = Trials(range(1), 120).run(None)
@@ -135,6 +140,7 @@ def test_without_a_bug_the_same_seeds_hold() -> None:
     assert verdict.seeds == 1
 
 
+@pytest.mark.slow
 def test_a_trial_that_runs_out_of_time_says_how_far_it_came() -> None:
     """It counts the seeds that were run, which hold, and does not pass for all of them."""
     verdict = Trials(range(1_000), 1).run(None)
@@ -144,6 +150,7 @@ def test_a_trial_that_runs_out_of_time_says_how_far_it_came() -> None:
     assert verdict.what == "of 1000: 1 s were over"
 
 
+@pytest.mark.slow
 def test_a_caught_bug_can_be_shown_again(tmp_path: Path) -> None:
     """The copy stays, and the printed command breaks the invariant that is named as violated.
 

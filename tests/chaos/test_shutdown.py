@@ -5,6 +5,8 @@ import sys
 
 import pytest
 
+pytestmark = pytest.mark.integration
+
 SERVED = """
 import asyncio, os, signal, uvloop
 from {module} import {function}

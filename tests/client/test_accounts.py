@@ -14,6 +14,8 @@ from quorumbook.node.domain.terms import Intent, Scope, StopReason
 from tests.client.test_client import client_of, seen, with_nodes
 from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode, set_leader
 
+pytestmark = pytest.mark.integration
+
 BOT = SigningKey(bytes([77]) * 32)
 
 

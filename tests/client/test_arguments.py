@@ -26,6 +26,8 @@ from quorumbook.node.domain.terms import Intent, PauseScope, Role
 from tests.client.test_client import client_of, with_nodes
 from tests.support.node.single_node import CLUSTER_ID, OPERATOR, TRADERS, SingleNode, single_node
 
+pytestmark = pytest.mark.integration
+
 PARTS = ("orders", "groups", "accounts", "admin", "resolving", "queries", "vault")
 FITTING = (
     *((1 << 63) - 1, (1 << 31) - 1, True, "x" * 64, None),

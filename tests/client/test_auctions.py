@@ -14,6 +14,8 @@ from quorumbook.node.domain.terms import Intent, MarketState, TimeInForce
 from tests.client.test_client import client_of, with_nodes
 from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode
 
+pytestmark = pytest.mark.integration
+
 
 @with_nodes
 async def test_a_market_opens_by_a_call(nodes: list[SingleNode]) -> None:

@@ -11,6 +11,8 @@ from quorumbook.node.domain.terms import Intent, Side
 from tests.client.test_client import client_of, with_nodes
 from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode
 
+pytestmark = pytest.mark.integration
+
 
 @with_nodes
 async def test_a_quote_is_all_or_none(nodes: list[SingleNode]) -> None:

@@ -13,6 +13,8 @@ import pytest
 from quorumbook.client.blocking import Blocking
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.integration
+
 PROGRAM = """\
 from typing import assert_type
 

@@ -18,7 +18,10 @@ from tests.support.paths import ROOT
 
 FOLDER = ROOT / "tests/support/browser_wallet"
 SECRET = bytes([1]) * 32
-pytestmark = pytest.mark.skipif(missing() is not None, reason=f"a browser's wallet: {missing()}")
+pytestmark = [
+    pytest.mark.integration,
+    pytest.mark.skipif(missing() is not None, reason=f"a browser's wallet: {missing()}"),
+]
 
 
 def sign(said: Registration) -> bytes:

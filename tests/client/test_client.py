@@ -37,6 +37,8 @@ from tests.support.node.single_node import (
     three_nodes,
 )
 
+pytestmark = pytest.mark.integration
+
 QUICK = ClientTiming(
     connect=2.0, login=2.0, reply=20.0, open=20.0, backoff_least=0.001, backoff_most=0.01
 )

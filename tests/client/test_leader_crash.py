@@ -17,6 +17,8 @@ from quorumbook.cluster.local.deployment import Deployment, Plan, create_deploym
 from quorumbook.cluster.local.processes import await_leader, await_stopped, start_node, stop_all
 from quorumbook.node.domain.terms import Intent
 
+pytestmark = pytest.mark.integration
+
 KILLS = 5
 WORKERS = 20
 ADDRESS = bytes(range(20))

@@ -6,6 +6,8 @@ from collections.abc import Awaitable, Callable
 from pathlib import Path
 from types import FrameType
 
+import pytest
+
 from quorumbook import client
 from quorumbook.client import Client, NewOrder, Reply
 from quorumbook.client.transport.resend import ResendQueue
@@ -13,6 +15,8 @@ from quorumbook.node.domain.terms import Intent
 from quorumbook.node.protocol.command_frames import CommandFrames
 from tests.client.test_client import client_of, with_nodes
 from tests.support.node.single_node import TRADERS, SingleNode
+
+pytestmark = pytest.mark.integration
 
 SDK = str(Path(client.__file__).parent)
 WINDOWS = 2

@@ -6,6 +6,8 @@ from quorumbook import ArgumentError, Intent, NewOrder, QuoteLeg, Reply
 from tests.client.test_client import client_of, with_nodes
 from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode
 
+pytestmark = pytest.mark.integration
+
 
 @with_nodes
 async def test_a_market_has_a_name_while_it_is_the_only_one(nodes: list[SingleNode]) -> None:

@@ -13,6 +13,8 @@ from quorumbook.node.domain.terms import Intent, OrderGroupState
 from tests.client.test_client import client_of, with_nodes
 from tests.support.node.single_node import TRADERS, SingleNode
 
+pytestmark = pytest.mark.integration
+
 
 @with_nodes
 async def test_a_group_ends_when_it_has_filled_its_limit(nodes: list[SingleNode]) -> None:

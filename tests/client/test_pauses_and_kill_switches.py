@@ -7,6 +7,8 @@ from quorumbook.node.domain.terms import PauseLevel, PauseScope, Scope
 from tests.client.test_client import client_of, with_nodes
 from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode
 
+pytestmark = pytest.mark.integration
+
 
 @with_nodes
 async def test_an_owner_sees_what_keeps_it_out(nodes: list[SingleNode]) -> None:

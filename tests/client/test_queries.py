@@ -17,6 +17,8 @@ from tests.support.node.gateway_node import set_up_market
 from tests.support.node.raw_client import RawClient
 from tests.support.node.single_node import OPERATOR, TRADERS, single_node
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.mark.parametrize("linearizable", [False, True])
 def test_more_questions_than_a_node_takes_just_wait(*, linearizable: bool) -> None:

@@ -19,6 +19,8 @@ from quorumbook.node.domain.terms import Intent
 from tests.client.test_client import QUICK, set_up
 from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode, single_node
 
+pytestmark = pytest.mark.integration
+
 
 @contextmanager
 def node_in_a_thread() -> Iterator[SingleNode]:

@@ -13,6 +13,8 @@ import pytest
 from tests.client.test_sync_client import node_in_a_thread
 from tests.support.node.single_node import TRADERS, SingleNode
 
+pytestmark = pytest.mark.integration
+
 BEGINNING = """
 import asyncio, atexit, copy, multiprocessing, os, pickle, sys, threading, warnings
 from concurrent.futures import ProcessPoolExecutor

@@ -14,6 +14,8 @@ from tests.node.gateway.test_traces import exporting, tracer_to
 from tests.support.node.single_node import OPERATOR, single_node
 from tests.support.node.trace_receiver import ReceivedSpan, trace_receiver
 
+pytestmark = pytest.mark.integration
+
 TRACE_ID, SPAN_ID = "4bf92f3577b34da6a3ce929d0e0e4736", "00f067aa0ba902b7"
 SAMPLED = f"00-{TRACE_ID}-{SPAN_ID}-01"
 

@@ -14,6 +14,8 @@ from quorumbook.node.protocol.refusals import Refusal
 from tests.support.node.raw_client import RawClient
 from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode, single_node
 
+pytestmark = pytest.mark.integration
+
 HOUSE, ALICE = bytes([9]) * 20, bytes([1]) * 20
 DEPOSIT = 10_000_000
 REPLICA = TRADERS[7]

@@ -15,6 +15,8 @@ from quorumbook.node.protocol.refusals import Refusal
 from tests.client.test_client import QUICK, client_of, with_nodes
 from tests.support.node.single_node import OPERATOR, SingleNode, set_leader
 
+pytestmark = pytest.mark.integration
+
 ALICE = Wallet(bytes([1]) * 32)
 LAPTOP = SigningKey(b"laptop".ljust(32, b"."))
 PUBLIC = bytes(LAPTOP.verify_key)

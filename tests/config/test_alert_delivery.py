@@ -18,6 +18,8 @@ from tests.support.monitoring.exposition import (
 from tests.support.monitoring.rule_file import read_rules
 from tests.support.terminal import Terminal, running_cluster, settle
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.fixture(scope="module")
 def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Terminal]:

@@ -16,6 +16,7 @@ _SETTLERS = "quorumbook-settler"
 _ALARM = 'quorumbook_settler_alarm{alarm="%s",'
 
 
+@pytest.mark.integration
 def test_each_alert_fires_for_its_fault_and_clears_after_the_repair(tmp_path: Path) -> None:
     """Prometheus itself evaluates the rules over recorded values."""
     if shutil.which("promtool") is None:

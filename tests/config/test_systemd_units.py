@@ -21,6 +21,8 @@ from quorumbook.cluster.settlement.signers.key_signers import make_key
 from tests.support.monitoring.rule_file import ROOT
 from tests.support.terminal import SETTLE_SECONDS, Terminal, settle
 
+pytestmark = pytest.mark.integration
+
 UNITS: Final = sorted((ROOT / "config" / "deployment").glob("*.service"))
 EXPOSURE_MAX: Final = 1.1
 """As docs/deployment.md says; 10 is a service without any protection."""

@@ -85,6 +85,7 @@ def load_under_ascii(file: Path) -> str:
     return subprocess.check_output(command, env=environment, text=True, cwd=root).strip()
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
 def test_a_node_reads_its_file_under_an_ascii_locale(tmp_path: Path, encoding: str) -> None:
     """The locale of a service manager does not decide whether a node starts."""
@@ -94,6 +95,7 @@ def test_a_node_reads_its_file_under_an_ascii_locale(tmp_path: Path, encoding: s
     assert load_under_ascii(file) == "DATA"
 
 
+@pytest.mark.integration
 def test_a_path_that_the_locale_cannot_express_is_named(tmp_path: Path) -> None:
     """Python cannot open it then, so the message names the setting that helps."""
     file = tmp_path / "node.toml"

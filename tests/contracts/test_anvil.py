@@ -10,6 +10,8 @@ from click.testing import CliRunner
 from quorumbook.cluster.app import app
 from quorumbook.contracts import anvil
 
+pytestmark = pytest.mark.integration
+
 
 def test_without_anvil_a_cluster_does_not_start_and_says_how_to_get_it(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path

@@ -15,6 +15,8 @@ from quorumbook.contracts import deploy
 from tests.cluster.settlement.test_rpc_nodes import FaultyNode
 from tests.support.settlement.development_chain import Development
 
+pytestmark = pytest.mark.integration
+
 
 def wrong(development: Development, terms: deploy.Terms) -> list[str]:
     """Return what does not hold of the vault, if it was to be made with `terms`."""

@@ -15,6 +15,8 @@ from quorumbook.contracts import deploy
 from quorumbook.contracts.devchain.accounts import WEI, development_keys
 from tests.support.settlement.development_chain import Development
 
+pytestmark = pytest.mark.integration
+
 
 def pay(development: Development, fee: int, nonce: int) -> bytes:
     """Have account 7 send itself a wei, and offer `fee` for gas."""

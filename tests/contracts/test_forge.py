@@ -10,11 +10,14 @@ from quorumbook.contracts.__main__ import run_tests
 from quorumbook.contracts.mutants import trial
 from quorumbook.contracts.mutants.mutant import Mutant
 
+pytestmark = pytest.mark.integration
+
 needs_node = pytest.mark.skipif(
     toolchain.missing() is not None, reason=f"contracts: {toolchain.missing()}"
 )
 
 
+@pytest.mark.slow
 @needs_node
 def test_the_suite_passes_and_nothing_costs_more() -> None:
     """Every promise holds, the gas table is the committed one, and no theft was taken."""
@@ -76,6 +79,7 @@ def test_vault_keeps_its_promise(promises: dict[str, tuple[str, str | None]], na
     assert promises[name] == ("Success", None)
 
 
+@pytest.mark.slow
 @needs_node
 def test_the_artefacts_are_what_the_sources_give() -> None:
     """What forge compiles is the code that is committed."""
@@ -86,6 +90,7 @@ def test_the_artefacts_are_what_the_sources_give() -> None:
         assert artefacts.compiled(name) == artefacts.committed(name).read_text()
 
 
+@pytest.mark.slow
 @needs_node
 def test_a_planted_bug_is_noticed(tmp_path: Path) -> None:
     """If a pause could be renewed at once, a test would fail: one of many bugs we plant."""

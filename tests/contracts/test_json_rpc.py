@@ -15,6 +15,8 @@ from quorumbook.contracts.json_rpc import BusyError, NodeError
 from quorumbook.contracts.node_provider import NodeProvider
 from tests.support.settlement.rpc_provider import KEY, CannedResponse, Provider, refused
 
+pytestmark = pytest.mark.integration
+
 Ask = Callable[[str, list[tuple[str, Any]]], list[Any]]
 
 

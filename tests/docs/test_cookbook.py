@@ -15,6 +15,8 @@ from tests.docs.test_quickstart import deploy
 from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode, single_node
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.integration
+
 COOKBOOK = ROOT / "docs" / "cookbook.md"
 EVENT = re.compile(r"^quorumbook event create (\w+)(.*)$", re.MULTILINE)
 RECIPE = re.compile(r"```python\n(.*?)```\n(?:\n```text\n(.*?)```\n)?", re.DOTALL)

@@ -6,10 +6,14 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 from quorumbook import Client, Intent, TimeInForce
 from tests.docs.test_cookbook import prepare
 from tests.support.node.single_node import OPERATOR, TRADERS, single_node
 from tests.support.paths import ROOT
+
+pytestmark = pytest.mark.integration
 
 MAKER = ROOT / "docs" / "examples" / "maker.py"
 

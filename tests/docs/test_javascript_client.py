@@ -15,6 +15,8 @@ from tests.support.node.lossy_relay import lossy_relay
 from tests.support.node.protocol_vectors import VECTORS
 from tests.support.node.single_node import OPERATOR, single_node
 
+pytestmark = pytest.mark.integration
+
 CLIENT = VECTORS.parent / "examples" / "quorumbook.mjs"
 
 

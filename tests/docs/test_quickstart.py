@@ -6,10 +6,13 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
 from nacl.signing import SigningKey
 
 from tests.support.node.single_node import OPERATOR, SingleNode, single_node
 from tests.support.paths import ROOT
+
+pytestmark = pytest.mark.integration
 
 EXAMPLE = ROOT / "docs" / "examples" / "quickstart.py"
 

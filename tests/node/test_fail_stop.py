@@ -27,7 +27,10 @@ from quorumbook.node.consensus.fail_stop import stop_process
 stop_process(OSError(28, "disk full"))
 """
 
-pytestmark = pytest.mark.skipif(not _FULL.exists(), reason=f"there is no {_FULL}")
+pytestmark = [
+    pytest.mark.integration,
+    pytest.mark.skipif(not _FULL.exists(), reason=f"there is no {_FULL}"),
+]
 
 
 @pytest.mark.parametrize("script", [_BY_LOG, _BY_PRINT], ids=["by its log", "by its error output"])

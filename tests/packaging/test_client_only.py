@@ -13,6 +13,8 @@ from tests.client.test_client import client_of, set_up
 from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode, single_node
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.slow
+
 NEEDED = ("_cffi_backend", "msgspec", "mypy_extensions", "nacl")
 PROGRAM = """\
 import sys

@@ -1,16 +1,18 @@
-"""How many examples a property gets that needs more than its profile says."""
+"""Numbers of examples for properties that need more or fewer than the profile's."""
 
 from hypothesis import settings
 
 BRIEF = "brief"
-"""The profile of repetitions: other Pythons, and the interpreted form, of what `ci` has shown."""
+"""The profile for repeating tests with another version of Python, or interpreted."""
+QUICK = "quick"
+"""The profile of `make quick`."""
 
 
 def at_least(count: int) -> int:
-    """Return `count`, or what the profile says if that is more or the profile is brief."""
+    """Return `count`, or the profile's number if that is larger or the profile is a short one."""
     most = settings().max_examples
-    return most if settings.get_current_profile_name() == BRIEF else max(count, most)
+    return most if settings.get_current_profile_name() in {BRIEF, QUICK} else max(count, most)
 
 
 FEWER = max(1, settings().max_examples // 2)
-"""How many a property gets whose examples are long, or played several times."""
+"""For properties whose examples are long, or are run several times."""

@@ -38,6 +38,7 @@ def test_every_decoder_keeps_its_promises(name: str) -> None:
         target.judge(inputs_of(target, "a test", batch))
 
 
+@pytest.mark.integration
 def test_a_batch_is_the_same_wherever_it_is_made() -> None:
     """The seed and the number of a batch say all of its inputs, in any process."""
     code = (
@@ -143,6 +144,7 @@ def planted(name: str) -> Target:
     return Target(name, "planted", (), [b"abcdef"], judge)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "how"),
     [
@@ -181,6 +183,7 @@ def test_compiled_and_pure_give_the_same_verdicts() -> None:
     assert (count, violations) == (with_verdict * BATCH_INPUTS, [])
 
 
+@pytest.mark.integration
 def test_the_command_tells_what_it_reached(tmp_path: Path) -> None:
     """One decoder for a second: how many inputs it took, and an exit code of 0."""
     json_file = tmp_path / "report.json"

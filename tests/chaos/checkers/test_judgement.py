@@ -23,6 +23,8 @@ from quorumbook.node.storage.data_directory import DataDirectory
 from tests.support.chaos.checked_history import history_of, read_at
 from tests.support.node.data_directories import GENESIS, Log, build_log, write_node
 
+pytestmark = pytest.mark.integration
+
 LOG = build_log(60, checkpoint_every=20)
 GROUPS = [(index, payload[1:]) for payload, index, _ in LOG.entries if payload[:1] == b"\0"]
 HISTORY = history_of(GROUPS, width_ns=2_000)

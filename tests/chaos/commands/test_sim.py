@@ -22,6 +22,8 @@ from quorumbook.chaos.simulation.settlement import FAULTS as FAULTS_OF_CHAINS
 from tests.support.chaos.processes import await_true
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.fixture(autouse=True)
 def restored() -> Iterator[None]:
@@ -59,6 +61,7 @@ def planted(monkeypatch: pytest.MonkeyPatch) -> None:
         monkeypatch.setattr(f"quorumbook.chaos.simulation.{module}.run_case", broken)
 
 
+@pytest.mark.slow
 def test_a_worker_that_is_killed_ends_the_run_by_name(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -81,6 +84,7 @@ def test_a_worker_that_is_killed_ends_the_run_by_name(
     assert report.seeds <= 20
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("planted")
 @pytest.mark.parametrize("processes", ["1", "2"])
 def test_the_first_violation_ends_it_with_its_timeline(tmp_path: Path, processes: str) -> None:
@@ -119,6 +123,7 @@ def test_the_report_says_the_smallest_case_again(tmp_path: Path, more: list[str]
     assert from_json(json_file.read_bytes()).violations[0].timeline == violation.timeline
 
 
+@pytest.mark.slow
 def test_a_range_that_held_has_a_trace(tmp_path: Path) -> None:
     """The same seeds give the same trace in the table and the JSON, whoever ran them."""
     reports = []
@@ -225,6 +230,7 @@ def lives(process: int) -> bool:
         return False
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("number", "code"),
     [(signal.SIGINT, 130), (signal.SIGTERM, 143), (signal.SIGHUP, 129), (signal.SIGKILL, -9)],

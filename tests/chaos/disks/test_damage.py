@@ -102,6 +102,7 @@ def test_the_product_owes_what_damage_to_a_journal_says(folder: Path) -> None:
     assert {duty for _, duty in seen} >= {Duty.REFUSE, Duty.TELL, Duty.START}
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("kind", list(DamageKind))
 def test_a_sealed_snapshot_is_refused_whatever_is_hurt(folder: Path, kind: DamageKind) -> None:
     """While the seal is there, no damage to the snapshot passes the probe."""

@@ -13,9 +13,12 @@ from quorumbook.chaos.real.volume import Volume
 from quorumbook.node.consensus.journal.journal import Journal
 from quorumbook.node.storage import durable
 
-pytestmark = pytest.mark.skipif(
-    bool(missing_for_ext4_disk()), reason=f"no such disk: {missing_for_ext4_disk()}"
-)
+pytestmark = [
+    pytest.mark.integration,
+    pytest.mark.skipif(
+        bool(missing_for_ext4_disk()), reason=f"no such disk: {missing_for_ext4_disk()}"
+    ),
+]
 
 
 @pytest.fixture(scope="module")

@@ -131,6 +131,8 @@ def test_a_log_that_was_cut_has_its_beginning_from_another_node(
     assert inspect_survivors(nodes, GENESIS, told).findings == []
 
 
+@pytest.mark.slow
+@pytest.mark.integration
 def test_without_the_fdatasync_acknowledgements_are_lost(tmp_path: Path) -> None:
     """The same run that holds with it finds the loss, and ends with 1."""
     lacking = Abilities().lack((VOLUMES,))

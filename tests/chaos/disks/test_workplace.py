@@ -14,6 +14,8 @@ import pytest
 from quorumbook.chaos.disks.workplace import remove_leftovers, workplace
 from tests.support.chaos.processes import await_true
 
+pytestmark = pytest.mark.integration
+
 WAIT = [sys.executable, "-c", "input()"]
 SCRIPT = """
 from quorumbook.chaos.disks.workplace import workplace

@@ -16,6 +16,8 @@ from quorumbook.chaos.real.tool import ToolFailedError
 from quorumbook.chaos.report.failure import FINISHED, failures_told
 from quorumbook.chaos.report.run_report import RunReport, from_json
 
+pytestmark = pytest.mark.integration
+
 
 def reported(command: click.Command, folder: Path, *words: str) -> RunReport:
     """Run a command, which must end with 1 and say so everywhere; return its report."""

@@ -26,6 +26,8 @@ from quorumbook.chaos.real.schedule import Schedule
 from quorumbook.cluster.local.deployment import Deployment
 from quorumbook.cluster.local.status import NodeStatus
 
+pytestmark = pytest.mark.slow
+
 P = ParamSpec("P")
 
 

@@ -12,6 +12,8 @@ from quorumbook.chaos.real.catalogue import CATALOGUE
 from quorumbook.chaos.real.diary import Diary
 from quorumbook.chaos.real.telling import left_out, report_of
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.fixture
 def course() -> Course:

@@ -24,6 +24,8 @@ from quorumbook.chaos.report.run_report import RunReport, from_json
 from tests.support.chaos.processes import await_true
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.slow
+
 RATE = "400"
 WRONG_CLOCK = ROOT / "chaos" / "real" / "wrong_clock"
 

@@ -61,6 +61,7 @@ class QuietRound:
         """End at once."""
 
 
+@pytest.mark.integration
 def test_a_round_is_judged_to_its_end_before_its_files_go(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

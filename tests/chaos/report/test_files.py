@@ -52,6 +52,7 @@ def test_a_file_that_fails_costs_no_other(
     assert "every invariant held" in capsys.readouterr().out
 
 
+@pytest.mark.integration
 def test_nobody_has_to_read_what_is_printed(tmp_path: Path) -> None:
     """Into a closed pipe, as behind `head`: the files are whole and the code is the run's."""
     saved = tmp_path / "saved.json"
@@ -134,6 +135,7 @@ def test_what_is_no_report_is_said(tmp_path: Path) -> None:
     assert "is no saved report" in outcome.output
 
 
+@pytest.mark.integration
 def test_the_commit_of_the_sources_is_told_or_unknown(tmp_path: Path) -> None:
     """A clone has one, marked when its files differ; a copy inside another clone has none."""
 
@@ -155,6 +157,7 @@ def test_the_commit_of_the_sources_is_told_or_unknown(tmp_path: Path) -> None:
     assert source_commit(tmp_path / "inner") == UNKNOWN
 
 
+@pytest.mark.integration
 @pytest.mark.skipif(os.geteuid() != 0, reason="only root can give files away")
 def test_somebody_elses_clone_has_a_commit_too(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch

@@ -33,6 +33,7 @@ def silent() -> Iterator[None]:
     structlog.reset_defaults()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("nodes", [3, 5])
 def test_every_invariant_holds(nodes: int) -> None:
     """Whatever breaks, nothing acknowledged is lost, and all replicas agree to the byte."""
@@ -75,6 +76,8 @@ def trace_in_process(seed: int, **environment: str) -> str:
     return done.stdout.strip()
 
 
+@pytest.mark.slow
+@pytest.mark.integration
 def test_one_seed_is_one_run() -> None:
     """To the last byte and nanosecond: whatever the hash seed, compiled or pure, twice in a row."""
     here = run_case(Case(12)).trace_hash
@@ -135,6 +138,7 @@ def test_a_timeline_can_be_followed() -> None:
     assert run_recorded(case).trace_hash == run_case(case).trace_hash
 
 
+@pytest.mark.integration
 def test_the_command_reports_and_refuses() -> None:
     """A run ends with 0 and a table; a fault or a range that does not exist is usage, 2."""
     done = CliRunner().invoke(

@@ -19,6 +19,8 @@ from tests.support.node.gateway_node import set_up_market, with_single_node
 from tests.support.node.lossy_relay import LossyRelay, lossy_relay
 from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode
 
+pytestmark = pytest.mark.integration
+
 BRISK = GatewayLimits(heartbeat_ms=40, ticker_ms=5)
 
 Follow = Callable[[Client], Coroutine[Any, Any, Any]]

@@ -15,6 +15,8 @@ from tests.client.test_client import client_of, set_up, with_nodes
 from tests.support.node.raw_client import RawClient
 from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode, single_node
 
+pytestmark = pytest.mark.integration
+
 
 async def newest(feed: OrderFeed, nodes: list[SingleNode]) -> OrderQueues:
     """Return the queues once they are as the venue has them now."""

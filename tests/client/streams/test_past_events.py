@@ -12,6 +12,8 @@ from quorumbook.node.protocol.refusals import Refusal
 from tests.client.test_client import client_of, set_up
 from tests.support.node.single_node import OPERATOR, TRADERS, History, single_node
 
+pytestmark = pytest.mark.integration
+
 
 def test_the_past_begins_where_it_is_held() -> None:
     """Only if the program agrees; then it goes on without a gap, also where nothing is left."""

@@ -17,6 +17,8 @@ from tests.client.test_client import client_of, with_nodes
 from tests.support.node.raw_client import RawClient
 from tests.support.node.single_node import TRADERS, SingleNode
 
+pytestmark = pytest.mark.integration
+
 
 @with_nodes
 async def test_a_session_that_another_has_used_is_lost(nodes: list[SingleNode]) -> None:

@@ -27,6 +27,8 @@ from tests.support.node.gateway_node import (
 from tests.support.node.raw_client import RawClient
 from tests.support.node.single_node import TRADERS, SingleNode
 
+pytestmark = pytest.mark.integration
+
 
 @with_single_node(limits=GatewayLimits(output_bytes=65_536, linger_ms=100))
 async def test_a_slow_reader_is_cut_and_resumes_without_a_gap(node: SingleNode) -> None:

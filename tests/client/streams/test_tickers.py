@@ -12,6 +12,8 @@ from quorumbook.node.protocol.refusals import Refusal
 from tests.client.test_client import client_of, with_nodes
 from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode
 
+pytestmark = pytest.mark.integration
+
 
 async def until(feed: TickerFeed, volume: int) -> Ticker:
     """Return the first ticker with so much volume."""

@@ -10,6 +10,8 @@ import pytest
 from quorumbook.client import Client, ClientTiming, NotConnectedError
 from tests.support.node.single_node import OPERATOR, SingleNode, single_node
 
+pytestmark = pytest.mark.integration
+
 BRIEF = ClientTiming(connect=0.2, backoff_least=0.001, backoff_most=0.01)
 
 

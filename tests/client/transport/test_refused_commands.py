@@ -25,6 +25,8 @@ from quorumbook.node.protocol.refusals import Refusal
 from tests.client.test_client import QUICK, client_of, seen, with_nodes
 from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode
 
+pytestmark = pytest.mark.integration
+
 
 @with_nodes
 async def test_one_command_that_nodes_refuse_does_not_block_the_others(

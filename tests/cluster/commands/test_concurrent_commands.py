@@ -23,6 +23,8 @@ from quorumbook.cluster.local.processes import stop_all
 from quorumbook.config import Endpoint
 from tests.support.terminal import SETTLE_SECONDS, running_cluster, settle
 
+pytestmark = pytest.mark.integration
+
 _PROGRAM = (
     "import signal; signal.signal(signal.SIGINT, signal.default_int_handler);"
     "from quorumbook.cluster.app import main; main()"

@@ -62,6 +62,7 @@ def test_every_command_can_speak_json(path: str) -> None:
     assert "--json" in [name for option in LEAVES[path].params for name in option.opts]
 
 
+@pytest.mark.integration
 def test_the_list_of_commands_starts_fast() -> None:
     """`--help` imports neither the engine, nor the client, nor the tables for people."""
     program = (
@@ -272,6 +273,7 @@ def test_a_cluster_that_cannot_be_made_is_one_sentence() -> None:
         assert isinstance(text, str)
 
 
+@pytest.mark.integration
 def test_options_for_a_new_cluster_are_not_ignored_silently(tmp_path: Path) -> None:
     """Whoever asks an existing cluster for five nodes is told that it has three."""
     deployment = create_deployment(tmp_path / "cluster", Plan(3, 7_000, "default"))

@@ -12,6 +12,8 @@ from quorumbook.cluster import __main__ as program
 from quorumbook.cluster.app import app
 from quorumbook.cluster.output.failure import reason_of
 
+pytestmark = pytest.mark.integration
+
 PROGRAM = (sys.executable, "-m", "quorumbook.cluster")
 
 

@@ -9,6 +9,8 @@ from click.testing import CliRunner
 from quorumbook.cluster.app import app
 from tests.support.terminal import Terminal, running_cluster
 
+pytestmark = pytest.mark.integration
+
 NAMES = {
     "[/] broken": "[/] broken",
     "Peak above 30 [celsius] :sun:": "Peak above 30 [celsius] :sun:",

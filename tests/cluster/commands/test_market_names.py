@@ -2,7 +2,11 @@
 
 from collections.abc import Callable
 
+import pytest
+
 from tests.support.terminal import Terminal
+
+pytestmark = pytest.mark.integration
 
 
 def test_a_market_goes_by_its_name(make_cluster: Callable[[str], Terminal]) -> None:

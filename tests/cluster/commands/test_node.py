@@ -16,6 +16,8 @@ from quorumbook.cluster.local.status import poll_status
 from quorumbook.cluster.output.failure import DeploymentError
 from tests.support.terminal import Terminal, settle
 
+pytestmark = pytest.mark.integration
+
 
 def test_the_last_majority_is_not_stopped_by_mistake(
     make_cluster: Callable[[str], Terminal],

@@ -2,7 +2,11 @@
 
 from collections.abc import Callable
 
+import pytest
+
 from tests.support.terminal import Terminal
+
+pytestmark = pytest.mark.integration
 
 
 def test_resolvers_attest_what_a_market_comes_to(make_cluster: Callable[[str], Terminal]) -> None:

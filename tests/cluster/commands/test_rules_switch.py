@@ -15,6 +15,8 @@ from tests.released.installed import Installed, replayed, unpack
 from tests.released.release import RELEASES, Release
 from tests.support.terminal import Terminal
 
+pytestmark = pytest.mark.integration
+
 
 def test_a_cluster_switches_once_every_node_supports_the_rules(
     make_cluster: Callable[..., Terminal],

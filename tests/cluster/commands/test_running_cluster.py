@@ -21,6 +21,8 @@ from quorumbook.cluster.local.processes import await_leader, await_stopped, star
 from quorumbook.cluster.local.status import fetch, fetch_status
 from tests.support.terminal import SETTLE_SECONDS, Terminal, settle
 
+pytestmark = pytest.mark.integration
+
 
 def test_a_market_lives_from_its_creation_to_its_resolution(
     make_cluster: Callable[[str], Terminal],

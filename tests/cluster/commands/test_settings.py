@@ -2,7 +2,11 @@
 
 from collections.abc import Callable
 
+import pytest
+
 from tests.support.terminal import Terminal
+
+pytestmark = pytest.mark.integration
 
 LATE = "2100-01-01T00:00:00Z"
 LATE_NS = 4_102_444_800 * 10**9

@@ -3,7 +3,11 @@
 from collections.abc import Callable
 from pathlib import Path
 
+import pytest
+
 from tests.support.terminal import Terminal
+
+pytestmark = pytest.mark.integration
 
 
 def test_a_wallet_lets_a_key_trade_and_ends_it(

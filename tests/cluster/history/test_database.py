@@ -17,6 +17,8 @@ from quorumbook.client.history.database import (
 from quorumbook.client.history.location import history_address
 from tests.support.history.postgresql_server import PostgresqlServer
 
+pytestmark = pytest.mark.integration
+
 
 def create_notes(transaction: Transaction) -> None:
     """Create a table."""

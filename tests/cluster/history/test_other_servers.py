@@ -21,6 +21,8 @@ from tests.support.commands import basic as c
 from tests.support.history.exchange import MAKER, ME, Exchange
 from tests.support.history.postgresql_server import PostgresqlServer
 
+pytestmark = pytest.mark.integration
+
 _numbers = count(1)
 MARCH_NS = FEBRUARY_NS + 28 * DAY_NS
 

@@ -18,6 +18,8 @@ from quorumbook.node.domain.terms import Intent
 from tests.support.history.exchange import Exchange
 from tests.support.history.nats_server import nats_server
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.fixture
 def server(tmp_path: Path) -> Iterator[str]:

@@ -19,6 +19,8 @@ from quorumbook.node.engine.queries import depth_bytes
 from tests.support.flows.values import ACCOUNTS
 from tests.support.history.venue_log import Holdings, VenueLog, feeds_of, holdings_of
 
+pytestmark = pytest.mark.integration
+
 SECOND_NS = 10**9
 MARKETS = (1, 2, 3)
 

@@ -26,6 +26,8 @@ from tests.support.node.gateway_node import place, replies, set_up_market, with_
 from tests.support.node.raw_client import RawClient
 from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode
 
+pytestmark = pytest.mark.integration
+
 BRISK = GatewayLimits(heartbeat_ms=40)
 
 

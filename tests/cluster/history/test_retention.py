@@ -13,6 +13,8 @@ from quorumbook.node.domain.terms import Intent
 from tests.support.commands import basic as c
 from tests.support.history.exchange import MAKER, ME, Exchange
 
+pytestmark = pytest.mark.integration
+
 DAY_NS = 86_400 * 10**9
 FEBRUARY_NS = 31 * DAY_NS
 """Of 1970, in which the tests begin."""

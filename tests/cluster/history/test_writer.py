@@ -11,6 +11,8 @@ from tests.support.commands import basic as c
 from tests.support.flows.strategies import Step
 from tests.support.history.venue_log import Holdings, VenueLog, feeds_of, holdings_of
 
+pytestmark = pytest.mark.integration
+
 ENDING = (
     Step(c.CancelAll(1, 0, 0, 0)),
     Step(c.MarketClose(1)),

@@ -115,6 +115,7 @@ def test_a_folder_that_cannot_be_made_is_one_sentence(tmp_path: Path, name: str)
     assert list(tmp_path.iterdir()) == []
 
 
+@pytest.mark.integration
 @needs_ext4
 def test_a_power_loss_right_after_its_creation_leaves_a_whole_cluster() -> None:
     """On a real ext4: every secret is there, and has all its bytes."""
@@ -151,6 +152,7 @@ def test_a_lost_node_keeps_nobody_from_the_others(tmp_path: Path) -> None:
     assert "node-2/node.toml: is not TOML" in opened.unreadable()[2]
 
 
+@pytest.mark.integration
 @needs_ext4
 def test_a_dead_disk_keeps_nobody_from_the_other_nodes(tmp_path: Path) -> None:
     """Every look into node 1's folder fails: it is named, and the others are shown and stopped."""

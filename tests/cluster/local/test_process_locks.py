@@ -22,6 +22,8 @@ from quorumbook.cluster.local.process_table import (
 from quorumbook.cluster.local.side_processes import found, stop_side_processes
 from quorumbook.config import Endpoint
 
+pytestmark = pytest.mark.integration
+
 _HOLDER = """
 import fcntl, sys
 file = open(sys.argv[1], "a")

@@ -43,6 +43,7 @@ def test_a_missing_folder_is_named(tmp_path: Path) -> None:
         secret_files.create(tmp_path / "none" / "a.key", b"")
 
 
+@pytest.mark.integration
 @pytest.mark.skipif(
     bool(missing_for_ext4_disk()), reason=f"no disk to cut: {missing_for_ext4_disk()}"
 )

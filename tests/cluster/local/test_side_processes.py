@@ -8,6 +8,8 @@ import pytest
 from quorumbook.cluster.local.side_processes import SideProcess, running, start, stop_side_processes
 from tests.support.terminal import settle
 
+pytestmark = pytest.mark.integration
+
 
 def test_a_companion_is_found_though_its_start_was_interrupted(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch

@@ -34,6 +34,8 @@ from quorumbook.node.telemetry.readings import (
 )
 from tests.cluster.local.test_process_locks import holder_of
 
+pytestmark = pytest.mark.integration
+
 
 def readings(cluster_id: str, node: int) -> Readings:
     """Return what a healthy leader says."""

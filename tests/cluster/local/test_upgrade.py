@@ -20,6 +20,8 @@ from quorumbook.node.domain.groups import NEWEST_RULES
 from tests.support.installations import ROOT, install
 from tests.support.terminal import Terminal
 
+pytestmark = pytest.mark.slow
+
 _BLOCK = re.compile(r"<!-- upgrade: a test executes this block -->\n```\n(.*?)```", re.DOTALL)
 _INSTALLED = "/opt/quorumbook-2"
 
@@ -57,6 +59,7 @@ def old(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Old]:
         cluster("down")
 
 
+@pytest.mark.integration
 def test_a_node_gets_its_old_version_back_when_the_new_one_does_not_start(
     old: Old, tmp_path: Path
 ) -> None:

@@ -33,6 +33,7 @@ def test_grafana_knows_every_field(dashboard: Dashboard) -> None:
     assert lost(written, read) == []
 
 
+@pytest.mark.integration
 def test_prometheus_parses_every_query(tmp_path: Path) -> None:
     """Each is valid PromQL once Grafana has filled in the variables."""
     if shutil.which("promtool") is None:

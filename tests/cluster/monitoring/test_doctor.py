@@ -25,6 +25,8 @@ from quorumbook.node.gateway.open_files import RESERVED
 from tests.support.small_disk import small_disk_at
 from tests.support.terminal import Terminal, running_cluster
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.fixture
 def stopped(tmp_path: Path) -> Terminal:

@@ -13,6 +13,8 @@ from quorumbook.cluster.monitoring.top_screen import TopScreen
 from quorumbook.cluster.venue.clients import read
 from tests.support.terminal import SETTLE_SECONDS, Terminal, running_cluster
 
+pytestmark = pytest.mark.integration
+
 INFINITY = float("inf")
 
 

@@ -75,6 +75,7 @@ def test_json_keeps_the_exact_text_and_still_obeys_no_name() -> None:
     assert not any(category(one) in {"Cc", "Cf"} for one in encoded.decode())
 
 
+@pytest.mark.integration
 def test_a_pipe_gets_each_row_on_one_line_in_every_encoding() -> None:
     """Programs such as grep find whole names, and an old terminal gets escapes, not a failure."""
     long = "Peak above 30 [celsius], as the airport's own station says"
@@ -87,6 +88,7 @@ def test_a_pipe_gets_each_row_on_one_line_in_every_encoding() -> None:
     assert "[/] title" in ascii_only
 
 
+@pytest.mark.integration
 def test_a_terminal_gets_whole_columns_and_the_names_of_the_others() -> None:
     """At 80 columns nothing is squeezed: the last columns are left out until --wide asks."""
     name = "Rain in Hamburg on the first weekend of the month"
@@ -100,6 +102,7 @@ def test_a_terminal_gets_whole_columns_and_the_names_of_the_others() -> None:
     assert name in wide
 
 
+@pytest.mark.integration
 def test_the_width_is_that_of_the_terminal() -> None:
     """A real terminal of 80 columns gets no longer line."""
     main, terminal = pty.openpty()

@@ -6,8 +6,12 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 from quorumbook.node.audit.verify import verify
 from tests.support.node.data_directories import build_log, write_node
+
+pytestmark = pytest.mark.integration
 
 PROGRAM = """
 from quorumbook.cluster.output.progress import Progress

@@ -22,6 +22,8 @@ from tests.support.engine.venue_driver import OPERATOR_KEY, SECOND_NS, address_o
 from tests.support.example_counts import FEWER
 from tests.support.settlement.gas_meter import GasMeter
 
+pytestmark = pytest.mark.integration
+
 OWNERS: Final = range(1, 14)
 """Accounts of the vault: four share a word of its storage."""
 OUTCOMES: Final = range(1, 7)

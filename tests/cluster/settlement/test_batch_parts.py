@@ -49,6 +49,8 @@ from tests.support.example_counts import FEWER
 from tests.support.reference_model.settlement import NaiveExchange, NaiveVenue
 from tests.support.settlement.development_chain import Development
 
+pytestmark = pytest.mark.integration
+
 
 class DividingVault:
     """A ledger that settles each batch whole and in parts, and compares."""

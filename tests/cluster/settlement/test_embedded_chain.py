@@ -28,6 +28,8 @@ from tests.support.paths import ROOT
 from tests.support.settlement.development_chain import CHAINS, need_anvil
 from tests.support.terminal import Terminal, settle
 
+pytestmark = pytest.mark.integration
+
 COMPANIONS = ["chain", "settler-1", "settler-2", "settler-3"]
 
 

@@ -25,6 +25,8 @@ from quorumbook.contracts.deploy import DeploymentRefusedError, local_account
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.support.settlement.development_chain import Development
 
+pytestmark = pytest.mark.integration
+
 USDC = 1_000_000
 DAY = 86_400
 EVENT = (7, 9)

@@ -15,6 +15,8 @@ from quorumbook.cluster.settlement.ledger.payload import Payload, write
 from tests.cluster.settlement.test_exits import DAY, USDC, Owner, account_of, settle
 from tests.support.settlement.development_chain import Development
 
+pytestmark = pytest.mark.integration
+
 VICTIM, THIEF, GUARDIAN = 4, 5, 8
 MINUTE = 60
 

@@ -3,6 +3,10 @@
 import subprocess
 import sys
 
+import pytest
+
+pytestmark = pytest.mark.integration
+
 _CHECKS = """
 import sys
 import quorumbook.cluster.settlement.chain.web3_chain

@@ -22,6 +22,8 @@ from tests.support.reference_model.settlement import NaiveExchange, NaiveVenue
 from tests.support.settlement.development_chain import Development
 from tests.support.terminal import running_cluster
 
+pytestmark = pytest.mark.integration
+
 GUARDIAN = 8
 REPLICAS = 3
 CONFIG = """\

@@ -27,6 +27,8 @@ from quorumbook.cluster.settlement.signers.signatures import (
 )
 from tests.support.settlement.contract_and_ledger import KEYS, THRESHOLD, VaultTwin
 
+pytestmark = pytest.mark.integration
+
 DATE = 2 * 10**9
 DEPOSIT = 10**9
 USERS = 5

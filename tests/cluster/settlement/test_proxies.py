@@ -11,6 +11,8 @@ from quorumbook.contracts.node_provider import NodeProvider
 from quorumbook.contracts.proxies import is_local, proxy_of
 from tests.support.settlement.rpc_provider import Provider
 
+pytestmark = pytest.mark.integration
+
 ELSEWHERE = "http://node.invalid/rpc"
 """A name that no name server has: only a proxy could answer for it."""
 

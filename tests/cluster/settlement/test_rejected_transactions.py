@@ -20,6 +20,8 @@ from quorumbook.contracts.devchain.accounts import development_keys
 from tests.cluster.settlement.test_rpc_nodes import FaultyNode
 from tests.support.settlement.development_chain import Development
 
+pytestmark = pytest.mark.integration
+
 EMPTY = write(Payload())
 BLACKLISTED = '"Blacklistable: account is blacklisted"'
 TOO_LARGE = {"error": {"code": -32000, "message": "gas required exceeds allowance (32000000)"}}

@@ -17,6 +17,8 @@ from quorumbook.contracts.devchain.accounts import development_keys
 from tests.cluster.settlement.test_exits import settle
 from tests.support.settlement.development_chain import Development
 
+pytestmark = pytest.mark.integration
+
 PRIVATE_PATH = "key-in-the-address"
 DEAD = f"http://127.0.0.1:1/{PRIVATE_PATH}"
 

@@ -19,6 +19,8 @@ from quorumbook.contracts.devchain.accounts import development_keys
 from tests.support.settlement.development_chain import DEVCHAIN, Development, running
 from tests.support.terminal import Terminal, settle
 
+pytestmark = pytest.mark.integration
+
 QUORUMBOOK = (sys.executable, "-c", "from quorumbook.cluster.app import main; main()")
 MOST_SECONDS = 150.0
 """Three processes have to load web3 first, on whatever this machine has left."""

@@ -3,6 +3,7 @@
 import re
 from http.client import HTTPConnection
 
+import pytest
 from prometheus_client import CollectorRegistry
 
 from quorumbook.cluster.load.demonstration import free_base_port
@@ -42,6 +43,7 @@ def test_prometheus_is_told_how_far_batches_are_and_which_alarm_is_up() -> None:
     assert value("alarm", alarm="other_batch") == 1
 
 
+@pytest.mark.integration
 def test_every_series_of_a_settler_names_its_cluster_from_the_start() -> None:
     """Two clusters in one Prometheus are told apart, and a first failure is a rise from 0."""
     settler = SettlementWorld().settlers[0]

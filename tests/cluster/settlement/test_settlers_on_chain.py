@@ -4,6 +4,8 @@ import asyncio
 from collections.abc import Callable
 from contextlib import AsyncExitStack
 
+import pytest
+
 from quorumbook.cluster.settlement.chain.web3_chain import Web3Chain
 from quorumbook.cluster.settlement.reconciling import reconcile_vault, reconcile_venue
 from quorumbook.cluster.settlement.settler.settler import PollIntervals, Settler
@@ -11,6 +13,8 @@ from quorumbook.contracts.devchain.accounts import development_keys
 from tests.cluster.settlement.test_rpc_nodes import FaultyNode, chain_behind
 from tests.support.reference_model.settlement import NaiveExchange, NaiveVenue
 from tests.support.settlement.development_chain import Development
+
+pytestmark = pytest.mark.integration
 
 PACE = PollIntervals(every_s=0.05, every_s_max=0.2, turn_s=2.0)
 DEADLINE_S = 60

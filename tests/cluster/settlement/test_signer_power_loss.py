@@ -11,9 +11,12 @@ from quorumbook.cluster.settlement.signers.key_signers import make_key
 from quorumbook.cluster.settlement.signers.signers import SignerError
 from tests.support.settlement.signer_process import FIRST, batch_after, connect, sign, started
 
-pytestmark = pytest.mark.skipif(
-    bool(missing_for_ext4_disk()), reason=f"no disk to cut: {missing_for_ext4_disk()}"
-)
+pytestmark = [
+    pytest.mark.integration,
+    pytest.mark.skipif(
+        bool(missing_for_ext4_disk()), reason=f"no disk to cut: {missing_for_ext4_disk()}"
+    ),
+]
 ROUNDS = 4
 
 

@@ -65,6 +65,7 @@ def test_a_keystore_opens_with_the_password_in_a_file(tmp_path: Path) -> None:
         asyncio.run(open_signer(f"keystore:{tmp_path / 'store'}?password={tmp_path / 'wrong'}"))
 
 
+@pytest.mark.integration
 def test_a_remote_signer_signs_one_history_even_after_a_crash(tmp_path: Path) -> None:
     """The same batch as often as asked; never another of its number, nor one that forks off."""
     address = KeySigner(make_key(tmp_path / "key")).address
@@ -95,6 +96,7 @@ def test_a_gap_in_the_record_is_filled_by_the_batch_that_fits_both_ends(tmp_path
         assert refusal(second, b"2" * 32) == ""
 
 
+@pytest.mark.integration
 def test_a_settler_of_another_user_is_let_in_by_the_group_of_the_folder(tmp_path: Path) -> None:
     """Nobody else is, and without setgid on the folder only the signer's own user."""
     make_key(tmp_path / "key")
@@ -119,6 +121,7 @@ def test_a_signer_refuses_what_is_no_batch(tmp_path: Path) -> None:
         assert server.answer(msgspec.json.encode(Request(VAULT, FIRST, bytes(32)))).signature
 
 
+@pytest.mark.integration
 def test_two_signers_cannot_have_one_socket(tmp_path: Path) -> None:
     """The second says so and ends; the first goes on, and what a killed one left is no obstacle."""
     make_key(tmp_path / "key")
@@ -131,6 +134,7 @@ def test_two_signers_cannot_have_one_socket(tmp_path: Path) -> None:
         assert sign(remote)
 
 
+@pytest.mark.integration
 def test_a_client_that_only_listens_keeps_no_signer_from_ending(tmp_path: Path) -> None:
     """It ends when it is told to, whoever is connected."""
     make_key(tmp_path / "key")
@@ -139,6 +143,7 @@ def test_a_client_that_only_listens_keeps_no_signer_from_ending(tmp_path: Path) 
         assert idle.recv(1_000)
 
 
+@pytest.mark.integration
 def test_logrotate_gets_a_signer_to_write_to_a_new_file(tmp_path: Path) -> None:
     """It renames the log and sends SIGHUP: what is said afterwards is where it is looked for."""
     make_key(tmp_path / "key")
@@ -183,6 +188,7 @@ def test_a_file_that_is_no_record_is_refused(tmp_path: Path) -> None:
         SignedBatches(tmp_path / "none" / "signed")
 
 
+@pytest.mark.integration
 def test_without_a_signer_there_is_an_error_and_no_wait(tmp_path: Path) -> None:
     """A settler goes on with its other duties."""
     with pytest.raises(SignerError, match=r"no answer .*: No such file or directory"):

@@ -21,6 +21,8 @@ from tests.cluster.settlement.test_guardian import rob
 from tests.cluster.settlement.test_vault_version_2 import balance, signed
 from tests.support.settlement.development_chain import Development
 
+pytestmark = pytest.mark.integration
+
 ALICE, BOB, THIEF, GUARDIAN = 4, 5, 6, 8
 SECOND_WALLET = 7
 TRADED, THIEFS = 7, 99

@@ -15,6 +15,8 @@ from quorumbook.cluster.settlement.chain.vault_interface import vault_interface
 from quorumbook.cluster.settlement.chain.web3_chain import Settings, Web3Chain
 from tests.support.settlement.rpc_provider import CannedResponse, Provider, refused
 
+pytestmark = pytest.mark.integration
+
 NITRO: Final = 22_207_817
 """Nodes of Arbitrum One know no state that is older."""
 HEAD: Final = 412_345_678

@@ -31,6 +31,8 @@ from quorumbook.cluster.settlement.ledger.payload import Payload, write
 from quorumbook.cluster.settlement.signers.signers import Vault
 from tests.support.settlement.development_chain import Development
 
+pytestmark = pytest.mark.integration
+
 EMPTY = write(Payload())
 LATER = 4_000_000_000
 

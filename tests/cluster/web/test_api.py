@@ -18,6 +18,8 @@ from tests.support.paths import ROOT
 from tests.support.terminal import settle
 from tests.support.web.browser import Browser, Wallet
 
+pytestmark = pytest.mark.integration
+
 ORDER = {"side": "buy", "outcome": "yes", "price": "0.62", "shares": "10"}
 
 

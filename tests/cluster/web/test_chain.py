@@ -9,6 +9,8 @@ from aiohttp.test_utils import RawTestServer
 from quorumbook.cluster.web.settings import ChainSettings
 from quorumbook.cluster.web.venue.chain import Chain, ChainError
 
+pytestmark = pytest.mark.integration
+
 QUESTIONS = 40
 """More than the threads that everybody shares."""
 

@@ -18,6 +18,8 @@ from tests.cluster.web.conftest import Venue
 from tests.support.terminal import settle
 from tests.support.web.browser import Answer, Browser, Wallet
 
+pytestmark = pytest.mark.integration
+
 DEPLOYER = 9
 """The development account that pays for the contract: no part of an exchange uses it."""
 _COPY = "60{size:02x}80600b6000396000f3"

@@ -15,6 +15,8 @@ from tests.cluster.web.conftest import Venue
 from tests.support.paths import ROOT
 from tests.support.web.public_clients.environment import needs_clients
 
+pytestmark = pytest.mark.integration
+
 SECONDS = os.environ.get("SCHEMATHESIS_SECONDS", "")
 CHECKS = (
     *("not_a_server_error", "status_code_conformance", "content_type_conformance"),

@@ -1,8 +1,12 @@
 """What the web API knows of the past, from the recorder that `up --web` starts."""
 
+import pytest
+
 from tests.cluster.web.conftest import Venue
 from tests.support.terminal import settle
 from tests.support.web.browser import Browser
+
+pytestmark = pytest.mark.integration
 
 
 def test_the_past_of_a_market_and_an_account(venue: Venue) -> None:

@@ -4,11 +4,14 @@ import json
 import secrets
 from typing import Any
 
+import pytest
 from nacl.signing import SigningKey
 
 from tests.cluster.web.conftest import Venue
 from tests.support.terminal import settle
 from tests.support.web.browser import Browser
+
+pytestmark = pytest.mark.integration
 
 
 class TestWallet:

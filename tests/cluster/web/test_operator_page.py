@@ -3,6 +3,7 @@
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
+import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser as Chromium
 from playwright.sync_api import expect
@@ -11,6 +12,8 @@ from tests.cluster.web.conftest import Venue
 from tests.cluster.web.test_page import WIDTHS, Visitor, chromium
 from tests.support.terminal import Terminal, settle
 from tests.support.web.browser import Browser
+
+pytestmark = pytest.mark.integration
 
 __all__ = ["chromium"]
 

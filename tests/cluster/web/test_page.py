@@ -14,6 +14,8 @@ from tests.support.web import strict_wallet
 from tests.support.web.browser import Browser, Wallet
 from tests.support.web.strict_wallet import StrictWallet
 
+pytestmark = pytest.mark.integration
+
 PATIENCE_MS = 60_000
 WIDTHS = (390, 768, 1440)
 ANNOUNCE = """

@@ -21,6 +21,8 @@ from tests.cluster.web.test_api import another_process
 from tests.support.terminal import settle
 from tests.support.web.browser import Answer, Browser
 
+pytestmark = pytest.mark.integration
+
 DOMAIN = OrderDomain(
     "Polymarket CTF Exchange", AMOY, bytes.fromhex("dFE02Eb6733538f8Ea35D585af8DE5958AD99E40")
 )

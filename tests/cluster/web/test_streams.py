@@ -12,6 +12,8 @@ from websockets.sync.client import ClientConnection, connect
 from tests.cluster.web.conftest import Venue
 from tests.support.web.browser import Browser
 
+pytestmark = pytest.mark.integration
+
 
 class Stream:
     """A connection that leaves heartbeats out."""

@@ -14,6 +14,8 @@ from quorumbook.cluster.web.polymarket.account_views import Owner
 from quorumbook.cluster.web.polymarket.sockets import ClobSocket
 from quorumbook.cluster.web.polymarket.user_channel import UserChannel
 
+pytestmark = pytest.mark.integration
+
 
 async def no_feed(account: int) -> None:
     """Stand for a cluster that is gone."""

@@ -190,6 +190,7 @@ def test_pages_that_no_venue_encodes_are_refused(log: Log) -> None:
             read_state([*pages[:accounts], damaged, *pages[accounts + 1 :]])
 
 
+@pytest.mark.integration
 def test_sound_nodes_agree_and_every_acknowledgement_is_found(log: Log, tmp_path: Path) -> None:
     """A whole log, a cut one, a shorter one and a backup come to the same digests."""
     whole = write_node(tmp_path / "1", log, snapshot_at=100)
@@ -237,6 +238,7 @@ def test_acknowledgements_that_the_log_does_not_hold_are_lost_or_altered(
     assert (found.total, found.found, found.altered, found.lost) == (4, 1, 1, 2)
 
 
+@pytest.mark.integration
 def test_acknowledgements_before_a_cut_log_are_neither_found_nor_lost(
     log: Log, tmp_path: Path
 ) -> None:
@@ -305,6 +307,7 @@ def _append_uncommitted(root: Path, entries: list[tuple[bytes, int, int]]) -> No
     journal.close()
 
 
+@pytest.mark.integration
 def test_a_snapshot_of_another_history_is_found(log: Log, tmp_path: Path) -> None:
     """A sound snapshot that is not what the log comes to is a finding, whichever digest differs."""
     other = build_log(200, seed=2, checkpoint_every=40)
@@ -320,6 +323,7 @@ def test_a_snapshot_of_another_history_is_found(log: Log, tmp_path: Path) -> Non
     assert any("has state digest" in finding for finding in report.all_findings())
 
 
+@pytest.mark.integration
 def test_damage_is_a_finding_of_the_node_that_has_it(log: Log, tmp_path: Path) -> None:
     """A flipped bit in a journal or a snapshot is reported; the other nodes are still verified."""
     sound = write_node(tmp_path / "1", log)

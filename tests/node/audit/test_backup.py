@@ -37,6 +37,7 @@ def backup_of(node: Path, destination: Path) -> Path:
     return destination
 
 
+@pytest.mark.integration
 def test_a_restored_backup_is_the_node_it_was_taken_from(node: Path, tmp_path: Path) -> None:
     """Log, snapshot and digests are the same, and files are for their owner alone."""
     backup = backup_of(node, tmp_path / "backup")
@@ -116,6 +117,7 @@ def test_an_unfinished_backup_is_not_one(node: Path, tmp_path: Path) -> None:
         verify_backup(backup)
 
 
+@pytest.mark.integration
 def test_a_node_without_a_snapshot_is_backed_up_by_its_journal(tmp_path: Path) -> None:
     """Before the first checkpoint genesis and journal are everything."""
     node = write_node(tmp_path / "1", build_log(10))
@@ -127,6 +129,7 @@ def test_a_node_without_a_snapshot_is_backed_up_by_its_journal(tmp_path: Path) -
     assert verify([node, tmp_path / "backup"]).ok
 
 
+@pytest.mark.integration
 def test_only_a_stopped_node_is_backed_up_from_outside(node: Path, tmp_path: Path) -> None:
     """While a process holds the folder its files change; afterwards the backup is whole."""
     held = DataDirectory(node).locked()

@@ -5,9 +5,13 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
+import pytest
+
 from quorumbook.cluster.load.demonstration import await_agreement
 from quorumbook.node.audit.trail import read_lines
 from tests.support.terminal import Terminal, settle
+
+pytestmark = pytest.mark.integration
 
 
 def noted(qb: Terminal, node: int, event: str, book: str = "acts") -> list[dict[str, Any]]:

@@ -2,7 +2,11 @@
 
 from pathlib import Path
 
+import pytest
+
 from tests.support.consensus.three_replicas import ThreeReplicas, run
+
+pytestmark = pytest.mark.integration
 
 
 def test_the_leader_applies_before_it_tells_followers_of_the_commit(tmp_path: Path) -> None:

@@ -41,6 +41,7 @@ def test_a_changed_source_has_no_library(tmp_path: Path) -> None:
     assert library_name(copied) != library_name(SOURCES)
 
 
+@pytest.mark.integration
 @pytest.mark.skipif(
     find_spec(f"{library_name(SOURCES)}__mypyc") is None,
     reason="the consensus has changed since it was compiled, or there is no C compiler",

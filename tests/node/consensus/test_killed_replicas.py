@@ -11,7 +11,11 @@ from pathlib import Path
 from random import Random
 from typing import Any
 
+import pytest
+
 from tests.support.free_ports import free_ports
+
+pytestmark = pytest.mark.integration
 
 ROUNDS = int(os.environ.get("CONSENSUS_KILLS", "4"))
 WORKERS = 8
@@ -139,6 +143,7 @@ async def kill_and_check(cluster: Processes, random: Random) -> None:
     assert not wrong
 
 
+@pytest.mark.slow
 def test_killed_processes_lose_nothing_acknowledged(tmp_path: Path) -> None:
     """Leaders, followers, all at once: every acknowledged group is in its place everywhere."""
     cluster = Processes(tmp_path)

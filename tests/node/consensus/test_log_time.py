@@ -4,9 +4,13 @@ import time
 from functools import partial
 from pathlib import Path
 
+import pytest
+
 from quorumbook.node.consensus.replica import Replica
 from quorumbook.node.environment import Environment
 from tests.support.consensus.three_replicas import ThreeReplicas, run, wait_until
+
+pytestmark = pytest.mark.integration
 
 SECOND = 1_000_000_000
 HOUR = 3_600 * SECOND

@@ -23,6 +23,8 @@ from tests.support.consensus.replica_process import TIMING, ListMachine, make_re
 from tests.support.consensus.three_replicas import wait_until
 from tests.support.free_ports import free_ports
 
+pytestmark = pytest.mark.integration
+
 THREE, FIVE = (1, 2, 3), (1, 2, 3, 4, 5)
 
 

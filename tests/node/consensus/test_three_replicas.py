@@ -15,6 +15,8 @@ from quorumbook.node.consensus.recovery_marker import RECOVERING_MARKER
 from tests.support.consensus.replica_process import TIMING
 from tests.support.consensus.three_replicas import DEADLINE, ThreeReplicas, run, wait_until
 
+pytestmark = pytest.mark.integration
+
 
 def test_groups_reach_all_nodes_in_one_order_and_survive_a_restart(tmp_path: Path) -> None:
     """What was acknowledged outlives all nodes, and can be read offline from any journal."""

@@ -22,6 +22,8 @@ from tests.support.node.gateway_node import set_up_market
 from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode, single_node
 from tests.support.terminal import Terminal, settle
 
+pytestmark = pytest.mark.integration
+
 MEMORY = 16_384
 
 

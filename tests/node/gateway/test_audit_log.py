@@ -3,6 +3,8 @@
 import struct
 from typing import Any
 
+import pytest
+
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.gateway.gateway_limits import GatewayLimits
 from quorumbook.node.protocol.command_frames import CommandFrames
@@ -19,6 +21,8 @@ from tests.support.node.gateway_node import (
 )
 from tests.support.node.raw_client import RawClient
 from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode
+
+pytestmark = pytest.mark.integration
 
 
 @with_single_node(limits=GatewayLimits(connections=2, connections_reserved=1))

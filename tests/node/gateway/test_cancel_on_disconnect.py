@@ -2,6 +2,8 @@
 
 import asyncio
 
+import pytest
+
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import SCOPE_ACCOUNT
@@ -16,6 +18,8 @@ from tests.support.node.gateway_node import (
 )
 from tests.support.node.raw_client import RawClient
 from tests.support.node.single_node import TRADERS, SingleNode
+
+pytestmark = pytest.mark.integration
 
 GRACE_MS = 300
 

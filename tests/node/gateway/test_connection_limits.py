@@ -1,5 +1,7 @@
 """How many connections a node has room for, and who makes room."""
 
+import pytest
+
 from quorumbook.node.gateway.gateway_limits import GatewayLimits
 from quorumbook.node.protocol import messages
 from quorumbook.node.protocol.refusals import Refusal
@@ -11,6 +13,8 @@ from tests.support.node.gateway_node import (
 )
 from tests.support.node.raw_client import RawClient
 from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode
+
+pytestmark = pytest.mark.integration
 
 
 @with_single_node(limits=GatewayLimits(connections=3, connections_reserved=1))

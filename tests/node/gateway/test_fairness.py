@@ -4,6 +4,8 @@ import asyncio
 import struct
 from unittest.mock import patch
 
+import pytest
+
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.events import ORDER_RESTED
 from quorumbook.node.gateway.feeds.public_writes import WRITES_A_TURN
@@ -31,6 +33,8 @@ from tests.support.node.gateway_node import (
 )
 from tests.support.node.raw_client import READ, RawClient
 from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode
+
+pytestmark = pytest.mark.integration
 
 
 @with_single_node()

@@ -3,6 +3,8 @@
 import struct
 from unittest.mock import patch
 
+import pytest
+
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.gateway.gateway_limits import GatewayLimits
 from quorumbook.node.gateway.interfaces import LeaderAddress
@@ -26,6 +28,8 @@ from tests.support.node.gateway_node import (
 )
 from tests.support.node.raw_client import RawClient
 from tests.support.node.single_node import OPERATOR, TRADERS, History, SingleNode
+
+pytestmark = pytest.mark.integration
 
 # Leadership.
 

@@ -29,6 +29,8 @@ from tests.support.node.raw_client import RawClient
 from tests.support.node.single_node import CLUSTER_ID, TRADERS, SingleNode
 from tests.support.wallets import Wallet
 
+pytestmark = pytest.mark.integration
+
 HERE = SigningDomain(CLUSTER_ID)
 ALICE, MALLORY = Wallet(1), Wallet(2)
 LAPTOP = SigningKey(b"laptop".ljust(32, b"."))

@@ -1,11 +1,15 @@
 """A node that begins to lead says so in the log, where the venue asks for it."""
 
+import pytest
+
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.protocol.command_frames import CommandFrames
 from tests.support.node.gateway_node import BUY_YES, place, replies, set_up_market, with_single_node
 from tests.support.node.raw_client import RawClient
 from tests.support.node.single_node import TRADERS, SingleNode
+
+pytestmark = pytest.mark.integration
 
 
 @with_single_node()

@@ -15,6 +15,8 @@ from tests.support.node.gateway_node import wait_until, with_single_node
 from tests.support.node.raw_client import RawClient
 from tests.support.node.single_node import OPERATOR, SingleNode, single_node
 
+pytestmark = pytest.mark.integration
+
 
 def connects(address: str, port: int) -> bool:
     """Tell whether somebody listens."""

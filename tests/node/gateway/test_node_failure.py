@@ -20,6 +20,8 @@ from tests.support.node.gateway_node import (
 from tests.support.node.raw_client import READ, RawClient
 from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode
 
+pytestmark = pytest.mark.integration
+
 
 @with_single_node()
 async def test_what_waits_is_forgotten_before_anybody_is_redirected(node: SingleNode) -> None:

@@ -12,6 +12,8 @@ from quorumbook.node.gateway.open_files import RESERVED, TooFewFilesError, withi
 from tests.config.test_node_settings import write_node
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.integration
+
 PROGRAM = """
 import resource, sys
 from pathlib import Path

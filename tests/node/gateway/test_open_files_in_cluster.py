@@ -5,12 +5,16 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 from quorumbook.client import Client
 from quorumbook.client.errors import ClientError
 from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.deployment import Plan, create_deployment
 from quorumbook.cluster.local.processes import stop_all
 from tests.support.terminal import Terminal, settle
+
+pytestmark = pytest.mark.integration
 
 OPEN_FILES = 256
 CLIENTS = 300

@@ -3,6 +3,8 @@
 import asyncio
 import struct
 
+import pytest
+
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import Role
@@ -20,6 +22,8 @@ from tests.support.node.gateway_node import (
 )
 from tests.support.node.raw_client import RawClient
 from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode
+
+pytestmark = pytest.mark.integration
 
 # Trading.
 

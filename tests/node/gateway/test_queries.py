@@ -33,6 +33,8 @@ from tests.support.node.gateway_node import (
 from tests.support.node.raw_client import READ, RawClient
 from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.mark.parametrize(
     "message",

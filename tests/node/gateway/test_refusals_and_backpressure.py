@@ -33,6 +33,8 @@ from tests.support.node.gateway_node import (
 from tests.support.node.raw_client import READ, RawClient
 from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode
 
+pytestmark = pytest.mark.integration
+
 
 @with_single_node()
 async def test_logins_that_are_not_right_are_refused_by_name(node: SingleNode) -> None:

@@ -4,6 +4,8 @@ import asyncio
 import struct
 from typing import NamedTuple
 
+import pytest
+
 from quorumbook.node.domain.commands import MARKET_HALT
 from quorumbook.node.gateway.gateway_limits import GatewayLimits
 from quorumbook.node.protocol import messages
@@ -21,6 +23,8 @@ from tests.support.node.gateway_node import (
 )
 from tests.support.node.raw_client import RawClient
 from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode
+
+pytestmark = pytest.mark.integration
 
 
 class Ticker(NamedTuple):

@@ -35,6 +35,8 @@ from tests.support.node.gateway_node import (
 from tests.support.node.raw_client import RawClient
 from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode
 
+pytestmark = pytest.mark.integration
+
 OURS, THEIRS = make_authority(), make_authority()
 _FOLDER = TemporaryDirectory(prefix="quorumbook-tls-")
 FILES = write_certificates(Path(_FOLDER.name) / "node", OURS, 1)

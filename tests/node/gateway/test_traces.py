@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from contextlib import contextmanager
 
+import pytest
 import uvloop
 
 from quorumbook.node.environment import Environment
@@ -19,6 +20,8 @@ from tests.support.node.gateway_node import BUY_YES, place, replies, set_up_mark
 from tests.support.node.raw_client import RawClient
 from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode, single_node
 from tests.support.node.trace_receiver import TraceReceiver, trace_receiver
+
+pytestmark = pytest.mark.integration
 
 TRACE_ID, SPAN_ID = bytes(range(16)), bytes(range(8))
 RESOURCE = {"service.name": "a test"}

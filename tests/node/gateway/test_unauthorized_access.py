@@ -33,6 +33,8 @@ from tests.support.node.gateway_node import (
 from tests.support.node.raw_client import READ, TRADE, RawClient
 from tests.support.node.single_node import CLUSTER_ID, TRADERS, SingleNode
 
+pytestmark = pytest.mark.integration
+
 CURVE_ORDER = (1 << 252) + 27742317777372353535851937790883648493
 OWNER, OTHER = TRADERS[:2]
 

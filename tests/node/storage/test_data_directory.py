@@ -14,6 +14,7 @@ from quorumbook.node.storage.errors import DirectoryLockedError, GenesisMismatch
 GENESIS = Genesis(b"c" * 16, 3, b"k" * 32, default_limits())
 
 
+@pytest.mark.integration
 def test_a_second_process_is_refused_and_told_who_holds_it(tmp_path: Path) -> None:
     """The lock goes with the process that holds it, however it ends."""
     code = (

@@ -18,6 +18,8 @@ from tests.support.commands.frames import split_frames
 from tests.support.small_disk import small_disk_at
 from tests.support.terminal import Terminal, running_cluster, settle
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.fixture
 def small_disk(tmp_path: Path) -> Iterator[Path]:

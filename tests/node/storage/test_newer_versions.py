@@ -26,6 +26,8 @@ from quorumbook.node.storage.probe import probe_file
 from quorumbook.node.storage.snapshot_store import SnapshotStore
 from tests.support.node.data_directories import build_log, write_node
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.fixture
 def node(tmp_path: Path) -> Path:

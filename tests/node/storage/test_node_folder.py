@@ -6,6 +6,8 @@ import sys
 from pathlib import Path
 from subprocess import run
 
+import pytest
+
 from quorumbook.config import load_node
 from quorumbook.node.machine import EXIT_FAILED
 from quorumbook.node.storage.data_directory import DataDirectory
@@ -67,6 +69,7 @@ def test_a_start_tells_its_progress_in_a_file_that_goes_with_it(tmp_path: Path) 
     assert list(tmp_path.iterdir()) == []
 
 
+@pytest.mark.integration
 def test_a_log_that_cannot_be_written_is_said_in_one_line(tmp_path: Path) -> None:
     """Its folder may belong to whoever has started the node before."""
     settings = write_node(tmp_path)

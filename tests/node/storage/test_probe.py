@@ -12,6 +12,8 @@ from quorumbook.node.storage.errors import SnapshotUncheckedError
 from quorumbook.node.storage.snapshot_checksum import seal_path
 from quorumbook.node.storage.snapshot_store import SnapshotStore
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.fixture
 def snapshot(tmp_path: Path) -> Path:

@@ -17,6 +17,8 @@ from quorumbook.node.storage.snapshot_meta import SnapshotMeta
 from quorumbook.node.storage.snapshot_store import SnapshotStore
 from tests.support.node.data_directories import build_log, write_snapshot
 
+pytestmark = pytest.mark.integration
+
 ROOTS = [
     (page * 4096 + offset, bit) for page in (0, 1) for offset in range(160) for bit in range(8)
 ]

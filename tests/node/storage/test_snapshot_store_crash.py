@@ -20,6 +20,8 @@ from tests.support.node.crashing_store import (
     open_store,
 )
 
+pytestmark = pytest.mark.integration
+
 ROUNDS = 20
 
 

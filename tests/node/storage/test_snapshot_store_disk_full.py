@@ -12,6 +12,8 @@ from quorumbook.node.storage.errors import SnapshotFullError
 from quorumbook.node.storage.probe import inspect
 from tests.support.node.crashing_store import commit_next, digests, expected_pages, open_store
 
+pytestmark = pytest.mark.integration
+
 SIZE = 4 << 20
 
 

@@ -12,6 +12,8 @@ from quorumbook.node.telemetry.http_page import OperatorPage
 from quorumbook.node.telemetry.http_server import MOST_CONNECTIONS
 from tests.node.telemetry.test_telemetry import readings
 
+pytestmark = pytest.mark.integration
+
 PROMETHEUS = "application/openmetrics-text;version=1.0.0;q=0.5,text/plain;version=0.0.4;q=0.2"
 
 

@@ -7,6 +7,7 @@ from http.client import HTTPConnection
 from itertools import count
 from pathlib import Path
 
+import pytest
 import structlog
 from prometheus_client import CollectorRegistry, generate_latest
 from prometheus_client.openmetrics.exposition import generate_latest as generate_openmetrics
@@ -191,6 +192,7 @@ def test_the_page_of_metrics_documents_exactly_those_that_exist() -> None:
     assert documented == set(metric_names())
 
 
+@pytest.mark.integration
 def test_the_page_serves_metrics_status_and_health() -> None:
     """Three addresses answer, anything else is told what there is."""
     page = OperatorPage("127.0.0.1", 0, readings)
@@ -222,6 +224,7 @@ def test_the_page_serves_metrics_status_and_health() -> None:
     assert (status["cluster_id"], status["node"]) == ("0c" * 16, 1)
 
 
+@pytest.mark.integration
 def test_a_node_without_a_leader_is_not_healthy() -> None:
     """A balancer stops asking a node that knows no leader."""
     page = OperatorPage("127.0.0.1", 0, lambda: readings(leader=0))

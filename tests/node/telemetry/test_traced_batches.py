@@ -1,5 +1,7 @@
 """The trace of a settlement batch, from a real venue to a receiver of OTLP."""
 
+import pytest
+
 from quorumbook.node.environment import Environment
 from quorumbook.node.telemetry.otlp import Link
 from quorumbook.node.telemetry.trace_exporter import TraceExporter
@@ -8,6 +10,8 @@ from tests.support.commands.accounts import WithdrawRequest
 from tests.support.engine.vault_venue import BoundVenue
 from tests.support.engine.venue_driver import Applied
 from tests.support.node.trace_receiver import trace_receiver
+
+pytestmark = pytest.mark.integration
 
 OWNER = bytes(range(20))
 COMMANDS = [Link(bytes([number]) * 16, bytes([number]) * 8) for number in range(1, 201)]

@@ -14,6 +14,8 @@ from tests.support.node.trace_receiver import ReceivedSpan, TraceReceiver, trace
 from tests.support.terminal import Terminal, running_cluster, settle
 from tests.support.web.browser import Browser, Wallet
 
+pytestmark = pytest.mark.integration
+
 SETTINGS = """
 [tracing]
 endpoint = "{endpoint}"

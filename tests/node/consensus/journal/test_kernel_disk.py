@@ -132,6 +132,7 @@ def test_the_event_loop_does_not_wait_for_a_busy_disk(tmp_path: Path, synced: li
     assert len(synced) >= FLUSHES
 
 
+@pytest.mark.integration
 @pytest.mark.skipif(
     bool(missing_for_ext4_disk()), reason=f"no such disk: {missing_for_ext4_disk()}"
 )

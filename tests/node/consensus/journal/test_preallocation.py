@@ -50,6 +50,7 @@ def allocated(path: Path) -> int:
     return path.stat().st_blocks * 512
 
 
+@pytest.mark.integration
 def test_a_full_disk_does_not_stop_the_journal_at_once(small_disk: Path) -> None:
     """It fills the segment that is open and the next one; all of it is read back."""
     journal = Journal(small_disk / "journal", segment_bytes=SEGMENT)
@@ -117,6 +118,7 @@ def test_a_file_system_that_promises_no_room_is_good_enough(
     assert (tmp_path / "next").stat().st_size == 0
 
 
+@pytest.mark.integration
 def test_a_node_starts_only_with_room_for_its_journal(small_disk: Path) -> None:
     """Past events are deleted for it, the oldest first; then it says what is missing."""
     directory = DataDirectory(small_disk / "node-1")

@@ -17,6 +17,8 @@ from tests.support.consensus.replica_process import ListMachine, make_replica
 from tests.support.consensus.three_replicas import wait_until
 from tests.support.free_ports import free_ports
 
+pytestmark = pytest.mark.integration
+
 BRISK = Timing(handshake=0.3, dial=0.01, silence_timeout=1.0)
 Members = dict[int, tuple[str, int]]
 

@@ -5,12 +5,16 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from os import urandom
 
+import pytest
+
 from quorumbook.node.consensus.errors import ConsensusError
 from quorumbook.node.consensus.peers.peer_handshake import Handshake, PeerIdentity
 from quorumbook.node.consensus.peers.peer_messages import Message, NewerTerm
 from quorumbook.node.consensus.peers.peer_transport import PeerTransport
 from quorumbook.node.consensus.peers.peer_wire import PeerWire
 from tests.support.free_ports import free_ports
+
+pytestmark = pytest.mark.integration
 
 SILENCE_SECONDS = 0.2
 DEADLINE = 30.0

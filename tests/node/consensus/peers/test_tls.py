@@ -18,6 +18,8 @@ from tests.support.consensus.replica_process import TIMING
 from tests.support.consensus.three_replicas import DEADLINE, ThreeReplicas, wait_until
 from tests.support.node.certificate_files import credentials
 
+pytestmark = pytest.mark.integration
+
 OURS = make_authority()
 
 

@@ -14,6 +14,8 @@ from tests.support.engine.venue_driver import address_of, key_of
 from tests.support.flows.recorded import ACCOUNTS, CASH, commands_of, market_count, recorded_files
 from tests.support.reference_model.records import Fact, Fill
 
+pytestmark = pytest.mark.slow
+
 GROUP = 500
 COMMANDS = 10_000
 """Of a file, compared with the naive venue: the whole takes a minute and shows no more."""
