@@ -91,6 +91,7 @@ class Responders:
         return json.loads(result.stdout)
 
 
+@pytest.mark.slow
 def test_runbook_beats_a_thief_who_keeps_proposing_keys(
     chain_url: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
