@@ -15,6 +15,7 @@ from quorumbook.client.history.database import (
     DatabaseError,
     Row,
     Transaction,
+    WaitLimits,
     open_database,
 )
 from quorumbook.client.history.location import history_address
@@ -42,6 +43,8 @@ from quorumbook.node.domain.terms import ASK, BID, CLOSED, RESOLVED, VOIDED
 Record = TypeVar("Record", bound=tuple[Any, ...])
 FOREVER_NS: Final = (1 << 63) - 1
 LIMIT_MOST: Final = 100_000
+QUERY_LIMITS: Final = WaitLimits(statement=600.0)
+"""A ranking or an export may read a whole table."""
 
 
 class Moment(NamedTuple):
@@ -68,7 +71,7 @@ class History:
     @classmethod
     def open(cls, address: str | Path) -> Self:
         """Open the history in a SQLite file or at `postgresql://...`."""
-        database = open_database(address, create=False)
+        database = open_database(address, create=False, limits=QUERY_LIMITS)
         try:
             return cls(database)
         except BaseException:

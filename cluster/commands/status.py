@@ -9,7 +9,7 @@ from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import wide_option
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.history.embedded import has_history, history_process
+from quorumbook.cluster.history.embedded import has_history, history_process, history_trouble
 from quorumbook.cluster.local.deployment import Deployment, open_deployment
 from quorumbook.cluster.local.side_processes import found
 from quorumbook.cluster.local.status import NodeStatus, other_process_at, poll_status
@@ -48,8 +48,9 @@ def command(*, data: Path) -> Result:
     if web:
         addresses = [(name, process or "-", url, health[name]) for name, process, url in web]
         text.append(Table(("", "process", "address", "health"), addresses, "web"))
+    trouble = history_trouble(root) if has_history(root) else ""
     if has_history(root):
-        text.append(f"history: process {history or '-'}")
+        text.append(f"history: process {history or '-'}" + (f"; {trouble}" if trouble else ""))
     return Result(
         {
             "leader": leader,
@@ -57,6 +58,7 @@ def command(*, data: Path) -> Result:
             "settlement": beside,
             "web": [{**one._asdict(), "health": health[one.name]} for one in web],
             "history": history,
+            "history_trouble": trouble or None,
         },
         *text,
         failed=not leader,

@@ -21,6 +21,7 @@ from quorumbook.client.history.database import (
     DatabaseError,
     DatabaseUnavailableError,
     LoginError,
+    WaitLimits,
     open_database,
 )
 from quorumbook.client.history.location import ADDRESS_FILE, FOLDER, VARIABLE, history_address
@@ -32,11 +33,13 @@ from quorumbook.cluster.local.secret_files import make_folder, replace
 from quorumbook.cluster.local.side_processes import SideProcess, running, start
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.output.times import at_text
 from quorumbook.cluster.venue.clients import trade
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import Role
 
 KEY: Final = "history"
+_AT_ONCE: Final = WaitLimits(connect=2.0, lock=2.0, statement=2.0)
 _BRIEFLY: Final = ClientTiming(open=2.0, reply=2.0)
 
 
@@ -48,6 +51,20 @@ def has_history(root: Path) -> bool:
 def history_process(root: Path) -> int | None:
     """Return the process id of a cluster's recorder; None if it does not run."""
     return running(root / FOLDER)
+
+
+def history_trouble(root: Path) -> str:
+    """Return why a cluster's history is not current; "" if it is."""
+    try:
+        database = open_database(history_address(root), create=False, limits=_AT_ONCE)
+        with closing(database):
+            source = History(database).source()
+    except DatabaseError as error:
+        return str(error)
+    if source.mismatch or source.is_current:
+        return source.mismatch
+    since = f"since {at_text(source.confirmed_ns)}" if source.confirmed_ns else "yet"
+    return f"not up to date {since}"
 
 
 def require_database(deployment: Deployment, address: str = "") -> None:

@@ -33,7 +33,7 @@ from quorumbook.node.protocol.refusals import Refusal
 RETRY_SECONDS: Final = (0.5, 1.0, 2.0, 5.0)
 STANDBY_SECONDS: Final = 1.0
 SETUP_ERRORS: Final = (UnsuitableDatabaseError, LoginError, OtherClusterError)
-"""Waiting does not help with these. They end a recorder that has not recorded yet."""
+"""Waiting does not help with these. They end a recorder that has never worked."""
 _log = structlog.get_logger()
 
 
@@ -44,6 +44,8 @@ class Recorder:
         """Record into the database at `address` what `make_reader` gives access to."""
         self._address = address
         self._make_reader = make_reader
+        self._has_started = False
+        """Whether it has recorded or stood by."""
         self.progress = Progress()
 
     async def run(self) -> None:
@@ -56,7 +58,7 @@ class Recorder:
             except OtherRecorderError as error:
                 _log.warning("history_interrupted", part="recorder", reason=str(error))
             except (ClientError, OSError) as error:
-                if isinstance(error, SETUP_ERRORS) and not self.progress.transactions:
+                if isinstance(error, SETUP_ERRORS) and not self._has_started:
                     raise
                 part = "database" if isinstance(error, DatabaseError) else "exchange"
                 self.progress.fail(part, _explained(error))
@@ -88,7 +90,7 @@ class Recorder:
             give_up = await _claim_once(database)
             if give_up is not None:
                 return give_up
-            self.progress.trouble = ""
+            self.progress.trouble, self._has_started = "", True
             if not is_told:
                 _log.info("history_standby", database=database.name)
                 is_told = True
@@ -110,7 +112,7 @@ class Recorder:
                     log_index=min(one.complete_index for one in positions),
                     events=sum(one.events for one in positions),
                 )
-                self.progress.is_recording = True
+                self.progress.is_recording = self._has_started = True
                 await Following(reader, writer, self.progress, claim).run(verified.connection)
         finally:
             await reader.close()

@@ -13,7 +13,7 @@ from typing import Final
 
 import pytest
 
-from quorumbook.client.history import sqlite
+from quorumbook.client.history import History, sqlite
 from quorumbook.client.history.database import (
     Database,
     DatabaseUnavailableError,
@@ -22,7 +22,7 @@ from quorumbook.client.history.database import (
     WaitLimits,
     open_database,
 )
-from quorumbook.client.history.schema import MIGRATIONS, SCHEMA
+from quorumbook.client.history.schema import MIGRATIONS, SCHEMA, TABLES
 from quorumbook.node.domain.terms import Intent
 from tests.cluster.history.test_database import create_notes, rows_of
 from tests.support.commands import basic as c
@@ -105,6 +105,7 @@ def test_idle_connection_that_the_server_closed_is_replaced(postgresql: Postgres
         assert rows_of(database) == []
 
 
+@pytest.mark.slow
 def test_claim_of_a_frozen_process_expires_also_through_a_pooler(
     postgresql: PostgresqlServer,
 ) -> None:
@@ -198,6 +199,16 @@ def test_each_missing_right_is_named(postgresql: PostgresqlServer, tmp_path: Pat
         with pytest.raises(UnsuitableDatabaseError, match=reason):
             database.check_writable("history_")
     database.close()
+
+
+def test_user_with_select_on_the_older_tables_can_query(
+    postgresql: PostgresqlServer, tmp_path: Path
+) -> None:
+    traded(tmp_path).history(postgresql.create_database("readers")).close()
+    tables = ", ".join((*TABLES, "history_removed", "schema_versions"))
+    postgresql.sql("readers", "CREATE USER reader", f"GRANT SELECT ON {tables} TO reader")
+    with History.open(postgresql.address("readers", "reader")) as history:
+        assert len(history.fills(ME).items) == 1
 
 
 def test_history_works_with_other_server_defaults(

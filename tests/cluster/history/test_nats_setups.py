@@ -261,6 +261,45 @@ def test_password_and_nkey_log_in_and_wrong_ones_are_refused(
         assert count + history.publish(address, NatsOptions(credentials=seed)) == history.events()
 
 
+def test_creds_file_logs_in_to_a_server_with_an_operator(history: Recorded, tmp_path: Path) -> None:
+    pytest.importorskip("nkeys")
+    operator, system, account, user = (SigningKey.generate() for _ in range(4))
+    kinds = {operator: b"\x70", system: b"\0", account: b"\0", user: b"\xa0"}
+    names = {key: nkey(prefix, bytes(key.verify_key)) for key, prefix in kinds.items()}
+
+    def token(issuer: SigningKey, subject: SigningKey, **claims: object) -> str:
+        body = {"iss": names[issuer], "sub": names[subject], "nats": {"version": 2, **claims}}
+        parts = [json.dumps(one).encode() for one in ({"typ": "JWT", "alg": "ed25519-nkey"}, body)]
+        signed = b".".join(base64.urlsafe_b64encode(part).rstrip(b"=") for part in parts)
+        signature = base64.urlsafe_b64encode(issuer.sign(signed).signature).rstrip(b"=")
+        return f"{signed.decode()}.{signature.decode()}"
+
+    unlimited = dict.fromkeys(("subs", "data", "payload"), -1)
+    limits = unlimited | dict.fromkeys(("conn", "disk_storage", "streams", "consumer"), -1)
+    settings = {
+        "operator": token(operator, operator, type="operator"),
+        "system_account": names[system],
+        "resolver": "MEMORY",
+        "resolver_preload": {
+            names[system]: token(operator, system, type="account"),
+            names[account]: token(operator, account, type="account", limits=limits),
+        },
+    }
+    blocks = {
+        "NATS USER JWT": token(account, user, type="user", **unlimited),
+        "USER NKEY SEED": nkey(b"\x95\x00", bytes(user)),
+    }
+    file = tmp_path / "user.creds"
+    file.write_text(
+        "".join(
+            f"-----BEGIN {name}-----\n{text}\n------END {name}------\n\n"
+            for name, text in blocks.items()
+        )
+    )
+    with nats_server(tmp_path, json.dumps(settings)) as running:
+        assert history.publish(running.address, NatsOptions(credentials=file)) == history.events()
+
+
 def test_tls_works_with_a_private_authority_and_a_client_certificate(
     history: Recorded, server: str, tmp_path: Path
 ) -> None:

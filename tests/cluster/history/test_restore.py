@@ -191,6 +191,8 @@ def test_history_follows_a_cluster_that_was_restored_from_backups(
             restore_nodes(terminal, tmp_path)
             settle(lambda: not deposits(terminal, "1"), 120)
             assert "history rewind" in terminal("history", "statement", "2", code=1)
+            if new == "bob":
+                assert "history rewind" in terminal("status")["history_trouble"]
             terminal("history", "rewind")
             assert deposits(terminal, "1") == [1, 1000]
             assert deposits(terminal, "2") == []
