@@ -70,7 +70,7 @@ class WebMetrics(Collector):
         used = GaugeMetricFamily(f"{PREFIX}_used", "What is open or followed", labels=["resource"])
         most = GaugeMetricFamily(f"{PREFIX}_limit", "The limit of that", labels=["resource"])
         for name, count, limit in (
-            ("connections", sockets.open_count(), sockets.connections_max),
+            ("connections", services.counters.connections(), sockets.connections_max),
             ("accounts", len(services.account_feeds), services.account_feeds.limit),
             ("books", len(services.market_feeds), services.market_feeds.limit),
         ):

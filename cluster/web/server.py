@@ -60,6 +60,8 @@ async def run(settings: WebSettings, ready: Callable[[str], None] = lambda _: No
     services.start()
     services.keep_running(hub.send_heartbeats())
     server, interrupted = uvicorn.Server(config), asyncio.create_task(services.interrupted())
+    requesting = server.server_state.connections
+    services.counters.connections = lambda: len(requesting) + len(hub.connections)
     interrupted.add_done_callback(lambda _: setattr(server, "should_exit", True))
     _log.info("web_started", url=settings.url, nodes=list(settings.nodes))
     ready(settings.url)

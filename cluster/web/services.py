@@ -3,7 +3,7 @@
 import asyncio
 import time
 from collections import Counter
-from collections.abc import Coroutine, Mapping
+from collections.abc import Callable, Coroutine, Mapping
 from contextlib import suppress
 from functools import partial
 from pathlib import Path
@@ -51,6 +51,8 @@ class Counters:
         """Start from 0."""
         self.requests: Counter[tuple[str, int]] = Counter()
         """By path and HTTP status."""
+        self.connections: Callable[[], int] = int
+        """Returns how many are open, WebSockets included."""
 
 
 class Services:

@@ -1,5 +1,5 @@
 # Alert rules for Prometheus: nodes are the job "quorumbook", settlers "quorumbook-settler",
-# recorders and publishers "quorumbook-history".
+# recorders and publishers "quorumbook-history", web processes "quorumbook-web".
 # A process that is down has no series. So critical alerts read ALERTS, and stay until it answers again.
 # severity: critical = act now; warning = act within the working day.
 # docs/monitoring.md says how to load the rules, and how to make the links open from a pager.
@@ -292,3 +292,56 @@ groups:
         annotations:
           summary: "The publisher has been behind or failing for {{ $value | humanizeDuration }}"
           runbook_url: docs/history.md#when-it-is-behind
+
+  - name: quorumbook-web
+    rules:
+      - alert: QuorumbookWebUnavailable
+        expr: count by (job) (up{job="quorumbook-web"}) unless on (job) (quorumbook_web_ready == 1)
+        for: 30s
+        labels: { severity: critical }
+        annotations:
+          summary: "No web process accepts orders"
+          runbook_url: docs/operations.md#a-web-process-fails
+
+      - alert: QuorumbookWebDown
+        expr: up{job="quorumbook-web"} == 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "Web process {{ $labels.instance }} does not answer"
+          runbook_url: docs/operations.md#a-web-process-fails
+
+      - alert: QuorumbookWebCheckFails
+        expr: quorumbook_web_check_ok{check!="database"} == 0
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "The check {{ $labels.check }} fails in web process {{ $labels.instance }}"
+          runbook_url: docs/operations.md#a-web-process-fails
+
+      - alert: QuorumbookWebWithoutDatabase
+        expr: quorumbook_web_check_ok{check="database"} == 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "Web process {{ $labels.instance }} has no database. Nobody can log in, and trading will stop"
+          runbook_url: docs/operations.md#web-processes-have-no-database
+
+      - alert: QuorumbookWebErrors
+        expr: >
+          sum by (instance) (increase(quorumbook_web_requests_total{status=~"5.."}[5m])) > 10
+          and sum by (instance) (increase(quorumbook_web_requests_total{status=~"5.."}[5m]))
+          > 0.02 * sum by (instance) (increase(quorumbook_web_requests_total[5m]))
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "Web process {{ $labels.instance }} has failed {{ $value | humanize }} requests in five minutes"
+          runbook_url: docs/operations.md#a-web-process-fails
+
+      - alert: QuorumbookWebNearLimit
+        expr: quorumbook_web_used > 0.9 * quorumbook_web_limit
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Web process {{ $labels.instance }} is near its limit of {{ $labels.resource }}"
+          runbook_url: docs/operations.md#a-web-process-fails

@@ -26,3 +26,8 @@ scrape_configs:
   # - job_name: quorumbook-history
   #   static_configs:
   #     - targets: ["127.0.0.1:9100", "127.0.0.1:9101"]
+
+  # For the web API: `listen` in each web.toml, not the address of a proxy.
+  # - job_name: quorumbook-web
+  #   static_configs:
+  #     - targets: ["127.0.0.1:7500"]

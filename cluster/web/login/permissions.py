@@ -16,7 +16,7 @@ from quorumbook.client.history.database import (
     Row,
     Transaction,
 )
-from quorumbook.cluster.web.login.local_copy import LocalCopy
+from quorumbook.cluster.web.login.local_copy import FILE, LocalCopy
 from quorumbook.cluster.web.login.tables import (
     KEYS,
     LOGINS,
@@ -229,7 +229,7 @@ def open_permissions(store: Store, settings: WebSettings) -> Permissions:
     A process starts without the database if this machine has a copy from earlier.
     """
     folder = Path(settings.state or Path(settings.server_key).parent)
-    is_durable = bool(settings.state) or os.access(folder, os.W_OK)
+    is_durable = bool(settings.state) or (folder / FILE).exists() or os.access(folder, os.W_OK)
     if not is_durable:  # Settings from before the copy existed may name a read-only folder.
         _log.error("copy_not_durable", folder=str(folder), advice="set `state` in the settings")
     copy = LocalCopy(folder if is_durable else None)

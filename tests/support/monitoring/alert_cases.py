@@ -17,6 +17,7 @@ Case = dict[str, str]
 _NODE: Final = 'cluster="c",instance="node-1",job="quorumbook"'
 _SETTLER: Final = 'cluster="c",instance="settler-1",job="quorumbook-settler"'
 _RECORDER: Final = 'instance="recorder-1",job="quorumbook-history"'
+_WEB: Final = 'instance="web-1",job="quorumbook-web"'
 _DAY: Final = 86_400
 
 
@@ -131,6 +132,25 @@ CASES: Final[dict[str, Case]] = {
     },
     "QuorumbookChainUnanswered": {
         f'quorumbook_settler_unanswered_total{{{_SETTLER},duty="watch"}}': counter(0, 1)
+    },
+    "QuorumbookWebUnavailable": {
+        f"up{{{_WEB}}}": gauge(1, 0),
+        f"quorumbook_web_ready{{{_WEB}}}": gauge(1, "_"),
+        'up{instance="web-2",job="quorumbook-web"}': gauge(1, 1),
+        'quorumbook_web_ready{instance="web-2",job="quorumbook-web"}': gauge(0, 0),
+    },
+    "QuorumbookWebDown": {f"up{{{_WEB}}}": gauge(1, 0)},
+    "QuorumbookWebCheckFails": {f'quorumbook_web_check_ok{{{_WEB},check="copy"}}': gauge(1, 0)},
+    "QuorumbookWebWithoutDatabase": {
+        f'quorumbook_web_check_ok{{{_WEB},check="database"}}': gauge(1, 0)
+    },
+    "QuorumbookWebErrors": {
+        f'quorumbook_web_requests_total{{{_WEB},status="200"}}': counter(500, 500),
+        f'quorumbook_web_requests_total{{{_WEB},status="503"}}': counter(1, 50),
+    },
+    "QuorumbookWebNearLimit": {
+        f'quorumbook_web_used{{{_WEB},resource="books"}}': gauge(100, 4_900),
+        f'quorumbook_web_limit{{{_WEB},resource="books"}}': gauge(5_000, 5_000),
     },
     "QuorumbookHistoryBehind": {
         f"quorumbook_history_lag_seconds{{{_RECORDER}}}": gauge(0, 90),

@@ -1,0 +1,59 @@
+"""Problems of web processes, caused on a running cluster."""
+
+import sqlite3
+from collections.abc import Iterator
+from contextlib import ExitStack, closing
+from pathlib import Path
+from typing import Final
+
+import pytest
+from websockets.sync.client import connect
+
+from tests.support.monitoring.alert_stack import alert_stack
+from tests.support.monitoring.caused_alerts import CausedAlerts, repeating
+from tests.support.terminal import Terminal, running_cluster
+from tests.support.web.web_process import OtherWeb, new_trader
+
+pytestmark = pytest.mark.soak
+
+GONE: Final = {"QuorumbookWebDown", "QuorumbookWebUnavailable"}
+WITHOUT_DATABASE: Final = {"QuorumbookWebWithoutDatabase", "QuorumbookWebErrors"}
+WITHOUT_NODES: Final = {"QuorumbookWebUnavailable", "QuorumbookWebCheckFails"}
+NEAR_LIMIT: Final = {"QuorumbookWebNearLimit"}
+CONNECTIONS: Final = 20
+
+
+@pytest.fixture
+def cluster(tmp_path: Path) -> Iterator[Terminal]:
+    with running_cluster(tmp_path / "cluster") as terminal:
+        terminal("up", "--detach", "--web")
+        yield terminal
+
+
+def test_each_fault_of_a_web_process_raises_its_alert(cluster: Terminal, tmp_path: Path) -> None:
+    file = tmp_path / "web.db"
+    web = OtherWeb(cluster.data, tmp_path / "web", database=str(file), connections=CONNECTIONS)
+    jobs = {"quorumbook-web": [f"127.0.0.1:{web.port}"]}
+    with alert_stack(tmp_path, cluster.deployment, jobs) as stack:
+        alerts = CausedAlerts(stack)
+        alerts.await_firing(GONE)
+        with web.running(), closing(sqlite3.connect(file, isolation_level=None)) as database:
+            alice = new_trader(cluster, web.url)
+            alerts.await_silence(GONE | WITHOUT_DATABASE | WITHOUT_NODES | NEAR_LIMIT)
+
+            database.execute("ALTER TABLE web_keys RENAME TO away")
+            with repeating(lambda: alice("POST", "/v1/api-keys", {}), 0.05):
+                alerts.await_firing(WITHOUT_DATABASE)
+            database.execute("ALTER TABLE away RENAME TO web_keys")
+            alerts.await_clear()
+
+            with ExitStack() as streams:
+                for _ in range(CONNECTIONS - 2):
+                    address = f"ws://127.0.0.1:{web.port}/v1/stream"
+                    streams.enter_context(connect(address, proxy=None, max_queue=None))
+                alerts.await_firing(NEAR_LIMIT)
+
+            cluster("down")
+            alerts.await_firing(WITHOUT_NODES)
+            cluster("up", "--detach")
+            alerts.await_clear()
