@@ -25,7 +25,9 @@ class _Claims(msgspec.Struct):
 
 
 class ForkastEndpoint(Endpoint):
-    """An operation for Forkast's client."""
+    """An operation for Forkast's client. It refuses what it does not know."""
+
+    checks_reads = True
 
     async def identify(
         self, headers: Mapping[bytes, bytes], target: bytes, body: bytes, peer: str

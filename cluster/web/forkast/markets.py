@@ -14,6 +14,7 @@ from quorumbook.cluster.web.http.problems import invalid, not_found
 from quorumbook.cluster.web.routes.public import show_event
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.venue.market_feed import MarketFeed
+from quorumbook.cluster.web.venue.names import is_named
 from quorumbook.cluster.web.venue.tokens import token_of
 from quorumbook.cluster.web.views.amounts import price_text, shares_text
 from quorumbook.cluster.web.views.market_views import MS, EventView, MarketView, state_name
@@ -84,8 +85,9 @@ async def get_event(call: Call) -> Listed:
     """Get an event by its number or slug."""
     services = call.services
     await services.fresh()
-    event = services.markets.events.get(services.catalogue.number(Kind.EVENT, call.path["event"]))
-    if event is None:
+    name = call.path["event"]
+    event = services.markets.events.get(services.catalogue.number(Kind.EVENT, name))
+    if event is None or not is_named(services.catalogue, Kind.EVENT, event, name):
         raise not_found("event")
     return Listed(_event(services, await show_event(services, event)))
 

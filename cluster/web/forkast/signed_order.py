@@ -17,7 +17,7 @@ from quorumbook.cluster.web.login.exchange_orders import (
 )
 from quorumbook.cluster.web.login.wallet_login import read_address
 from quorumbook.cluster.web.venue.placing import client_order_id_of
-from quorumbook.cluster.web.venue.tokens import outcome_of, token_of
+from quorumbook.cluster.web.venue.tokens import outcome_of
 from quorumbook.cluster.web.views.amounts import PRICE_PLACES, SHARES_PLACES, Amount, Price
 from quorumbook.cluster.web.views.order_views import INTENTS, Side, read_units
 from quorumbook.node.domain.terms import TimeInForce
@@ -37,9 +37,11 @@ _FORCES: Final = {
 _MICRO_IN_LOT: Final = 10_000
 """Signed amounts have 6 decimals, and a lot is 0.01 share."""
 _CENT: Final = 10_000
+_MATCHES_UNLIMITED: Final = 9_999
+"""What the client always sends. An order cannot have a lower limit of fills here."""
 
 
-class SignedFields(msgspec.Struct, rename="camel"):
+class SignedFields(msgspec.Struct, rename="camel", forbid_unknown_fields=True):
     """What the wallet has signed."""
 
     salt: Whole
@@ -57,8 +59,8 @@ class SignedFields(msgspec.Struct, rename="camel"):
     signature: Annotated[str, Meta(pattern="^(0x)?[0-9a-fA-F]{130}$")]
 
 
-class OrderBody(msgspec.Struct, rename="camel"):
-    """An order; other fields of the client say the same again."""
+class OrderBody(msgspec.Struct, rename="camel", forbid_unknown_fields=True):
+    """An order. Its optional fields repeat what was signed; `total` is price times amount."""
 
     market_id: Whole
     outcome_type: Whole
@@ -66,6 +68,12 @@ class OrderBody(msgspec.Struct, rename="camel"):
     price: Price
     amount: Amount
     order: SignedFields
+    outcome_id: Whole | None = None
+    token_id: Whole | None = None
+    side: Whole | None = None
+    expired_at: Whole | None = None
+    total: str | float | None = None
+    max_matched_times: Annotated[int, Meta(ge=_MATCHES_UNLIMITED)] = _MATCHES_UNLIMITED
 
 
 class ReadOrder(NamedTuple):
@@ -87,11 +95,8 @@ def read_order(body: OrderBody, owner: bytes, domain: OrderDomain) -> ReadOrder:
             f"contract 0x{domain.contract.hex()}",
             field="order.signature",
         )
+    _check_repeated_fields(body, signed)
     market, outcome = outcome_of(signed.token_id)
-    if signed.token_id != token_of(int(body.market_id), outcome) or (
-        int(body.outcome_type) != signed.token_id % 2
-    ):
-        raise invalid("marketId", "the order is signed for another outcome: see order.tokenId")
     price = read_units("price", body.price, PRICE_PLACES)
     lots = read_units("amount", body.amount, SHARES_PLACES)
     buys = signed.side == BUY
@@ -119,8 +124,23 @@ def read_order(body: OrderBody, owner: bytes, domain: OrderDomain) -> ReadOrder:
     return ReadOrder(digest, terms)
 
 
-def _signed(said: SignedFields, owner: bytes) -> ExchangeOrder:
-    maker, signer, taker = map(read_address, (said.maker, said.signer, said.taker))
+def _check_repeated_fields(body: OrderBody, signed: ExchangeOrder) -> None:
+    """Raise Problem if a field outside the signed order contradicts it."""
+    market, _ = outcome_of(signed.token_id)
+    if (int(body.market_id), int(body.outcome_type)) != (market, signed.token_id % 2):
+        raise invalid("marketId", "the order is signed for another outcome: see order.tokenId")
+    for name, given, wanted in (
+        ("outcomeId", body.outcome_id, signed.token_id),
+        ("tokenId", body.token_id, signed.token_id),
+        ("side", body.side, signed.side),
+        ("expiredAt", body.expired_at, signed.expiration * 1_000),
+    ):
+        if given is not None and int(given) != wanted:
+            raise invalid(name, f"the signed order says {wanted}")
+
+
+def _signed(fields: SignedFields, owner: bytes) -> ExchangeOrder:
+    maker, signer, taker = map(read_address, (fields.maker, fields.signer, fields.taker))
     if maker != owner or signer != owner:
         raise invalid(
             "order.maker", "maker and signer are the wallet that is logged in: it needs no proxy"
@@ -128,16 +148,16 @@ def _signed(said: SignedFields, owner: bytes) -> ExchangeOrder:
     if any(taker):
         raise invalid("order.taker", "orders here are for everybody: the taker is the zero address")
     return ExchangeOrder(
-        int(said.salt),
+        int(fields.salt),
         maker,
         signer,
         taker,
-        int(said.token_id),
-        int(said.maker_amount),
-        int(said.taker_amount),
-        int(said.expiration),
-        int(said.nonce),
-        int(said.fee_rate_bps),
-        said.side,
-        said.signature_type,
+        int(fields.token_id),
+        int(fields.maker_amount),
+        int(fields.taker_amount),
+        int(fields.expiration),
+        int(fields.nonce),
+        int(fields.fee_rate_bps),
+        fields.side,
+        fields.signature_type,
     )

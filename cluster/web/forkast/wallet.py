@@ -1,6 +1,7 @@
 """Logins, balances and positions of Forkast's client."""
 
-from typing import Annotated, Any, Final
+from collections.abc import Iterator
+from typing import Annotated, Any, Final, Literal
 
 import msgspec
 from msgspec import Meta
@@ -11,11 +12,13 @@ from quorumbook.cluster.web.http.operations import Access, Call, Operations
 from quorumbook.cluster.web.http.problems import Problem, invalid
 from quorumbook.cluster.web.login.exchange_orders import signer_of
 from quorumbook.cluster.web.login.wallet_login import read_address, text_digest
-from quorumbook.cluster.web.routes.account import read_positions
+from quorumbook.cluster.web.routes.account import Position, read_positions
+from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.venue.tokens import outcome_of, token_of
 from quorumbook.cluster.web.views.amounts import money_text, shares_text
 from quorumbook.cluster.web.views.order_views import Number, Outcome
 from quorumbook.contracts.addresses import checksummed
+from quorumbook.node.domain.units import PRICE_SCALE
 
 operations: Final = Operations("Forkast: accounts")
 GREETING: Final = "Log in to "
@@ -44,6 +47,9 @@ class PositionsQuery(msgspec.Struct, frozen=True, rename="camel"):
     page: Annotated[int, Meta(ge=1)] = 1
     limit: Annotated[int, Meta(ge=1, le=100)] = 100
     user_id: Number | None = None
+    sort_by: Literal["current"] = "current"
+    """What the shares are worth now."""
+    sort_direction: Literal["ASC", "DESC"] = "DESC"
 
 
 class PositionRow(msgspec.Struct, frozen=True, rename="camel"):
@@ -160,30 +166,29 @@ async def list_positions(call: Call, query: PositionsQuery) -> PositionRows:
     if query.user_id not in {None, call.account}:
         raise invalid("userId", "positions of other accounts are not public")
     await services.fresh()
-    rows = []
-    if query.market_status == "ACTIVE":
-        for one in await read_positions(services, call.account, linearizable=True):
-            market = services.markets.markets[one.market]
-            sides = ((Outcome.YES, one.yes, one.yes_locked), (Outcome.NO, one.no, one.no_locked))
-            for outcome, amount, locked in sides:
-                if amount != "0":
-                    token = token_of(one.market, outcome)
-                    rows.append(
-                        PositionRow(
-                            one.market,
-                            market.event,
-                            market.name,
-                            token,
-                            outcome.name.title(),
-                            token % 2,
-                            str(token),
-                            amount,
-                            locked,
-                            one.average_price,
-                        )
-                    )
+    is_active = query.market_status == "ACTIVE"
+    found = await read_positions(services, call.account, linearizable=True) if is_active else []
+    rows = [row for one in found for row in _rows(services, one)]
+    rows.sort(key=lambda one: _value(services, one), reverse=query.sort_direction == "DESC")
     begin = (query.page - 1) * query.limit
     return PositionRows(rows[begin : begin + query.limit])
+
+
+def _rows(services: Services, one: Position) -> Iterator[PositionRow]:
+    market = services.markets.markets[one.market]
+    sides = ((Outcome.YES, one.yes, one.yes_locked), (Outcome.NO, one.no, one.no_locked))
+    for outcome, amount, locked in sides:
+        if amount != "0":
+            token = token_of(one.market, outcome)
+            names = (market.name, token, outcome.name.title(), token % 2, str(token))
+            yield PositionRow(one.market, market.event, *names, amount, locked, one.average_price)
+
+
+def _value(services: Services, row: PositionRow) -> float:
+    """Return what shares are worth at the last price, which is the one that the client shows."""
+    known = services.markets
+    price = (known.tickers.get(row.market_id) or known.markets[row.market_id]).last_price
+    return float(row.amount) * (price if row.outcome_type else PRICE_SCALE - price)
 
 
 def _record(call: Call) -> dict[str, Any]:

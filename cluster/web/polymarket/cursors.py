@@ -2,7 +2,7 @@
 
 from base64 import b64decode, urlsafe_b64encode
 from binascii import Error
-from typing import Final, Generic, Self, TypeVar
+from typing import Any, Final, Generic, Self, TypeVar
 
 import msgspec
 
@@ -32,28 +32,42 @@ class Listed(msgspec.Struct, Generic[_Item], frozen=True):
 def read_cursor(text: str) -> str:
     """Return what a cursor says, "" for the first page. Raises Problem."""
     try:
-        said = b64decode(text, b"-_", validate=True).decode("ascii")
+        content = b64decode(text, b"-_", validate=True).decode("ascii")
     except (Error, ValueError) as error:
         raise _wrong() from error
-    if said in _FIRST:
+    if content in _FIRST:
         return ""
-    if not said.replace("-", "").isdigit() or said == _LAST or len(said) > 100:
+    if not all(
+        one.isdigit() and len(one) < 20 and int(one) < 1 << 63 for one in content.split("-")
+    ):
         raise _wrong()
-    return said
+    return content
+
+
+def read_numbers(text: str, count: int) -> tuple[int, ...]:
+    """Return the place of the last item that was seen, () for the first page. Raises Problem."""
+    content = read_cursor(text)
+    numbers = tuple(map(int, content.split("-"))) if content else ()
+    if len(numbers) not in {0, count}:
+        raise _wrong()
+    return numbers
 
 
 def read_number(text: str) -> int:
     """Return the number of the last item that was seen, 0 for the first page. Raises Problem."""
-    said = read_cursor(text)
-    if "-" in said or len(said) > 19:
-        raise _wrong()
-    return int(said or 0)
+    return (read_numbers(text, 1) or (0,))[0]
 
 
-def write_cursor(said: str) -> str:
+def write_cursor(content: str) -> str:
     """Return the cursor for the next page; "" says that there is none."""
-    return urlsafe_b64encode((said or _LAST).encode()).decode()
+    return urlsafe_b64encode((content or _LAST).encode()).decode()
+
+
+def data_page(items: list[dict[str, Any]], cursor: str) -> dict[str, Any]:
+    """Return a page for version 2 of the Data API; a cursor of "" says that it is the last."""
+    next_cursor = write_cursor(cursor) if cursor else None
+    return {"data": items, "pagination": {"has_more": bool(cursor), "next_cursor": next_cursor}}
 
 
 def _wrong() -> Problem:
-    return Problem(400, "cursor_invalid", "next_cursor is the one of the page before")
+    return Problem(400, "cursor_invalid", "a cursor is the next_cursor of the page before")

@@ -1,142 +1,66 @@
-"""Public trades and own positions, as Polymarket's Data API has them.
+"""Trades, positions and activity, as versions 1 and 2 of Polymarket's Data API have them.
 
-There everybody can see the positions of all wallets. Here they are private: clients send their key
-and its passphrase as two headers that are always the same.
+There everybody can see the positions of all wallets, so clients sign nothing. Here they are
+private: clients send their key and its passphrase in the address, or as two fixed headers.
 """
 
-from collections.abc import Mapping
-from dataclasses import replace
-from typing import Annotated, Final
+from base64 import b64decode
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from typing import Final
 
-import msgspec
-from msgspec import Meta
-
+from quorumbook.client.history.paging import cursor_of
 from quorumbook.cluster.web.http.operations import Access, Call, Caller, Operations
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.polymarket.credentials import identify_holder, unauthorized
+from quorumbook.cluster.web.http.problems import Problem, invalid, refused
+from quorumbook.cluster.web.polymarket import data_queries as queries
+from quorumbook.cluster.web.polymarket.account_views import ANONYMOUS
+from quorumbook.cluster.web.polymarket.credentials import identify_holder
+from quorumbook.cluster.web.polymarket.cursors import data_page, read_number, read_numbers
+from quorumbook.cluster.web.polymarket.data_activity import (
+    KEY_SIZE,
+    Activity,
+    Search,
+    own_activity,
+    public_trades,
+)
+from quorumbook.cluster.web.polymarket.data_positions import (
+    Holding,
+    Json,
+    camel_case,
+    first_position,
+    read_holdings,
+    second_position,
+    token_labels,
+)
 from quorumbook.cluster.web.polymarket.endpoint import ClobEndpoint
 from quorumbook.cluster.web.polymarket.identifiers import (
     Token,
     condition_text,
     read_condition,
+    read_token,
+    split_names,
     token_text,
 )
-from quorumbook.cluster.web.polymarket.market_routes import outcome_price
-from quorumbook.cluster.web.polymarket.markets import known_market
-from quorumbook.cluster.web.routes.account import Position, read_positions
-from quorumbook.cluster.web.routes.public import TradesQuery as OwnTradesQuery
-from quorumbook.cluster.web.routes.public import list_trades
+from quorumbook.cluster.web.polymarket.markets import OVER, SETTLED, SHARE, USDC, known_market
 from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.views.amounts import PRICE_PLACES
-from quorumbook.cluster.web.views.market_views import Trade
 from quorumbook.contracts.addresses import checksummed
+from quorumbook.node.domain.units import PRICE_SCALE
 
 operations: Final = Operations("Polymarket: data")
-SHARES: Final = 100
-"""Lots in a share."""
-
-
-class PositionsQuery(msgspec.Struct, frozen=True):
-    """Whose positions; of all markets, or of some."""
-
-    user: str = ""
-    market: str = ""
-
-
-class DataPosition(msgspec.Struct, frozen=True, rename="camel"):
-    """Shares of a token. Clients differ in what they call its price."""
-
-    proxy_wallet: str
-    asset: str
-    condition_id: str
-    size: float
-    avg_price: float | None
-    cur_price: float
-    current_price: float
-    current_value: float
-    title: str
-    outcome: str
-    outcome_index: int
-
-
-class DataPositions(msgspec.Struct, frozen=True):
-    """All positions."""
-
-    data: list[DataPosition]
-
-
-class TradesQuery(msgspec.Struct, frozen=True):
-    """The newest trades of a market."""
-
-    market: str
-    limit: Annotated[int, Meta(ge=1, le=500)] = 100
-
-
-class DataTrade(msgspec.Struct, frozen=True, rename="camel"):
-    """A trade as everybody sees it, from the side of the order that came last."""
-
-    id: str
-    asset: str
-    condition_id: str
-    side: str
-    size: float
-    price: float
-    timestamp: int
-    outcome: str
-    outcome_index: int
-
-
-class InterestQuery(msgspec.Struct, frozen=True):
-    """A market."""
-
-    market: str
-
-
-class Interest(msgspec.Struct, frozen=True):
-    """The money in the complete sets of a market, in USDC."""
-
-    market: str
-    value: float
-
-
-@operations.get("/polymarket/data-api/positions", Access.READ)
-async def list_positions(call: Call, query: PositionsQuery) -> DataPositions:
-    """List the shares that the caller holds."""
-    found = []
-    record = await call.services.exchange.client.queries.account(call.account, linearizable=False)
-    wallet = checksummed(record.address) if record else ""
-    if query.user and query.user.lower() != wallet.lower():
-        raise Problem(403, "user_invalid", "positions of other wallets are not public")
-    for one in await read_positions(call.services, call.account, linearizable=True):
-        if query.market and read_condition(query.market) != one.market:
-            continue
-        for is_yes, shares in ((True, one.yes), (False, one.no)):
-            if shares != "0":
-                token = Token(one.market, is_yes=is_yes)
-                found.append(await _position(call.services, wallet, token, float(shares), one))
-    return DataPositions(found)
-
-
-@operations.get("/polymarket/data-api/trades")
-async def list_data_trades(call: Call, query: TradesQuery) -> list[DataTrade]:
-    """List the trades of a market, the newest first. Each is there in terms of both tokens."""
-    market = _number(query.market)
-    asked = replace(call, path={"market": str(market)})
-    page = await list_trades(asked, OwnTradesQuery(limit=query.limit))
-    return [
-        _trade(call.services, Token(market, is_yes=is_yes), one)
-        for one in page.data
-        for is_yes in (True, False)
-    ]
-
-
-@operations.get("/polymarket/data-api/oi")
-async def get_interest(call: Call, query: InterestQuery) -> list[Interest]:
-    """Get the open interest of a market."""
-    market = _number(query.market)
-    known = await known_market(call.services, market)
-    newest = call.services.markets.tickers.get(market) or known.record
-    return [Interest(query.market, newest.open_interest / SHARES)]
+_SORTS: Final = {
+    **dict.fromkeys(("CURRENT", "CURRENT_VALUE"), "value"),
+    **dict.fromkeys(("CASHPNL", "UNREALIZED_PNL"), "unrealized"),
+    "INITIAL": "cost",
+    "TOKENS": "size",
+    "PERCENTPNL": "percent",
+    "TITLE": "title",
+    "RESOLVING": "closes_at_ns",
+    "PRICE": "price",
+    "AVGPRICE": "average_price",
+    "REALIZED_PNL": "realized",
+    "TOTAL_PNL": "total",
+}
+_TRANSFERS: Final = frozenset({"DEPOSIT", "WITHDRAWAL"})
 
 
 class DataEndpoint(ClobEndpoint):
@@ -147,51 +71,284 @@ class DataEndpoint(ClobEndpoint):
     ) -> Caller:
         """Return who sends a request."""
         del target, body
-        name, passphrase = headers.get(b"poly_api_key"), headers.get(b"poly_passphrase")
-        if name is None or passphrase is None:
-            raise unauthorized()
-        return await identify_holder(
-            self.services, name.decode("latin-1"), passphrase.decode("latin-1"), peer
+        return await _identify(self.services, headers, peer)
+
+
+@operations.get("/polymarket/data-api/positions", Access.READ)
+async def list_positions(call: Call, query: queries.FirstPositions) -> list[Json] | Json:
+    """List the shares that the caller holds.
+
+    The answer is a list, as at Polymarket. ccxt sends the two headers, and needs it in `data`.
+    """
+    wallet = await _wallet(call.services, call.account, query.user)
+    found = [
+        one
+        for one in await _holdings(call, query, query.title)
+        if one.size >= query.size_threshold
+        and not query.redeemable
+        and (one.is_mergeable or not query.mergeable)
+    ]
+    shown = _sorted(found, query)[query.offset :][: query.limit]
+    rows = [first_position(call.services, wallet, one) for one in shown]
+    return {"data": rows} if b"poly_api_key" in call.headers else rows
+
+
+@operations.get("/polymarket/data-api/v2/positions", Access.READ)
+async def page_positions(call: Call, query: queries.SecondPositions) -> Json:
+    """List the same in pages. It needs the history, for what the shares have cost."""
+    if not query.user and query.market:
+        raise _private()
+    wallet = await _wallet(call.services, call.account, query.user)
+    found = [
+        one
+        for one in await _holdings(call, query, query.title)
+        if (one.value if query.filter_type == "CASH" else one.size) >= query.filter_amount
+        and (query.status == "OPEN" or (query.status == "MERGEABLE" and one.is_mergeable))
+    ]
+    if any(one.cost is None for one in found):
+        raise refused("history_unavailable", "the history does not have the cost of these shares")
+    begin = read_number(query.cursor)
+    end = begin + query.limit
+    rows = [second_position(call.services, wallet, one) for one in _sorted(found, query)[begin:end]]
+    return data_page(rows, str(end) if end < len(found) else "")
+
+
+@operations.get("/polymarket/data-api/value", Access.READ)
+async def list_value(call: Call, query: queries.FirstValue) -> list[Json]:
+    """Get what the caller's shares are worth."""
+    wallet = await _wallet(call.services, call.account, query.user)
+    return [{"user": wallet, "value": _value(await _holdings(call, query))}]
+
+
+@operations.get("/polymarket/data-api/v2/value", Access.READ)
+async def get_value(call: Call, query: queries.SecondValue) -> Json:
+    """Get the same."""
+    wallet = await _wallet(call.services, call.account, query.user)
+    return {"data": {"proxy_wallet": wallet, "value": _value(await _holdings(call, query))}}
+
+
+@operations.get("/polymarket/data-api/trades")
+async def list_trades(call: Call, query: queries.FirstTrades) -> list[Json]:
+    """List trades, the newest first."""
+    wallet, found = await _trades(call, query, query.offset + query.limit, "")
+    return [camel_case(one.view(call.services, wallet)) for one in found[query.offset :]]
+
+
+@operations.get("/polymarket/data-api/v2/trades")
+async def page_trades(call: Call, query: queries.SecondTrades) -> Json:
+    """List the same in pages."""
+    return _page(call, *await _trades(call, query, query.limit + 1, query.cursor), query.limit)
+
+
+@operations.get("/polymarket/data-api/activity", Access.READ)
+async def list_activity(call: Call, query: queries.FirstActivity) -> list[Json]:
+    """List the caller's trades, splits, merges, payouts, deposits and withdrawals."""
+    wallet, found = await _activity(call, query, query.offset + query.limit, "")
+    return [camel_case(one.view(call.services, wallet)) for one in found[query.offset :]]
+
+
+@operations.get("/polymarket/data-api/v2/activity", Access.READ)
+async def page_activity(call: Call, query: queries.SecondActivity) -> Json:
+    """List the same in pages."""
+    return _page(call, *await _activity(call, query, query.limit + 1, query.cursor), query.limit)
+
+
+@operations.get("/polymarket/data-api/oi")
+async def list_interest(call: Call, query: queries.FirstQuery) -> list[Json]:
+    """Get the USDC in the complete sets of some markets, or in all together."""
+    return [{"market": name, "value": value} for name, value in await _interest(call, query)]
+
+
+@operations.get("/polymarket/data-api/v2/oi")
+async def get_interest(call: Call, query: queries.SecondQuery) -> Json:
+    """Get the same."""
+    found = await _interest(call, query)
+    return {"data": [{"condition_id": name, "value": value} for name, value in found]}
+
+
+@operations.get("/polymarket/data-api/live-volume")
+async def list_volume(call: Call, query: queries.FirstVolume) -> list[Json]:
+    """Get the traded shares of an event's markets."""
+    lots = await _volumes(call.services, [query.id])
+    markets = [{"market": name, "value": one / SHARE} for name, one in lots.items()]
+    return [{"total": sum(lots.values()) / SHARE, "markets": markets}]
+
+
+@operations.get("/polymarket/data-api/v2/live-volume")
+async def get_volume(call: Call, query: queries.SecondVolume) -> Json:
+    """Get the same for several events."""
+    lots = await _volumes(call.services, query.event_id)
+    markets = [{"condition_id": name, "taker_volume": one / SHARE} for name, one in lots.items()]
+    return {"data": {"taker_volume_total": sum(lots.values()) / SHARE, "conditions": markets}}
+
+
+@operations.get("/polymarket/data-api/v2/tokens")
+async def list_tokens(call: Call, query: queries.TokensQuery) -> Json:
+    """List tokens with their markets and results."""
+    services = call.services
+    if bool(query.token_id) is bool(query.condition):
+        raise invalid("token_id", "name either token_id or condition")
+    markets = await _markets(services, query.condition, ()) or ()
+    tokens = [read_token(services.key, one) for one in split_names(query.token_id)]
+    tokens += [Token(one, is_yes) for one in sorted(markets) for is_yes in (True, False)]
+    known = [one for one in dict.fromkeys(tokens) if one.market in services.markets.markets]
+    return {"data": [await _token(services, one) for one in known]}
+
+
+async def _identify(services: Services, headers: Mapping[bytes, bytes], peer: str) -> Caller:
+    name, passphrase = headers.get(b"poly_api_key", b""), headers.get(b"poly_passphrase", b"")
+    scheme, _, encoded = headers.get(b"authorization", b"").partition(b" ")
+    if not name and scheme.lower() == b"basic":
+        with suppress(ValueError):
+            name, _, passphrase = b64decode(encoded).partition(b":")
+    if not name:
+        message = "Unauthorized: put KEY:PASSPHRASE@ before the host in the address of this API"
+        raise Problem(401, "key_invalid", message)
+    return await identify_holder(
+        services, name.decode("latin-1"), passphrase.decode("latin-1"), peer
+    )
+
+
+async def _wallet(services: Services, account: int, user: str) -> str:
+    """Return the wallet of an account. Raises Problem if `user` is another one."""
+    record = await services.exchange.client.queries.account(account, linearizable=False)
+    wallet = checksummed(record.address) if record else ""
+    if user and user.lower() != wallet.lower():
+        raise _private()
+    return wallet
+
+
+def _private() -> Problem:
+    return Problem(403, "user_invalid", "positions and activity of other wallets are not public")
+
+
+async def _markets(
+    services: Services, conditions: Sequence[str], events: Sequence[str]
+) -> frozenset[int] | None:
+    """Return the markets that both filters allow; None without a filter. Raises Problem."""
+    await services.fresh()
+    named = [frozenset(map(read_condition, split_names(conditions)))] if conditions else []
+    if named and (not named[0] or 0 in named[0]):
+        raise Problem(404, "not_found", "market not found")
+    if events:
+        if not all(
+            one.isascii() and one.isdigit() and len(one) < 11 for one in split_names(events)
+        ):
+            raise invalid("eventId", "an event ID is a number")
+        of_event = services.markets.of_event
+        named.append(
+            frozenset(one for id_ in split_names(events) for one in of_event.get(int(id_), ()))
+        )
+    return frozenset.intersection(*named) if named else None
+
+
+async def _holdings(
+    call: Call, query: queries.FirstQuery | queries.SecondQuery, title: str = ""
+) -> list[Holding]:
+    markets = await _markets(call.services, query.market, query.event_id)
+    return [
+        one
+        for one in await read_holdings(call.services, call.account)
+        if (markets is None or one.token.market in markets)
+        and title.casefold() in one.title.casefold()
+    ]
+
+
+def _sorted(
+    found: list[Holding], query: queries.FirstPositions | queries.SecondPositions
+) -> list[Holding]:
+    field = _SORTS[query.sort_by]
+    return sorted(
+        found,
+        key=lambda one: (0 if (value := getattr(one, field)) is None else value, one.token),
+        reverse=query.sort_direction == "DESC",
+    )
+
+
+def _value(holdings: list[Holding]) -> float:
+    return round(sum(one.value for one in holdings), 6)
+
+
+async def _trades(
+    call: Call, query: queries.FirstTrades | queries.SecondTrades, count: int, cursor: str
+) -> tuple[str, list[Activity]]:
+    """Return whose trades they are, and the trades."""
+
+    def accepts(one: Activity) -> bool:
+        amount = one.money / USDC if query.filter_type == "CASH" else one.lots / SHARE
+        return (
+            one.type == "TRADE"
+            and (one.is_taker or not query.taker_only)
+            and query.side in {None, one.side}
+            and amount >= query.filter_amount
         )
 
+    services = call.services
+    markets = await _markets(services, query.market, query.event_id)
+    search = Search(count, markets, query.start, query.end, accepts, read_numbers(cursor, KEY_SIZE))
+    if not query.user:
+        return checksummed(ANONYMOUS.address), await public_trades(services, search)
+    account = (await _identify(services, call.headers, call.peer)).account
+    wallet = await _wallet(services, account, query.user)
+    return wallet, await own_activity(services, account, search)
 
-def _trade(services: Services, token: Token, one: Trade) -> DataTrade:
-    price = float(one.price)
-    return DataTrade(
-        id=one.id,
-        asset=token_text(services.key, token),
-        condition_id=condition_text(token.market),
-        side="BUY" if (one.side == "buy") is token.is_yes else "SELL",
-        size=float(one.shares),
-        price=price if token.is_yes else round(1 - price, PRICE_PLACES),
-        timestamp=one.time // 1_000,
-        outcome=token.outcome,
-        outcome_index=0 if token.is_yes else 1,
+
+async def _activity(
+    call: Call, query: queries.FirstActivity | queries.SecondActivity, count: int, cursor: str
+) -> tuple[str, list[Activity]]:
+    """Return the caller's wallet, and its activity."""
+    types = split_names(query.type)
+
+    def accepts(one: Activity) -> bool:
+        is_hidden = query.exclude_deposits_withdrawals and one.type in _TRANSFERS
+        return (one.type in types if types else not is_hidden) and query.side in {None, one.side}
+
+    wallet = await _wallet(call.services, call.account, query.user)
+    markets = await _markets(call.services, query.market, query.event_id)
+    after, oldest_first = read_numbers(cursor, KEY_SIZE), query.sort_direction == "ASC"
+    search = Search(count, markets, query.start, query.end, accepts, after, oldest_first)
+    return wallet, await own_activity(call.services, call.account, search)
+
+
+def _page(call: Call, wallet: str, found: list[Activity], limit: int) -> Json:
+    cursor = cursor_of(found[limit - 1].key) if len(found) > limit else ""
+    return data_page([one.view(call.services, wallet) for one in found[:limit]], cursor)
+
+
+async def _interest(
+    call: Call, query: queries.FirstQuery | queries.SecondQuery
+) -> list[tuple[str, float]]:
+    markets = await _markets(call.services, query.market, query.event_id)
+    known = call.services.markets
+    lots = {
+        one: (known.tickers.get(one) or each).open_interest for one, each in known.markets.items()
+    }
+    if markets is None:
+        return [("GLOBAL", sum(lots.values()) / SHARE)]
+    return [(condition_text(one), lots[one] / SHARE) for one in sorted(markets) if one in lots]
+
+
+async def _volumes(services: Services, events: Sequence[str]) -> dict[str, int]:
+    markets, known = await _markets(services, (), events) or (), services.markets
+    lots = {one: (known.tickers.get(one) or known.markets[one]).volume for one in markets}
+    return {condition_text(one): lots[one] for one in sorted(lots, key=lambda one: -lots[one])}
+
+
+async def _token(services: Services, token: Token) -> Json:
+    record, labels = (
+        (await known_market(services, token.market)).record,
+        token_labels(services, token),
     )
-
-
-async def _position(
-    services: Services, wallet: str, token: Token, size: float, whole: Position
-) -> DataPosition:
-    known = await known_market(services, token.market)
-    price = outcome_price(services, known, token)
-    return DataPosition(
-        proxy_wallet=wallet,
-        asset=token_text(services.key, token),
-        condition_id=condition_text(token.market),
-        size=size,
-        avg_price=float(whole.average_price) if whole.average_price else None,
-        cur_price=price,
-        current_price=price,
-        current_value=round(size * price, 6),
-        title=known.record.name,
-        outcome=token.outcome,
-        outcome_index=0 if token.is_yes else 1,
-    )
-
-
-def _number(condition: str) -> int:
-    market = read_condition(condition)
-    if not market:
-        raise Problem(404, "not_found", "market not found")
-    return market
+    is_settled = record.state in SETTLED
+    return {
+        **labels,
+        "market_slug": labels["slug"],
+        "module": "v1_ctf",
+        "clob_index": labels["outcome_index"],
+        "opposite_token_id": token_text(services.key, Token(token.market, not token.is_yes)),
+        "resolved": is_settled,
+        "final_price": token.price(record.price) / PRICE_SCALE if is_settled else None,
+        "closed": record.state in OVER,
+        "neg_risk": False,
+        **dict.fromkeys(("structural_condition_id", "neg_risk_market_id", "question_index")),
+    }

@@ -21,7 +21,10 @@ class Failure(msgspec.Struct, frozen=True):
 
 
 class ClobEndpoint(Endpoint):
-    """Serves one operation."""
+    """Serves one operation. It refuses what it does not know, which could be a filter."""
+
+    checks_reads = True
+    ignored_parameters = frozenset({"geo_block_token"})
 
     async def identify(
         self, headers: Mapping[bytes, bytes], target: bytes, body: bytes, peer: str

@@ -126,6 +126,7 @@ async def _kept_fills(services: Services, market: int, fill_id: int) -> list[Fil
             feed, changed = await services.market_feeds.of(market), asyncio.Event()
             feed.listeners[changed] = lambda _: changed.set()
             try:
+                await feed.load_trades()  # The feed may have begun after this fill.
                 while not feed.ended and (not feed.fills or feed.fills[-1].fill_id < fill_id):
                     changed.clear()
                     await changed.wait()

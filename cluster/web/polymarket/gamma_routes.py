@@ -1,70 +1,37 @@
-"""Events and markets with their texts, as Polymarket's Gamma API has them."""
+"""Events, markets and tags with their texts, as Polymarket's Gamma API has them."""
 
 import asyncio
-from typing import Annotated, Any, Final
+from collections.abc import Sequence
+from typing import Final
 
-import msgspec
-from msgspec import Meta
-
+from quorumbook.client.history.paging import cursor_of
 from quorumbook.cluster.web.catalogue import Kind
 from quorumbook.cluster.web.http.operations import Call, Operations
-from quorumbook.cluster.web.http.problems import not_found
-from quorumbook.cluster.web.polymarket.identifiers import (
-    Token,
-    condition_text,
-    read_condition,
-    read_token,
-    token_text,
+from quorumbook.cluster.web.http.problems import invalid, not_found
+from quorumbook.cluster.web.polymarket.cursors import write_cursor
+from quorumbook.cluster.web.polymarket.gamma_lists import (
+    Order,
+    Row,
+    Tag,
+    find_events,
+    find_markets,
+    find_row,
+    has_tag,
 )
-from quorumbook.cluster.web.polymarket.market_routes import OVER, moment_text, outcome_price
-from quorumbook.cluster.web.polymarket.markets import known_market
-from quorumbook.cluster.web.routes.public import (
+from quorumbook.cluster.web.polymarket.gamma_queries import (
     EventsQuery,
-    list_categories,
-    list_events,
-    show_event,
-    show_market,
+    ListQuery,
+    MarketsQuery,
+    Options,
+    SearchQuery,
+    TagsQuery,
 )
+from quorumbook.cluster.web.polymarket.gamma_views import Json, event_view, market_view
 from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.views.market_views import MS, EventView, MarketView, state_name
 
 operations: Final = Operations("Polymarket: events")
-Json = dict[str, Any]
-Limit = Annotated[int, Meta(ge=1, le=500)]
-_SORTS: Final = {"startDate": "new", "endDate": "closing"}
-_OVER: Final = {state_name(one) for one in OVER}
-
-
-class ListQuery(msgspec.Struct, frozen=True):
-    """Which events: those that are open, unless `closed` says otherwise."""
-
-    id: tuple[str, ...] = ()
-    slug: tuple[str, ...] = ()
-    tag_slug: str = ""
-    closed: bool = False
-    order: str = ""
-    offset: Annotated[int, Meta(ge=0, le=1 << 31)] = 0
-    limit: Limit = 100
-
-
-class SearchQuery(msgspec.Struct, frozen=True):
-    """Words to look for."""
-
-    q: str
-    page: Annotated[int, Meta(ge=1, le=1 << 20)] = 1
-    limit_per_type: Limit = 100
-    events_status: str = "all"
-
-
-class MarketsQuery(msgspec.Struct, frozen=True):
-    """Which markets: by id, slug, condition or token; or else the newest."""
-
-    id: tuple[str, ...] = ()
-    slug: tuple[str, ...] = ()
-    condition_ids: tuple[str, ...] = ()
-    clob_token_ids: tuple[str, ...] = ()
-    offset: Annotated[int, Meta(ge=0, le=1 << 31)] = 0
-    limit: Limit = 100
+OFFSET_LIMIT: Final = 100
+KEYSET_LIMIT: Final = 20
 
 
 @operations.get("/polymarket/gamma/status")
@@ -75,155 +42,151 @@ async def get_status(call: Call) -> bytes:
 
 
 @operations.get("/polymarket/gamma/events")
-async def list_gamma_events(call: Call, query: ListQuery) -> list[Json]:
+async def list_events(call: Call, query: EventsQuery) -> list[Json]:
     """List events with their markets, those with the most volume first."""
-    if query.id or query.slug:
-        await call.services.fresh()
-        found = [await _event(call.services, one) for one in (*query.id, *query.slug)]
-        return [await _shown(call.services, one) for one in found if one is not None]
-    category = await _category(call, query.tag_slug) if query.tag_slug else ""
-    if category is None:
-        return []
-    events = EventsQuery(
-        query.offset,
-        query.limit,
-        category=category,
-        state="over" if query.closed else "open",
-        sort=_SORTS.get(query.order, "volume"),  # type: ignore[arg-type] # one of its values
+    return await _by_offset(call.services, await find_events(call.services, query), query, "volume")
+
+
+@operations.get("/polymarket/gamma/markets")
+async def list_markets(call: Call, query: MarketsQuery) -> list[Json]:
+    """List markets, the newest first."""
+    return await _by_offset(call.services, await find_markets(call.services, query), query, "id")
+
+
+@operations.get("/polymarket/gamma/events/keyset")
+async def list_events_by_cursor(call: Call, query: EventsQuery) -> Json:
+    """List events with their markets, the oldest first."""
+    return await _by_cursor(call.services, await find_events(call.services, query), query, "events")
+
+
+@operations.get("/polymarket/gamma/markets/keyset")
+async def list_markets_by_cursor(call: Call, query: MarketsQuery) -> Json:
+    """List markets, the oldest first."""
+    rows = await find_markets(call.services, query)
+    return await _by_cursor(call.services, rows, query, "markets")
+
+
+@operations.get("/polymarket/gamma/events/{name}")
+@operations.get("/polymarket/gamma/events/slug/{name}")
+async def get_event(call: Call, query: Options) -> Json:
+    """Get an event by its ID or slug."""
+    del query
+    return await event_view(call.services, await _row(call, Kind.EVENT))
+
+
+@operations.get("/polymarket/gamma/markets/{name}")
+@operations.get("/polymarket/gamma/markets/slug/{name}")
+async def get_market(call: Call, query: Options) -> Json:
+    """Get a market by its ID or slug."""
+    del query
+    return await market_view(call.services, await _row(call, Kind.MARKET))
+
+
+@operations.get("/polymarket/gamma/events/{name}/tags")
+async def list_event_tags(call: Call) -> list[Json]:
+    """List the tags of an event."""
+    return [one._asdict() for one in (await _row(call, Kind.EVENT)).tags]
+
+
+@operations.get("/polymarket/gamma/markets/{name}/tags")
+async def list_market_tags(call: Call) -> list[Json]:
+    """List the tags of a market."""
+    return [one._asdict() for one in (await _row(call, Kind.MARKET)).tags]
+
+
+@operations.get("/polymarket/gamma/tags")
+async def list_tags(call: Call, query: TagsQuery) -> list[Json]:
+    """List the categories of events and markets."""
+    found = [] if query.is_carousel else await _tags(call.services)
+    found.sort(
+        key=lambda one: one.id.zfill(10) if query.order == "id" else getattr(one, query.order),
+        reverse=not query.ascending,
     )
-    return [await _shown(call.services, one) for one in (await list_events(call, events)).data]
+    return [one._asdict() for one in found[query.offset :][: query.limit]]
 
 
-@operations.get("/polymarket/gamma/events/slug/{event}")
-async def get_gamma_event_by_slug(call: Call) -> Json:
-    """Get an event by its slug."""
-    return await get_gamma_event(call)
-
-
-@operations.get("/polymarket/gamma/events/{event}")
-async def get_gamma_event(call: Call) -> Json:
-    """Get an event by its id."""
-    await call.services.fresh()
-    found = await _event(call.services, call.path["event"])
-    if found is None:
-        raise not_found("event")
-    return await _shown(call.services, found)
+@operations.get("/polymarket/gamma/tags/{name}")
+@operations.get("/polymarket/gamma/tags/slug/{name}")
+async def get_tag(call: Call, query: Options) -> Json:
+    """Get a tag by its ID or slug."""
+    del query
+    for one in await _tags(call.services):
+        if call.path["name"].lower() in {one.id, one.slug}:
+            return one._asdict()
+    raise not_found("tag")
 
 
 @operations.get("/polymarket/gamma/public-search")
 async def search(call: Call, query: SearchQuery) -> Json:
     """Search events by all words in their names, descriptions and markets."""
-    offset = (query.page - 1) * query.limit_per_type
-    states = {"active": "open", "closed": "over"}
-    state = states.get(query.events_status, "all")
-    page = await list_events(
-        call,
-        EventsQuery(offset, query.limit_per_type, search=query.q, state=state),  # type: ignore[arg-type] # one of its values
-    )
-    more = page.next_cursor is not None
-    return {
-        "events": [await _shown(call.services, one) for one in page.data],
-        # There is at least one more if there are more.
-        "pagination": {"hasMore": more, "totalResults": offset + len(page.data) + more},
-    }
-
-
-@operations.get("/polymarket/gamma/markets")
-async def list_gamma_markets(call: Call, query: MarketsQuery) -> list[Json]:
-    """List markets, the newest first."""
-    services = call.services
+    services, order = call.services, Order.of(query.sort, ascending=query.ascending)
     await services.fresh()
-    named = [services.catalogue.number(Kind.MARKET, one) for one in (*query.id, *query.slug)]
-    named += map(read_condition, query.condition_ids)
-    named += [read_token(services.key, one).market for one in query.clob_token_ids]
-    is_named = bool(query.id or query.slug or query.condition_ids or query.clob_token_ids)
-    every = services.markets.markets
-    numbers = dict.fromkeys(named if is_named else sorted(every, reverse=True))
-    wanted = [one for one in numbers if one in every][query.offset :][: query.limit]
-    views = await asyncio.gather(*(show_market(services, one) for one in wanted))
-    return [await _gamma_market(services, one) for one in views]
-
-
-async def _category(call: Call, slug: str) -> str | None:
-    """Return the category that Polymarket would give this slug; None for no category."""
-    for one in (await list_categories(call)).data:
-        if _slug(one.name) == slug.lower():
-            return one.name
-    return None
-
-
-async def _event(services: Services, name: str) -> EventView | None:
-    record = services.markets.events.get(services.catalogue.number(Kind.EVENT, name))
-    return None if record is None else await show_event(services, record)
-
-
-async def _shown(services: Services, event: EventView) -> Json:
-    is_over = all(one.state in _OVER for one in event.markets)
-    tags = [{"id": _slug(event.category), "label": event.category, "slug": _slug(event.category)}]
+    events = [] if query.recurrence else services.markets.events.values()
+    rows = [row for one in events if _is_found(row := Row(services, one), query)]
+    begin = (query.page - 1) * query.limit_per_type
+    end = begin + query.limit_per_type
+    found = await _views(services, (await order.sort(services, rows))[begin:end])
+    if not query.keep_closed_markets:
+        for event in found:
+            event["markets"] = [one for one in event["markets"] if not one["closed"]]
+    tags = await _tags(services) if query.search_tags else []
     return {
-        "id": str(event.id),
-        "slug": event.slug,
-        "ticker": event.slug,
-        "title": event.name,
-        "description": event.rules or event.description,
-        "resolutionSource": event.source_url or event.source,
-        "category": event.category,
-        "tags": tags if event.category else [],
-        "endDate": moment_text((event.closes_at or 0) * MS),
-        "image": event.picture or "",
-        "icon": event.picture or "",
-        "active": True,
-        "closed": is_over and bool(event.markets),
-        "archived": False,
-        "volume": float(event.volume),
-        "enableOrderBook": True,
-        "negRisk": False,
-        "markets": [await _gamma_market(services, one) for one in event.markets],
+        "events": found,
+        "tags": [one._asdict() for one in tags if query.q.casefold() in one.label.casefold()],
+        "profiles": [],
+        "pagination": {"hasMore": end < len(rows), "totalResults": len(rows)},
     }
 
 
-async def _gamma_market(services: Services, market: MarketView) -> Json:
-    known = await known_market(services, market.id)
-    tokens = [Token(market.id, is_yes=True), Token(market.id, is_yes=False)]
-    names = [one.outcome for one in tokens]
-    prices = [f"{outcome_price(services, known, one):g}" for one in tokens]
-    return {
-        "id": str(market.id),
-        "conditionId": condition_text(market.id),
-        "questionID": condition_text(market.id),
-        "slug": market.slug,
-        "question": market.name,
-        "groupItemTitle": market.name,
-        "description": market.rules or market.description,
-        "resolutionSource": market.source_url or market.source,
-        # These three are texts with JSON in them.
-        "outcomes": _text(names),
-        "outcomePrices": _text(prices),
-        "clobTokenIds": _text([token_text(services.key, one) for one in tokens]),
-        "active": market.state != "created",
-        "closed": market.state in _OVER,
-        "archived": False,
-        "acceptingOrders": market.state in {"open", "auction"},
-        "enableOrderBook": True,
-        "umaResolutionStatus": "resolved" if market.result else "",
-        "orderPriceMinTickSize": float(known.tick_text),
-        "orderMinSize": float(market.least_shares),
-        "bestBid": float(market.bid or 0),
-        "bestAsk": float(market.ask or 1),
-        "lastTradePrice": float(market.last_price or 0),
-        "volume": market.volume,
-        "volumeNum": float(market.volume),
-        "endDate": moment_text((market.closes_at or 0) * MS),
-        "image": market.picture or "",
-        "icon": market.picture or "",
-        "negRisk": False,
-    }
+def _is_found(row: Row, query: SearchQuery) -> bool:
+    is_open = row.is_active and not row.is_closed
+    return (
+        {"all": True, "active": is_open}.get(query.events_status, row.is_closed)
+        and row.has_words(query.q)
+        and (not query.events_tag or any(has_tag(row, one) for one in query.events_tag))
+        and not any(has_tag(row, one) for one in query.exclude_tag_id)
+    )
 
 
-def _slug(name: str) -> str:
-    letters = "".join(one if one.isascii() and one.isalnum() else " " for one in name.lower())
-    return "-".join(letters.split())
+async def _by_offset(
+    services: Services, rows: list[Row], query: ListQuery, default_order: str
+) -> list[Json]:
+    """Return a page. Unless the query says otherwise, only `endDate` ascends."""
+    if query.after_cursor:
+        raise invalid("after_cursor", "this list takes offset; after_cursor is for /keyset")
+    ascending = query.order == "endDate" if query.ascending is None else query.ascending
+    rows = await Order.of(query.order or default_order, ascending=ascending).sort(services, rows)
+    return await _views(services, rows[query.offset :][: query.limit or OFFSET_LIMIT])
 
 
-def _text(items: list[str]) -> str:
-    return msgspec.json.encode(items).decode()
+async def _by_cursor(services: Services, rows: list[Row], query: ListQuery, name: str) -> Json:
+    if query.offset:
+        raise invalid("offset", "this list takes after_cursor instead of offset")
+    order = Order.of(query.order, ascending=query.ascending is not False)
+    rows = await order.sort(services, rows, query.after_cursor)
+    page = rows[: query.limit or KEYSET_LIMIT]
+    # Before any wait: volumes move.
+    cursor = write_cursor(cursor_of(order.key(page[-1]))) if len(rows) > len(page) else None
+    return {name: await _views(services, page), **({"next_cursor": cursor} if cursor else {})}
+
+
+async def _views(services: Services, rows: Sequence[Row]) -> list[Json]:
+    return await asyncio.gather(
+        *((event_view if one.kind is Kind.EVENT else market_view)(services, one) for one in rows)
+    )
+
+
+async def _row(call: Call, kind: Kind) -> Row:
+    await call.services.fresh()
+    found = find_row(call.services, kind, call.path["name"])
+    if found is None:
+        raise not_found(kind.value)
+    return found
+
+
+async def _tags(services: Services) -> list[Tag]:
+    await services.fresh()
+    known = services.markets
+    rows = [Row(services, one) for each in (known.events, known.markets) for one in each.values()]
+    tags = map(Tag.of, sorted({one.about.category for one in rows} - {""}))
+    return list({one.id: one for one in tags}.values())

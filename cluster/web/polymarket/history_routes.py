@@ -1,22 +1,30 @@
 """Past prices of tokens."""
 
 import time
-from typing import Annotated, Final, Literal
+from typing import Annotated, Any, Final, Literal, NamedTuple
 
 import msgspec
 from msgspec import Meta
 
-from quorumbook.cluster.web.http.operations import Call, Operations
+from quorumbook.client.history import History
+from quorumbook.cluster.web.http.operations import Access, Call, Operations, Weight
+from quorumbook.cluster.web.http.problems import invalid
+from quorumbook.cluster.web.polymarket.cursors import data_page, read_number
 from quorumbook.cluster.web.polymarket.identifiers import Token, read_token
+from quorumbook.cluster.web.polymarket.market_routes import state_of
+from quorumbook.cluster.web.polymarket.markets import OVER, known_market
+from quorumbook.cluster.web.services import Services
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 
 operations: Final = Operations("Polymarket: history")
 POINTS_MAX: Final = 5_000
+_NS: Final = NANOSECONDS_PER_SECOND
 _MINUTE: Final = 60
 _DAY: Final = 86_400
 _PERIODS: Final = {"1h": 3_600, "6h": 21_600, "1d": _DAY, "1w": 7 * _DAY, "1m": 30 * _DAY}
 Interval = Literal["1h", "6h", "1d", "1w", "1m", "max", "all"]
-Seconds = Annotated[int, Meta(ge=0, le=1 << 33)]
+Seconds = Annotated[float, Meta(ge=0, le=1 << 38)]
+Minutes = Annotated[int, Meta(ge=1, le=1 << 20)]
 
 
 class HistoryQuery(msgspec.Struct, frozen=True, rename="camel"):
@@ -26,7 +34,30 @@ class HistoryQuery(msgspec.Struct, frozen=True, rename="camel"):
     interval: Interval = "1d"
     start_ts: Seconds | None = None
     end_ts: Seconds | None = None
-    fidelity: Annotated[int, Meta(ge=1, le=1 << 20)] = 1
+    fidelity: Minutes = 1
+
+
+class BatchBody(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
+    """The same for several tokens."""
+
+    markets: Annotated[list[str], Meta(max_length=20)]
+    interval: Interval = "1d"
+    start_ts: Seconds | None = None
+    end_ts: Seconds | None = None
+    fidelity: Minutes = 1
+
+
+class DataQuery(msgspec.Struct, frozen=True):
+    """The same for the Data API. `as_of` asks for the price at one moment."""
+
+    token_id: str
+    interval: Interval = "1d"
+    start: Seconds | None = None
+    end: Seconds | None = None
+    as_of: Seconds | None = None
+    bucket_seconds: Annotated[int, Meta(ge=_MINUTE, le=_DAY)] = _MINUTE
+    limit: Annotated[int, Meta(ge=1, le=10_000)] = 10_000
+    cursor: str = ""
 
 
 class Point(msgspec.Struct, frozen=True):
@@ -42,28 +73,96 @@ class PriceHistory(msgspec.Struct, frozen=True):
     history: list[Point]
 
 
+class _Prices(NamedTuple):
+    points: list[Point]
+    step: int
+    """Seconds between two points."""
+
+
 @operations.get("/polymarket/prices-history")
 async def get_history(call: Call, query: HistoryQuery) -> PriceHistory:
     """Get past prices of a token: the last one of each interval, from the first trade on."""
-    token, now = read_token(call.services.key, query.market), int(time.time())
-    end = now if query.end_ts is None else min(query.end_ts, now)
-    start = query.start_ts
-    if start is None:
-        start = end - _PERIODS.get(query.interval, end)
-    # Minutes between two prices: more than was asked for if they would be too many.
-    minutes = max(query.fidelity, -(-(end - start) // (_MINUTE * POINTS_MAX)))
-    found = await call.services.past.ask(
-        lambda history: history.candles(
-            token.market,
-            minutes * _MINUTE * NANOSECONDS_PER_SECOND,
-            since_ns=start * NANOSECONDS_PER_SECOND,
-            until_ns=max(start, end + 1) * NANOSECONDS_PER_SECOND,
-        )
-    )
-    return PriceHistory(
-        [Point(one.start_ns // NANOSECONDS_PER_SECOND, _price(token, one.close)) for one in found]
+    period = (query.interval, query.start_ts, query.end_ts)
+    found = await _prices(call.services, query.market, period, query.fidelity * _MINUTE)
+    return PriceHistory(found.points)
+
+
+@operations.post("/polymarket/batch-prices-history", Access.PUBLIC, Weight.READ)
+async def get_histories(call: Call, body: BatchBody) -> dict[str, dict[str, list[Point]]]:
+    """Get the same for several tokens."""
+    call.services.rates.take(call.peer, Weight.READ, len(body.markets))
+    period, step = (body.interval, body.start_ts, body.end_ts), body.fidelity * _MINUTE
+    found = {one: await _prices(call.services, one, period, step) for one in body.markets}
+    return {"history": {one: prices.points for one, prices in found.items()}}
+
+
+@operations.get("/polymarket/data-api/v2/prices-history")
+async def list_prices(call: Call, query: DataQuery) -> dict[str, Any]:
+    """List the same in pages."""
+    if query.as_of is not None and (query.start, query.end) != (None, None):
+        raise invalid("as_of", "name a moment or a period, not both")
+    start, end = query.start, query.end
+    if query.as_of is not None:
+        start = end = min(query.as_of, time.time())
+    period = (query.interval, start, end)
+    points, step = await _prices(call.services, query.token_id, period, query.bucket_seconds)
+    after = read_number(query.cursor)
+    points = [one for one in points if one.t > after]
+    shown = points[: query.limit]
+    return data_page(
+        [{"timestamp": one.t, "price": one.p, "resolution_seconds": step} for one in shown],
+        str(shown[-1].t) if len(points) > len(shown) else "",
     )
 
 
-def _price(token: Token, yes_price: int) -> float:
-    return token.price(yes_price) / PRICE_SCALE
+async def _prices(
+    services: Services, name: str, period: tuple[str, float | None, float | None], step: int
+) -> _Prices:
+    """Return the prices of a token in an interval, or between a start and an end."""
+    token, now = read_token(services.key, name), int(time.time())
+    is_over = state_of(services, await known_market(services, token.market)) in OVER
+    interval, start, until = period
+    end = now if until is None else int(min(until, now))
+    is_whole_life = start is None and interval not in _PERIODS
+    begin = end - _PERIODS.get(interval, end) if start is None else int(start)
+    return await services.past.ask(
+        lambda history: _read(history, token, (begin, end), step, is_over=is_over and is_whole_life)
+    )
+
+
+def _read(
+    history: History, token: Token, period: tuple[int, int], step: int, *, is_over: bool
+) -> _Prices:
+    """Return no price from before the first trade or outside the period.
+
+    With `is_over`, the prices end with the last trade.
+    """
+    start, end = period
+    first = _first_trade(history, token.market, end)
+    if first is None or start > end:
+        return _Prices([], step)
+    last = history.trades(token.market, until_ns=(end + 1) * _NS, limit=1).items
+    start = max(start, first)
+    if is_over and last:
+        end = last[0].stamp_ns // _NS
+    # Longer than was asked for if the points would be too many.
+    step = max(step, -(-(end - start) // (_MINUTE * POINTS_MAX)) * _MINUTE)
+    found = history.candles(
+        token.market, step * _NS, since_ns=start * _NS, until_ns=(end + 1) * _NS
+    )
+    prices = {max(start, one.start_ns // _NS): one.close for one in found}
+    if last:  # The last candle may have trades from after the end.
+        prices[max(start, end - end % step)] = last[0].price
+    return _Prices([Point(at, token.price(one) / PRICE_SCALE) for at, one in prices.items()], step)
+
+
+def _first_trade(history: History, market: int, end: int) -> int | None:
+    """Return the minute of the first trade up to `end`, or its day if old trades were removed."""
+    until_ns = (end + 1) * _NS
+    kept = history.trades(market, until_ns=until_ns, limit=1, oldest_first=True).items
+    first = kept[0].stamp_ns // _NS if kept else None
+    day = end if first is None else first
+    older = history.candles(market, _DAY * _NS, since_ns=0, until_ns=(day - day % _DAY) * _NS)
+    if older:
+        return older[0].start_ns // _NS
+    return None if first is None else first - first % _MINUTE

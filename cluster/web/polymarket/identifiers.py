@@ -5,6 +5,7 @@ signed order names no token of another exchange, so nobody can use it there.
 """
 
 import re
+from collections.abc import Iterable
 from functools import lru_cache
 from typing import Final, NamedTuple
 
@@ -21,7 +22,7 @@ _PLACES: Final = 64
 """Bits of a token that say which market and outcome it is."""
 _WORD: Final = re.compile("0x[0-9a-fA-F]{64}")
 _NUMBERS: Final = 1 << 31
-_ORDERS: Final = 1 << 63
+_ORDERS: Final = 1 << 62
 _BUYS: Final = frozenset({Intent.BUY_YES, Intent.BUY_NO})
 _OF_YES: Final = frozenset({Intent.BUY_YES, Intent.SELL_YES})
 
@@ -116,6 +117,11 @@ def read_order(text: str) -> OrderName | None:
     if number < _ORDERS:
         return OrderName(number, 0) if number else None
     return OrderName(0, client_order_id_of(bytes.fromhex(text[2:])))
+
+
+def split_names(values: Iterable[str]) -> list[str]:
+    """Return the items of a list in a query. Clients repeat the parameter, or use commas."""
+    return [name for one in values for name in map(str.strip, one.split(",")) if name]
 
 
 @lru_cache(maxsize=4)

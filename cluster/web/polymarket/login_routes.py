@@ -97,11 +97,3 @@ async def get_ban_status(call: Call) -> BanStatus:
     """Get whether the account may only reduce its positions."""
     found = await call.services.exchange.client.queries.trading_limits(call.account)
     return BanStatus(any(one.reduce_only for one in found))
-
-
-@operations.delete("/polymarket/{rest:path}", Access.PUBLIC)
-@operations.post("/polymarket/{rest:path}", Access.PUBLIC)
-@operations.get("/polymarket/{rest:path}")
-async def refuse(call: Call) -> None:
-    """Say that something of Polymarket's does not exist here."""
-    raise Problem(404, "not_found", f"/{call.path['rest']} does not exist on this exchange")

@@ -17,18 +17,23 @@ from quorumbook.cluster.web.polymarket.identifiers import (
     read_token,
     token_text,
 )
-from quorumbook.cluster.web.polymarket.markets import KnownMarket, known_market
+from quorumbook.cluster.web.polymarket.markets import (
+    OVER,
+    SETTLED,
+    SHARE,
+    TAKES_ORDERS,
+    KnownMarket,
+    known_market,
+)
 from quorumbook.cluster.web.polymarket.price_routes import best_prices, last_trade
 from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.views.market_views import About
 from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 
 operations: Final = Operations("Polymarket: markets")
 Json = dict[str, Any]
-OVER: Final = frozenset({MarketState.CLOSED, MarketState.RESOLVED, MarketState.VOIDED})
-_TAKES_ORDERS: Final = frozenset({MarketState.OPEN, MarketState.AUCTION})
 _SIMPLE: Final = ("condition_id", "tokens", "rewards", "active", "closed", "archived")
-_LOT: Final = 0.01
 _NO_REWARDS: Final[Json] = {"rates": None, "min_size": 0, "max_spread": 0}
 
 
@@ -80,12 +85,16 @@ async def get_clob_market(call: Call) -> Json:
             for one in (Token(number, is_yes=True), Token(number, is_yes=False))
         ],
         "mts": known.tick / PRICE_SCALE,
-        "mos": known.least_lots * _LOT,
+        "mos": known.least_lots / SHARE,
         "nr": False,
-        "ao": state_of(call.services, known) in _TAKES_ORDERS,
+        "ao": state_of(call.services, known) in TAKES_ORDERS,
         "mbf": known.fee_of(is_maker=True),
         "tbf": known.fee_bps,
-        "fd": {"r": known.fee_bps / 10_000, "e": int(known.fee_is_shaped), "to": True},
+        "fd": {
+            "r": known.fee_bps / 10_000,
+            "e": int(known.fee_is_shaped),
+            "to": not known.fee_of(is_maker=True),
+        },
     }
 
 
@@ -116,9 +125,14 @@ def moment_text(time_ns: int) -> str | None:
     return moment.strftime("%Y-%m-%dT%H:%M:%SZ")
 
 
+def picture_url(services: Services, about: About) -> str:
+    """Return the whole address of a picture; "" for none."""
+    return services.settings.url + about.picture if about.picture else ""
+
+
 def outcome_price(services: Services, known: KnownMarket, token: Token) -> float:
     """Return what a share of a token is worth: the result, the middle of the book, or the last."""
-    if state_of(services, known) in {MarketState.RESOLVED, MarketState.VOIDED}:
+    if state_of(services, known) in SETTLED:
         return token.price(known.record.price) / PRICE_SCALE
     bid, ask = best_prices(services, token)
     last, _ = last_trade(services, known, token)
@@ -154,24 +168,24 @@ async def _market(services: Services, number: int) -> Json:
         "active": state != MarketState.CREATED,
         "closed": state in OVER,
         "archived": False,
-        "accepting_orders": state in _TAKES_ORDERS,
+        "accepting_orders": state in TAKES_ORDERS,
         "accepting_order_timestamp": opens_at,
         "enable_order_book": True,
         "end_date_iso": moment_text(times.closes_at_ns) if times else None,
-        "game_start_time": None,
+        "game_start_time": moment_text(times.starts_at_ns) if times else None,
         "seconds_delay": 0,
-        "minimum_order_size": known.least_lots * _LOT,
+        "minimum_order_size": known.least_lots / SHARE,
         "minimum_tick_size": known.tick / PRICE_SCALE,
         "maker_base_fee": known.fee_of(is_maker=True),
         "taker_base_fee": known.fee_bps,
         "neg_risk": False,
         "neg_risk_market_id": "",
         "neg_risk_request_id": "",
-        "is_50_50_outcome": False,
+        "is_50_50_outcome": state in SETTLED and 2 * record.price == PRICE_SCALE,
         "notifications_enabled": False,
         "fpmm": "",
-        "icon": about.picture or "",
-        "image": about.picture or "",
+        "icon": picture_url(services, about),
+        "image": picture_url(services, about),
         "rewards": _NO_REWARDS,
         "tags": [about.category] if about.category else [],
     }

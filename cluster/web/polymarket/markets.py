@@ -10,7 +10,12 @@ from quorumbook.cluster.web.venue.markets import Details
 from quorumbook.cluster.web.views.amounts import price_text
 from quorumbook.node.domain.terms import FeeShape, MarketState
 
+SHARE: Final = 100
+"""In lots."""
+USDC: Final = 1_000_000
+TAKES_ORDERS: Final = frozenset({MarketState.OPEN, MarketState.AUCTION})
 SETTLED: Final = frozenset({MarketState.RESOLVED, MarketState.VOIDED})
+OVER: Final = SETTLED | {MarketState.CLOSED}
 _TICKS: Final = (1_000, 100, 10, 1)
 
 

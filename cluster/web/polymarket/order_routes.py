@@ -39,6 +39,12 @@ _REASONS: Final = {
     Code.CLIENT_ORDER_ID_IN_USE: "Duplicated: this order was placed before, see orders and trades",
 }
 """What clients look for in a message. For all other codes the exchange explains itself."""
+_BATCH_REASONS: Final = {
+    "cannot_fill": "order couldn't be fully filled. FOK orders are fully filled or killed.",
+    "no_match": "no orders found to match with FAK order. "
+    "FAK orders are partially filled or killed if no match is found.",
+}
+"""In the answer to several orders, polymarket-client knows a reason only by these exact texts."""
 _INVALID_AMOUNTS: Final = {
     Code.SIZE_OUT_OF_RANGE,
     Code.SIZE_BELOW_MINIMUM,
@@ -50,13 +56,14 @@ _GONE: Final = "the order is not open: it was canceled or matched, or never exis
 _Result = TypeVar("_Result")
 
 
-class PostedOrder(msgspec.Struct, frozen=True, rename="camel"):
+class PostedOrder(msgspec.Struct, frozen=True, rename="camel", forbid_unknown_fields=True):
     """A signed order, and how long it may rest."""
 
     order: SignedOrder
     owner: str
     order_type: OrderType = "GTC"
     post_only: bool | None = False
+    defer_exec: bool | None = False
 
 
 class PlacedOrder(msgspec.Struct, frozen=True, rename="camel"):
@@ -77,17 +84,17 @@ class Canceled(msgspec.Struct, frozen=True):
     not_canceled: dict[str, str]
 
 
-class OneOrder(msgspec.Struct, frozen=True):
+class OneOrder(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """An order to cancel."""
 
     order_id: str = msgspec.field(name="orderID")
 
 
-class OrdersOf(msgspec.Struct, frozen=True):
+class OrdersOf(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """Orders of a market, or of one of its tokens."""
 
-    market: str = ""
-    asset_id: str = ""
+    market: str | None = None
+    asset_id: str | None = None
 
 
 @operations.post("/polymarket/order", Access.READ)
@@ -118,7 +125,8 @@ async def _run_one(call: Call, terms: NewOrder | Problem) -> PlacedOrder:
     if isinstance(done, Problem):
         if done.status == UNKNOWN:  # It may be in the book: no client may take that for a no.
             raise done
-        return PlacedOrder(success=False, error_msg=done.message, order_id="", status="unmatched")
+        message = _BATCH_REASONS.get(done.code, done.message)
+        return PlacedOrder(success=False, error_msg=message, order_id="", status="")
     return done
 
 
@@ -145,12 +153,14 @@ async def cancel_market_orders(call: Call, body: OrdersOf) -> Canceled:
     """Cancel the orders of a market, or of one of its tokens."""
     if body.asset_id:
         token = read_token(call.services.key, body.asset_id)
+        if body.market and read_condition(body.market) != token.market:
+            raise Problem(400, "market_invalid", "this asset_id belongs to another market")
         found = await call.services.exchange.client.queries.open_orders(
             call.account, market=token.market
         )
         own = [one.order_id for one in found if token_of(one.intent, one.market) == token]
         return await _cancel(call, map(order_text, own))
-    market = read_condition(body.market)
+    market = read_condition(body.market or "")
     if not market:
         raise Problem(400, "market_invalid", "name a market or an asset_id")
     return await _cancel_all(call, market)
@@ -160,6 +170,8 @@ async def _read(call: Call, posted: PostedOrder) -> NewOrder:
     """Return the terms of a signed order. Raises Problem unless the account's owner has signed."""
     if posted.owner != call.caller.key:
         raise Problem(400, "owner_invalid", "the owner has to be the owner of the API KEY")
+    if posted.defer_exec:
+        raise Problem(400, "field_invalid", "deferExec must be false: orders run at once")
     services, order = call.services, posted.order
     signed = check_order(order)
     if signed.owner != call.caller.address:

@@ -3,17 +3,18 @@
 import time
 from collections.abc import Awaitable, Callable, Mapping
 from hashlib import sha1
-from typing import Annotated, Any, Final, Literal, TypeVar
+from typing import Annotated, Any, Final, TypeVar
 
 import msgspec
 from msgspec import Meta
 
 from quorumbook.cluster.web.http.operations import Access, Call, Operations, Weight
-from quorumbook.cluster.web.http.problems import Problem
+from quorumbook.cluster.web.http.problems import invalid
 from quorumbook.cluster.web.polymarket.identifiers import (
     Token,
     condition_text,
     read_token,
+    split_names,
     token_text,
 )
 from quorumbook.cluster.web.polymarket.markets import KnownMarket, known_market
@@ -27,7 +28,7 @@ operations: Final = Operations("Polymarket: prices")
 TOKENS_MAX: Final = 500
 TOKENS_A_READ: Final = 10
 """So many tokens of a list count as one request more."""
-Side = Literal["BUY", "SELL"]
+SIDES: Final = ("BUY", "SELL")
 _Answer = TypeVar("_Answer")
 
 
@@ -41,14 +42,26 @@ class PriceQuery(msgspec.Struct, frozen=True):
     """A token, and a side of its book."""
 
     token_id: str
-    side: Side
+    side: str
 
 
-class BookParams(msgspec.Struct, frozen=True):
+class TokensQuery(msgspec.Struct, frozen=True):
+    """Tokens, with commas."""
+
+    token_ids: tuple[str, ...]
+
+
+class PricesQuery(TokensQuery, frozen=True):
+    """Tokens, and a side for each."""
+
+    sides: tuple[str, ...]
+
+
+class BookParams(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """One token of several; `side` matters for prices only."""
 
     token_id: str
-    side: str = ""
+    side: str | None = ""
 
 
 Tokens = Annotated[list[BookParams], Meta(max_length=TOKENS_MAX)]
@@ -147,6 +160,12 @@ async def get_tick_size(call: Call, query: TokenQuery) -> TickSize:
     return TickSize(known.tick / PRICE_SCALE)
 
 
+@operations.get("/polymarket/tick-size/{token}")
+async def get_tick_size_by_path(call: Call) -> TickSize:
+    """Get the same."""
+    return await get_tick_size(call, TokenQuery(call.path["token"]))
+
+
 @operations.get("/polymarket/neg-risk")
 async def get_neg_risk(call: Call, query: TokenQuery) -> NegRisk:
     """Get whether the market is one of several that exclude each other: clients need not know."""
@@ -161,6 +180,12 @@ async def get_fee_rate(call: Call, query: TokenQuery) -> FeeRate:
     return FeeRate(known.fee_bps)
 
 
+@operations.get("/polymarket/fee-rate/{token}")
+async def get_fee_rate_by_path(call: Call) -> FeeRate:
+    """Get the same."""
+    return await get_fee_rate(call, TokenQuery(call.path["token"]))
+
+
 @operations.get("/polymarket/midpoint")
 async def get_midpoint(call: Call, query: TokenQuery) -> Midpoint:
     """Get the middle of bid and ask."""
@@ -173,6 +198,12 @@ async def get_midpoints(call: Call, body: Tokens) -> dict[str, str]:
     return await _each(call, body, _midpoint)
 
 
+@operations.get("/polymarket/midpoints")
+async def get_midpoints_by_query(call: Call, query: TokensQuery) -> dict[str, str]:
+    """Get the same."""
+    return await get_midpoints(call, _tokens(query))
+
+
 @operations.get("/polymarket/price")
 async def get_price(call: Call, query: PriceQuery) -> Price:
     """Get the best price of a side: BUY for the bid, SELL for the ask."""
@@ -181,12 +212,23 @@ async def get_price(call: Call, query: PriceQuery) -> Price:
 
 @operations.post("/polymarket/prices", Access.PUBLIC, Weight.READ)
 async def get_prices(call: Call, body: Tokens) -> dict[str, dict[str, str]]:
-    """Get the same for several tokens and sides."""
+    """Get the same for several tokens and sides. Without a side, a token has both."""
     found: dict[str, dict[str, str]] = {}
     for one in body:
-        price = await _price(call.services, one.token_id, one.side)
-        found.setdefault(one.token_id, {})[one.side] = price
+        for side in [one.side] if one.side else SIDES:
+            price = await _price(call.services, one.token_id, side)
+            found.setdefault(one.token_id, {})[side.upper()] = price
     return found
+
+
+@operations.get("/polymarket/prices")
+async def get_prices_by_query(call: Call, query: PricesQuery) -> dict[str, dict[str, str]]:
+    """Get the same."""
+    tokens, sides = _tokens(query), split_names(query.sides)
+    if len(tokens) != len(sides):
+        raise invalid("sides", "name one side for each token")
+    pairs = zip(tokens, sides, strict=True)
+    return await get_prices(call, [BookParams(one.token_id, side) for one, side in pairs])
 
 
 @operations.get("/polymarket/spread")
@@ -209,10 +251,15 @@ async def get_last_trade_price(call: Call, query: TokenQuery) -> LastTrade:
 
 @operations.post("/polymarket/last-trades-prices", Access.PUBLIC, Weight.READ)
 async def get_last_trades_prices(call: Call, body: Tokens) -> list[LastTradeOf]:
-    """Get the same for several tokens."""
-    return [
-        LastTradeOf(one.token_id, *await _last_trade(call.services, one.token_id)) for one in body
-    ]
+    """Get the same for several tokens. Those that have not traded are left out."""
+    found = await _each(call, body, _last_trade)
+    return [LastTradeOf(name, price, side) for name, (price, side) in found.items() if side]
+
+
+@operations.get("/polymarket/last-trades-prices")
+async def get_last_trades_prices_by_query(call: Call, query: TokensQuery) -> list[LastTradeOf]:
+    """Get the same."""
+    return await get_last_trades_prices(call, _tokens(query))
 
 
 async def book_of(services: Services, token_id: str) -> BookSummary:
@@ -259,6 +306,13 @@ def best_prices(services: Services, token: Token) -> tuple[int, int]:
     return (bid, ask) if token.is_yes else (PRICE_SCALE - ask, PRICE_SCALE - bid)
 
 
+def _tokens(query: TokensQuery) -> list[BookParams]:
+    names = split_names(query.token_ids)
+    if len(names) > TOKENS_MAX:
+        raise invalid("token_ids", f"name up to {TOKENS_MAX} tokens")
+    return [BookParams(one) for one in names]
+
+
 async def _each(
     call: Call, tokens: list[BookParams], one: Callable[[Services, str], Awaitable[_Answer]]
 ) -> dict[str, _Answer]:
@@ -276,10 +330,10 @@ async def _midpoint(services: Services, token_id: str) -> str:
 
 
 async def _price(services: Services, token_id: str, side: str) -> str:
-    if side not in {"BUY", "SELL"}:
-        raise Problem(400, "field_invalid", "Invalid side", field="side")
+    if side.upper() not in SIDES:
+        raise invalid("side", "Invalid side")
     token, _ = await _known(services, token_id)
-    return price_text(best_prices(services, token)[side == "SELL"])
+    return price_text(best_prices(services, token)[side.upper() == "SELL"])
 
 
 async def _spread(services: Services, token_id: str) -> str:

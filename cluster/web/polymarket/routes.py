@@ -4,7 +4,8 @@ from typing import Final
 
 from starlette.routing import Route
 
-from quorumbook.cluster.web.http.operations import Operation
+from quorumbook.cluster.web.http.operations import Access, Call, Operation, Operations
+from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.http.routing import routes_of
 from quorumbook.cluster.web.polymarket import (
     account_routes,
@@ -25,9 +26,25 @@ _TOPICS: Final = (
     *(gamma_routes, login_routes),
 )
 OPERATIONS: Final[list[Operation]] = [one for module in _TOPICS for one in module.operations.all]
+_missing: Final = Operations("Polymarket: the rest")
+
+
+class MissingEndpoint(ClobEndpoint):
+    """Answers 404, whatever the parameters are."""
+
+    checks_reads = False
+
+
+@_missing.delete("/polymarket/{rest:path}", Access.PUBLIC)
+@_missing.post("/polymarket/{rest:path}", Access.PUBLIC)
+@_missing.get("/polymarket/{rest:path}")
+async def refuse(call: Call) -> None:
+    """Say that something of Polymarket's does not exist here."""
+    raise Problem(404, "not_found", f"/{call.path['rest']} does not exist on this exchange")
 
 
 def clob_routes(services: Services) -> list[Route]:
     """Return the routes to them."""
     data = [DataEndpoint(one, services) for one in data_routes.operations.all]
-    return routes_of([*data, *(ClobEndpoint(one, services) for one in OPERATIONS)])
+    clob = [ClobEndpoint(one, services) for one in OPERATIONS]
+    return routes_of([*data, *clob, *(MissingEndpoint(one, services) for one in _missing.all)])

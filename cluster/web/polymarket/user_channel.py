@@ -146,8 +146,8 @@ class UserChannel(AccountChannel):
                 order = orders[event.order_id]
                 order = order._replace(lots=order.lots - event.by, leaves=event.leaves)
             case private_events.OrderAmended() if event.order_id in orders:
-                changed = {"price": event.price, "lots": event.lots, "leaves": event.leaves}
-                order = orders[event.order_id]._replace(**changed)
+                order = orders[event.order_id]
+                order = order._replace(price=event.price, lots=event.lots, leaves=event.leaves)
             case _:
                 return None
         if order.leaves:

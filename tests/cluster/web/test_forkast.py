@@ -9,6 +9,7 @@ import pytest
 from quorumbook.cluster.web.login.exchange_orders import ExchangeOrder, OrderDomain
 from quorumbook.cluster.web.settings import WebSettings
 from tests.cluster.web.conftest import Venue
+from tests.support.terminal import settle
 from tests.support.web.browser import Answer, Browser, Wallet
 
 ZERO = "0x" + "00" * 20
@@ -108,9 +109,53 @@ def test_nothing_happens_that_the_wallet_has_not_signed(venue: Venue, program: P
         ({**order, "order": {**own, "taker": stranger.address}}, "order.taker"),
         (program.order(venue.market, expiration=1_000_000_000), "order.expiration"),
         ({**order, "type": 5}, "type"),
+        ({**order, "side": 1}, "side"),
+        ({**order, "tokenId": "1"}, "tokenId"),
+        ({**order, "expiredAt": 4_102_444_800_000}, "expiredAt"),
+        ({**order, "maxMatchedTimes": 1}, "maxMatchedTimes"),
     ):
         answer = program("POST", "order/place/v2", body)
         assert (answer.status, answer.json["field"]) == (422, field), answer
+
+
+def test_no_cancel_or_query_loses_its_filter(venue: Venue, program: Program) -> None:
+    market = venue.open_market("Filtered")
+    order = program.order(market)
+    assert program("POST", "order/place/v2", {**order, "postOnly": True}).status == 422
+    assert program("POST", "order/place/v2", order).status == 200
+    cancel, yes = f"order/cancel-order/market/all?marketId={market}", 2 * market + 1
+    for method, path, body, status in (
+        ("POST", f"{cancel}&side=1", {}, 400),
+        ("POST", cancel, {"outcomeId": yes - 1}, 400),
+        ("POST", f"order/cancel-order/{yes}/all?side=1", {}, 400),
+        ("GET", f"order?outcomeId={yes}&side=1", None, 400),
+        ("GET", "markets?categoryId=1", None, 400),
+        ("GET", "positions?sortBy=name", None, 422),
+        ("GET", f"markets/get-by-slug/fed-rate-cut-{venue.event}", None, 404),
+    ):
+        assert program(method, path, body).status == status, path
+    assert program("POST", cancel, {}).json == {"cancelled": 1}
+
+
+def test_positions_are_sorted_by_their_value(venue: Venue) -> None:
+    program, other = Program(venue), venue.trader()
+    markets = [venue.open_market(f"Sorted {one}") for one in "abc"]
+    for market, shares in zip(markets, ("2", "3", "1"), strict=True):
+        program("POST", "order/place/v2", program.order(market))
+        order = {
+            "market": market,
+            "side": "buy",
+            "outcome": "no",
+            "price": "0.38",
+            "shares": shares,
+        }
+        assert other("POST", "/v1/orders", order).status == 200
+
+    def amounts(direction: str) -> str:
+        found = program("GET", f"positions?sortBy=current&sortDirection={direction}").json["data"]
+        return "".join(one["amount"] for one in found)
+
+    settle(lambda: (amounts("DESC"), amounts("ASC")) == ("321", "123"))
 
 
 def test_a_login_is_for_this_server(program: Program) -> None:

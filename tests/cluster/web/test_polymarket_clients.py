@@ -12,9 +12,17 @@ from quorumbook.cluster.web.polymarket.order_terms import OrderType, read_terms
 from quorumbook.cluster.web.polymarket.typed_data import SignedOrder
 from tests.cluster.web.conftest import Venue
 from tests.support.paths import ROOT
-from tests.support.web.public_clients.environment import Environment, needs_clients
+from tests.support.web.public_clients.environment import (
+    Environment,
+    find_interpreter,
+    needs_clients,
+)
 
-PACKAGES = ("py-clob-client==0.34.6", "py-clob-client-v2==1.2.1", "ccxt==4.5.98")
+PACKAGES = (
+    *("polymarket-client==0.14.0", "py-clob-client==0.34.6", "py-clob-client-v2==1.2.1"),
+    "ccxt==4.5.98",
+)
+NAUTILUS_PACKAGES = ("nautilus_trader==1.231.0", "py-clob-client-v2==1.2.1", "websockets==15.0.1")
 JAVASCRIPT_PACKAGES = ("@polymarket/clob-client@5.8.1", "ethers@5.8.0")
 PROGRAMS = ROOT / "tests/support/web/public_clients"
 PAGE = ROOT / "docs" / "public-clients.md"
@@ -40,9 +48,27 @@ def clients(request: pytest.FixtureRequest) -> Environment:
     return Environment(request.config.cache.mkdir("polymarket-clients"), PACKAGES)
 
 
-@pytest.mark.parametrize("name", ["first_clob_client", "second_clob_client", "ccxt_client"])
+@pytest.mark.parametrize(
+    "name", ["unified_client", "first_clob_client", "second_clob_client", "ccxt_client"]
+)
 def test_a_client(venue: Venue, clients: Environment, name: str) -> None:
-    """Credentials, orders, cancels, books, balances, trades, and with ccxt both channels."""
+    """Credentials, orders, cancels, books, balances, trades, and the channels that it has."""
+    run_program(venue, clients, name)
+
+
+@pytest.mark.soak
+def test_nautilus_trader_parses_every_message(venue: Venue, request: pytest.FixtureRequest) -> None:
+    """Its packages take about 1 GB. `test_polymarket_streams` checks the same fields."""
+    interpreter = find_interpreter("3.12", "3.13")
+    if interpreter is None:
+        pytest.skip("nautilus_trader needs Python 3.12 or newer")
+    assert request.config.cache is not None
+    folder = request.config.cache.mkdir("nautilus-trader")
+    run_program(venue, Environment(folder, NAUTILUS_PACKAGES, interpreter), "nautilus_parsers")
+
+
+def run_program(venue: Venue, clients: Environment, name: str) -> None:
+    """Run a program with two new accounts and a new market."""
     market = condition_text(venue.open_market(f"Traded by {name}"))
     keys = [venue.account(f"{name}_{one}") for one in ("alice", "bob")]
     clients.run(PROGRAMS / f"{name}.py", f"{venue.url}/polymarket", *keys, market)

@@ -108,6 +108,23 @@ def test_a_long_sweep_names_the_taker_in_every_trade(venue: Venue, traders: Trad
     assert {(one["taker_order_id"], one["asset_id"]) for one in trades} == {(taker_id, no)}
 
 
+def test_both_sides_of_an_auction_are_makers(
+    venue: Venue, traders: Traders, operator: SyncClient
+) -> None:
+    (alice, bob), market = traders, operator.admin.create_market(venue.event, "Auction").result
+    operator.admin.schedule_auction(market)
+    yes, no = tokens(alice, market)
+    with channel(venue, "user", auth=bob.credentials) as socket:
+        orders = {alice: alice.place(yes, 40, 1), bob: bob.place(no, 60, 1)}
+        operator.admin.open_market(market)
+        name = read_until(socket, status="CONFIRMED")[-1]["id"]
+    for own, other, token in ((alice, bob, no), (bob, alice, yes)):
+        (trade,) = own("GET", f"/data/trades?id={name}").json["data"]
+        assert (trade["trader_side"], trade["asset_id"], trade["side"]) == ("MAKER", token, "BUY")
+        assert trade["taker_order_id"] == orders[other]
+        assert trade["maker_orders"][0]["order_id"] == orders[own]
+
+
 def test_an_order_keeps_its_terms_and_names_its_trades(venue: Venue, traders: Traders) -> None:
     (alice, bob), market = traders, venue.open_market("Terms")
     yes, no = tokens(alice, market)

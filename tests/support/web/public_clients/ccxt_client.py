@@ -44,6 +44,11 @@ async def trade(alice: Any, bob: Any) -> None:
     events = await alice.fetch_events({"query": "weather"})
     assert [one["title"] for one in events] == ["Weather"]
 
+    for sort in ("liquidity", "newest"):
+        assert await alice.fetch_markets({"sort": sort})
+        assert await alice.fetch_events({"query": "weather", "sort": sort})
+    await alice.fetch_markets({"status": "closed"})
+
     book = await alice.watch_order_book(yes)
     assert (book["bids"], book["asks"]) == ([], [])
     subscribing = asyncio.create_task(alice.watch_orders())
@@ -54,9 +59,9 @@ async def trade(alice: Any, bob: Any) -> None:
     assert bid["status"] == "open", bid
     while alice.orderbooks[yes]["bids"] != [[0.62, 10.0]]:
         await asyncio.sleep(0.01)
-    while not (told := [one for one in alice.orders if one["id"] == bid["id"]]):
+    while not (seen := [one for one in alice.orders if one["id"] == bid["id"]]):
         await asyncio.sleep(0.01)
-    assert (told[0]["status"], told[0]["amount"]) == ("open", 10)
+    assert (seen[0]["status"], seen[0]["amount"]) == ("open", 10)
     (resting,) = await alice.fetch_open_orders(yes)
     assert (resting["id"], resting["price"], resting["amount"]) == (bid["id"], 0.62, 10)
     assert (await alice.fetch_ticker(yes))["bid"] == 0.62
@@ -66,12 +71,13 @@ async def trade(alice: Any, bob: Any) -> None:
     assert bought["status"] == "closed", bought
     (public,), (own,) = await trades
     assert (public["price"], public["amount"], public["side"]) == (0.62, 5.26, "sell")
-    assert (own["price"], own["amount"], own["takerOrMaker"]) == (0.62, 5.26, "maker")
+    # ccxt shows a maker the taker's order, as it does at Polymarket.
+    assert (own["outcome"], own["price"], own["takerOrMaker"]) == (no, 0.38, "maker")
+    assert [one["amount"] for one in await alice.fetch_order_trades(bid["id"])] == [5.26]
     (taken,) = await bob.fetch_my_trades()
     assert (taken["order"], taken["amount"]) == (bought["id"], 5.26)
     assert (await bob.fetch_balance())["USDC"]["total"] == 998.0012
-    for outcome in (yes, no):
-        assert [one["amount"] for one in await bob.fetch_trades(outcome)] == [5.26]
+    assert [one["amount"] for one in await bob.fetch_trades(no)] == [5.26]
     assert (await bob.fetch_open_interest(yes))["openInterestValue"] == 5.26
     assert [one[4] for one in await bob.fetch_ohlcv(yes)] == [0.62]
 

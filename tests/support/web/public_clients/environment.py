@@ -29,7 +29,8 @@ class Environment:
             return
         _run(interpreter, "-m", "venv", "--clear", "--without-pip", folder)
         words = ("--python", self.python, "install", "-q", "--disable-pip-version-check")
-        done = _run(sys.executable, "-m", "pip", *words, *packages, check=False)
+        # Most of their modules are never imported.
+        done = _run(sys.executable, "-m", "pip", *words, "--no-compile", *packages, check=False)
         if done.returncode:
             pytest.skip(f"cannot install {', '.join(packages)}: {done.stderr.strip()[-300:]}")
         installed.write_text(wanted)

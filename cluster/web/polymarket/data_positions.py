@@ -1,0 +1,184 @@
+"""An account's positions, as Polymarket's Data API has them: one row for each token."""
+
+import asyncio
+from typing import Any, NamedTuple
+
+from quorumbook.client.history.records import PastPosition
+from quorumbook.cluster.web.catalogue import Kind
+from quorumbook.cluster.web.polymarket.fills import wait_for_account
+from quorumbook.cluster.web.polymarket.identifiers import Token, condition_text, token_text
+from quorumbook.cluster.web.polymarket.market_routes import moment_text, outcome_price, picture_url
+from quorumbook.cluster.web.polymarket.markets import SHARE, USDC, KnownMarket, known_market
+from quorumbook.cluster.web.services import Services
+
+Json = dict[str, Any]
+
+
+class Holding(NamedTuple):
+    """Shares of one token. Money is in USDC; `cost` includes fees, and needs the history."""
+
+    token: Token
+    known: KnownMarket
+    size: float
+    price: float
+    cost: float | None
+    realized: float
+    is_mergeable: bool
+
+    @property
+    def value(self) -> float:
+        """Return what the shares are worth."""
+        return round(self.size * self.price, 6)
+
+    @property
+    def average_price(self) -> float | None:
+        """Return what a share has cost."""
+        return None if self.cost is None else round(self.cost / self.size, 6)
+
+    @property
+    def unrealized(self) -> float | None:
+        """Return the value less the cost."""
+        return None if self.cost is None else round(self.value - self.cost, 6)
+
+    @property
+    def total(self) -> float | None:
+        """Return realized and unrealized profit together."""
+        return None if self.unrealized is None else round(self.unrealized + self.realized, 6)
+
+    @property
+    def percent(self) -> float | None:
+        """Return the unrealized profit in percent of the cost."""
+        return self.percent_of(self.unrealized)
+
+    @property
+    def title(self) -> str:
+        """Return the name of the market."""
+        return self.known.record.name
+
+    @property
+    def closes_at_ns(self) -> int:
+        """Return when the market closes; 0 for never."""
+        times = self.known.details.times
+        return times.closes_at_ns if times else 0
+
+    def percent_of(self, profit: float | None) -> float | None:
+        """Return a profit in percent of the cost."""
+        if profit is None or self.cost is None:
+            return None
+        return round(100 * profit / self.cost, 4) if self.cost else 0.0
+
+
+async def read_holdings(services: Services, account: int) -> list[Holding]:
+    """Return the shares that an account holds. Raises ClientError."""
+    records, _ = await asyncio.gather(
+        services.exchange.client.queries.positions(account), services.fresh()
+    )
+    await wait_for_account(services, account)
+    past, found = await services.past.positions(account), []
+    for record in records:
+        lots = (record.yes_free + record.yes_locked, record.no_free + record.no_locked)
+        before = past.get(record.market)
+        realized = before.profit / USDC if before else 0.0
+        for is_yes, held in zip((True, False), lots, strict=True):
+            if held:
+                token = Token(record.market, is_yes)
+                known = await known_market(services, record.market)
+                price, cost = outcome_price(services, known, token), _cost(before, token, held)
+                found.append(Holding(token, known, held / SHARE, price, cost, realized, all(lots)))
+                realized = 0.0  # It is known for the market, and must count once.
+    return found
+
+
+def first_position(services: Services, wallet: str, one: Holding) -> Json:
+    """Return a position for version 1. Clients differ in what they call its price."""
+    return camel_case(
+        {
+            **_common(services, wallet, one),
+            "size": one.size,
+            "cur_price": one.price,
+            "initial_value": one.cost,
+            "cash_pnl": one.unrealized,
+        }
+    )
+
+
+def second_position(services: Services, wallet: str, one: Holding) -> Json:
+    """Return a position for version 2."""
+    return {
+        **_common(services, wallet, one),
+        "current_size": one.size,
+        "total_size": one.size,
+        "entry_cost_usdc": one.cost,
+        "entry_fees_usdc": 0,
+        "total_cost_usdc": one.cost,
+        "unrealized_pnl": one.unrealized,
+        "total_pnl": one.total,
+        "status": "OPEN",
+        "archived": False,
+        "verified": False,
+    }
+
+
+def market_labels(services: Services, market: int) -> Json:
+    """Return the fields that name a market in each row of this API."""
+    record = services.markets.markets.get(market)
+    if record is None:
+        return {"condition_id": condition_text(market)}
+    about = services.catalogue.about(Kind.MARKET, market, record.name)
+    event = services.markets.events.get(record.event)
+    parent = services.catalogue.about(Kind.EVENT, record.event, event.name if event else "")
+    return {
+        "condition_id": condition_text(market),
+        "title": record.name,
+        "slug": about.slug,
+        "icon": picture_url(services, about),
+        "event_id": str(record.event),
+        "event_slug": parent.slug,
+    }
+
+
+def token_labels(services: Services, token: Token) -> Json:
+    """Return the fields that name a token, and its market."""
+    return {
+        **market_labels(services, token.market),
+        "token_id": token_text(services.key, token),
+        "outcome": token.outcome,
+        "outcome_index": 0 if token.is_yes else 1,
+    }
+
+
+def camel_case(row: Json) -> Json:
+    """Return a row of version 2 with the field names of version 1."""
+    found = {}
+    for name, value in row.items():
+        first, *rest = name.replace("token_id", "asset").split("_")
+        found[first + "".join(map(str.title, rest))] = value
+    return found
+
+
+def _common(services: Services, wallet: str, one: Holding) -> Json:
+    opposite = Token(one.token.market, not one.token.is_yes)
+    return {
+        **token_labels(services, one.token),
+        "proxy_wallet": wallet,
+        "avg_price": one.average_price,
+        "current_price": one.price,
+        "current_value": one.value,
+        "realized_pnl": one.realized,
+        "percent_pnl": one.percent,
+        "percent_realized_pnl": one.percent_of(one.realized),
+        "redeemable": False,  # Winnings are paid out without a request.
+        "mergeable": one.is_mergeable,
+        "negative_risk": False,
+        "opposite_outcome": opposite.outcome,
+        "opposite_token_id": token_text(services.key, opposite),
+        "end_date": (moment_text(one.closes_at_ns) or "").partition("T")[0],
+    }
+
+
+def _cost(past: PastPosition | None, token: Token, lots: int) -> float | None:
+    """Return what shares have cost. The history may be some fills late."""
+    if past is None:
+        return None
+    recorded, cost = (past.yes, past.yes_cost) if token.is_yes else (past.no, past.no_cost)
+    return cost * lots // recorded / USDC if recorded else None  # Rounds down.

@@ -1,0 +1,106 @@
+"""Events and markets as Polymarket's Gamma API writes them."""
+
+import asyncio
+from typing import Any
+
+import msgspec
+
+from quorumbook.cluster.web.polymarket.gamma_lists import Row
+from quorumbook.cluster.web.polymarket.identifiers import Token, condition_text, token_text
+from quorumbook.cluster.web.polymarket.market_routes import moment_text, outcome_price, picture_url
+from quorumbook.cluster.web.polymarket.markets import SHARE, TAKES_ORDERS, known_market
+from quorumbook.cluster.web.polymarket.price_routes import best_prices, last_trade
+from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.views.amounts import money_text, shares_text
+from quorumbook.node.domain.units import PRICE_SCALE
+
+Json = dict[str, Any]
+
+
+async def event_view(services: Services, row: Row) -> Json:
+    """Return an event with its markets. Raises ClientError."""
+    await row.load_details()
+    markets = [Row(services, services.markets.markets[one]) for one in row.markets]
+    return {
+        **_common(services, row),
+        "ticker": row.about.slug,
+        "title": row.record.name,
+        "volume": row.lots / SHARE,
+        "liquidity": float(money_text(row.liquidity)),
+        "startTime": moment_text(row.starts_at_ns),
+        "markets": await asyncio.gather(*(market_view(services, one) for one in markets)),
+    }
+
+
+async def market_view(services: Services, row: Row) -> Json:
+    """Return a market. Raises ClientError."""
+    await row.load_details()
+    known = await known_market(services, row.number)
+    tokens = [Token(row.number, is_yes=True), Token(row.number, is_yes=False)]
+    bid, ask = best_prices(services, tokens[0])
+    return {
+        **_common(services, row),
+        "conditionId": condition_text(row.number),
+        "questionID": condition_text(row.number),
+        "question": row.record.name,
+        "groupItemTitle": row.record.name,
+        "events": [_event_link(row.event)] if row.event else [],
+        # These three are texts with JSON in them.
+        "outcomes": _text([one.outcome for one in tokens]),
+        "outcomePrices": _text([f"{outcome_price(services, known, one):g}" for one in tokens]),
+        "clobTokenIds": _text([token_text(services.key, one) for one in tokens]),
+        "acceptingOrders": row.states[0] in TAKES_ORDERS,
+        "umaResolutionStatus": row.resolution_status,
+        "orderPriceMinTickSize": float(known.tick_text),
+        "orderMinSize": known.least_lots / SHARE,
+        "secondsDelay": 0,
+        "bestBid": bid / PRICE_SCALE,
+        "bestAsk": ask / PRICE_SCALE,
+        "spread": (ask - bid) / PRICE_SCALE,
+        "lastTradePrice": float(last_trade(services, known, tokens[0])[0]),
+        "volume": shares_text(row.lots),
+        "volumeNum": row.lots / SHARE,
+        "liquidity": money_text(row.liquidity),
+        "liquidityNum": float(money_text(row.liquidity)),
+        "gameStartTime": moment_text(row.starts_at_ns),
+        "makerBaseFee": known.fee_of(is_maker=True),
+        "takerBaseFee": known.fee_bps,
+        "feesEnabled": bool(known.fee_bps or known.fee_of(is_maker=True)),
+        "feeSchedule": {
+            "rate": known.fee_bps / 10_000,
+            "exponent": int(known.fee_is_shaped),
+            "takerOnly": not known.fee_of(is_maker=True),
+            "rebateRate": known.schedule.rebate_bps / 10_000 if known.schedule else 0,
+        },
+    }
+
+
+def _common(services: Services, row: Row) -> Json:
+    about = row.about
+    return {
+        "id": str(row.number),
+        "slug": about.slug,
+        "description": about.rules or about.description,
+        "resolutionSource": about.source_url or about.source,
+        "category": row.tags[0].label if row.tags else "",
+        "tags": [one._asdict() for one in row.tags],
+        "image": picture_url(services, about),
+        "icon": picture_url(services, about),
+        "startDate": moment_text(row.opens_at_ns),
+        "endDate": moment_text(row.closes_at_ns),
+        "active": row.is_active,
+        "closed": row.is_closed,
+        "archived": False,
+        "enableOrderBook": True,
+        "negRisk": False,
+        **({} if row.day_lots is None else {"volume24hr": row.day_lots / SHARE}),
+    }
+
+
+def _event_link(event: Row) -> Json:
+    slug = event.about.slug
+    return {"id": str(event.number), "slug": slug, "ticker": slug, "title": event.record.name}
+
+
+def _text(items: list[str]) -> str:
+    return msgspec.json.encode(items).decode()
