@@ -10,6 +10,8 @@ from quorumbook.client import Client, SyncClient
 from quorumbook.node.domain.terms import Intent
 from tests.support.terminal import Terminal, running_cluster, settle
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.fixture(scope="module")
 def qb(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Terminal]:

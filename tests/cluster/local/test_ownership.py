@@ -20,7 +20,7 @@ from quorumbook.cluster.local.secret_files import replace
 from quorumbook.node.folder_owner import other_owner
 from tests.support.installations import install
 
-pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root")
+pytestmark = [pytest.mark.integration, pytest.mark.skipif(os.geteuid() != 0, reason="needs root")]
 SERVICE = 65534
 
 

@@ -11,6 +11,7 @@ from quorumbook.node.telemetry.trace_senders import Sender, is_tracing_on, open_
 from tests.support.node.trace_receiver import TraceReceiver, trace_receiver
 
 pytest.importorskip("opentelemetry.exporter.otlp.proto.http")
+pytestmark = pytest.mark.integration
 
 RESOURCE: dict[str, str | int] = {"service.name": "a test", "node": 2}
 TRACE_ID, SPAN_ID = bytes(range(16)), bytes(range(8))
