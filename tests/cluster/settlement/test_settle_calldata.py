@@ -21,6 +21,8 @@ from tests.cluster.settlement.test_exits import USDC, Owner, account_of
 from tests.cluster.settlement.test_undo import bought
 from tests.support.settlement.development_chain import Development
 
+pytestmark = pytest.mark.integration
+
 ALICE = 4
 HEAD_SIZE = 9 * 32
 """The header's seven words, and the offsets of payload and signatures."""

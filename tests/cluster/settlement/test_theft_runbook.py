@@ -26,6 +26,8 @@ from tests.cluster.settlement.test_vault_version_2 import balance
 from tests.support.paths import ROOT
 from tests.support.settlement.development_chain import Development
 
+pytestmark = pytest.mark.integration
+
 HEADING = "### When settlers alarm `foreign_batch`"
 OF_THE_EXCHANGE = {"settlement status", "pause halted"}
 """These need a cluster, and do not concern the vault."""

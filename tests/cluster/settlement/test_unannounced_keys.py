@@ -18,6 +18,8 @@ from tests.cluster.settlement.test_settlers_on_chain import DEADLINE_S, PACE, un
 from tests.support.reference_model.settlement import NaiveExchange, NaiveVenue
 from tests.support.settlement.development_chain import Development
 
+pytestmark = pytest.mark.integration
+
 
 def propose(operators: Operators) -> None:
     """Propose the new keys of some operators."""
