@@ -32,6 +32,7 @@ def test_each_alert_fires_for_its_fault_and_clears_after_the_repair(tmp_path: Pa
     assert said.returncode == 0, said.stdout + said.stderr
 
 
+@pytest.mark.integration
 def test_critical_alerts_stay_while_their_source_is_down(tmp_path: Path) -> None:
     """The source answers for ten minutes, is down for two hours, and is healthy afterwards."""
     if shutil.which("promtool") is None:

@@ -29,6 +29,8 @@ from tests.support.commands import basic as c
 from tests.support.history.exchange import ME, Exchange
 from tests.support.history.postgresql_server import PostgresqlServer
 
+pytestmark = pytest.mark.integration
+
 SHORT: Final = WaitLimits(lock=0.2, statement=0.3)
 ENDLESS: Final = "WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i FROM n) SELECT MAX(i) FROM n"
 CLAIMING: Final = """

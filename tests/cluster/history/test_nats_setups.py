@@ -35,6 +35,8 @@ from quorumbook.cluster.history import nats_connection  # noqa: E402 - it needs 
 from quorumbook.cluster.history.nats_broker import NatsBroker  # noqa: E402
 from quorumbook.cluster.history.nats_connection import NatsOptions  # noqa: E402
 
+pytestmark = pytest.mark.integration
+
 MARKETS: Final = "quorumbook-markets"
 NO_OPTIONS: Final = NatsOptions()
 

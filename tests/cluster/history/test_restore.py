@@ -34,6 +34,8 @@ from tests.support.node.gateway_node import set_up_market, with_single_node
 from tests.support.node.single_node import CLUSTER_ID, SingleNode, single_node
 from tests.support.terminal import Terminal, running_cluster, settle
 
+pytestmark = pytest.mark.integration
+
 
 def as_released(address: str | Path) -> None:
     """Drop what a database of release 12dd9f1 does not have."""
