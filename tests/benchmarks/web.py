@@ -37,7 +37,7 @@ ONE_BY_ONE: Final = 2_000
 FOLLOWERS: Final = 1_000
 CHANGES: Final = 2_000
 RATE: Final = 200
-_NUMBERS: Final = itertools.count()
+_NUMBERS: Final = itertools.count(1)
 _TICKS: Final = os.sysconf("SC_CLK_TCK")
 _RATES: Final = "\n[rates]\nreads = 1000000\nwrites = 1000000\n"
 
@@ -81,7 +81,7 @@ class Sender(asyncio.Protocol):
         self._received += data
         if not self._received.endswith(b"}"):
             return
-        if b'"status":"accepted"' not in self._received:
+        if b'"repeated":false,"status":"accepted"' not in self._received:
             self.done.set_exception(RuntimeError(self._received.decode()))
             self._transport.close()
             return
@@ -149,7 +149,9 @@ def requests_of(stage: Stage, count: int) -> Iterator[bytes]:
     name, secret = stage.key
     order = {"market": stage.market, "side": "buy", "outcome": "yes", "price": "0.1", "shares": "1"}
     for _ in range(count):
-        body = json.dumps(order).encode()
+        # Equal orders of one millisecond would have one signature, and run once.
+        number = next(_NUMBERS)
+        body = json.dumps({**order, "client_order_id": str(number)}).encode()
         now = str(time.time_ns() // 1_000_000)
         signed = f"{now}POST/v1/orders".encode() + body
         signature = hmac.digest(secret.encode(), signed, "sha256").hex()
@@ -157,7 +159,7 @@ def requests_of(stage: Stage, count: int) -> Iterator[bytes]:
             f"POST /v1/orders HTTP/1.1\r\nHost: {stage.host}:{stage.port}\r\n"
             f"Content-Type: application/json\r\nContent-Length: {len(body)}\r\n"
             f"X-API-Key: {name}\r\nX-Timestamp: {now}\r\nX-Signature: {signature}\r\n"
-            f"Idempotency-Key: {next(_NUMBERS)}\r\n\r\n"
+            f"Idempotency-Key: {number}\r\n\r\n"
         ).encode() + body
 
 

@@ -10,6 +10,8 @@ from quorumbook.node.domain.terms import Intent
 from tests.client.test_client import client_of, with_nodes
 from tests.support.node.single_node import TRADERS, SingleNode
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.fixture(autouse=True)
 def one_stream_per_connection(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -48,6 +48,7 @@ def test_only_an_unused_feed_makes_room_for_a_new_one() -> None:
     asyncio.run(scenario())
 
 
+@pytest.mark.integration
 def test_accounts_and_books_beyond_the_limits_are_refused(venue: Venue) -> None:
     """Those within the limits go on, and cancels work for everybody."""
     market = venue.open_market("Followed first")
@@ -67,6 +68,7 @@ def test_accounts_and_books_beyond_the_limits_are_refused(venue: Venue) -> None:
             assert {first.next()["channel"], first.next()["channel"]} == {"account", "book"}
 
 
+@pytest.mark.integration
 def test_a_connection_may_send_all_its_subscriptions_at_once(venue: Venue) -> None:
     """The rate limit allows that, and the last request about a channel counts."""
     market = venue.open_market("Left at once")
@@ -82,6 +84,7 @@ def test_a_connection_may_send_all_its_subscriptions_at_once(venue: Venue) -> No
         assert public.next() == {"type": "pong"}
 
 
+@pytest.mark.integration
 def test_an_account_that_resumes_after_an_unknown_sequence_gets_a_snapshot(venue: Venue) -> None:
     """That happens after a restore. It would otherwise miss the next events."""
     with stream(venue.reader) as own:
@@ -96,6 +99,7 @@ def test_an_account_that_resumes_after_an_unknown_sequence_gets_a_snapshot(venue
         pytest.param(ACCOUNTS, BOOKS, marks=pytest.mark.soak),
     ],
 )
+@pytest.mark.integration
 def test_every_subscriber_gets_its_updates_also_after_a_failover(accounts: int, books: int) -> None:
     """There are more of them than one connection to a node can follow."""
     assert measure(accounts, books)["accounts"] == accounts

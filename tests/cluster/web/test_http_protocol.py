@@ -18,6 +18,7 @@ from tests.cluster.web.conftest import Venue
 from tests.cluster.web.test_api import another_process
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.integration
 TIME = b"GET /v1/time HTTP/1.1\r\nHost: x\r\n\r\n"
 H2C = b"Connection: Upgrade, HTTP2-Settings\r\nUpgrade: h2c\r\nHTTP2-Settings: AAMAAABkAAQAAP__\r\n"
 PREVIEW = b"POST /v1/orders/preview HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n"

@@ -85,6 +85,7 @@ def close_many_orders(client: Browser, market: int) -> None:
 
 
 @pytest.mark.parametrize("first_headers", [{}, {"Idempotency-Key": "original"}])
+@pytest.mark.integration
 def test_a_copy_of_a_signed_order_does_not_run(
     venue: Venue, second_url: str, first_headers: dict[str, str]
 ) -> None:
@@ -102,6 +103,7 @@ def test_a_copy_of_a_signed_order_does_not_run(
     client("DELETE", "/v1/orders")
 
 
+@pytest.mark.integration
 def test_equal_orders_with_their_own_signatures_all_run(venue: Venue, second_url: str) -> None:
     """Also if they were signed before the first one was sent."""
     client = program(venue)
@@ -116,6 +118,7 @@ def test_equal_orders_with_their_own_signatures_all_run(venue: Venue, second_url
     client("DELETE", "/v1/orders")
 
 
+@pytest.mark.integration
 def test_a_copy_of_a_rejected_order_does_not_run_later(venue: Venue) -> None:
     """The account has the money by then."""
     client, market = program(venue), venue.open_market("Too dear")
@@ -128,6 +131,7 @@ def test_a_copy_of_a_rejected_order_does_not_run_later(venue: Venue) -> None:
 
 
 @pytest.mark.parametrize("has_seen_the_account", [False, True])
+@pytest.mark.integration
 def test_a_retry_through_another_process_is_recognised_after_many_orders(
     venue: Venue, second_url: str, has_seen_the_account: bool
 ) -> None:
@@ -156,6 +160,7 @@ def test_a_retry_through_another_process_is_recognised_after_many_orders(
     assert open_orders(alice) == 0
 
 
+@pytest.mark.integration
 def test_an_order_signed_by_a_wallet_runs_once_after_many_orders(
     venue: Venue, second_url: str
 ) -> None:
@@ -171,6 +176,7 @@ def test_an_order_signed_by_a_wallet_runs_once_after_many_orders(
     assert open_orders(owner) == 0
 
 
+@pytest.mark.integration
 def test_a_retry_gets_its_first_answer_after_the_market_has_closed(
     venue: Venue, second_url: str
 ) -> None:
@@ -184,6 +190,7 @@ def test_a_retry_gets_its_first_answer_after_the_market_has_closed(
     assert again.json == {**first, "repeated": True}
 
 
+@pytest.mark.integration
 def test_different_requests_with_one_key_or_id_do_not_count_as_one(
     venue: Venue, second_url: str
 ) -> None:
@@ -206,6 +213,7 @@ def test_different_requests_with_one_key_or_id_do_not_count_as_one(
     assert open_orders(alice) == 2
 
 
+@pytest.mark.integration
 def test_random_client_order_ids_are_exact_in_javascript(venue: Venue) -> None:
     """Tools that show them as JSON numbers would round larger ones."""
     order = {**ORDER, "market": venue.market, "price": "0.01", "time_in_force": "ioc"}

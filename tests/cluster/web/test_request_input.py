@@ -17,6 +17,7 @@ WRITES = [one for one in OPERATIONS if one.method != "GET" and one.access is not
 DEEP = b"[" * 20_000 + b"]" * 20_000
 
 
+@pytest.mark.integration
 def test_a_cancel_with_a_misplaced_filter_cancels_nothing(venue: Venue) -> None:
     """An empty object counts as no body."""
     alice, market = venue.trader(), venue.market
@@ -36,6 +37,7 @@ def test_a_cancel_with_a_misplaced_filter_cancels_nothing(venue: Venue) -> None:
     assert alice("DELETE", "/v1/orders", {}).json["cancelled"] == 1
 
 
+@pytest.mark.integration
 def test_every_write_rejects_unknown_parameters_and_fields(venue: Venue) -> None:
     """Operations that take no body reject one."""
     alice = venue.trader()
@@ -47,6 +49,7 @@ def test_every_write_rejects_unknown_parameters_and_fields(venue: Venue) -> None
         assert answer["code"] == "body_unexpected" or "dry_run" in answer["message"], one.path
 
 
+@pytest.mark.integration
 def test_deep_json_is_rejected_by_all_three_apis(venue: Venue) -> None:
     """Also within a field that takes any value, or one that is skipped."""
     login = {"Cookie": venue.reader.cookie, "X-CSRF-Token": venue.reader.token}
@@ -68,6 +71,7 @@ def test_only_brackets_outside_of_strings_count_as_depth() -> None:
             decoder.decode(text)
 
 
+@pytest.mark.integration
 def test_a_number_with_thousands_of_digits_is_not_found(venue: Venue) -> None:
     """Python refuses to convert it."""
     for path in ("orders/", "orders/by-client-id/", "markets/", "events/"):

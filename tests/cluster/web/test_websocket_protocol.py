@@ -11,6 +11,7 @@ from quorumbook.cluster.web.stream.fragments import MESSAGE_BYTES_MAX
 from tests.cluster.web.conftest import Venue
 from tests.cluster.web.test_http_protocol import Connection, connected
 
+pytestmark = pytest.mark.integration
 PINGS = {
     "/v1/stream": (b'{"op": "ping"}', b'{"type":"pong"}'),
     "/polymarket/ws/market": (b"PING", b"PONG"),
