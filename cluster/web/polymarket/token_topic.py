@@ -84,6 +84,7 @@ class TokenTopic(Topic):
     def _change_grid(self, grid: GridChanged) -> None:
         before, self._known = self._known.tick_text, self._known.with_grid(grid)
         self._snapshot = None
+        self._services.markets.invalidate(self._token.market)  # The next order has the new tick.
         if self._known.tick_text != before:
             ticks = {"old_tick_size": before, "new_tick_size": self._known.tick_text}
             self.publish(self._write("tick_size_change", **ticks))

@@ -81,11 +81,15 @@ class Markets:
             self._closings.note_ticker(ticker)
             known = self.markets.get(ticker.market)
             if known is None or known.state != ticker.state:
-                self._state_changes += 1
-                self._read_at = float("-inf")
-                self._details.pop(ticker.market, None)
+                self.invalidate(ticker.market)
             for listener in list(self.listeners.values()):
                 listener(ticker)
+
+    def invalidate(self, market: int) -> None:
+        """Read the lists and a market's details again when they are next needed."""
+        self._state_changes += 1
+        self._read_at = float("-inf")
+        self._details.pop(market, None)
 
     async def fresh(self) -> None:
         """Return when the lists are fresh enough. Raises ClientError if they were never read."""

@@ -10,8 +10,11 @@ from typing import Any, Final
 import msgspec
 import pytest
 
+from quorumbook.client.history.records import FillRecord
+from quorumbook.client.record_types.records import MarketRecord
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.login.server_key import ServerKey
+from quorumbook.cluster.web.polymarket.account_views import Owner, trade_view
 from quorumbook.cluster.web.polymarket.identifiers import (
     Token,
     order_text,
@@ -19,9 +22,11 @@ from quorumbook.cluster.web.polymarket.identifiers import (
     read_token,
     token_text,
 )
+from quorumbook.cluster.web.polymarket.markets import KnownMarket
 from quorumbook.cluster.web.polymarket.order_terms import OrderType, read_terms
 from quorumbook.cluster.web.polymarket.typed_data import SignedOrder, check_order
-from quorumbook.node.domain.terms import Intent, TimeInForce
+from quorumbook.cluster.web.venue.markets import Details
+from quorumbook.node.domain.terms import Intent, Liquidity, TimeInForce
 
 WALLET: Final = "0x1a642f0E3c3aF545E7AcBD38b07251B3990914F1"
 COMMON: Final = {"maker": WALLET, "signer": WALLET, "tokenId": "123", "signatureType": 0}
@@ -148,3 +153,16 @@ def test_orders_are_named_by_number_or_by_what_was_signed() -> None:
     assert named.order_id == 0
     assert 0 < named.client_order_id < 1 << 63
     assert read_order("7") is None
+
+
+@pytest.mark.parametrize(("intent", "side"), [(Intent.BUY_NO, "SELL"), (Intent.SELL_YES, "BUY")])
+def test_an_unknown_taker_is_on_the_opposite_side_of_the_same_token(
+    intent: Intent, side: str
+) -> None:
+    record = MarketRecord._make([0] * len(MarketRecord._fields))
+    fill = FillRecord._make([1] * len(FillRecord._fields))
+    fill = fill._replace(intent=intent, liquidity=Liquidity.MAKER, price=4_000)
+    known = KnownMarket(record, Details(None, None, None), None)
+    trade = trade_view(ServerKey(bytes(32)), Owner("key", bytes(20)), known, fill, None)
+    assert (trade.side, trade.price, trade.taker_order_id) == (side, "0.4", order_text(0))
+    assert trade.asset_id == trade.maker_orders[0].asset_id

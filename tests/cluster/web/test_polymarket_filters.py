@@ -13,6 +13,7 @@ from tests.cluster.web.conftest import Venue
 from tests.cluster.web.test_polymarket_api import Program, tokens
 from tests.support.terminal import settle
 
+pytestmark = pytest.mark.integration
 YEAR_2100_NS = 4_102_444_800 * 10**9
 
 
@@ -73,7 +74,13 @@ def example(venue: Venue) -> Iterator[Example]:
     settle(lambda: found.get("/gamma/events/{event}")["tags"] != [])
     settle(lambda: found.get("/gamma/events/{event}")["volume"] == 32)
     yield found
-    alice("DELETE", "/cancel-all")
+    # Other tests expect one open event.
+    with SyncClient(lambda: Client.local(venue.terminal.data)) as operator:
+        for number in numbers:
+            if number != found.closed.number:
+                operator.admin.close_market(number)
+            operator.admin.void_market(number)
+    settle(lambda: found.get("/gamma/events/{event}")["closed"])
 
 
 @pytest.mark.parametrize(

@@ -13,6 +13,7 @@ from quorumbook.cluster.web.polymarket.identifiers import condition_text, order_
 from tests.cluster.web.conftest import Venue
 from tests.cluster.web.test_polymarket_api import Program, channel, tokens
 
+pytestmark = pytest.mark.integration
 Json = dict[str, Any]
 TRADE_TEXTS = (
     *("id", "taker_order_id", "market", "asset_id", "side", "size", "fee_rate_bps", "price"),
@@ -219,6 +220,7 @@ def test_the_market_channel_sends_all_documented_events(
         operator.admin.set_grid(market, tick=10)
         tick = read_until(custom, event_type="tick_size_change")[-1]
         assert (tick["old_tick_size"], tick["new_tick_size"]) == ("0.0001", "0.001")
+        assert alice("GET", f"/tick-size?token_id={yes}").json == {"minimum_tick_size": 0.001}
         kinds = {one["event_type"] for one in read_until(plain, event_type="tick_size_change")}
         assert kinds == {"price_change", "last_trade_price", "book", "tick_size_change"}
         operator.admin.close_market(market)
