@@ -70,6 +70,10 @@ class SettlerMetrics(Collector):
         self._gas_price = gas_price or GasPrice(lambda: 0, 0)
         self._process = ProcessCollector(registry=None)
 
+    def trouble(self) -> str:
+        """Return the alarms that are up; "" if there is none."""
+        return ", ".join(sorted({alarm.name for alarm in [*self._settler.alarms.values()]}))
+
     def describe(self) -> Iterator[Metric]:
         """Return nothing, because a settler may not have any data before the first request."""
         return iter(())

@@ -36,7 +36,7 @@ async def run(config: SettlerConfig) -> None:
         if config.http_port is not None:
             price = GasPrice(lambda: chain.gas_price, config.chain.fee_max)
             metrics = SettlerMetrics(settler, _cluster_id(Path(node.data)), price)
-            ending.callback(serve(metrics, node.own.host, config.http_port))
+            ending.callback(serve(metrics, node.own.host, config.http_port, metrics.trouble))
         addresses = ["0x" + signer.address.hex() for signer in signers]
         _log.info("settler_started", node=node.number, signers=addresses, vault=config.chain.vault)
         await _until_told(settler)

@@ -37,10 +37,12 @@ def test_prometheus_is_told_how_far_batches_are_and_which_alarm_is_up() -> None:
     assert value("alarm", alarm="frozen") == value("alarm", alarm="outvoted") == 0
     assert value("owed_micro_usdc") == world.venue.ledger.totals.cash
     assert value("batch_waiting_seconds") == value("gas_price_wei") == 0
+    assert not SettlerMetrics(world.settlers[0]).trouble()
     world.exchanges[0].diverged = True
     world.venue.seal_batch()
     world.run(30)
     assert value("alarm", alarm="other_batch") == 1
+    assert "other_batch" in SettlerMetrics(world.settlers[0]).trouble()
 
 
 @pytest.mark.integration
