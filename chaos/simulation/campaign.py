@@ -15,11 +15,11 @@ from blake3 import blake3
 from quorumbook.chaos.checkers.finding import LOST, TWICE
 from quorumbook.chaos.parent_process import die_with_parent
 from quorumbook.chaos.report.run_report import Operations, RunReport, Violation, add_counts
-from quorumbook.chaos.simulation.cluster import REPLAY_EQUALS_LIVE
 from quorumbook.chaos.simulation.invariants.clients import ExactlyOnce
 from quorumbook.chaos.simulation.invariants.consensus import OneLog
 from quorumbook.chaos.simulation.quiet_logs import silence
 from quorumbook.chaos.simulation.seed_run import Case, SeedResult, run_case
+from quorumbook.chaos.simulation.world import REPLAY_EQUALS_LIVE
 
 _CHUNK: Final = 10
 _AHEAD: Final = 4

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from quorumbook.chaos.history import Operation, as_seen
 from quorumbook.chaos.simulation.setting import Setting
+from quorumbook.chaos.simulation.world import World
 from quorumbook.chaos.workloads.knowledge import Knowledge
 from quorumbook.chaos.workloads.registry import write_one
 from quorumbook.chaos.workloads.workload import Workload
@@ -19,7 +20,6 @@ from quorumbook.node.domain.replies import REPLY_SIZE
 if TYPE_CHECKING:
     from nacl.signing import SigningKey
 
-    from quorumbook.chaos.simulation.cluster import Cluster
 
 TIMING = ClientTiming(connect=0.4, login=0.8, open=20.0, heartbeat=0.3, silence=1.0)
 _PACES_MS = (30, 60, 120)
@@ -30,7 +30,7 @@ class ClientHost:
 
     def __init__(
         self,
-        cluster: "Cluster",
+        world: World,
         number: int,
         key: "SigningKey",
         workloads: tuple[Workload, ...],
@@ -38,7 +38,7 @@ class ClientHost:
         random: Random,
     ) -> None:
         """Own a machine; nothing is connected before `open`."""
-        setting: Setting = cluster.setting
+        setting: Setting = world.setting
         self.number = number
         self.address = f"10.0.1.{number}"
         self.knowledge = knowledge
@@ -47,14 +47,14 @@ class ClientHost:
         """Whether it tries to open a session."""
         self.opened = False
         self.lost: list[str] = []
-        self._cluster = cluster
+        self._world = world
         self._workloads = workloads
         self._random = random
         self._window = min(random.choice((16, 16, 64)), setting.window_most)
         self._pace_ms = random.choice(_PACES_MS)
         self._writing = False
         self._pending: dict[int, tuple[bytes, int]] = {}
-        self.loop = cluster.begin_process(self.address, f"client {number}")
+        self.loop = world.begin_process(self.address, f"client {number}")
         self.session: TradeSession
         self.loop.run_inside(lambda: self._make_session(setting, key))
 
@@ -106,7 +106,7 @@ class ClientHost:
         frames, count = session.frames.take(), session.frames.next_sequence - first
         if not count:
             return
-        now_ns = self._cluster.scheduler.now_ns
+        now_ns = self._world.scheduler.now_ns
         at = 0
         for sequence in range(first, first + count):
             length = int.from_bytes(frames[at : at + 4], "little")
@@ -117,7 +117,7 @@ class ClientHost:
 
     def trade(self) -> None:
         """Write commands at this client's rate until `stop`."""
-        if self._cluster.closing:
+        if self._world.closing:
             return
         self._writing = True
         self.loop.call_soon(self._write_some)
@@ -143,7 +143,7 @@ class ClientHost:
     # Events of the session.
 
     def _take_replies(self, frames: bytes) -> None:
-        now_ns = self._cluster.scheduler.now_ns
+        now_ns = self._world.scheduler.now_ns
         replies = parse_replies(frames)
         for number, reply in enumerate(replies):
             if reply.sequence not in self._pending:
@@ -152,7 +152,9 @@ class ClientHost:
             frame, invoked_ns = self._pending.pop(reply.sequence)
             self.knowledge.note_reply(frames[number * REPLY_SIZE : (number + 1) * REPLY_SIZE])
             self.history.append(self._as_seen(reply.sequence, frame, (invoked_ns, now_ns), reply))
-        self._cluster.acknowledged(self, len(replies), max(reply.log_index for reply in replies))
+        self._world.acknowledged(
+            self.number, len(replies), max(reply.log_index for reply in replies)
+        )
 
     def _as_seen(
         self, sequence: int, frame: bytes, times_ns: tuple[int, int], reply: Reply | None

@@ -361,3 +361,32 @@ class Host:
         if latest is not None and latest.index >= index:
             return True
         return self.durable_log.holds(index, term)
+
+
+def restart_host(host: Host) -> None:
+    """Start a node on the data of its disk, which must be possible after any fault."""
+    if not host.alive:
+        host.repair()
+        host.start()
+
+
+def ask_to_stop(host: Host, stopped: Callable[[], object]) -> bool:
+    """Stop a node, and call `stopped` when its process has ended.
+
+    Return False if it does not run, or is paused.
+    """
+    node, loop = host.node, host.loop
+    if not host.alive or node is None or loop.paused:
+        return False
+
+    async def stop() -> None:
+        with contextlib.suppress(
+            OSError
+        ):  # The disk failed at last: the process ends all the same.
+            await node.stop()
+        if loop.alive:
+            host.kill()
+            stopped()
+
+    loop.call_soon(lambda: loop.create_task(stop()))
+    return True

@@ -8,14 +8,12 @@ it; a host without power says nothing, and resets what still speaks to it once i
 import asyncio
 from collections.abc import Callable
 from random import Random
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from quorumbook.chaos.simulation.link import Link
 from quorumbook.chaos.simulation.scheduler import Action, Scheduler
 from quorumbook.chaos.simulation.stream import Forgery, VirtualStream
-
-if TYPE_CHECKING:
-    from quorumbook.chaos.simulation.virtual_loop import VirtualLoop
+from quorumbook.chaos.simulation.virtual_loop import VirtualLoop
 
 
 class VirtualServer:
@@ -24,7 +22,7 @@ class VirtualServer:
     def __init__(
         self,
         network: "Network",
-        loop: "VirtualLoop",
+        loop: VirtualLoop,
         factory: Callable[[], asyncio.Protocol],
         address: tuple[str, int],
     ) -> None:
@@ -80,7 +78,7 @@ class Network:
 
     def listen(
         self,
-        loop: "VirtualLoop",
+        loop: VirtualLoop,
         factory: Callable[[], asyncio.Protocol],
         host: str,
         port: int,
@@ -99,7 +97,7 @@ class Network:
 
     async def dial(
         self,
-        loop: "VirtualLoop",
+        loop: VirtualLoop,
         factory: Callable[[], asyncio.Protocol],
         host: str,
         port: int,
@@ -126,7 +124,7 @@ class Network:
         return stream, protocol
 
     def _pair(
-        self, dialler: "VirtualLoop", server: VirtualServer
+        self, dialler: VirtualLoop, server: VirtualServer
     ) -> tuple[VirtualStream, VirtualStream]:
         ours = VirtualStream(self, dialler, server.loop.host)
         theirs = VirtualStream(self, server.loop, dialler.host)
@@ -136,7 +134,7 @@ class Network:
 
     # Ends of processes and hosts.
 
-    def end_process(self, loop: "VirtualLoop", *, silent: bool) -> None:
+    def end_process(self, loop: VirtualLoop, *, silent: bool) -> None:
         """Close the connections of a dead process.
 
         `silent` if its host lost power: the other ends notice only when they send.
@@ -200,7 +198,7 @@ class Network:
                 stream.torn = stream.forged = None
 
 
-def _tell(loop: "VirtualLoop", callback: Callable[..., None], *arguments: object) -> None:
+def _tell(loop: VirtualLoop, callback: Callable[..., None], *arguments: object) -> None:
     loop.call_soon(callback, *arguments)
 
 

@@ -1,16 +1,15 @@
 """A client that only reads: questions and one feed, through the real SDK, whatever node answers."""
 
 import asyncio
-from dataclasses import dataclass
 from random import Random
 from typing import TYPE_CHECKING
 
 from quorumbook.chaos.checkers.log_event import events_of
 from quorumbook.chaos.simulation.client_host import TIMING
 from quorumbook.chaos.simulation.following import Following
-from quorumbook.chaos.simulation.invariants.invariant import ViolationError
 from quorumbook.chaos.simulation.market_watcher import MARKET, MarketWatcher
 from quorumbook.chaos.simulation.setting import Setting
+from quorumbook.chaos.simulation.world import Answered, ViolationError, World
 from quorumbook.client.errors import ClientError, NotConnectedError, SubscriptionRefusedError
 from quorumbook.client.gap import StreamGap
 from quorumbook.client.streams.reader import Reader
@@ -21,32 +20,17 @@ from quorumbook.node.protocol import messages
 if TYPE_CHECKING:
     from nacl.signing import SigningKey
 
-    from quorumbook.chaos.simulation.cluster import Cluster
 
 _PACES_MS = (20, 60, 150)
 _PAUSE_SECONDS = 0.02
 _LINEARIZABLE_SHARE = 0.8
 
 
-@dataclass(slots=True)
-class Answered:
-    """One question and its answer."""
-
-    subject: int
-    number: int
-    linearizable: bool
-    floor: int
-    """The highest index that any client knew when the query was sent."""
-    log_index: int
-    records: bytes
-    asked_ns: int = 0
-
-
 class ReaderHost:
     """One key that sends queries and subscribes until told to stop; it never writes."""
 
     def __init__(
-        self, cluster: "Cluster", number: int, key: "SigningKey", accounts: int, random: Random
+        self, world: World, number: int, key: "SigningKey", accounts: int, random: Random
     ) -> None:
         """Own a machine; nothing is connected before `open`."""
         self.number = number
@@ -54,7 +38,7 @@ class ReaderHost:
         self.following: Following | None = None
         self.answers = 0
         self._asking = False
-        self._cluster = cluster
+        self._world = world
         self._accounts = accounts
         self._random = random
         self._pace_ms = random.choice(_PACES_MS)
@@ -67,7 +51,7 @@ class ReaderHost:
             )
         )
         # By the cluster's id: others run as they did before some listened apart.
-        self._listens_apart = cluster.setting.genesis.cluster_id[2] % 2 == 1
+        self._listens_apart = world.setting.genesis.cluster_id[2] % 2 == 1
         """Whether the feed has a connection of its own.
 
         Questions lead to whoever leads, and take along what is followed over their connection:
@@ -75,11 +59,11 @@ class ReaderHost:
         cannot see a gap by itself.
         """
         self._stream = (feed, 0 if self._listens_apart else stream)
-        self.loop = cluster.begin_process(self.address, f"client {number}")
+        self.loop = world.begin_process(self.address, f"client {number}")
         self._reader: Reader
         self._listener: Reader
         self._watcher: MarketWatcher | None = None
-        self.loop.run_inside(lambda: self._make_reader(cluster.setting, key))
+        self.loop.run_inside(lambda: self._make_reader(world.setting, key))
 
     def _make_reader(self, setting: Setting, key: "SigningKey") -> None:
         addresses = [Address(*address) for address in setting.client_addresses]
@@ -93,12 +77,12 @@ class ReaderHost:
         self._reader = make()
         self._listener = make() if self._listens_apart else self._reader
         if self._stream[0] == messages.MARKET_DATA:
-            self._watcher = MarketWatcher(self._listener, self._cluster.shown)
+            self._watcher = MarketWatcher(self._listener, self._world.shown)
 
     def _report_gap(self, gap: StreamGap) -> None:
         """Report a gap: nodes lose nothing on a connection that stays open."""
         what = f"reader {self.number} missed something on its connection: {gap}"
-        self._cluster.violate(ViolationError("feeds are exact", what))
+        self._world.violate(ViolationError("feeds are exact", what))
 
     def open(self) -> None:
         """Start to send queries and to subscribe."""
@@ -114,7 +98,7 @@ class ReaderHost:
         """Return whether no query is open, and everything in the log has arrived."""
         if self._asking or self.following is None or self.following.owes:
             return False
-        market = self._cluster.replay.venue.market(MARKET)
+        market = self._world.replay.venue.market(MARKET)
         if self._watcher is None or market is None:
             return True
         return min(self._watcher.sequences) >= market.stream_sequence
@@ -122,7 +106,7 @@ class ReaderHost:
     # Questions.
 
     async def _ask(self) -> None:
-        while not self._cluster.closing:
+        while not self._world.closing:
             await asyncio.sleep(self._pace_ms * self._random.random() / 500)
             self._asking = True
             try:
@@ -136,7 +120,7 @@ class ReaderHost:
         subject = self._random.choice((messages.TREASURY, messages.ACCOUNT, messages.STATUS))
         number = self._random.randint(1, self._accounts) if subject == messages.ACCOUNT else 0
         linearizable = self._random.random() < _LINEARIZABLE_SHARE
-        floor, asked_ns = self._cluster.newest_told, self._cluster.scheduler.now_ns
+        floor, asked_ns = self._world.newest_told, self._world.scheduler.now_ns
         answer = await self._reader.ask(
             subject,
             number,
@@ -144,7 +128,7 @@ class ReaderHost:
             at_least_index=0 if linearizable else floor,
         )
         self.answers += 1
-        self._cluster.answered(
+        self._world.answered(
             Answered(
                 subject,
                 number,
@@ -160,7 +144,7 @@ class ReaderHost:
 
     async def _follow(self) -> None:
         while True:
-            following = Following(self._cluster.log, *self._stream)
+            following = Following(self._world.log, *self._stream)
             try:
                 await self._follow_once(following)
             except (SubscriptionRefusedError, NotConnectedError):
@@ -177,7 +161,7 @@ class ReaderHost:
             if not following.begun:  # The first events came with the confirmation.
                 following.begin(min(confirmed_index, next(events_of(frames)).log_index - 1))
                 self.following = following
-            self._cluster.heard(following, frames)
+            self._world.heard(following, frames)
 
 
 def _has_frames(subscription: Subscription) -> bool:

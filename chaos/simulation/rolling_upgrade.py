@@ -3,17 +3,14 @@
 import asyncio
 from functools import partial
 from random import Random
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from quorumbook.chaos.simulation.client_host import TIMING
-from quorumbook.chaos.simulation.faults.processes import ask_to_stop, restart_host
-from quorumbook.chaos.simulation.host import Host
+from quorumbook.chaos.simulation.host import Host, ask_to_stop, restart_host
+from quorumbook.chaos.simulation.world import World
 from quorumbook.client.client import Client
 from quorumbook.client.errors import ClientError
 from quorumbook.node.domain.groups import NEWEST_RULES, RULES_VERSION
-
-if TYPE_CHECKING:
-    from quorumbook.chaos.simulation.cluster import Cluster
 
 FAULTS: Final = {"upgrade": "Replace a node's program by one that supports newer trading rules."}
 """What happens in every fourth seed, beside what is planned."""
@@ -32,20 +29,20 @@ class RollingUpgrade:
     every node supports them, and not for ever: the run ends when the rules are switched.
     """
 
-    def __init__(self, cluster: "Cluster", number: int, random: Random) -> None:
+    def __init__(self, world: World, number: int, random: Random) -> None:
         """Install old programs; no node runs yet. The operator is client `number`."""
         self.number = number
         self.faults: dict[str, int] = {}
         """How often each kind took effect."""
-        self._cluster = cluster
+        self._world = world
         self._random = random
         self._is_asking = False
-        hosts = list(cluster.hosts.values())
+        hosts = list(world.hosts.values())
         within_ns = random.choice(_WITHIN_NS)
         for host in random.sample(hosts, random.randint(1, len(hosts))):
             host.newest_rules = RULES_VERSION
-            cluster.scheduler.after(random.randrange(within_ns), partial(self._replace, host))
-        self.loop = cluster.begin_process(f"10.0.1.{number}", f"client {number}")
+            world.scheduler.after(random.randrange(within_ns), partial(self._replace, host))
+        self.loop = world.begin_process(f"10.0.1.{number}", f"client {number}")
 
     @property
     def is_idle(self) -> bool:
@@ -55,13 +52,13 @@ class RollingUpgrade:
     def _replace(self, host: Host) -> None:
         """Install the new program, and restart the node if it runs; a paused one is asked again."""
         if host.alive and host.loop.paused:
-            self._cluster.scheduler.after(_INSTALLING_NS, partial(self._replace, host))
+            self._world.scheduler.after(_INSTALLING_NS, partial(self._replace, host))
             return
         host.newest_rules = NEWEST_RULES
         self.faults["upgrade"] = self.faults.get("upgrade", 0) + 1
-        self._cluster.note(host.lane, "upgrade", f"gets a program for rules {NEWEST_RULES}")
+        self._world.note(host.lane, "upgrade", f"gets a program for rules {NEWEST_RULES}")
         start = partial(restart_host, host)
-        ask_to_stop(host, lambda: self._cluster.scheduler.after(_INSTALLING_NS, start))
+        ask_to_stop(host, lambda: self._world.scheduler.after(_INSTALLING_NS, start))
 
     def open(self) -> None:
         """Let the operator ask for the newest rules until they apply."""
@@ -69,18 +66,18 @@ class RollingUpgrade:
         self.loop.call_soon(lambda: self.loop.create_task(self._ask()))
 
     async def _ask(self) -> None:
-        cluster, random = self._cluster, self._random
-        addresses, key = cluster.setting.client_addresses, cluster.setting.operator
+        world, random = self._world, self._random
+        addresses, key = world.setting.client_addresses, world.setting.operator
         source = Random(random.random())
         client = Client(addresses, key, window=_WINDOW, timing=TIMING, random=source)
-        while cluster.replay.venue.rules_version < NEWEST_RULES:
+        while world.replay.venue.rules_version < NEWEST_RULES:
             await asyncio.sleep(_PACE_SECONDS * random.random())
             try:
                 await client.open()
                 await client.admin.set_rules(NEWEST_RULES)
             except ClientError as error:
-                cluster.note("operator", "rules", f"does not get rules {NEWEST_RULES}: {error}")
+                world.note("operator", "rules", f"does not get rules {NEWEST_RULES}: {error}")
             else:
-                cluster.note("operator", "rules", f"has switched to rules {NEWEST_RULES}")
+                world.note("operator", "rules", f"has switched to rules {NEWEST_RULES}")
         await client.close()
         self._is_asking = False

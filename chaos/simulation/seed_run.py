@@ -10,14 +10,14 @@ from typing import Final, NamedTuple
 
 from quorumbook.chaos.invocation import invocation
 from quorumbook.chaos.report.run_report import Moment
-from quorumbook.chaos.simulation.cluster import START_NS, Cluster
+from quorumbook.chaos.simulation.cluster import Cluster
 from quorumbook.chaos.simulation.fault_plan import PlannedFault, draw_plan
 from quorumbook.chaos.simulation.faults.registry import FAULTS
 from quorumbook.chaos.simulation.faults.strike import Strike
-from quorumbook.chaos.simulation.invariants.invariant import ViolationError
 from quorumbook.chaos.simulation.invariants.registry import INVARIANTS
 from quorumbook.chaos.simulation.scripts.registry import SCRIPTS
 from quorumbook.chaos.simulation.scripts.script import PATIENT
+from quorumbook.chaos.simulation.world import START_NS, ViolationError
 
 LEAST_SECONDS: Final = 0.6
 MOST_SECONDS: Final = 1.4

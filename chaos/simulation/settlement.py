@@ -1,7 +1,7 @@
 """What a simulated venue has beside its nodes when a vault is bound: chain, owners and settlers."""
 
 from random import Random
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from nacl.signing import SigningKey
 
@@ -9,11 +9,9 @@ from quorumbook.chaos.simulation.chain.blocks import SimulatedChain
 from quorumbook.chaos.simulation.chain.chain_node import SimulatedChainNode, Weather
 from quorumbook.chaos.simulation.chain.vault import SimulatedVault
 from quorumbook.chaos.simulation.settler_host import SettlerHost
+from quorumbook.chaos.simulation.world import World
 from quorumbook.chaos.workloads.vaults import CHAIN, FEE_OWNER, VAULT, address_of
 from quorumbook.cluster.settlement.chain.vault_chain import VaultSettings
-
-if TYPE_CHECKING:
-    from quorumbook.chaos.simulation.cluster import Cluster
 
 FAULTS: Final = {
     "settler-kill": "End a settler and start it again with nothing that it knew.",
@@ -39,15 +37,13 @@ class Settlement:
     It has its own random generator: a run without a vault is the same as if there were none.
     """
 
-    def __init__(
-        self, cluster: "Cluster", owners: int, random: Random, *, loses_batches: bool
-    ) -> None:
+    def __init__(self, world: World, owners: int, random: Random, *, loses_batches: bool) -> None:
         """Deploy the vault for owners 1 to `owners`; nothing else happens before `open`.
 
         With `loses_batches`, chain nodes still lose transactions when other faults have ended.
         """
         self._loses_batches = loses_batches
-        self._cluster = cluster
+        self._world = world
         self._random = random
         self._owners = [address_of(number) for number in range(1, owners + 1)]
         self.is_open = False
@@ -57,18 +53,18 @@ class Settlement:
         self.chain = SimulatedChain(
             VaultSettings(CHAIN, VAULT, FEE_OWNER, 0, (), 1),
             Random(random.random()),
-            lambda: cluster.scheduler.now_ns / 1e9,
+            lambda: world.scheduler.now_ns / 1e9,
             _SAFE_S,
             _FINAL_S,
         )
         self.settlers = [
             SettlerHost(
-                cluster,
+                world,
                 number,
                 SimulatedChainNode(self.chain, Random(random.random()), self._count),
                 Random(random.random()),
             )
-            for number in cluster.setting.numbers
+            for number in world.setting.numbers
         ]
         signers = tuple(sorted(one.signer.address for one in self.settlers))
         threshold = len(signers) // 2 + 1
@@ -97,9 +93,9 @@ class Settlement:
 
     def _go_on(self) -> None:
         """Run the actions of owners and the faults of chains, now and then."""
-        if self._cluster.closing:
+        if self._world.closing:
             return
-        self._cluster.scheduler.after(round(_EVERY_S * 1e9), self._go_on)
+        self._world.scheduler.after(round(_EVERY_S * 1e9), self._go_on)
         random = self._random
         owner = random.choice(self._owners)
         action = random.randrange(30)
@@ -111,7 +107,7 @@ class Settlement:
             self._forget(lost=0.3)
         elif action < 18:
             settler = random.choice(self.settlers)
-            self._cluster.note("chain", "kill", f"settler {settler.number} starts again")
+            self._world.note("chain", "kill", f"settler {settler.number} starts again")
             self._count("settler-kill")
             settler.start(hasty=random.random() < 0.5)
         elif action < 26:
@@ -121,12 +117,12 @@ class Settlement:
         orphans = self.chain.reorganise(lost)
         if orphans:
             self._count("chain-reorg")
-        self._cluster.note("chain", "reorg", f"forgets {orphans} blocks")
+        self._world.note("chain", "reorg", f"forgets {orphans} blocks")
 
     def _forget_batches(self) -> None:
         """Forget blocks with batches, as long as others rest: most are cut when trade is over."""
-        if self._cluster.scheduler.now_ns < self._restless_until_ns:
-            self._cluster.scheduler.after(round(_EVERY_S * 1e9), self._forget_batches)
+        if self._world.scheduler.now_ns < self._restless_until_ns:
+            self._world.scheduler.after(round(_EVERY_S * 1e9), self._forget_batches)
             posted, final = self.chain.progress("latest"), self.chain.progress("finalized")
             if posted.sequence > final.sequence and self._random.random() < 0.5:
                 self._forget(lost=0.6)
@@ -165,7 +161,7 @@ class Settlement:
             liar.chain.weather.drops_and_lies = self._random.random() < 0.5
         else:
             self._clear_up(dropped=0.0, stuck_s=0.0)
-        self._restless_until_ns = self._cluster.scheduler.now_ns + round(_RESTLESS_S * 1e9)
+        self._restless_until_ns = self._world.scheduler.now_ns + round(_RESTLESS_S * 1e9)
         self._forget_batches()
 
     @property
@@ -173,11 +169,11 @@ class Settlement:
         """Whether chain and venue have all that the other had for them."""
         if not self.is_open:
             return True
-        venue = self._cluster.replay.venue.state.vault
-        if venue is None or self._cluster.scheduler.now_ns < self._restless_until_ns:
+        venue = self._world.replay.venue.state.vault
+        if venue is None or self._world.scheduler.now_ns < self._restless_until_ns:
             return False
         seen = self.chain.progress("finalized")
-        waits = venue.changed or self._cluster.replay.venue.state.registers.withdrawals.open
+        waits = venue.changed or self._world.replay.venue.state.registers.withdrawals.open
         return (
             not waits
             and not self.chain.has_pending
@@ -187,7 +183,7 @@ class Settlement:
 
     def describe(self) -> str:
         """Return the progress of venue and chain."""
-        venue, chain = self._cluster.replay.venue.state.vault, self.chain.progress("finalized")
+        venue, chain = self._world.replay.venue.state.vault, self.chain.progress("finalized")
         if venue is None:
             return "no vault is bound"
         return (

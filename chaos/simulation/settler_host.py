@@ -2,7 +2,6 @@
 
 import asyncio
 from random import Random
-from typing import TYPE_CHECKING
 
 from nacl.signing import SigningKey
 
@@ -10,13 +9,11 @@ from quorumbook.chaos.simulation.chain.chain_node import SimulatedChainNode
 from quorumbook.chaos.simulation.client_host import TIMING
 from quorumbook.chaos.simulation.setting import CLIENT_PORT
 from quorumbook.chaos.simulation.virtual_loop import VirtualLoop
+from quorumbook.chaos.simulation.world import World
 from quorumbook.client import Client
 from quorumbook.cluster.settlement.settler.settler import PollIntervals, Settler
 from quorumbook.cluster.settlement.settler.venue_client import SdkVenueClient
 from quorumbook.cluster.settlement.signers.key_signers import KeySigner
-
-if TYPE_CHECKING:
-    from quorumbook.chaos.simulation.cluster import Cluster
 
 _PACE = PollIntervals(every_s=0.05, every_s_max=0.2, turn_s=0.5)
 _HASTY = PollIntervals(every_s=0.05, every_s_max=0.2, turn_s=0.001)
@@ -27,7 +24,7 @@ class SettlerHost:
     """A machine that outlives its processes, with a chain node of its own."""
 
     def __init__(
-        self, cluster: "Cluster", number: int, chain: SimulatedChainNode, random: Random
+        self, world: World, number: int, chain: SimulatedChainNode, random: Random
     ) -> None:
         """Serve node `number`; nothing runs before `start`."""
         self.number = number
@@ -37,7 +34,7 @@ class SettlerHost:
         self.signer = KeySigner(bytes([number]) * 32)
         self.settler: Settler | None = None
         self._name = f"settler {number}"
-        self._cluster = cluster
+        self._world = world
         self._random = random
         self._loop: VirtualLoop | None = None
         self._pace = _PACE
@@ -50,12 +47,12 @@ class SettlerHost:
         self._pace = _HASTY if hasty else _PACE
         if self._loop is not None:
             self._loop.kill()
-            self._cluster.network.end_process(self._loop, silent=False)
-        self._loop = self._cluster.begin_process(self.address, self._name)
+            self._world.network.end_process(self._loop, silent=False)
+        self._loop = self._world.begin_process(self.address, self._name)
         self._loop.run_inside(self._make)
 
     def _make(self) -> None:
-        setting = self._cluster.setting
+        setting = self._world.setting
         own = [(setting.address(self.number), CLIENT_PORT)]
         exchange = SdkVenueClient(lambda: self._client(setting.client_addresses), self._client(own))
         self.settler = Settler(self.chain, exchange, [self.signer], pace=self._pace)
@@ -65,9 +62,9 @@ class SettlerHost:
     def _ended(self, run: "asyncio.Task[None]") -> None:
         """Report a settler that has ended itself: it never should."""
         report = {"message": "it ended", "exception": run.exception()}
-        self._cluster.uncaught(self._name, report)
+        self._world.uncaught(self._name, report)
 
     def _client(self, addresses: list[tuple[str, int]]) -> Client:
         source = Random(self._random.random())
-        window = self._cluster.setting.window_most
+        window = self._world.setting.window_most
         return Client(addresses, self.key, window=window, timing=TIMING, random=source)

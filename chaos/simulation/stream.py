@@ -2,15 +2,14 @@
 
 import asyncio
 from collections import deque
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from functools import partial
-from typing import TYPE_CHECKING, Any, NamedTuple
+from random import Random
+from typing import Any, NamedTuple, Protocol
 
-from quorumbook.chaos.simulation.scheduler import Action
-
-if TYPE_CHECKING:
-    from quorumbook.chaos.simulation.network import Network
-    from quorumbook.chaos.simulation.virtual_loop import VirtualLoop
+from quorumbook.chaos.simulation.link import Link
+from quorumbook.chaos.simulation.scheduler import Action, Scheduler
+from quorumbook.chaos.simulation.virtual_loop import VirtualLoop
 
 _HIGH_WATER_BYTES = 64 << 10
 END = b""
@@ -31,6 +30,22 @@ class Forgery(NamedTuple):
         return segment[:place] + bytes([segment[place] ^ 1 << bit]) + segment[place + 1 :]
 
 
+class Carrier(Protocol):
+    """The part of the network that a connection uses."""
+
+    scheduler: Scheduler
+    random: Random
+    observe: Callable[..., None]
+    chunks: bool
+    segments: int
+
+    def link(self, sender: str, receiver: str) -> Link:
+        """Return the link from one host to another."""
+
+    def is_dark(self, host: str) -> bool:
+        """Return whether the host has no power."""
+
+
 class VirtualStream(asyncio.Transport):
     """A TCP connection's end.
 
@@ -39,7 +54,7 @@ class VirtualStream(asyncio.Transport):
 
     peer: "VirtualStream"
 
-    def __init__(self, network: "Network", loop: "VirtualLoop", remote_host: str) -> None:
+    def __init__(self, network: Carrier, loop: VirtualLoop, remote_host: str) -> None:
         """Create one end for `loop`; its other end is at `remote_host`."""
         super().__init__()
         self.loop = loop

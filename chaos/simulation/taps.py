@@ -5,30 +5,29 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Final
 
 from quorumbook.chaos.simulation.committed_log import Applied
-from quorumbook.chaos.simulation.invariants.invariant import ViolationError
+from quorumbook.chaos.simulation.world import ViolationError, World
 from quorumbook.node.consensus.errors import ConsensusError, WireError
 from quorumbook.node.consensus.peers.peer_messages import Appended, Message, Vote
 from quorumbook.node.consensus.raft.raft_core import LEADER
 
 if TYPE_CHECKING:
-    from quorumbook.chaos.simulation.cluster import Cluster
     from quorumbook.chaos.simulation.host import Host
     from quorumbook.node.assembly import Assembly
 
 _PROMISES: Final = (Appended, Vote)
 
 
-def tap(cluster: Cluster, host: Host, node: Assembly) -> None:
+def tap(world: World, host: Host, node: Assembly) -> None:
     """Report a starting node's roles, promises, applied groups, refusals and timestamps.
 
     The node supports the rules of its host's program only.
     """
     _limit_rules(host, node)
-    _watch_roles(cluster, host, node)
-    _watch_promises(cluster, host, node)
-    _watch_applies(cluster, host, node)
-    _watch_refusals(cluster, host, node)
-    _watch_stamps(cluster, host, node)
+    _watch_roles(world, host, node)
+    _watch_promises(world, host, node)
+    _watch_applies(world, host, node)
+    _watch_refusals(world, host, node)
+    _watch_stamps(world, host, node)
 
 
 def _limit_rules(host: Host, node: Assembly) -> None:
@@ -42,45 +41,45 @@ def _limit_rules(host: Host, node: Assembly) -> None:
     leadership.without_rules = without_rules  # type: ignore[method-assign]
 
 
-def _watch_roles(cluster: Cluster, host: Host, node: Assembly) -> None:
+def _watch_roles(world: World, host: Host, node: Assembly) -> None:
     tell = node.replica._core.on_state
 
     def state_changed(state: int) -> None:
         tell(state)
-        cluster.trace(5, host.number, state, node.replica.term)
+        world.trace(5, host.number, state, node.replica.term)
         if state == LEADER:
-            cluster.note(host.lane, "leader", f"leads term {node.replica.term}")
-        cluster.watch("state_changed", host, state)
+            world.note(host.lane, "leader", f"leads term {node.replica.term}")
+        world.watch("state_changed", host, state)
 
     node.replica._core.on_state = state_changed
 
 
-def _watch_promises(cluster: Cluster, host: Host, node: Assembly) -> None:
+def _watch_promises(world: World, host: Host, node: Assembly) -> None:
     outbound = node.replica.guard.outbound
     send = outbound.send_now
 
     def sent(peer: int, message: Message) -> None:
         if type(message) in _PROMISES:
-            cluster.watch("promised", host, peer, message)
+            world.watch("promised", host, peer, message)
         send(peer, message)
 
     outbound.send_now = sent
 
 
-def _watch_applies(cluster: Cluster, host: Host, node: Assembly) -> None:
+def _watch_applies(world: World, host: Host, node: Assembly) -> None:
     machine, apply = node.machine, node.machine.apply
 
     def applied(index: int, term: int, group: bytes) -> None:
         apply(index, term, group)
         if host.alive:
-            venue, now_ns = machine.venue, cluster.scheduler.now_ns
+            venue, now_ns = machine.venue, world.scheduler.now_ns
             came_to = (venue.digest, venue.replies, venue.events)
-            cluster.applied(host, Applied(index, term, group, *came_to, host.number, now_ns))
+            world.applied(host, Applied(index, term, group, *came_to, host.number, now_ns))
 
     machine.apply = applied  # type: ignore[method-assign]
 
 
-def _watch_refusals(cluster: Cluster, host: Host, node: Assembly) -> None:
+def _watch_refusals(world: World, host: Host, node: Assembly) -> None:
     tell = node.replica._on_refusal
 
     def refused(error: ConsensusError) -> None:
@@ -91,18 +90,18 @@ def _watch_refusals(cluster: Cluster, host: Host, node: Assembly) -> None:
             host.deceived -= 1
         else:
             what = f"node {host.number} cannot read what a peer sent: {error}"
-            cluster.violate(ViolationError("peers are understood", what))
+            world.violate(ViolationError("peers are understood", what))
 
     node.replica._on_refusal = refused
 
 
-def _watch_stamps(cluster: Cluster, host: Host, node: Assembly) -> None:
+def _watch_stamps(world: World, host: Host, node: Assembly) -> None:
     proposer = node._proposer
     stamp = proposer.stamp
 
     def stamped() -> int:
         stamp_ns = stamp()
-        cluster.watch("stamped", host, stamp_ns)
+        world.watch("stamped", host, stamp_ns)
         return stamp_ns
 
     proposer.stamp = stamped

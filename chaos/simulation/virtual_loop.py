@@ -9,12 +9,25 @@ import asyncio
 from collections.abc import Callable
 from contextlib import suppress
 from contextvars import Context
-from typing import TYPE_CHECKING, Any
+from typing import Any, Protocol
 
 from quorumbook.chaos.simulation.scheduler import Scheduler
 
-if TYPE_CHECKING:
-    from quorumbook.chaos.simulation.network import Network
+
+class Ports(Protocol):
+    """The part of the network that a loop uses."""
+
+    loops: "list[VirtualLoop]"
+
+    def listen(
+        self, loop: "VirtualLoop", factory: Callable[[], asyncio.Protocol], host: str, port: int
+    ) -> object:
+        """Listen at an address, and return the server."""
+
+    async def dial(
+        self, loop: "VirtualLoop", factory: Callable[[], asyncio.Protocol], host: str, port: int
+    ) -> tuple[asyncio.Transport, asyncio.Protocol]:
+        """Connect to an address."""
 
 
 class VirtualHandle:
@@ -51,7 +64,7 @@ class VirtualLoop(asyncio.AbstractEventLoop):
     def __init__(
         self,
         scheduler: Scheduler,
-        network: "Network",
+        network: Ports,
         host: str,
         work_ns: Callable[[], int],
         on_error: Callable[[dict[str, Any]], None],
@@ -261,7 +274,7 @@ class VirtualLoop(asyncio.AbstractEventLoop):
 
 def new_loop(
     scheduler: Scheduler,
-    network: "Network",
+    network: Ports,
     host: str,
     work_ns: Callable[[], int],
     on_error: Callable[[dict[str, Any]], None],

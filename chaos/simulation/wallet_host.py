@@ -2,18 +2,16 @@
 
 import asyncio
 from random import Random
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from quorumbook.chaos.simulation.client_host import TIMING
+from quorumbook.chaos.simulation.world import World
 from quorumbook.chaos.workloads.vaults import wallet_of
 from quorumbook.client.errors import NotConnectedError, NotRegisteredError
 from quorumbook.client.wallet import KeyRegistry
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.rights import Rights
 from quorumbook.node.wallet.registration import Registration, SigningDomain
-
-if TYPE_CHECKING:
-    from quorumbook.chaos.simulation.cluster import Cluster
 
 OWNER: Final = 2
 """The trader whose wallet this is."""
@@ -26,7 +24,7 @@ _RIGHTS: Final = (Rights.READ, Rights.TRADE, Rights.TRADE, Rights.WITHDRAW, Righ
 class WalletHost:
     """Signs registrations for one key after the other; each is sent until it is accepted."""
 
-    def __init__(self, cluster: "Cluster", number: int, random: Random) -> None:
+    def __init__(self, world: World, number: int, random: Random) -> None:
         """Own a machine; nothing is connected before `open`."""
         self.number = number
         self.address = f"10.0.1.{number}"
@@ -36,16 +34,16 @@ class WalletHost:
         """The last registration, accepted or not."""
         self.refused: list[Code] = []
         self._saying = False
-        self._cluster = cluster
+        self._world = world
         self._random = random
         self._wallet = wallet_of(OWNER)
         self._keys = 1
-        self.loop = cluster.begin_process(self.address, f"client {number}")
+        self.loop = world.begin_process(self.address, f"client {number}")
         self._registry: KeyRegistry
         self.loop.run_inside(self._make_registry)
 
     def _make_registry(self) -> None:
-        addresses = list(self._cluster.setting.client_addresses)
+        addresses = list(self._world.setting.client_addresses)
         self._random.shuffle(addresses)
         source = Random(self._random.random())
         self._registry = KeyRegistry(addresses, timing=TIMING, random=source)
@@ -60,7 +58,7 @@ class WalletHost:
         return not self._saying
 
     async def _sign(self) -> None:
-        while not self._cluster.closing:
+        while not self._world.closing:
             await asyncio.sleep(_PACE_SECONDS * self._random.random())
             self._saying = True
             try:
@@ -81,13 +79,13 @@ class WalletHost:
 
     def _draw(self) -> Registration:
         """Return the next registration, mostly for the last key."""
-        random, cluster = self._random, self._cluster
+        random, world = self._random, self._world
         self._keys += random.random() < 0.4
-        vault = cluster.replay.venue.state.vault
+        vault = world.replay.venue.state.vault
         bound = () if vault is None else (vault.chain_id, vault.address)
-        now_ns = cluster.wall_ns()
+        now_ns = world.wall_ns()
         return Registration(
-            SigningDomain(cluster.setting.genesis.cluster_id, *bound),
+            SigningDomain(world.setting.genesis.cluster_id, *bound),
             self._wallet.address,
             b"of a wallet".ljust(28, b".") + self._keys.to_bytes(4, "big"),
             random.choice(_RIGHTS),

@@ -3,9 +3,8 @@
 import errno
 from pathlib import Path
 
-from quorumbook.chaos.simulation.faults.processes import restart_host
 from quorumbook.chaos.simulation.faults.strike import Strike
-from quorumbook.chaos.simulation.host import DAMAGED, JOURNAL, Host
+from quorumbook.chaos.simulation.host import DAMAGED, JOURNAL, Host, restart_host
 from quorumbook.node.consensus.errors import ConsensusError, JournalDamageError
 from quorumbook.node.consensus.journal.journal_recovery import recover
 from quorumbook.node.consensus.journal.journal_segment import (

@@ -1,12 +1,10 @@
 """Faults of processes and power."""
 
-from collections.abc import Callable
-from contextlib import suppress
 from functools import partial
 from typing import Final
 
 from quorumbook.chaos.simulation.faults.strike import Strike
-from quorumbook.chaos.simulation.host import Host
+from quorumbook.chaos.simulation.host import Host, ask_to_stop, restart_host
 from quorumbook.node.assembly import Assembly
 
 _SECOND_NS = 1_000_000_000
@@ -61,13 +59,6 @@ def power_loss_everywhere(strike: Strike) -> None:
         strike.later(strike.random.random() * 0.2, partial(restart_host, host))
 
 
-def restart_host(host: Host) -> None:
-    """Start a node on the data of its disk, which must be possible after any fault."""
-    if not host.alive:
-        host.repair()
-        host.start()
-
-
 def restart(strike: Strike) -> None:
     """Start all stopped nodes."""
     for host in strike.hosts:
@@ -99,26 +90,6 @@ def stop_gracefully(strike: Strike) -> None:
     ):
         strike.felt()
         strike.note(host.lane, "is asked to stop")
-
-
-def ask_to_stop(host: Host, stopped: Callable[[], object]) -> bool:
-    """Stop a node, and call `stopped` when its process has ended.
-
-    Return False if it does not run, or is paused.
-    """
-    node, loop = host.node, host.loop
-    if not host.alive or node is None or loop.paused:
-        return False
-
-    async def stop() -> None:
-        with suppress(OSError):  # The disk failed at last: the process ends all the same.
-            await node.stop()
-        if loop.alive:
-            host.kill()
-            stopped()
-
-    loop.call_soon(lambda: loop.create_task(stop()))
-    return True
 
 
 def pause(strike: Strike) -> None:

@@ -3,25 +3,17 @@
 from collections.abc import Callable, Iterator
 from typing import TYPE_CHECKING, Final, TypeVar
 
+from quorumbook.chaos.simulation.world import ViolationError
+
 if TYPE_CHECKING:
     from quorumbook.chaos.simulation.cluster import Cluster
     from quorumbook.chaos.simulation.committed_log import Applied
     from quorumbook.chaos.simulation.following import Following
     from quorumbook.chaos.simulation.host import Host
-    from quorumbook.chaos.simulation.reader_host import Answered
+    from quorumbook.chaos.simulation.world import Answered
     from quorumbook.client.streams.order_queues import OrderQueues
     from quorumbook.client.streams.tickers import Ticker
     from quorumbook.node.consensus.peers.peer_messages import Appended, Vote
-
-
-class ViolationError(AssertionError):
-    """An invariant is violated."""
-
-    def __init__(self, invariant: str, what: str) -> None:
-        """Store the invariant and what was observed instead."""
-        super().__init__(f"{invariant}: {what}")
-        self.invariant = invariant
-        self.what = what
 
 
 OCCASIONS: Final = (

@@ -13,7 +13,7 @@ from quorumbook.chaos.simulation.committed_log import Applied
 from quorumbook.chaos.simulation.following import Following
 from quorumbook.chaos.simulation.host import Host
 from quorumbook.chaos.simulation.invariants.invariant import Invariant
-from quorumbook.chaos.simulation.reader_host import Answered
+from quorumbook.chaos.simulation.world import Answered
 from quorumbook.node.domain.commands import DEPOSIT, DEPOSIT_CURSOR
 from quorumbook.node.domain.records import TREASURY_DEPOSIT_CURSOR
 from quorumbook.node.engine.queries import record_bytes

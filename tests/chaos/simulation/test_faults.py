@@ -12,6 +12,7 @@ from quorumbook.chaos.simulation.cluster import Cluster
 from quorumbook.chaos.simulation.faults import disks, links, processes
 from quorumbook.chaos.simulation.faults.registry import FAULTS
 from quorumbook.chaos.simulation.faults.strike import Strike
+from quorumbook.chaos.simulation.host import restart_host
 from quorumbook.chaos.simulation.invariants.registry import INVARIANTS
 from quorumbook.chaos.simulation.link import CUT, Link, Trouble
 from quorumbook.chaos.simulation.rolling_upgrade import FAULTS as UPGRADES
@@ -141,7 +142,7 @@ def test_a_failing_disk_is_repaired_by_its_own_fault_only(cluster: Cluster) -> N
     (host,) = [host for host in cluster.hosts.values() if host.excused]
     cluster.run(0.1)
     assert first.kinds == ["sync-error"]
-    processes.restart_host(host)
+    restart_host(host)
     assert not host.excused
     second = Counted(cluster, "disk-full")
     second.strike.any_alive = lambda: host  # type: ignore[method-assign]

@@ -11,11 +11,10 @@ from quorumbook.chaos.simulation import quiet_logs
 from quorumbook.chaos.simulation.cluster import Cluster
 from quorumbook.chaos.simulation.committed_log import Applied, CommittedLog
 from quorumbook.chaos.simulation.following import Following
-from quorumbook.chaos.simulation.invariants.invariant import ViolationError
 from quorumbook.chaos.simulation.invariants.markets import MarketsAreAsShown
 from quorumbook.chaos.simulation.invariants.reads import FeedsAreExact, ReadsAreLinearizable
-from quorumbook.chaos.simulation.reader_host import Answered
 from quorumbook.chaos.simulation.seed_run import Case, run_case
+from quorumbook.chaos.simulation.world import Answered, ViolationError
 from quorumbook.client.streams.order_queues import OrderQueues
 from quorumbook.client.streams.tickers import Ticker
 from quorumbook.node.domain import events as layout

@@ -7,9 +7,9 @@ import structlog
 
 from quorumbook.chaos.simulation import quiet_logs
 from quorumbook.chaos.simulation.cluster import Cluster
-from quorumbook.chaos.simulation.invariants.invariant import ViolationError
 from quorumbook.chaos.simulation.invariants.registry import INVARIANTS
 from quorumbook.chaos.simulation.invariants.venue import SnapshotsRestore
+from quorumbook.chaos.simulation.world import ViolationError
 
 
 @pytest.fixture

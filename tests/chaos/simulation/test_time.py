@@ -7,7 +7,7 @@ import pytest
 
 from quorumbook.chaos.simulation.committed_log import Applied
 from quorumbook.chaos.simulation.invariants.consensus import MOST_SKEW_NS, TimeGoesOn
-from quorumbook.chaos.simulation.invariants.invariant import ViolationError
+from quorumbook.chaos.simulation.world import ViolationError
 from quorumbook.node.consensus.log_group import build_group
 
 SECOND = 1_000_000_000
