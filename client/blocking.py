@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Coroutine
 from functools import wraps
-from typing import TYPE_CHECKING, Any, Concatenate, Generic, ParamSpec, TypeVar
+from typing import Any, Concatenate, Generic, ParamSpec, Protocol, TypeVar
 
 from quorumbook.client.commands.accounts import Accounts
 from quorumbook.client.commands.administration import Administration
@@ -19,18 +19,22 @@ from quorumbook.client.commands.vault import Vault
 from quorumbook.client.queries import Queries
 from quorumbook.client.streams.market_data import MarketData
 
-if TYPE_CHECKING:
-    from quorumbook.client.sync import SyncClient
-
 Methods = TypeVar("Methods")
 Arguments = ParamSpec("Arguments")
 Result = TypeVar("Result")
 
 
+class Runner(Protocol):
+    """Runs coroutines in an event loop of its own, as `SyncClient` does."""
+
+    def run(self, work: Coroutine[Any, Any, Result]) -> Result:
+        """Run a coroutine and return its result."""
+
+
 class Blocking(Generic[Methods]):
     """A group of asynchronous methods that block until they are done."""
 
-    def __init__(self, client: SyncClient, methods: Methods) -> None:
+    def __init__(self, client: Runner, methods: Methods) -> None:
         """Run `methods` in the event loop of `client`."""
         self._client = client
         self._methods = methods

@@ -139,6 +139,8 @@ async def is_in_log(reader: Reader, mark: LogMark) -> bool:
 class _Probe(Subscription):
     """Gets the first event of a feed at or after a position."""
 
+    _reader: Reader
+
     def __init__(self, reader: Reader, mark: LogMark) -> None:
         super().__init__(reader, mark.feed, 0, last_log_index=mark.log_index)
         self._mark = mark

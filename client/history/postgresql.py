@@ -8,7 +8,7 @@ from functools import cache
 from typing import Any, Final
 from zlib import crc32
 
-from quorumbook.client.history.database import (
+from quorumbook.client.history.driver import (
     CLAIM_SECONDS,
     USUAL_LIMITS,
     Claim,

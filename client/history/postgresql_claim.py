@@ -11,7 +11,7 @@ from typing import Final
 
 import psycopg
 
-from quorumbook.client.history.database import Claim, WaitLimits
+from quorumbook.client.history.driver import Claim, WaitLimits
 from quorumbook.client.history.postgresql_connection import LimitedConnection, beginning
 
 _RENEWALS: Final = 5

@@ -16,7 +16,7 @@ import psycopg
 from psycopg.adapt import Loader
 from psycopg.conninfo import conninfo_to_dict
 
-from quorumbook.client.history.database import WaitLimits
+from quorumbook.client.history.driver import WaitLimits
 
 _GRACE_SECONDS: Final = 2.0
 """Lets the server report its own timeout, which names the cause and keeps the connection."""

@@ -11,7 +11,7 @@ from contextlib import closing, contextmanager, suppress
 from pathlib import Path
 from typing import Final
 
-from quorumbook.client.history.database import (
+from quorumbook.client.history.driver import (
     CLAIM_SECONDS,
     USUAL_LIMITS,
     Claim,

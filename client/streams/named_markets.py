@@ -11,13 +11,13 @@ from quorumbook.node.protocol import messages
 
 if TYPE_CHECKING:
     from quorumbook.client.streams.answers import Answer
-    from quorumbook.client.streams.reader import Reader
+    from quorumbook.client.streams.reader_interfaces import Asker
 
 
 class NamedMarkets:
     """Finds markets and events by name. Each name is asked for once: no market changes its own."""
 
-    def __init__(self, reader: Reader | None = None) -> None:
+    def __init__(self, reader: Asker | None = None) -> None:
         """Ask through `reader`; without one, numbers alone are understood."""
         self._reader = reader
         self._markets: dict[str, int] = {}

@@ -14,7 +14,7 @@ from quorumbook.node.protocol.encoding import encode_subscribe, encode_unsubscri
 from quorumbook.node.protocol.event_routes import route_key
 
 if TYPE_CHECKING:
-    from quorumbook.client.streams.reader import Reader
+    from quorumbook.client.streams.reader_interfaces import FeedOwner
     from quorumbook.client.transport.connection import RefusedMessage
 
 
@@ -24,7 +24,7 @@ class StateFeed(StaysHere):
     Those who wait for something new wait for `ready`.
     """
 
-    def __init__(self, reader: Reader, feed: int, stream: int) -> None:
+    def __init__(self, reader: FeedOwner[StateFeed], feed: int, stream: int) -> None:
         """Prepare; nothing is asked for yet."""
         self.reader = reader
         self.ready = asyncio.Event()

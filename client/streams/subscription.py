@@ -27,7 +27,7 @@ from quorumbook.node.protocol.event_routes import (
 )
 
 if TYPE_CHECKING:
-    from quorumbook.client.streams.reader import Reader
+    from quorumbook.client.streams.reader_interfaces import SubscriptionOwner
     from quorumbook.client.transport.connection import RefusedMessage
 
 BUFFERED_BYTES_MOST: Final = 64 << 20
@@ -50,7 +50,7 @@ class Subscription(StaysHere):
 
     def __init__(
         self,
-        reader: Reader,
+        reader: SubscriptionOwner[Subscription],
         feed: int,
         stream: int,
         *,

@@ -23,6 +23,8 @@ class EventStream(Subscription):
     with StreamGapError.
     """
 
+    _reader: Reader
+
     def __init__(
         self, reader: Reader, feed: int, position: StreamPosition, on_news: Callable[[], None]
     ) -> None:

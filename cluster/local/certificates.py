@@ -25,7 +25,6 @@ from cryptography.hazmat.primitives.serialization import (
 )
 from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 
-from quorumbook.cluster.local.deployment import LOCAL_HOST
 from quorumbook.cluster.local.secret_files import make_folder, replace
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.config import Member
@@ -194,7 +193,7 @@ def make_client_port(signer: Signer, host: str, days: int = NODE_DAYS) -> bytes:
         names.append(x509.IPAddress(ipaddress.ip_address(host)))
     except ValueError:
         names.append(x509.DNSName(host))
-    if host in {LOCAL_HOST, "::1"}:
+    if host in {"127.0.0.1", "::1"}:
         names.append(x509.DNSName("localhost"))
     return _issue(signer, host, names, _BOTH[:1], days)
 

@@ -18,9 +18,9 @@ from quorumbook.client.timing import ClientTiming
 from quorumbook.client.transport.connection import Address
 from quorumbook.cluster.web.adoption import Adoption
 from quorumbook.cluster.web.catalogue import Catalogue, Subjects
+from quorumbook.cluster.web.http.callers import Caller, Weight
 from quorumbook.cluster.web.http.headers import Proxies
 from quorumbook.cluster.web.http.idempotency import Idempotency
-from quorumbook.cluster.web.http.operations import Caller, Weight
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.http.rates import Rate, RateLimits
 from quorumbook.cluster.web.login.logins import Logins

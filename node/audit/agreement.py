@@ -2,12 +2,9 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 from quorumbook.node.audit.directory import NodeData
-
-if TYPE_CHECKING:
-    from quorumbook.node.audit.report import NodeReport
+from quorumbook.node.audit.replay import StateDigests
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,14 +65,13 @@ def common_index(nodes: Sequence[NodeData]) -> CommonIndex:
     return CommonIndex(index, committed, findings)
 
 
-def compare(common: CommonIndex, nodes: Sequence["NodeReport"]) -> Agreement | None:
+def compare(common: CommonIndex, reached: Sequence[StateDigests | None]) -> Agreement | None:
     """Compare the results of the nodes' replays at the common index.
 
     Return None if there are fewer than two nodes, or if no replay came so far.
     """
     findings = list(common.findings)
-    reached = [node.common for node in nodes]
-    if len(nodes) < 2 or not (findings or any(reached)):
+    if len(reached) < 2 or not (findings or any(reached)):
         return None
     for name, values in (
         ("chain digest", {digests.chain.hex() if digests else "none" for digests in reached}),
@@ -90,7 +86,7 @@ def compare(common: CommonIndex, nodes: Sequence["NodeReport"]) -> Agreement | N
     return Agreement(
         common.index,
         common.committed,
-        len(nodes),
+        len(reached),
         not findings and first is not None,
         first.chain.hex() if first else "",
         first.state.hex() if first else "",

@@ -60,7 +60,7 @@ def verify(
                 _verify_node(node, entry, report, common.index, wanted, seen, tell)
             except UNREPLAYABLE as error:
                 entry.findings.append(f"the replay stopped: {error}")
-    report.agreement = compare(common, [entry for entry in report.nodes if entry.readable])
+    report.agreement = compare(common, [entry.common for entry in report.nodes if entry.readable])
     if acknowledgements is not None and report.acknowledgements is None:
         report.findings.append(
             "no log could be replayed to its end, so no acknowledgement was looked for"

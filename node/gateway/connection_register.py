@@ -15,7 +15,7 @@ from quorumbook.node.domain import terms
 from quorumbook.node.protocol import refusals
 
 if TYPE_CHECKING:
-    from quorumbook.node.gateway.connection import Connection
+    from quorumbook.node.gateway.client_connection import ClientConnection
     from quorumbook.node.gateway.gateway_limits import GatewayLimits
     from quorumbook.node.gateway.interfaces import KeyView
 
@@ -46,8 +46,8 @@ class ConnectionRegister:
         """Start with none."""
         self._limits = limits
         self._by_address: Counter[str] = Counter()
-        self._by_key: dict[int, dict[Connection, None]] = {}
-        self.connections: dict[Connection, str] = {}
+        self._by_key: dict[int, dict[ClientConnection, None]] = {}
+        self.connections: dict[ClientConnection, str] = {}
         self._handshakes = 0
         """Connections that are in their TLS handshake."""
         self._pending_logins: dict[PendingLogin, None] = {}
@@ -79,7 +79,7 @@ class ConnectionRegister:
         del self._pending_logins[login]
         self._release_address(address)
 
-    def admit(self, connection: Connection, address: str) -> int:
+    def admit(self, connection: ClientConnection, address: str) -> int:
         """Register `connection` and return 0, or return the refusal if there are too many."""
         refusal = self._make_room(address)
         if not refusal:
@@ -88,7 +88,7 @@ class ConnectionRegister:
             self._pending_logins[connection] = None
         return refusal
 
-    def assign_key(self, connection: Connection, key: KeyView, leaving: int) -> int:
+    def assign_key(self, connection: ClientConnection, key: KeyView, leaving: int) -> int:
         """Count a connection for `key` and return 0, or return why it may not stay.
 
         `leaving` is the number of the key's connections that close if this one stays.
@@ -104,11 +104,11 @@ class ConnectionRegister:
         self._by_key.setdefault(key.number, {})[connection] = None
         return refusals.NONE
 
-    def of_key(self, number: int) -> list[Connection]:
+    def of_key(self, number: int) -> list[ClientConnection]:
         """Return the connections that have logged in with a key."""
         return list(self._by_key.get(number, ()))
 
-    def remove(self, connection: Connection) -> None:
+    def remove(self, connection: ClientConnection) -> None:
         """Remove a connection that has closed."""
         address = self.connections.pop(connection, None)
         if address is None:

@@ -11,7 +11,7 @@ from quorumbook.node.protocol.encoding import encode_heartbeat
 if TYPE_CHECKING:
     import asyncio
 
-    from quorumbook.node.gateway.connection import Connection
+    from quorumbook.node.gateway.client_connection import ClientConnection
     from quorumbook.node.gateway.connection_register import ConnectionRegister
     from quorumbook.node.gateway.feeds.feeds import Feeds
     from quorumbook.node.gateway.gateway_limits import GatewayLimits
@@ -53,7 +53,7 @@ class Heartbeats:
         self._leadership = leadership
         self._feeds = feeds
         self._timer: asyncio.TimerHandle | None = None
-        self._round: deque[Connection] = deque()
+        self._round: deque[ClientConnection] = deque()
         self._part = 0
         self._beats = 0
         self._has_leader = True

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Final
 if TYPE_CHECKING:
     from asyncio import AbstractEventLoop
 
-    from quorumbook.node.gateway.connection import Connection
+    from quorumbook.node.gateway.client_connection import ClientConnection
 
 MESSAGES_A_TURN: Final = 16
 
@@ -24,9 +24,9 @@ class MessageTurns:
     def __init__(self, loop: AbstractEventLoop) -> None:
         """Start with no client waiting."""
         self._loop = loop
-        self._waiting: deque[Connection] = deque()
+        self._waiting: deque[ClientConnection] = deque()
 
-    def add(self, connection: Connection) -> None:
+    def add(self, connection: ClientConnection) -> None:
         """Give a connection turns for as long as it has messages left."""
         if not self._waiting:
             self._loop.call_soon(self._take_turn)

@@ -24,8 +24,8 @@ from quorumbook.node.wallet.registration import is_signed_by_owner, read_registr
 from quorumbook.node.wallet.signature import SIGNATURE_SIZE
 
 if TYPE_CHECKING:
+    from quorumbook.node.gateway.client_connection import ClientConnection
     from quorumbook.node.gateway.command_queue import CommandQueue
-    from quorumbook.node.gateway.connection import Connection
     from quorumbook.node.gateway.gateway_limits import GatewayLimits
     from quorumbook.node.gateway.interfaces import Leadership, VenueView
     from quorumbook.node.gateway.refusal_log import RefusalLog
@@ -38,7 +38,7 @@ WORDS_OF_AN_OWNER: Final = 4
 class PendingRegistration(NamedTuple):
     """A client that waits for the result of its key registration."""
 
-    connection: Connection
+    connection: ClientConnection
     request: int
     nonce: int
     frame: bytes
@@ -72,7 +72,7 @@ class Registrations:
         """
         self._tasks = BarrierTasks()
 
-    def register(self, connection: Connection, frame: bytes) -> None:
+    def register(self, connection: ClientConnection, frame: bytes) -> None:
         """Accept a REGISTER. It is answered when its result is in the log."""
         start = REGISTER_PUBLIC_KEY
         connection.public_key = frame[start : start + PUBLIC_KEY_SIZE]
@@ -89,7 +89,7 @@ class Registrations:
         else:
             self._tasks.start(self._admit(connection, frame))
 
-    async def _admit(self, connection: Connection, frame: bytes) -> None:
+    async def _admit(self, connection: ClientConnection, frame: bytes) -> None:
         """Continue after a read barrier, because a deposed leader may not know newer accounts."""
         try:
             async with asyncio.timeout(self._limits.login_ms / 1_000):
@@ -137,7 +137,7 @@ class Registrations:
             return
         self._answer(connection, first.request)
 
-    def _answer(self, connection: Connection, request: int) -> None:
+    def _answer(self, connection: ClientConnection, request: int) -> None:
         """Confirm that the key has the rights that were signed.
 
         The client may log in with it now.
@@ -151,13 +151,13 @@ class Registrations:
         index = self._view.log_index
         connection.send(encode_registered(request, key.number, key.account, index))
 
-    def _send_to_leader(self, connection: Connection) -> None:
+    def _send_to_leader(self, connection: ClientConnection) -> None:
         if self._leadership.is_leader:
             self._refuse(connection, refusals.NOT_READY)
         else:
             connection.redirect(self._leadership.leader_address())
 
-    def _refuse(self, connection: Connection, refusal: int, detail: int = 0) -> None:
+    def _refuse(self, connection: ClientConnection, refusal: int, detail: int = 0) -> None:
         self._log.write(
             reason=refusals.Refusal(refusal).name,
             detail=detail,

@@ -20,8 +20,8 @@ from quorumbook.node.protocol.fields import field_i16, field_i32
 from quorumbook.node.protocol.login import login_statement
 
 if TYPE_CHECKING:
+    from quorumbook.node.gateway.client_connection import ClientConnection
     from quorumbook.node.gateway.command_queue import CommandQueue
-    from quorumbook.node.gateway.connection import Connection
     from quorumbook.node.gateway.connection_register import ConnectionRegister
     from quorumbook.node.gateway.counters import GatewayCounters
     from quorumbook.node.gateway.gateway_limits import GatewayLimits
@@ -56,12 +56,12 @@ class SessionOpening:
         self._replies = replies
         self._register = register
         self._counters = counters
-        self._waiting: dict[bytes, Connection] = {}
+        self._waiting: dict[bytes, ClientConnection] = {}
         self._tasks = BarrierTasks()
         self._commands_of_closed = InFlightCommands(view)
         self._log = refusal_log
 
-    def login(self, connection: Connection, frame: bytes) -> None:
+    def login(self, connection: ClientConnection, frame: bytes) -> None:
         """Accept, redirect or refuse a LOGIN.
 
         A new session is accepted later, when the log has opened it.
@@ -90,12 +90,12 @@ class SessionOpening:
         else:
             self._tasks.start(self._admit_trader(connection, frame))
 
-    def _accept_reader(self, connection: Connection) -> None:
+    def _accept_reader(self, connection: ClientConnection) -> None:
         if self._has_key(connection):
             connection.handshake.take(handshake.READER_ACCEPTED)
             connection.accept_reading(self._view.log_index)
 
-    async def _admit_new_reader(self, connection: Connection) -> None:
+    async def _admit_new_reader(self, connection: ClientConnection) -> None:
         """Look up the key again after a read barrier, because it may be new.
 
         So KEY_UNKNOWN is the answer of the cluster, and a client need not try the other nodes.
@@ -109,7 +109,7 @@ class SessionOpening:
         if not connection.is_closed:
             self._accept_reader(connection)
 
-    async def _admit_trader(self, connection: Connection, frame: bytes) -> None:
+    async def _admit_trader(self, connection: ClientConnection, frame: bytes) -> None:
         """Continue after a read barrier: a deposed leader may not know newer sessions and keys."""
         try:
             async with asyncio.timeout(self._limits.login_ms / 1_000):
@@ -125,7 +125,7 @@ class SessionOpening:
         else:
             self._request(connection, frame)
 
-    def _has_key(self, connection: Connection, session: int = 0) -> bool:
+    def _has_key(self, connection: ClientConnection, session: int = 0) -> bool:
         """Return whether the key that has signed may log in once more; refuse the login if not.
 
         A client that resumes a `session` replaces the connection that has it.
@@ -158,7 +158,7 @@ class SessionOpening:
             return refusals.WINDOW_INVALID, self._limits.window
         return refusals.NONE, 0
 
-    def _is_signed(self, connection: Connection, frame: bytes, purpose: int) -> bool:
+    def _is_signed(self, connection: ClientConnection, frame: bytes, purpose: int) -> bool:
         statement = login_statement(
             self._identity.cluster_id,
             self._identity.node,
@@ -178,7 +178,7 @@ class SessionOpening:
             return False
         return True
 
-    def _request(self, connection: Connection, frame: bytes) -> None:
+    def _request(self, connection: ClientConnection, frame: bytes) -> None:
         """Have the log open a session for `connection`."""
         start = messages.LOGIN_SIGNATURE
         connection.handshake.take(handshake.SESSION_REQUESTED)
@@ -207,7 +207,7 @@ class SessionOpening:
         for number in absent[:opening]:
             self._command_queue.add_internal(encode_session_gone(number, yielding[number]))
 
-    async def _resume(self, connection: Connection, number: int) -> None:
+    async def _resume(self, connection: ClientConnection, number: int) -> None:
         """Resume an existing session, after all commands that were sent for it before."""
         while self._may_resume(connection, number):
             previous = self._replies.taker(number)
@@ -218,7 +218,7 @@ class SessionOpening:
                 return
             await self._commands_of_closed.wait_for_results(number)
 
-    def _may_resume(self, connection: Connection, number: int) -> bool:
+    def _may_resume(self, connection: ClientConnection, number: int) -> bool:
         """Return whether this node is the leader and the session belongs to the key.
 
         Refuse if not.
@@ -237,7 +237,7 @@ class SessionOpening:
             return True
         return False
 
-    def _go_on(self, connection: Connection, number: int) -> None:
+    def _go_on(self, connection: ClientConnection, number: int) -> None:
         session = self._view.session(number)
         assert session is not None  # `_may_resume` has seen it in this same step.
         connection.handshake.take(handshake.SESSION_RESUMED)
@@ -246,13 +246,13 @@ class SessionOpening:
             number, session.window, session.next_sequence, self._view.log_index
         )
 
-    def _send_to_leader(self, connection: Connection) -> None:
+    def _send_to_leader(self, connection: ClientConnection) -> None:
         if self._leadership.is_leader:
             self._refuse(connection, refusals.NOT_READY)
         else:
             connection.redirect(self._leadership.leader_address())
 
-    def _refuse(self, connection: Connection, refusal: int, detail: int = 0) -> None:
+    def _refuse(self, connection: ClientConnection, refusal: int, detail: int = 0) -> None:
         self._log.write(
             reason=refusals.Refusal(refusal).name,
             detail=detail,
@@ -261,7 +261,7 @@ class SessionOpening:
         )
         connection.refuse(refusal, detail)
 
-    def cancel(self, connection: Connection) -> None:
+    def cancel(self, connection: ClientConnection) -> None:
         """Stop waiting for the session of a connection that has closed.
 
         The log may still open it, unused. A client that resumes a session waits for its earlier

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 if TYPE_CHECKING:
     from asyncio import AbstractEventLoop
 
-    from quorumbook.node.gateway.connection import Connection
+    from quorumbook.node.gateway.client_connection import ClientConnection
 
 
 class UnreadOutput:
@@ -22,11 +22,11 @@ class UnreadOutput:
         """Allow about `most_bytes` in total."""
         self._loop = loop
         self._most_bytes = most_bytes
-        self._unread: dict[Connection, int] = {}
+        self._unread: dict[ClientConnection, int] = {}
         self._relieving = False
         self.size = 0
 
-    def sent(self, connection: Connection, size: int, waiting: int) -> None:
+    def sent(self, connection: ClientConnection, size: int, waiting: int) -> None:
         """Note `size` bytes written to `connection`, for which `waiting` bytes were there."""
         before = self._unread.get(connection, 0)
         now = min(before, waiting) + size
@@ -37,7 +37,7 @@ class UnreadOutput:
             # Not at once: the caller iterates over connections.
             self._loop.call_soon(self._relieve)
 
-    def remove(self, connection: Connection) -> None:
+    def remove(self, connection: ClientConnection) -> None:
         """Remove a connection that has closed, with its unread output."""
         self.size -= self._unread.pop(connection, 0)
 

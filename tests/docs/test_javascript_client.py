@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 
 from quorumbook.node.domain.events import FIRST_PRIVATE_EVENT
+from quorumbook.node.gateway.connection import Connection
 from quorumbook.node.gateway.gateway_limits import GatewayLimits
 from quorumbook.node.protocol import messages
 from quorumbook.node.protocol.event_routes import route_key
@@ -70,6 +71,7 @@ def test_it_takes_a_depth_that_comes_again(javascript: str, tmp_path: Path) -> N
             while key not in feeds._live:
                 await asyncio.sleep(0)
             (reader,) = feeds.connections()
+            assert isinstance(reader, Connection)
             reader.pause_writing()
             while key in feeds._live:
                 await asyncio.sleep(0)

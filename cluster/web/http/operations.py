@@ -10,50 +10,17 @@ are both made from this.
 import inspect
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass, field
-from enum import IntEnum
 from typing import TYPE_CHECKING, Any, Final, TypeVar, get_type_hints
 
+from quorumbook.cluster.web.http.callers import Access, Caller, Weight
 from quorumbook.cluster.web.http.problems import Problem
 
 if TYPE_CHECKING:
     from quorumbook.cluster.web.services import Services
 
+__all__ = ["Access", "Call", "Caller", "Operation", "Operations", "Weight"]
+
 _Handler = TypeVar("_Handler", bound=Callable[..., Awaitable[Any]])
-
-
-class Access(IntEnum):
-    """Who may call an operation; each level includes those before it."""
-
-    PUBLIC = 0
-    READ = 1
-    TRADE = 2
-    OPERATOR = 3
-    """Of the server and its catalogue; the exchange itself is operated on the command line."""
-
-
-class Weight(IntEnum):
-    """Which rate limit counts a call. Cancels are never refused for it."""
-
-    READ = 0
-    WRITE = 1
-    CANCEL = 2
-
-
-@dataclass(slots=True)
-class Caller:
-    """Who sent a request."""
-
-    address: bytes = b""
-    """Of the wallet that logged in; empty for an API key."""
-    account: int = 0
-    """0 while the wallet has no account."""
-    access: Access = Access.PUBLIC
-    session: str = ""
-    """Names the login, for its end."""
-    csrf_token: str = ""
-    expires_at: int = 0
-    key: str = ""
-    """Of an API key, its id."""
 
 
 @dataclass(slots=True)

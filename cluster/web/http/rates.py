@@ -5,7 +5,7 @@ from collections import OrderedDict
 from collections.abc import Callable
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.web.http.operations import Weight
+from quorumbook.cluster.web.http.callers import Weight
 from quorumbook.cluster.web.http.problems import refused
 
 KNOWN_MAX: Final = 100_000

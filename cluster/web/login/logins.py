@@ -8,7 +8,7 @@ from collections.abc import Awaitable, Callable, Mapping, Sequence
 from typing import Final
 
 from quorumbook.client.history.database import ConstraintError, DatabaseError
-from quorumbook.cluster.web.http.operations import Access, Caller, Weight
+from quorumbook.cluster.web.http.callers import Access, Caller, Weight
 from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, refused
 from quorumbook.cluster.web.login.permissions import Permissions
 from quorumbook.cluster.web.login.server_key import ServerKey

@@ -7,7 +7,7 @@ from functools import partial
 from typing import Final
 
 from quorumbook.client import ClientError
-from quorumbook.cluster.web.http.operations import Caller
+from quorumbook.cluster.web.http.callers import Caller
 from quorumbook.cluster.web.http.problems import Problem
 
 CHECK_SECONDS: Final = 1.0

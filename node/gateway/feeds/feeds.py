@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from asyncio import AbstractEventLoop
     from collections.abc import Callable
 
-    from quorumbook.node.gateway.connection import Connection
+    from quorumbook.node.gateway.client_connection import ClientConnection
     from quorumbook.node.gateway.counters import GatewayCounters
     from quorumbook.node.gateway.gateway_limits import GatewayLimits
     from quorumbook.node.gateway.interfaces import EventHistory, VenueView
@@ -59,7 +59,7 @@ class Feeds:
         self._orders = BookOrders()
         self._tickers = Tickers(loop, limits, view, self._writes)
         self._live: dict[int, PrivateStream | PublicStream] = {}
-        self._of: dict[Connection, dict[int, Replay | InitialBook | None]] = {}
+        self._of: dict[ClientConnection, dict[int, Replay | InitialBook | None]] = {}
 
     def publish(self, events: bytes) -> list[bytes]:
         """Send the events of one group to their subscribers: private ones first.
@@ -77,7 +77,7 @@ class Feeds:
         self._tickers.add_changes(changed)
         return control
 
-    def subscribe(self, connection: Connection, frame: bytes) -> None:
+    def subscribe(self, connection: ClientConnection, frame: bytes) -> None:
         """Answer a SUBSCRIBE with SUBSCRIBED and the requested events, or with a REFUSED."""
         wanted = Subscription.parse(frame)
         refusal, detail = self._check(connection, wanted)
@@ -105,11 +105,11 @@ class Feeds:
         else:
             self.go_live(connection, key)
 
-    def _open(self, connection: Connection, key: int, opening: InitialBook) -> None:
+    def _open(self, connection: ClientConnection, key: int, opening: InitialBook) -> None:
         self._of.setdefault(connection, {})[key] = opening
         self.wait_for_turn(opening)
 
-    def _may_follow(self, connection: Connection, feed: int, stream: int) -> bool:
+    def _may_follow(self, connection: ClientConnection, feed: int, stream: int) -> bool:
         """Return whether the key may read the stream.
 
         A trader's key may read executions of its own accounts, and all markets. Brokers and
@@ -122,7 +122,7 @@ class Feeds:
             return True
         return feed == messages.EXECUTIONS and self._view.acts_for(key, stream)
 
-    def has_expired_subscription(self, connection: Connection) -> bool:
+    def has_expired_subscription(self, connection: ClientConnection) -> bool:
         """Return whether an expired agent still follows its account's executions."""
         key = connection.key
         if key is None or not self._view.has_expired(key):
@@ -130,7 +130,7 @@ class Feeds:
         own = self._of.get(connection, _NOTHING)
         return any(one >> FEED_SHIFT == messages.EXECUTIONS for one in own)
 
-    def _check(self, connection: Connection, wanted: Subscription) -> tuple[int, int]:
+    def _check(self, connection: ClientConnection, wanted: Subscription) -> tuple[int, int]:
         if not wanted.is_well_formed:
             return refusals.MESSAGE_INVALID, messages.SUBSCRIBE
         if not self._may_follow(connection, wanted.feed, wanted.stream):
@@ -153,7 +153,7 @@ class Feeds:
                 return refusals.BOOK_TOO_LARGE, orders
         return refusals.NONE, 0
 
-    def unsubscribe(self, connection: Connection, frame: bytes) -> None:
+    def unsubscribe(self, connection: ClientConnection, frame: bytes) -> None:
         """Answer an UNSUBSCRIBE with UNSUBSCRIBED. No events of the stream follow."""
         request = field_i64(frame, messages.UNSUBSCRIBE_REQUEST)
         feed = field_i16(frame, messages.UNSUBSCRIBE_FEED)
@@ -166,21 +166,21 @@ class Feeds:
         self._end(connection, key)
         connection.send(encoding.encode_unsubscribed(request, feed, stream))
 
-    def remove_connection(self, connection: Connection) -> None:
+    def remove_connection(self, connection: ClientConnection) -> None:
         """End all subscriptions of a connection that has closed."""
         for key in list(self._of.get(connection, {})):
             self._end(connection, key)
         self._of.pop(connection, None)
 
-    def connections(self) -> list[Connection]:
+    def connections(self) -> list[ClientConnection]:
         """Return the connections that have subscriptions."""
         return list(self._of)
 
-    def count(self, connection: Connection) -> int:
+    def count(self, connection: ClientConnection) -> int:
         """Return the number of streams that a connection follows."""
         return len(self._of.get(connection, _NOTHING))
 
-    def newest(self, connection: Connection, most: int, made: dict[int, bytes]) -> bytes:
+    def newest(self, connection: ClientConnection, most: int, made: dict[int, bytes]) -> bytes:
         """Return NEWEST records with the latest position of `most` of the connection's streams.
 
         The next call continues with others. Everything up to those positions was written to the
@@ -215,7 +215,7 @@ class Feeds:
         """Start again after a snapshot has replaced the state and nobody follows anything."""
         self._tickers.restart()
 
-    def _end(self, connection: Connection, key: int) -> None:
+    def _end(self, connection: ClientConnection, key: int) -> None:
         replay = self._of[connection].pop(key)
         if replay is not None:
             replay.cancel()
@@ -252,7 +252,7 @@ class Feeds:
         """Return how many bytes of past events are scanned before the loop continues."""
         return self._limits.replay_bytes
 
-    def restart_stream(self, connection: Connection, key: int, opening: InitialBook) -> None:
+    def restart_stream(self, connection: ClientConnection, key: int, opening: InitialBook) -> None:
         """Stop sending a stream, and queue its `opening` again."""
         self._end(connection, key)
         self._open(connection, key, opening)
@@ -262,7 +262,7 @@ class Feeds:
         self._openings.add(opening.write())
 
     def go_live(
-        self, connection: Connection, key: int, skip: Callable[[], None] | None = None
+        self, connection: ClientConnection, key: int, skip: Callable[[], None] | None = None
     ) -> None:
         """Send the stream's events to `connection` from the next group on.
 
@@ -287,20 +287,25 @@ class Feeds:
             stream.follow(connection)
 
     def give_up(
-        self, connection: Connection, wanted: Subscription, key: int, refusal: int, detail: int
+        self,
+        connection: ClientConnection,
+        wanted: Subscription,
+        key: int,
+        refusal: int,
+        detail: int,
     ) -> None:
         """End a replay that cannot be served."""
         self._of.get(connection, {}).pop(key, None)
         connection.refuse(refusal, detail, request=wanted.request)
 
-    def announce_replay(self, connection: Connection, wanted: Subscription) -> None:
+    def announce_replay(self, connection: ClientConnection, wanted: Subscription) -> None:
         """Announce past events from the requested position, without an initial book."""
         after = max(wanted.from_sequence - 1, 0)
         self.announce(connection, replace(wanted, options=0), wanted.from_log_index, after)
 
     @staticmethod
     def announce(
-        connection: Connection, wanted: Subscription, log_index: int, sequence: int
+        connection: ClientConnection, wanted: Subscription, log_index: int, sequence: int
     ) -> None:
         """Confirm a subscription: the events after `sequence` follow."""
         connection.send(

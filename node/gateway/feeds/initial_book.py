@@ -3,18 +3,74 @@
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING, Final, Protocol
 
 from quorumbook.node.protocol.event_routes import route_key
 
 if TYPE_CHECKING:
-    from quorumbook.node.gateway.connection import Connection
-    from quorumbook.node.gateway.feeds.feeds import Feeds
+    from asyncio import AbstractEventLoop
+    from collections.abc import Callable
+
+    from quorumbook.node.gateway.client_connection import ClientConnection
     from quorumbook.node.gateway.feeds.public_writes import Work
     from quorumbook.node.gateway.feeds.subscription import Subscription
+    from quorumbook.node.gateway.interfaces import EventHistory, VenueView
+    from quorumbook.node.gateway.task_queue import TaskQueue
 
 _BYTES_WORTH_A_WRITE: Final = 4_096
 """Number of bytes of a book that take about as long to read as one write."""
+
+
+class FeedHost(Protocol):
+    """What initial books and replays need from `Feeds`."""
+
+    replays: TaskQueue
+    private_replays: TaskQueue
+
+    @property
+    def view(self) -> VenueView:
+        """The state as this node has applied it."""
+
+    @property
+    def history(self) -> EventHistory:
+        """Past events."""
+
+    @property
+    def loop(self) -> AbstractEventLoop:
+        """The loop that replays run on."""
+
+    @property
+    def replay_bytes(self) -> int:
+        """How many bytes of past events are scanned in one turn."""
+
+    def wait_for_turn(self, opening: InitialBook) -> None:
+        """Queue `opening` after those that are waiting."""
+
+    def restart_stream(self, connection: ClientConnection, key: int, opening: InitialBook) -> None:
+        """Stop sending a stream, and queue its `opening` again."""
+
+    def go_live(
+        self, connection: ClientConnection, key: int, skip: Callable[[], None] | None = None
+    ) -> None:
+        """Send the stream's events to `connection` from the next group on."""
+
+    def give_up(
+        self,
+        connection: ClientConnection,
+        wanted: Subscription,
+        key: int,
+        refusal: int,
+        detail: int,
+    ) -> None:
+        """End a replay that cannot be served."""
+
+    def announce(
+        self, connection: ClientConnection, wanted: Subscription, log_index: int, sequence: int
+    ) -> None:
+        """Confirm a subscription: the events after `sequence` follow."""
+
+    def announce_replay(self, connection: ClientConnection, wanted: Subscription) -> None:
+        """Announce past events from the requested position."""
 
 
 class InitialBook(ABC):
@@ -24,7 +80,7 @@ class InitialBook(ABC):
     thousand clients that reconnect after a failover do not delay the log.
     """
 
-    def __init__(self, feeds: Feeds, connection: Connection, wanted: Subscription) -> None:
+    def __init__(self, feeds: FeedHost, connection: ClientConnection, wanted: Subscription) -> None:
         """Prepare; nothing is read before its turn."""
         self._feeds = feeds
         self._connection = connection

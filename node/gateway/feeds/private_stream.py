@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from quorumbook.node.gateway.connection import Connection
+    from quorumbook.node.gateway.client_connection import ClientConnection
 
 
 class PrivateStream:
@@ -18,13 +18,13 @@ class PrivateStream:
     def __init__(self, newest: Callable[[], int]) -> None:
         """Create a stream without followers; `newest` is its latest sequence in the state."""
         self._newest = newest
-        self._followers: dict[Connection, None] = {}
+        self._followers: dict[ClientConnection, None] = {}
 
-    def follow(self, connection: Connection) -> None:
+    def follow(self, connection: ClientConnection) -> None:
         """Send `connection` the events that are published from now on."""
         self._followers[connection] = None
 
-    def unfollow(self, connection: Connection) -> bool:
+    def unfollow(self, connection: ClientConnection) -> bool:
         """Stop sending to `connection`; return whether there are no followers left."""
         del self._followers[connection]
         return not self._followers

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from quorumbook.node.gateway.connection import Connection
+    from quorumbook.node.gateway.client_connection import ClientConnection
     from quorumbook.node.gateway.feeds.public_writes import PublicWrites, Work
 
 
@@ -25,12 +25,12 @@ class PublicStream:
         self._writes = writes
         self._newest = newest
         self._reached = 0
-        self._followers: dict[Connection, _Follower] = {}
+        self._followers: dict[ClientConnection, _Follower] = {}
         self._events: list[bytes] = []
         self._size = 0
         self._is_writing = False
 
-    def follow(self, connection: Connection, skip: Callable[[], None] | None = None) -> None:
+    def follow(self, connection: ClientConnection, skip: Callable[[], None] | None = None) -> None:
         """Send `connection` the events that are published from now on.
 
         Events that are waiting already are left out. `skip` is for followers that may miss events:
@@ -39,7 +39,7 @@ class PublicStream:
         """
         self._followers[connection] = _Follower(connection, self._size, skip)
 
-    def unfollow(self, connection: Connection) -> bool:
+    def unfollow(self, connection: ClientConnection) -> bool:
         """Stop sending to `connection`; return whether there are no followers left."""
         del self._followers[connection]
         return not self._followers
@@ -87,7 +87,9 @@ class _Follower:
 
     __slots__ = ("connection", "late", "skip")
 
-    def __init__(self, connection: Connection, late: int, skip: Callable[[], None] | None) -> None:
+    def __init__(
+        self, connection: ClientConnection, late: int, skip: Callable[[], None] | None
+    ) -> None:
         self.connection = connection
         self.late = late
         self.skip = skip

@@ -13,8 +13,8 @@ from quorumbook.node.protocol.event_routes import select_events
 from quorumbook.node.protocol.fields import field_i64
 
 if TYPE_CHECKING:
-    from quorumbook.node.gateway.connection import Connection
-    from quorumbook.node.gateway.feeds.feeds import Feeds
+    from quorumbook.node.gateway.client_connection import ClientConnection
+    from quorumbook.node.gateway.feeds.initial_book import FeedHost
     from quorumbook.node.gateway.feeds.subscription import Subscription
 
 
@@ -25,7 +25,7 @@ class Replay:
     """
 
     def __init__(
-        self, feeds: Feeds, connection: Connection, wanted: Subscription, key: int
+        self, feeds: FeedHost, connection: ClientConnection, wanted: Subscription, key: int
     ) -> None:
         """Prepare; nothing is sent before `start`."""
         self._feeds = feeds

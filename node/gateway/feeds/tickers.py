@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Final
 if TYPE_CHECKING:
     from asyncio import AbstractEventLoop, TimerHandle
 
-    from quorumbook.node.gateway.connection import Connection
+    from quorumbook.node.gateway.client_connection import ClientConnection
     from quorumbook.node.gateway.feeds.public_writes import PublicWrites, Work
     from quorumbook.node.gateway.gateway_limits import GatewayLimits
     from quorumbook.node.gateway.interfaces import VenueView
@@ -41,7 +41,7 @@ class Tickers:
         self._period = limits.ticker_ms / 1_000
         self._view = view
         self._writes = writes
-        self._followers: dict[Connection, _Follower] = {}
+        self._followers: dict[ClientConnection, _Follower] = {}
         self._timer: TimerHandle | None = None
         self._is_writing = False
         self._written_at = 0.0
@@ -51,7 +51,7 @@ class Tickers:
         self._newest = 0
         self._has_all = False
 
-    def follow(self, connection: Connection, market: int) -> None:
+    def follow(self, connection: ClientConnection, market: int) -> None:
         """Send the market's ticker, or those of all, now and after changes."""
         follower = self._followers.get(connection)
         if follower is None:
@@ -66,14 +66,14 @@ class Tickers:
         follower.seen = NOTHING
         self._schedule()
 
-    def unfollow(self, connection: Connection, market: int) -> None:
+    def unfollow(self, connection: ClientConnection, market: int) -> None:
         """Stop sending these tickers."""
         follower = self._followers[connection]
         del follower.markets[market]
         if not follower.markets:
             del self._followers[connection]
 
-    def is_due(self, connection: Connection, market: int) -> bool:
+    def is_due(self, connection: ClientConnection, market: int) -> bool:
         """Return whether a ticker of that market, or with 0 of any, is still to be written."""
         seen = self._followers[connection].seen
         return seen < (self._newest if market == ALL else self._changes.get(market, NOTHING))

@@ -20,7 +20,7 @@ from quorumbook.node.protocol import encoding, messages, refusals
 from quorumbook.node.protocol.fields import field_i16, field_i32, field_i64
 
 if TYPE_CHECKING:
-    from quorumbook.node.gateway.connection import Connection
+    from quorumbook.node.gateway.client_connection import ClientConnection
     from quorumbook.node.gateway.counters import GatewayCounters
     from quorumbook.node.gateway.gateway_limits import GatewayLimits
     from quorumbook.node.gateway.interfaces import Leadership, VenueView
@@ -114,9 +114,9 @@ class Queries:
         self._leadership = leadership
         self._counters = counters
         self._tasks = BarrierTasks()
-        self._asked: deque[tuple[Connection, Query]] = deque()
+        self._asked: deque[tuple[ClientConnection, Query]] = deque()
 
-    def ask(self, connection: Connection, frame: bytes) -> None:
+    def ask(self, connection: ClientConnection, frame: bytes) -> None:
         """Answer a QUERY in its turn, or when the read barrier is reached; or refuse it."""
         question = Query.parse(frame)
         self._counters.queries += 1
@@ -130,7 +130,7 @@ class Queries:
         else:
             self._line_up(connection, question)
 
-    def _line_up(self, connection: Connection, question: Query) -> None:
+    def _line_up(self, connection: ClientConnection, question: Query) -> None:
         if not self._asked:
             asyncio.get_running_loop().call_soon(self._serve)
         self._asked.append((connection, question))
@@ -144,7 +144,7 @@ class Queries:
         if self._asked:
             asyncio.get_running_loop().call_soon(self._serve)
 
-    def _may_ask(self, connection: Connection, question: Query) -> bool:
+    def _may_ask(self, connection: ClientConnection, question: Query) -> bool:
         """Return whether the key may read this: its own accounts, and public data.
 
         Brokers and operators may read everything.
@@ -160,7 +160,7 @@ class Queries:
             return key.role == terms.REPLICA
         return question.subject != messages.ACCOUNTS
 
-    def _check(self, connection: Connection, question: Query) -> tuple[int, int]:
+    def _check(self, connection: ClientConnection, question: Query) -> tuple[int, int]:
         if not question.is_known:
             return refusals.SUBJECT_UNKNOWN, question.subject
         if (
@@ -180,7 +180,7 @@ class Queries:
             return refusals.TOO_MANY_QUERIES, connection.queries_waiting
         return refusals.NONE, 0
 
-    async def _wait_for_barrier(self, connection: Connection, question: Query) -> None:
+    async def _wait_for_barrier(self, connection: ClientConnection, question: Query) -> None:
         """Queue a question behind a read barrier. One barrier serves all that are waiting."""
         try:
             async with asyncio.timeout(self._limits.query_ms / 1_000):
@@ -191,7 +191,7 @@ class Queries:
         else:
             self._line_up(connection, question)
 
-    def _answer(self, connection: Connection, question: Query) -> None:
+    def _answer(self, connection: ClientConnection, question: Query) -> None:
         if connection.is_closed:
             return
         found = self._find(connection, question)
@@ -211,7 +211,7 @@ class Queries:
             )
         )
 
-    def _find(self, connection: Connection, question: Query) -> QueryResult | None:
+    def _find(self, connection: ClientConnection, question: Query) -> QueryResult | None:
         if question.order:
             assert connection.key is not None
             record = self._view.preview(question.order, connection.key.number)

@@ -13,6 +13,7 @@ from quorumbook.client import Client, ClientTiming
 from quorumbook.client.streams import subscription
 from quorumbook.client.streams.market_data import BookFeed, BookRenewed
 from quorumbook.node.domain.events import EVENT_STREAM_SEQUENCE
+from quorumbook.node.gateway.connection import Connection
 from quorumbook.node.gateway.gateway_limits import GatewayLimits
 from quorumbook.node.protocol.command_frames import CommandFrames
 from quorumbook.node.protocol.refusals import Refusal
@@ -136,6 +137,7 @@ def stop_reading(node: SingleNode, client: Client) -> asyncio.Transport:
     assert connection._transport is not None
     narrow(connection._transport, socket.SO_RCVBUF)
     for served in node.gateway._services.register.connections:
+        assert isinstance(served, Connection)
         assert served._transport is not None
         narrow(served._transport, socket.SO_SNDBUF)
     connection._transport.pause_reading()

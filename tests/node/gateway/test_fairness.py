@@ -8,6 +8,7 @@ import pytest
 
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.events import ORDER_RESTED
+from quorumbook.node.gateway.connection import Connection
 from quorumbook.node.gateway.feeds.public_writes import WRITES_A_TURN
 from quorumbook.node.gateway.gateway_limits import GatewayLimits
 from quorumbook.node.gateway.message_turns import MESSAGES_A_TURN
@@ -43,6 +44,7 @@ async def test_thousands_of_messages_in_one_piece_take_turns(node: SingleNode) -
     operator = await set_up_market(node)
     talker = await RawClient.connect_reader(node.port, TRADERS[0])
     (connection,) = (one for one in node.gateway._services.register.connections if not one.session)
+    assert isinstance(connection, Connection)
     requests = range(4_000)
     said = b"".join(encode_unsubscribe(one, messages.MARKET_DATA, 1) for one in requests)
     talker.send(said + struct.pack("<ihh", 8, 99, 0))

@@ -10,6 +10,7 @@ import pytest
 from nacl.signing import SigningKey
 
 from quorumbook.node.domain.codes import Code
+from quorumbook.node.gateway.connection import Connection
 from quorumbook.node.gateway.gateway_limits import GatewayLimits
 from quorumbook.node.protocol import messages
 from quorumbook.node.protocol.command_frames import CommandFrames
@@ -283,6 +284,7 @@ async def test_streams_that_one_client_each_does_not_read_fill_no_memory(node: S
         slow.reader._transport.pause_reading()  # type: ignore[attr-defined]
         narrow(slow.writer.transport, socket.SO_RCVBUF)
     for served in node.gateway._services.register.connections:
+        assert isinstance(served, Connection)
         assert served._transport is not None
         narrow(served._transport, socket.SO_SNDBUF)
     sequence = 10

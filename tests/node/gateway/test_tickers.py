@@ -7,6 +7,7 @@ from typing import NamedTuple
 import pytest
 
 from quorumbook.node.domain.commands import MARKET_HALT
+from quorumbook.node.gateway.connection import Connection
 from quorumbook.node.gateway.gateway_limits import GatewayLimits
 from quorumbook.node.protocol import messages
 from quorumbook.node.protocol.command_frames import CommandFrames
@@ -104,6 +105,7 @@ async def test_a_reader_that_does_not_read_gets_the_newest_state_later(node: Sin
     trader = await RawClient.connect_trader(node.port, TRADERS[0], window=8_192)
     reader = await RawClient.connect_reader(node.port, TRADERS[1])
     (served,) = [one for one in node.gateway._services.register.connections if one.purpose == 2]
+    assert isinstance(served, Connection)
     assert served._transport is not None
     narrow(served._transport, 7)  # SO_SNDBUF
     await follow(reader, 1)

@@ -15,6 +15,7 @@ from quorumbook.client.errors import NotConnectedError
 from quorumbook.client.timing import ClientTiming
 from quorumbook.client.transport.tls import client_context
 from quorumbook.cluster.local.certificates import make_authority
+from quorumbook.node.gateway.connection import Connection
 from quorumbook.node.gateway.gateway_limits import GatewayLimits
 from quorumbook.node.protocol import messages
 from quorumbook.node.protocol.command_frames import CommandFrames
@@ -141,6 +142,7 @@ async def test_a_reader_that_does_not_read_is_cut(node: SingleNode) -> None:
         sequence = frames.next_sequence
         trader.send(frames.take())
         await replies(trader, 201)
+        assert isinstance(connection, Connection)
         if connection._transport is not None:
             assert connection._plain is not None
             behind = connection._plain.get_write_buffer_size()

@@ -1,0 +1,69 @@
+"""What the parts of the gateway need from a connection, which in turn calls them."""
+
+from collections.abc import Callable
+from typing import Protocol
+
+from quorumbook.node.gateway.interfaces import KeyView, LeaderAddress
+from quorumbook.node.protocol.handshake import Handshake
+
+
+class ClientConnection(Protocol):
+    """A client's connection. `Connection` implements it."""
+
+    handshake: Handshake
+    address: str
+    purpose: int
+    version: int
+    nonce: bytes
+    key: KeyView | None
+    public_key: bytes
+    session: int
+    admitted_before: int
+    queries_waiting: int
+    writable: bool
+    on_writable: dict[object, Callable[[], None]]
+
+    @property
+    def is_closed(self) -> bool:
+        """Whether nothing more is sent or received."""
+
+    @property
+    def has_more(self) -> bool:
+        """Whether messages are waiting for their turn."""
+
+    @property
+    def waiting_bytes(self) -> int:
+        """The number of bytes that the client's socket has not accepted yet."""
+
+    def is_active(self, now: float) -> bool:
+        """Return whether the client sends anything regularly."""
+
+    def serve_one(self) -> None:
+        """Serve the message that has waited for longest, if there is one."""
+
+    def send(self, frames: bytes, *, shared: bool = False) -> None:
+        """Send whole frames. `shared` are bytes that other clients get too."""
+
+    def take_replies(self, frames: bytes, newest: int) -> None:
+        """Send replies and move the window."""
+
+    def heartbeat(self, frame: bytes, now: float) -> None:
+        """Send a heartbeat, or close the connection if the client was silent for too long."""
+
+    def accept_trading(self, session: int, window: int, next_sequence: int, log_index: int) -> None:
+        """Confirm the login, and accept the session's commands from now on."""
+
+    def accept_reading(self, log_index: int) -> None:
+        """Confirm a login without a session."""
+
+    def refuse(self, reason: int, detail: int = 0, resend_from: int = 0, request: int = 0) -> None:
+        """Send a refusal; close the connection if the reason requires that."""
+
+    def redirect(self, leader: LeaderAddress | None) -> None:
+        """Send the client to the leader, or to look for one, and end the connection."""
+
+    def evict(self) -> None:
+        """Close before login, to make room for another client."""
+
+    def abort(self) -> None:
+        """Close at once and drop unread output."""
