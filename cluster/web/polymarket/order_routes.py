@@ -75,6 +75,8 @@ class PlacedOrder(msgspec.Struct, frozen=True, rename="camel"):
     status: str
     making_amount: str = ""
     taking_amount: str = ""
+    repeated: bool | msgspec.UnsetType = msgspec.UNSET
+    """Only in the answer to an order that was placed before."""
 
 
 class Canceled(msgspec.Struct, frozen=True):
@@ -233,6 +235,7 @@ def _shown(terms: NewOrder, placed: Placed) -> PlacedOrder:
         status="matched" if at_once or lots == terms.lots else "live",
         making_amount=money if buys else shares,
         taking_amount=shares if buys else money,
+        repeated=placed.repeated or msgspec.UNSET,
     )
 
 

@@ -137,8 +137,8 @@ def test_a_repeated_order_fills_once_whichever_process_answers(venue: Venue) -> 
         process.kill()
     alice.browser.url = venue.url
     assert first["success"]
-    assert alice("POST", "/order", order).json == first
-    assert alice("POST", "/order", order).json == first
+    assert alice("POST", "/order", order).json == {**first, "repeated": True}
+    assert alice("POST", "/order", order).json == {**first, "repeated": True}
     assert [one["id"] for one in alice("GET", "/data/orders").json["data"]] == [first["orderID"]]
 
 
@@ -153,7 +153,7 @@ def test_a_halt_hides_no_order(venue: Venue) -> None:
     with SyncClient(lambda: Client.local(venue.terminal.data)) as operator:
         operator.admin.pause(PauseScope.MARKET, PauseLevel.HALTED, market)
         try:
-            assert alice("POST", "/order", order).json == first
+            assert alice("POST", "/order", order).json == {**first, "repeated": True}
             refused = alice("DELETE", "/order", {"orderID": first["orderID"]}).json
             assert "halted" in refused["not_canceled"][first["orderID"]]
         finally:
