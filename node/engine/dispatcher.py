@@ -62,7 +62,9 @@ class Dispatcher:
         granter = None if key.agent is None else key.agent.granter
         if granter is not None and 0 < granter.expiry_ns <= self.state.stamp_ns:
             return Code.KEY_REVOKED
-        sender: i64 = command_senders.COMMAND_SENDERS[kind]
+        sender: i64 = command_senders.ACCOUNT
+        if kind > layout.MERGE_OUTCOMES:  # Orders have lower numbers, and skip the look-up.
+            sender = command_senders.COMMAND_SENDERS[kind]
         if sender == command_senders.ACCOUNT:
             if key.role >= terms.RESOLVER:
                 return Code.NOT_PERMITTED

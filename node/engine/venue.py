@@ -16,7 +16,11 @@ from quorumbook.node.domain import groups, limits, terms
 from quorumbook.node.domain import replies as reply_layout
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.command_senders import COMMAND_SENDERS, COMMAND_SINCE, LEADER
-from quorumbook.node.domain.command_sizes import CLIENT_COMMAND_SIZES, COMMAND_SIZES
+from quorumbook.node.domain.command_sizes import (
+    CLIENT_COMMAND_SIZES,
+    COMMAND_SIZES,
+    FIRST_COMMAND_SIZES,
+)
 from quorumbook.node.domain.genesis import Genesis
 from quorumbook.node.domain.records import PAGE_MASK, PAGE_SHIFT
 from quorumbook.node.domain.units import LATEST_STAMP
@@ -295,9 +299,13 @@ class Venue:
         """Check a command's form, and have it executed."""
         if not current:
             return Code.RULES_VERSION_MISMATCH
-        expected: i64 = CLIENT_COMMAND_SIZES[kind] if self.is_in_rules(kind) else 0
-        if expected == 0:
+        if kind < 0 or kind > layout.MAX_COMMAND:
             return Code.UNKNOWN_COMMAND
+        expected: i64 = FIRST_COMMAND_SIZES[kind]  # Nearly always, this one look-up is enough.
+        if expected == 0:
+            expected = CLIENT_COMMAND_SIZES[kind]
+            if expected == 0 or not self.is_in_rules(kind):
+                return Code.UNKNOWN_COMMAND
         if length != expected:
             return Code.MALFORMED
         return self.dispatcher.execute(session, kind, group, frame)
