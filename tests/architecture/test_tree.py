@@ -24,7 +24,6 @@ TOP_LEVEL = {
     "pyproject.toml",
     "quorumbook",
     "quorumbook-client",
-    "schema",
     "setup.py",
 }
 VAGUE_NAMES = {

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Final
 
-from schema.generator.definitions import (
+from quorumbook.node.schema.generator.definitions import (
     SCHEMA,
     Constant,
     Enum,

@@ -7,10 +7,10 @@ from textwrap import dedent
 
 import pytest
 
-from schema.generator.definitions import SCHEMA, SchemaError
-from schema.generator.files import generated_files, generated_modules
-from schema.generator.layouts import Schema, load
-from schema.generator.manual import rewritten
+from quorumbook.node.schema.generator.definitions import SCHEMA, SchemaError
+from quorumbook.node.schema.generator.files import generated_files, generated_modules
+from quorumbook.node.schema.generator.layouts import Schema, load
+from quorumbook.node.schema.generator.manual import rewritten
 from tests.support.node.protocol_manual import DOCUMENT
 from tests.support.paths import ROOT
 
@@ -44,7 +44,7 @@ def schema_with(folder: Path, source: str, text: str) -> Schema:
 
 
 def test_generated_files_are_up_to_date() -> None:
-    """If this fails, run `python -m schema`."""
+    """If this fails, run `python -m quorumbook.node.schema`."""
     files = generated_files(load())
     assert [name for name, text in files if (ROOT / name).read_text() != text] == []
 

@@ -2,9 +2,9 @@
 
 from collections.abc import Iterator
 
-from schema.generator import constants, decoders, encoders
-from schema.generator.definitions import ROOT
-from schema.generator.layouts import Schema
+from quorumbook.node.schema.generator import constants, decoders, encoders
+from quorumbook.node.schema.generator.definitions import ROOT
+from quorumbook.node.schema.generator.layouts import Schema
 
 
 def generated_modules(schema: Schema) -> dict[str, str]:
@@ -31,7 +31,7 @@ def generated_files(schema: Schema) -> Iterator[tuple[str, str]]:
     package = "quorumbook/__init__.py"
     yield package, decoders.with_exported_events(schema, (ROOT / package).read_text())
     # This imports the generated modules, so the caller must have written them before.
-    from schema.generator.manual import rewritten  # noqa: PLC0415
+    from quorumbook.node.schema.generator.manual import rewritten  # noqa: PLC0415
 
     page = "docs/protocol.md"
     yield page, rewritten(schema, (ROOT / page).read_text())

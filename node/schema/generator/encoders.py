@@ -4,10 +4,16 @@ import re
 from collections.abc import Container, Iterator
 from typing import Final
 
-from schema.generator.constants import number_of, origin, size_of
-from schema.generator.definitions import Output, SchemaError
-from schema.generator.layouts import Field, Layout, Schema
-from schema.generator.python_text import INDENT, bracketed, docstring, meaning, module
+from quorumbook.node.schema.generator.constants import number_of, origin, size_of
+from quorumbook.node.schema.generator.definitions import Output, SchemaError
+from quorumbook.node.schema.generator.layouts import Field, Layout, Schema
+from quorumbook.node.schema.generator.python_text import (
+    INDENT,
+    bracketed,
+    docstring,
+    meaning,
+    module,
+)
 
 _BODY: Final = INDENT * 2
 _MOST_ARGUMENTS: Final = 10

@@ -13,8 +13,8 @@ from quorumbook.node.domain.limits import LIMIT_RANGES, Limit
 from quorumbook.node.gateway.gateway_limits import GatewayLimits
 from quorumbook.node.protocol.handshake import TRANSITIONS, State, Step
 from quorumbook.node.protocol.refusals import Refusal, closes
-from schema.generator.definitions import SCHEMA, SchemaError, read
-from schema.generator.layouts import FRAME_HEADER_SIZE, Layout, Schema
+from quorumbook.node.schema.generator.definitions import SCHEMA, SchemaError, read
+from quorumbook.node.schema.generator.layouts import FRAME_HEADER_SIZE, Layout, Schema
 
 HEADING: Final = re.compile(r"^(### ([\w ]+): )(?:type \d+, )?\d+( bytes.*)$", re.MULTILINE)
 _LAYOUT_HEADER: Final = "| offset | type | field | meaning |"

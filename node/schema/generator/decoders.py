@@ -6,10 +6,10 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from schema.generator.constants import origin
-from schema.generator.definitions import Output, SchemaError
-from schema.generator.layouts import BODY_OFFSETS, WIDTHS, Field, Layout, Schema
-from schema.generator.python_text import (
+from quorumbook.node.schema.generator.constants import origin
+from quorumbook.node.schema.generator.definitions import Output, SchemaError
+from quorumbook.node.schema.generator.layouts import BODY_OFFSETS, WIDTHS, Field, Layout, Schema
+from quorumbook.node.schema.generator.python_text import (
     HOMES,
     INDENT,
     bracketed,

@@ -1,4 +1,4 @@
-"""The keys that the schema's files may have. schema/README.md says what each one means."""
+"""The keys that the schema's files may have. node/schema/README.md says what each one means."""
 
 import tomllib
 from pathlib import Path
@@ -6,8 +6,8 @@ from typing import Any, Final, Literal, TypeVar
 
 import msgspec
 
-ROOT: Final = Path(__file__).resolve().parents[2]
-SCHEMA: Final = ROOT / "schema"
+ROOT: Final = Path(__file__).resolve().parents[3]
+SCHEMA: Final = ROOT / "node" / "schema"
 
 Value = TypeVar("Value")
 

@@ -3,9 +3,9 @@
 from collections.abc import Iterable, Iterator
 from typing import Final
 
-from schema.generator.definitions import Constant, Output, SchemaError
-from schema.generator.layouts import Layout, Schema
-from schema.generator.python_text import (
+from quorumbook.node.schema.generator.definitions import Constant, Output, SchemaError
+from quorumbook.node.schema.generator.layouts import Layout, Schema
+from quorumbook.node.schema.generator.python_text import (
     INDENT,
     bracketed,
     comment,
