@@ -14,6 +14,7 @@ from starlette.requests import Request
 from starlette.responses import Response
 from starlette.routing import Route
 
+from quorumbook.client.history.database import DatabaseError
 from quorumbook.cluster.output.version import installed_version
 from quorumbook.cluster.web.forkast.routes import forkast_routes
 from quorumbook.cluster.web.health import health_routes
@@ -89,7 +90,11 @@ def _fixed(path: str, content: bytes, kind: str) -> Route:
 
 def _pictures(services: Services) -> Callable[[Request], Awaitable[Response]]:
     async def answer(request: Request) -> Response:
-        found = await services.catalogue.picture(request.path_params["name"])
+        try:
+            found = await services.catalogue.picture(request.path_params["name"])
+        except DatabaseError as error:
+            message = "the database does not answer"
+            raise HTTPException(HTTPStatus.SERVICE_UNAVAILABLE, message) from error
         if found is None:
             raise HTTPException(HTTPStatus.NOT_FOUND)
         kind, content = found
@@ -105,5 +110,6 @@ async def _explain(_: Request, error: Exception) -> Response:
     messages = {404: "there is no such address", 405: "this address has other methods"}
     message = messages.get(error.status_code, error.detail)
     code = HTTPStatus(error.status_code).name.lower()
-    body = msgspec.json.encode(ProblemAnswer("rejected", code, message))
+    status = "refused" if error.status_code == HTTPStatus.SERVICE_UNAVAILABLE else "rejected"
+    body = msgspec.json.encode(ProblemAnswer(status, code, message))
     return Response(body, error.status_code, error.headers, "application/json")

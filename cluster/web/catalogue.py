@@ -15,7 +15,8 @@ from blake3 import blake3
 from quorumbook.client import ClientError
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
-from quorumbook.cluster.web.store import Store
+from quorumbook.cluster.web.store import WAIT_SECONDS as STORE_SECONDS
+from quorumbook.cluster.web.store import Store, too_slow
 from quorumbook.cluster.web.views.market_views import About
 
 FRESH_SECONDS: Final = 5.0
@@ -25,6 +26,7 @@ LOST: Final = "lost"
 """The subject of an entry, or the owner of an API key, that a restore has lost."""
 PICTURE_BYTES_MAX: Final = 2 << 20
 SLUG: Final = re.compile(r"[a-z0-9]+(?:-[a-z0-9]+)*")
+_PICTURE_NAME: Final = re.compile(r"[0-9a-f]{32}")
 _FIELDS: Final = ("slug", "category", "description", "rules", "source", "source_url", "picture")
 _SIGNS: Final = {
     b"\x89PNG\r\n\x1a\n": "image/png",
@@ -165,6 +167,8 @@ class Catalogue:
         self._read_at = float("-inf")
         self._reading: asyncio.Task[None] | None = None
         self._awaited_until = 0.0
+        self._picture_turn = asyncio.Lock()
+        """Anybody may ask for pictures. They get one of the threads that logins need, too."""
         self._entries: dict[tuple[str, int], dict[str, str]] = {}
         self._slugs: dict[tuple[str, str], list[int]] = {}
 
@@ -232,8 +236,13 @@ class Catalogue:
         return int(last) if last.isascii() and last.isdigit() and len(last) < 11 else 0
 
     async def picture(self, name: str) -> tuple[str, bytes] | None:
-        """Return the type and the bytes of a picture."""
-        row = await self._store.read(
-            lambda one: one.row("SELECT kind, content FROM web_pictures WHERE name = ?", (name,))
-        )
+        """Return the type and the bytes of a picture. Raises DatabaseError."""
+        if not _PICTURE_NAME.fullmatch(name):
+            return None
+        query = "SELECT kind, content FROM web_pictures WHERE name = ?"
+        try:
+            async with asyncio.timeout(STORE_SECONDS), self._picture_turn:
+                row = await self._store.read(lambda one: one.row(query, (name,)))
+        except TimeoutError as error:
+            raise too_slow(self._store.database, STORE_SECONDS) from error
         return (str(row[0]), bytes(row[1])) if row else None

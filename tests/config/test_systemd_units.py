@@ -9,6 +9,7 @@ import subprocess
 import sys
 from functools import partial
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import Final
 
 import pytest
@@ -18,8 +19,12 @@ from quorumbook.cluster.local.deployment import ensure_key
 from quorumbook.cluster.local.processes import stop_nodes
 from quorumbook.cluster.local.status import poll_status
 from quorumbook.cluster.settlement.signers.key_signers import make_key
+from quorumbook.cluster.web.embedded import prepare_web
+from quorumbook.cluster.web.settings import load_settings
 from tests.support.monitoring.rule_file import ROOT
 from tests.support.terminal import SETTLE_SECONDS, Terminal, settle
+from tests.support.web.browser import Browser
+from tests.support.web.web_process import status_of
 
 pytestmark = pytest.mark.integration
 
@@ -140,6 +145,29 @@ def test_settler_and_signer_start_as_an_ordinary_user(tmp_path: Path) -> None:
 
     assert codes == [0, 0]
     assert [file.read_text() for file in tmp_path.glob("*.calls")] == ["", ""]
+
+
+@pytest.mark.slow
+def test_web_process_starts_as_an_ordinary_user(tmp_path: Path) -> None:
+    """It makes no call that its unit forbids, and is not ready while no node runs."""
+    trace = tmp_path / "calls"
+    with TemporaryDirectory(dir="/tmp") as name:  # SQLite needs folders that its user may search.
+        Path(name).chmod(0o755)
+        terminal = Terminal(Path(name, "quorumbook"))
+        terminal("create", *HOSTS, "--base-port", str(free_base_port()))
+        folder = prepare_web(terminal.deployment).folder
+        ensure_key(folder / "broker.key")
+        browser = Browser(load_settings(folder / "web.toml").url)
+        words = as_ordinary_user(started_by("quorumbook-web@", terminal.data), trace, terminal.data)
+        process = subprocess.Popen(words, start_new_session=True)
+        try:
+            settle(lambda: process.poll() is not None or status_of(browser, "/livez") == 200, 120)
+            assert status_of(browser, "/readyz") == 503
+        finally:
+            signal_all(process, signal.SIGKILL)
+            process.wait()
+
+    assert trace.read_text() == ""
 
 
 def signal_all(process: "subprocess.Popen[bytes]", number: signal.Signals) -> None:

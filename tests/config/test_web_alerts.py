@@ -14,7 +14,7 @@ from tests.support.monitoring.caused_alerts import CausedAlerts, repeating
 from tests.support.terminal import Terminal, running_cluster
 from tests.support.web.web_process import OtherWeb, new_trader
 
-pytestmark = pytest.mark.soak
+pytestmark = [pytest.mark.integration, pytest.mark.soak]
 
 GONE: Final = {"QuorumbookWebDown", "QuorumbookWebUnavailable"}
 WITHOUT_DATABASE: Final = {"QuorumbookWebWithoutDatabase", "QuorumbookWebErrors"}

@@ -1,9 +1,12 @@
 """Trading goes on while PostgreSQL is down, frozen or slow, and a restored dump revives nothing."""
 
+import os
 import secrets
+import signal
 import subprocess
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import NamedTuple
 
@@ -27,7 +30,7 @@ from tests.support.web.web_process import (
     status_of,
 )
 
-pytestmark = [pytest.mark.slow, pytest.mark.xdist_group("web-outage")]
+pytestmark = [pytest.mark.integration, pytest.mark.slow, pytest.mark.xdist_group("web-outage")]
 ORDER = {"market": 1, "side": "buy", "outcome": "yes", "price": "0.4", "shares": "10"}
 
 
@@ -90,6 +93,7 @@ def test_trading_goes_on_without_the_database_also_after_a_restart(
         assert b"If it rains." in alice("GET", "/v1/markets/1").content
         assert alice("GET", "/v1/status").json["history"] is False
         assert alice("GET", "/v1/fills").json["code"] == "database_unavailable"
+        assert status_of(alice, f"/v1/pictures/{'0' * 32}") == 503
         assert site.terminal("status")["web"][0]["health"] == "degraded: database"
         with other.running():
             assert_trades(at(other.url, bot))
@@ -129,6 +133,35 @@ def test_trading_goes_on_while_every_query_hangs(site: Site) -> None:
         settle(lambda: not checks_of(site.url)["database"])
         assert_trades(alice)
     database.close()
+
+
+@contextmanager
+def frozen(server: PostgresqlServer) -> Iterator[None]:
+    """Stop all processes of a server: connections stay open, and nothing is answered."""
+    first = int((server.folder / "data" / "postmaster.pid").read_text().split()[0])
+    os.kill(first, signal.SIGSTOP)
+    children = [
+        int(one) for one in Path(f"/proc/{first}/task/{first}/children").read_text().split()
+    ]
+    try:
+        for process in children:
+            with suppress(ProcessLookupError):
+                os.kill(process, signal.SIGSTOP)
+        yield
+    finally:
+        for process in (*children, first):
+            with suppress(ProcessLookupError):
+                os.kill(process, signal.SIGCONT)
+
+
+def test_trading_goes_on_while_the_server_is_frozen(site: Site) -> None:
+    alice = site.trader()
+    bot = new_program(alice)
+    with frozen(site.server):
+        assert_trades(bot)
+        assert alice("GET", "/v1/fills").json["code"] == "database_unavailable"
+        settle(lambda: not checks_of(site.url)["database"])
+        assert_trades(alice)
 
 
 def test_slow_history_queries_of_one_user_block_nobody_else(site: Site) -> None:
@@ -176,3 +209,23 @@ def test_restored_dump_revives_no_key_and_no_login(site: Site, tmp_path: Path) -
             statuses = [status_of(at(web.url, one)) for one in (revoked, bob, kept, alice)]
             assert statuses == [401, 401, 200, 200]
             assert len(at(web.url, alice)("GET", "/v1/api-keys").json["data"]) == 1
+
+
+def test_dump_can_be_restored_under_a_running_process(site: Site, tmp_path: Path) -> None:
+    """The process creates no tables meanwhile, and goes on trading."""
+    programs = find_programs()
+    assert programs is not None
+    web = OtherWeb(site.terminal.data, tmp_path, database=site.server.create_database("alone"))
+    dump, address = tmp_path / "night.dump", site.server.address("alone")
+    with web.running():
+        alice = new_trader(site.terminal, web.url)
+        revoked, kept = new_program(alice), new_program(alice)
+        subprocess.run([programs / "pg_dump", "-Fc", "-f", dump, address], check=True)
+        assert revoke_itself(revoked) == 200
+        site.server.sql("postgres", "DROP DATABASE alone WITH (FORCE)", "CREATE DATABASE alone")
+        settle(lambda: not checks_of(web.url)["database"])
+        assert_trades(kept)
+        subprocess.run([programs / "pg_restore", "-1", "-d", address, dump], check=True)
+        settle(lambda: checks_of(web.url)["database"])
+
+        assert [status_of(revoked), status_of(kept)] == [401, 200]

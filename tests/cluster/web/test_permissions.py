@@ -31,6 +31,8 @@ from tests.support.web.web_process import (
     status_of,
 )
 
+pytestmark = pytest.mark.integration
+
 PUBLIC = "https://trade.example"
 
 

@@ -28,7 +28,7 @@ from tests.support.web.web_process import (
     status_of,
 )
 
-pytestmark = [pytest.mark.slow, pytest.mark.xdist_group("web-restore")]
+pytestmark = [pytest.mark.integration, pytest.mark.slow, pytest.mark.xdist_group("web-restore")]
 ORDER = {"market": 1, "side": "buy", "outcome": "yes", "price": "0.4", "shares": "10"}
 RELEASED_COLUMNS = {
     "web_keys": "id, account, label, access, networks, created_at, expires_at, revoked_at",
