@@ -22,6 +22,8 @@ class _Claims(msgspec.Struct):
     """The wallet's address, in small hexadecimal digits."""
     exp: int
     """In seconds."""
+    aud: str = ""
+    """The cluster's ID. Tokens of version 12dd9f1 have none."""
 
 
 class ForkastEndpoint(Endpoint):
@@ -37,24 +39,26 @@ class ForkastEndpoint(Endpoint):
         kind, _, token = headers.get(b"authorization", b"").decode("latin-1").partition(" ")
         if kind.lower() != "bearer":
             return Caller()
-        address = read_token(self.services.key, token.strip())
-        account = await self.services.owners.account_of(address)
+        owners = self.services.owners
+        await owners.current()
+        address = read_token(self.services.key, token.strip(), owners.cluster)
+        account = await owners.account_of(address)
         return Caller(address=address, account=account, access=Access.TRADE)
 
 
-def make_token(key: ServerKey, address: bytes) -> str:
+def make_token(key: ServerKey, address: bytes, cluster: bytes) -> str:
     """Return a token (JWT) for a wallet, which works for a day."""
-    claims = _Claims(address.hex(), int(time.time()) + TOKEN_SECONDS)
+    claims = _Claims(address.hex(), int(time.time()) + TOKEN_SECONDS, cluster.hex())
     said = f"{_part(_HEADER)}.{_part(claims)}"
     return f"{said}.{_signature(key, said)}"
 
 
-def read_token(key: ServerKey, token: str) -> bytes:
+def read_token(key: ServerKey, token: str, cluster: bytes) -> bytes:
     """Return the address of the wallet that has logged in. Raises Problem."""
     said, _, signature = token.rpartition(".")
     if hmac.compare_digest(signature.encode(), _signature(key, said).encode()):
         claims = msgspec.json.decode(_bytes(said.partition(".")[2]), type=_Claims)
-        if claims.exp > time.time():
+        if claims.exp > time.time() and claims.aud in {"", cluster.hex()}:
             return bytes.fromhex(claims.sub)
     raise Problem(401, "token_invalid", "the access token has ended: log in again")
 

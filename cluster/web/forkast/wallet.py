@@ -92,7 +92,8 @@ async def log_in(call: Call, body: LoginBody) -> LoginAnswer:
     signature = bytes.fromhex(body.signature.removeprefix("0x"))
     if signer_of(text_digest(body.message), signature) != address:
         raise Problem(401, "signature_invalid", "this wallet has not signed the message")
-    return LoginAnswer(make_token(call.services.key, address))
+    await call.services.owners.current()
+    return LoginAnswer(make_token(call.services.key, address, call.services.owners.cluster))
 
 
 @operations.get("/forkast/v1/user/profile", Access.READ)

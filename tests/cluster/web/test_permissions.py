@@ -11,6 +11,7 @@ from websockets.sync.client import connect
 
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.location import history_address
+from quorumbook.cluster.web.forkast.access import make_token
 from quorumbook.cluster.web.http.operations import Access
 from quorumbook.cluster.web.login.logins import COOKIE, key_secret, new_key
 from quorumbook.cluster.web.login.server_key import read_server_key
@@ -143,7 +144,7 @@ def test_login_text_does_not_work_again_after_a_logout(venue: Venue) -> None:
     assert status_of(browser) == 401
 
 
-def test_key_and_login_of_another_cluster_are_refused(venue: Venue) -> None:
+def test_key_login_and_token_of_another_cluster_are_refused(venue: Venue) -> None:
     session = venue.trader()("GET", "/v1/session").json
     address = bytes.fromhex(session["address"][2:])
     server_key = read_server_key(venue.terminal.data / "web" / "server.key")
@@ -158,9 +159,11 @@ def test_key_and_login_of_another_cluster_are_refused(venue: Venue) -> None:
         browser = Browser(venue.url)
         browser.cookie = f"{COOKIE}={login.name}{server_key.derive('login token', login.name)[:48]}"
         bot = program(venue.url, key.id, key_secret(server_key, key.id))
-        statuses += [status_of(bot), status_of(browser)]
+        token = f"Bearer {make_token(server_key, address, cluster)}"
+        profile = Browser(venue.url)("GET", "/forkast/v1/user/profile", Authorization=token)
+        statuses.append({status_of(bot), status_of(browser), profile.status})
 
-    assert statuses == [200, 200, 401, 401]
+    assert statuses == [{200}, {401}]
 
 
 def test_health_pages_say_that_everything_works(venue: Venue) -> None:
