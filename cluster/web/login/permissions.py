@@ -2,11 +2,12 @@
 
 import asyncio
 import os
+import time
 from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
 from pathlib import Path
-from typing import Final, TypeVar
+from typing import Any, Final, TypeVar
 
 import structlog
 
@@ -35,6 +36,7 @@ _SAVE_MS: Final = 30_000
 _BUCKETS_MAX: Final = 32
 """In one transaction, so that the first copy of a large table stays within the time limits."""
 _COPY_SECONDS: Final = 5.0
+_RECENT_SECONDS: Final = 0.2
 _Found = TypeVar("_Found")
 _log = structlog.get_logger()
 
@@ -62,6 +64,8 @@ class Permissions:
         self._comparing = ThreadPoolExecutor(1, "comparing")
         self._copying = ThreadPoolExecutor(2, "copying")  # Never busy with a database that hangs.
         self._saved_at = 0
+        self._recent: dict[tuple[str, str], list[Any]] = {}
+        self._recent_since = 0.0
         self.is_durable: Final = copy.is_durable
         self.compared_at = copy.compared_at()
         """When the copy last agreed with the database, in ms; 0 for never."""
@@ -81,9 +85,7 @@ class Permissions:
 
     async def find(self, table: Table[Permission], name: str) -> Permission | None:
         """Return a key or a login. Raises DatabaseError if only the database could know it."""
-        kept: list[Permission] = []
-        with suppress(DatabaseError):
-            kept = self._copy.find(table, [name])  # In this thread: it takes microseconds.
+        kept = self._find_in_copy(table, name)
         if kept and not self.copy_failure:
             return kept[0]
         try:
@@ -95,6 +97,17 @@ class Permissions:
         if found and not kept:
             await self._in_copy(lambda: self._copy.add(table, found))
         return found[0] if found else None
+
+    def _find_in_copy(self, table: Table[Permission], name: str) -> list[Permission]:
+        """Read the copy in this thread: it takes some 50 µs, and busy keys are remembered."""
+        now = time.monotonic()
+        if now - self._recent_since > _RECENT_SECONDS:
+            self._recent, self._recent_since = {}, now
+        rows: list[Permission] = self._recent.get((table.name, name), [])
+        if not rows:
+            with suppress(DatabaseError):
+                rows = self._recent[table.name, name] = self._copy.find(table, [name])
+        return rows
 
     async def find_all(self, table: Table[Permission], names: Sequence[str]) -> list[Permission]:
         """Return those of many keys or logins that exist. Raises DatabaseError."""
@@ -133,6 +146,7 @@ class Permissions:
         Raises DatabaseError if other machines cannot be told now. This one then tells them later.
         """
         await self._in_copy(lambda: self._copy.end(table, names))
+        self._recent.clear()
         await self._store.write(lambda one: table.end(one, names, now_ms()))
 
     async def run(self) -> None:
@@ -145,6 +159,7 @@ class Permissions:
         """Compare now. A failure is noted, not raised."""
         with suppress(DatabaseError):
             await asyncio.wrap_future(self._comparing.submit(self.compare))
+        self._recent.clear()
 
     def compare(self) -> None:
         """Copy what has changed, and report ends. It blocks. Raises DatabaseError."""

@@ -10,12 +10,12 @@ from quorumbook.client import ClientError
 from quorumbook.cluster.web.http.callers import Caller
 from quorumbook.cluster.web.http.problems import Problem
 
-CHECK_SECONDS: Final = 1.0
+CHECK_SECONDS: Final = 2.0
 OnEnd = Callable[[Problem], None]
 
 
 class StreamWatch:
-    """Checks the callers of all open streams together, every second."""
+    """Checks the callers of all open streams together, every two seconds."""
 
     def __init__(
         self, check: Callable[[Sequence[Caller]], Awaitable[list[Problem | None]]]
@@ -36,7 +36,7 @@ class StreamWatch:
         while True:
             await asyncio.sleep(CHECK_SECONDS)
             watched = dict(self._watched)
-            with suppress(ClientError):  # Neither database nor copy answers: again in a second.
+            with suppress(ClientError):  # Neither database nor copy answers: again next time.
                 problems = await self._check([caller for caller, _ in watched.values()])
                 for (token, (_, on_end)), problem in zip(watched.items(), problems, strict=True):
                     if problem is not None and token in self._watched:
