@@ -128,8 +128,18 @@ def _note_ends(transaction: Transaction, table: Table[Permission], names: Sequen
 def _with_ends(
     transaction: Transaction, table: Table[Permission], rows: list[Permission]
 ) -> list[Permission]:
+    ends = _ends(transaction, table.name, [one[0] for one in rows])
+    found: list[Permission] = []
+    row: Permission
+    for row in rows:
+        is_news = row[0] in ends and not row[-1]
+        found.append(table.make((*row[:-1], ends[row[0]])) if is_news else row)
+    return found
+
+
+def _ends(transaction: Transaction, kind: str, names: Sequence[str]) -> dict[str, int]:
     ends: dict[str, int] = {}
-    for places, names in batches([row[0] for row in rows if not row[-1]]):
+    for places, some in batches(names):
         statement = f"SELECT name, at FROM ended WHERE kind = ? AND name IN ({places})"  # noqa: S608
-        ends.update(transaction.rows(statement, (table.name, *names)))
-    return [table.make((*row[:-1], ends[row[0]])) if row[0] in ends else row for row in rows]
+        ends.update(transaction.rows(statement, (kind, *some)))
+    return ends

@@ -82,6 +82,7 @@ class Table(Generic[Permission]):
     def end(self, transaction: Transaction, names: Sequence[str], at: int) -> int:
         """End rows; return how many had not ended before."""
         count = 0
+        some: Sequence[str]
         for places, some in batches(names):
             count += transaction.execute(
                 f"UPDATE {self.name} SET {self.ending} "  # noqa: S608
