@@ -72,7 +72,7 @@ assert alice.get_midpoint(yes) == {"mid": "0.81"}
 order = bob.create_market_order(MarketOrderArgs(token_id=no, amount=2, side=BUY))
 bought = bob.post_order(order, OrderType.FOK)
 assert (bought["status"], bought["takingAmount"]) == ("matched", "5.26"), bought
-assert bob.post_order(order, OrderType.FOK) == bought
+assert bob.post_order(order, OrderType.FOK) == {**bought, "repeated": True}
 held = bob.get_balance_allowance(BalanceAllowanceParams(AssetType.CONDITIONAL, no))
 assert held["balance"] == "5260000", held
 cash = bob.get_balance_allowance(BalanceAllowanceParams(AssetType.COLLATERAL))
