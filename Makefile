@@ -45,7 +45,7 @@ coverage: build
 	$(COVERED) -p no:cacheprovider $(SLOWEST) & slowest=$$!; \
 	$(COVERED) tests/node/engine tests/node/domain tests/node/protocol/test_document.py \
 	  --ignore $(SLOWEST) --ignore tests/node/engine/properties \
-	  --deselect tests/node/engine/test_integer_limits.py::test_cheap_lots_sum_up_to_the_supply; \
+	  --deselect tests/node/engine/test_integer_limits.py::test_price_level_with_a_thousand_largest_orders_does_not_overflow; \
 	others=$$?; \
 	wait $$slowest && exit $$others
 	$(BIN)/python -m coverage combine --quiet

@@ -1,4 +1,4 @@
-"""What the audit says of books in a call."""
+"""The audit of order books in a call auction."""
 
 from quorumbook.node.audit.canonical import read_state
 from quorumbook.node.audit.conservation import check_conservation
@@ -7,8 +7,8 @@ from tests.support.commands import lifecycle as life
 from tests.support.engine.venue_driver import VenueDriver, address_of, genesis, key_of
 
 
-def test_a_call_may_leave_a_crossed_book_to_a_market_that_closes() -> None:
-    """Until all of its orders are swept away, which takes several groups."""
+def test_audit_accepts_a_crossed_book_in_a_market_closed_during_an_auction() -> None:
+    """The book stays crossed until a background job has cancelled its orders."""
     driver = VenueDriver(genesis(sweep_items_per_group=16))
     for number in (1, 2):
         driver.execute(c.AccountOpen(address_of(number), key_of(number)))

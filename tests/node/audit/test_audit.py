@@ -1,4 +1,4 @@
-"""An audit finds what is wrong with a node's data, and nothing wrong with sound data."""
+"""The audit reports faults in a node's data, and accepts intact data."""
 
 import json
 from collections.abc import Callable
@@ -29,22 +29,21 @@ def log() -> Log:
 
 
 def entries_of(log: Log) -> list[JournalEntry]:
-    """Return the log as the journal hands it out."""
+    """Return the log as journal entries."""
     return [
         JournalEntry(index, term, payload[0], payload[1:]) for payload, index, term in log.entries
     ]
 
 
 def canonical(log: Log, last: int | None = None) -> CanonicalState:
-    """Return the state that a log comes to."""
+    """Return the state after replaying a log."""
     replay = Replay(GENESIS)
     replay.feed(entries_of(log)[:last])
     replay.digests()
     return read_state(replay.canonical_pages())
 
 
-def test_two_replays_of_one_log_agree_at_every_index(log: Log) -> None:
-    """Chain digests, checkpoints and the end are the same however often a log is replayed."""
+def test_replay_gives_the_same_digests_in_one_pass_or_entry_by_entry(log: Log) -> None:
     first, second = Replay(GENESIS), Replay(GENESIS)
     first.feed(entries_of(log))
     for entry in entries_of(log):
@@ -55,8 +54,7 @@ def test_two_replays_of_one_log_agree_at_every_index(log: Log) -> None:
     assert first.digests() == second.digests()
 
 
-def test_a_replay_from_a_checkpoint_ends_where_the_whole_one_ends(log: Log) -> None:
-    """The canonical pages at any index are enough to go on from there."""
+def test_replay_from_a_checkpoint_matches_a_full_replay(log: Log) -> None:
     entries = entries_of(log)
     whole = Replay(GENESIS)
     whole.feed(entries[:120])
@@ -71,8 +69,7 @@ def test_a_replay_from_a_checkpoint_ends_where_the_whole_one_ends(log: Log) -> N
     assert dict(rest.canonical_pages()) == dict(whole.canonical_pages())
 
 
-def test_conservation_is_exact_at_every_index_of_a_busy_log(log: Log) -> None:
-    """No group, not even amid a sweep, leaves money, shares, locks or books out of balance."""
+def test_money_and_shares_are_conserved_at_every_log_index(log: Log) -> None:
     replay = Replay(GENESIS)
     for entry in entries_of(log):
         replay.feed([entry])
@@ -163,8 +160,7 @@ def _with_an_overfilled_order(state: CanonicalState) -> CanonicalState:
         (_with_an_overfilled_order, "rests with"),
     ],
 )
-def test_one_unit_out_of_place_is_found(log: Log, mutate: Mutation, finding: str) -> None:
-    """Each planted fault, a single micro-USDC or lot among them, is a finding of its own kind."""
+def test_audit_reports_a_discrepancy_of_one_unit(log: Log, mutate: Mutation, finding: str) -> None:
     state = canonical(log, last=180)
     assert check_conservation(state).findings == []
 
@@ -173,8 +169,7 @@ def test_one_unit_out_of_place_is_found(log: Log, mutate: Mutation, finding: str
     assert any(finding in found for found in findings), findings
 
 
-def test_pages_that_no_venue_encodes_are_refused(log: Log) -> None:
-    """A record on the wrong page, out of order or cut short is not read as state."""
+def test_truncated_misplaced_or_unordered_state_pages_are_refused(log: Log) -> None:
     replay = Replay(GENESIS)
     replay.feed(entries_of(log))
     replay.digests()
@@ -191,8 +186,10 @@ def test_pages_that_no_venue_encodes_are_refused(log: Log) -> None:
 
 
 @pytest.mark.integration
-def test_sound_nodes_agree_and_every_acknowledgement_is_found(log: Log, tmp_path: Path) -> None:
-    """A whole log, a cut one, a shorter one and a backup come to the same digests."""
+def test_audit_accepts_intact_nodes_and_finds_every_acknowledgement(
+    log: Log, tmp_path: Path
+) -> None:
+    """It compares a full log, a compacted log, a shorter log and a backup."""
     whole = write_node(tmp_path / "1", log, snapshot_at=100)
     cut = write_node(tmp_path / "2", log, snapshot_at=120, cut=True)
     short = write_node(tmp_path / "3", log, last=190)
@@ -213,22 +210,19 @@ def test_sound_nodes_agree_and_every_acknowledgement_is_found(log: Log, tmp_path
     assert json.loads(json.dumps(report.to_dict()))["ok"] is True
 
 
-def test_acknowledgements_that_the_log_does_not_hold_are_lost_or_altered(
-    log: Log, tmp_path: Path
-) -> None:
-    """Another result is altered, a command that never was is lost, and both fail the audit."""
+def test_audit_reports_lost_and_altered_acknowledgements(log: Log, tmp_path: Path) -> None:
     node = write_node(tmp_path / "1", log)
-    said = [
+    claims = [
         {"session": 1, "sequence": 1, "log_index": 3, "result": 1},
         {"session": 1, "sequence": 2, "log_index": 3, "result": 99},
         {"session": 1, "sequence": 3, "log_index": 4, "result": 2},
         {"session": 9, "sequence": 1, "log_index": 10**6, "result": 1},
     ]
     index = next(entry.index for entry in entries_of(log) if entry.kind == 0 and entry.index > 2)
-    said[0]["log_index"] = said[1]["log_index"] = index
-    said[2]["log_index"] = index + 1
-    path = tmp_path / "said.jsonl"
-    path.write_text("".join(json.dumps(line) + "\n" for line in said))
+    claims[0]["log_index"] = claims[1]["log_index"] = index
+    claims[2]["log_index"] = index + 1
+    path = tmp_path / "acknowledgements.jsonl"
+    path.write_text("".join(json.dumps(line) + "\n" for line in claims))
 
     report = verify([node], acknowledgements=path)
 
@@ -239,10 +233,9 @@ def test_acknowledgements_that_the_log_does_not_hold_are_lost_or_altered(
 
 
 @pytest.mark.integration
-def test_acknowledgements_before_a_cut_log_are_neither_found_nor_lost(
+def test_acknowledgements_before_a_compacted_log_are_counted_separately(
     log: Log, tmp_path: Path
 ) -> None:
-    """What the log no longer holds is counted apart: the audit does not claim to have seen it."""
     node = write_node(tmp_path / "1", log, snapshot_at=120, cut=True)
     path = tmp_path / "acknowledgements"
     path.write_bytes(b"".join(log.replies))
@@ -255,17 +248,13 @@ def test_acknowledgements_before_a_cut_log_are_neither_found_nor_lost(
     assert found.lost == 0
 
 
-def test_a_node_that_applied_another_command_is_found_to_differ(log: Log, tmp_path: Path) -> None:
-    """One altered byte in one command is a different history.
-
-    Chain digests differ and so do the states.
-    """
+def test_audit_reports_nodes_whose_logs_differ_in_one_byte(log: Log, tmp_path: Path) -> None:
     other = Log(list(log.entries))
     payload, index, term = other.entries[60]
     at = next(number for number in range(60, 199) if len(other.entries[number][0]) > 100)
     payload, index, term = other.entries[at]
     altered = bytearray(payload)
-    altered[1 + 8] ^= 1  # The stamp.
+    altered[1 + 8] ^= 1  # The timestamp.
     other.entries[at] = (bytes(altered), index, term)
 
     report = verify([write_node(tmp_path / "1", log), write_node(tmp_path / "2", other)])
@@ -275,17 +264,14 @@ def test_a_node_that_applied_another_command_is_found_to_differ(log: Log, tmp_pa
     assert any("chain digest" in finding for finding in report.agreement.findings)
 
 
-def test_uncommitted_entries_of_a_leader_that_lost_are_no_disagreement(
-    log: Log, tmp_path: Path
-) -> None:
-    """Logs may differ behind what is committed; they are compared where they still agree."""
+def test_audit_allows_logs_to_differ_only_after_the_commit_index(log: Log, tmp_path: Path) -> None:
     loser = Log(log.entries[:150])
     winner = Log(log.entries[:148] + [(NO_OP, index, 2) for _, index, _ in log.entries[148:160]])
     nodes = [write_node(tmp_path / "1", loser), write_node(tmp_path / "2", winner)]
     report = verify(nodes)
     assert any(
         "is committed" in finding for finding in report.all_findings()
-    )  # Both say they committed their own.
+    )  # Both nodes have committed different entries.
 
     for name, entries in (("3", loser), ("4", winner)):
         directory = write_node(tmp_path / name, Log(entries.entries[:148]))
@@ -308,8 +294,7 @@ def _append_uncommitted(root: Path, entries: list[tuple[bytes, int, int]]) -> No
 
 
 @pytest.mark.integration
-def test_a_snapshot_of_another_history_is_found(log: Log, tmp_path: Path) -> None:
-    """A sound snapshot that is not what the log comes to is a finding, whichever digest differs."""
+def test_audit_reports_a_snapshot_that_does_not_match_the_log(log: Log, tmp_path: Path) -> None:
     other = build_log(200, seed=2, checkpoint_every=40)
     node = write_node(tmp_path / "1", log)
     foreign = write_node(tmp_path / "2", other, snapshot_at=100)
@@ -324,8 +309,9 @@ def test_a_snapshot_of_another_history_is_found(log: Log, tmp_path: Path) -> Non
 
 
 @pytest.mark.integration
-def test_damage_is_a_finding_of_the_node_that_has_it(log: Log, tmp_path: Path) -> None:
-    """A flipped bit in a journal or a snapshot is reported; the other nodes are still verified."""
+def test_audit_reports_damage_per_node_and_still_verifies_the_others(
+    log: Log, tmp_path: Path
+) -> None:
     sound = write_node(tmp_path / "1", log)
     torn_snapshot = write_node(tmp_path / "2", log, snapshot_at=100)
     bad_journal = write_node(tmp_path / "3", log)
@@ -346,20 +332,18 @@ def _flip(path: Path, offset: int) -> None:
     path.write_bytes(content)
 
 
-def test_what_cannot_be_read_is_not_called_damaged(log: Log, tmp_path: Path) -> None:
-    """The system's own refusal says nothing about the data."""
+def test_unreadable_journal_is_not_reported_as_damaged(log: Log, tmp_path: Path) -> None:
     write_node(tmp_path / "1", log)
     segment = next((tmp_path / "1" / "journal").glob("segment-*"))
     segment.rename(tmp_path / "segment")
-    segment.mkdir()  # Which the system refuses to read, even for an administrator.
+    segment.mkdir()  # Reading a directory fails even for root.
     (finding,) = verify([tmp_path / "1"]).nodes[0].findings
 
     assert finding.startswith("could not be checked: [Errno ")
     assert "damaged" not in finding
 
 
-def test_nodes_of_two_clusters_are_not_compared(log: Log, tmp_path: Path) -> None:
-    """Different genesis is said, not hidden behind differing digests."""
+def test_audit_reports_nodes_with_a_different_genesis(log: Log, tmp_path: Path) -> None:
     ours = write_node(tmp_path / "1", log)
     theirs = write_node(tmp_path / "2", log)
     (theirs / "genesis.bin").write_bytes(
@@ -376,11 +360,8 @@ def saved_entries(node: Path) -> list[JournalEntry]:
     return read_journal(node / "journal")[1]
 
 
-def test_the_log_is_shown_in_words_and_its_form_checked(log: Log, tmp_path: Path) -> None:
-    """`log info` counts, `log dump` names every command.
-
-    `log verify` finds groups that miscount.
-    """
+def test_log_commands_count_dump_and_verify_entries(log: Log, tmp_path: Path) -> None:
+    """`log verify` reports an entry whose header has a wrong command count."""
     node = write_node(tmp_path / "1", log)
     assert log_info(node)["entries"] == len(log.entries)
     assert entry_findings(saved_entries(node)) == []
@@ -398,8 +379,8 @@ def test_the_log_is_shown_in_words_and_its_form_checked(log: Log, tmp_path: Path
     assert any("its header says" in finding for finding in findings)
 
 
-def test_a_replay_counts_what_fills_reductions_and_closings_took_off_each_order(log: Log) -> None:
-    """Whatever was placed is resting, or is gone by an event: nothing is lost in between."""
+def test_executions_account_for_every_lot_of_every_order(log: Log) -> None:
+    """Each lot either rests, or was removed by a fill, a reduction or a close."""
     replay = Replay(GENESIS)
     replay.feed(entries_of(log))
     resting = {

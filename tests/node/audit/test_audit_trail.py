@@ -1,4 +1,4 @@
-"""The audit's books: what is written is found again, and what was changed is found out."""
+"""The audit log keeps what is written to it, and verification detects changes."""
 
 import asyncio
 import json
@@ -17,35 +17,33 @@ MOST = 65_536
 
 
 def fill(folder: Path, count: int, most_bytes: int = MOST) -> None:
-    """Write `count` lines in batches of five, as one life of a node does."""
+    """Open the audit log, write `count` lines in batches of five, and close it."""
     file = AuditFile(folder, most_bytes)
     for first in range(0, count, 5):
         file.append([{"time_ms": n, "event": "seen", "what": n} for n in range(first, first + 5)])
     file.close()
 
 
-def test_a_book_goes_on_where_it_ended(tmp_path: Path) -> None:
-    """Two lives of a node make one chain; a line torn by a crash is no finding."""
+def test_audit_log_continues_its_hash_chain_after_a_torn_write(tmp_path: Path) -> None:
     fill(tmp_path, 10)
     (file,) = tmp_path.glob("*.jsonl")
     with file.open("ab") as torn:
         torn.write(b'{"number":12,"time')
     fill(tmp_path, 10)
 
-    book = verify_audit_log(tmp_path)
-    assert (book.first, book.lines, book.findings) == (1, 21, [])
+    report = verify_audit_log(tmp_path)
+    assert (report.first, report.lines, report.findings) == (1, 21, [])
     assert [line["what"] for line in read_lines(tmp_path) if "what" in line] == [*range(10)] * 2
     assert file.stat().st_mode & 0o777 == 0o600
 
 
-def test_old_files_go_and_the_rest_stays_sound(tmp_path: Path) -> None:
-    """All files together stay within their bound."""
+def test_audit_log_rotation_keeps_the_size_limit_and_a_valid_chain(tmp_path: Path) -> None:
     fill(tmp_path, 3_000)
 
-    book = verify_audit_log(tmp_path)
-    assert book.findings == []
-    assert book.first > 1
-    assert book.head.number - book.first + 1 == book.lines
+    report = verify_audit_log(tmp_path)
+    assert report.findings == []
+    assert report.first > 1
+    assert report.head.number - report.first + 1 == report.lines
     assert MOST // 2 < sum(path.stat().st_size for path in tmp_path.iterdir()) <= MOST * 1.1
 
 
@@ -64,10 +62,10 @@ def without_line(content: bytes) -> bytes:
         (lambda content: content.replace(b'"number":5', b'"numbxr":5'), "no line of an audit"),
     ],
 )
-def test_what_was_changed_is_found(
+def test_verification_detects_edited_removed_and_malformed_lines(
     tmp_path: Path, change: Callable[[bytes], bytes], finding: str
 ) -> None:
-    """An edit, a line taken out, one cut off, and what is no line; also after the node went on."""
+    """The finding remains after the node has appended more lines."""
     fill(tmp_path, 10)
     (file,) = tmp_path.glob("*.jsonl")
     file.write_bytes(change(file.read_bytes()))
@@ -77,8 +75,7 @@ def test_what_was_changed_is_found(
     assert verify_audit_log(tmp_path).findings
 
 
-def test_a_file_that_is_gone_is_missed(tmp_path: Path) -> None:
-    """The oldest one, one in the middle and the newest one."""
+def test_verification_detects_a_deleted_audit_log_file(tmp_path: Path) -> None:
     for name in ("oldest", "middle", "newest"):
         fill(tmp_path / name, 400)
         files = sorted((tmp_path / name).glob("*.jsonl"))
@@ -87,8 +84,8 @@ def test_a_file_that_is_gone_is_missed(tmp_path: Path) -> None:
         assert verify_audit_log(tmp_path / name).findings, name
 
 
-def test_a_forged_book_is_told_by_a_line_noted_elsewhere(tmp_path: Path) -> None:
-    """Whoever can write all files can make a new chain, but not one with the same hash in it."""
+def test_verification_detects_a_mismatch_with_an_externally_saved_head(tmp_path: Path) -> None:
+    """An attacker who can write all files can build a new chain, but not with the same hashes."""
     fill(tmp_path / "real", 10)
     noted = verify_audit_log(tmp_path / "real").head
     fill(tmp_path / "real", 10)
@@ -102,8 +99,10 @@ def test_a_forged_book_is_told_by_a_line_noted_elsewhere(tmp_path: Path) -> None
     assert "line 99 is not there" in finding
 
 
-def test_a_full_disk_costs_no_line(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """What could not be written waits, in order, and half a line is taken back."""
+def test_audit_log_loses_no_line_on_a_full_disk(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The partial line is removed, and unwritten lines are retried in order."""
     file = AuditFile(tmp_path, MOST)
     write = AuditFile._write
 
@@ -125,9 +124,7 @@ def test_a_full_disk_costs_no_line(tmp_path: Path, monkeypatch: pytest.MonkeyPat
     assert verify_audit_log(tmp_path).findings == []
 
 
-def test_a_flood_is_summed_and_never_dropped(tmp_path: Path) -> None:
-    """A few lines a reason, then sums by reason and address; the counts add up to all there was."""
-
+def test_flood_of_audit_events_is_aggregated_with_exact_counts(tmp_path: Path) -> None:
     async def run() -> None:
         allowances = {"refused": LogRateLimit(10, 1, ("reason", "address"))}
         log = AuditLog(AuditFile(tmp_path, MOST), allowances, lambda: 0)
@@ -143,8 +140,8 @@ def test_a_flood_is_summed_and_never_dropped(tmp_path: Path) -> None:
     assert len(lines) <= 2 * 10 + MOST_SUMS + 2
 
 
-def test_no_flood_of_traders_hides_an_operator(tmp_path: Path) -> None:
-    """Each role has an allowance of its own, so the one login that matters has a line."""
+def test_flood_of_trader_logins_does_not_hide_an_operator_login(tmp_path: Path) -> None:
+    """Each role has its own rate limit."""
 
     async def run() -> None:
         log = AuditLog(AuditFile(tmp_path, MOST), LOGIN_ALLOWANCES, lambda: 0)
@@ -159,8 +156,9 @@ def test_no_flood_of_traders_hides_an_operator(tmp_path: Path) -> None:
     assert (line["public_key"], line["count"]) == ("bb", 1)
 
 
-def test_what_waits_is_bounded(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Lines that no disk takes any more are counted, and the count is written when it does."""
+def test_audit_lines_beyond_the_queue_limit_are_counted_as_lost(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(audit_log, "MOST_WAITING", 3)
 
     async def run() -> None:
@@ -174,8 +172,7 @@ def test_what_waits_is_bounded(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) 
     assert (last["event"], last["event_lost"], last["count"]) == ("lines_lost", "seen", 5)
 
 
-def test_books_of_acts_are_compared(tmp_path: Path) -> None:
-    """All nodes take them from one log: a forged one differs, one that was away does not."""
+def test_comparing_admin_logs_reports_altered_lines_but_not_declared_gaps(tmp_path: Path) -> None:
     for node in (1, 2, 3):
         file = AuditFile(tmp_path / str(node), MOST, ("index", "place"))
         lines = [
@@ -198,8 +195,7 @@ def test_books_of_acts_are_compared(tmp_path: Path) -> None:
     ]
 
 
-def test_a_head_that_was_removed_is_made_again(tmp_path: Path) -> None:
-    """The chain itself says where it is."""
+def test_audit_log_recreates_a_deleted_head_file(tmp_path: Path) -> None:
     fill(tmp_path, 5)
     (tmp_path / HEAD_NAME).unlink()
     fill(tmp_path, 5)

@@ -1,4 +1,4 @@
-"""A backup is whole or refused, and becomes a node's data directory only in an empty place."""
+"""A backup is complete or refused, and is restored only into an empty directory."""
 
 import random
 import shutil
@@ -23,7 +23,7 @@ from tests.support.node.data_directories import build_log, write_node
 
 @pytest.fixture(scope="module")
 def node(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Return a node's data directory with a snapshot and a journal that goes on behind it."""
+    """Return a node's data directory with a snapshot and later journal entries."""
     return write_node(tmp_path_factory.mktemp("node") / "1", build_log(80), snapshot_at=50)
 
 
@@ -38,8 +38,9 @@ def backup_of(node: Path, destination: Path) -> Path:
 
 
 @pytest.mark.integration
-def test_a_restored_backup_is_the_node_it_was_taken_from(node: Path, tmp_path: Path) -> None:
-    """Log, snapshot and digests are the same, and files are for their owner alone."""
+def test_restored_backup_matches_its_node_and_has_private_file_modes(
+    node: Path, tmp_path: Path
+) -> None:
     backup = backup_of(node, tmp_path / "backup")
     manifest = verify_backup(backup)
 
@@ -52,8 +53,8 @@ def test_a_restored_backup_is_the_node_it_was_taken_from(node: Path, tmp_path: P
         assert path.stat().st_mode & 0o777 == (0o700 if path.is_dir() else 0o600)
 
 
-def test_any_flipped_byte_of_any_file_is_found(node: Path, tmp_path: Path) -> None:
-    """In 300 random places over all files, and in every byte of the manifest."""
+def test_backup_verification_detects_a_flipped_bit_in_any_file(node: Path, tmp_path: Path) -> None:
+    """Bits are flipped at 300 random offsets, and in every byte of the manifest."""
     backup = backup_of(node, tmp_path / "backup")
     files = sorted(path for path in backup.rglob("*") if path.is_file() and path.stat().st_size)
     rng = random.Random(3)
@@ -71,8 +72,9 @@ def test_any_flipped_byte_of_any_file_is_found(node: Path, tmp_path: Path) -> No
     verify_backup(backup)
 
 
-def test_missing_added_and_shortened_files_are_all_named(node: Path, tmp_path: Path) -> None:
-    """One verification lists everything that differs."""
+def test_backup_verification_lists_missing_extra_and_truncated_files(
+    node: Path, tmp_path: Path
+) -> None:
     backup = backup_of(node, tmp_path / "backup")
     (backup / "genesis.bin").unlink()
     (backup / "journal" / "extra").write_bytes(b"x")
@@ -88,8 +90,8 @@ def test_missing_added_and_shortened_files_are_all_named(node: Path, tmp_path: P
     assert "state.lmdb has" in text
 
 
-def test_nothing_is_ever_written_over(node: Path, tmp_path: Path) -> None:
-    """Neither a backup nor a data directory is replaced, and a damaged backup restores nothing."""
+def test_backup_and_restore_never_overwrite_files(node: Path, tmp_path: Path) -> None:
+    """Restoring a damaged backup creates nothing either."""
     backup = backup_of(node, tmp_path / "backup")
     with pytest.raises(BackupError, match="never written over"):
         backup_of(node, backup)
@@ -108,8 +110,8 @@ def test_nothing_is_ever_written_over(node: Path, tmp_path: Path) -> None:
     assert not (tmp_path / "target").exists()
 
 
-def test_an_unfinished_backup_is_not_one(node: Path, tmp_path: Path) -> None:
-    """Without its manifest, which is written last, a directory is refused."""
+def test_backup_without_a_manifest_is_refused(node: Path, tmp_path: Path) -> None:
+    """The manifest is written last."""
     backup = backup_of(node, tmp_path / "backup")
     (backup / MANIFEST_NAME).unlink()
 
@@ -118,8 +120,7 @@ def test_an_unfinished_backup_is_not_one(node: Path, tmp_path: Path) -> None:
 
 
 @pytest.mark.integration
-def test_a_node_without_a_snapshot_is_backed_up_by_its_journal(tmp_path: Path) -> None:
-    """Before the first checkpoint genesis and journal are everything."""
+def test_node_without_a_snapshot_can_be_backed_up(tmp_path: Path) -> None:
     node = write_node(tmp_path / "1", build_log(10))
     store = SnapshotStore(node)
     manifest = create_backup(store, DataDirectory(node), tmp_path / "backup")
@@ -130,8 +131,7 @@ def test_a_node_without_a_snapshot_is_backed_up_by_its_journal(tmp_path: Path) -
 
 
 @pytest.mark.integration
-def test_only_a_stopped_node_is_backed_up_from_outside(node: Path, tmp_path: Path) -> None:
-    """While a process holds the folder its files change; afterwards the backup is whole."""
+def test_offline_backup_is_refused_while_the_node_runs(node: Path, tmp_path: Path) -> None:
     held = DataDirectory(node).locked()
     with pytest.raises(DirectoryLockedError):
         back_up(node, tmp_path / "backup")
@@ -143,10 +143,9 @@ def test_only_a_stopped_node_is_backed_up_from_outside(node: Path, tmp_path: Pat
     assert verify([node, tmp_path / "backup"]).ok
 
 
-def test_a_full_disk_leaves_neither_half_a_backup_nor_half_a_node(
+def test_full_disk_leaves_no_partial_backup_or_restore(
     node: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Each is refused in words, and what was begun is gone."""
     backup = backup_of(node, tmp_path / "backup")
     monkeypatch.setattr(shutil, "disk_usage", lambda _: SimpleNamespace(total=8 << 30, free=10_000))
 

@@ -1,4 +1,4 @@
-"""The audit of real nodes: whole through crashes, the same acts on each, and checked offline."""
+"""The audit logs of a running cluster, across crashes and checked offline."""
 
 import json
 from collections.abc import Callable
@@ -14,41 +14,43 @@ from tests.support.terminal import Terminal, settle
 pytestmark = pytest.mark.integration
 
 
-def noted(qb: Terminal, node: int, event: str, book: str = "acts") -> list[dict[str, Any]]:
-    """Return the lines of an event in a book of one node."""
+def audit_lines(qb: Terminal, node: int, event: str, book: str = "acts") -> list[dict[str, Any]]:
+    """Return the lines of one event type from one of a node's audit logs."""
     lines = read_lines(qb.deployment.folder(node) / "audit" / book)
     return [line for line in lines if line["event"] == event]
 
 
-def test_the_audit_of_a_cluster_is_whole_through_crashes(
+def test_every_node_logs_each_admin_command_once_despite_crashes(
     make_cluster: Callable[[str], Terminal], tmp_path: Path
 ) -> None:
-    """Every node has every act once, also one that was killed twice; a changed line is found."""
+    """One node is killed twice. Afterwards, `audit verify` detects an edited line."""
     qb = make_cluster("cluster")
     qb("account", "create", "alice", "--deposit", "100")
     qb("node", "kill", "2")
     qb("event", "create", "rain")
     qb("node", "start", "2")
     qb("snapshot", "create")
-    settle(lambda: all(noted(qb, node, "acts_complete") for node in (1, 2, 3)))
+    settle(lambda: all(audit_lines(qb, node, "acts_complete") for node in (1, 2, 3)))
     qb("node", "kill", "2")
     qb("node", "start", "2")
     qb("event", "create", "snow")
     await_agreement(qb.deployment)
-    settle(lambda: len(noted(qb, 2, "act")) == 5)
+    settle(lambda: len(audit_lines(qb, 2, "act")) == 5)
 
     heads = tmp_path / "heads.json"
     heads.write_text(json.dumps(qb("audit", "verify")))
     acts = [
         [(line["index"], line["command"], line["role"], line["code"]) for line in lines]
-        for lines in (noted(qb, node, "act") for node in (1, 2, 3))
+        for lines in (audit_lines(qb, node, "act") for node in (1, 2, 3))
     ]
     assert acts[0] == acts[1] == acts[2]
     assert [(command, *who) for _, command, *who in acts[0]] == [
         (command, "OPERATOR", "OK")
         for command in ("ACCOUNT_OPEN", "DEPOSIT", "EVENT_CREATE", "CHECKPOINT", "EVENT_CREATE")
     ]
-    logins = [line for node in (1, 2, 3) for line in noted(qb, node, "login_accepted", "logins")]
+    logins = [
+        line for node in (1, 2, 3) for line in audit_lines(qb, node, "login_accepted", "logins")
+    ]
     assert {line["role"] for line in logins} == {"OPERATOR"}
 
     qb("down")

@@ -1,4 +1,4 @@
-"""An audit compares the vault's ledger with what accounts have."""
+"""The audit compares the vault's ledger with the accounts' balances."""
 
 from typing import Any
 
@@ -13,15 +13,14 @@ from tests.support.commands import basic as c
 
 @pytest.fixture(scope="module")
 def state() -> CanonicalState:
-    """Return a venue with a vault: changes that wait, a market being paid, an owner who leaves."""
+    """Return the state of a venue with a vault, unsealed changes, a payout and an exit."""
     venue = busy_venue()
     venue.execute(a.WithdrawRequest(2, 5))
     venue.execute(c.Place(2, 1, 1, 10, 1, 999))
     return read_state(venue.checkpoint().values.items())
 
 
-def test_both_ledgers_agree_at_any_time(state: CanonicalState) -> None:
-    """Whatever the next batch is to carry."""
+def test_audit_accepts_vault_changes_that_are_not_yet_in_a_batch(state: CanonicalState) -> None:
     assert state.lanes
     assert check_conservation(state).findings == []
 
@@ -34,10 +33,9 @@ def test_both_ledgers_agree_at_any_time(state: CanonicalState) -> None:
         ("lanes", "change", "lots of market"),
     ],
 )
-def test_a_ledger_that_is_off_by_one_is_found(
+def test_audit_reports_a_vault_ledger_that_is_off_by_one(
     state: CanonicalState, kind: str, field: str, finding: str
 ) -> None:
-    """One micro-USDC or one lot more."""
     records: list[Any] = getattr(state, kind)
     wrong = records[0]._replace(**{field: getattr(records[0], field) + 1})
     altered: dict[str, Any] = {kind: [wrong, *records[1:]]}

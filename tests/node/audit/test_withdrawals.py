@@ -1,4 +1,4 @@
-"""An audit counts what is to be withdrawn and what has left."""
+"""The audit of pending and completed withdrawals."""
 
 import pytest
 
@@ -12,7 +12,7 @@ from tests.support.engine.venue_driver import VenueDriver, address_of, key_of
 
 @pytest.fixture
 def state() -> CanonicalState:
-    """Return a venue with one withdrawal that waits, one that was paid, and one rejected."""
+    """Return a state with one pending, one paid and one rejected withdrawal."""
     driver = VenueDriver()
     driver.execute(c.AccountOpen(address_of(1), key_of(1)))
     driver.execute(c.Deposit(1, 100, 1))
@@ -23,8 +23,7 @@ def state() -> CanonicalState:
     return read_state(driver.checkpoint().values.items())
 
 
-def test_what_waits_and_what_has_left_is_counted(state: CanonicalState) -> None:
-    """Nothing is wrong, and the totals say where the money is."""
+def test_audit_totals_include_pending_and_paid_withdrawals(state: CanonicalState) -> None:
     totals, findings = check_conservation(state)
     assert findings == []
     assert (totals.deposits, totals.withdrawn, totals.pending, totals.cash_free) == (
@@ -36,8 +35,7 @@ def test_what_waits_and_what_has_left_is_counted(state: CanonicalState) -> None:
 
 
 @pytest.mark.parametrize("field", ["withdrawn", "pending"])
-def test_a_wrong_sum_is_found(state: CanonicalState, field: str) -> None:
-    """One micro-USDC more in the treasury's own sums is seen."""
+def test_audit_reports_a_wrong_withdrawal_total(state: CanonicalState, field: str) -> None:
     treasury = state.treasury._replace(**{field: getattr(state.treasury, field) + 1})
     assert check_conservation(state._replace(treasury=treasury)).findings
 
@@ -51,10 +49,9 @@ def test_a_wrong_sum_is_found(state: CanonicalState, field: str) -> None:
         (WithdrawalRecord(4, 1, 1), "is none of 3"),
     ],
 )
-def test_a_request_that_cannot_be_is_found(
+def test_audit_reports_an_invalid_withdrawal_request(
     state: CanonicalState, request_: WithdrawalRecord, finding: str
 ) -> None:
-    """Of an account that is not there, of nothing, or never asked for."""
     withdrawals = [*state.withdrawals, request_]
     findings = check_conservation(state._replace(withdrawals=withdrawals)).findings
     assert any(finding in found for found in findings), findings

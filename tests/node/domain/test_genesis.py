@@ -1,4 +1,4 @@
-"""Genesis: what a cluster begins with is checked before there is one."""
+"""Validation and encoding of the genesis, the parameters that a cluster starts with."""
 
 import pytest
 
@@ -20,22 +20,19 @@ KEY = bytes(range(32))
         ((CLUSTER, 0, KEY, (0, *default_limits()[1:])), "limit 0 is 0"),
     ],
 )
-def test_what_is_out_of_range_is_refused(
+def test_genesis_with_an_out_of_range_field_is_refused(
     arguments: tuple[bytes, int, bytes, tuple[int, ...]], what: str
 ) -> None:
-    """With words that say what, and what it may be."""
     with pytest.raises(ValueError, match=what):
         Genesis(*arguments)
 
 
-def test_every_limit_has_a_range_around_its_default() -> None:
-    """In the order of their numbers."""
+def test_every_limit_has_a_range_that_contains_its_default() -> None:
     assert len(LIMIT_RANGES) == len(Limit)
     assert all(one.least <= one.default <= one.most for one in LIMIT_RANGES)
 
 
-def test_genesis_has_canonical_bytes() -> None:
-    """Two that say the same are the same; one limit more makes another cluster."""
+def test_genesis_encoding_is_canonical() -> None:
     one = Genesis(CLUSTER, 1, KEY, default_limits())
     other = Genesis(CLUSTER, 1, KEY, (17, *default_limits()[1:]))
     assert one.encode() == Genesis(CLUSTER, 1, KEY, default_limits()).encode() != other.encode()

@@ -16,8 +16,7 @@ from tests.support.commands.rules import RulesSet
 from tests.support.engine.venue_driver import VenueDriver
 
 
-def test_rules_change_between_two_log_entries() -> None:
-    """The switch applies to the next entry: what is in the same one runs under the old rules."""
+def test_rules_switch_takes_effect_after_its_log_entry() -> None:
     driver = VenueDriver()
     switch = driver.record(RulesSet(NEWEST_RULES))
     group = c.group([switch, driver.record(c.EventCreate())], driver.venue.stamp_ns + 1)
@@ -28,8 +27,8 @@ def test_rules_change_between_two_log_entries() -> None:
     assert driver.restored().venue.rules_version == NEWEST_RULES
 
 
-def test_a_group_on_its_way_when_the_rules_change_is_executed() -> None:
-    """The leader had stamped it with the old version; one from the future is rejected."""
+def test_log_entry_stamped_with_the_old_rules_is_executed_after_a_switch() -> None:
+    """An entry with a newer or invalid version is rejected."""
     driver = VenueDriver()
     driver.execute(RulesSet(NEWEST_RULES))
     for version, code in (
@@ -43,15 +42,15 @@ def test_a_group_on_its_way_when_the_rules_change_is_executed() -> None:
         assert driver.apply_group(group).replies[0].code == code
 
 
-def test_a_program_that_does_not_know_the_rules_notices() -> None:
-    """Other nodes have switched: this one must not go on, as it would come to another state."""
+def test_switch_to_unknown_rules_is_rejected_and_recorded() -> None:
+    """Other nodes may have switched, so this node must stop before its state diverges."""
     driver = VenueDriver()
     assert driver.try_execute(RulesSet(NEWEST_RULES + 1))[0].code == Code.RULES_INVALID
     assert driver.venue.state.unknown_rules == NEWEST_RULES + 1
 
 
-def test_the_leader_hears_of_the_newest_rules_that_are_asked_for() -> None:
-    """Several commands may come in one piece, and 0.1.0 knows not even the one for rules 1."""
+def test_scanner_reports_the_highest_rules_version_requested() -> None:
+    """Any request counts as at least version 2, because 0.1.0 does not know the command."""
     scanner = FrameScanner(4_096)
     scanner.open(7, 1, 16)
     scanner.feed(RulesSet(99).frame(1) + RulesSet(2).frame(2))
@@ -62,8 +61,7 @@ def test_the_leader_hears_of_the_newest_rules_that_are_asked_for() -> None:
     assert scanner.rules_asked == 2
 
 
-def test_an_offline_replay_stops_where_it_does_not_know_the_rules() -> None:
-    """It must not go on to another state, and call that verified."""
+def test_offline_replay_raises_at_a_switch_to_unknown_rules() -> None:
     driver = VenueDriver()
     group = c.group([driver.record(RulesSet(NEWEST_RULES + 1))], driver.venue.stamp_ns + 1)
     entries = [
@@ -74,8 +72,8 @@ def test_an_offline_replay_stops_where_it_does_not_know_the_rules() -> None:
         Replay(driver.venue.genesis).feed(entries)
 
 
-def test_a_genesis_says_under_which_rules_a_venue_begins() -> None:
-    """One without a version is from 0.1.0, and keeps its bytes; a newer one is not damaged."""
+def test_genesis_stores_the_initial_rules_version() -> None:
+    """A genesis of 0.1.0 has no version and keeps its bytes. A newer one is refused as newer."""
     limits = VenueDriver().venue.genesis.limits
     first = Genesis(bytes(16), 0, bytes(32), limits)
     newest = Genesis(bytes(16), 0, bytes(32), limits, NEWEST_RULES)
@@ -91,6 +89,5 @@ def test_a_genesis_says_under_which_rules_a_venue_begins() -> None:
             decode_genesis(content)
 
 
-def test_a_snapshot_under_newer_rules_is_not_called_damaged() -> None:
-    """The message says what to install."""
+def test_newer_rules_error_advises_installing_a_newer_version() -> None:
     assert "install a newer version" in str(NewerRulesError(NEWEST_RULES + 1))

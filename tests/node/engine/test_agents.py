@@ -1,4 +1,4 @@
-"""Agents that are over: what is left of them in sweeps, snapshots and previews."""
+"""Revoked and expired agent keys in background jobs, snapshots and previews."""
 
 import pytest
 
@@ -23,7 +23,7 @@ ONE, TWO, THREE = (name.ljust(32, b".") for name in (b"one", b"two", b"three"))
 
 
 def driver_with_agent() -> tuple[VenueDriver, int]:
-    """Return a venue whose account 1 has agent ONE, and place for no other; and its own session."""
+    """Return a venue where account 1 has agent ONE and may have no more, and its session."""
     driver = VenueDriver(genesis(agents_per_account=1))
     driver.execute(c.AccountOpen(address_of(1), key_of(1)))
     driver.execute(c.Deposit(1, 10**9, 1))
@@ -35,8 +35,8 @@ def driver_with_agent() -> tuple[VenueDriver, int]:
     return driver, owner
 
 
-def test_a_sweep_of_a_key_that_is_forgotten_meanwhile_has_nothing_to_do() -> None:
-    """Its orders were cancelled before the sweep came to them, and its place was taken."""
+def test_kill_switch_job_ends_if_its_key_was_deleted() -> None:
+    """The key's orders are cancelled and a new agent replaces it before the job starts."""
     driver, _ = driver_with_agent()
     bot = driver.open_session(ONE)
     driver.execute(c.Place(1, 1, Intent.BUY_YES, 4_000, 10, 1), bot)
@@ -53,15 +53,15 @@ def test_a_sweep_of_a_key_that_is_forgotten_meanwhile_has_nothing_to_do() -> Non
     assert driver.restored().checkpoint() == driver.checkpoint()
 
 
-def test_a_group_ends_no_more_keys_than_it_has_a_budget_for() -> None:
-    """With a key end the agents that it has granted, and many keys may end at one time."""
+def test_key_expiry_is_limited_per_log_entry() -> None:
+    """Three keys expire at once. Each is revoked together with the 16 agents that it granted."""
     driver = VenueDriver(genesis(sweep_items_per_group=16))
     ends = driver.venue.stamp_ns + 3_600 * SECOND_NS
     for owner in (1, 2, 3):
         driver.execute(c.AccountOpen(address_of(owner), key_of(owner)))
         key = bytes([owner]) * 32
-        word = a.KeyRegister(address_of(owner), key, 1, expiry_ns=ends)
-        driver.apply_records([c.record(0, word.frame(0))])
+        registration = a.KeyRegister(address_of(owner), key, 1, expiry_ns=ends)
+        driver.apply_records([c.record(0, registration.frame(0))])
         session = driver.open_session(key)
         for number in range(16):
             driver.execute(a.AgentSet(owner, bytes([owner, 16 + number]) * 16), session)
@@ -74,8 +74,8 @@ def test_a_group_ends_no_more_keys_than_it_has_a_budget_for() -> None:
     assert ended == [17, 17, 17, 0]
 
 
-def test_what_is_left_of_an_owner_s_agents_survives_a_snapshot() -> None:
-    """Numbers of forgotten keys stay free, and agents still stop with the key that granted them."""
+def test_agent_state_survives_a_snapshot() -> None:
+    """Numbers of deleted keys are not reused, and agents stop with the key that granted them."""
     driver, owner = driver_with_agent()
     driver.execute(a.AgentRevoke(1, ONE))
     driver.execute(a.AgentSet(1, TWO), owner)
@@ -99,8 +99,7 @@ def test_what_is_left_of_an_owner_s_agents_survives_a_snapshot() -> None:
     assert twin.checkpoint() == driver.checkpoint()
 
 
-def test_an_agent_that_has_expired_is_revoked_when_its_place_is_taken() -> None:
-    """Whoever follows the venue's stream knows which keys there are, and which sessions."""
+def test_expired_agent_is_revoked_when_a_new_agent_replaces_it() -> None:
     driver, _ = driver_with_agent()
     driver.execute(a.AgentSet(1, ONE, expiry_ns=driver.venue.stamp_ns + 2 * driver.step_ns))
     bot = driver.open_session(ONE)
@@ -115,8 +114,8 @@ def test_an_agent_that_has_expired_is_revoked_when_its_place_is_taken() -> None:
     assert driver.venue.session(bot) is None
 
 
-def test_a_forgotten_key_has_no_previews() -> None:
-    """A connection that only asks outlives the key that it has shown."""
+def test_preview_is_rejected_for_a_deleted_key() -> None:
+    """A read-only connection can outlive the key that it authenticated with."""
     driver, _ = driver_with_agent()
     frame = c.PlaceWithTerms(1, 1, Intent.BUY_YES, 4_000, 10, 1).frame(0)
     assert driver.venue.preview(frame, 0, 3).code == Code.OK
@@ -126,14 +125,13 @@ def test_a_forgotten_key_has_no_previews() -> None:
 
 
 def without(pages: Pages, kind: int, number: int, size: int) -> dict[bytes, bytes]:
-    """Return a snapshot's pages without one record, counted from 0, of the kind's first page."""
+    """Return a snapshot's pages with record `number` removed from the first page of `kind`."""
     key = kind.to_bytes(2, "big") + bytes(8)
     value = pages.values[key]
     return {**pages.values, key: value[: number * size] + value[(number + 1) * size :]}
 
 
-def test_a_snapshot_without_the_key_that_granted_an_agent_is_refused() -> None:
-    """Nobody could say when the agent stops."""
+def test_snapshot_without_the_key_that_granted_an_agent_is_refused() -> None:
     driver, _ = driver_with_agent()
     with pytest.raises(SnapshotError, match="granted an agent"):
         restore(driver.genesis, without_sessions(without(driver.checkpoint(), 8, 1, 64)).items())
@@ -144,8 +142,7 @@ def without_sessions(pages: dict[bytes, bytes]) -> dict[bytes, bytes]:
     return {key: value for key, value in pages.items() if key[1] not in (9, 10)}
 
 
-def test_a_snapshot_with_keys_out_of_order_is_refused() -> None:
-    """Their numbers rise, and none is above the last that was granted."""
+def test_snapshot_with_key_numbers_out_of_order_is_refused() -> None:
     driver, _ = driver_with_agent()
     pages = driver.checkpoint().values
     key = (8).to_bytes(2, "big") + bytes(8)
@@ -155,8 +152,8 @@ def test_a_snapshot_with_keys_out_of_order_is_refused() -> None:
             restore(driver.genesis, {**pages, key: wrong}.items())
 
 
-def test_an_owner_exchanges_agents_no_faster_than_keys_last() -> None:
-    """Each takes a number that is never given again: 16 at once, then one a second."""
+def test_creating_agents_is_rate_limited_per_owner() -> None:
+    """Key numbers are never reused, so an owner gets a burst of 16 and then one per second."""
     driver, owner = driver_with_agent()
     driver.step_ns = 1
     codes = []
@@ -173,21 +170,20 @@ def test_an_owner_exchanges_agents_no_faster_than_keys_last() -> None:
     assert driver.restored().checkpoint() == driver.checkpoint()
 
 
-def test_a_wallet_exchanges_keys_no_faster_than_they_last() -> None:
-    """16 at once, as with agents."""
+def test_registering_wallet_keys_is_rate_limited_per_owner() -> None:
     driver = VenueDriver(genesis(wallet_keys_per_owner=1))
     driver.execute(c.AccountOpen(address_of(1), key_of(1)))
     driver.step_ns = 1
     taken = 0
     for number in range(1, 20):
         key, nonce = key_of(100 + number), 2 * number
-        for word in (a.KeyRegister(address_of(1), key, nonce), ending(key, nonce + 1)):
-            driver.apply_records([c.record(0, word.frame(0))])
+        for registration in (a.KeyRegister(address_of(1), key, nonce), revocation(key, nonce + 1)):
+            driver.apply_records([c.record(0, registration.frame(0))])
         taken += driver.venue.key_by_public(key) is not None
     assert taken == 1 + 16
     assert driver.restored().checkpoint() == driver.checkpoint()
 
 
-def ending(key: bytes, nonce: int) -> a.KeyRegister:
-    """Return a wallet's word that a key may do nothing any more."""
+def revocation(key: bytes, nonce: int) -> a.KeyRegister:
+    """Return the registration with which a wallet revokes a key."""
     return a.KeyRegister(address_of(1), key, nonce, Rights.REVOKED)

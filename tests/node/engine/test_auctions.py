@@ -1,4 +1,4 @@
-"""Call auctions: bounded work, what comes between, snapshots on the way, and the price itself."""
+"""Call auctions: work per log entry, interruptions, snapshots and the auction price."""
 
 import itertools
 import struct
@@ -45,7 +45,7 @@ ORDERS = 30
 
 @pytest.fixture
 def driver() -> VenueDriver:
-    """Return a called market with 30 bids at 0.60 and 30 asks at 0.40, of three accounts."""
+    """Return a market in auction with 30 bids at 0.60 and 30 asks at 0.40, of three accounts."""
     pair = VenuePair(genesis(sweep_items_per_group=BUDGET))
     for _ in range(3):
         pair.open_account(AccountMode.NET, 10**12)
@@ -60,7 +60,7 @@ def driver() -> VenueDriver:
 
 
 def fills_of(applied: Applied) -> int:
-    """Return how many fills there are; all are at one price, of two orders that were called."""
+    """Return the number of fills. Check that all are auction fills at one price."""
     assert len({fill.price for fill in applied.fills}) <= 1
     filled = [fact for fact in applied.facts if fact.kind == "filled"]
     assert all(fact.detail == Liquidity.CALLED for fact in filled)
@@ -73,7 +73,7 @@ def closed(applied: Applied, reason: CloseReason) -> int:
 
 
 def uncrossed(driver: VenueDriver, applied: Applied) -> list[int]:
-    """Return how many fills there are in this group and in each until nothing is left to do."""
+    """Finish all background jobs. Return the number of fills in `applied` and each later entry."""
     counts = [fills_of(applied)]
     while driver.venue.work_pending:
         counts.append(fills_of(driver.apply_records([])))
@@ -82,8 +82,8 @@ def uncrossed(driver: VenueDriver, applied: Applied) -> list[int]:
     return counts
 
 
-def test_uncrossing_takes_so_many_items_a_group_and_no_more(driver: VenueDriver) -> None:
-    """One price for all of it, published before the first fill; then the market is open."""
+def test_auction_fills_are_limited_per_log_entry(driver: VenueDriver) -> None:
+    """All fills have one price, which is published once, in the first entry."""
     _, applied = driver.try_execute(c.MarketOpen(1))
     priced = [event for event in applied.events if event.kind == EventType.AUCTION_PRICED]
     assert len(priced) == 1
@@ -102,8 +102,8 @@ def test_uncrossing_takes_so_many_items_a_group_and_no_more(driver: VenueDriver)
     assert not driver.depth(1)
 
 
-def test_markets_that_open_together_do_so_one_after_the_other() -> None:
-    """Looking for a price is work that counts, so a group does it for one of them."""
+def test_at_most_one_large_auction_opens_per_log_entry() -> None:
+    """The search for the price counts against the entry's work budget."""
     driver = VenueDriver(genesis(sweep_items_per_group=BUDGET))
     for number in (1, 2):
         driver.execute(c.AccountOpen(address_of(number), key_of(number)))
@@ -127,8 +127,8 @@ def test_markets_that_open_together_do_so_one_after_the_other() -> None:
     assert max(later - before for before, later in itertools.pairwise(opened)) == 1
 
 
-def test_orders_that_have_expired_do_not_count_for_the_price() -> None:
-    """However many there are, and however few a group can close: they go before it is found."""
+def test_expired_orders_do_not_affect_the_auction_price() -> None:
+    """More orders have expired than one log entry can close."""
     driver = VenueDriver(genesis(sweep_items_per_group=BUDGET))
     for number in (1, 2):
         driver.execute(c.AccountOpen(address_of(number), key_of(number)))
@@ -151,8 +151,7 @@ def test_orders_that_have_expired_do_not_count_for_the_price() -> None:
     assert driver.state_of(1) == MarketState.OPEN
 
 
-def test_a_snapshot_in_the_middle_has_the_same_future(driver: VenueDriver) -> None:
-    """The price that was found is part of the state."""
+def test_snapshot_during_uncrossing_resumes_with_the_same_fills(driver: VenueDriver) -> None:
     driver.execute(c.MarketOpen(1))
     assert driver.state_of(1) == MarketState.UNCROSSING
     twin = driver.restored()
@@ -163,10 +162,9 @@ def test_a_snapshot_in_the_middle_has_the_same_future(driver: VenueDriver) -> No
 
 
 @pytest.mark.parametrize("account", [2, 3])
-def test_who_is_stopped_once_there_is_a_price_trades_at_it(
+def test_kill_switch_after_the_auction_price_is_set_does_not_prevent_fills(
     driver: VenueDriver, account: int
 ) -> None:
-    """What the price has counted, on either side, is there until all have traded."""
     before = fills_of(driver.try_execute(c.MarketOpen(1))[1])
     counts = uncrossed(driver, driver.try_execute(a.Stop(0, 2, account))[1])
     assert before + sum(counts) == ORDERS
@@ -175,8 +173,10 @@ def test_who_is_stopped_once_there_is_a_price_trades_at_it(
 
 
 @pytest.mark.parametrize("groups", range(12))
-def test_an_account_trades_whole_or_not_at_all(driver: VenueDriver, groups: int) -> None:
-    """However late it is stopped, and however much there is to sweep before and behind the call."""
+def test_account_stopped_during_an_auction_fills_all_orders_or_none(
+    driver: VenueDriver, groups: int
+) -> None:
+    """The kill switch is set at varying times, with other jobs before and after the auction's."""
     driver.execute(c.AccountOpen(address_of(4), key_of(4)))
     driver.execute(c.Deposit(4, 10**12, 4))
     for account in (2, 4):
@@ -192,8 +192,8 @@ def test_an_account_trades_whole_or_not_at_all(driver: VenueDriver, groups: int)
     check_conserved(driver)
 
 
-def test_a_call_that_is_over_as_it_begins_opens_once() -> None:
-    """What begins it has as many orders of groups to close as a group of commands can, or more."""
+def test_auction_started_and_ended_in_one_log_entry_opens_once() -> None:
+    """The market has more orders in order groups than one log entry can close."""
     driver = VenueDriver(genesis(sweep_items_per_group=BUDGET))
     driver.execute(c.AccountOpen(address_of(1), key_of(1)))
     driver.execute(c.Deposit(1, 10**12, 1))
@@ -212,8 +212,8 @@ def test_a_call_that_is_over_as_it_begins_opens_once() -> None:
     assert driver.queue(1) == []
 
 
-def test_what_is_due_comes_before_the_price(driver: VenueDriver) -> None:
-    """Also when more is due at once than one group can do: orders that are over have no say."""
+def test_due_timers_run_before_the_auction_price_is_set(driver: VenueDriver) -> None:
+    """More dead man's switches are due than one entry can run. The last one cancels all asks."""
     ends = driver.venue.stamp_ns + 3_600 * 10**9
     for account in range(4, 4 + 3 * BUDGET):
         driver.execute(c.AccountOpen(address_of(account), key_of(account)))
@@ -225,8 +225,7 @@ def test_what_is_due_comes_before_the_price(driver: VenueDriver) -> None:
     assert driver.state_of(1) == MarketState.OPEN
 
 
-def test_nobody_keeps_a_market_from_opening(driver: VenueDriver) -> None:
-    """By orders that expire without end: it waits so often for what is over, and no more."""
+def test_flood_of_expiring_orders_cannot_keep_an_auction_from_opening(driver: VenueDriver) -> None:
     driver.execute(c.MarketCreate(1, 1))
     driver.execute(c.MarketOpen(2))
     groups = 0
@@ -250,10 +249,10 @@ def test_nobody_keeps_a_market_from_opening(driver: VenueDriver) -> None:
         (life.Pause(1, 0, 3), Code.PAUSED_HALTED),
     ],
 )
-def test_what_stops_trading_stops_uncrossing(
+def test_kill_switch_or_pause_stops_uncrossing(
     driver: VenueDriver, stop: c.Command, code: Code
 ) -> None:
-    """The market goes back to its call, and does not open while that lasts."""
+    """The market returns to its auction and cannot open while the restriction lasts."""
     driver.execute(c.MarketOpen(1))
     before = fills_of(driver.apply_records([]))
     _, applied = driver.try_execute(stop)
@@ -278,10 +277,10 @@ def test_what_stops_trading_stops_uncrossing(
         (a.Stop(0, 2, 4), Code.OK, 0),
     ],
 )
-def test_who_sets_the_price_of_a_call_pays_it(
+def test_order_that_set_the_auction_price_cannot_avoid_its_fills(
     leaves: c.Command | None, code: Code, rest: int
 ) -> None:
-    """Somebody may have the call go on for several groups, by trades with himself."""
+    """Many one-lot orders stretch the uncrossing over several entries, leaving time to cancel."""
     driver = VenueDriver(genesis(sweep_items_per_group=BUDGET))
     for number in (1, 2, 3, 4):
         driver.execute(c.AccountOpen(address_of(number), key_of(number)))
@@ -295,7 +294,7 @@ def test_who_sets_the_price_of_a_call_pays_it(
     for number in range(2, 2 + 2 * BUDGET):
         driver.execute(c.buy_yes(4, 1, 9_900, 1, number))
         driver.execute(c.buy_no(3, 1, 9_900, 1, number))
-    # Without a command it expires in the group behind the opening.
+    # Without a command, the order expires in the log entry after the opening.
     ends = driver.venue.stamp_ns + (10**18 if leaves else 5 * driver.step_ns // 2)
     driver.execute(c.PlaceWithTerms(4, 1, BUY_YES, 7_000, 5_000, 1, TimeInForce.GTD, ends))
     driver.execute(c.MarketOpen(1))
@@ -311,10 +310,10 @@ def test_who_sets_the_price_of_a_call_pays_it(
 
 
 @pytest.mark.parametrize("account", [1, 3])
-def test_who_is_stopped_while_uncrossing_waits_trades_no_more(
+def test_account_stopped_before_the_auction_price_is_set_does_not_trade(
     driver: VenueDriver, account: int
 ) -> None:
-    """It lets other sweeps go first, but not for ever; what it meets then may be over."""
+    """The auction waits for an earlier background job, and the kill switch is set meanwhile."""
     driver.apply_commands(
         [c.buy_yes(2, 1, 1_000, 1, 1_000 + number) for number in range(2 * BUDGET)]
     )
@@ -324,8 +323,8 @@ def test_who_is_stopped_while_uncrossing_waits_trades_no_more(
     assert driver.state_of(1) == MarketState.OPEN
 
 
-def test_a_market_that_is_closed_meanwhile_is_uncrossed_no_further(driver: VenueDriver) -> None:
-    """Its orders are swept away, and it can be settled only after that."""
+def test_closing_a_market_stops_its_uncrossing(driver: VenueDriver) -> None:
+    """The market can be settled only after its remaining orders are cancelled."""
     driver.execute(c.MarketOpen(1))
     _, applied = driver.try_execute(c.MarketClose(1))
     assert fills_of(applied) == 0
@@ -337,8 +336,7 @@ def test_a_market_that_is_closed_meanwhile_is_uncrossed_no_further(driver: Venue
     check_conserved(driver)
 
 
-def test_bands_refer_to_the_price_of_the_call(driver: VenueDriver) -> None:
-    """As they do to that of a fill."""
+def test_auction_price_becomes_the_reference_of_the_price_band(driver: VenueDriver) -> None:
     driver.execute(r.GuardsSet(1, 0, 500, 400, 80 * 10**9, 10**9))
     _, applied = driver.try_execute(c.MarketOpen(1))
     uncrossed(driver, applied)
@@ -347,8 +345,8 @@ def test_bands_refer_to_the_price_of_the_call(driver: VenueDriver) -> None:
     driver.execute(c.buy_yes(1, 1, 5_500, 1, 901))
 
 
-def test_market_orders_that_are_left_go_before_the_market_opens() -> None:
-    """So many a group, oldest first; meanwhile a snapshot has the same future."""
+def test_unfilled_market_orders_are_closed_before_the_auction_opens() -> None:
+    """This takes several log entries. A venue restored in between emits the same events."""
     pair = VenuePair(genesis(rules_version=2, sweep_items_per_group=BUDGET))
     for _ in range(2):
         pair.open_account(AccountMode.NET, 10**9)
@@ -373,10 +371,8 @@ def test_market_orders_that_are_left_go_before_the_market_opens() -> None:
 
 
 @pytest.mark.parametrize(("rules", "expected"), [(1, 9_900), (2, 5_000)])
-def test_the_price_in_a_query_is_the_one_at_which_the_market_opens(
-    rules: int, expected: int
-) -> None:
-    """The versions of the rules choose differently among prices that are as good."""
+def test_indicative_price_equals_the_opening_price(rules: int, expected: int) -> None:
+    """Rules 1 and 2 break ties between equally good prices differently."""
     pair = VenuePair(genesis(rules_version=rules))
     for _ in range(2):
         pair.open_account(AccountMode.NET, 10**9)
@@ -396,8 +392,7 @@ def test_the_price_in_a_query_is_the_one_at_which_the_market_opens(
     assert struct.unpack("<qqq", found.records) == (expected, 10, 1)
 
 
-def test_a_market_without_a_name_cannot_be_called() -> None:
-    """A placeholder of an augmented event, at once or by the clock."""
+def test_auction_is_rejected_for_an_unnamed_outcome() -> None:
     driver = VenueDriver(genesis())
     driver.execute(c.EventCreate(exclusive=2))
     driver.execute(c.MarketCreate(1))
@@ -410,10 +405,9 @@ sides = st.lists(st.tuples(st.integers(4_000, 4_040), st.integers(1, 5)), min_si
 
 
 @given(bids=sides, asks=sides, tick=st.sampled_from((1, 2, 5, 10)))
-def test_the_price_is_the_best_of_all_on_the_ticks_and_in_the_book(
+def test_auction_price_matches_an_exhaustive_search(
     bids: list[tuple[int, int]], asks: list[tuple[int, int]], tick: int
 ) -> None:
-    """Found by trying all of them."""
     account = Account(1, AccountMode.NET, bytes(20))
     market = Market(1, Event(1, 0, bytes(64)), tick, MarketRules(1, no_fees()), bytes(64))
     owner = Position(1, account, market)
@@ -447,7 +441,7 @@ def test_the_price_is_the_best_of_all_on_the_ticks_and_in_the_book(
 def outcome(
     bids: list[tuple[int, int]], asks: list[tuple[int, int]], price: int
 ) -> tuple[int, int]:
-    """Return what would be exchanged at a price, and what bids would want in excess."""
+    """Return the lots that would trade at a price, and the excess demand."""
     demand = sum(lots for at, lots in bids if at >= price)
     supply = sum(lots for at, lots in asks if at <= price)
     return min(demand, supply), demand - supply

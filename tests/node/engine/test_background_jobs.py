@@ -1,4 +1,4 @@
-"""Mass effects are worked off so many items a group, and what waits for that is already over."""
+"""Background jobs do bounded work per log entry. Orders that wait for one cannot trade."""
 
 import pytest
 
@@ -15,7 +15,7 @@ ORDERS = 40
 
 
 def prepared(cancels_per_command: int = 4) -> VenueDriver:
-    """Return a venue with one open market and 40 bids of account 1; account 2 has money, too."""
+    """Return a venue with one open market, two funded accounts and 40 bids of account 1."""
     pair = VenuePair(genesis(sweep_items_per_group=BUDGET, cancels_per_command=cancels_per_command))
     pair.open_account(AccountMode.NET, 10**12)
     pair.open_account(AccountMode.NET, 10**12)
@@ -27,12 +27,11 @@ def prepared(cancels_per_command: int = 4) -> VenueDriver:
 
 
 def closed(applied: Applied, reason: CloseReason) -> int:
-    """Return how many orders a group closed for this reason."""
+    """Return how many orders a log entry closed for this reason."""
     return sum(fact.kind == "closed" and fact.detail == reason for fact in applied.facts)
 
 
-def test_a_close_takes_so_many_orders_a_group_and_no_more() -> None:
-    """40 orders at 16 a group take three groups, in which nothing else is needed but empty ones."""
+def test_market_close_cancels_a_limited_number_of_orders_per_log_entry() -> None:
     driver = prepared()
     reply, applied = driver.try_execute(c.MarketClose(1))
     assert (reply.code, reply.filled) == (Code.OK, ORDERS)
@@ -44,8 +43,8 @@ def test_a_close_takes_so_many_orders_a_group_and_no_more() -> None:
     assert driver.cash(1) == (10**12, 0)
 
 
-def test_a_market_is_not_settled_before_its_orders_are_gone() -> None:
-    """Resolving waits for the cancel sweep; cancelling what it has not reached does not."""
+def test_market_cannot_be_resolved_until_its_orders_are_cancelled() -> None:
+    """A trader can still cancel an order that the background job has not reached."""
     driver = prepared()
     driver.execute(c.MarketClose(1))
     assert driver.try_execute(c.MarketResolve(1, 10_000))[0].code == Code.MARKET_SWEEPING
@@ -58,8 +57,8 @@ def test_a_market_is_not_settled_before_its_orders_are_gone() -> None:
     assert driver.try_execute(c.MarketResolve(1, 10_000))[0].code == Code.OK
 
 
-def test_a_resolution_pays_so_many_positions_a_group() -> None:
-    """50 positions at 16 a group; who redeems in the meantime is paid once."""
+def test_resolution_pays_a_limited_number_of_positions_per_log_entry() -> None:
+    """An account that redeems while the payout runs is paid only once."""
     pair = VenuePair(genesis(sweep_items_per_group=BUDGET))
     pair.execute(c.EventCreate())
     market = pair.open_market(1)
@@ -83,8 +82,7 @@ def test_a_resolution_pays_so_many_positions_a_group() -> None:
     assert {driver.cash(number) for number in range(1, 51)} == {(10**6, 0)}
 
 
-def test_a_doomed_order_does_not_match_while_it_waits() -> None:
-    """After a cancel-all nobody trades with what it meant, whenever the sweep reaches it."""
+def test_order_pending_cancel_does_not_match() -> None:
     driver = prepared()
     driver.execute(c.CancelAll(1))
     assert len(driver.queue(1)) == ORDERS - 4 - BUDGET
@@ -94,8 +92,7 @@ def test_a_doomed_order_does_not_match_while_it_waits() -> None:
     assert driver.depth(1) == {(Side.ASK, 100): 30}
 
 
-def test_orders_that_come_later_are_not_meant() -> None:
-    """A cancel-all is about what rests when it comes; new orders trade at once."""
+def test_cancel_all_does_not_affect_later_orders() -> None:
     driver = prepared()
     driver.execute(c.CancelAll(1))
     late = driver.execute(c.buy_yes(1, 1, 4_500, 7, 1_000)).result
@@ -107,8 +104,8 @@ def test_orders_that_come_later_are_not_meant() -> None:
     assert driver.queue(1) == [(late, 4)]
 
 
-def test_a_cancel_all_that_is_said_again_and_again_waits_but_once() -> None:
-    """One sweep that runs and one that waits: the venue's other sweeps are not behind hundreds."""
+def test_repeated_cancel_all_queues_at_most_two_jobs() -> None:
+    """One runs and one waits, so other jobs do not have to wait for hundreds."""
     driver = prepared()
     driver.execute(c.Configure(Limit.CANCELS_PER_COMMAND, 1))
     driver.apply_commands([c.buy_yes(1, 1, 4_000, 1, 100 + n) for n in range(3 * ORDERS)])
@@ -125,8 +122,8 @@ def test_a_cancel_all_that_is_said_again_and_again_waits_but_once() -> None:
     assert driver.queue(1) == []
 
 
-def test_an_account_that_is_doomed_again_and_again_waits_but_once() -> None:
-    """By a deadline and a stop, while another is swept; a restored venue does the same."""
+def test_dead_mans_switch_and_kill_switch_of_one_account_share_a_job() -> None:
+    """Both trigger while another account's job runs. A restored venue behaves the same."""
     driver = prepared()
     driver.apply_commands([c.buy_yes(1, 1, 4_000, 1, 100 + n) for n in range(5 * ORDERS)])
     driver.execute(c.buy_yes(2, 1, 100, 1, 1))
@@ -143,8 +140,7 @@ def test_an_account_that_is_doomed_again_and_again_waits_but_once() -> None:
         one.execute(a.StopLift(0, Scope.ACCOUNT, 2))
 
 
-def test_positions_without_orders_cost_a_sweep_next_to_nothing() -> None:
-    """An account may have very many, and others wait behind it."""
+def test_positions_without_orders_do_not_delay_cancel_all() -> None:
     driver = prepared(cancels_per_command=1)
     markets = range(2, 10 * BUDGET)
     for market in markets:
@@ -158,8 +154,7 @@ def test_positions_without_orders_cost_a_sweep_next_to_nothing() -> None:
 
 
 @pytest.mark.parametrize("market", [0, 1])
-def test_a_sweep_goes_on_where_it_was_after_a_restart(market: int) -> None:
-    """A snapshot in the middle of sweeps has their cursors, their queue and their dooms."""
+def test_background_job_resumes_after_a_restart(market: int) -> None:
     driver = prepared()
     driver.execute(c.CancelAll(1, market))
     assert driver.venue.work_pending
@@ -172,10 +167,9 @@ def test_a_sweep_goes_on_where_it_was_after_a_restart(market: int) -> None:
     assert twin.checkpoint() == driver.checkpoint()
 
 
-def test_a_checkpoint_between_any_two_groups_has_the_sweeps_as_they_stand() -> None:
-    """What a sweep changes, its own progress included, is in the next checkpoint."""
+def test_checkpoint_after_any_log_entry_includes_job_progress() -> None:
     driver = prepared()
-    for number in range(3, 34):  # With that of account 1, two groups of positions to the last one.
+    for number in range(3, 34):  # With account 1, the positions fill exactly two log entries.
         driver.execute(c.AccountOpen(address_of(number), key_of(number), AccountMode.HOLD))
         driver.execute(c.Deposit(number, 10**6, number))
         driver.execute(c.Split(number, 1, 10))
@@ -205,8 +199,7 @@ def expiring() -> VenueDriver:
     return driver
 
 
-def test_so_many_orders_expire_a_group_and_time_goes_on_having_work() -> None:
-    """40 orders at 16 a group take three groups; until the last the venue says that it is due."""
+def test_order_expiry_is_limited_per_log_entry() -> None:
     driver = expiring()
     counts = []
     while driver.venue.next_due_ns:
@@ -216,8 +209,8 @@ def test_so_many_orders_expire_a_group_and_time_goes_on_having_work() -> None:
     assert driver.cash(1) == (10**12, 0)
 
 
-def test_an_expired_order_does_not_trade_before_it_is_reached() -> None:
-    """An order that finds only expired ones finds nothing: they are closed as it touches them."""
+def test_expired_order_does_not_trade_before_its_timer_runs() -> None:
+    """An incoming order closes the expired orders that it reaches."""
     for command, code in (
         (c.buy_no(2, 1, 6_000, 50, 1, TimeInForce.IOC), Code.OK),
         (c.buy_no(2, 1, 6_000, 50, 1, TimeInForce.FOK), Code.CANNOT_FILL),
@@ -230,8 +223,7 @@ def test_an_expired_order_does_not_trade_before_it_is_reached() -> None:
         assert closed(applied, CloseReason.EXPIRED) == (16 if code == Code.CANNOT_FILL else 40)
 
 
-def test_a_snapshot_keeps_deadlines() -> None:
-    """What expires after a restart is what would have expired."""
+def test_snapshot_keeps_order_expiry_times() -> None:
     driver = expiring()
     twin = driver.restored()
     assert twin.venue.next_due_ns == driver.venue.next_due_ns

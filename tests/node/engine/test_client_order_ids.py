@@ -1,4 +1,4 @@
-"""Client order ids under which an order is found, whoever has chosen them."""
+"""The hash table of client order ids, including ids that are chosen to collide."""
 
 import pytest
 from hypothesis import given
@@ -10,30 +10,29 @@ IDS = st.integers(1, 2**63 - 1)
 
 
 @given(st.lists(IDS, unique=True))
-def test_no_two_ids_share_a_place(ids: list[int]) -> None:
-    """Also where they differ in a single bit."""
+def test_distinct_client_order_ids_have_distinct_hashes(ids: list[int]) -> None:
     close = {one ^ (1 << bit) for one in ids[:2] for bit in range(63)} - {0}
     together = [*ids, *(close - set(ids))]
     assert len({hash_client_id(one) for one in together}) == len(together)
 
 
-def test_what_is_no_id_is_never_found() -> None:
-    """A cancel may name any number."""
+def test_zero_and_negative_client_order_ids_are_never_found() -> None:
+    """A cancel may contain any number."""
     names = ClientOrderIds()
     names.take(1, None)
     assert names.has(1)
     assert not any(names.has(number) for number in (0, -1, 1 - 2**63, -(2**63)))
 
 
-def test_ids_that_agree_in_their_last_bits_are_spread() -> None:
-    """A table looks at these first: 4,096 such ids would lie behind each other."""
+def test_client_order_ids_with_equal_low_bits_hash_to_different_slots() -> None:
     places = {hash_client_id(number << 40 | 1) & 0xFFFF for number in range(1, 4_097)}
     assert len(places) > 3_500
 
 
 @given(st.lists(st.tuples(st.integers(1, 40), st.booleans()), max_size=200), st.integers(0, 2**40))
-def test_the_table_finds_what_a_dict_finds(steps: list[tuple[int, bool]], first: int) -> None:
-    """After any ids were taken and became free again, also those that lie behind each other."""
+def test_client_order_id_table_behaves_like_a_set(
+    steps: list[tuple[int, bool]], first: int
+) -> None:
     names, expected = ClientOrderIds(), set[int]()
     for step, takes in steps:
         client_order_id = first + step

@@ -1,4 +1,4 @@
-"""Numbers that no released rules use are unknown, even to a program that has given them away."""
+"""Command numbers that released rules do not use stay unknown, even if newer code assigns them."""
 
 import struct
 from collections.abc import Callable, Iterator

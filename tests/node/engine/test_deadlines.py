@@ -1,4 +1,4 @@
-"""Deadlines come in order of (time, id), whatever was added and removed before."""
+"""The timer heap orders timers by (time, id)."""
 
 from hypothesis import given
 from hypothesis import strategies as st
@@ -10,8 +10,8 @@ steps = st.lists(st.tuples(numbers, st.integers(1, 9)), max_size=120)
 
 
 @given(steps)
-def test_the_first_is_the_least_of_what_is_held(steps: list[tuple[int, int]]) -> None:
-    """A number seen again leaves if it is held, and comes back with another deadline if not."""
+def test_timer_heap_returns_the_earliest_timer(steps: list[tuple[int, int]]) -> None:
+    """Each step removes the timer with that number if it is in the heap, and adds it if not."""
     deadlines = TimerHeap()
     held: dict[int, Timer] = {}
     for number, due_ns in steps:
@@ -30,8 +30,7 @@ def test_the_first_is_the_least_of_what_is_held(steps: list[tuple[int, int]]) ->
     assert not held
 
 
-def test_one_that_is_not_held_may_be_removed() -> None:
-    """Removing twice changes nothing."""
+def test_removing_an_absent_timer_does_nothing() -> None:
     deadlines, timer = TimerHeap(), Timer(1, 5)
     deadlines.remove(timer)
     deadlines.add(timer)

@@ -1,4 +1,4 @@
-"""What seldom happens: with the scenarios and the other `test_engine_*`, it reaches every line."""
+"""Rare cases. With the scenarios and the other engine tests, they cover every line."""
 
 import pytest
 
@@ -40,14 +40,16 @@ def prepared(**limits: int) -> VenueDriver:
         (o.Quote(NOBODY, (LEG,)), Code.UNKNOWN_ACCOUNT),
     ],
 )
-def test_whoever_and_whatever_is_not_there_is_named(command: c.Command, code: Code) -> None:
-    """Operators may speak for any account, also for one that there is not."""
+def test_command_for_an_unknown_account_or_market_is_rejected(
+    command: c.Command, code: Code
+) -> None:
     assert prepared().try_execute(command)[0].code == code
 
 
 @pytest.mark.parametrize("where", [{"market": 2}, {"event": 1}])
-def test_where_an_account_never_was_it_has_nothing_to_cancel(where: dict[str, int]) -> None:
-    """An event's other markets are asked all the same."""
+def test_cancel_all_succeeds_in_markets_where_the_account_has_no_position(
+    where: dict[str, int],
+) -> None:
     driver = prepared()
     driver.execute(c.buy_yes(1, 1, 5_000, 1, 1))
     reply, applied = driver.try_execute(c.CancelAll(1, **where))
@@ -59,8 +61,7 @@ def test_where_an_account_never_was_it_has_nothing_to_cancel(where: dict[str, in
     assert driver.execute(c.CancelAll(1, event=1)).filled == 0
 
 
-def test_a_checkpoint_of_very_many_kinds_of_records_takes_several_steps() -> None:
-    """Also where only their digests are left to be taken together."""
+def test_checkpoint_of_many_order_groups_takes_many_steps() -> None:
     driver = prepared(order_groups_per_account=1_024)
     driver.apply_commands([o.OrderGroupSet(1, number, 1) for number in range(1, 201)])
     frozen = driver.venue.freeze()
@@ -71,8 +72,7 @@ def test_a_checkpoint_of_very_many_kinds_of_records_takes_several_steps() -> Non
     assert frozen.state_digest == digests(dict(frozen.changes).items())[0]
 
 
-def test_a_group_of_orders_is_set_at_the_price_of_an_amendment() -> None:
-    """A bucket of 20 tokens has four."""
+def test_setting_an_order_group_costs_five_rate_limit_tokens() -> None:
     driver = prepared(rate_refill=1, rate_burst=20)
     session = driver.open_session(key_of(1))
     applied = driver.apply_commands(
@@ -83,8 +83,7 @@ def test_a_group_of_orders_is_set_at_the_price_of_an_amendment() -> None:
     assert codes == 4 * [Code.OK] + [Code.RATE_EXCEEDED]
 
 
-def test_a_checkpoint_has_what_was_there_when_it_began() -> None:
-    """Pages that change while it is under way are kept as they were."""
+def test_checkpoint_excludes_changes_made_after_it_began() -> None:
     driver = prepared()
     expected = digests(prepared().checkpoint().values.items())
     frozen = driver.venue.freeze()
@@ -95,8 +94,8 @@ def test_a_checkpoint_has_what_was_there_when_it_began() -> None:
     assert (frozen.state_digest, frozen.ledger_digest) == expected
 
 
-def test_a_rebate_is_the_maker_s_on_the_chain_too() -> None:
-    """The two ledgers are compared behind each batch."""
+def test_maker_rebate_is_credited_in_the_vault() -> None:
+    """The driver compares the venue's ledger with the vault's after each batch."""
     venue = bound()
     schedule = venue.execute(r.ScheduleCreate(taker_bps=1_000, rebate_bps=5_000)).result
     venue.execute(r.ScheduleAssign(1, schedule))
@@ -109,8 +108,7 @@ def test_a_rebate_is_the_maker_s_on_the_chain_too() -> None:
     assert EventType.BATCH_CUT in kinds(applied)
 
 
-def test_a_preview_says_what_is_wrong_with_an_order() -> None:
-    """It has the code that the order would have, and the cash that stays."""
+def test_preview_of_an_invalid_order_returns_its_rejection_code() -> None:
     driver = prepared()
     one = c.PlaceWithTerms(1, 1, Intent.BUY_YES, 5_000, 0, 1)
     seen = driver.venue.preview(one.frame(1), 0, 1)
@@ -119,8 +117,7 @@ def test_a_preview_says_what_is_wrong_with_an_order() -> None:
     assert seen.cash_free == 10**9
 
 
-def test_in_a_call_a_preview_of_an_account_s_first_order_meets_nothing() -> None:
-    """There are not even its own."""
+def test_preview_of_an_accounts_first_order_in_an_auction_rests_in_full() -> None:
     driver = prepared()
     driver.execute(c.MarketCreate(1, 1, 0, 0))
     driver.execute(life.AuctionCall(3))
@@ -130,8 +127,8 @@ def test_in_a_call_a_preview_of_an_account_s_first_order_meets_nothing() -> None
     assert (seen.code, seen.filled, seen.rested) == (Code.OK, 0, 7)
 
 
-def test_a_group_that_is_none_changes_nothing_but_the_index() -> None:
-    """Too short for a header, or with a length that cannot be."""
+def test_log_entry_with_a_malformed_header_does_not_raise() -> None:
+    """An entry that is too short for a header is skipped. A wrong length field is ignored."""
     driver = prepared()
     before = driver.venue.stamp_ns
     assert driver.apply_group(b"short").replies == []
@@ -142,8 +139,7 @@ def test_a_group_that_is_none_changes_nothing_but_the_index() -> None:
     assert reply.code == Code.OK
 
 
-def test_a_venue_that_is_told_an_index_twice_stops() -> None:
-    """Whoever feeds it is wrong, and nothing that follows could be trusted."""
+def test_applying_a_log_index_twice_raises() -> None:
     driver = prepared()
 
     with pytest.raises(InvariantError, match="in order"):

@@ -1,4 +1,4 @@
-"""What one trader does without end holds nobody else up."""
+"""One trader's flood of commands cannot delay other traders."""
 
 import pytest
 
@@ -23,7 +23,10 @@ MAKERS = 1_000
 
 
 def prepared(**limits: int) -> VenueDriver:
-    """Return a venue with one open market and three funded accounts; the first has a group."""
+    """Return a venue with an open market and three funded accounts.
+
+    Account 1 has an order group.
+    """
     driver = VenueDriver(genesis(**limits))
     for number in (1, 2, 3):
         driver.execute(c.AccountOpen(address_of(number), key_of(number)))
@@ -44,8 +47,10 @@ def prepared(**limits: int) -> VenueDriver:
     ],
     ids=["everywhere", "in-a-market", "of-a-group"],
 )
-def test_a_sweep_ends_though_more_is_doomed_all_the_time(all_over: list[c.Command]) -> None:
-    """Otherwise what another account has cancelled would keep its money locked."""
+def test_flood_of_mass_cancels_does_not_starve_another_accounts_job(
+    mass_cancel: list[c.Command],
+) -> None:
+    """Otherwise the other account's cancelled orders would keep its money locked."""
     driver = prepared(sweep_items_per_group=BUDGET, cancels_per_command=1)
     others = [c.buy_yes(2, 1, 3_000, 1, number) for number in range(1, 11)]
     driver.apply_commands(others)
@@ -55,20 +60,20 @@ def test_a_sweep_ends_though_more_is_doomed_all_the_time(all_over: list[c.Comman
         names = range(100 * groups, 100 * groups + 2 * BUDGET)
         flood = [c.PlaceWithTerms(1, 1, Intent.BUY_YES, 1_000, 1, name, group=1) for name in names]
         also = [c.CancelAll(2)] if groups == 20 else []
-        driver.apply_commands([*flood, *all_over, *also])
+        driver.apply_commands([*flood, *mass_cancel, *also])
     assert 20 < groups < 100
     while driver.venue.work_pending:
         driver.apply_records([])
     assert driver.cash(1) == (10**12, 0)
 
 
-def test_who_looks_at_very_many_orders_in_vain_waits_for_the_next_group() -> None:
-    """So a cent in the books holds nobody up. Others go on, and its own cancels do."""
+def test_owner_over_its_work_quota_is_rate_limited_until_the_next_log_entry() -> None:
+    """Failed fill-or-kill orders use up the quota. Cancels and other owners are not affected."""
     driver = prepared()
     driver.apply_commands([c.buy_yes(2, 1, 3_000, 1, number) for number in range(1, MAKERS + 1)])
-    in_vain = [must_fill(MAKERS + 1, name) for name in range(1, 7)]
+    unfillable = [must_fill(MAKERS + 1, name) for name in range(1, 7)]
     others = [must_fill(100, 2_001, account=2), must_fill(100, 9, account=3)]
-    applied = driver.apply_commands([*in_vain, must_fill(1, 7), c.CancelAll(1, 1), *others])
+    applied = driver.apply_commands([*unfillable, must_fill(1, 7), c.CancelAll(1, 1), *others])
     found = [*[Code.CANNOT_FILL] * 6, Code.RATE_EXCEEDED, Code.OK, Code.CANNOT_FILL, Code.OK]
     assert [reply.code for reply in applied.replies] == found
     assert applied.replies[6].result == 1
@@ -76,22 +81,22 @@ def test_who_looks_at_very_many_orders_in_vain_waits_for_the_next_group() -> Non
 
 
 @pytest.mark.parametrize(("makers", "most"), [(3, 2_000), (4, 1_251), (50, 101)])
-def test_many_short_looks_count_like_few_long_ones(makers: int, most: int) -> None:
-    """Only commands that look at three orders or fewer take so little that nobody counts them."""
+def test_short_book_scans_count_against_the_work_quota(makers: int, most: int) -> None:
+    """Only commands that scan three orders or fewer are free."""
     driver = prepared()
     driver.apply_commands([c.buy_yes(2, 1, 3_000, 1, number) for number in range(1, makers + 1)])
-    in_vain = [must_fill(makers + 1, name) for name in range(1, 2_001)]
-    codes = [reply.code for reply in driver.apply_commands(in_vain).replies]
+    unfillable = [must_fill(makers + 1, name) for name in range(1, 2_001)]
+    codes = [reply.code for reply in driver.apply_commands(unfillable).replies]
     assert codes == [Code.CANNOT_FILL] * most + [Code.RATE_EXCEEDED] * (2_000 - most)
 
 
 @pytest.mark.parametrize("lots", [1, 2], ids=["that-fill", "that-find-too-little"])
-def test_every_order_that_is_on_its_way_out_counts_for_who_meets_it(lots: int) -> None:
-    """Six orders meet 901 others each, all but one of them cancelled; a seventh has to wait."""
+def test_skipped_pending_cancels_count_against_the_takers_work_quota(lots: int) -> None:
+    """Six orders each scan 900 cancelled orders and one live order. The seventh is rate limited."""
     driver = prepared(cancels_per_command=1, open_orders_per_account=6_000)
     prices = range(3_000, 2_300, -100)
     for number, price in enumerate(prices[:6]):
-        leave_behind(driver, 900 * number, price)
+        place_900_bids(driver, 900 * number, price)
         driver.execute(c.buy_yes(3, 1, price, 1, number + 1))
     sales = [
         c.Place(1, 1, Intent.BUY_NO, 10_000 - price, lots, name, TimeInForce.IOC)
@@ -102,22 +107,21 @@ def test_every_order_that_is_on_its_way_out_counts_for_who_meets_it(lots: int) -
     assert [reply.filled for reply in replies] == [1] * 6 + [0]
 
 
-def test_who_meets_as_many_as_it_may_pays_for_all_of_them() -> None:
-    """Here 900 each: six orders that do leave nothing for a seventh."""
+def test_order_that_reaches_the_fill_limit_counts_fully_against_the_work_quota() -> None:
     driver = prepared(cancels_per_command=1, open_orders_per_account=6_000, fills_per_order=900)
     for number in range(6):
-        leave_behind(driver, 900 * number, 3_000)
+        place_900_bids(driver, 900 * number, 3_000)
     sales = [c.Place(1, 1, Intent.BUY_NO, 7_000, 1, name, TimeInForce.IOC) for name in range(1, 8)]
     _, *replies = driver.apply_commands([c.CancelAll(2), *sales]).replies
     assert [reply.code for reply in replies] == [*[Code.OK] * 6, Code.RATE_EXCEEDED]
 
 
-def test_a_post_only_order_looks_before_it_meets_them() -> None:
-    """So it takes twice as much: of four that meet 900 each, the last has to wait."""
+def test_post_only_order_counts_twice_against_the_work_quota() -> None:
+    """It scans the cancelled orders once to check for a match and once to remove them."""
     driver = prepared(cancels_per_command=1, open_orders_per_account=6_000)
     prices = (3_000, 2_900, 2_800, 2_700)
     for number, price in enumerate(prices):
-        leave_behind(driver, 900 * number, price)
+        place_900_bids(driver, 900 * number, price)
     asks = [
         c.Place(1, 1, Intent.BUY_NO, 10_000 - price, 1, name, TimeInForce.POST_ONLY)
         for name, price in enumerate(prices, 1)
@@ -126,23 +130,22 @@ def test_a_post_only_order_looks_before_it_meets_them() -> None:
     assert [reply.code for reply in replies] == [*[Code.OK] * 3, Code.RATE_EXCEEDED]
 
 
-def test_a_cancel_of_a_whole_event_waits_for_the_next_group() -> None:
-    """Once its owner has caused too much: it may go through hundreds of positions."""
+def test_cancel_all_for_an_event_is_subject_to_the_work_quota() -> None:
+    """It may visit hundreds of positions. A cancel-all for the whole account is still accepted."""
     driver = prepared()
     driver.apply_commands([c.buy_yes(2, 1, 3_000, 1, number) for number in range(1, MAKERS + 1)])
     driver.execute(c.buy_yes(1, 1, 2_000, 1, 99))
-    in_vain = [must_fill(MAKERS + 1, name) for name in range(1, 7)]
-    *_, event, all_over = driver.apply_commands(
-        [*in_vain, c.CancelAll(1, event=1), c.CancelAll(1)]
+    unfillable = [must_fill(MAKERS + 1, name) for name in range(1, 7)]
+    *_, event, mass_cancel = driver.apply_commands(
+        [*unfillable, c.CancelAll(1, event=1), c.CancelAll(1)]
     ).replies
     assert (event.code, event.result) == (Code.RATE_EXCEEDED, 1)
-    assert (all_over.code, all_over.filled) == (Code.OK, 0)
+    assert (mass_cancel.code, mass_cancel.filled) == (Code.OK, 0)
     driver.apply_records([])
     assert driver.cash(1) == (10**12, 0)
 
 
-def test_a_pause_takes_along_so_many_orders_a_group() -> None:
-    """Also where all are of one account, in one market."""
+def test_cancel_on_pause_is_limited_per_log_entry_within_one_position() -> None:
     driver = prepared(sweep_items_per_group=BUDGET)
     flags = OrderFlag.CANCEL_ON_PAUSE
     driver.apply_commands(
@@ -160,19 +163,18 @@ def test_a_pause_takes_along_so_many_orders_a_group() -> None:
     assert driver.cash(1) == (10**12, 0)
 
 
-def test_a_word_that_keeps_orders_alive_never_waits() -> None:
-    """Else all of them would go."""
+def test_renewing_a_dead_mans_switch_is_exempt_from_the_work_quota() -> None:
+    """A rejected renewal would cancel all of the account's orders."""
     driver = prepared()
     driver.apply_commands([c.buy_yes(2, 1, 3_000, 1, number) for number in range(1, MAKERS + 1)])
-    in_vain = [must_fill(MAKERS + 1, name) for name in range(1, 7)]
+    unfillable = [must_fill(MAKERS + 1, name) for name in range(1, 7)]
     applied = driver.apply_commands(
-        [*in_vain, a.DeadlineSet(1, driver.venue.stamp_ns + 60 * SECOND_NS)]
+        [*unfillable, a.DeadlineSet(1, driver.venue.stamp_ns + 60 * SECOND_NS)]
     )
     assert applied.replies[-1].code == Code.OK
 
 
-def test_very_many_called_markets_open_together() -> None:
-    """None waits for the others."""
+def test_many_empty_auctions_open_within_a_few_log_entries() -> None:
     driver = prepared()
     driver.apply_commands([c.EventCreate() for _ in range(10)])
     driver.apply_commands([c.MarketCreate(2 + number // 110) for number in range(1_100)])
@@ -187,8 +189,7 @@ def test_very_many_called_markets_open_together() -> None:
     assert groups < 10
 
 
-def test_a_call_waits_for_what_a_pause_takes_along() -> None:
-    """It opens when that is through, and all trade."""
+def test_auction_completes_when_a_pause_job_is_queued_after_it() -> None:
     driver = prepared(sweep_items_per_group=BUDGET)
     driver.apply_commands([c.MarketHalt(1), life.AuctionCall(1)])
     driver.apply_commands([c.buy_yes(1, 1, 6_000, 1, 1), c.buy_no(2, 1, 6_000, 1, 1)])
@@ -199,10 +200,10 @@ def test_a_call_waits_for_what_a_pause_takes_along() -> None:
     assert sum(len(one.fills) for one in applied) == 1
 
 
-def test_a_call_waits_for_a_thousand_log_entries_at_most() -> None:
-    """Whoever always has something that may be of it, and lets it last, keeps it shut no longer.
+def test_auction_waits_about_a_thousand_log_entries_at_most_for_other_jobs() -> None:
+    """A trader keeps queueing new jobs.
 
-    But for what is ahead of it by then.
+    After the limit, the auction waits only for earlier ones.
     """
     driver = prepared(sweep_items_per_group=BUDGET, cancels_per_command=1)
     driver.apply_commands(
@@ -222,8 +223,8 @@ def test_a_call_waits_for_a_thousand_log_entries_at_most() -> None:
     assert 1_000 < groups < 2_000
 
 
-def test_very_many_cancels_of_a_group_leave_the_rest_to_the_sweep() -> None:
-    """All is over at once all the same."""
+def test_mass_cancels_over_the_work_quota_leave_the_rest_to_a_background_job() -> None:
+    """The remaining orders can no longer trade."""
     driver = prepared(cancels_per_command=1_000, sweep_items_per_group=BUDGET)
     for first in range(1, 7_001, 1_000):
         driver.apply_commands(
@@ -234,8 +235,7 @@ def test_very_many_cancels_of_a_group_leave_the_rest_to_the_sweep() -> None:
     assert driver.try_execute(must_fill(1, 1, account=3))[0].code == Code.CANNOT_FILL
 
 
-def test_nothing_that_is_cancelled_while_a_sweep_goes_on_is_forgotten() -> None:
-    """That closes what was over when it began; another one follows."""
+def test_cancel_all_during_a_running_job_cancels_newer_orders_too() -> None:
     driver = prepared(cancels_per_command=1, sweep_items_per_group=BUDGET)
     driver.apply_commands([c.buy_yes(1, 1, 3_000, 1, name) for name in range(1, 3 * BUDGET)])
     driver.execute(c.CancelAll(1))
@@ -246,8 +246,7 @@ def test_nothing_that_is_cancelled_while_a_sweep_goes_on_is_forgotten() -> None:
     assert driver.cash(1) == (10**12, 0)
 
 
-def test_a_call_waits_for_what_is_cancelled_in_its_market() -> None:
-    """Also where that comes behind the word that ends the call."""
+def test_auction_excludes_orders_mass_cancelled_in_the_same_log_entry() -> None:
     driver = prepared(cancels_per_command=1, sweep_items_per_group=BUDGET)
     driver.apply_commands([c.MarketHalt(1), life.AuctionCall(1)])
     driver.apply_commands([c.buy_yes(1, 1, 6_000, 1, name) for name in range(1, 3 * BUDGET)])
@@ -259,8 +258,8 @@ def test_a_call_waits_for_what_is_cancelled_in_its_market() -> None:
     assert sum(len(one.fills) for one in applied) == 0
 
 
-def test_an_owner_is_stopped_until_its_subaccounts_orders_are_closed() -> None:
-    """Also when the stop finds its own orders on their way out."""
+def test_kill_switch_cannot_be_lifted_until_subaccount_orders_are_closed() -> None:
+    """A disconnect has already queued a job for the parent account's own orders."""
     driver = prepared(sweep_items_per_group=BUDGET, cancels_per_command=1)
     owner = driver.open_session(key_of(1))
     driver.execute(a.SubaccountOpen(1), owner)
@@ -278,8 +277,8 @@ def test_an_owner_is_stopped_until_its_subaccounts_orders_are_closed() -> None:
     assert driver.cash(4) == (10**11, 0)
 
 
-def leave_behind(driver: VenueDriver, known: int, price: int) -> None:
-    """Place 900 bids of the second account, whose orders are `known` so far."""
+def place_900_bids(driver: VenueDriver, known: int, price: int) -> None:
+    """Place 900 bids of account 2, with client order ids that start after `known`."""
     names = range(known + 1, known + 901)
     driver.apply_commands([c.buy_yes(2, 1, price, 1, name) for name in names])
 

@@ -1,6 +1,6 @@
-"""The largest numbers that the venue can meet: compiled integers wrap where Python's grow.
+"""The largest numbers that the venue accepts. Compiled integers wrap, and Python's do not.
 
-`make test` runs this file compiled and pure.
+`make test` runs this file compiled and interpreted.
 """
 
 from random import Random
@@ -29,7 +29,7 @@ I64_MAX = 2**63 - 1
 
 
 def widest() -> Genesis:
-    """Return the genesis with every bound on money and size at its widest."""
+    """Return a genesis with the highest limits on money and size."""
     return genesis(
         32_767,
         lots_per_order=MAX_LOTS,
@@ -40,7 +40,7 @@ def widest() -> Genesis:
 
 
 def rich_pair(taker_fee_bps: int, maker_fee_bps: int) -> tuple[VenuePair, Sender, Sender]:
-    """Return a venue with one market in which two HOLD accounts own all the money there can be."""
+    """Return a venue with one market and two HOLD accounts that own the maximum supply."""
     pair = VenuePair(widest())
     first = pair.open_account(AccountMode.HOLD, HALF)
     second = pair.open_account(AccountMode.HOLD, MAX_SUPPLY - HALF)
@@ -51,8 +51,8 @@ def rich_pair(taker_fee_bps: int, maker_fee_bps: int) -> tuple[VenuePair, Sender
 
 @pytest.mark.parametrize("price", PRICES)
 @pytest.mark.parametrize("bps", RATES)
-def test_the_largest_orders_are_exact_at_every_price_and_fee(price: int, bps: int) -> None:
-    """Locks, fills, fees and what is set free agree with exact integers, for buyers and sellers."""
+def test_largest_orders_are_exact_at_every_price_and_fee(price: int, bps: int) -> None:
+    """Locks, fills, fees and released funds match the reference model, for buyers and sellers."""
     pair, first, second = rich_pair(bps, 1_000 - bps)
     for account in (1, 2):
         pair.execute(c.Split(account, 1, MAX_LOTS))
@@ -74,7 +74,7 @@ def test_the_largest_orders_are_exact_at_every_price_and_fee(price: int, bps: in
 
 
 def test_fees_of_many_large_fills_add_up_exactly() -> None:
-    """The largest order, filled in uneven parts at the largest rate, pays one rounded sum."""
+    """The fee is rounded once for the whole order, not once per fill."""
     random = Random(7)
     pair, first, second = rich_pair(1_000, 999)
     pair.try_execute(c.buy_yes(1, 1, 9_999, MAX_LOTS, 1), first)
@@ -95,10 +95,9 @@ def test_fees_of_many_large_fills_add_up_exactly() -> None:
 @pytest.mark.parametrize("price", PRICES)
 @pytest.mark.parametrize("rebate_bps", [1, 9_999, 10_000])
 @pytest.mark.parametrize("cap", [0, 1, 10**13])
-def test_flat_fees_caps_and_rebates_are_exact_at_their_bounds(
+def test_flat_fees_caps_and_rebates_are_exact_at_their_limits(
     price: int, rebate_bps: int, cap: int
 ) -> None:
-    """The largest orders at the largest flat rate, in one fill and in uneven ones."""
     pair, first, second = rich_pair(0, 0)
     rates = r.ScheduleCreate(1_000, 1_000, FeeShape.FLAT, rebate_bps, cap)
     pair.execute(r.ScheduleAssign(1, pair.execute(rates).result))
@@ -116,10 +115,9 @@ def test_flat_fees_caps_and_rebates_are_exact_at_their_bounds(
 
 
 @pytest.mark.parametrize("wild", [I64_MAX, -I64_MAX - 1, MAX_SUPPLY + 1, -1])
-def test_wild_terms_of_schedules_are_refused(wild: int) -> None:
-    """A cap at the ends of 64 bits, rates and shares at those of 32."""
+def test_extreme_fee_schedule_values_are_rejected(extreme: int) -> None:
     pair, _, _ = rich_pair(0, 0)
-    assert pair.try_execute(r.ScheduleCreate(cap=wild)).code == Code.FEE_CAP_OUT_OF_RANGE
+    assert pair.try_execute(r.ScheduleCreate(cap=extreme)).code == Code.FEE_CAP_OUT_OF_RANGE
     for edge in (I32_MAX, -I32_MAX - 1, -1):
         assert pair.try_execute(r.ScheduleCreate(taker_bps=edge)).code == Code.FEE_OUT_OF_RANGE
         assert pair.try_execute(r.ScheduleCreate(rebate_bps=edge)).code == Code.REBATE_OUT_OF_RANGE
@@ -129,11 +127,8 @@ def test_wild_terms_of_schedules_are_refused(wild: int) -> None:
     assert pair.try_execute(r.ScheduleCreate(1_000, 1_000, 2, 10_000, MAX_SUPPLY)).code == Code.OK
 
 
-def test_all_the_money_there_is_can_be_locked_and_freed() -> None:
-    """Ten thousand of the largest orders lock the whole supply; nothing overflows on the way.
-
-    In large groups, and of the engine alone: one by one it would take a minute.
-    """
+def test_orders_can_lock_and_release_half_the_maximum_supply() -> None:
+    """The orders go to the engine alone, in large log entries. One by one they take a minute."""
     pair, first, _ = rich_pair(1_000, 1_000)
     engine = pair.engine
     codes = []
@@ -155,8 +150,7 @@ def test_all_the_money_there_is_can_be_locked_and_freed() -> None:
     check_conserved(engine)
 
 
-def test_cheap_lots_sum_up_to_the_supply() -> None:
-    """At the lowest price a level holds the most lots: still within 64 bits."""
+def test_price_level_with_a_thousand_largest_orders_does_not_overflow() -> None:
     pair, first, _ = rich_pair(0, 0)
     for cid in range(1, 1_001):
         pair.try_execute(c.buy_yes(1, 1, 1, MAX_LOTS, cid), first)
@@ -164,8 +158,7 @@ def test_cheap_lots_sum_up_to_the_supply() -> None:
     pair.check()
 
 
-def test_the_supply_ends_at_its_bound() -> None:
-    """The last micro-USDC is credited, the next is refused, and no sum wraps on the way."""
+def test_deposit_beyond_the_maximum_supply_is_rejected() -> None:
     pair = VenuePair(widest())
     pair.open_account(AccountMode.NET, MAX_SUPPLY - 1)
     for amount, code in (
@@ -181,69 +174,67 @@ def test_the_supply_ends_at_its_bound() -> None:
 
 
 @pytest.mark.parametrize("wild", [I64_MAX, -I64_MAX - 1, 2**32, 2**32 + 1, -(2**32), 2**48, -1])
-def test_wild_64_bit_fields_are_refused(wild: int) -> None:
-    """Sizes, cursors, amounts and ids at the ends of 64 bits, or that only look small in 32."""
+def test_extreme_64_bit_fields_are_rejected(extreme: int) -> None:
+    """Some of the values would look valid if they were truncated to 32 bits."""
     pair, first, _ = rich_pair(0, 0)
     pair.execute(c.Configure(Limit.LOTS_PER_ORDER, 1_000))
     pair.execute(c.Configure(Limit.DEPOSIT_AMOUNT, 1_000))
     pair.execute(c.Split(1, 1, 10))
     pair.try_execute(c.buy_yes(1, 1, 5_000, 10, 1), first)
     for command in (
-        c.buy_yes(1, 1, 5_000, wild, 2),
-        c.sell_yes(1, 1, 5_000, wild, 2),
-        c.Split(1, 1, wild),
-        c.Merge(1, 1, wild),
-        c.Reduce(1, 1, 1, order_id=wild),
-        c.Cancel(1, 1, order_id=wild),
-        c.Cancel(1, 1, client_order_id=wild),
+        c.buy_yes(1, 1, 5_000, extreme, 2),
+        c.sell_yes(1, 1, 5_000, extreme, 2),
+        c.Split(1, 1, extreme),
+        c.Merge(1, 1, extreme),
+        c.Reduce(1, 1, 1, order_id=extreme),
+        c.Cancel(1, 1, order_id=extreme),
+        c.Cancel(1, 1, client_order_id=extreme),
     ):
         assert pair.try_execute(command, first).code != Code.OK, command
-    assert pair.try_execute(c.Deposit(1, wild, 3)).code != Code.OK
-    assert pair.try_execute(c.Deposit(1, 1, wild)).code != Code.OK
-    assert pair.try_execute(c.Configure(Limit.FEE_BPS, wild)).code != Code.OK
+    assert pair.try_execute(c.Deposit(1, extreme, 3)).code != Code.OK
+    assert pair.try_execute(c.Deposit(1, 1, extreme)).code != Code.OK
+    assert pair.try_execute(c.Configure(Limit.FEE_BPS, extreme)).code != Code.OK
     pair.check()
 
 
 @pytest.mark.parametrize("wild", [I32_MAX, -I32_MAX - 1, -1, 2**16 + 1])
-def test_wild_32_bit_fields_are_refused(wild: int) -> None:
-    """Numbers and prices at the ends of 32 bits, or that only look small in 16."""
+def test_extreme_32_bit_fields_are_rejected(extreme: int) -> None:
+    """One of the values would look valid if it were truncated to 16 bits."""
     pair, _, _ = rich_pair(0, 0)
     for command in (
-        c.buy_yes(wild, 1, 5_000, 1, 2),
-        c.buy_yes(1, wild, 5_000, 1, 2),
-        c.buy_yes(1, 1, wild, 1, 2),
-        c.Cancel(wild, 1, 1),
-        c.CancelAll(wild),
-        c.CancelAll(1, wild),
-        c.Redeem(wild, 1),
-        c.Redeem(1, wild),
-        c.Split(wild, 1, 1),
-        c.Split(1, wild, 1),
-        c.Deposit(wild, 1, 3),
-        c.MarketCreate(wild),
-        c.MarketCreate(1, wild),
-        c.MarketCreate(1, 1, wild),
-        c.MarketCreate(1, 1, 0, wild),
-        c.MarketHalt(wild),
-        c.MarketResolve(wild, 1),
-        c.Configure(wild, 1),
+        c.buy_yes(extreme, 1, 5_000, 1, 2),
+        c.buy_yes(1, extreme, 5_000, 1, 2),
+        c.buy_yes(1, 1, extreme, 1, 2),
+        c.Cancel(extreme, 1, 1),
+        c.CancelAll(extreme),
+        c.CancelAll(1, extreme),
+        c.Redeem(extreme, 1),
+        c.Redeem(1, extreme),
+        c.Split(extreme, 1, 1),
+        c.Split(1, extreme, 1),
+        c.Deposit(extreme, 1, 3),
+        c.MarketCreate(extreme),
+        c.MarketCreate(1, extreme),
+        c.MarketCreate(1, 1, extreme),
+        c.MarketCreate(1, 1, 0, extreme),
+        c.MarketHalt(extreme),
+        c.MarketResolve(extreme, 1),
+        c.Configure(extreme, 1),
     ):
         assert pair.try_execute(command).code != Code.OK, command
     pair.execute(c.MarketClose(1))
-    assert pair.try_execute(c.MarketResolve(1, wild)).code == Code.RESOLUTION_PRICE_OUT_OF_RANGE
+    assert pair.try_execute(c.MarketResolve(1, extreme)).code == Code.RESOLUTION_PRICE_OUT_OF_RANGE
     pair.check()
 
 
-def test_an_event_of_no_known_kind_is_exclusive() -> None:
-    """What a later version may mean by a number, it is at least that one outcome wins."""
+def test_event_of_an_unknown_kind_is_exclusive() -> None:
     pair = VenuePair()
     pair.execute(c.EventCreate(exclusive=7))
     record: Any = pair.engine.venue.event(1)
     assert record.kind == EventKind.EXCLUSIVE
 
 
-def test_an_agent_s_list_has_no_negative_entries() -> None:
-    """A market's number, or an event's with its bit."""
+def test_agent_allow_list_with_a_negative_entry_is_rejected() -> None:
     pair, _, _ = rich_pair(0, 0)
     for entry in (-1, -(2**31)):
         terms = a.AgentSet(1, b"bot".ljust(32, b"."), allowed=(1, entry))
@@ -251,17 +242,17 @@ def test_an_agent_s_list_has_no_negative_entries() -> None:
 
 
 @pytest.mark.parametrize("wild", [0, 6, -1, 2**15 - 1, -(2**15), 256 + 1])
-def test_wild_16_bit_fields_are_refused(wild: int) -> None:
-    """An intent or time in force is one of a few, not something that looks like one in 8 bits."""
+def test_invalid_intent_and_time_in_force_are_rejected(extreme: int) -> None:
+    """One of the values would look valid if it were truncated to 8 bits."""
     pair, first, _ = rich_pair(0, 0)
-    assert pair.try_execute(c.Place(1, 1, wild, 1, 1, 1), first).code == Code.INTENT_INVALID
+    assert pair.try_execute(c.Place(1, 1, extreme, 1, 1, 1), first).code == Code.INTENT_INVALID
     assert (
-        pair.try_execute(c.Place(1, 1, 1, 1, 1, 1, wild), first).code == Code.TIME_IN_FORCE_INVALID
+        pair.try_execute(c.Place(1, 1, 1, 1, 1, 1, extreme), first).code
+        == Code.TIME_IN_FORCE_INVALID
     )
 
 
-def test_ids_of_the_last_shard_are_positive() -> None:
-    """A shard of 15 bits leaves an id's sign alone."""
+def test_ids_of_the_highest_shard_are_positive() -> None:
     pair, first, second = rich_pair(0, 0)
     reply = pair.try_execute(c.buy_yes(1, 1, 5_000, 1, I64_MAX), first)
     assert reply.result == (32_767 << 48) + 1 > 0
@@ -269,8 +260,7 @@ def test_ids_of_the_last_shard_are_positive() -> None:
     pair.check()  # The fill's id is compared, too.
 
 
-def test_positions_are_numbered_beyond_32_bits() -> None:
-    """Accounts times markets are more than that in the end; a snapshot counts on from there."""
+def test_position_numbers_can_exceed_32_bits() -> None:
     pair, _, _ = rich_pair(0, 0)
     treasury: Any = pair.engine.venue.state.treasury
     treasury.positions = 2**32 - 1
@@ -281,8 +271,8 @@ def test_positions_are_numbered_beyond_32_bits() -> None:
     assert restored.checkpoint() == pair.engine.checkpoint()
 
 
-def test_a_market_that_closes_by_itself_has_no_orders_left_to_cancel() -> None:
-    """Found by flows: whoever cancels in that moment is told what closed them first."""
+def test_cancel_all_at_a_markets_closing_time_cancels_no_orders() -> None:
+    """Regression from a property test: the close cancels the orders first."""
     pair, first, _ = rich_pair(0, 0)
     pair.execute(life.MarketTimes(1, 0, pair.engine.venue.stamp_ns + 3 * pair.engine.step_ns))
     pair.try_execute(c.buy_yes(1, 1, 5_000, 1, 1), first)
@@ -290,8 +280,7 @@ def test_a_market_that_closes_by_itself_has_no_orders_left_to_cancel() -> None:
     pair.check()
 
 
-def test_a_conversion_needs_room_within_the_account_s_own_bounds() -> None:
-    """Found by flows: it is told before the shares that it lacks."""
+def test_conversion_checks_the_position_limit_before_the_share_balance() -> None:
     pair, first, _ = rich_pair(0, 0)
     event = pair.execute(c.EventCreate(exclusive=1)).result
     for _ in range(3):

@@ -1,4 +1,4 @@
-"""What happens while a sweep is on its way: orders are over, positions go, budgets end."""
+"""Changes that happen while a background job runs, such as the removal of a position."""
 
 import pytest
 
@@ -23,13 +23,13 @@ from tests.support.engine.venue_driver import Applied, VenueDriver, genesis
 
 BUDGET = 16
 MANY = 40
-"""Orders: more than two groups can sweep."""
+"""More orders than two log entries can cancel."""
 BOT = b"bot".ljust(32, b".")
 
 
 @pytest.fixture
 def driver() -> VenueDriver:
-    """Return a venue with three markets, two rich accounts that hold sets, and an agent of 1."""
+    """Return a venue with three markets, funded accounts with complete sets, and one agent."""
     pair = VenuePair(genesis(sweep_items_per_group=BUDGET, cancels_per_command=1))
     for _ in range(2 + BUDGET):
         pair.open_account(AccountMode.HOLD, 10**12)
@@ -58,7 +58,7 @@ def closed(applied: Applied, reason: int) -> int:
 
 
 def finish(driver: VenueDriver, reason: int) -> list[int]:
-    """Return how many orders each group closed until nothing was left to do."""
+    """Finish all background jobs. Return how many orders each log entry closed."""
     counts = []
     while driver.venue.work_pending:
         counts.append(closed(driver.apply_records([]), reason))
@@ -71,30 +71,30 @@ def finish(driver: VenueDriver, reason: int) -> list[int]:
 
 
 def give_up_a_position(driver: VenueDriver, before: c.Command) -> None:
-    """Say something that begins a sweep, while one that ends account 1's position is on its way."""
+    """Start the payout that removes account 1's position in market 2, then execute `before`."""
     driver.execute(c.MarketClose(2))
     driver.execute(c.MarketResolve(2, 10_000))
     driver.execute(before)
 
 
-def test_a_position_may_go_while_its_accounts_orders_are_cancelled(driver: VenueDriver) -> None:
-    """The sweep counts positions down; one that moves into a hole is met there."""
+def test_cancel_all_completes_when_a_position_is_removed_meanwhile(driver: VenueDriver) -> None:
+    """The job visits positions from last to first, so it finds one that was moved into a gap."""
     driver.apply_commands(bids(3))
     give_up_a_position(driver, c.CancelAll(1))
     finish(driver, CloseReason.CANCEL_ALL)
     assert driver.venue.account(1).order_count == 0  # type: ignore[union-attr]
 
 
-def test_a_position_may_go_while_its_account_is_stopped(driver: VenueDriver) -> None:
-    """As when it cancels all."""
+def test_kill_switch_completes_when_a_position_is_removed_meanwhile(driver: VenueDriver) -> None:
     driver.apply_commands(bids(3))
     give_up_a_position(driver, a.Stop(0, Scope.ACCOUNT, 1))
     finish(driver, CLOSE_BY_ACCOUNT_STOP)
     assert driver.venue.account(1).order_count == 0  # type: ignore[union-attr]
 
 
-def test_a_position_may_go_while_its_account_is_paused(driver: VenueDriver) -> None:
-    """Of the orders that go with the pause; others stay where they are."""
+def test_cancel_on_pause_completes_when_a_position_is_removed_meanwhile(
+    driver: VenueDriver,
+) -> None:
     driver.apply_commands(bids(3, flags=OrderFlag.CANCEL_ON_PAUSE))
     driver.execute(c.buy_yes(1, 3, 900, 1, 900))
     give_up_a_position(driver, life.Pause(PauseScope.ACCOUNT, 1, PauseLevel.POST_ONLY))
@@ -102,8 +102,7 @@ def test_a_position_may_go_while_its_account_is_paused(driver: VenueDriver) -> N
     assert driver.depth(3) == {(1, 900): 1}
 
 
-def test_orders_that_do_not_go_with_a_pause_are_passed_over(driver: VenueDriver) -> None:
-    """They stand between those that do, on both sides."""
+def test_pause_cancels_only_orders_flagged_cancel_on_pause(driver: VenueDriver) -> None:
     for number in range(1, 7):
         flags = OrderFlag.CANCEL_ON_PAUSE * (number % 2)
         terms = (number, TimeInForce.GTC, 0, 0, 0, flags)
@@ -115,8 +114,8 @@ def test_orders_that_do_not_go_with_a_pause_are_passed_over(driver: VenueDriver)
     assert len(driver.queue(1)) == 6
 
 
-def test_orders_that_have_left_keep_no_place(driver: VenueDriver) -> None:
-    """A position remembers those that go with a pause, and a dict the places of all it ever had."""
+def test_index_of_cancel_on_pause_orders_shrinks_after_cancels(driver: VenueDriver) -> None:
+    """A plain dict would keep a slot for every order that it ever held."""
     driver.apply_commands(bids(1, flags=OrderFlag.CANCEL_ON_PAUSE))
     for number in range(1, MANY - 1):
         driver.execute(c.Cancel(1, 1, 0, number))
@@ -132,10 +131,9 @@ SCOPES = ((PauseScope.VENUE, 0), (PauseScope.MARKET, 2), (PauseScope.ACCOUNT, 1)
 
 
 @pytest.mark.parametrize(("scope", "subject"), SCOPES)
-def test_orders_that_stay_cost_a_pause_nothing(
+def test_unflagged_orders_add_no_work_to_a_pause(
     driver: VenueDriver, scope: PauseScope, subject: int
 ) -> None:
-    """However many stand before the one that goes: only positions are looked at on the way."""
     plain = 20 * BUDGET
     driver.apply_commands([c.buy_yes(1, 2, 1_000, 1, 1 + n) for n in range(plain)])
     terms = (plain + 1, TimeInForce.GTC, 0, 0, 0, OrderFlag.CANCEL_ON_PAUSE)
@@ -150,10 +148,9 @@ def test_orders_that_stay_cost_a_pause_nothing(
 @pytest.mark.parametrize(
     ("scope", "subject"), [(PauseScope.VENUE, 0), (PauseScope.EVENT, 1), (PauseScope.MARKET, 2)]
 )
-def test_a_pause_sweeps_market_by_market(
+def test_cancel_on_pause_is_limited_per_log_entry_in_every_scope(
     driver: VenueDriver, scope: PauseScope, subject: int
 ) -> None:
-    """So many orders a group; markets in which nothing goes with it are passed over."""
     driver.apply_commands(bids(2, flags=OrderFlag.CANCEL_ON_PAUSE))
     _, applied = driver.try_execute(life.Pause(scope, subject, PauseLevel.POST_ONLY))
     counts = [closed(applied, CloseReason.PAUSED), *finish(driver, CloseReason.PAUSED)]
@@ -161,8 +158,7 @@ def test_a_pause_sweeps_market_by_market(
     assert max(counts) <= BUDGET
 
 
-def test_a_key_is_stopped_in_so_many_groups(driver: VenueDriver) -> None:
-    """Meanwhile nobody trades with its orders, nor is shown a trade."""
+def test_orders_of_a_stopped_key_do_not_match_in_trades_or_previews(driver: VenueDriver) -> None:
     bot = driver.open_session(BOT)
     driver.apply_commands(bids(1), bot)
     newest = c.PlaceWithTerms(2, 1, Intent.BUY_NO, 10_000 - 1_000, 5, 900)
@@ -182,8 +178,9 @@ def test_a_key_is_stopped_in_so_many_groups(driver: VenueDriver) -> None:
     assert driver.execute(c.buy_no(2, 1, 9_100, 1, 903)).filled == 1
 
 
-def test_a_stop_of_the_venue_goes_from_market_to_market(driver: VenueDriver) -> None:
-    """It goes on in the next group where it was."""
+def test_venue_kill_switch_cancels_all_markets_over_several_log_entries(
+    driver: VenueDriver,
+) -> None:
     driver.apply_commands([*bids(1), *bids(2, 100), *bids(3, 200)])
     _, applied = driver.try_execute(a.Stop(0, Scope.VENUE, 0))
     counts = [closed(applied, CloseReason.MARKET_STOPPED)]
@@ -195,8 +192,9 @@ def test_a_stop_of_the_venue_goes_from_market_to_market(driver: VenueDriver) -> 
 
 
 @pytest.mark.parametrize(("side", "left"), [(1, MANY), (2, MANY), (0, 0)])
-def test_a_cancel_of_one_side_sweeps_one_side(driver: VenueDriver, side: int, left: int) -> None:
-    """More than a command takes at once; the other side's watermark is not touched."""
+def test_cancel_all_for_one_side_keeps_the_other_side(
+    driver: VenueDriver, side: int, left: int
+) -> None:
     driver.apply_commands(bids(1))
     driver.apply_commands(
         [c.Place(1, 1, Intent.BUY_NO, 1_000 + n, 1, 500 + n) for n in range(MANY)]
@@ -206,8 +204,8 @@ def test_a_cancel_of_one_side_sweeps_one_side(driver: VenueDriver, side: int, le
     assert len(driver.queue(1)) == left
 
 
-def test_a_fill_or_kill_for_money_looks_at_so_many_orders_and_no_more() -> None:
-    """Dead ones count; it is refused when money is left that one more lot would cost."""
+def test_fill_or_kill_by_amount_is_rejected_at_the_fill_limit() -> None:
+    """Orders that are pending cancel count towards the limit too."""
     pair = VenuePair(genesis(fills_per_order=2, sweep_items_per_group=BUDGET))
     for _ in range(3):
         pair.open_account(AccountMode.NET, 10**12)

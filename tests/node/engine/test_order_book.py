@@ -1,4 +1,4 @@
-"""The book's bitmap finds what a search of all prices finds."""
+"""The order book's price bitmap, compared with a linear search."""
 
 from hypothesis import given
 from hypothesis import strategies as st
@@ -18,7 +18,7 @@ prices = st.one_of(edges, st.integers(1, 9_999), st.sampled_from((1, 2, 49, 9_99
 
 
 def position() -> Position:
-    """Return somebody's position in some market."""
+    """Return an empty position in a new market."""
     account = Account(1, NET, bytes(20))
     rules = MarketRules(1, no_fees())
     return Position(1, account, Market(1, Event(1, 0, bytes(64)), 1, rules, bytes(64)))
@@ -38,12 +38,12 @@ def order_at(number: int, price: int, owner: Position, *, bids: bool) -> Order:
     ),
     probes=st.lists(prices, max_size=10),
 )
-def test_the_best_and_the_next_prices_are_those_that_a_search_finds(
+def test_best_and_next_prices_match_a_linear_search(
     middle: int | None, steps: list[tuple[int, bool, int, bool]], probes: list[int]
 ) -> None:
-    """After any rests and removals, at every price; each level is a queue by arrival.
+    """Each level is also in arrival order.
 
-    On both sides of a middle, or anywhere as in a call auction.
+    Without a `middle` the book may cross, as in auctions.
     """
     book, owner = OrderBook(), position()
     resting: list[Order] = []
@@ -86,7 +86,6 @@ def check_queue(side: BookSide, price: int, ids: list[int]) -> None:
 
 
 @given(mask=st.integers(1, 2**62 - 1))
-def test_bits_are_found_by_halving(mask: int) -> None:
-    """The highest and the lowest bit of any positive mask."""
+def test_highest_and_lowest_bit_match_bit_length(mask: int) -> None:
     assert highest_bit(mask) == mask.bit_length() - 1
     assert lowest_bit(mask) == (mask & -mask).bit_length() - 1

@@ -1,4 +1,4 @@
-"""Groups of orders: bounded work, snapshots on the way, and audits."""
+"""Order groups: work per log entry, snapshots and audits."""
 
 import pytest
 
@@ -38,13 +38,13 @@ def driver() -> VenueDriver:
 
 
 def closed(applied: Applied) -> int:
-    """Return how many orders a log's group closed because theirs is over."""
+    """Return how many orders a log entry closed because of their order group."""
     reason = CloseReason.ORDER_GROUP
     return sum(fact.kind == "closed" and fact.detail == reason for fact in applied.facts)
 
 
 def swept(driver: VenueDriver, applied: Applied) -> list[int]:
-    """Return how many orders went in this group and in each that follows until all is swept."""
+    """Finish all background jobs. Return the orders closed in `applied` and each later entry."""
     counts = [closed(applied)]
     while driver.venue.work_pending:
         counts.append(closed(driver.apply_records([])))
@@ -52,15 +52,16 @@ def swept(driver: VenueDriver, applied: Applied) -> list[int]:
     return counts
 
 
-def test_a_trigger_takes_so_many_orders_a_group_and_no_more(driver: VenueDriver) -> None:
-    """40 orders at 16 a group take three groups."""
+def test_triggered_order_group_cancels_a_limited_number_of_orders_per_log_entry(
+    driver: VenueDriver,
+) -> None:
     _, applied = driver.try_execute(o.OrderGroupTrigger(1, 1))
     assert swept(driver, applied) == [16, 16, 8]
     assert driver.cash(1) == (10**12, 0)
 
 
-def test_what_enters_after_a_reset_is_not_touched(driver: VenueDriver) -> None:
-    """The sweep goes on under the mark; what it has not reached trades with nobody."""
+def test_order_placed_after_an_order_group_reset_is_not_cancelled(driver: VenueDriver) -> None:
+    """Older orders that the job has not reached yet do not trade."""
     driver.execute(o.OrderGroupTrigger(1, 1))
     driver.execute(o.OrderGroupReset(1, 1))
     driver.execute(grouped(4_000, 99))
@@ -71,16 +72,14 @@ def test_what_enters_after_a_reset_is_not_touched(driver: VenueDriver) -> None:
     assert driver.cash(1) == (10**12 - 4_000, 0)
 
 
-def test_a_group_that_is_triggered_again_and_again_is_swept_once(driver: VenueDriver) -> None:
-    """While its orders wait to go, another trigger adds nothing to the queue."""
+def test_repeated_order_group_triggers_queue_one_job(driver: VenueDriver) -> None:
     again = [o.OrderGroupTrigger(1, 1), o.OrderGroupReset(1, 1)] * 9
     applied = driver.apply_commands(again)
     assert len(driver.venue.state.jobs.all()) == 1
     assert swept(driver, applied) == [16, 16, 8]
 
 
-def test_sweeps_without_anything_to_do_are_bounded_work_as_well(driver: VenueDriver) -> None:
-    """Whoever queues many pays for each: no log's group ends more of them than its budget."""
+def test_jobs_with_nothing_to_do_count_against_the_work_budget(driver: VenueDriver) -> None:
     driver.execute(c.CancelAll(1))
     commands: list[c.Command] = []
     for name in range(100, 140):
@@ -94,8 +93,8 @@ def test_sweeps_without_anything_to_do_are_bounded_work_as_well(driver: VenueDri
     assert counts == [24, 8, 0]
 
 
-def test_a_deleted_group_is_there_until_its_orders_are_not(driver: VenueDriver) -> None:
-    """Its number may be used again at once; the orders under the mark go all the same."""
+def test_deleted_order_group_is_kept_until_its_orders_are_cancelled(driver: VenueDriver) -> None:
+    """Its number can be reused at once. The older orders are still cancelled."""
     groups = driver.venue.state.registers.order_groups
     _, applied = driver.try_execute(o.OrderGroupSet(1, 1, 0))
     assert groups.get(1, 1) is not None
@@ -108,8 +107,7 @@ def test_a_deleted_group_is_there_until_its_orders_are_not(driver: VenueDriver) 
     assert groups.get(1, 1) is None
 
 
-def test_a_group_that_is_gone_leaves_its_sweep_nothing_to_do(driver: VenueDriver) -> None:
-    """Deleted, emptied by cancels and deleted again before the first sweep comes to it."""
+def test_order_group_job_ends_if_the_group_was_deleted(driver: VenueDriver) -> None:
     cancels = [c.Cancel(1, 1, 0, number) for number in range(1, ORDERS + 1)]
     commands = [o.OrderGroupTrigger(1, 1), *cancels, o.OrderGroupSet(1, 1, 0)]
     driver.apply_records([driver.record(command) for command in commands])
@@ -117,8 +115,7 @@ def test_a_group_that_is_gone_leaves_its_sweep_nothing_to_do(driver: VenueDriver
     assert not driver.venue.work_pending
 
 
-def test_a_snapshot_on_the_way_restores_the_group(driver: VenueDriver) -> None:
-    """Its fills count, its doomed orders are swept, and both venues go on alike."""
+def test_snapshot_restores_an_order_group_that_is_being_cancelled(driver: VenueDriver) -> None:
     driver.execute(c.Place(2, 1, 3, 6_000, 5, 1))
     driver.execute(o.OrderGroupTrigger(1, 1))
     twin = driver.restored()
@@ -133,8 +130,9 @@ def test_a_snapshot_on_the_way_restores_the_group(driver: VenueDriver) -> None:
     assert driver.checkpoint() == twin.checkpoint()
 
 
-def test_a_snapshot_without_the_group_of_an_order_is_refused(driver: VenueDriver) -> None:
-    """And so is a group of an account that is not there."""
+def test_snapshot_with_a_missing_order_group_or_group_account_is_refused(
+    driver: VenueDriver,
+) -> None:
     pages = driver.checkpoint().values
     without = {key: value for key, value in pages.items() if key[:2] != b"\x00\x0d"}
     with pytest.raises(SnapshotError, match="an order's group"):
@@ -152,8 +150,7 @@ def audited(driver: VenueDriver) -> CanonicalState:
     return read_state(driver.checkpoint().values.items())
 
 
-def test_an_audit_knows_groups(driver: VenueDriver) -> None:
-    """One that has filled its limit and is active is a finding, and an order of a group of none."""
+def test_audit_reports_overfilled_and_missing_order_groups(driver: VenueDriver) -> None:
     driver.execute(c.Place(2, 1, 3, 6_000, 5, 1))
     state = audited(driver)
     assert check_conservation(state).findings == []

@@ -1,4 +1,4 @@
-"""What an owner may do only so often, where it costs the venue and not the owner."""
+"""Operations of one owner that are expensive for the venue."""
 
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import Intent
@@ -11,8 +11,8 @@ OUTCOMES = 200
 """A conversion takes two of an owner's sixteen tokens."""
 
 
-def test_exchanging_all_shares_of_an_event_has_a_pace_where_a_vault_hears_of_it() -> None:
-    """One trader could fill the queue of batches for the chain, which stops trading for all."""
+def test_conversions_and_outcome_merges_are_rate_limited_with_a_vault() -> None:
+    """Otherwise one trader could fill the queue of batches, which stops trading for everyone."""
     venue = bound(accounts=3, markets=OUTCOMES, exclusive=True)
     venue.step_ns = 1
     venue.execute(c.Place(1, 1, Intent.BUY_YES, 5_000, 20, 1))
@@ -29,8 +29,7 @@ def test_exchanging_all_shares_of_an_event_has_a_pace_where_a_vault_hears_of_it(
     venue.execute(life.MergeOutcomes(2, 1, 1))
 
 
-def test_who_leaves_passes_many_empty_positions_at_once() -> None:
-    """They are no work; what the owner has gets out all the same."""
+def test_exit_with_many_empty_positions_withdraws_all_cash() -> None:
     venue = bound(markets=40)
     for market in range(1, 41):
         venue.execute(c.Place(2, market, Intent.BUY_YES, 5_000, 1, market))

@@ -1,4 +1,4 @@
-"""What queries ask the engine to find, however much there is: orders behind a cursor."""
+"""Queries that read the engine's state page by page, with a cursor."""
 
 import struct
 
@@ -12,8 +12,7 @@ from tests.support.commands import lifecycle as life
 from tests.support.engine.venue_driver import VenueDriver, address_of, key_of
 
 
-def test_orders_are_found_behind_a_cursor_and_past_empty_positions() -> None:
-    """An id that is gone has a next one; a position that has lost its orders is passed over."""
+def test_order_cursor_finds_the_next_order_and_skips_empty_positions() -> None:
     venue = VenueDriver()
     venue.execute(c.AccountOpen(address_of(1), key_of(1)))
     venue.execute(c.Deposit(1, 10**9, 1))
@@ -36,10 +35,10 @@ def test_orders_are_found_behind_a_cursor_and_past_empty_positions() -> None:
     ("subject", "size", "market_at"),
     [(messages.POSITIONS, POSITION_SIZE, 12), (messages.OPEN_ORDERS, ORDER_SIZE, 20)],
 )
-def test_nothing_is_passed_over_when_a_market_pays_out_between_two_answers(
+def test_paged_read_misses_nothing_when_a_market_pays_out_between_pages(
     subject: int, size: int, market_at: int
 ) -> None:
-    """The last position takes the place of one that is gone, which may have been answered."""
+    """The last position moves into the slot of a removed one, which may have been read already."""
     for answered in range(1, 5):
         for gone in range(1, 6):
             driver = VenueDriver()
@@ -65,8 +64,7 @@ def test_nothing_is_passed_over_when_a_market_pays_out_between_two_answers(
             assert found | {gone} == set(range(1, 6))
 
 
-def test_what_comes_after_a_market_s_end_is_not_announced() -> None:
-    """Its call is told; and no longer once the market closes before that."""
+def test_auction_scheduled_after_the_closing_time_is_not_reported() -> None:
     driver = VenueDriver()
     driver.execute(c.EventCreate(exclusive=0))
     driver.execute(c.MarketCreate(1))

@@ -1,4 +1,4 @@
-"""Pauses and stops that are on are all found, in order, however short the steps are."""
+"""Paged queries of the active pauses and kill switches."""
 
 import pytest
 
@@ -17,7 +17,7 @@ PAUSED = [(PauseScope.EVENT, 1), (PauseScope.MARKET, 3), (PauseScope.ACCOUNT, 2)
 
 @pytest.fixture
 def venue() -> VenueDriver:
-    """Three accounts with a key each, an event, three markets; some restrained, some no more."""
+    """Return a venue with three accounts and three markets, and active and lifted restrictions."""
     driver = VenueDriver()
     driver.execute(c.EventCreate())
     for number in (1, 2, 3):
@@ -34,10 +34,9 @@ def venue() -> VenueDriver:
 
 @pytest.mark.parametrize("subjects", [1, 2, 3, 100])
 @pytest.mark.parametrize("most", [1, 2, 100])
-def test_a_walk_in_steps_finds_each_once(
+def test_paged_read_returns_each_pause_and_kill_switch_once_in_order(
     venue: VenueDriver, monkeypatch: pytest.MonkeyPatch, subjects: int, most: int
 ) -> None:
-    """Whatever fits into an answer, and however few subjects are looked at for one."""
     monkeypatch.setattr(restriction_reads, "SUBJECTS_A_STEP", subjects)
     for venue_wide in (False, True):
         found: list[int] = []

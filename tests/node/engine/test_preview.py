@@ -1,4 +1,4 @@
-"""Previews of single orders, to the byte."""
+"""Order previews: results and their encoding."""
 
 import struct
 
@@ -39,16 +39,14 @@ def order(account: int, market: int, intent: int, price: int, lots: int) -> byte
     return c.PlaceWithTerms(account, market, intent, price, lots, 999).frame(1)
 
 
-def test_an_order_of_nobody_or_nowhere_has_a_code_and_nothing_else() -> None:
-    """As if it had been placed."""
+def test_preview_for_an_unknown_account_or_market_returns_only_a_code() -> None:
     venue = prepared().venue
     for account, market, code in ((9, 1, Code.UNKNOWN_ACCOUNT), (1, 9, Code.UNKNOWN_MARKET)):
         seen = venue.preview(order(account, market, Intent.BUY_YES, 5_000, 1), 0, 1)
         assert (seen.code, seen.filled, seen.rested, seen.fills()) == (code, 0, 0, b"")
 
 
-def test_an_order_of_a_stopped_account_is_refused_first() -> None:
-    """Whatever its market: as the order itself would be."""
+def test_preview_checks_the_account_kill_switch_before_the_market() -> None:
     driver = prepared()
     driver.execute(a.Stop(1, SCOPE_ACCOUNT, 1))
     for market in (1, 9):
@@ -57,8 +55,8 @@ def test_an_order_of_a_stopped_account_is_refused_first() -> None:
         assert seen.code == driver.try_execute(one)[0].code == Code.ACCOUNT_STOPPED
 
 
-def test_a_preview_is_told_for_the_time_that_it_is() -> None:
-    """Where nothing has happened since, the last entry is older than what the next would be."""
+def test_preview_uses_the_current_time() -> None:
+    """On an idle venue, the last log entry's timestamp is older than the next order's would be."""
     driver = prepared()
     soon = driver.venue.stamp_ns + 10**9
     one = c.PlaceWithTerms(1, 1, Intent.BUY_YES, 5_000, 1, 999, accept_by_ns=soon)
@@ -68,8 +66,7 @@ def test_a_preview_is_told_for_the_time_that_it_is() -> None:
     assert (driver.venue.digest, driver.venue.stamp_ns) == before
 
 
-def test_the_record_adds_up_neighbours_of_one_price_and_kind() -> None:
-    """Two makers at a price are one entry, a transfer beside a mint is another."""
+def test_preview_merges_adjacent_fills_of_the_same_price_and_kind() -> None:
     driver = prepared()
     driver.execute(c.buy_yes(1, 1, 4_000, 10, 1))
     driver.execute(c.buy_no(2, 1, 6_000, 10, 2))  # Now 1 has YES, and 2 has NO.
@@ -84,8 +81,7 @@ def test_the_record_adds_up_neighbours_of_one_price_and_kind() -> None:
     assert list(struct.iter_unpack("<iiq", record[56:])) == fills
 
 
-def test_pairs_of_an_exclusive_event_stay_where_they_are() -> None:
-    """Their collateral is the event's: a preview that pairs shares off leaves that alone, too."""
+def test_preview_does_not_change_the_collateral_of_an_exclusive_event() -> None:
     pair = VenuePair()
     pair.open_account(AccountMode.NET, 10**9)
     pair.open_account(AccountMode.NET, 10**9)
@@ -100,8 +96,7 @@ def test_pairs_of_an_exclusive_event_stay_where_they_are() -> None:
     check_conserved(driver)
 
 
-def test_an_own_order_that_has_expired_gives_back_what_it_had_locked() -> None:
-    """An order that comes first meets it, and closes it: so does its preview."""
+def test_preview_releases_the_funds_of_own_expired_orders() -> None:
     driver = prepared()
     expiry_ns = driver.venue.stamp_ns + 9 * driver.step_ns
     terms = (1, 1, Intent.BUY_NO, 5_000, 10)
@@ -109,14 +104,15 @@ def test_an_own_order_that_has_expired_gives_back_what_it_had_locked() -> None:
     driver.step_ns = 0
     for one in mine:
         driver.execute(one)
-    driver.venue.state.stamp_ns = expiry_ns  # As if a group had had no budget left for them.
+    driver.venue.state.stamp_ns = (
+        expiry_ns  # As if the log entry had no budget left to expire them.
+    )
     seen = driver.venue.preview(order(1, 1, Intent.BUY_YES, 5_000, 1), 0, 1)
     assert (seen.code, seen.filled, seen.rested) == (Code.OK, 0, 1)
     assert seen.cash_free == 10**9 - 5_000
 
 
-def test_a_preview_is_refused_as_its_sender_s_order_would_be() -> None:
-    """A revoked key, an agent past its time or its rate, an account past its pace."""
+def test_preview_is_rejected_for_a_rate_limited_expired_or_revoked_agent() -> None:
     driver = prepared()
     bot = b"bot of account 1".ljust(32, b".")
     frame = order(1, 1, Intent.BUY_YES, 5_000, 1)
@@ -138,8 +134,7 @@ def test_a_preview_is_refused_as_its_sender_s_order_would_be() -> None:
     assert driver.venue.preview(frame, 0, key).code == Code.KEY_REVOKED
 
 
-def test_a_preview_keeps_the_pace_of_its_account() -> None:
-    """An account whose bucket is empty is told so, and asking takes nothing; no operator is."""
+def test_preview_checks_the_rate_limit_without_using_tokens() -> None:
     driver = prepared()
     driver.execute(c.Configure(Limit.RATE_REFILL, 1))
     driver.execute(c.Configure(Limit.RATE_BURST, 1))
@@ -157,8 +152,7 @@ def test_a_preview_keeps_the_pace_of_its_account() -> None:
 
 
 @pytest.mark.parametrize("guarded", [False, True])
-def test_a_preview_ends_where_matching_would(guarded: bool) -> None:
-    """At the limit of fills, and before a fill that would pause the market."""
+def test_preview_stops_at_the_fill_limit_and_the_circuit_breaker(guarded: bool) -> None:
     driver = prepared()
     if guarded:
         driver.execute(r.GuardsSet(1, 0, 0, 50, 10**10, 10**9))
@@ -174,8 +168,7 @@ def test_a_preview_ends_where_matching_would(guarded: bool) -> None:
     assert driver.cash(1) == (seen.cash_free, 0)
 
 
-def test_a_preview_ends_where_its_order_group_would() -> None:
-    """What fills the last of a group's limit is the end of the order."""
+def test_preview_stops_at_the_order_group_limit() -> None:
     driver = prepared()
     driver.execute(o.OrderGroupSet(1, 7, 4))
     driver.execute(c.buy_no(2, 1, 5_000, 8, 1))
@@ -185,8 +178,7 @@ def test_a_preview_ends_where_its_order_group_would() -> None:
     assert driver.execute(one).filled == 4
 
 
-def test_a_preview_knows_who_leaves_the_vault() -> None:
-    """As the order would be, it is refused."""
+def test_preview_is_rejected_only_for_the_exiting_account() -> None:
     venue = bound()
     venue.report_entry(venue.vault.request_exit(address_of(1)))
     for account, code in ((1, Code.ACCOUNT_LEAVING), (2, Code.OK)):
@@ -194,8 +186,7 @@ def test_a_preview_knows_who_leaves_the_vault() -> None:
         assert seen.code == code
 
 
-def test_a_preview_of_too_little_money_fills_nothing() -> None:
-    """A buy for an amount that does not pay for one lot of the first order that it meets."""
+def test_preview_of_an_order_by_amount_fills_only_whole_lots() -> None:
     driver = prepared()
     driver.execute(c.buy_no(2, 1, 5_000, 4, 1))
     for spend, filled in ((4_999, 0), (9_999, 1)):
@@ -205,8 +196,8 @@ def test_a_preview_of_too_little_money_fills_nothing() -> None:
         assert seen.cash_free == driver.cash(1)[0] - 5_000 * filled
 
 
-def test_an_order_in_a_call_meets_its_account_s_own_alone() -> None:
-    """It gives way to the first, or ends behind so many that nobody looks at more."""
+def test_preview_in_an_auction_applies_self_trade_prevention() -> None:
+    """The search for the account's own orders stops at the fill limit."""
     pair = VenuePair(genesis(fills_per_order=2))
     pair.open_account(AccountMode.NET, 10**9)
     pair.execute(c.EventCreate())

@@ -1,4 +1,4 @@
-"""What is kept of accounts and keys survives a snapshot, and a snapshot without it is refused."""
+"""Restrictions of accounts and keys survive a snapshot. Incomplete snapshots are refused."""
 
 import pytest
 from blake3 import blake3
@@ -52,8 +52,7 @@ def busy_driver() -> tuple[VenueDriver, int]:
     return driver, bot
 
 
-def test_a_restored_venue_goes_on_as_the_other_does() -> None:
-    """Budgets, exposures, bounds, stops that sweep, pace and deadlines: the same digests."""
+def test_restored_venue_enforces_the_same_restrictions() -> None:
     driver, bot = busy_driver()
     twin = driver.restored()
     later = [
@@ -81,8 +80,9 @@ def test_a_restored_venue_goes_on_as_the_other_does() -> None:
 
 
 @pytest.mark.parametrize("kind", [5, 8, 4])
-def test_a_snapshot_whose_subjects_are_missing_is_refused(kind: int) -> None:
-    """Records of accounts, keys and markets that are not there."""
+def test_snapshot_with_restrictions_of_a_missing_account_key_or_market_is_refused(
+    kind: int,
+) -> None:
     driver, _ = busy_driver()
     pages = driver.checkpoint().values
     for record in KINDS:
@@ -97,15 +97,13 @@ def test_a_snapshot_whose_subjects_are_missing_is_refused(kind: int) -> None:
             restore(driver.genesis, kept.items())
 
 
-def test_every_kind_of_record_is_there() -> None:
-    """The venue of these tests has them all."""
+def test_fixture_venue_has_every_kind_of_account_record() -> None:
     driver, _ = busy_driver()
     kinds = {int.from_bytes(key[:2], "big") for key in driver.checkpoint().values}
     assert kinds >= KINDS.keys()
 
 
-def test_an_address_that_is_taken_is_no_subaccount_s() -> None:
-    """Whoever has opened an account under that address before keeps it."""
+def test_subaccount_is_rejected_if_its_address_is_taken() -> None:
     driver = VenueDriver()
     driver.execute(c.AccountOpen(address_of(1), key_of(1)))
     seed = b"quorumbook subaccount" + address_of(1) + (1).to_bytes(8, "little")
@@ -113,8 +111,7 @@ def test_an_address_that_is_taken_is_no_subaccount_s() -> None:
     assert driver.try_execute(a.SubaccountOpen(1))[0].code == Code.ACCOUNT_EXISTS
 
 
-def test_the_client_of_no_session_is_not_gone() -> None:
-    """The leader's record about a session that was evicted meanwhile changes nothing."""
+def test_disconnect_record_with_an_unknown_session_or_wrong_size_is_rejected() -> None:
     driver = VenueDriver()
     applied = driver.apply_records([c.record(0, a.SessionGone(99, 1).frame(0))])
     assert applied.replies[0].code == Code.UNKNOWN_SESSION
@@ -123,8 +120,7 @@ def test_the_client_of_no_session_is_not_gone() -> None:
     assert driver.apply_records([c.record(0, short)]).replies[0].code == Code.MALFORMED
 
 
-def test_a_stop_of_no_market_is_refused() -> None:
-    """A snapshot says that a market is stopped, and has no such market."""
+def test_snapshot_with_a_kill_switch_of_a_missing_market_is_refused() -> None:
     driver = VenueDriver()
     driver.execute(c.EventCreate())
     driver.execute(c.MarketCreate(1))
@@ -140,8 +136,8 @@ def test_a_stop_of_no_market_is_refused() -> None:
 
 
 @pytest.mark.parametrize("scope", [0, Scope.KEY, Scope.ACCOUNT])
-def test_an_evicted_session_gives_up_what_its_client_s_going_would(scope: int) -> None:
-    """It makes room for another one: nobody is left who would hear that its client is gone."""
+def test_evicting_a_session_triggers_cancel_on_disconnect(scope: int) -> None:
+    """After the eviction, the client's disconnect could no longer be reported."""
     driver = VenueDriver(genesis(sessions_per_key=1))
     driver.execute(c.AccountOpen(address_of(1), key_of(1)))
     driver.execute(c.Deposit(1, 10**9, 1))
@@ -159,17 +155,17 @@ def test_an_evicted_session_gives_up_what_its_client_s_going_would(scope: int) -
     assert driver.restored().venue.digest == driver.venue.digest
 
 
-def test_a_market_s_feed_tells_of_its_stop() -> None:
-    """Traders may not follow the venue's stream, and would see an open market refuse all."""
+def test_market_feed_publishes_kill_switch_changes() -> None:
+    """Without this, traders who follow only the market would see it open but rejecting orders."""
     driver = VenueDriver(genesis())
     driver.execute(c.EventCreate())
     driver.execute(c.MarketCreate(1))
     _, stopped = driver.try_execute(a.Stop(0, Scope.MARKET, 1, StopReason.RISK))
-    driver.execute(c.MarketOpen(1))  # Another entry sweeps it.
+    driver.execute(c.MarketOpen(1))  # One more log entry finishes the background job.
     _, lifted = driver.try_execute(a.StopLift(0, Scope.MARKET, 1))
-    told = [
+    published = [
         (event.stream, int.from_bytes(event.body, "little"))
         for event in (*stopped.events, *lifted.events)
         if event.kind == EventType.MARKET_STOP_SET
     ]
-    assert told == [(1, StopReason.RISK), (1, 0)]
+    assert published == [(1, StopReason.RISK), (1, 0)]

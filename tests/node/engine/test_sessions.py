@@ -1,4 +1,4 @@
-"""Exactly once: what a session answers to every sequence, however old, new or often said."""
+"""Sessions execute each command exactly once, whether its sequence is new, old or repeated."""
 
 import gc
 
@@ -24,10 +24,13 @@ from tests.support.engine.venue_driver import (
     window=st.integers(16, 40),
     sequences=st.lists(st.one_of(st.integers(-2, 60), st.just(None)), max_size=120),
 )
-def test_every_sequence_gets_the_answer_that_its_age_deserves(
+def test_reply_depends_on_the_age_of_the_sequence_number(
     window: int, sequences: list[int | None]
 ) -> None:
-    """Next: executed. Later: a gap. Within the window: the first reply. Older: forgotten."""
+    """The next number is executed and a later one is a gap.
+
+    An earlier one gets its first reply if it is within the window, and REPLY_FORGOTTEN if not.
+    """
     driver = VenueDriver(window=window)
     first: dict[int, Reply] = {}
     made = 0
@@ -50,8 +53,7 @@ def test_every_sequence_gets_the_answer_that_its_age_deserves(
     assert driver.venue.state.treasury.events == made
 
 
-def test_a_rejection_is_remembered_like_any_reply() -> None:
-    """A rejected command stays rejected when it is said again, though it would succeed now."""
+def test_resent_command_gets_its_original_rejection() -> None:
     driver = VenueDriver()
     record = driver.record(c.MarketCreate(event=1))
     (rejected,) = driver.apply_records([record]).replies
@@ -61,8 +63,7 @@ def test_a_rejection_is_remembered_like_any_reply() -> None:
     driver.execute(c.MarketCreate(event=1))
 
 
-def test_a_gap_in_a_group_stops_only_its_own_session() -> None:
-    """Sessions do not wait for each other, even within one group."""
+def test_sequence_gap_blocks_only_its_own_session() -> None:
     driver = VenueDriver()
     other = driver.open_session(OPERATOR_KEY)
     event = c.EventCreate()
@@ -79,8 +80,7 @@ def test_a_gap_in_a_group_stops_only_its_own_session() -> None:
     assert [reply.result for reply in replies] == [1, 0, 2, 3, 4]
 
 
-def test_a_record_that_does_not_fit_ends_its_group() -> None:
-    """What follows a torn record is not guessed at; what came before stands."""
+def test_record_with_a_wrong_length_ends_its_log_entry() -> None:
     driver = VenueDriver()
     whole = [driver.record(c.EventCreate()) for _ in range(3)]
     torn = whole[1][:8] + (10_000).to_bytes(4, "little") + whole[1][12:]
@@ -89,16 +89,15 @@ def test_a_record_that_does_not_fit_ends_its_group() -> None:
     assert driver.apply_records(whole[1:]).replies[-1].result == 3
 
 
-def test_session_zero_opens_sessions_and_nothing_else() -> None:
-    """A command that pretends to be the leader's own is unknown; an account's key must be known."""
+def test_session_zero_rejects_client_commands_and_unknown_keys() -> None:
     driver = VenueDriver()
     (reply,) = driver.apply_records([c.record(0, c.EventCreate().frame(0))]).replies
     assert (reply.session, reply.code) == (0, Code.UNKNOWN_COMMAND)
     assert driver.try_session(key_of(1)) == (Code.UNKNOWN_KEY, 0)
 
 
-def test_an_evicted_session_is_announced() -> None:
-    """The gateway must know whose connection to end."""
+def test_session_eviction_emits_an_event() -> None:
+    """The gateway needs the event to close the session's connection."""
     driver = VenueDriver()
     driver.execute(c.Configure(14, 1))  # SESSIONS_PER_KEY
     frame = c.SessionOpen(OPERATOR_KEY).frame(0)
@@ -109,8 +108,7 @@ def test_an_evicted_session_is_announced() -> None:
     assert driver.venue.session(driver.operator) is None
 
 
-def test_streams_start_at_one() -> None:
-    """The first event of every stream has number 1: a subscriber knows that it missed nothing."""
+def test_stream_sequences_start_at_one() -> None:
     driver = VenueDriver()
     frames = [
         c.EventCreate(),
@@ -127,8 +125,7 @@ def test_streams_start_at_one() -> None:
     assert (opened.kind, opened.stream_sequence) == (EventType.SESSION_OPENED, 1)
 
 
-def test_sessions_that_come_and_go_leave_nothing_behind() -> None:
-    """A client that opens session after session costs what its key's last few sessions cost."""
+def test_evicted_sessions_are_freed_without_garbage_collection() -> None:
     driver = VenueDriver(genesis(sessions_per_key=4))
     gc.collect()
     gc.disable()  # As in a running node: nothing may wait for a full collection.
@@ -146,8 +143,7 @@ def test_sessions_that_come_and_go_leave_nothing_behind() -> None:
     assert len(driver.venue.tree.shelves) < 20, "the hash tree remembers pages that are gone"
 
 
-def test_an_unused_window_costs_next_to_nothing() -> None:
-    """Opening a session makes no pages of replies; the first command makes one."""
+def test_reply_window_is_allocated_on_first_use() -> None:
     driver = VenueDriver()
     number = driver.open_session(OPERATOR_KEY, 8_192)
     session = driver.venue.session(number)

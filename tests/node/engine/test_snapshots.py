@@ -1,4 +1,4 @@
-"""Snapshots that are not what was saved: refused, or seen by their digest; never anything else."""
+"""Snapshots restore the saved state. A damaged one is refused or has a different digest."""
 
 import struct
 from collections.abc import Iterator
@@ -45,7 +45,7 @@ SETTING = Setting(
 
 
 def busy_venue() -> VenueDriver:
-    """Return a venue with orders, positions, sessions, and a sweep that is not done."""
+    """Return a venue with orders, positions, sessions and an unfinished background job."""
     flow = SETTING.start()
     for _ in flow.run(dense_steps(7, 200)):
         pass
@@ -78,7 +78,7 @@ def busy_venue() -> VenueDriver:
 
 
 def register(driver: VenueDriver, name: bytes, nonce: int, expiry_ns: int = 1 << 62) -> Reply:
-    """Let the wallet that owns account 1 give a key called `name` rights."""
+    """Register a key called `name` for the wallet that owns account 1."""
     public_key = name.ljust(32, b".")
     command = a.KeyRegister(address_of(1), public_key, nonce, expiry_ns=expiry_ns)
     (reply,) = driver.apply_records([c.record(0, command.frame(0))]).replies
@@ -86,20 +86,19 @@ def register(driver: VenueDriver, name: bytes, nonce: int, expiry_ns: int = 1 <<
 
 
 def altered(pages: Pages) -> Iterator[dict[bytes, bytes]]:
-    """Yield the pages with one of them gone, cut short, or with one field that says another."""
+    """Yield copies of the pages with one page missing, truncated, or changed in one field."""
     for key, value in pages.values.items():
         others = {name: page for name, page in pages.values.items() if name != key}
         yield others
         yield dict(sorted({**others, key: value[:-8]}.items()))
         size = min(len(value), 400)
         for at in range(0, size - 3, 4):
-            for word in (0, 0x7FFFFFFF):
-                field = struct.pack("<i", word)
+            for registration in (0, 0x7FFFFFFF):
+                field = struct.pack("<i", registration)
                 yield dict(sorted({**others, key: value[:at] + field + value[at + 4 :]}.items()))
 
 
-def test_an_altered_snapshot_is_refused_or_has_another_digest() -> None:
-    """Whatever a field says, and whichever page is missing: no other error, and no silence."""
+def test_altered_snapshot_is_refused_or_has_a_different_digest() -> None:
     driver = busy_venue()
     pages = driver.checkpoint()
     same = digests(pages.values.items())
@@ -126,8 +125,8 @@ def test_an_altered_snapshot_is_refused_or_has_another_digest() -> None:
         (records.WINDOW.to_bytes(2, "big") + (999 << 10).to_bytes(8, "big"), bytes(32)),
     ],
 )
-def test_a_page_that_no_venue_writes_is_refused(key: bytes, value: bytes) -> None:
-    """A key of another length, an empty or uneven page, an unknown kind, a window of nobody."""
+def test_malformed_snapshot_page_is_refused(key: bytes, value: bytes) -> None:
+    """The cases: short key, empty page, partial record, unknown kind, unknown session."""
     with pytest.raises(SnapshotError):
         restore(genesis(), [(key, value)])
 
@@ -135,8 +134,9 @@ def test_a_page_that_no_venue_writes_is_refused(key: bytes, value: bytes) -> Non
 @pytest.mark.parametrize(
     ("place", "size", "why"), [(1_023, None, "outside"), (None, 32, "does not fit")]
 )
-def test_a_window_s_page_is_its_session_s(place: int | None, size: int | None, why: str) -> None:
-    """It lies within the window that the session has, and is as long as that says."""
+def test_reply_window_page_with_a_wrong_position_or_size_is_refused(
+    place: int | None, size: int | None, why: str
+) -> None:
     driver = busy_venue()
     pages = dict(driver.checkpoint().values)
     key = next(key for key in pages if key.startswith(records.WINDOW.to_bytes(2, "big")))
@@ -149,8 +149,7 @@ def test_a_window_s_page_is_its_session_s(place: int | None, size: int | None, w
         restore(driver.genesis, sorted(pages.items()))
 
 
-def test_attestations_are_restored() -> None:
-    """Who has spoken, what, and with which evidence; the next resolver's word decides alike."""
+def test_snapshot_restores_attestations() -> None:
     driver = VenueDriver(genesis(resolver_quorum=2))
     for name in RESOLVERS[:2]:
         driver.execute(c.KeyGrant(name, Role.RESOLVER))
@@ -165,8 +164,8 @@ def test_attestations_are_restored() -> None:
     assert driver.checkpoint() == twin.checkpoint()
 
 
-def test_how_many_events_there_were_is_known_from_a_snapshot() -> None:
-    """Of all accounts, and of all markets: what heartbeats say to who follows them all."""
+def test_snapshot_restores_the_total_event_counts() -> None:
+    """Heartbeats report these counts to subscribers of all accounts or all markets."""
     driver = busy_venue()
     writer = driver.restored().venue.state.writer
     sequences = driver.feed.sequences.items()
@@ -176,8 +175,7 @@ def test_how_many_events_there_were_is_known_from_a_snapshot() -> None:
     assert min(private, public) > 100
 
 
-def test_the_keys_of_a_wallet_are_restored() -> None:
-    """What it has signed last, to whom it has given rights, and when these end."""
+def test_snapshot_restores_a_wallets_nonce_keys_and_expiry_times() -> None:
     driver = VenueDriver(genesis(wallet_keys_per_owner=2))
     driver.execute(c.AccountOpen(address_of(1), key_of(1)))
     end_ns = driver.venue.stamp_ns + 10**12
@@ -204,8 +202,9 @@ def test_the_keys_of_a_wallet_are_restored() -> None:
         (records.RESOLUTION_ATTESTATIONS, 99, "key"),
     ],
 )
-def test_a_resolution_that_no_venue_writes_is_refused(at: int, value: int, why: str) -> None:
-    """More words than there is room for, or the word of nobody."""
+def test_snapshot_with_an_invalid_attestation_count_or_key_is_refused(
+    at: int, value: int, why: str
+) -> None:
     driver = VenueDriver(genesis(resolver_quorum=2))
     driver.execute(c.KeyGrant(RESOLVERS[0], Role.RESOLVER))
     driver.execute(c.EventCreate())
@@ -221,8 +220,7 @@ def test_a_resolution_that_no_venue_writes_is_refused(at: int, value: int, why: 
         restore(driver.genesis, pages.items())
 
 
-def test_a_root_over_many_shelves_takes_many_steps() -> None:
-    """And comes to the digest that one large step comes to."""
+def test_state_digest_does_not_depend_on_the_checkpoint_step_size() -> None:
     driver = VenueDriver(genesis())
     for number in range(1, 200):
         driver.execute(c.AccountOpen(address_of(number), key_of(number)))
@@ -236,15 +234,13 @@ def test_a_root_over_many_shelves_takes_many_steps() -> None:
     assert frozen.state_digest == other.state_digest
 
 
-def test_a_snapshot_of_another_shard_is_refused() -> None:
-    """The genesis says which shard this is, and so does the snapshot."""
+def test_snapshot_of_another_shard_is_refused() -> None:
     pages = VenueDriver(genesis(2)).checkpoint()
     with pytest.raises(SnapshotError, match="another shard"):
         restore(genesis(3), pages.values.items())
 
 
-def test_a_venue_answers_where_it_stands() -> None:
-    """Index, time, things by number, None for what is not there."""
+def test_venue_accessors_return_the_state_and_none_for_unknown_numbers() -> None:
     driver = busy_venue()
     venue: Venue = driver.venue
     assert (venue.log_index, venue.stamp_ns) == (venue.state.log_index, venue.state.stamp_ns)
@@ -258,20 +254,19 @@ def test_a_venue_answers_where_it_stands() -> None:
         assert venue.account(number) is None
 
 
-def test_a_checkpoint_that_is_complete_has_nothing_more_to_do() -> None:
-    """Asking again changes nothing; many small steps come to what one large one comes to."""
+def test_stepping_a_finished_checkpoint_changes_nothing() -> None:
     driver = busy_venue()
     frozen = driver.venue.freeze()
     while not frozen.step(1):
         pass
-    said = (frozen.state_digest, frozen.ledger_digest, frozen.page_count)
+    before = (frozen.state_digest, frozen.ledger_digest, frozen.page_count)
     assert frozen.step(1)
-    assert (frozen.state_digest, frozen.ledger_digest, frozen.page_count) == said
+    assert (frozen.state_digest, frozen.ledger_digest, frozen.page_count) == before
 
 
 @pytest.mark.parametrize("touch_first", [True, False])
-def test_a_page_that_changes_before_it_is_touched_is_noticed(touch_first: bool) -> None:
-    """The driver of all tests of the rules watches for it at every group; a late touch is none."""
+def test_driver_detects_a_page_changed_before_it_is_touched(touch_first: bool) -> None:
+    """The test driver runs this check on every log entry."""
     state: Any = busy_venue().venue.state
     account = state.account(1)
 
@@ -289,8 +284,7 @@ def test_a_page_that_changes_before_it_is_touched_is_noticed(touch_first: bool) 
             change()
 
 
-def test_digests_are_taken_shelf_by_shelf() -> None:
-    """In steps of one or all at once: the same two digests."""
+def test_root_digests_computed_in_steps_match_the_trees() -> None:
     tree = StateTree()
     for kind in range(1, 6):
         tree.set(kind, 7, bytes([kind]))
@@ -303,8 +297,7 @@ def test_digests_are_taken_shelf_by_shelf() -> None:
     assert (root.state_digest, root.ledger_digest) == tree.digests()
 
 
-def test_a_record_is_read_as_its_page_has_it() -> None:
-    """What a query answers is what a snapshot holds."""
+def test_queried_record_has_the_same_bytes_as_in_the_snapshot() -> None:
     driver = busy_venue()
     account = driver.venue.account(1)
     assert account is not None
@@ -312,8 +305,7 @@ def test_a_record_is_read_as_its_page_has_it() -> None:
     assert driver.checkpoint().values[key].startswith(record_bytes(account))
 
 
-def test_so_many_bytes_of_log_call_for_a_checkpoint() -> None:
-    """Every replica takes it at the same index."""
+def test_checkpoint_is_due_after_the_configured_number_of_log_bytes() -> None:
     driver = VenueDriver(genesis(checkpoint_bytes=65_536))
     begun = driver.venue.state.checkpoint_bytes
     groups = 0
@@ -325,8 +317,7 @@ def test_so_many_bytes_of_log_call_for_a_checkpoint() -> None:
     assert driver.venue.state.checkpoint_bytes == 0
 
 
-def test_a_leader_s_record_of_other_rules_is_not_executed() -> None:
-    """A session is opened under the rules that the group names, or not at all."""
+def test_session_open_with_another_rules_version_is_rejected() -> None:
     driver = VenueDriver()
     frame = c.SessionOpen(bytes(32), 16, bytes(32)).frame(0)
     stamp_ns = driver.venue.stamp_ns + 1
@@ -335,13 +326,13 @@ def test_a_leader_s_record_of_other_rules_is_not_executed() -> None:
     assert not applied.events
 
 
-def test_no_key_is_registered_for_the_address_of_a_subaccount() -> None:
-    """Nobody can sign for one; a leader that says so must not spoil the next snapshot."""
+def test_key_registration_for_a_subaccount_address_is_rejected() -> None:
+    """Nobody can sign for that address. If a leader logs one anyway, snapshots must stay valid."""
     driver = VenueDriver()
     driver.execute(c.AccountOpen(address_of(1), key_of(1)))
     side = driver.venue.account(driver.execute(a.SubaccountOpen(1)).result)
     assert side is not None
-    word = a.KeyRegister(side.address, b"forged".ljust(32, b"."), 1)
-    (reply,) = driver.apply_records([c.record(0, word.frame(0))]).replies
+    registration = a.KeyRegister(side.address, b"forged".ljust(32, b"."), 1)
+    (reply,) = driver.apply_records([c.record(0, registration.frame(0))]).replies
     assert reply.code == Code.UNKNOWN_ACCOUNT
     assert driver.restored().checkpoint() == driver.checkpoint()

@@ -1,4 +1,4 @@
-"""When more is due at one time than a group of commands does, what is late still does nothing."""
+"""Deadlines hold even when more timers are due than one log entry can run."""
 
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import AccountMode, Intent, MarketState, Role
@@ -12,7 +12,7 @@ RUTH = b"ruth".ljust(32, b".")
 
 
 def with_markets(count: int, **limits: int) -> VenueDriver:
-    """Return a venue of the smallest budget, with two funded accounts and markets in one event."""
+    """Return a venue with the smallest work budget, two funded accounts and `count` markets."""
     venue = VenueDriver(genesis(sweep_items_per_group=BUDGET, **limits))
     for number in (1, 2):
         venue.execute(c.AccountOpen(address_of(number), key_of(number), AccountMode.NET))
@@ -22,8 +22,7 @@ def with_markets(count: int, **limits: int) -> VenueDriver:
     return venue
 
 
-def test_a_call_does_not_trade_after_its_market_s_time() -> None:
-    """Though its opening comes before what closes it, with much between the two."""
+def test_delayed_auction_does_not_trade_after_the_closing_time() -> None:
     venue = with_markets(BUDGET + 1)
     venue.execute(life.AuctionCall(1))
     venue.execute(c.Place(1, 1, Intent.BUY_YES, 6_000, 1, 1))
@@ -41,8 +40,7 @@ def test_a_call_does_not_trade_after_its_market_s_time() -> None:
     assert [venue.state_of(number) for number in others] == [MarketState.OPEN] * BUDGET
 
 
-def test_nothing_is_disputed_after_its_window() -> None:
-    """Also what is not final yet, because so much becomes final at once."""
+def test_dispute_after_the_challenge_window_is_rejected_despite_a_timer_backlog() -> None:
     count = BUDGET + 2
     venue = with_markets(count, challenge_seconds=60)
     venue.execute(c.KeyGrant(RUTH, Role.RESOLVER))
@@ -55,8 +53,7 @@ def test_nothing_is_disputed_after_its_window() -> None:
     assert Code.OK not in {reply.code for reply in disputed.replies}
 
 
-def test_nothing_else_is_proposed_after_a_window() -> None:
-    """Neither by an operator nor by resolvers, though what is proposed is not final yet."""
+def test_proposal_after_the_challenge_window_is_rejected_despite_a_timer_backlog() -> None:
     count = BUDGET + 2
     venue = with_markets(count, challenge_seconds=60, resolver_quorum=1)
     venue.execute(c.KeyGrant(RUTH, Role.RESOLVER))
@@ -64,19 +61,18 @@ def test_nothing_else_is_proposed_after_a_window() -> None:
     venue.apply_commands([c.MarketClose(number) for number in markets])
     venue.apply_commands([life.Propose(number, 0) for number in markets])
     venue.step_ns = 60 * SECOND_NS
-    words = [life.Propose(count, 1), life.Attest(count, 1, RUTH)]
-    late = venue.apply_commands(words)
+    commands = [life.Propose(count, 1), life.Attest(count, 1, RUTH)]
+    late = venue.apply_commands(commands)
     assert [reply.code for reply in late.replies] == [Code.RESOLUTION_PENDING] * 2
 
 
-def test_an_agent_ends_on_time_with_the_key_that_granted_it() -> None:
-    """Though the end of that key waits behind what else is due."""
+def test_agent_expires_with_its_granting_key_despite_a_timer_backlog() -> None:
     venue = with_markets(BUDGET + 1)
     venue.execute(c.MarketOpen(1))
     ends = venue.venue.stamp_ns + 60 * SECOND_NS
     laptop, bot = b"laptop".ljust(32, b"."), b"bot".ljust(32, b".")
-    word = a.KeyRegister(address_of(1), laptop, 1, expiry_ns=ends)
-    venue.apply_records([c.record(0, word.frame(0))])
+    registration = a.KeyRegister(address_of(1), laptop, 1, expiry_ns=ends)
+    venue.apply_records([c.record(0, registration.frame(0))])
     venue.execute(a.AgentSet(1, bot), venue.open_session(laptop))
     session = venue.open_session(bot)
     venue.apply_commands([life.MarketTimes(number, ends) for number in range(2, BUDGET + 2)])
@@ -84,8 +80,7 @@ def test_an_agent_ends_on_time_with_the_key_that_granted_it() -> None:
     assert venue.try_execute(c.buy_yes(1, 1, 100, 1, 1), session)[0].code == Code.KEY_REVOKED
 
 
-def test_a_market_s_time_does_not_come_back() -> None:
-    """Though what closes it waits behind what else is due."""
+def test_passed_closing_time_cannot_be_extended_during_a_timer_backlog() -> None:
     venue = with_markets(BUDGET + 1)
     ends = venue.venue.stamp_ns + 60 * SECOND_NS
     venue.apply_commands([life.MarketTimes(number, 0, ends) for number in range(1, BUDGET + 2)])

@@ -1,4 +1,4 @@
-"""What trading is bound to, over restarts: schedules, grids in a sweep, windows and pauses."""
+"""Fee schedules, tick sizes, price bands and circuit breakers, also across restarts."""
 
 import pytest
 
@@ -29,7 +29,7 @@ I64_MAX = 2**63 - 1
 
 
 def prepared() -> VenueDriver:
-    """Return a venue with one open market, two rich accounts and sweeps of 16 items a group."""
+    """Return a venue with an open market, two funded accounts and a work budget of 16 items."""
     pair = VenuePair(genesis(sweep_items_per_group=BUDGET))
     pair.open_account(AccountMode.NET, 10**12)
     pair.open_account(AccountMode.NET, 10**12)
@@ -39,14 +39,14 @@ def prepared() -> VenueDriver:
 
 
 def closed(applied: Applied) -> int:
-    """Return how many orders a group has closed for being off the grid."""
+    """Return how many orders a log entry closed because their price is off the tick grid."""
     return sum(
         fact.kind == "closed" and fact.detail == CloseReason.OFF_GRID for fact in applied.facts
     )
 
 
-def test_a_new_grid_takes_so_many_orders_a_group() -> None:
-    """40 levels, 36 of them off the new grid: a level that stays is an item, too."""
+def test_tick_size_change_cancels_a_limited_number_of_orders_per_log_entry() -> None:
+    """36 of 40 levels are off the new grid. A level that stays also counts as one item of work."""
     driver = prepared()
     for number in range(1, 41):
         driver.execute(c.buy_yes(1, 1, 4_000 + number, 1, number))
@@ -62,8 +62,7 @@ def test_a_new_grid_takes_so_many_orders_a_group() -> None:
     assert sorted(price for _, price in driver.depth(1)) == [4_010, 4_020, 4_030, 4_040]
 
 
-def test_a_pause_goes_on_over_a_restart() -> None:
-    """A restored market pauses where the other does, and opens when it does."""
+def test_circuit_breaker_state_survives_a_restart() -> None:
     driver = prepared()
     driver.execute(r.GuardsSet(1, 0, 0, 500, 80 * SECOND_NS, 5 * SECOND_NS))
     for number, price in enumerate((5_000, 5_300, 5_600), start=1):
@@ -82,8 +81,7 @@ def test_a_pause_goes_on_over_a_restart() -> None:
     assert all(twin.checkpoint() == driver.checkpoint() for twin in twins)
 
 
-def test_a_fee_account_is_kept_over_a_restart() -> None:
-    """Fees go on to the account; an order goes on at what it agreed to."""
+def test_fee_account_and_an_orders_fee_schedule_survive_a_restart() -> None:
     driver = prepared()
     driver.execute(
         r.ScheduleAssign(1, driver.execute(r.ScheduleCreate(1_000, 20, 2, 3_333)).result)
@@ -98,8 +96,7 @@ def test_a_fee_account_is_kept_over_a_restart() -> None:
 
 
 @pytest.mark.parametrize("kind", [SCHEDULE, RULES, WATCH])
-def test_a_snapshot_without_what_its_records_name_is_refused(kind: int) -> None:
-    """Pages that are missing are noticed, whatever they hold."""
+def test_snapshot_without_schedule_rules_or_circuit_breaker_pages_is_refused(kind: int) -> None:
     driver = prepared()
     driver.execute(r.GuardsSet(1, 5_000, 100))
     driver.execute(r.FeeAccountName(1))
@@ -114,8 +111,7 @@ def test_a_snapshot_without_what_its_records_name_is_refused(kind: int) -> None:
 @pytest.mark.parametrize(
     ("kind", "offset"), [(ORDER, ORDER_SCHEDULE), (TREASURY, TREASURY_FEE_ACCOUNT), (WATCH, 0)]
 )
-def test_a_snapshot_that_names_what_there_is_not_is_refused(kind: int, offset: int) -> None:
-    """An order's schedule, the fee account, the market of a watch: a number that nothing has."""
+def test_snapshot_with_dangling_reference_is_refused(kind: int, offset: int) -> None:
     driver = prepared()
     driver.execute(r.GuardsSet(1, 5_000, 100))
     driver.execute(r.FeeAccountName(1))
@@ -128,8 +124,8 @@ def test_a_snapshot_that_names_what_there_is_not_is_refused(kind: int, offset: i
         restore(driver.genesis, pages.items())
 
 
-def test_guards_can_be_set_again_and_taken_away_twice() -> None:
-    """What was watched before goes on from the same reference; what was not stays so."""
+def test_price_band_can_be_changed_and_removed_twice() -> None:
+    """Changing the band keeps the reference price."""
     driver = prepared()
     driver.execute(r.GuardsSet(1))
     driver.execute(r.GuardsSet(1, 5_000, 100))
@@ -142,17 +138,16 @@ def test_guards_can_be_set_again_and_taken_away_twice() -> None:
 
 
 @pytest.mark.parametrize("wild", [I64_MAX, -I64_MAX - 1, 2**32, -1])
-def test_wild_minimums_and_spans_are_refused(wild: int) -> None:
-    """Fields at the ends of 64 and 32 bits, or that only look small in 32."""
+def test_extreme_tick_grid_and_circuit_breaker_values_are_rejected(extreme: int) -> None:
     pair = VenuePair(genesis(lots_per_order=MAX_LOTS))
     pair.execute(c.EventCreate())
     pair.open_market(1)
-    if not 0 <= wild <= MAX_LOTS:
-        assert pair.try_execute(r.GridSet(1, 1, 0, 0, wild)).code == Code.MINIMUM_OUT_OF_RANGE
-    if not 0 <= wild <= MAX_SUPPLY:
-        assert pair.try_execute(r.GridSet(1, 1, 0, 0, 0, wild)).code == Code.MINIMUM_OUT_OF_RANGE
-    if not 1 <= wild <= MAX_SPAN:
-        for spans in ((wild, 1), (8, wild)):
+    if not 0 <= extreme <= MAX_LOTS:
+        assert pair.try_execute(r.GridSet(1, 1, 0, 0, extreme)).code == Code.MINIMUM_OUT_OF_RANGE
+    if not 0 <= extreme <= MAX_SUPPLY:
+        assert pair.try_execute(r.GridSet(1, 1, 0, 0, 0, extreme)).code == Code.MINIMUM_OUT_OF_RANGE
+    if not 1 <= extreme <= MAX_SPAN:
+        for spans in ((extreme, 1), (8, extreme)):
             assert pair.try_execute(r.GuardsSet(1, 0, 0, 1, *spans)).code == Code.PAUSE_INVALID
     for edge in (I32_MAX, -I32_MAX - 1, -1):
         assert pair.try_execute(r.GridSet(1, edge)).code == Code.TICK_INVALID
@@ -162,8 +157,7 @@ def test_wild_minimums_and_spans_are_refused(wild: int) -> None:
     assert pair.try_execute(r.GridSet(1, 100, 4_900, 50, MAX_LOTS, MAX_SUPPLY)).code == Code.OK
 
 
-def test_a_pause_at_the_end_of_time_stays_within_64_bits() -> None:
-    """A stamp near the largest does not wrap the time at which a market opens again."""
+def test_reopening_time_does_not_overflow_at_the_largest_timestamp() -> None:
     driver = prepared()
     driver.execute(r.GuardsSet(1, 0, 0, 1, MAX_SPAN, MAX_SPAN))
     driver.execute(c.buy_no(2, 1, 5_000, 1, 1))
@@ -174,8 +168,7 @@ def test_a_pause_at_the_end_of_time_stays_within_64_bits() -> None:
     assert driver.venue.next_due_ns == LATEST_STAMP + MAX_SPAN
 
 
-def test_so_many_schedules_and_no_more() -> None:
-    """The bound is the limit's, and one that is known is found beyond it."""
+def test_schedule_limit_rejects_new_schedules_but_not_existing_ones() -> None:
     driver = prepared()
     driver.execute(c.Configure(Limit.SCHEDULES, 2))
     assert driver.execute(r.ScheduleCreate(5)).result == 2
@@ -183,8 +176,8 @@ def test_so_many_schedules_and_no_more() -> None:
     assert driver.execute(r.ScheduleCreate(5)).result == 2
 
 
-def looked_at(driver: VenueDriver, self_trade: int) -> tuple[int, int, int]:
-    """Preview an order of account 1 for 10 YES at up to 0.60: code, lots filled, lots that rest."""
+def preview_of_buy(driver: VenueDriver, self_trade: int) -> tuple[int, int, int]:
+    """Preview account 1 buying 10 YES at 0.60. Return the code, filled lots and resting lots."""
     order = c.PlaceWithTerms(1, 1, Intent.BUY_YES, 6_000, 10, 99, self_trade=self_trade)
     before = driver.checkpoint()
     seen = driver.venue.preview(order.frame(1), 0, 1)
@@ -192,29 +185,28 @@ def looked_at(driver: VenueDriver, self_trade: int) -> tuple[int, int, int]:
     return seen.code, seen.filled, seen.rested
 
 
-def test_a_preview_meets_its_own_account_as_the_order_would() -> None:
-    """Behind 3 lots of another's lies an own order, and behind that 4 more: on, or no further."""
+def test_preview_applies_each_self_trade_prevention_mode() -> None:
+    """The book has 3 lots of another account, then an own order, then 4 more lots."""
     driver = prepared()
     for account, price, lots, number in ((2, 5_000, 3, 1), (1, 4_900, 5, 2), (2, 4_800, 4, 3)):
         driver.execute(c.buy_no(account, 1, price, lots, number))
-    assert looked_at(driver, SelfTrade.CANCEL_RESTING) == (Code.OK, 7, 3)
-    assert looked_at(driver, SelfTrade.CANCEL_TAKER) == (Code.OK, 3, 0)
-    assert looked_at(driver, SelfTrade.CANCEL_BOTH) == (Code.OK, 3, 0)
+    assert preview_of_buy(driver, SelfTrade.CANCEL_RESTING) == (Code.OK, 7, 3)
+    assert preview_of_buy(driver, SelfTrade.CANCEL_TAKER) == (Code.OK, 3, 0)
+    assert preview_of_buy(driver, SelfTrade.CANCEL_BOTH) == (Code.OK, 3, 0)
 
 
-def test_a_preview_stops_where_the_market_would_pause() -> None:
-    """What lies behind the pause is not filled, and nothing rests."""
+def test_preview_stops_where_the_circuit_breaker_would_halt_the_market() -> None:
     driver = prepared()
     driver.execute(r.GuardsSet(1, 0, 0, 500, 80 * SECOND_NS, 5 * SECOND_NS))
     for number, price in enumerate((5_000, 4_800, 4_400), start=1):
         driver.execute(c.buy_no(2, 1, price, 2, number))
-    assert looked_at(driver, SelfTrade.CANCEL_RESTING) == (Code.OK, 4, 0)
+    assert preview_of_buy(driver, SelfTrade.CANCEL_RESTING) == (Code.OK, 4, 0)
     assert driver.execute(c.buy_yes(1, 1, 6_000, 10, 99)).filled == 4
     assert driver.state_of(1) == MarketState.HALTED
 
 
-def test_so_many_markets_open_a_group() -> None:
-    """20 markets that are to open at one time take two groups of 16: a quarter is for sweeps."""
+def test_reopening_markets_is_limited_per_log_entry() -> None:
+    """Timers get 12 of the budget's 16 items. A quarter is reserved for background jobs."""
     driver = prepared()
     for market in range(2, 21):
         driver.execute(c.MarketCreate(1))
@@ -244,16 +236,16 @@ def test_so_many_markets_open_a_group() -> None:
     ],
     ids=lambda command: type(command).__name__,
 )
-def test_a_checkpoint_behind_a_rule_alone_has_all_that_it_changed(command: c.Command) -> None:
-    """Also the sequence of the feed that told of it, when nothing else has changed meanwhile."""
+def test_checkpoint_after_a_rule_change_includes_all_changed_state(command: c.Command) -> None:
+    """That includes the sequence number of the feed that published the change."""
     driver = prepared()
     driver.checkpoint()
     driver.execute(command)
     assert driver.checkpoint() == driver.replayed().checkpoint()
 
 
-def test_an_order_that_comes_too_early_is_told_how_long_to_wait() -> None:
-    """After a change of leader, and when a market's guards have halted it; else nobody knows."""
+def test_rejection_during_a_timed_halt_or_pause_includes_the_remaining_time() -> None:
+    """This covers a circuit breaker and a leader change. A manual halt has no known end."""
     pair = VenuePair(genesis(resume_seconds=5))
     alice = pair.open_account(AccountMode.NET, 10**9)
     bob = pair.open_account(AccountMode.NET, 10**9)

@@ -1,4 +1,4 @@
-"""The vault's rules one by one, where a transcript would not show what is meant."""
+"""Vault rules that a scenario transcript cannot express."""
 
 from typing import Any
 
@@ -26,7 +26,7 @@ CASH = 10**9
 
 
 def bound(accounts: int = 2, markets: int = 1, *, exclusive: bool = False, **limits: int) -> Any:
-    """Return a venue with a vault, whose account 1 gets the fees and all have money."""
+    """Return a venue with a vault and funded accounts. Account 1 receives the fees."""
     venue = BoundVenue(genesis(**limits))
     for number in range(1, accounts + 1):
         venue.execute(c.AccountOpen(address_of(number), key_of(number)))
@@ -42,7 +42,7 @@ def bound(accounts: int = 2, markets: int = 1, *, exclusive: bool = False, **lim
 
 
 def trade(venue: BoundVenue, lots: int = 10, market: int = 1, name: int = 1) -> None:
-    """Let account 1 buy YES of account 2 at one half."""
+    """Let account 1 buy YES from account 2 at 0.50."""
     venue.execute(c.Place(1, market, 1, 5_000, lots, name))
     venue.execute(c.Place(2, market, 3, 5_000, lots, name))
 
@@ -53,12 +53,11 @@ def wait(venue: BoundVenue, seconds: int = 61) -> Applied:
 
 
 def kinds(applied: Applied) -> list[EventType]:
-    """Return what happened."""
+    """Return the types of the emitted events."""
     return [event.kind for event in applied.events]
 
 
-def test_a_revoked_replica_no_longer_counts() -> None:
-    """What it has said is gone, and what the others agree on is taken at once."""
+def test_reports_of_a_revoked_replica_no_longer_count() -> None:
     venue = bound()
     vault = venue.venue.state.vault
     entry = venue.vault.deposit(address_of(2), 5)
@@ -74,8 +73,8 @@ def test_a_revoked_replica_no_longer_counts() -> None:
     assert list(vault.witnesses) == [venue.venue.key_by_public(REPLICAS[1]).number]
 
 
-def test_a_replica_whose_stop_is_lifted_is_heard_again() -> None:
-    """What it had said counts at once: its settler does not say it twice."""
+def test_replica_reports_count_again_after_its_kill_switch_is_lifted() -> None:
+    """Earlier reports count at once, because the settler does not send them again."""
     venue = bound()
     number = venue.venue.key_by_public(REPLICAS[0]).number
     entry = venue.vault.deposit(address_of(2), 5)
@@ -86,8 +85,8 @@ def test_a_replica_whose_stop_is_lifted_is_heard_again() -> None:
     assert EventType.INBOX_CONSUMED in kinds(applied)
 
 
-def test_who_spoke_first_does_not_show_in_an_alarm() -> None:
-    """A venue restored from a snapshot does not know it, and must say what the others say."""
+def test_inbox_dispute_event_does_not_depend_on_the_order_of_reports() -> None:
+    """A snapshot does not store the order, and a restored venue must emit the same event."""
     venue: Any = BoundVenue(genesis())
     venue.bind(address_of(1))
     entry = venue.vault.deposit(address_of(2), 5)
@@ -101,8 +100,8 @@ def test_who_spoke_first_does_not_show_in_an_alarm() -> None:
     assert restored.events == venue.venue.events
 
 
-def test_a_conversion_s_fee_is_the_fee_owner_s_on_the_chain_too() -> None:
-    """The vault's ledger, which is compared after each batch, moves it like any other fee."""
+def test_conversion_fee_is_credited_to_the_fee_owner_in_the_vault() -> None:
+    """The driver compares the venue's ledger with the vault's after each batch."""
     venue = bound(markets=3, exclusive=True, conversion_fee_bps=50)
     trade(venue, 100)
     before = venue.venue.account(1).cash_free
@@ -113,8 +112,8 @@ def test_a_conversion_s_fee_is_the_fee_owner_s_on_the_chain_too() -> None:
     assert venue.venue.account(1).cash_free == before + 5_000
 
 
-def test_a_replica_may_say_the_same_again_or_better() -> None:
-    """Its last word counts, and the same word makes no second alarm."""
+def test_replica_can_repeat_or_correct_an_inbox_report() -> None:
+    """Its last report counts. Repeating a report does not count as a second dispute."""
     venue = bound()
     vault = venue.venue.state.vault
     entry = venue.vault.deposit(address_of(2), 5)
@@ -144,8 +143,8 @@ def test_a_replica_may_say_the_same_again_or_better() -> None:
         {"account": 3},
     ],
 )
-def test_what_cannot_be_waits_though_most_say_so(change: dict[str, Any]) -> None:
-    """Nothing is credited, the alarm names nobody else, and trading goes on."""
+def test_invalid_inbox_entry_is_not_applied_even_with_a_majority(change: dict[str, Any]) -> None:
+    """The dispute event blames no replica, and trading continues."""
     venue = bound()
     entry = Entry(3, EntryKind.DEPOSITED, 2, address_of(2), (5).to_bytes(32, "big"), bytes(32))
     venue.execute(InboxSeen(*entry._replace(**change)), venue.replicas[0])
@@ -156,8 +155,8 @@ def test_what_cannot_be_waits_though_most_say_so(change: dict[str, Any]) -> None
     trade(venue)
 
 
-def test_a_deposit_for_a_subaccounts_address_is_not_the_subaccounts() -> None:
-    """Anybody can send money there, which nobody can sign for; owners go on opening others."""
+def test_deposit_to_a_subaccount_address_is_not_credited_to_the_subaccount() -> None:
+    """Anyone can send money to such an address. That must not prevent opening subaccounts."""
     venue = bound()
     side = venue.execute(a.SubaccountOpen(2)).result
     address = venue.venue.account(side).address
@@ -172,8 +171,8 @@ def test_a_deposit_for_a_subaccounts_address_is_not_the_subaccounts() -> None:
     assert following.restored().checkpoint() == following.checkpoint()
 
 
-def test_a_stolen_key_ends_though_its_thief_has_named_the_next_one_first() -> None:
-    """Whoever binds a key wants the one before to end, also where the new one is taken."""
+def test_binding_a_key_revokes_the_old_one_even_if_the_new_one_is_taken() -> None:
+    """Otherwise a thief could keep a stolen key alive by binding its replacement first."""
     venue = bound()
     stolen, fresh = b"stolen".ljust(32, b"."), b"fresh".ljust(32, b".")
     for _ in range(2):
@@ -185,8 +184,7 @@ def test_a_stolen_key_ends_though_its_thief_has_named_the_next_one_first() -> No
     assert venue.try_execute(c.CancelAll(1), thief)[0].code == Code.UNKNOWN_SESSION
 
 
-def test_conversions_are_sets_in_every_market_of_a_pool() -> None:
-    """NO of all outcomes but one, and then YES of all: the vault has the same collateral."""
+def test_conversions_and_outcome_merges_update_the_pools_sets_in_the_vault() -> None:
     venue = bound(markets=3, exclusive=True)
     for market in (1, 2, 3):
         trade(venue, 10, market, market)
@@ -199,8 +197,7 @@ def test_conversions_are_sets_in_every_market_of_a_pool() -> None:
     assert venue.vault.pools[1].sets == -2
 
 
-def test_a_pool_that_begins_late_has_the_prices_that_are_known() -> None:
-    """An outcome may have lost before anybody trades in another."""
+def test_new_pool_includes_outcomes_that_are_already_resolved() -> None:
     venue = bound(markets=3, exclusive=True)
     venue.execute(life.MarketTimes(2, 0, 10**12))
     venue.execute(c.MarketClose(1))
@@ -211,8 +208,7 @@ def test_a_pool_that_begins_late_has_the_prices_that_are_known() -> None:
     assert venue.vault.pools[1].resolve_by == 1_000
 
 
-def test_what_happens_on_time_can_fill_a_batch() -> None:
-    """Then it is cut before the next thing happens."""
+def test_batch_filled_by_a_timer_is_sealed_before_the_payouts() -> None:
     venue = bound(batch_gas=1, challenge_seconds=5)
     trade(venue)
     venue.execute(c.MarketClose(1))
@@ -222,14 +218,14 @@ def test_what_happens_on_time_can_fill_a_batch() -> None:
     assert venue.vault.prices == {1: PRICE_SCALE}
 
 
-def test_a_lane_is_cut_before_its_value_leaves_64_bits() -> None:
-    """Money that goes round and round adds up in one market's lane, and a cut adds up lanes."""
+def test_batch_is_sealed_before_a_position_change_overflows_64_bits() -> None:
+    """Repeated trades add up in one position change, and sealing sums all position changes."""
     most_lanes = MOST_BYTES * LEAST_GAS_A_BYTE // LANE_GAS
     assert most_lanes * (MOST_VALUE + MAX_LOTS * PRICE_SCALE) + 2 * MAX_SUPPLY < 1 << 63
     venue = bound()
     trade(venue)
     vault, far = venue.venue.state.vault, MOST_VALUE
-    # As if the first had lost as much here as it had won of the second in other markets.
+    # As if account 1 had lost this much here, and won it from account 2 in other markets.
     for holder, won in zip(vault.accounts[1:], (far, -far), strict=True):
         holder.lanes[1].value -= won
         holder.cash += won
@@ -239,8 +235,7 @@ def test_a_lane_is_cut_before_its_value_leaves_64_bits() -> None:
     assert venue.cash(1) == (CASH - 100_000, 0)
 
 
-def test_time_does_not_cut_while_too_much_waits_for_the_chain() -> None:
-    """It comes back to it later, so nothing is forgotten."""
+def test_timer_postpones_a_batch_while_too_many_are_pending() -> None:
     venue = bound(batches_pending=1)
     trade(venue)
     wait(venue)
@@ -252,16 +247,16 @@ def test_time_does_not_cut_while_too_much_waits_for_the_chain() -> None:
     assert venue.vault.sequence == 2
 
 
-def test_nothing_is_cut_when_nothing_is_left_to_carry() -> None:
-    """A request that was rejected leaves a timer, and no batch."""
+def test_no_batch_is_sealed_without_changes() -> None:
+    """A rejected withdrawal leaves the batch timer running."""
     venue = bound()
     venue.execute(a.WithdrawRequest(2, 5))
     venue.execute(a.WithdrawReject(1))
     assert EventType.BATCH_CUT not in kinds(wait(venue))
 
 
-def test_a_signature_takes_the_place_of_the_same_key_or_of_a_revoked_one() -> None:
-    """So a batch has no more of them than there are replicas."""
+def test_batch_signature_replaces_one_of_the_same_key_or_a_revoked_key() -> None:
+    """A batch therefore never has more signatures than there are replicas."""
     venue = bound()
     trade(venue)
     wait(venue)
@@ -278,8 +273,7 @@ def test_a_signature_takes_the_place_of_the_same_key_or_of_a_revoked_one() -> No
     assert venue.restored().checkpoint() == venue.checkpoint()
 
 
-def test_only_so_many_replicas_can_be() -> None:
-    """As many as a vault counts signers."""
+def test_replica_keys_are_limited_to_the_vaults_32_signers() -> None:
     venue = bound()
     for number in range(29):
         venue.execute(c.KeyGrant(number.to_bytes(32, "big"), Role.REPLICA))
@@ -288,8 +282,8 @@ def test_only_so_many_replicas_can_be() -> None:
     )
 
 
-def test_batches_that_are_final_are_forgotten_some_at_a_time() -> None:
-    """However many became final at once. The last one stays, to say what is final in the log."""
+def test_final_batches_are_deleted_in_bounded_steps() -> None:
+    """The last one is kept, because it records how much of the log is final."""
     venue = bound(batch_gas=1)
     for number in range(1, 101):
         trade(venue, 1, name=number)
@@ -301,8 +295,8 @@ def test_batches_that_are_final_are_forgotten_some_at_a_time() -> None:
     assert list(vault.batches) == [100]
 
 
-def test_an_owner_with_several_accounts_is_paid_once() -> None:
-    """What they have of a market is one position to the vault, whichever the venue pays first."""
+def test_owner_with_subaccounts_is_paid_once_per_market() -> None:
+    """The vault sees one position for all of an owner's accounts."""
     venue = bound()
     side = venue.execute(a.SubaccountOpen(1)).result
     venue.execute(a.Transfer(1, side, 10**8, 1))
@@ -316,7 +310,7 @@ def test_an_owner_with_several_accounts_is_paid_once() -> None:
 
 
 def busy_venue() -> Any:
-    """Return a venue in which everything that a vault has is there."""
+    """Return a venue with every kind of vault record."""
     venue = bound(markets=3, exclusive=True, batch_seconds=30, sweep_items_per_group=16)
     trade(venue)
     venue.execute(a.SubaccountOpen(2))
@@ -341,8 +335,7 @@ def busy_venue() -> Any:
     return venue
 
 
-def test_an_altered_snapshot_of_a_vault_is_refused_or_has_another_digest() -> None:
-    """Whatever a field says, and whichever page is missing: no other error, and no silence."""
+def test_altered_vault_snapshot_is_refused_or_has_a_different_digest() -> None:
     venue = busy_venue()
     pages = venue.checkpoint()
     same = digests(pages.values.items())
@@ -360,8 +353,7 @@ def test_an_altered_snapshot_of_a_vault_is_refused_or_has_another_digest() -> No
     assert refused > 100
 
 
-def test_a_call_waits_for_the_chain_and_keeps_nothing_else_waiting() -> None:
-    """Far behind it, the market is in its call again, and what is stopped elsewhere is swept."""
+def test_auction_blocked_by_pending_batches_does_not_block_other_jobs() -> None:
     venue = bound(accounts=5, markets=2, batches_pending=1, batch_gas=1, sweep_items_per_group=16)
     venue.execute(c.EventCreate())
     venue.execute(c.MarketCreate(2, 1, 0, 0))
@@ -378,8 +370,7 @@ def test_a_call_waits_for_the_chain_and_keeps_nothing_else_waiting() -> None:
     assert venue.cash(5) == (1_000_000_000, 0)
 
 
-def test_payouts_that_wait_for_the_chain_keep_nothing_else_waiting() -> None:
-    """Another market closes, is resolved, and waits with them; no leader is kept busy."""
+def test_payouts_blocked_by_pending_batches_do_not_block_other_jobs() -> None:
     venue = bound(markets=2, batches_pending=1, batch_gas=1, challenge_seconds=1)
     venue.execute(c.Place(1, 2, 1, 5_000, 10, 9))
     trade(venue)

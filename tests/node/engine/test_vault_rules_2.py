@@ -1,4 +1,4 @@
-"""What rules 2 change for the vault: dates of markets, and how much one batch may hold."""
+"""What rules 2 change for the vault: market dates and the size of a batch."""
 
 from typing import Any
 
@@ -28,7 +28,7 @@ DAY = 86_400
 
 
 def bound(accounts: int = 2, *, rules: int = 2, version: int = 2, **limits: int) -> Any:
-    """Return a venue under some rules whose vault is of some version, and whose accounts are 1.."""
+    """Return a venue with the given versions of rules and vault, and funded accounts."""
     start = Genesis(bytes(16), 0, OPERATOR_KEY, genesis(**limits).limits, rules)
     venue = BoundVenue(start, step_ns=10**6)
     for number in range(1, accounts + 1):
@@ -46,8 +46,8 @@ def closes_in(venue: BoundVenue, market: int, days: int) -> int:
     return closes_at
 
 
-def test_the_vault_hears_that_a_market_was_postponed() -> None:
-    """Also without another trade: after a freeze, nobody can split the market before its end."""
+def test_postponed_closing_time_is_sent_to_the_vault() -> None:
+    """No further trade is needed. After a freeze, the market must not be split before its end."""
     venue = bound()
     venue.execute(c.EventCreate())
     venue.execute(c.MarketCreate(1))
@@ -65,8 +65,8 @@ def test_the_vault_hears_that_a_market_was_postponed() -> None:
     assert EventType.BATCH_CUT not in kinds(wait(venue))
 
 
-def test_a_pool_s_date_is_that_of_its_last_market() -> None:
-    """One outcome may close before the others. What has closed has no date any more."""
+def test_pool_date_is_the_latest_closing_time_of_its_markets() -> None:
+    """A market that has closed no longer affects the date."""
     venue = bound()
     venue.execute(c.EventCreate(exclusive=1))
     venue.apply_commands(c.MarketCreate(1) for _ in range(3))
@@ -87,8 +87,8 @@ def test_a_pool_s_date_is_that_of_its_last_market() -> None:
     assert venue.vault.pools[1].resolve_by == later
 
 
-def test_only_vaults_of_version_2_are_told_new_dates() -> None:
-    """Version 1 refuses batches with them. Rules 1 do not know the version."""
+def test_new_dates_are_sent_only_under_rules_2_to_a_version_2_vault() -> None:
+    """A version 1 vault refuses such batches, and rules 1 do not record the vault's version."""
     for rules, version in ((2, 1), (1, 2)):
         venue = bound(rules=rules, version=version)
         venue.execute(c.EventCreate())
@@ -104,8 +104,7 @@ def test_only_vaults_of_version_2_are_told_new_dates() -> None:
         assert venue.vault.pools[1].resolve_by == first
 
 
-def test_a_majority_of_replicas_says_which_version_the_vault_is_of() -> None:
-    """One that is wrong, or does not know, changes nothing."""
+def test_vault_version_is_set_by_a_majority_of_replicas() -> None:
     venue = bound()
     venue.execute(a.WithdrawRequest(1, 5))
     wait(venue)
@@ -120,8 +119,8 @@ def test_a_majority_of_replicas_says_which_version_the_vault_is_of() -> None:
     assert venue.restored().checkpoint() == venue.checkpoint()
 
 
-def test_a_batch_pays_as_many_owners_as_it_has_room_for() -> None:
-    """So it takes far more exits to keep one waiting for three days."""
+def test_batch_pays_as_many_exits_as_fit() -> None:
+    """It therefore takes far more exits to delay one of them for three days."""
     venue = bound(accounts=500)
     for number in range(1, 501):
         venue.report_entry(venue.vault.request_exit(address_of(number)))
@@ -133,8 +132,8 @@ def test_a_batch_pays_as_many_owners_as_it_has_room_for() -> None:
     assert venue.vault.exits == []
 
 
-def test_an_owner_with_many_accounts_leaves_with_one_request() -> None:
-    """Otherwise a few owners would keep all others waiting: a batch looks at so many requests."""
+def test_exit_of_an_owner_with_many_subaccounts_uses_one_withdrawal() -> None:
+    """A batch reads a limited number of requests, so a few owners could otherwise delay all."""
     venue = bound(accounts=3)
     for number in range(1, 31):
         side = venue.execute(a.SubaccountOpen(2)).result
@@ -147,8 +146,8 @@ def test_an_owner_with_many_accounts_leaves_with_one_request() -> None:
     assert venue.restored().checkpoint() == venue.checkpoint()
 
 
-def test_a_wide_conversion_has_its_pool_begun_by_a_batch_of_its_own() -> None:
-    """All of it would be too much for one: 20 million gas, before anybody is paid."""
+def test_conversion_in_a_large_event_creates_the_pool_in_a_separate_batch() -> None:
+    """One batch for both would need 20 million gas before any payment."""
     venue = bound(accounts=3, markets_per_event=420, batch_gas=1_500_000)
     venue.execute(c.EventCreate(exclusive=1))
     venue.apply_commands(c.MarketCreate(1) for _ in range(420))
@@ -162,8 +161,8 @@ def test_a_wide_conversion_has_its_pool_begun_by_a_batch_of_its_own() -> None:
     assert venue.restored().checkpoint() == venue.checkpoint()
 
 
-def test_payouts_count_towards_the_size_of_a_batch() -> None:
-    """The vault pays a position in the batch that changes it, for more gas than the change."""
+def test_payouts_count_towards_the_gas_of_a_batch() -> None:
+    """The vault pays a position in the batch that changes it, which costs extra gas."""
     venue = bound()
     venue.execute(c.EventCreate())
     venue.execute(c.MarketCreate(1))
@@ -178,8 +177,7 @@ def test_payouts_count_towards_the_size_of_a_batch() -> None:
     assert vault.gas == before + FINAL_PRICE_GAS + 2 * PAYOUT_GAS
 
 
-def test_a_lower_limit_applies_to_what_the_next_batch_has_already() -> None:
-    """Then it is sealed at once, as if the limit had always been that."""
+def test_lowering_the_gas_limit_seals_a_batch_that_exceeds_it() -> None:
     venue = bound()
     venue.execute(c.EventCreate())
     venue.execute(c.MarketCreate(1))
@@ -189,8 +187,8 @@ def test_a_lower_limit_applies_to_what_the_next_batch_has_already() -> None:
     assert EventType.BATCH_CUT in kinds(applied)
 
 
-def test_every_event_that_a_vault_allows_leaves_room_for_other_changes() -> None:
-    """Otherwise each change would be a batch of its own, once somebody could convert that much."""
+def test_largest_allowed_event_leaves_room_in_a_batch_for_other_changes() -> None:
+    """Otherwise every change would need its own batch once such an event exists."""
     widest = max(width for width in range(1, 1_025) if fits(1, width))
     state: Any = BoundVenue(genesis(markets_per_event=widest, batch_gas=20_000_000)).venue.state
     assert widest > 400

@@ -1,4 +1,4 @@
-"""Withdrawals and exits with a vault bound: everybody is paid in time, whatever others do."""
+"""Withdrawals and exits with a vault. Every owner is paid in time, whatever others do."""
 
 from quorumbook.node.domain.codes import Code
 from tests.node.engine.test_vault import CASH, bound, trade, wait
@@ -9,8 +9,7 @@ from tests.support.commands.vault import InboxSeen, VaultSeen
 from tests.support.engine.venue_driver import address_of
 
 
-def test_a_batch_pays_64_owners() -> None:
-    """Those who have waited longest, each with one sum; the next follow with the next batch."""
+def test_batch_pays_the_64_longest_waiting_owners() -> None:
     venue = bound(accounts=66)
     venue.apply_commands(
         [a.WithdrawRequest(number, 1) for _ in range(2) for number in range(1, 67)]
@@ -21,10 +20,10 @@ def test_a_batch_pays_64_owners() -> None:
     assert venue.vault.queued[64:] == [(65, 2), (66, 2)]
 
 
-def test_nobody_keeps_others_from_their_money_by_asking_often() -> None:
-    """An exit that waits for three days freezes the vault: one owner's requests are one payment.
+def test_flood_of_withdrawal_requests_does_not_block_an_exit() -> None:
+    """An exit that waits three days freezes the vault.
 
-    All its accounts together have so many; a batch looks at a bounded number of requests.
+    So requests are limited per owner, and a batch combines an owner's requests into one payment.
     """
     venue = bound(accounts=3, withdrawals_per_account=1_024)
     side = venue.execute(a.SubaccountOpen(2)).result
@@ -39,8 +38,7 @@ def test_nobody_keeps_others_from_their_money_by_asking_often() -> None:
     assert venue.vault.exits == []
 
 
-def test_who_frees_money_lot_by_lot_while_leaving_has_one_request() -> None:
-    """The rest is asked for once that is paid, and all leaves."""
+def test_exiting_owner_has_one_open_withdrawal_however_often_it_frees_cash() -> None:
     venue = bound(markets=2, exclusive=True)
     for market in (1, 2):
         trade(venue, 10, market, market)
@@ -54,8 +52,8 @@ def test_who_frees_money_lot_by_lot_while_leaving_has_one_request() -> None:
     assert venue.cash(1) == (0, 0)
 
 
-def test_the_fee_accounts_owner_can_leave_while_fees_come_in() -> None:
-    """Each batch takes out the very fees that it credits."""
+def test_fee_owner_can_exit_while_fees_accrue() -> None:
+    """Each batch withdraws the fees that it credits."""
     venue = bound(accounts=3)
     venue.execute(c.EventCreate())
     venue.execute(c.MarketCreate(2, 1, 500, 500))
@@ -69,23 +67,21 @@ def test_the_fee_accounts_owner_can_leave_while_fees_come_in() -> None:
         assert venue.vault.balances[0][1] == 0
 
 
-def test_who_deposits_again_at_once_does_not_leave() -> None:
-    """The sweep that would gather everything finds that the owner has changed its mind."""
+def test_deposit_right_after_an_exit_request_cancels_the_exit() -> None:
     venue = bound()
     leaves = venue.vault.request_exit(address_of(2))
     venue.vault.exits.clear()
     stays = venue.vault.deposit(address_of(2), 5)
-    said = [
+    reports = [
         venue.record(InboxSeen(*entry), session)
         for entry in (leaves, stays)
         for session in venue.replicas[:2]
     ]
-    venue.apply_records(said)
+    venue.apply_records(reports)
     assert venue.cash(2) == (CASH + 5, 0)
 
 
-def test_whoever_leaves_takes_out_what_it_frees_itself() -> None:
-    """A cancel or a redemption is followed by a withdrawal; shares of a settled market wait."""
+def test_exit_completes_when_the_owner_sends_more_commands() -> None:
     venue = bound(markets=2, sweep_items_per_group=16)
     trade(venue, 10)
     trade(venue, 10, 2, 2)
@@ -99,8 +95,7 @@ def test_whoever_leaves_takes_out_what_it_frees_itself() -> None:
     assert venue.vault.exits == []
 
 
-def test_a_leaving_owners_commands_queue_few_sweeps() -> None:
-    """One that may have begun, and one that waits, however many it sends; others go on as ever."""
+def test_commands_of_an_exiting_owner_queue_at_most_two_jobs() -> None:
     venue = bound(markets=2)
     trade(venue)
     trade(venue, 10, 2, 2)
@@ -111,8 +106,7 @@ def test_a_leaving_owners_commands_queue_few_sweeps() -> None:
     assert venue.try_execute(c.Place(99, 1, 1, 5_000, 10, 1))[0].code == Code.UNKNOWN_ACCOUNT
 
 
-def test_a_preview_knows_who_leaves() -> None:
-    """It says what the order would come to, which is nothing."""
+def test_preview_is_rejected_after_an_exit_request() -> None:
     venue = bound()
     order = c.PlaceWithTerms(2, 1, 1, 5_000, 10, 1).frame(1)
     assert venue.venue.preview(order, 0, 1).code == Code.OK
@@ -120,8 +114,7 @@ def test_a_preview_knows_who_leaves() -> None:
     assert venue.venue.preview(order, 0, 1).code == Code.ACCOUNT_LEAVING
 
 
-def test_shares_of_a_settled_market_are_left_to_its_payout() -> None:
-    """Who leaves while a market is being paid gets what it pays."""
+def test_exit_during_a_payout_includes_the_payout() -> None:
     venue = bound(accounts=20, sweep_items_per_group=16)
     for account in range(2, 21):
         venue.execute(c.Place(1, 1, 3, 5_000, 1, account))
@@ -136,8 +129,8 @@ def test_shares_of_a_settled_market_are_left_to_its_payout() -> None:
     assert sum(amount for who, amount in venue.vault.queued if who == 20) == CASH + 5_000
 
 
-def test_a_payout_that_waits_for_the_chain_keeps_nobody_from_leaving() -> None:
-    """Orders fill each place that becomes free first; payouts have places of their own."""
+def test_payout_blocked_by_pending_batches_does_not_block_an_exit() -> None:
+    """New orders take every batch slot that becomes free, so payouts have reserved slots."""
     venue = bound(accounts=5, markets=2, batches_pending=2, batch_gas=1)
     trade(venue, market=2)
     for name in (1, 2):
@@ -146,14 +139,14 @@ def test_a_payout_that_waits_for_the_chain_keeps_nobody_from_leaving() -> None:
     venue.execute(c.MarketResolve(2, 10_000))
     venue.report_entry(venue.vault.request_exit(address_of(5)))
     for final in range(1, 6):
-        said = [venue.record(VaultSeen(final, final, final), one) for one in venue.replicas[:2]]
+        reports = [venue.record(VaultSeen(final, final, final), one) for one in venue.replicas[:2]]
         orders = [c.Place(3, 1, 1, 5_000, 1, 9 + final), c.Place(4, 1, 3, 5_000, 1, 9 + final)]
-        venue.apply_records(said + [venue.record(order) for order in orders])
+        venue.apply_records(reports + [venue.record(order) for order in orders])
     assert venue.vault.exits == []
 
 
-def test_who_frees_money_after_each_batch_leaves_all_the_same() -> None:
-    """The batch that pays takes what is free by then: or some would always be at the vault."""
+def test_exit_includes_cash_freed_before_its_batch_is_sealed() -> None:
+    """Otherwise some cash could always remain in the vault, and the exit would never end."""
     venue = bound(markets=2, exclusive=True)
     for market in (1, 2):
         trade(venue, 10, market, market)
@@ -163,8 +156,8 @@ def test_who_frees_money_after_each_batch_leaves_all_the_same() -> None:
     assert venue.vault.exits == []
 
 
-def test_a_crowd_of_requests_does_not_keep_the_fee_accounts_owner_from_leaving() -> None:
-    """Its request keeps its place in the line, though fees come in with every batch."""
+def test_flood_of_withdrawal_requests_does_not_block_the_fee_owners_exit() -> None:
+    """The exit keeps its place in the queue, although every batch adds fees."""
     venue = bound(accounts=3, withdrawals_per_account=1_024)
     venue.execute(c.EventCreate())
     venue.execute(c.MarketCreate(2, 1, 500, 500))
@@ -179,8 +172,8 @@ def test_a_crowd_of_requests_does_not_keep_the_fee_accounts_owner_from_leaving()
     assert venue.vault.exits == []
 
 
-def test_who_leaves_asks_for_nothing_and_gets_everything() -> None:
-    """One more request in a long line would always be left at the vault, and the exit unserved."""
+def test_exiting_owner_cannot_request_withdrawals_and_is_paid_in_full() -> None:
+    """In a long queue, an extra request would keep cash in the vault and the exit open."""
     venue = bound(accounts=70, markets=2, exclusive=True)
     for market in (1, 2):
         trade(venue, 10, market, market)
@@ -195,8 +188,8 @@ def test_who_leaves_asks_for_nothing_and_gets_everything() -> None:
     assert venue.vault.exits == []
 
 
-def test_a_long_line_is_paid_every_ten_seconds() -> None:
-    """Else those at its end would wait for so many minutes that anybody could freeze the vault."""
+def test_long_withdrawal_queue_is_paid_every_ten_seconds() -> None:
+    """Otherwise anyone could delay an exit long enough to freeze the vault."""
     venue = bound(accounts=129)
     venue.apply_commands([a.WithdrawRequest(number, 1) for number in range(1, 130)])
     wait(venue)
@@ -204,4 +197,4 @@ def test_a_long_line_is_paid_every_ten_seconds() -> None:
     wait(venue, 10)
     assert len(venue.vault.queued) == 128
     wait(venue, 10)
-    assert len(venue.vault.queued) == 128  # One alone waits for a minute like any change.
+    assert len(venue.vault.queued) == 128  # A single request waits a minute, like any change.

@@ -1,4 +1,4 @@
-"""Acts in a group: each is found at the place of its reply, however the group is cut."""
+"""Finding the admin commands in a log entry, for the audit log."""
 
 import struct
 
@@ -20,13 +20,12 @@ RECORDS = [c.record(1, command.frame(place + 1)) for place, command in enumerate
 
 
 def group(body: bytes, length: int | None = None) -> bytes:
-    """Return a group of these records whose header says `length`, by default the right one."""
+    """Return a log entry with these records. Its header has `length`, by default the true one."""
     size = GROUP_HEADER_SIZE + len(body) if length is None else length
     return struct.pack("<ihhqii", size, RULES_VERSION, 0, 1, 5, 0) + body
 
 
-def test_what_administers_is_found_and_what_trades_is_not() -> None:
-    """With the place among the records and where the record is."""
+def test_finder_returns_admin_commands_and_skips_trading_commands() -> None:
     whole = group(b"".join(RECORDS))
     found = ActFinder().find(whole)
 
@@ -45,6 +44,8 @@ def test_what_administers_is_found_and_what_trades_is_not() -> None:
         (group(RECORDS[0][:14] + b"\x01" + RECORDS[0][15:] + RECORDS[4]), [1]),
     ],
 )
-def test_torn_and_bent_groups_end_where_the_venue_ends(data: bytes, places: list[int]) -> None:
-    """Nothing is guessed behind a record that does not fit; flags make an unknown command."""
+def test_finder_stops_at_a_malformed_record_as_the_engine_does(
+    data: bytes, places: list[int]
+) -> None:
+    """A record with flags is an unknown command, and is skipped."""
     assert [place for place, _ in ActFinder().find(data)] == places

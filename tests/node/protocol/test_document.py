@@ -23,8 +23,7 @@ from tests.support.node.protocol_manual import DOCUMENT, Section, rows_of, secti
 
 
 @pytest.mark.parametrize("section", sections(), ids=lambda section: section.name)
-def test_every_layout_is_contiguous_and_of_its_size(section: Section) -> None:
-    """The fields of a table follow each other without a hole and end at the title's size."""
+def test_documented_layouts_are_contiguous_and_have_their_stated_size(section: Section) -> None:
     expected = 40 if section.is_event else 0 if section.name.endswith("record") else 8
     for row in section.rows:
         assert row.offset == expected, row
@@ -33,8 +32,7 @@ def test_every_layout_is_contiguous_and_of_its_size(section: Section) -> None:
     assert expected == section.size
 
 
-def test_every_frame_type_has_its_section() -> None:
-    """Commands, replies, events and messages: each is documented with its number and size."""
+def test_every_frame_type_is_documented_with_its_number_and_size() -> None:
     documented = {(one.name, one.type) for one in sections() if one.type is not None}
     expected = {(kind.name, int(kind)) for kind in CommandType}
     expected |= {(kind.name, int(kind)) for kind in events.EventType}
@@ -46,8 +44,7 @@ def test_every_frame_type_has_its_section() -> None:
         assert sizes[kind] == size
 
 
-def test_the_login_statement_is_documented() -> None:
-    """The table of what a login signs is contiguous and as long as the statement."""
+def test_documented_login_statement_is_contiguous_and_has_the_right_size() -> None:
     expected = 0
     for offset, kind, *_ in rows_of("### What a login signs"):
         assert int(offset) == expected
@@ -55,8 +52,7 @@ def test_the_login_statement_is_documented() -> None:
     assert expected == LOGIN_STATEMENT_SIZE
 
 
-def test_subjects_are_listed() -> None:
-    """The table of queries has every subject by number and name."""
+def test_every_query_subject_is_documented() -> None:
     assert {row[0] for row in rows_of("## Queries")} == {
         f"{subject.value} {subject.name}" for subject in messages.Subject
     }
@@ -86,14 +82,12 @@ def examples() -> dict[str, bytes]:
 
 
 @pytest.mark.parametrize("name", list(examples()))
-def test_the_worked_example_is_what_the_code_writes(name: str) -> None:
-    """Each frame of the example, byte for byte."""
+def test_documented_example_frames_match_the_encoders(name: str) -> None:
     after = DOCUMENT.read_text().split(f"\n{name}:\n", 1)[1]
     assert bytes.fromhex(after.split("```")[1].replace("\n", " ")) == examples()[name]
 
 
-def test_names_fill_their_field() -> None:
-    """Names have 64 bytes in every layout."""
+def test_documented_name_fields_all_have_the_same_size() -> None:
     names = [row.kind for section in sections() for row in section.rows if row.field == "name"]
     assert names
     assert set(names) == {f"bytes {NAME_SIZE}"}

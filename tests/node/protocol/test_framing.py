@@ -1,4 +1,4 @@
-"""The scanner that cuts a client's bytes into log records, and its counterpart in the client."""
+"""The scanner that splits a client's bytes into log records, and its counterpart in the client."""
 
 import struct
 
@@ -64,56 +64,50 @@ def as_records(frames: list[bytes]) -> bytes:
 def mixed_stream() -> tuple[bytes, bytes, list[bytes]]:
     """Return a stream of commands and messages, its records and its messages."""
     placed = place_frames(3)
-    said = [encode_heartbeat(), encode_query(5, 1, 1, 0, 0, 0, 0), encode_logout()]
-    stream = placed[0] + said[0] + placed[1] + said[1] + placed[2] + said[2]
-    return stream, as_records(placed), said
+    sent = [encode_heartbeat(), encode_query(5, 1, 1, 0, 0, 0, 0), encode_logout()]
+    stream = placed[0] + sent[0] + placed[1] + sent[1] + placed[2] + sent[2]
+    return stream, as_records(placed), sent
 
 
-def test_a_stream_gives_the_same_frames_wherever_it_is_cut() -> None:
-    """Every split of a stream into two chunks gives the same records and messages as the whole."""
-    stream, records, said = mixed_stream()
+def test_scanner_output_does_not_depend_on_where_the_stream_is_split() -> None:
+    stream, records, sent = mixed_stream()
     for cut in range(len(stream) + 1):
         one = scanner()
-        got, heard = b"", []
+        got, received = b"", []
         for chunk in (stream[:cut], stream[cut:]):
             one.feed(chunk)
             assert one.refusal == refusals.NONE
             got += one.records
-            heard += one.messages
-        assert (got, heard) == (records, said), cut
+            received += one.messages
+        assert (got, received) == (records, sent), cut
 
 
-def test_a_stream_gives_the_same_frames_byte_by_byte() -> None:
-    """A client may send one byte at a time."""
-    stream, records, said = mixed_stream()
+def test_scanner_accepts_a_stream_byte_by_byte() -> None:
+    stream, records, sent = mixed_stream()
     one = scanner()
-    got, heard, count = b"", [], 0
+    got, received, count = b"", [], 0
     for position in range(len(stream)):
         one.feed(stream[position : position + 1])
         got += one.records
-        heard += one.messages
+        received += one.messages
         count += one.count
-    assert (got, heard, count) == (records, said, 3)
+    assert (got, received, count) == (records, sent, 3)
 
 
-def test_every_command_is_whole_words_long() -> None:
-    """The scanner copies commands eight bytes at a time, so every size is a multiple of eight."""
+def test_every_command_size_is_a_multiple_of_eight() -> None:
+    """The scanner copies commands eight bytes at a time."""
     assert all(size % 8 == 0 for size in COMMAND_SIZES.values())
 
 
-def test_every_event_is_whole_words_long() -> None:
-    """The router copies events eight bytes at a time, so every size is a multiple of eight."""
+def test_every_event_size_is_a_multiple_of_eight() -> None:
+    """The router copies events eight bytes at a time."""
     sizes = {name: value for name, value in vars(events).items() if name.endswith("_SIZE")}
     assert len(sizes) > 10
     assert all(size % 8 == 0 for size in sizes.values()), sizes
 
 
 @pytest.mark.parametrize("kind", CLIENT_COMMANDS)
-def test_each_command_is_taken_at_its_exact_size_only(kind: int) -> None:
-    """A command one word shorter or longer than its layout is refused.
-
-    At its exact size it is taken.
-    """
+def test_command_is_accepted_only_at_its_exact_size(kind: int) -> None:
     size = COMMAND_SIZES[kind]
     for length, refusal in (
         (size, refusals.NONE),
@@ -147,11 +141,8 @@ def test_each_command_is_taken_at_its_exact_size_only(kind: int) -> None:
         (frame(messages.LOGIN, 48), refusals.FRAME_SIZE_MISMATCH),
     ],
 )
-def test_what_is_no_frame_ends_the_stream_with_its_reason(bytes_in: bytes, refusal: int) -> None:
-    """Bad bytes are named, closing, and nothing behind them is looked at.
-
-    What came before them counts.
-    """
+def test_malformed_frame_closes_the_stream_with_a_reason(bytes_in: bytes, refusal: int) -> None:
+    """Earlier frames are accepted, and later ones are not read."""
     good = place_frames(2)
     one = scanner()
     one.feed(good[0] + bytes_in + good[1])
@@ -163,16 +154,15 @@ def test_what_is_no_frame_ends_the_stream_with_its_reason(bytes_in: bytes, refus
     assert (one.records, one.messages, one.refusal) == (b"", [], refusals.NONE)
 
 
-def test_commands_before_a_login_are_refused() -> None:
-    """Without an open session a command ends the connection."""
+def test_command_before_login_is_refused() -> None:
     one = FrameScanner(messages.MAX_CLIENT_FRAME)
     one.feed(place_frames(1)[0])
     assert one.refusal == refusals.STEP_INVALID
     assert one.records == b""
 
 
-def test_a_gap_is_refused_once_and_names_where_to_resend_from() -> None:
-    """After a gap everything is skipped, quietly, until the sequence that is missing comes."""
+def test_sequence_gap_is_refused_once_with_the_sequence_to_resend() -> None:
+    """Later commands are skipped silently until the missing one arrives."""
     frames = place_frames(6)
     one = scanner()
     one.feed(frames[0] + frames[2] + frames[3])
@@ -185,11 +175,8 @@ def test_a_gap_is_refused_once_and_names_where_to_resend_from() -> None:
     assert one.skipped == 3
 
 
-def test_a_resend_is_taken_again() -> None:
-    """Sequences at or below the last one go to the log once more.
-
-    It answers with the original replies.
-    """
+def test_scanner_passes_resent_commands_to_the_log() -> None:
+    """The engine answers them with the original replies."""
     frames = place_frames(4)
     one = scanner(next_sequence=3)
     one.feed(b"".join(frames))
@@ -197,11 +184,7 @@ def test_a_resend_is_taken_again() -> None:
     assert one.expected == 5
 
 
-def test_the_window_bounds_what_is_in_flight() -> None:
-    """The command after `window` unacknowledged ones is refused without closing.
-
-    Replies make room.
-    """
+def test_commands_beyond_the_window_are_refused_until_replies_make_room() -> None:
     frames = place_frames(20)
     one = scanner(window=16)
     one.feed(b"".join(frames[:18]))
@@ -213,11 +196,7 @@ def test_the_window_bounds_what_is_in_flight() -> None:
     assert (one.refusal, one.resend_from, one.count) == (refusals.WINDOW_EXCEEDED, 19, 2)
 
 
-def test_the_tail_never_grows_beyond_one_frame() -> None:
-    """A frame that never ends holds at most the cap.
-
-    Its length is checked before its bytes are kept.
-    """
+def test_scanner_buffers_at_most_one_partial_frame() -> None:
     one = FrameScanner(messages.MAX_CLIENT_FRAME)
     one.feed(struct.pack("<ihh", messages.LOGIN_SIZE, messages.LOGIN, 0))
     for _ in range(messages.LOGIN_SIZE - 9):
@@ -226,11 +205,11 @@ def test_the_tail_never_grows_beyond_one_frame() -> None:
     assert one.messages == []
     one.feed(b"\x00" * 9)
     assert len(one.messages) == 1
-    assert one.refusal == refusals.FRAME_LENGTH_INVALID  # The eight zeros behind it.
+    assert one.refusal == refusals.FRAME_LENGTH_INVALID  # The eight zeros after the login.
 
 
 def is_good_frame(one: bytes) -> bool:
-    """Judge one command by the document, not by the scanner."""
+    """Check one command against the documented rules, without the scanner."""
     length, kind, flags, sequence = struct.unpack_from("<ihhq", one)
     is_command = kind in CLIENT_COMMANDS
     is_whole = COMMAND_SIZES.get(kind) == length == len(one)
@@ -264,11 +243,7 @@ def streams(draw: st.DrawFn) -> list[bytes]:
 
 
 @given(chunks=streams())
-def test_whatever_comes_only_good_records_pass(chunks: list[bytes]) -> None:
-    """No bytes make the scanner raise, and each record it lets pass is a whole.
-
-    Well-formed command in order.
-    """
+def test_scanner_passes_only_valid_records_in_order_for_any_input(chunks: list[bytes]) -> None:
     one = scanner()
     expected = 1
     for chunk in chunks:
@@ -286,38 +261,37 @@ def test_whatever_comes_only_good_records_pass(chunks: list[bytes]) -> None:
             position += 8 + length
             count += 1
         assert count == one.count
-        for said in one.messages:
-            kind = struct.unpack_from("<h", said, 4)[0]
-            assert len(said) == messages.CLIENT_MESSAGE_SIZES[kind]
+        for sent in one.messages:
+            kind = struct.unpack_from("<h", sent, 4)[0]
+            assert len(sent) == messages.CLIENT_MESSAGE_SIZES[kind]
 
 
 @given(chunks=streams())
-def test_cutting_never_changes_what_passes(chunks: list[bytes]) -> None:
-    """The same bytes give the same records, messages and refusals in one piece and in many."""
+def test_scanner_output_for_damaged_streams_does_not_depend_on_chunking(
+    chunks: list[bytes],
+) -> None:
     many, whole = scanner(), scanner()
-    records, said, refused = b"", [], []
+    records, sent, refused = b"", [], []
     for chunk in chunks:
         many.feed(chunk)
         records += many.records
-        said += many.messages
+        sent += many.messages
         if many.refusal:
             refused.append(many.refusal)
     whole.feed(b"".join(chunks))
-    assert (records, said) == (whole.records, whole.messages)
+    assert (records, sent) == (whole.records, whole.messages)
     assert (refused[-1:] or [0]) == [whole.refusal] or not refusals.closes(refused[-1])
 
 
 @given(room=st.integers(0, 400))
-def test_only_whole_records_are_cut_off(room: int) -> None:
-    """Records that fit in a bound are whole ones, and one more would not fit."""
+def test_records_that_fit_returns_the_most_whole_records_within_the_limit(room: int) -> None:
     records = as_records(place_frames(5))
     size, count = records_that_fit(records, room)
     assert size == count * 56 <= room
     assert count == 5 or size + 56 > room
 
 
-def test_frames_can_be_renumbered_and_cut() -> None:
-    """Encoded commands keep their bodies under new sequences."""
+def test_encoded_frames_can_be_renumbered_and_measured() -> None:
     frames = place_frames(4)
     assert renumber(b"".join(frames), 11) == b"".join(
         one[:8] + struct.pack("<q", 11 + number) + one[16:] for number, one in enumerate(frames)
@@ -340,7 +314,7 @@ EVENT_FRAME = struct.pack("<ihhqiiqqiiq", 56, events.DEPTH, 0, 9, 0, 1, 1, 5, 40
 
 def node_stream() -> tuple[bytes, bytes, bytes, list[bytes]]:
     """Return a stream of all that a node sends, and its replies, events and messages."""
-    said = [
+    sent = [
         encode_refused(60, closing=False, resend_from=4),
         encode_redirect(2, "node-2", 7_000),
         encode_answer(1, 1, 0, 8, 9, 0, 2, bytes(16)),
@@ -348,38 +322,35 @@ def node_stream() -> tuple[bytes, bytes, bytes, list[bytes]]:
     ]
     stream = (
         REPLY_FRAME
-        + said[0]
+        + sent[0]
         + REPLY_FRAME * 2
         + EVENT_FRAME * 2
-        + said[1]
+        + sent[1]
         + EVENT_FRAME
-        + said[2]
-        + said[3]
+        + sent[2]
+        + sent[3]
         + REPLY_FRAME
     )
-    return stream, REPLY_FRAME * 4, EVENT_FRAME * 3, said
+    return stream, REPLY_FRAME * 4, EVENT_FRAME * 3, sent
 
 
-def test_a_node_stream_is_sorted_wherever_it_is_cut() -> None:
-    """Every split of a node's stream gives the same replies, events and messages."""
-    stream, replies, seen, said = node_stream()
+def test_node_stream_output_does_not_depend_on_where_it_is_split() -> None:
+    stream, replies, seen, sent = node_stream()
     for cut in range(len(stream) + 1):
         one = NodeStream()
-        got, heard, told = b"", b"", []
+        got, received, got_messages = b"", b"", []
         for chunk in (stream[:cut], stream[cut:]):
             one.feed(chunk)
             got += one.replies
-            heard += one.events
-            told += one.messages
-        assert (got, heard, told, one.failed) == (replies, seen, said, False), cut
+            received += one.events
+            got_messages += one.messages
+        assert (got, received, got_messages, one.failed) == (replies, seen, sent, False), cut
 
 
 @given(noise=st.binary(max_size=200), flip=st.integers(0, 10_000), cut=st.integers(0, 900))
-def test_no_bytes_make_the_client_raise(noise: bytes, flip: int, cut: int) -> None:
-    """A damaged stream of a node fails for good, quietly.
-
-    Gives only whole frames before that.
-    """
+def test_damaged_node_stream_fails_permanently_without_raising(
+    noise: bytes, flip: int, cut: int
+) -> None:
     stream = bytearray(node_stream()[0])
     stream[flip // 8 % len(stream)] ^= 1 << flip % 8
     one = NodeStream()
@@ -391,9 +362,8 @@ def test_no_bytes_make_the_client_raise(noise: bytes, flip: int, cut: int) -> No
             assert one.replies == b""
 
 
-def test_every_client_message_has_the_size_that_is_checked() -> None:
-    """What the encoders write is what the scanner requires."""
-    said = [
+def test_scanner_accepts_every_encoded_client_message() -> None:
+    sent = [
         encode_login(1, 1, 0, 16, bytes(32), bytes(64)),
         encode_heartbeat(),
         encode_logout(),
@@ -404,20 +374,19 @@ def test_every_client_message_has_the_size_that_is_checked() -> None:
         encode_register(1, bytes(128), bytes(65)),
     ]
     one = scanner()
-    one.feed(b"".join(said))
-    assert (one.messages, one.refusal) == (said, refusals.NONE)
-    assert len(said) + 1 == len(messages.CLIENT_MESSAGE_SIZES)  # TRACE_CONTEXT is no message.
+    one.feed(b"".join(sent))
+    assert (one.messages, one.refusal) == (sent, refusals.NONE)
+    assert len(sent) + 1 == len(messages.CLIENT_MESSAGE_SIZES)  # TRACE_CONTEXT is no message.
 
 
 @pytest.mark.parametrize("piece", [1, 7, 40, 1_000])
-def test_a_trace_context_belongs_to_the_command_after_it(piece: int) -> None:
-    """However the bytes arrive, it comes with the start of its command, and changes no record."""
+def test_trace_context_is_attached_to_the_next_command(piece: int) -> None:
     context = encode_trace_context(b"t" * 16, b"s" * 8)
     frames = place_frames(3)
-    said = b"".join((frames[0], context, frames[1], frames[2]))
+    sent = b"".join((frames[0], context, frames[1], frames[2]))
     one, contexts, records = scanner(), [], b""
-    for start in range(0, len(said), piece):
-        one.feed(said[start : start + piece])
+    for start in range(0, len(sent), piece):
+        one.feed(sent[start : start + piece])
         contexts += one.contexts
         assert not one.contexts or frames[1] in one.records
         records += one.records
@@ -427,8 +396,7 @@ def test_a_trace_context_belongs_to_the_command_after_it(piece: int) -> None:
     assert one.refusal == refusals.NONE
 
 
-def test_a_trace_context_without_a_command_is_left_out() -> None:
-    """Before a message it means nothing; before the login it ends the connection."""
+def test_trace_context_is_dropped_before_a_message_and_refused_before_login() -> None:
     context = encode_trace_context(b"t" * 16, b"s" * 8)
     one = scanner()
     one.feed(context + encode_heartbeat())

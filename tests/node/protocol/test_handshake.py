@@ -22,8 +22,9 @@ def at(state: int) -> Handshake:
 
 
 @pytest.mark.parametrize(("state", "step"), ALL_STEPS)
-def test_an_illegal_step_is_refused_and_changes_nothing(state: State, step: Step) -> None:
-    """What the table has moves the state; what it has not leaves the state as it was."""
+def test_handshake_follows_its_transition_table_and_refuses_other_steps(
+    state: State, step: Step
+) -> None:
     one = at(state)
     target = TRANSITIONS.get((state, step))
     assert one.allows(step) == (target is not None)
@@ -31,13 +32,11 @@ def test_an_illegal_step_is_refused_and_changes_nothing(state: State, step: Step
     assert one.state == (state if target is None else target)
 
 
-def test_nothing_leaves_closed() -> None:
-    """A closed connection stays closed."""
+def test_closed_handshake_stays_closed() -> None:
     assert {to for (state, _), to in TRANSITIONS.items() if state == State.CLOSED} == {State.CLOSED}
 
 
-def test_every_state_can_be_reached_and_left() -> None:
-    """From CONNECTED every state is reachable, and from every state CLOSED is."""
+def test_every_handshake_state_is_reachable_and_can_close() -> None:
     reached = {int(State.CONNECTED)}
     for _ in State:
         reached |= {to for (state, _), to in TRANSITIONS.items() if state in reached}
@@ -47,11 +46,7 @@ def test_every_state_can_be_reached_and_left() -> None:
 
 
 @given(st.lists(st.sampled_from(list(Step)), max_size=30))
-def test_commands_only_pass_after_a_session(steps: list[Step]) -> None:
-    """However steps come.
-
-    A command is legal only when a session was opened or resumed and not ended since.
-    """
+def test_commands_are_allowed_only_while_a_session_is_open(steps: list[Step]) -> None:
     one = Handshake()
     trading = False
     for step in steps:
@@ -63,14 +58,12 @@ def test_commands_only_pass_after_a_session(steps: list[Step]) -> None:
         assert one.allows(handshake.COMMAND_RECEIVED) == trading
 
 
-def test_a_second_login_is_illegal_once_logged_in() -> None:
-    """A connection logs in once."""
+def test_second_login_on_a_connection_is_refused() -> None:
     for state in (State.AUTHENTICATING, State.OPENING, State.TRADING, State.READING):
         assert not at(state).allows(Step.LOGIN_RECEIVED)
 
 
-def test_the_newest_common_version_is_chosen() -> None:
-    """A client picks the newest version that both sides speak, or none."""
+def test_newest_common_protocol_version_is_chosen() -> None:
     assert choose_version(1, 9) == PROTOCOL_VERSION
     assert choose_version(PROTOCOL_VERSION + 1, PROTOCOL_VERSION + 3) == 0
     assert choose_version(0, 0) == 0
@@ -78,8 +71,7 @@ def test_the_newest_common_version_is_chosen() -> None:
     assert not is_spoken(PROTOCOL_VERSION + 1)
 
 
-def test_the_login_statement_binds_every_part() -> None:
-    """Changing any part of a login changes what is signed, and the layout is the documented one."""
+def test_login_statement_covers_every_field_in_the_documented_layout() -> None:
     arguments = (b"c" * 16, 3, b"n" * 32, 1, 2, 5, 64, b"p" * 32)
     whole = login_statement(*arguments)
     assert len(whole) == LOGIN_STATEMENT_SIZE

@@ -1,4 +1,4 @@
-"""Numbers in command frames arrive as they were given, or not at all."""
+"""Command encoders refuse numbers that do not fit their fields."""
 
 import pytest
 
@@ -9,7 +9,7 @@ FIELDS = {"account": 0, "market": 1, "price": 3, "intent": 4, "time in force": 5
 
 @pytest.mark.parametrize("field", FIELDS)
 @pytest.mark.parametrize("number", [1 << 31, (1 << 32) + 7, -(1 << 31) - 1])
-def test_a_number_is_refused_and_not_cut_to_its_field(field: str, number: int) -> None:
+def test_number_too_large_for_its_field_is_refused_not_truncated(field: str, number: int) -> None:
     """A price of 2^32 + 7 must not become one of 7."""
     numbers = [1, 1, 9, 4_000, 1, 1, 10]
     numbers[FIELDS[field]] = number

@@ -1,4 +1,4 @@
-"""Replies and events on their way to whom they concern."""
+"""Routing of replies to sessions and of events to subscribers."""
 
 import random
 import struct
@@ -47,10 +47,6 @@ SIZES = {
 
 @given(st.lists(st.integers(1, 4), max_size=40))
 def test_each_session_gets_its_replies_in_order(sessions: list[int]) -> None:
-    """Whatever the interleaving, a session's replies come out together, in order.
-
-    None is lost.
-    """
     frames = [reply(session, 100 + place) for place, session in enumerate(sessions)]
     runs = ReplyRuns(b"".join(frames))
     assert sorted(runs.sessions) == sorted(set(sessions))
@@ -60,14 +56,12 @@ def test_each_session_gets_its_replies_in_order(sessions: list[int]) -> None:
         assert newest == 100 + max(p for p, of in enumerate(sessions) if of == session)
 
 
-def test_a_group_of_one_session_is_not_copied() -> None:
-    """The replies of a single session are handed on as they are."""
+def test_replies_of_a_single_session_are_not_copied() -> None:
     frames = reply(3, 1) + reply(3, 2)
     assert ReplyRuns(frames).frames[0] is frames
 
 
-def test_replies_that_are_not_whole_are_an_error() -> None:
-    """A router that is given part of a reply says so."""
+def test_splitting_a_partial_reply_raises() -> None:
     with pytest.raises(ValueError, match="49 bytes"):
         ReplyRuns(reply(1, 1) + b"x")
 
@@ -76,11 +70,7 @@ def test_replies_that_are_not_whole_are_an_error() -> None:
     base=st.integers(1, 12),
     sequences=st.lists(st.integers(1, 20), max_size=30),
 )
-def test_a_client_sees_each_reply_once_and_in_order(base: int, sequences: list[int]) -> None:
-    """Repetitions and replies ahead of their turn are left out.
-
-    What remains is gapless from `base`.
-    """
+def test_client_sees_each_reply_once_and_in_order(base: int, sequences: list[int]) -> None:
     fresh = FreshReplies(b"".join(reply(1, number) for number in sequences), base)
     got = [
         struct.unpack_from("<q", fresh.frames, at + 16)[0] for at in range(0, len(fresh.frames), 48)
@@ -94,18 +84,13 @@ def test_a_client_sees_each_reply_once_and_in_order(base: int, sequences: list[i
 
 
 @pytest.mark.parametrize("code", [Code.UNKNOWN_SESSION, Code.SEQUENCE_GAP, Code.REPLY_FORGOTTEN])
-def test_a_reply_about_the_session_is_no_outcome(code: Code) -> None:
-    """It is reported as trouble and does not count as an answer."""
+def test_session_error_reply_does_not_count_as_a_commands_result(code: Code) -> None:
     fresh = FreshReplies(reply(1, 5) + reply(1, 6, code) + reply(1, 7), 5)
     assert (fresh.frames, fresh.base) == (reply(1, 5), 6)
     assert (fresh.trouble, fresh.trouble_sequence) == (code, 6)
 
 
-def test_events_go_to_those_who_listen_and_to_nobody_else() -> None:
-    """A stream's events come out in order under its key.
-
-    Streams without a listener do not come out.
-    """
+def test_router_delivers_only_subscribed_streams() -> None:
     router = EventRouter()
     own, market = route_key(messages.EXECUTIONS, 4), route_key(messages.MARKET_DATA, 9)
     router.add(own)
@@ -125,8 +110,7 @@ def test_events_go_to_those_who_listen_and_to_nobody_else() -> None:
     assert router.route(b"".join(group)) == []
 
 
-def test_all_streams_of_a_feed_come_in_log_order() -> None:
-    """Stream 0 is every stream of its feed, beside those that are followed by number."""
+def test_subscription_to_stream_zero_gets_the_whole_feed_in_log_order() -> None:
     router = EventRouter()
     router.add(route_key(messages.EXECUTIONS, 0))
     router.add(route_key(messages.EXECUTIONS, 2))
@@ -138,8 +122,8 @@ def test_all_streams_of_a_feed_come_in_log_order() -> None:
     }
 
 
-def test_events_about_sessions_and_keys_are_always_found() -> None:
-    """The gateway must see them even when nobody subscribes."""
+def test_router_reports_session_and_key_events_without_subscribers() -> None:
+    """The gateway itself needs them."""
     router = EventRouter()
     opened, revoked = event(events.SESSION_OPENED, 0, 1), event(events.KEY_REVOKED, 0, 3)
     group = opened + event(events.CONFIGURED, 0, 2) + event(events.FILL, 1, 1) + revoked
@@ -149,8 +133,7 @@ def test_events_about_sessions_and_keys_are_always_found() -> None:
     assert [part.frames for part in router.route(opened)] == [opened]
 
 
-def test_routing_agrees_with_a_plain_loop() -> None:
-    """On random groups and subscriptions the router gives what one `if` an event would."""
+def test_router_agrees_with_a_simple_loop_on_random_input() -> None:
     source = random.Random(5)
     kinds = [events.ORDER_RESTED, events.ORDER_FILLED, events.FILL, events.DEPTH]
     feed_of = {160: 1, 161: 1, 192: 2, 193: 2}
@@ -171,8 +154,7 @@ def test_routing_agrees_with_a_plain_loop() -> None:
         assert got == expected
 
 
-def test_the_past_of_a_stream_is_selected_from_a_sequence() -> None:
-    """Selection keeps one stream's events from a sequence on."""
+def test_select_events_returns_one_stream_from_a_given_sequence() -> None:
     group = [event(events.DEPTH, number % 3 + 1, number // 3 + 1) for number in range(12)]
     chosen = select_events(b"".join(group), messages.MARKET_DATA, 2, 3)
     assert chosen == group[7] + group[10]
@@ -180,8 +162,7 @@ def test_the_past_of_a_stream_is_selected_from_a_sequence() -> None:
     assert select_events(b"".join(group), messages.EXECUTIONS, 0, 1) == b""
 
 
-def test_positions_and_gaps_are_seen() -> None:
-    """What has been seen already is cut off by position; a missing sequence is noticed."""
+def test_events_can_be_skipped_by_position_and_checked_for_gaps() -> None:
     group = [event(events.DEPTH, 1, n + 1, index=n // 2, ordinal=n % 2) for n in range(6)]
     frames = b"".join(group)
     assert behind_position(frames, 1, 0) == b"".join(group[3:])

@@ -3,8 +3,7 @@
 from quorumbook.node.storage.changed_pages import ChangedPages
 
 
-def test_pages_come_back_in_order_as_often_as_they_are_read() -> None:
-    """Deleted pages too, and pages that are larger than others by far."""
+def test_changed_pages_can_be_read_repeatedly_in_insertion_order() -> None:
     some = [(b"key-%06d" % number, bytes([number % 251]) * number) for number in range(3_000)]
     large = [(b"large", bytes(9 << 20)), (b"deleted", b""), (b"last", b"x")]
     changes = ChangedPages()

@@ -15,8 +15,8 @@ GENESIS = Genesis(b"c" * 16, 3, b"k" * 32, default_limits())
 
 
 @pytest.mark.integration
-def test_a_second_process_is_refused_and_told_who_holds_it(tmp_path: Path) -> None:
-    """The lock goes with the process that holds it, however it ends."""
+def test_directory_lock_refuses_a_second_process_and_names_the_holder(tmp_path: Path) -> None:
+    """The lock is released when its holder is killed."""
     code = (
         "import sys; from pathlib import Path;"
         "from quorumbook.node.storage.data_directory import DataDirectory;"
@@ -37,8 +37,7 @@ def test_a_second_process_is_refused_and_told_who_holds_it(tmp_path: Path) -> No
     assert not directory.in_use()
 
 
-def test_everything_is_for_the_owner_alone(tmp_path: Path) -> None:
-    """Directories are 0700 and files 0600, whatever the umask and whatever was there."""
+def test_data_directory_is_private_regardless_of_the_umask(tmp_path: Path) -> None:
     (tmp_path / "node" / "journal").mkdir(parents=True, mode=0o755)
     mask = os.umask(0)
     try:
@@ -61,8 +60,7 @@ def test_everything_is_for_the_owner_alone(tmp_path: Path) -> None:
     assert directory.root.stat().st_mode & 0o777 == 0o700
 
 
-def test_a_genesis_is_written_once_and_never_another(tmp_path: Path) -> None:
-    """The same genesis may be given again; a different one is refused and nothing changes."""
+def test_genesis_cannot_be_replaced_by_a_different_one(tmp_path: Path) -> None:
     directory = DataDirectory(tmp_path)
     directory.write_genesis(GENESIS)
     directory.write_genesis(GENESIS)
@@ -74,8 +72,7 @@ def test_a_genesis_is_written_once_and_never_another(tmp_path: Path) -> None:
     assert genesis_hash(directory.read_genesis()) == genesis_hash(GENESIS)
 
 
-def test_what_is_no_genesis_is_refused(tmp_path: Path) -> None:
-    """Missing, shortened, renamed or out of range: each is a typed error."""
+def test_missing_or_malformed_genesis_is_refused(tmp_path: Path) -> None:
     directory = DataDirectory(tmp_path)
     with pytest.raises(StorageError, match="is no"):
         directory.read_genesis()
@@ -93,8 +90,8 @@ def test_what_is_no_genesis_is_refused(tmp_path: Path) -> None:
             directory.read_genesis()
 
 
-def test_a_cluster_key_of_another_size_is_refused(tmp_path: Path) -> None:
-    """A node with half a key would only look healthy: its peers would refuse it."""
+def test_missing_or_wrong_sized_cluster_key_is_refused(tmp_path: Path) -> None:
+    """A node with a partial key would look healthy while its peers refuse it."""
     directory = DataDirectory(tmp_path)
     with pytest.raises(StorageError, match="copy it from another node"):
         directory.read_cluster_keys()

@@ -1,4 +1,4 @@
-"""The event archive: what memory dropped can be read, and what befalls the files harms nobody."""
+"""The event archive serves events evicted from memory. Its disk faults never stop the node."""
 
 import asyncio
 import shutil
@@ -25,7 +25,7 @@ def events_at(index: int) -> bytes:
 
 
 def choose(events: bytes, after: int) -> bytes:
-    """Take everything behind an index."""
+    """Select all events after an index."""
     return behind_position(events, after, 1)
 
 
@@ -36,13 +36,13 @@ def fill(journal: EventJournal, last: int) -> None:
 
 
 def opened(folder: Path, applied_index: int, most_bytes: int = DISK) -> EventJournal:
-    """Return a journal with an archive in `folder`, as a node that starts has it."""
+    """Return a journal with an archive in `folder`, opened as a starting node does."""
     archive = EventArchive(folder, most_bytes, WAITING, applied_index)
     return EventJournal(0, MEMORY, applied_index=applied_index, archive=archive)
 
 
 def archive_of(journal: EventJournal) -> EventArchive:
-    """Return its archive, in which everything is written by now."""
+    """Return the journal's archive, after waiting for its pending writes."""
     archive = journal.archive
     assert archive is not None
     archive._writer.submit(lambda: None).result()
@@ -50,7 +50,7 @@ def archive_of(journal: EventJournal) -> EventArchive:
 
 
 def everything(journal: EventJournal, after: int) -> bytes:
-    """Return all events behind `after`: from disk as far as need be, and then from memory."""
+    """Return all events after index `after`, first from disk and then from memory."""
     archive, parts = archive_of(journal), []
     while after + 1 < journal.oldest_index:
         found = asyncio.run(archive.read(after, choose))
@@ -61,13 +61,12 @@ def everything(journal: EventJournal, after: int) -> bytes:
 
 
 def expected(after: int, last: int) -> bytes:
-    """Return what `everything` must be."""
+    """Return the events that `everything` must return."""
     return b"".join(events_at(index) for index in range(after + 1, last + 1))
 
 
 @pytest.mark.parametrize("after", [0, 1, 777, 1_500, 1_999])
-def test_what_memory_has_dropped_is_read_from_disk(tmp_path: Path, after: int) -> None:
-    """From any index on, each event once."""
+def test_events_evicted_from_memory_are_read_from_the_archive(tmp_path: Path, after: int) -> None:
     journal = opened(tmp_path / "events", 0)
     fill(journal, 2_000)
     assert journal.oldest_index > 1_500
@@ -75,8 +74,8 @@ def test_what_memory_has_dropped_is_read_from_disk(tmp_path: Path, after: int) -
     archive_of(journal).close()
 
 
-def test_the_past_goes_on_after_a_restart(tmp_path: Path) -> None:
-    """Memory begins behind the snapshot, so what was written behind it comes again."""
+def test_archive_continues_after_a_restart_without_duplicates(tmp_path: Path) -> None:
+    """Entries after the snapshot are applied again, so their events are written again."""
     journal = opened(tmp_path / "events", 0)
     fill(journal, 1_000)
     journal.snapshot_begun()
@@ -90,8 +89,8 @@ def test_the_past_goes_on_after_a_restart(tmp_path: Path) -> None:
     archive_of(journal).close()
 
 
-def test_a_past_with_a_hole_begins_anew(tmp_path: Path) -> None:
-    """Killed before all up to the snapshot was written, or sent another state: it says so."""
+def test_archive_is_reset_when_it_would_have_a_gap(tmp_path: Path) -> None:
+    """The node stops before archiving up to its snapshot, or installs a peer's snapshot."""
     journal = opened(tmp_path / "events", 0)
     fill(journal, 1_000)
     archive_of(journal).close()
@@ -109,14 +108,15 @@ def test_a_past_with_a_hole_begins_anew(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("lost", [1, 40, 500])
-def test_a_torn_file_ends_where_it_is_torn(tmp_path: Path, lost: int) -> None:
-    """Before the snapshot that costs the past, behind it nothing."""
-    for torn_behind_snapshot in (True, False):
-        folder = tmp_path / f"{torn_behind_snapshot}"
+def test_torn_write_empties_the_archive_only_if_it_is_before_the_snapshot(
+    tmp_path: Path, lost: int
+) -> None:
+    for torn_after_snapshot in (True, False):
+        folder = tmp_path / f"{torn_after_snapshot}"
         journal = opened(folder, 0)
         fill(journal, 1_000)
         journal.snapshot_begun()
-        if torn_behind_snapshot:
+        if torn_after_snapshot:
             fill(journal, 1_400)
         archive_of(journal).close()
         newest = max(folder.iterdir())
@@ -124,12 +124,12 @@ def test_a_torn_file_ends_where_it_is_torn(tmp_path: Path, lost: int) -> None:
             file.truncate(newest.stat().st_size - lost)
 
         journal = opened(folder, 1_000)
-        assert archive_of(journal).oldest_index == (1 if torn_behind_snapshot else None)
+        assert archive_of(journal).oldest_index == (1 if torn_after_snapshot else None)
         archive_of(journal).close()
 
 
-def test_damage_is_found_before_anybody_reads_it(tmp_path: Path) -> None:
-    """What comes before it is given up with it; what follows can be read."""
+def test_damaged_archive_data_is_never_served(tmp_path: Path) -> None:
+    """Events up to the damage are dropped. Later events can still be read."""
     journal = opened(tmp_path / "events", 0)
     fill(journal, 2_000)
     archive = archive_of(journal)
@@ -150,8 +150,7 @@ def test_damage_is_found_before_anybody_reads_it(tmp_path: Path) -> None:
     archive.close()
 
 
-def test_the_oldest_goes_when_the_bound_is_reached(tmp_path: Path) -> None:
-    """File by file, and what is left reaches memory."""
+def test_oldest_archive_files_are_deleted_at_the_size_limit(tmp_path: Path) -> None:
     journal = opened(tmp_path / "events", 0, most_bytes=100_000)
     fill(journal, 5_000)
     archive = archive_of(journal)
@@ -164,8 +163,7 @@ def test_the_oldest_goes_when_the_bound_is_reached(tmp_path: Path) -> None:
     archive.close()
 
 
-def test_a_disk_that_is_too_slow_costs_the_past_and_no_time(tmp_path: Path) -> None:
-    """What cannot wait is left out, and the archive begins anew once it has caught up."""
+def test_slow_disk_drops_archived_events_without_blocking(tmp_path: Path) -> None:
     archive = EventArchive(tmp_path / "events", DISK, 10_000, 0)
     journal = EventJournal(0, MEMORY, archive=archive)
     slow = threading.Event()
@@ -185,8 +183,7 @@ def test_a_disk_that_is_too_slow_costs_the_past_and_no_time(tmp_path: Path) -> N
     archive.close()
 
 
-def test_a_disk_that_fails_ends_the_archive_and_nothing_else(tmp_path: Path) -> None:
-    """The journal goes on, and it is said once."""
+def test_disk_error_disables_the_archive_but_not_the_journal(tmp_path: Path) -> None:
     journal = opened(tmp_path / "events", 0)
     (tmp_path / "events").rmdir()
     with capture_logs() as lines:
@@ -200,8 +197,7 @@ def test_a_disk_that_fails_ends_the_archive_and_nothing_else(tmp_path: Path) -> 
     archive.close()
 
 
-def test_a_folder_that_cannot_be_used_keeps_no_node_from_starting(tmp_path: Path) -> None:
-    """It says so, and has no past."""
+def test_unusable_archive_folder_does_not_prevent_startup(tmp_path: Path) -> None:
     (tmp_path / "events").write_text("a file where the folder should be")
     with capture_logs() as lines:
         journal = opened(tmp_path / "events", 0)
@@ -211,10 +207,9 @@ def test_a_folder_that_cannot_be_used_keeps_no_node_from_starting(tmp_path: Path
     archive_of(journal).close()
 
 
-def test_the_past_gives_way_to_journal_and_snapshots(
+def test_archive_is_deleted_on_low_disk_space_and_resumes_later(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """A disk that fills up costs the archive, and not the node; with room it begins anew."""
     journal = opened(tmp_path / "events", 0)
     fill(journal, 2_000)
     archive = archive_of(journal)

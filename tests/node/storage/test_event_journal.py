@@ -1,4 +1,4 @@
-"""The event journal holds the newest events within its bound and says what it has dropped."""
+"""The event journal keeps the newest events in memory, within a size limit."""
 
 from collections import deque
 from collections.abc import Iterator
@@ -19,8 +19,7 @@ def event(kind: int, stream: int, sequence: int, index: int, size: int = 40) -> 
     return b"".join(value.to_bytes(width, "little") for value, width in parts).ljust(size, b"\x01")
 
 
-def test_what_is_appended_is_read_back_from_any_index() -> None:
-    """Groups come back oldest first from behind the index asked for; empty groups are left out."""
+def test_event_journal_returns_entries_after_any_index_in_order() -> None:
     journal = EventJournal(0, 1 << 20, applied_index=4)
     groups = {
         index: event(PRIVATE, 1, index, index) if index % 3 else b"" for index in range(5, 400)
@@ -35,11 +34,7 @@ def test_what_is_appended_is_read_back_from_any_index() -> None:
     assert (journal.oldest_index, journal.last_index) == (5, 399)
 
 
-def test_the_bound_holds_and_what_was_dropped_is_a_typed_error() -> None:
-    """Whatever is appended, no more than the bound is held.
-
-    Older requests learn the oldest index.
-    """
+def test_event_journal_stays_within_its_limit_and_refuses_evicted_indexes() -> None:
     bound = 64 << 10
     journal = EventJournal(0, bound)
     for index in range(1, 5_000):
@@ -54,8 +49,7 @@ def test_the_bound_holds_and_what_was_dropped_is_a_typed_error() -> None:
     assert [index for index, _ in journal.since(0 + oldest - 1)] == list(range(oldest, 5_000))
 
 
-def test_one_group_larger_than_the_bound_is_held_until_the_next() -> None:
-    """The newest group is always readable, whatever its size."""
+def test_entry_larger_than_the_journal_limit_is_kept_until_the_next_one() -> None:
     journal = EventJournal(0, 1_000)
     journal.append(1, event(PUBLIC, 1, 1, 1, size=50_000))
     assert [(index, len(events)) for index, events in journal.since(0)] == [(1, 50_000)]
@@ -64,8 +58,7 @@ def test_one_group_larger_than_the_bound_is_held_until_the_next() -> None:
     assert journal.oldest_index == 2
 
 
-def test_nothing_before_the_start_is_claimed() -> None:
-    """What a snapshot swallowed is refused, also after the journal is restarted."""
+def test_events_before_the_journals_first_index_are_refused() -> None:
     journal = EventJournal(0, 1 << 20, applied_index=100)
     with pytest.raises(EventsTooOldError, match="the oldest is 101"):
         journal.since(99)
@@ -77,8 +70,8 @@ def test_nothing_before_the_start_is_claimed() -> None:
         journal.since(101)
 
 
-def test_a_snapshot_hides_nothing_that_is_held() -> None:
-    """Behind one the newest chunk is empty until something happens."""
+def test_events_stay_readable_after_a_snapshot_begins() -> None:
+    """A snapshot starts a new chunk, which is empty until the next event."""
     archive: Any = SimpleNamespace(keep=lambda *_: None)
     journal = EventJournal(0, 1 << 20, archive=archive)
     for index in range(1, 4):
@@ -88,28 +81,28 @@ def test_a_snapshot_hides_nothing_that_is_held() -> None:
     assert list(journal.since(3)) == []
 
 
-class Watched(deque[Any]):
-    """Counts the chunks that are looked at."""
+class CountingDeque(deque[Any]):
+    """A deque that counts reads of its items."""
 
     looks = 0
 
     def __getitem__(self, place: Any) -> Any:
-        """Look at one."""
+        """Return an item and count the read."""
         self.looks += 1
         return super().__getitem__(place)
 
     def __reversed__(self) -> Iterator[Any]:
-        """Look at them from the newest on."""
+        """Iterate from the newest item, counting each read."""
         return (self[-place] for place in range(1, len(self) + 1))
 
 
-def test_a_step_into_the_past_costs_the_same_however_much_is_held() -> None:
-    """A replay takes one step after the other: if each saw all chunks it would never end."""
+def test_journal_lookup_does_not_scan_all_chunks() -> None:
+    """A replay does one lookup per step, so a scan would make it quadratic."""
     journal = EventJournal(0, 1 << 30)
     journal._chunk_bytes = 1
     for index in range(1, 4_097):
         journal.append(index, b"e")
-    journal._chunks = chunks = Watched(journal._chunks)
+    journal._chunks = chunks = CountingDeque(journal._chunks)
     for index in (0, 1, 2_000, 4_095):
         chunks.looks = 0
         assert next(journal.since(index))[0] == index + 1

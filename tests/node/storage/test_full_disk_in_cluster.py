@@ -1,4 +1,4 @@
-"""A cluster whose disk is full, and a node whose folder is deleted, as an operator sees them."""
+"""A running cluster with a full disk, a deleted folder, or a restart of all nodes."""
 
 import asyncio
 import os
@@ -28,13 +28,12 @@ def small_disk(tmp_path: Path) -> Iterator[Path]:
         yield disk
 
 
-def test_on_a_full_disk_running_nodes_go_on_and_no_other_starts(small_disk: Path) -> None:
-    """Commands are acknowledged, snapshots wait, and a start says what is missing."""
+def test_full_disk_keeps_running_nodes_alive_and_refuses_a_start(small_disk: Path) -> None:
     with running_cluster(small_disk / "cluster") as qb:
         qb("account", "create", "alice", "--deposit", "100")
         qb("node", "stop", "3")
         filler = fill(small_disk)
-        os.truncate(filler, filler.stat().st_size - 65_536)  # For what the node has to say.
+        os.truncate(filler, filler.stat().st_size - 65_536)  # Room for the node's log output.
 
         refused = qb("node", "start", "3", code=1)
         for _ in range(10):
@@ -51,15 +50,15 @@ def test_on_a_full_disk_running_nodes_go_on_and_no_other_starts(small_disk: Path
 
 
 def runs(process: int) -> bool:
-    """Tell whether a process is there and has not ended."""
+    """Return whether a process exists and has not exited."""
     try:
         return Path(f"/proc/{process}/stat").read_text().rpartition(")")[2].split()[0] != "Z"
     except FileNotFoundError:
         return False
 
 
-def test_a_leader_whose_folder_is_deleted_stops(tmp_path: Path) -> None:
-    """It would acknowledge what nobody can find again; the others go on."""
+def test_leader_stops_when_its_folder_is_deleted(tmp_path: Path) -> None:
+    """Otherwise it would acknowledge commands that it cannot recover."""
     with running_cluster(tmp_path / "cluster") as qb:
         leader = await_leader(qb.deployment).node
         folder = qb.deployment.folder(leader)
@@ -85,8 +84,8 @@ async def executions(qb: Terminal) -> list[bytes]:
         await client.close()
 
 
-def test_a_client_finds_all_its_fills_after_all_nodes_have_restarted(tmp_path: Path) -> None:
-    """With the settings of a new cluster: memory begins behind the snapshot, the disk does not."""
+def test_client_can_replay_all_executions_after_a_cluster_restart(tmp_path: Path) -> None:
+    """With default settings, events before the snapshot come from the archive on disk."""
     flow = tmp_path / "flow.csv.gz"
     write_flow(flow, generate_flow(2_000, runners=1, seed=4).rows)
     with running_cluster(tmp_path / "cluster") as qb:

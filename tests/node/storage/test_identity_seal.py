@@ -1,4 +1,4 @@
-"""Whether a node still is who it was when it first started."""
+"""The identity seal detects changes to a node's genesis or cluster key after its first start."""
 
 from pathlib import Path
 
@@ -27,8 +27,9 @@ def directory(tmp_path: Path) -> DataDirectory:
 
 
 @pytest.mark.parametrize("name", ["genesis.bin", "cluster.key"])
-def test_no_bit_of_genesis_or_key_changes_unseen(directory: DataDirectory, name: str) -> None:
-    """Whichever bit of either file flips, the node refuses and names the file."""
+def test_seal_detects_a_flipped_bit_in_the_genesis_or_cluster_key(
+    directory: DataDirectory, name: str
+) -> None:
     file = directory.root / name
     sound = file.read_bytes()
     for place in range(len(sound)):
@@ -40,16 +41,15 @@ def test_no_bit_of_genesis_or_key_changes_unseen(directory: DataDirectory, name:
     require_identity(directory)
 
 
-def test_a_missing_key_is_named(directory: DataDirectory) -> None:
-    """A file that is gone is no other file: the error says where to get it."""
+def test_identity_check_names_a_missing_cluster_key(directory: DataDirectory) -> None:
     directory.cluster_key.unlink()
     with pytest.raises(StorageError, match=r"there is no .*cluster\.key"):
         require_identity(directory)
 
 
 @pytest.mark.parametrize("left", [b"", b"QBIDENT1", bytes(76)])
-def test_a_damaged_seal_is_made_anew(directory: DataDirectory, left: bytes) -> None:
-    """Damage to the seal says nothing about the files, and does not stop the node."""
+def test_damaged_identity_seal_is_rewritten(directory: DataDirectory, left: bytes) -> None:
+    """A damaged seal does not mean that the sealed files changed, so the node still starts."""
     sound = directory.identity_seal.read_bytes()
     directory.identity_seal.write_bytes(left)
     require_identity(directory)
@@ -57,25 +57,21 @@ def test_a_damaged_seal_is_made_anew(directory: DataDirectory, left: bytes) -> N
     assert directory.identity_seal.read_bytes() == sound
 
 
-def test_a_seal_is_never_made_to_fit(directory: DataDirectory) -> None:
-    """Sealing again keeps the sound seal, so that a changed file is still found."""
+def test_sealing_again_does_not_accept_a_changed_key(directory: DataDirectory) -> None:
     directory.cluster_key.write_bytes(bytes(32))
     seal_identity(directory)
     with pytest.raises(IdentityChangedError):
         require_identity(directory)
 
 
-def test_the_seal_does_not_hold_the_key(directory: DataDirectory) -> None:
-    """Whoever reads the seal learns no secret, and only the owner may."""
+def test_identity_seal_is_private_and_does_not_contain_the_key(directory: DataDirectory) -> None:
     assert directory.cluster_key.read_bytes() not in directory.identity_seal.read_bytes()
     assert directory.identity_seal.stat().st_mode & 0o777 == 0o600
 
 
-def test_a_key_may_change_while_its_node_seals_it(
+def test_sealing_during_a_key_rotation_does_not_prevent_the_next_start(
     directory: DataDirectory, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """A node that reads its key in the middle of a change starts again all the same."""
-
     def replace_late(file: Path, content: bytes) -> None:
         seal_identity(directory)
         replace(file, content)

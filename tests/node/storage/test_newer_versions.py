@@ -31,12 +31,12 @@ pytestmark = pytest.mark.integration
 
 @pytest.fixture
 def node(tmp_path: Path) -> Path:
-    """Return a node's data directory with a snapshot and a journal that goes on behind it."""
+    """Return a node's data directory with a snapshot and later journal entries."""
     return write_node(tmp_path / "node", build_log(20), snapshot_at=10)
 
 
 def rewrite_snapshot(node: Path, rules: int, mark: bytes = b"QBSNAP01") -> None:
-    """Write the node's next snapshot, under these rules and with this mark."""
+    """Write the node's next snapshot, with this rules version and these magic bytes."""
     store = SnapshotStore(node)
     latest = store.latest()
     assert latest is not None
@@ -50,8 +50,11 @@ def rewrite_snapshot(node: Path, rules: int, mark: bytes = b"QBSNAP01") -> None:
     store.close()
 
 
-def test_a_journal_of_a_later_format_is_newer(node: Path) -> None:
-    """A later format may change everything behind its mark. A mark that alone differs is damage."""
+def test_journal_of_a_later_format_is_refused_as_newer(node: Path) -> None:
+    """A later format may change everything after the magic bytes.
+
+    If only they differ, the file is damaged.
+    """
     segment = node / "journal" / segment_name(1)
     content = segment.read_bytes()
 
@@ -68,10 +71,10 @@ def test_a_journal_of_a_later_format_is_newer(node: Path) -> None:
 
 
 @pytest.mark.parametrize("mark", [b"QBSNAP01", b"QBSNAP02"])
-def test_a_snapshot_is_newer_by_its_rules_or_its_format(
+def test_snapshot_with_later_rules_or_format_is_refused_as_newer(
     mark: bytes, node: Path, tmp_path: Path
 ) -> None:
-    """Every reader says so, and a node keeps its state when a peer sends such a snapshot."""
+    """This holds for the probe, backups, the audit, and a snapshot sent by a peer."""
     rewrite_snapshot(node, NEWEST_RULES + (mark == b"QBSNAP01"), mark)
     snapshot = node / "state.lmdb"
 
@@ -90,8 +93,7 @@ def test_a_snapshot_is_newer_by_its_rules_or_its_format(
     own.close()
 
 
-def test_a_backup_of_a_newer_version_is_not_restored(node: Path, tmp_path: Path) -> None:
-    """Neither one of a later format, nor one whose node could not start here."""
+def test_backup_of_a_newer_version_is_not_restored(node: Path, tmp_path: Path) -> None:
     back_up(node, tmp_path / "format")
     manifest = tmp_path / "format" / MANIFEST_NAME
     text = manifest.read_bytes().removesuffix(b"\n").rpartition(b"\n")[0]
@@ -108,8 +110,7 @@ def test_a_backup_of_a_newer_version_is_not_restored(node: Path, tmp_path: Path)
     assert not (tmp_path / "restored").exists()
 
 
-def test_a_setting_of_a_newer_version_is_named(tmp_path: Path) -> None:
-    """The message names the setting, and says that it may be newer."""
+def test_unknown_setting_is_named_as_possibly_from_a_newer_version(tmp_path: Path) -> None:
     deployment = create_deployment(tmp_path / "cluster", Plan(3, 20_000, "dev"))
     file = deployment.config_file(1)
     file.write_text(file.read_text() + "[gateway]\nwarp = 9\n")

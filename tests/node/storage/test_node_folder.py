@@ -1,4 +1,4 @@
-"""A running node notices that its folder is gone; a starting one says how far it is."""
+"""A running node detects the loss of its folder, and a starting node reports its progress."""
 
 import os
 import shutil
@@ -16,8 +16,8 @@ from quorumbook.node.storage.start_notice import START_NOTICE, StartNotice
 from tests.config.test_node_settings import write_node
 
 
-def test_a_deleted_moved_or_replaced_file_is_noticed_at_the_second_look(tmp_path: Path) -> None:
-    """Whole folders too. The first look may have come while the journal changed files."""
+def test_folder_watch_reports_a_moved_or_replaced_file_on_the_second_check(tmp_path: Path) -> None:
+    """The first check may happen while the journal switches files."""
     directory = DataDirectory(tmp_path / "node-1")
     directory.create()
     directory.locked()
@@ -35,8 +35,7 @@ def test_a_deleted_moved_or_replaced_file_is_noticed_at_the_second_look(tmp_path
     assert [watch.check(), watch.check()] == [None, directory.lock_file]
 
 
-def test_a_journal_that_begins_a_new_file_is_not_lost(tmp_path: Path) -> None:
-    """The one before may be deleted as soon as another is open."""
+def test_folder_watch_ignores_a_journal_file_deleted_after_rotation(tmp_path: Path) -> None:
     files = []
     for name in ("one", "two"):
         path = tmp_path / name
@@ -51,8 +50,7 @@ def test_a_journal_that_begins_a_new_file_is_not_lost(tmp_path: Path) -> None:
         os.close(file.descriptor)
 
 
-def test_a_start_tells_its_progress_in_a_file_that_goes_with_it(tmp_path: Path) -> None:
-    """One line, replaced once a second; the pages pass unchanged."""
+def test_startup_progress_is_written_to_a_file_that_is_removed_afterwards(tmp_path: Path) -> None:
     seconds = iter(range(100))
     notice = StartNotice(tmp_path, lambda: float(next(seconds)))
     notice.tell("checking the snapshot")
@@ -70,8 +68,7 @@ def test_a_start_tells_its_progress_in_a_file_that_goes_with_it(tmp_path: Path) 
 
 
 @pytest.mark.integration
-def test_a_log_that_cannot_be_written_is_said_in_one_line(tmp_path: Path) -> None:
-    """Its folder may belong to whoever has started the node before."""
+def test_unusable_log_folder_is_reported_in_one_line(tmp_path: Path) -> None:
     settings = write_node(tmp_path)
     data = Path(load_node(settings).data)
     data.mkdir(exist_ok=True)

@@ -1,4 +1,4 @@
-"""The parent of a probe turns whatever becomes of the child into one typed answer."""
+"""The snapshot probe turns every outcome of its child process into a report or a typed error."""
 
 import os
 import subprocess
@@ -17,7 +17,7 @@ pytestmark = pytest.mark.integration
 
 @pytest.fixture
 def snapshot(tmp_path: Path) -> Path:
-    """Return an empty, sound snapshot file."""
+    """Return an empty, valid snapshot file."""
     SnapshotStore(tmp_path).close()
     return tmp_path / "state.lmdb"
 
@@ -38,10 +38,10 @@ def replace_child(monkeypatch: pytest.MonkeyPatch, directory: Path, script: str)
         ("echo 'no module named node' >&2; exit 1", "could not run.*node"),
     ],
 )
-def test_a_child_that_ends_without_a_verdict_says_nothing_about_the_file(
+def test_crashed_probe_process_is_not_reported_as_damage(
     script: str, reason: str, snapshot: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Nobody should rebuild a node because memory ran out or the installation is broken."""
+    """An operator should not rebuild a node because memory ran out or the install is broken."""
     replace_child(monkeypatch, tmp_path, script)
 
     with pytest.raises(SnapshotUncheckedError, match=reason) as caught:
@@ -49,10 +49,9 @@ def test_a_child_that_ends_without_a_verdict_says_nothing_about_the_file(
     assert "--recover" not in str(caught.value)
 
 
-def test_a_child_that_never_ends_is_given_up(
+def test_probe_timeout_is_not_reported_as_damage(
     snapshot: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """A node does not hang at its start, and takes a slow machine for no damage."""
     replace_child(monkeypatch, tmp_path, "exec sleep 600")
     monkeypatch.setattr(probe, "_TIMEOUT_S", 0)
 
@@ -60,10 +59,9 @@ def test_a_child_that_never_ends_is_given_up(
         probe.probe_file(snapshot)
 
 
-def test_a_check_without_memory_or_permission_is_no_finding(
+def test_probe_without_enough_memory_or_a_file_exits_as_unchecked(
     snapshot: Path, capfd: pytest.CaptureFixture[str]
 ) -> None:
-    """The real child, with too little address space, and on a file that is not there any more."""
     limits = f"ulimit -v 700000; exec {sys.executable} -m quorumbook.node.storage.probe {snapshot}"
     seal_path(snapshot).unlink()
     big = snapshot.stat().st_size + (4 << 30)
@@ -75,8 +73,7 @@ def test_a_check_without_memory_or_permission_is_no_finding(
     assert probe.main([str(snapshot)]) == probe.EXIT_UNCHECKED
 
 
-def test_a_new_snapshot_file_is_sound_and_empty(snapshot: Path) -> None:
-    """A node that never took a snapshot starts."""
+def test_new_snapshot_file_is_valid_and_empty(snapshot: Path) -> None:
     report = probe.probe_file(snapshot)
 
     assert (report.index, report.page_count, report.sealed) == (0, 0, True)

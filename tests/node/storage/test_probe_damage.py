@@ -54,13 +54,13 @@ def snapshot(tmp_path_factory: pytest.TempPathFactory) -> tuple[Path, SnapshotMe
 
 
 class Prober:
-    """Probe many damaged versions of one file in a child.
+    """Probes many damaged versions of one file in a child process.
 
-    A child that dies found its damage too.
+    A crash of the child counts as detection.
     """
 
     def __init__(self, path: Path) -> None:
-        """Damage `path` again and again; it is whole again in between."""
+        """Start the child. It restores `path` after each probe."""
         self._path = path
         self._sound = path.read_bytes()
         self._child = self._start()
@@ -71,7 +71,7 @@ class Prober:
         return Popen(command, stdin=PIPE, stdout=PIPE, text=True)
 
     def verdict(self, offset: int, bit: int, cut: int = 0) -> str:
-        """Return what the probe says of the file with one bit flipped, or `cut` bytes shorter."""
+        """Return the probe's result with one bit flipped, or with `cut` bytes removed."""
         assert self._child.stdin is not None
         assert self._child.stdout is not None
         self._child.stdin.write(f"{offset} {bit} {cut}\n")
@@ -107,10 +107,9 @@ def _bits(size: int, count: int) -> Iterator[tuple[int, int]]:
         yield rng.randrange(size), rng.randrange(8)
 
 
-def test_a_sound_snapshot_passes_with_what_its_meta_says(
+def test_probe_report_of_a_valid_snapshot_matches_its_metadata(
     snapshot: tuple[Path, SnapshotMeta],
 ) -> None:
-    """The report carries index, page count and the digests recomputed from the pages."""
     directory, meta = snapshot
 
     report = probe_file(directory / "state.lmdb")
@@ -120,8 +119,8 @@ def test_a_sound_snapshot_passes_with_what_its_meta_says(
     assert report.ledger_digest == meta.ledger_digest.hex()
 
 
-def test_every_flipped_bit_of_a_sealed_file_is_found(copied: Path) -> None:
-    """Wherever the bit is, free space included: 1,000 random flips and some of both roots."""
+def test_probe_detects_any_flipped_bit_in_a_sealed_file(copied: Path) -> None:
+    """1,000 random bits, free space included, and a sample of both root pages."""
     prober = Prober(copied)
     size = copied.stat().st_size
     try:
@@ -137,8 +136,7 @@ def test_every_flipped_bit_of_a_sealed_file_is_found(copied: Path) -> None:
     assert prober.crashes == 0
 
 
-def test_every_truncation_is_found(copied: Path) -> None:
-    """A file that lost its end, by a byte or by all of it, with or without its seal."""
+def test_probe_detects_a_truncated_snapshot(copied: Path) -> None:
     size = copied.stat().st_size
     cuts = [1, 100, 4_095, 4_096, 4_097, size // 2, size - 8_192, size - 4_096, size - 10, size]
     for sealed in (True, False):
@@ -149,8 +147,7 @@ def test_every_truncation_is_found(copied: Path) -> None:
             verdicts = [prober.verdict(0, -1, cut) for cut in cuts]
         finally:
             prober.stop()
-        # Without a seal a cut that leaves the last page whole enough for nothing to be missing is
-        # harmless.
+        # Without a seal, a truncation is harmless if it removes no data.
         harmless = f"sound {probe_file(copied).index} {probe_file(copied).state_digest}"
         assert all(
             verdict.startswith("found") or (not sealed and verdict == harmless)
@@ -159,10 +156,10 @@ def test_every_truncation_is_found(copied: Path) -> None:
         assert prober.crashes == 0
 
 
-def test_without_a_seal_no_flipped_bit_changes_what_is_served(
+def test_flipped_bit_in_an_unsealed_file_is_detected_or_harmless(
     snapshot: tuple[Path, SnapshotMeta], copied: Path
 ) -> None:
-    """After an interrupted commit a flip is found, or the state is the same bit for bit."""
+    """An interrupted commit leaves the file unsealed."""
     break_seal(copied, snapshot[1].index, snapshot[1].index + 100)
     sound = probe_file(copied)
     prober = Prober(copied)
@@ -178,8 +175,7 @@ def test_without_a_seal_no_flipped_bit_changes_what_is_served(
     assert sum(verdict.startswith("found") for verdict in verdicts) > 120
 
 
-def test_a_damaged_file_is_refused_with_what_was_found_and_what_to_do(copied: Path) -> None:
-    """The parent's error names the file, the finding and the command that rebuilds the node."""
+def test_damaged_snapshot_error_names_the_file_the_fault_and_the_remedy(copied: Path) -> None:
     content = bytearray(copied.read_bytes())
     content[len(content) // 2] ^= 1
     copied.write_bytes(content)
@@ -190,10 +186,9 @@ def test_a_damaged_file_is_refused_with_what_was_found_and_what_to_do(copied: Pa
         probe_file(copied)
 
 
-def test_the_snapshot_of_a_running_node_is_copied_and_probed_beside_its_commits(
+def test_snapshot_can_be_copied_and_probed_while_the_store_is_open(
     snapshot: tuple[Path, SnapshotMeta], copied: Path, tmp_path: Path
 ) -> None:
-    """Another process may copy while this one has the store open."""
     store = SnapshotStore(copied.parent)
 
     report = copy_live(copied, tmp_path / "copy.lmdb")
@@ -205,10 +200,10 @@ def test_the_snapshot_of_a_running_node_is_copied_and_probed_beside_its_commits(
     store.close()
 
 
-def test_a_copy_that_was_damaged_before_it_was_hashed_is_refused(
+def test_install_refuses_a_copy_that_was_damaged_before_it_was_hashed(
     snapshot: tuple[Path, SnapshotMeta], copied: Path, tmp_path: Path
 ) -> None:
-    """Size and hash may be right and the snapshot wrong: the probe's child has the last word."""
+    """Its size and hash match, so only the probe can detect the damage."""
     donor = SnapshotStore(copied.parent)
     path, digest, size = donor.copy()
     donor.close()

@@ -1,4 +1,4 @@
-"""The snapshot store keeps whole snapshots, replaces them whole, and says what it cannot do."""
+"""The snapshot store commits, copies and installs snapshots atomically."""
 
 import errno
 import resource
@@ -82,8 +82,7 @@ def filled(directory: Path, count: int = 50) -> tuple[SnapshotStore, dict[bytes,
     return store, pages
 
 
-def test_a_commit_survives_a_reopen_with_its_meta_and_pages_in_key_order(tmp_path: Path) -> None:
-    """What was committed is what is read, in key order, by this process and the next."""
+def test_committed_snapshot_survives_a_reopen(tmp_path: Path) -> None:
     store, pages = filled(tmp_path)
     assert list(store.pages()) == sorted(pages.items())
     store.close()
@@ -107,8 +106,7 @@ def resident_bytes(path: Path) -> int:
     return sum(sizes)
 
 
-def test_a_snapshot_that_was_read_takes_no_memory(tmp_path: Path) -> None:
-    """A node reads all of it when it starts, and what it replaces with each commit."""
+def test_snapshot_file_does_not_stay_resident_after_a_read_or_commit(tmp_path: Path) -> None:
     store = open_store(tmp_path)
     pages = dict(page(1, number, 50_000) for number in range(100))
     store.commit(pages.items(), meta_for(10, pages))
@@ -127,8 +125,7 @@ def test_a_snapshot_that_was_read_takes_no_memory(tmp_path: Path) -> None:
     assert resident_bytes(store.path) < 1_000_000
 
 
-def test_a_new_store_has_no_snapshot_and_passes_the_probe(tmp_path: Path) -> None:
-    """An empty store is not a damaged one."""
+def test_new_store_has_no_snapshot_and_passes_the_probe(tmp_path: Path) -> None:
     store = open_store(tmp_path)
 
     assert store.latest() is None
@@ -136,8 +133,7 @@ def test_a_new_store_has_no_snapshot_and_passes_the_probe(tmp_path: Path) -> Non
     assert probe(store.path).index == 0
 
 
-def test_a_commit_writes_only_what_changed(tmp_path: Path) -> None:
-    """Pages that are not among the changes stay, an empty value deletes."""
+def test_commit_updates_adds_and_deletes_only_the_given_pages(tmp_path: Path) -> None:
     store, pages = filled(tmp_path)
     changed, added, gone = page(1, 3, fill=2), page(2, 1), min(pages)
 
@@ -149,8 +145,7 @@ def test_a_commit_writes_only_what_changed(tmp_path: Path) -> None:
     assert probe(store.path).index == 11
 
 
-def test_a_commit_that_does_not_follow_changes_nothing(tmp_path: Path) -> None:
-    """An older index, another genesis or a wrong page count leaves the old snapshot."""
+def test_commit_with_a_wrong_index_genesis_or_page_count_changes_nothing(tmp_path: Path) -> None:
     store, pages = filled(tmp_path)
     extra = page(9, 9)
 
@@ -165,8 +160,7 @@ def test_a_commit_that_does_not_follow_changes_nothing(tmp_path: Path) -> None:
     assert store.latest() == meta_for(10, pages)
 
 
-def test_the_map_grows_until_the_snapshot_fits(tmp_path: Path) -> None:
-    """A snapshot far larger than the first map is committed, in as many doublings as needed."""
+def test_lmdb_map_grows_until_the_snapshot_fits(tmp_path: Path) -> None:
     store = open_store(tmp_path, first_map_size=1 << 16)
     pages = dict(page(1, number, 5_000) for number in range(400))
 
@@ -175,10 +169,9 @@ def test_the_map_grows_until_the_snapshot_fits(tmp_path: Path) -> None:
     assert dict(store.pages()) == pages
 
 
-def test_a_full_map_is_a_typed_error_and_its_changes_are_owed_to_the_next_commit(
+def test_commit_to_a_full_map_fails_and_its_changes_go_into_the_next_commit(
     tmp_path: Path,
 ) -> None:
-    """At the bound the old snapshot stays; the next commit that fits brings the changes of both."""
     store = open_store(tmp_path, first_map_size=1 << 18, most_map_size=1 << 18)
     first = dict([page(1, 1)])
     store.commit(first.items(), meta_for(1, first))
@@ -196,8 +189,8 @@ def test_a_full_map_is_a_typed_error_and_its_changes_are_owed_to_the_next_commit
     assert probe(store.path).index == 3
 
 
-def test_a_full_disk_is_a_typed_error_and_the_snapshot_before_it_stays(tmp_path: Path) -> None:
-    """When the file may not grow the old snapshot stays; a size limit stands in for the disk."""
+def test_commit_to_a_full_disk_fails_and_keeps_the_previous_snapshot(tmp_path: Path) -> None:
+    """A file size limit simulates the full disk."""
     store, pages = filled(tmp_path)
     large = dict(page(2, number, 50_000) for number in range(200))
     limits = resource.getrlimit(resource.RLIMIT_FSIZE)
@@ -216,8 +209,7 @@ def test_a_full_disk_is_a_typed_error_and_the_snapshot_before_it_stays(tmp_path:
     assert dict(store.pages()) == pages | large
 
 
-def test_a_copy_is_compact_described_exactly_and_installs_elsewhere(tmp_path: Path) -> None:
-    """Path, hash and size are those of a file that makes another store the same."""
+def test_snapshot_copy_matches_its_hash_and_installs_in_another_store(tmp_path: Path) -> None:
     store, pages = filled(tmp_path / "a")
     other = open_store(tmp_path / "b")
     copied = store.copy()
@@ -237,10 +229,10 @@ def test_a_copy_is_compact_described_exactly_and_installs_elsewhere(tmp_path: Pa
     assert dict(other.pages()) == pages | dict([more])
 
 
-def test_a_copy_that_would_fill_the_disk_is_not_begun(
+def test_snapshot_copy_is_refused_if_it_would_fill_the_disk(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """The journal needs the same disk, and a node whose journal cannot grow ends."""
+    """The journal uses the same disk, and a node stops when its journal cannot grow."""
     store, _ = filled(tmp_path)
     there = sorted(tmp_path.iterdir())
     monkeypatch.setattr(
@@ -253,10 +245,9 @@ def test_a_copy_that_would_fill_the_disk_is_not_begun(
     assert sorted(tmp_path.iterdir()) == there
 
 
-def test_a_snapshot_never_takes_the_journals_reserve(
+def test_commit_does_not_use_the_disk_space_reserved_for_the_journal(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Its file stays as it is, and what was to be written is owed to the next commit."""
     store, pages = filled(tmp_path)
     size = store.path.stat().st_size
     large = dict(page(2, number, 50_000) for number in range(200))
@@ -273,8 +264,7 @@ def test_a_snapshot_never_takes_the_journals_reserve(
     assert dict(store.pages()) == pages | large
 
 
-def test_a_copy_that_differs_from_its_description_is_refused_unopened(tmp_path: Path) -> None:
-    """A wrong size or hash is found before anything reads the file as LMDB."""
+def test_copy_with_a_wrong_size_or_hash_is_refused_without_opening_it(tmp_path: Path) -> None:
     store, pages = filled(tmp_path / "a")
 
     def must_not_be_called(path: Path) -> None:
@@ -293,8 +283,7 @@ def test_a_copy_that_differs_from_its_description_is_refused_unopened(tmp_path: 
     assert store.latest() == meta_for(10, pages)
 
 
-def test_a_copy_of_another_cluster_or_an_older_index_is_refused(tmp_path: Path) -> None:
-    """Installing never changes the cluster and never goes back."""
+def test_copy_of_another_cluster_or_an_older_index_is_refused(tmp_path: Path) -> None:
     store, _ = filled(tmp_path / "a")
     old = store.copy()
     (tmp_path / "b").mkdir()
@@ -312,8 +301,7 @@ def test_a_copy_of_another_cluster_or_an_older_index_is_refused(tmp_path: Path) 
     assert dict(store.pages()) == newer
 
 
-def test_a_commit_that_an_install_has_overtaken_does_nothing(tmp_path: Path) -> None:
-    """A checkpoint of the state that was replaced neither fails nor mixes into the new one."""
+def test_commit_older_than_an_installed_snapshot_is_ignored(tmp_path: Path) -> None:
     store, pages = filled(tmp_path / "a")
     other = open_store(tmp_path / "b")
     first = dict([page(8, 1)])
@@ -327,8 +315,7 @@ def test_a_commit_that_an_install_has_overtaken_does_nothing(tmp_path: Path) -> 
     assert other.latest() == store.latest()
 
 
-def test_copies_and_reads_beside_commits_each_see_one_snapshot(tmp_path: Path) -> None:
-    """While 40 commits go on, every copy probes sound and every read is of one index."""
+def test_copies_and_reads_are_consistent_during_concurrent_commits(tmp_path: Path) -> None:
     store, pages = filled(tmp_path)
     reached = threading.Event()
     failures: list[BaseException] = []
@@ -356,8 +343,7 @@ def test_copies_and_reads_beside_commits_each_see_one_snapshot(tmp_path: Path) -
     assert probe(store.path).index == 50
 
 
-def test_leftovers_of_a_crash_are_removed_at_the_start(tmp_path: Path) -> None:
-    """Half-made copies and half-moved installs do not pile up."""
+def test_temporary_files_of_a_crash_are_removed_on_open(tmp_path: Path) -> None:
     store, pages = filled(tmp_path)
     store.copy()
     (tmp_path / "state.lmdb.install.new").write_bytes(b"half")
@@ -371,8 +357,7 @@ def test_leftovers_of_a_crash_are_removed_at_the_start(tmp_path: Path) -> None:
     ]
 
 
-def test_the_meta_record_is_read_back_exactly_and_any_flipped_bit_is_refused() -> None:
-    """Every field survives, and no single flipped bit goes unnoticed."""
+def test_snapshot_metadata_round_trips_and_detects_any_flipped_bit() -> None:
     meta = meta_for(5, dict([page(1, 1)]))
     record = meta.encode()
     assert decode_meta(record) == meta
@@ -385,8 +370,7 @@ def test_the_meta_record_is_read_back_exactly_and_any_flipped_bit_is_refused() -
 
 
 @pytest.mark.parametrize("count", [-1, 2, (1 << 31) - 1])
-def test_a_meta_record_that_counts_wrongly_is_refused_in_words(count: int) -> None:
-    """Also when its checksum is right: the error is ValueError, which says what was found."""
+def test_snapshot_metadata_with_a_wrong_count_and_a_valid_checksum_is_refused(count: int) -> None:
     body = bytearray(meta_for(3, {}).encode()[:-4])
     at = body.index((1).to_bytes(4, "little") + (1).to_bytes(4, "little"))
     body[at : at + 4] = count.to_bytes(4, "little", signed=True)
@@ -396,8 +380,7 @@ def test_a_meta_record_that_counts_wrongly_is_refused_in_words(count: int) -> No
         decode_meta(bytes(body) + checksum.to_bytes(4, "little"))
 
 
-def test_a_page_that_rots_while_the_node_runs_is_refused_when_read(tmp_path: Path) -> None:
-    """Reading does not trust what the probe saw at the start."""
+def test_page_damaged_after_startup_is_refused_when_read(tmp_path: Path) -> None:
     store, pages = filled(tmp_path)
     store.close()
     value = pages[max(pages)]

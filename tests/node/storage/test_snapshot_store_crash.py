@@ -1,7 +1,4 @@
-"""Whenever the process is killed, the store holds one whole snapshot.
-
-The last acknowledged one or the next.
-"""
+"""After a kill, the store holds one complete snapshot: the last acknowledged one or the next."""
 
 import random
 import shutil
@@ -28,9 +25,9 @@ ROUNDS = 20
 def run(
     directory: Path, work: str, kill_at: int = 0, lines: int = 0, after_s: float = 0
 ) -> tuple[int, bool]:
-    """Run the crashing process; return the last index it acknowledged and whether it was killed.
+    """Run the crashing process. Return its last acknowledged index and whether it was killed.
 
-    With `lines` it is killed from outside, `after_s` seconds behind that many acknowledgements.
+    With `lines`, it is killed from outside, `after_s` seconds after that many acknowledgements.
     """
     command = [
         executable,
@@ -53,7 +50,7 @@ def run(
 
 
 def check_whole(directory: Path, allowed: set[int]) -> int:
-    """Probe the file, compare every page with what belongs to its index, and go on from there."""
+    """Probe the file, check that its pages match its index, and commit one more snapshot."""
     report = inspect(directory / "state.lmdb", digests)
     assert report.index in allowed
     store = open_store(directory)
@@ -65,7 +62,7 @@ def check_whole(directory: Path, allowed: set[int]) -> int:
     return index
 
 
-def test_a_kill_at_every_durable_step_of_a_commit_leaves_a_whole_snapshot(tmp_path: Path) -> None:
+def test_kill_at_every_durable_step_of_a_commit_leaves_a_complete_snapshot(tmp_path: Path) -> None:
     """Before and after each fsync, rename and unlink of our own, over three commits."""
     reached = 0
     for kill_at in range(1, 25):
@@ -75,8 +72,8 @@ def test_a_kill_at_every_durable_step_of_a_commit_leaves_a_whole_snapshot(tmp_pa
         reached = check_whole(tmp_path, {last, last + 1})
 
 
-def test_a_kill_at_any_instant_of_a_commit_leaves_a_whole_snapshot(tmp_path: Path) -> None:
-    """Killed from outside at random instants, inside LMDB's own writes as well."""
+def test_kill_at_a_random_moment_of_a_commit_leaves_a_complete_snapshot(tmp_path: Path) -> None:
+    """This also covers kills during LMDB's own writes."""
     rng = random.Random(5)
     reached = 0
     for _ in range(ROUNDS):
@@ -88,10 +85,9 @@ def test_a_kill_at_any_instant_of_a_commit_leaves_a_whole_snapshot(tmp_path: Pat
         reached = check_whole(tmp_path, {last, last + 1})
 
 
-def test_a_kill_at_every_durable_step_of_an_install_leaves_the_old_or_the_new_snapshot(
+def test_kill_at_every_durable_step_of_an_install_leaves_the_old_or_the_new_snapshot(
     tmp_path: Path,
 ) -> None:
-    """A half-installed copy never wins, and what was acknowledged as installed stays."""
     ahead = tmp_path / "ahead"
     ahead.mkdir()
     donor = open_store(ahead)

@@ -1,4 +1,4 @@
-"""A full disk costs a checkpoint, never a snapshot: on a real file system of a few megabytes."""
+"""The snapshot store on a real, full file system of a few megabytes."""
 
 import errno
 import os
@@ -29,8 +29,7 @@ def small_disk(tmp_path: Path) -> Iterator[Path]:
     run(["umount", "--lazy", str(mounted)], check=True)
 
 
-def test_commits_on_a_full_disk_are_owed_and_made_good_when_there_is_room(small_disk: Path) -> None:
-    """Whatever little room is left, the last snapshot stays whole; later all changes arrive."""
+def test_commits_that_failed_on_a_full_disk_catch_up_when_space_is_freed(small_disk: Path) -> None:
     store = open_store(small_disk)
     for _ in range(5):
         commit_next(store)
@@ -60,10 +59,9 @@ def test_commits_on_a_full_disk_are_owed_and_made_good_when_there_is_room(small_
     assert inspect(small_disk / "state.lmdb", digests).index == index
 
 
-def test_a_disk_that_fills_up_during_a_copy_costs_the_copy(
+def test_disk_filling_up_during_a_copy_leaves_no_partial_file(
     small_disk: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Others write after the room was checked: the answer is the same, and nothing is left."""
     store = open_store(small_disk)
     for _ in range(5):
         commit_next(store)

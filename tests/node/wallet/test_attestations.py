@@ -1,4 +1,4 @@
-"""Attestations: signed for one cluster, verified at the door and in the log."""
+"""Attestations are signed for one cluster, and verified by the gateway and the audit."""
 
 from nacl.signing import SigningKey
 
@@ -30,8 +30,8 @@ def entry(*frames: bytes) -> JournalEntry:
     return JournalEntry(index=5, term=1, kind=0, payload=group)
 
 
-def test_a_statement_names_all_that_is_attested() -> None:
-    """Cluster, market, round, price, evidence and key: nothing can be said again elsewhere."""
+def test_attestation_statement_covers_cluster_evidence_key_and_round() -> None:
+    """A signature therefore cannot be replayed elsewhere."""
     statement = attestation_statement(CLUSTER, attested())
 
     assert len(statement) == ATTESTATION_STATEMENT_SIZE
@@ -41,8 +41,7 @@ def test_a_statement_names_all_that_is_attested() -> None:
     assert attestation_statement(CLUSTER, attested(turn=1)) != statement
 
 
-def test_the_door_and_the_audit_verify_the_same() -> None:
-    """What is signed for another cluster, or changed behind the signature, is not signed."""
+def test_gateway_and_audit_both_refuse_foreign_or_altered_attestations() -> None:
     frame = attested()
     changed = frame[:24] + (9_999).to_bytes(4, "little") + frame[28:]
     for verify in (signatures.is_signed, is_signed):
@@ -52,8 +51,7 @@ def test_the_door_and_the_audit_verify_the_same() -> None:
         assert not verify(CLUSTER, frame[:64] + bytes(32) + frame[96:])
 
 
-def test_a_log_with_a_forged_attestation_is_found_out() -> None:
-    """The finding names the entry and the key; other commands and entries do not matter."""
+def test_audit_reports_a_forged_attestation_with_its_entry_and_key() -> None:
     other = c.MarketClose(7).frame(1)
     forged = attested(bytes(16))
 
@@ -65,8 +63,7 @@ def test_a_log_with_a_forged_attestation_is_found_out() -> None:
     assert bytes(RESOLVER.verify_key).hex() in finding
 
 
-def test_a_cut_group_is_read_as_far_as_it_goes() -> None:
-    """Damage is found elsewhere; here it must not raise."""
+def test_reading_attestations_from_a_truncated_log_entry_does_not_raise() -> None:
     payload = entry(attested()).payload
 
     for cut in (payload[:60], payload[:24] + bytes(40)):

@@ -1,4 +1,4 @@
-"""What wallets sign about keys: the bytes that other people's wallets sign, found in the log."""
+"""Key registrations signed by wallets: compatibility with eth-account, and the audit."""
 
 from eth_account import Account
 from hypothesis import given
@@ -38,23 +38,21 @@ REGISTRATIONS = st.builds(
 
 
 def entry(*frames: bytes) -> JournalEntry:
-    """Return a log entry with what a leader has made of these REGISTER frames."""
+    """Return the log entry that a leader writes for these REGISTER frames."""
     group = c.group([encode_key_register(frame) for frame in frames], 1)
     return JournalEntry(index=5, term=1, kind=0, payload=group)
 
 
 @given(REGISTRATIONS)
-def test_other_people_s_wallets_sign_the_same(said: Registration) -> None:
-    """eth-account makes of the typed data what we make of the frame, for every domain and field."""
-    signed = Account.sign_typed_data(ALICE.key.secret, full_message=said.typed_data())
-    frame = encode_register(7, said.said(), bytes(signed.signature))
-    assert bytes(signed.message_hash) == said.digest()
-    assert read_registration(frame) == said
+def test_registration_digest_and_signature_match_eth_account(registration: Registration) -> None:
+    signed = Account.sign_typed_data(ALICE.key.secret, full_message=registration.typed_data())
+    frame = encode_register(7, registration.said(), bytes(signed.signature))
+    assert bytes(signed.message_hash) == registration.digest()
+    assert read_registration(frame) == registration
     assert is_signed_by_owner(frame)
 
 
-def test_nothing_of_it_can_be_changed() -> None:
-    """Each bit of what is said, and of the signature, matters."""
+def test_changing_any_byte_of_a_registration_invalidates_its_signature() -> None:
     frame = ALICE.register(SigningDomain(bytes(range(16)), 1, bytes(20)), PUBLIC, 1)
     assert is_signed_by_owner(frame)
     reserved = {*range(92, 96), *range(124, 128)}
@@ -63,8 +61,7 @@ def test_nothing_of_it_can_be_changed() -> None:
         assert not is_signed_by_owner(changed), at
 
 
-def test_a_log_with_a_forged_registration_is_found_out() -> None:
-    """The finding names the entry and the wallet that has not signed."""
+def test_audit_reports_a_forged_registration_with_its_entry_and_wallet() -> None:
     good = ALICE.register(HERE, PUBLIC, 1)
     forged = good[:40] + bytes(32) + good[72:]
     assert check_registrations([entry(good)]) == []

@@ -1,6 +1,6 @@
-"""No command raises with one or two of its fields at a boundary, where it was good without that.
+"""No valid command raises when one or two of its fields are set to boundary values.
 
-Random bytes seldom get as far: nearly all else in a command must be right for one field to matter.
+Random bytes seldom get this far: a field matters only if the rest of the command is valid.
 """
 
 import random
@@ -22,7 +22,7 @@ BOUNDARIES = {
     "<q": (0, 1, -1, 100, 10**10 + 1, 10**18, 10**18 + 1, 1 << 62, 2**63 - 1, -(2**63)),
 }
 PAIRS = 300
-"""Of each command, chosen at random; the seed is always the same."""
+"""Pairs of changes per command, chosen at random with a fixed seed."""
 USES = 10
 """Commands that one copy of a venue accepts before the next takes its place."""
 
@@ -46,7 +46,7 @@ def variants(frame: bytes, choice: random.Random) -> Iterator[bytes]:
 
 
 class Copies:
-    """A venue as it was before a command, as often as that is needed."""
+    """Disposable copies of a venue in its state before a command."""
 
     def __init__(self, venue: Venue, saved: dict[bytes, bytes]) -> None:
         """Take a checkpoint of `venue` into `saved`, which has the earlier ones."""
@@ -59,7 +59,7 @@ class Copies:
         self.venue, self.left = restore(self.genesis, self.pages), USES
 
     def apply(self, number: int, frame: bytes) -> None:
-        """Say a command in a session (0: the leader), and let time pass if it is accepted."""
+        """Apply a command in a session (0 is the leader). Advance time if it is accepted."""
         session = self.venue.session(number)
         if self.left == 0 or (number and session is None):
             self.venue, self.left = restore(self.genesis, self.pages), USES
@@ -77,13 +77,13 @@ class Copies:
             self.pass_time([], SECOND_NS)
 
     def pass_time(self, records: list[bytes], span_ns: int) -> None:
-        """Apply the next group."""
+        """Apply the next log entry."""
         group = c.group(records, self.venue.stamp_ns + span_ns)
         self.venue.apply(self.venue.log_index + 1, group)
 
 
-def test_fields_at_their_boundaries_raise_nothing() -> None:
-    """In the state in which each command of a tour through all kinds was accepted."""
+def test_commands_with_boundary_values_do_not_raise() -> None:
+    """Each command is changed and applied to the state in which its original was accepted."""
     tour = Tour()
     tour.trade()
     buy = (1, 1, Intent.BUY_YES, 4_000, 0)

@@ -1,4 +1,4 @@
-"""The compiled core and its interpreted sources are one machine: same bytes in, same bytes out."""
+"""The compiled core and its interpreted sources produce the same bytes from the same log."""
 
 from collections.abc import Iterator
 from importlib import import_module
@@ -45,7 +45,7 @@ EDGES = (
 
 
 class Form(NamedTuple):
-    """One form of the core."""
+    """The core's modules, either compiled or interpreted."""
 
     venue: ModuleType
     genesis: ModuleType
@@ -54,7 +54,7 @@ class Form(NamedTuple):
 
     @classmethod
     def load(cls) -> "Form":
-        """Import the core in the form that imports give now."""
+        """Import the core, compiled or interpreted as the import system is currently set."""
         names = (
             "quorumbook.node.engine.venue",
             "quorumbook.node.domain.genesis",
@@ -90,29 +90,29 @@ def forms() -> tuple[Form, Form]:
 
 
 def flow(seed: int) -> Iterator[bytes]:
-    """Yield the groups of a venue's first minutes: sensible, nonsensical and damaged commands."""
+    """Yield log entries with valid, invalid and damaged commands."""
     random = Random(seed)
     sequence = 0
 
-    def said(command: commands.Command) -> bytes:
+    def next_record(command: commands.Command) -> bytes:
         nonlocal sequence
         sequence += 1
         return commands.record(1, command.frame(sequence))
 
     stamp = 1_700_000_000_000_000_000
     yield commands.group([commands.record(0, commands.SessionOpen(OPERATOR_KEY).frame(0))], stamp)
-    yield commands.group([said(command) for command in opening()], stamp + 1)
+    yield commands.group([next_record(command) for command in opening()], stamp + 1)
     for _ in range(GROUPS):
         stamp += random.choice((0, 1, 10**6, 10**9, -5))
         count = random.randrange(COMMANDS_PER_GROUP_MAX)
-        records = [said(drawn(random)) for _ in range(count)]
+        records = [next_record(drawn(random)) for _ in range(count)]
         if random.random() < 0.1:
             records.append(damaged(random, sequence))
         yield commands.group(records, stamp)
 
 
 def opening() -> Iterator[commands.Command]:
-    """Yield what makes accounts, money and open markets."""
+    """Yield the commands that create funded accounts and open markets."""
     yield commands.KeyGrant(BROKER_KEY, Role.BROKER)
     for number in range(1, ACCOUNTS + 1):
         yield commands.AccountOpen(bytes([number] * 20), bytes([100 + number] * 32), 1 + number % 2)
@@ -147,7 +147,7 @@ def drawn(random: Random) -> commands.Command:
 
 
 def at_the_edge(random: Random, account: int, market: int) -> commands.Command:
-    """Return a command whose numbers are where integers of some width end."""
+    """Return a command whose fields are at the limits of integer types."""
 
     def edge(bits: int) -> int:
         half = 1 << (bits - 1)
@@ -231,7 +231,7 @@ def rare(random: Random, account: int, market: int) -> commands.Command:
 
 
 def damaged(random: Random, sequence: int) -> bytes:
-    """Return a record that is out of turn, cut short or not a command at all."""
+    """Return a record that is out of sequence, truncated or random."""
     whole = commands.record(
         1, commands.Split(1, 1, 1).frame(random.choice((sequence, 0, -1, 2**62)))
     )
@@ -240,19 +240,20 @@ def damaged(random: Random, sequence: int) -> bytes:
 
 @settings(max_examples=FEWER)
 @given(seed=st.integers(0, 2**32))
-def test_both_forms_say_and_keep_the_same(forms: tuple[Form, Form], seed: int) -> None:
-    """For every group: equal replies, events and chain digests; at checkpoints, equal states."""
+def test_compiled_and_interpreted_cores_produce_the_same_output_and_state(
+    forms: tuple[Form, Form], seed: int
+) -> None:
     compiled, interpreted = forms
     venues = [form.venue.Venue(form.make_genesis()) for form in forms]
     pages: list[dict[bytes, bytes]] = [{}, {}]
     for index, group in enumerate(flow(seed), start=1):
-        said = []
+        outputs = []
         for venue, stored in zip(venues, pages, strict=True):
             venue.apply(index, group)
-            said.append((venue.replies, venue.events, venue.digest, venue.checkpoint_due))
+            outputs.append((venue.replies, venue.events, venue.digest, venue.checkpoint_due))
             if venue.checkpoint_due:
-                said[-1] += checkpointed(venue, stored)
-        assert said[0] == said[1], f"group {index}"
+                outputs[-1] += checkpointed(venue, stored)
+        assert outputs[0] == outputs[1], f"group {index}"
     assert pages[0] == pages[1]
     if pages[0]:
         restored = sorted(pages[0].items())
@@ -260,7 +261,7 @@ def test_both_forms_say_and_keep_the_same(forms: tuple[Form, Form], seed: int) -
 
 
 def checkpointed(venue: Any, stored: dict[bytes, bytes]) -> tuple[Any, ...]:
-    """Take a checkpoint into `stored`; return what identifies it."""
+    """Take a checkpoint into `stored`. Return its digests and page count."""
     checkpoint = venue.freeze()
     while not checkpoint.step(3):
         pass

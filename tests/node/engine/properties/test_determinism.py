@@ -1,4 +1,4 @@
-"""Same log, same everything: grouping, replay, snapshots, repeated and lost commands, garbage."""
+"""The engine is deterministic under batching, replay, snapshots, resends, gaps and garbage."""
 
 import contextlib
 import struct
@@ -38,7 +38,7 @@ from tests.support.flows.strategies import (
 )
 from tests.support.flows.strategies import Step as FlowStep
 
-# What a group's end does must happen before the next command, however commands are grouped.
+# These commands end a log entry, so that their background jobs run before the next command.
 SWEEPING = (c.MarketClose, c.MarketResolve, c.MarketVoid, r.GridSet, a.Stop, a.BoundsSet)
 OF_A_MARKET = (c.MarketClose, c.MarketResolve, c.MarketVoid, r.GridSet)
 RESOLVING = (life.Propose, life.Decide, life.Dispute, life.Attest)
@@ -62,9 +62,9 @@ any_led_flows = st.one_of(busy_flows, led_flows)
 
 
 def without_deadlines(step: FlowStep) -> FlowStep:
-    """Return the step with nothing in it that expires, comes too late or too often.
+    """Return the step without expiry times, deadlines or rate limits.
 
-    How commands are grouped decides what time it is.
+    Timestamps depend on how commands are batched into log entries.
     """
     command = step.command
     if isinstance(command, c.Configure) and command.limit == Limit.RATE_REFILL:
@@ -93,7 +93,7 @@ def without_deadlines(step: FlowStep) -> FlowStep:
 
 
 class Recorded:
-    """The records of a flow that ran one command a group, to be said again in other ways."""
+    """The records of a flow that ran with one command per log entry, ready to be replayed."""
 
     def __init__(self, setting: Setting, steps: list[FlowStep], *, timeless: bool = False) -> None:
         """Run the flow once and keep what was logged; a timeless one has no deadlines in it."""
@@ -121,17 +121,16 @@ class Recorded:
         driver.next_sequence = dict(self.first_sequences)
         return driver
 
-    def say_again(self, driver: VenueDriver, records: Iterable[bytes]) -> list[Reply]:
-        """Apply records one a group; return the replies."""
+    def apply_each(self, driver: VenueDriver, records: Iterable[bytes]) -> list[Reply]:
+        """Apply each record in its own log entry. Return the replies."""
         return [driver.apply_records([record]).replies[0] for record in records]
 
 
 @settings(max_examples=FEWER)
 @given(setting=settings_of_flows, steps=any_flows, ending=endings, data=st.data())
-def test_the_ledger_does_not_depend_on_how_commands_are_grouped(
+def test_ledger_does_not_depend_on_how_commands_are_batched(
     setting: Setting, steps: list[FlowStep], ending: list[FlowStep], data: st.DataObject
 ) -> None:
-    """One command a group or many: the same balances, positions, orders and settled markets."""
     recorded = Recorded(setting, steps + ending, timeless=True)
     driver = recorded.fresh()
     waiting: list[bytes] = []
@@ -150,7 +149,6 @@ def test_the_ledger_does_not_depend_on_how_commands_are_grouped(
 def test_two_replays_of_one_log_agree_at_every_index(
     setting: Setting, steps: list[FlowStep], ending: list[FlowStep]
 ) -> None:
-    """The chain digest after every entry, and the state digest at the end, are the same."""
     recorded = Recorded(setting, steps + ending)
     log = recorded.engine.log
     first = list(replay(recorded.engine.genesis, log))
@@ -161,13 +159,9 @@ def test_two_replays_of_one_log_agree_at_every_index(
 
 @settings(max_examples=FEWER)
 @given(setting=settings_of_flows, steps=any_led_flows, ending=endings, data=st.data())
-def test_a_restored_snapshot_is_the_venue_and_has_the_same_future(
+def test_restored_snapshot_produces_the_same_replies_events_and_digests(
     setting: Setting, steps: list[FlowStep], ending: list[FlowStep], data: st.DataObject
 ) -> None:
-    """Snapshots at any indexes, each the changes since the last.
-
-    Equal digests, replies and events.
-    """
     recorded = Recorded(setting, steps + ending)
     driver = recorded.fresh()
     count = len(recorded.records)
@@ -197,15 +191,14 @@ def test_a_restored_snapshot_is_the_venue_and_has_the_same_future(
 @given(
     setting=settings_of_flows, steps=any_flows, at=st.integers(0, 100), slice_size=st.integers(1, 9)
 )
-def test_a_checkpoint_holds_its_own_index_while_the_venue_goes_on(
+def test_checkpoint_is_not_affected_by_commands_between_its_steps(
     setting: Setting, steps: list[FlowStep], at: int, slice_size: int
 ) -> None:
-    """Commands between the slices of a checkpoint do not show in it."""
     recorded = Recorded(setting, steps)
     at = min(at, len(recorded.records))
     driver, still = recorded.fresh(), recorded.fresh()
-    recorded.say_again(driver, recorded.records[:at])
-    recorded.say_again(still, recorded.records[:at])
+    recorded.apply_each(driver, recorded.records[:at])
+    recorded.apply_each(still, recorded.records[:at])
     frozen = driver.venue.freeze()
     done = False
     for record in recorded.records[at:]:
@@ -222,29 +215,27 @@ def test_a_checkpoint_holds_its_own_index_while_the_venue_goes_on(
 
 @settings(max_examples=FEWER)
 @given(setting=settings_of_flows, steps=any_flows, ending=endings)
-def test_a_checkpoint_after_every_command_saves_what_one_at_the_end_saves(
+def test_incremental_checkpoints_add_up_to_a_full_checkpoint(
     setting: Setting, steps: list[FlowStep], ending: list[FlowStep]
 ) -> None:
-    """Each checkpoint has all that has changed since the last: no change goes unnoticed."""
     recorded = Recorded(setting, steps + ending)
     often = recorded.fresh()
     for record in recorded.records:
         often.checkpoint()
         often.apply_records([record])
     once = recorded.fresh()
-    recorded.say_again(once, recorded.records)
+    recorded.apply_each(once, recorded.records)
     assert often.checkpoint() == once.checkpoint()
 
 
 @settings(max_examples=FEWER)
 @given(setting=settings_of_flows, steps=any_flows, data=st.data())
-def test_a_repeated_command_gets_its_first_reply_and_changes_nothing(
+def test_repeated_command_gets_its_first_reply_and_changes_nothing(
     setting: Setting, steps: list[FlowStep], data: st.DataObject
 ) -> None:
-    """Any earlier record, said again at any time, even in a burst, is answered from the window."""
     recorded = Recorded(setting, steps, timeless=True)
     driver = recorded.fresh()
-    replies = recorded.say_again(driver, recorded.records)
+    replies = recorded.apply_each(driver, recorded.records)
     before = driver.ledger_digest()
     picks = (
         data.draw(st.lists(st.integers(0, len(recorded.records) - 1), max_size=20))
@@ -261,28 +252,27 @@ def test_a_repeated_command_gets_its_first_reply_and_changes_nothing(
 
 @settings(max_examples=FEWER)
 @given(setting=settings_of_flows, steps=any_flows, data=st.data())
-def test_a_lost_command_stops_its_session_until_it_is_said_again(
+def test_lost_command_blocks_its_session_until_it_is_resent(
     setting: Setting, steps: list[FlowStep], data: st.DataObject
 ) -> None:
-    """After a gap nothing of that session executes; said from the gap on again, all does, once."""
     recorded = Recorded(setting, steps, timeless=True)
     if not recorded.records:
         return
     driver = recorded.fresh()
     lost = data.draw(st.integers(0, len(recorded.records) - 1))
     session = session_of(recorded.records[lost])
-    recorded.say_again(driver, recorded.records[:lost])
+    recorded.apply_each(driver, recorded.records[:lost])
     before = driver.ledger_digest()
     rest = [record for record in recorded.records[lost:] if session_of(record) == session]
-    replies = recorded.say_again(driver, rest[1:])
+    replies = recorded.apply_each(driver, rest[1:])
     assert {reply.code for reply in replies} <= {Code.SEQUENCE_GAP}
     assert driver.ledger_digest() == before
-    recorded.say_again(driver, recorded.records[lost:])
+    recorded.apply_each(driver, recorded.records[lost:])
     assert driver.ledger_digest() == recorded.engine.ledger_digest()
 
 
 def session_of(record: bytes) -> int:
-    """Return the number of the session that said a record."""
+    """Return the session number of a record."""
     (number,) = struct.unpack_from("<i", record)
     return int(number)
 
@@ -293,13 +283,9 @@ def session_of(record: bytes) -> int:
     kinds=st.lists(st.tuples(st.sampled_from(OF_A_MARKET), st.integers(1, 3)), max_size=12),
     sizes=st.lists(st.integers(1, 40), min_size=1),
 )
-def test_bounded_sweeps_in_any_grouping_keep_every_invariant(
+def test_invariants_hold_after_every_log_entry_of_a_background_job(
     setting: Setting, steps: list[FlowStep], kinds: list[Ending], sizes: list[int]
 ) -> None:
-    """With the smallest budgets, mass effects take several groups.
-
-    Money, books and streams hold at each.
-    """
     recorded = Recorded(setting, steps)
     driver = recorded.fresh()
     driver.execute(c.Configure(0, 16))
@@ -334,7 +320,7 @@ numbers = st.one_of(
 
 @st.composite
 def shaped_frames(draw: st.DrawFn) -> bytes:
-    """Return a record of a right type and length with wild fields."""
+    """Return a record with a valid type and length, and arbitrary fields."""
     kind, size = draw(st.sampled_from(sorted(SIZES.items())))
     body = b"".join(
         (draw(numbers) & (2**64 - 1)).to_bytes(8, "little") for _ in range(size // 8 - 2)
@@ -344,7 +330,7 @@ def shaped_frames(draw: st.DrawFn) -> bytes:
     return c.record(draw(st.sampled_from((0, 1, 1, 1, 2, -1))), header + body)
 
 
-# And types that are no command's.
+# Includes type numbers that no command has.
 SIZES = {**COMMAND_SIZES, **dict.fromkeys((-1, 0, 12, 31, 66), 16)}
 
 
@@ -363,8 +349,7 @@ SIZES = {**COMMAND_SIZES, **dict.fromkeys((-1, 0, 12, 31, 66), 16)}
         max_size=8,
     )
 )
-def test_no_bytes_in_the_log_can_raise(groups: list[bytes]) -> None:
-    """Whatever a group holds, `apply` ends, answers well-formed frames, and money is conserved."""
+def test_arbitrary_log_entries_do_not_raise_and_conserve_money(groups: list[bytes]) -> None:
     driver = VenueDriver()
     for group in groups:
         driver.apply_group(group)
@@ -373,15 +358,15 @@ def test_no_bytes_in_the_log_can_raise(groups: list[bytes]) -> None:
 
 
 def damaged(records: list[bytes], length: int, stamp: int) -> bytes:
-    """Return a group whose length and stamp say something else than its bytes."""
+    """Return a log entry with a wrong length and timestamp in its header."""
     whole = bytearray(c.group(records, 1))
     struct.pack_into("<i", whole, 0, length)
     struct.pack_into("<Q", whole, 8, stamp & (2**64 - 1))
     return bytes(whole)
 
 
-def test_an_entry_out_of_order_stops_the_replica() -> None:
-    """The log's order is the consensus layer's promise: breaking it is our bug, not a rejection."""
+def test_log_entry_out_of_order_raises() -> None:
+    """Consensus guarantees the order, so a violation is a bug and not a rejection."""
     driver = VenueDriver()
     with pytest.raises(InvariantError):
         driver.venue.apply(driver.venue.log_index, c.group([], 1))
@@ -389,10 +374,9 @@ def test_an_entry_out_of_order_stops_the_replica() -> None:
 
 @settings(max_examples=FEWER)
 @given(setting=settings_of_flows, steps=busy_flows, data=st.data())
-def test_a_snapshot_without_one_of_its_pages_is_not_taken(
+def test_snapshot_with_a_missing_page_has_a_different_digest(
     setting: Setting, steps: list[FlowStep], data: st.DataObject
 ) -> None:
-    """A lost page is an error, or at least another digest than the snapshot says."""
     pages = Recorded(setting, steps).engine.checkpoint()
     missing = data.draw(st.sampled_from(sorted(pages.values)))
     kept = [(key, value) for key, value in pages.values.items() if key != missing]

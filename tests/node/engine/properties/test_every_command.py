@@ -1,4 +1,4 @@
-"""One good command of every kind, so that no rule is compared by its rejections alone."""
+"""One valid command of every kind, so that no rule is compared only by its rejections."""
 
 from quorumbook.node.domain.command_sizes import COMMAND_SIZES
 from quorumbook.node.domain.commands import SESSION_OPEN
@@ -27,7 +27,7 @@ SOON = 10**6 * SECOND_NS
 
 
 class Tour:
-    """Two venues side by side, and which kinds of commands both have accepted."""
+    """Sends commands to the engine and the reference model, and records the accepted kinds."""
 
     def __init__(self) -> None:
         """Open an account that holds pairs, and one that nets them."""
@@ -37,7 +37,7 @@ class Tour:
         self.bob = self.pair.open_account(AccountMode.NET, 10**9)
 
     def execute(self, *commands: c.Command, by: Sender | None = None) -> int:
-        """Say commands that cannot but succeed; return the last one's result."""
+        """Execute commands that must succeed. Return the last one's result."""
         result = 0
         for command in commands:
             reply = self.pair.try_execute(command, by)
@@ -47,12 +47,12 @@ class Tour:
         return result
 
     def apply_leader_command(self, command: c.Command, key: int) -> None:
-        """Log what a leader says."""
+        """Apply a command that only the leader can log."""
         self.pair.apply_leader_command(command, key)
         self.accepted.add(command.kind)
 
     def trade(self) -> None:
-        """Do with orders, groups and sets what can be done."""
+        """Send every command for orders, order groups and complete sets."""
         self.execute(c.EventCreate(exclusive=EventKind.INDEPENDENT), c.MarketCreate(1, 100))
         self.execute(r.ScheduleAssign(1, self.execute(r.ScheduleCreate(100, 10))))
         self.execute(r.GridSet(1, 100), r.GuardsSet(1, 5_000, 3_000), r.FeeAccountName(1))
@@ -80,7 +80,7 @@ class Tour:
         )
 
     def own(self) -> None:
-        """Do with accounts, money and keys what can be done."""
+        """Send every command for accounts, money and keys."""
         self.execute(
             a.SubaccountOpen(1),
             a.Transfer(1, 3, 1_000, 1),
@@ -103,7 +103,7 @@ class Tour:
         self.apply_leader_command(a.SessionGone(self.bob.session, sequence), self.bob.key)
 
     def end(self) -> None:
-        """Bring an exclusive event and a market to their ends, with all that resolvers can say."""
+        """Resolve an exclusive event and several markets, with every resolution command."""
         self.execute(c.EventCreate(exclusive=EventKind.AUGMENTED), c.MarketCreate(2, 100))
         self.execute(c.MarketCreate(2, 100, name=b""), life.OutcomeName(3, b"snow"))
         self.execute(life.AuctionCall(2), c.MarketOpen(2), c.MarketOpen(3))
@@ -122,10 +122,10 @@ class Tour:
         self.execute(c.MarketClose(5), c.MarketVoid(5))
 
 
-def test_both_venues_accept_a_command_of_every_kind() -> None:
-    """All but two kinds.
+def test_engine_and_reference_model_accept_a_command_of_every_kind() -> None:
+    """Vault commands are left out because they have their own model.
 
-    A vault's commands have a model of their own, and payouts never wait here for a REDEEM.
+    REDEEM is left out because payouts are never delayed here.
     """
     tour = Tour()
     tour.trade()

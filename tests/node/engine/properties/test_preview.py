@@ -1,4 +1,4 @@
-"""A preview says what the order then comes to, and changes nothing."""
+"""A preview predicts the result of an order and changes nothing."""
 
 import struct
 
@@ -14,7 +14,7 @@ from tests.support.example_counts import FEWER
 from tests.support.flows.strategies import PAUSE, Flow, Setting, Step, flows, settings_of_flows
 from tests.support.reference_model.records import Fact
 
-# Each command of a flow is previewed first, so half as many flows must do.
+# Each command is previewed first, so this test runs half as many flows.
 
 
 def previewed(flow: Flow, command: c.Place, sender: Sender) -> Preview:
@@ -26,7 +26,7 @@ def previewed(flow: Flow, command: c.Place, sender: Sender) -> Preview:
     before = engine.checkpoint()
     seen = engine.venue.preview(terms.frame(1), 0, session.key_number)
     assert engine.checkpoint() == before
-    check_conserved(engine)  # Also what no page was touched for.
+    check_conserved(engine)  # Also catches changes that touched no page.
     return seen
 
 
@@ -38,10 +38,9 @@ def with_terms(order: c.Place) -> c.PlaceWithTerms:
 
 @settings(max_examples=FEWER)
 @given(setting=settings_of_flows, steps=flows)
-def test_an_order_comes_to_what_its_preview_says(setting: Setting, steps: list[Step]) -> None:
-    """Code, fills, fee, what rests, and the cash that is left: at any point of any flow."""
+def test_order_result_matches_its_preview(setting: Setting, steps: list[Step]) -> None:
     flow = setting.start()
-    flow.pair.engine.step_ns = 0  # A command comes when its preview was asked for.
+    flow.pair.engine.step_ns = 0  # An order has the same timestamp as its preview.
     for step in steps:
         flow.pair.pass_time(SECOND_NS)
         if step.command is PAUSE:
@@ -55,7 +54,7 @@ def test_an_order_comes_to_what_its_preview_says(setting: Setting, steps: list[S
 
 
 def may_send(sender: Sender, command: c.Place) -> bool:
-    """Whether the order is the sender's to place: a preview does not look at that."""
+    """Return whether the sender may place the order. A preview does not check this."""
     return sender.account in (0, command.account)
 
 
@@ -71,16 +70,16 @@ def compare(flow: Flow, command: c.Place, sender: Sender) -> None:
     assert seen.fee == sum(fact.fee for fact in fills)
     assert seen.value == sum(fact.price * fact.lots for fact in fills)
     assert seen.rested == sum(fact.leaves for fact in mine if fact.kind == "rested")
-    if fell_together(flow.pair.last.facts, reply.result):
-        return  # What its group's other orders give back is not of this order.
+    if cancelled_its_group(flow.pair.last.facts, reply.result):
+        return  # The preview excludes funds that the group's other orders release.
     given = [fact for fact in flow.pair.last.facts if fact.kind == "received" and not fact.order_id]
     cash_free = flow.pair.engine.cash(command.account)[0]
     assert seen.cash_free + sum_of(given, command.account) == cash_free
-    assert told(seen) == by_price(fills)
+    assert preview_fills(seen) == by_price(fills)
 
 
-def fell_together(facts: list[Fact], order: int) -> bool:
-    """Whether the order has triggered its group, and others of it went."""
+def cancelled_its_group(facts: list[Fact], order: int) -> bool:
+    """Return whether the order triggered its order group and so cancelled other orders."""
     return any(
         fact.kind == "closed" and fact.detail == CloseReason.ORDER_GROUP and fact.order_id != order
         for fact in facts
@@ -92,7 +91,7 @@ def sum_of(given: list[Fact], account: int) -> int:
     return sum(fact.fee for fact in given if fact.account == account)
 
 
-def told(seen: Preview) -> list[tuple[int, int]]:
+def preview_fills(seen: Preview) -> list[tuple[int, int]]:
     """Return the preview's fills as (price, lots), neighbours at a price together."""
     return merged([(price, lots) for price, _, lots in struct.iter_unpack("<iiq", seen.fills())])
 

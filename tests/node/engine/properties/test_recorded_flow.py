@@ -1,4 +1,4 @@
-"""The engine and the naive venue on recorded flow: every reply, fill, execution and balance."""
+"""The engine and the reference model on recorded order flow."""
 
 from collections import Counter
 from itertools import islice
@@ -18,7 +18,7 @@ pytestmark = pytest.mark.slow
 
 GROUP = 500
 COMMANDS = 10_000
-"""Of a file, compared with the naive venue: the whole takes a minute and shows no more."""
+"""Commands compared per file. A whole file takes a minute and finds nothing more."""
 
 FILES = recorded_files()
 NO_FILES = pytest.param(
@@ -42,8 +42,7 @@ def prepared(markets: int, exclusive: int) -> VenuePair:
 
 
 @pytest.mark.parametrize("path", RECORDED)
-def test_the_engine_agrees_with_the_naive_venue_on_recorded_flow(path: Path) -> None:
-    """Every command comes to the same, and only what the flow explains is rejected."""
+def test_engine_agrees_with_the_reference_model_on_recorded_flow(path: Path) -> None:
     pair = prepared(market_count(path), exclusive=1)
     engine, naive = pair.engine, pair.naive
     commands = islice(commands_of(path), COMMANDS)
@@ -64,14 +63,13 @@ def test_the_engine_agrees_with_the_naive_venue_on_recorded_flow(path: Path) -> 
         for market in naive.markets:
             check_book(engine, market)
     pair.check()
-    # An order that is gone when its reduction comes was filled: only that the flow explains.
+    # The only expected rejection is the reduction of an order that was already filled.
     explained = {("Place", Code.OK), ("Reduce", Code.OK), ("Reduce", Code.UNKNOWN_ORDER)}
     assert set(codes) <= explained, codes
 
 
 @pytest.mark.parametrize("path", RECORDED)
-def test_a_recorded_event_settles_to_the_last_unit(path: Path) -> None:
-    """Closing the markets and letting the first one win turns all collateral into cash again."""
+def test_resolving_a_recorded_event_turns_all_collateral_into_cash(path: Path) -> None:
     pair = prepared(market_count(path), exclusive=1)
     for command in islice(commands_of(path), 3_000):
         pair.engine.execute(command) if isinstance(command, c.Place) else pair.engine.try_execute(

@@ -1,4 +1,4 @@
-"""The engine against the naive venue, command by command, and what holds after each."""
+"""The engine compared with the reference model, command by command."""
 
 from hypothesis import given
 from hypothesis import strategies as st
@@ -22,7 +22,7 @@ from tests.support.reference_model.records import SETTLED
 
 
 @given(setting=settings_of_flows, steps=led_flows, ending=endings)
-def test_the_engine_agrees_with_the_naive_venue_on_every_command(
+def test_engine_agrees_with_the_reference_model_on_every_command(
     setting: Setting, steps: list[Step], ending: list[Step]
 ) -> None:
     """Replies, fills, executions, leaves, balances and depth are equal; money is conserved."""
@@ -32,10 +32,10 @@ def test_the_engine_agrees_with_the_naive_venue_on_every_command(
 
 
 @given(setting=settings_of_flows, seed=st.integers(0, 2**32), count=st.integers(100, 200))
-def test_the_engine_agrees_with_the_naive_venue_in_a_busy_market(
+def test_engine_agrees_with_the_reference_model_in_a_busy_market(
     setting: Setting, seed: int, count: int
 ) -> None:
-    """The same for longer flows that match, mint, merge and meet themselves all the time."""
+    """These flows are longer, with frequent transfers, mints, merges and self-trades."""
     flow = setting.start()
     for _ in flow.run(dense_steps(seed, count)):
         pass
@@ -43,10 +43,9 @@ def test_the_engine_agrees_with_the_naive_venue_in_a_busy_market(
 
 
 @given(setting=settings_of_flows, steps=flows, data=st.data())
-def test_a_settled_venue_holds_nothing_but_cash_and_fees(
+def test_no_collateral_remains_after_all_markets_are_settled(
     setting: Setting, steps: list[Step], data: st.DataObject
 ) -> None:
-    """However a flow went, once every market is settled all collateral is cash again."""
     flow = setting.start()
     for _ in flow.run(steps):
         pass
@@ -63,8 +62,8 @@ def test_a_settled_venue_holds_nothing_but_cash_and_fees(
 
 
 def end_windows(pair: VenuePair) -> None:
-    """Let what is proposed become final, and operators resolve at once from now on."""
-    for _ in range(4):  # Its own stop may have kept the operator out; it ends once it is swept.
+    """Let open proposals become final, and switch off the challenge window."""
+    for _ in range(4):  # The operator may have stopped its own key. Lifting waits for the job.
         pair.try_execute(StopLift(0, Scope.KEY, 1))
     pair.execute(c.Configure(Limit.CHALLENGE_SECONDS, 0))
     for _ in range(4):
@@ -72,9 +71,9 @@ def end_windows(pair: VenuePair) -> None:
 
 
 def settle(pair: VenuePair, number: int) -> None:
-    """Bring a market to its end, whatever state it is in.
+    """Settle a market in any state.
 
-    The first of an exclusive event takes what is left.
+    In an exclusive event, the first market settled gets the remaining value.
     """
     market = pair.naive.markets[number]
     if market.state in SETTLED:

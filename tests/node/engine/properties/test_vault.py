@@ -1,4 +1,4 @@
-"""The vault accepts every batch, and has after each what the venue says, whatever happens."""
+"""The vault accepts every batch, and its ledger then matches the venue's."""
 
 from dataclasses import dataclass, replace
 from typing import Any
@@ -24,15 +24,14 @@ any_flows = st.one_of(busy_flows, flows)
 seconds = st.sampled_from((1, 3, 10, 60, 3_600))
 gas = st.sampled_from((1, 100_000, 300_000, 8_000_000))
 
-# A flow with a vault is followed by its model, too, so half as many must do.
+# Each flow also runs the vault model, so these tests run half as many flows.
 
 
 @settings(max_examples=FEWER)
 @given(setting=settings_of_flows, period=seconds, most=gas, steps=any_flows, ending=endings)
-def test_trading_is_the_same_with_a_vault_which_takes_every_batch(
+def test_vault_accepts_every_batch_and_does_not_change_trading(
     setting: Setting, period: int, most: int, steps: list[FlowStep], ending: list[FlowStep]
 ) -> None:
-    """The naive venue agrees, no batch is refused, and both ledgers are equal after each group."""
     flow = setting.start(BoundPair(setting.genesis(), period, most))
     for _ in flow.run(steps + ending):
         pass
@@ -40,17 +39,17 @@ def test_trading_is_the_same_with_a_vault_which_takes_every_batch(
 
 
 @dataclass(frozen=True)
-class Happening:
-    """Something that an owner, the guardian or a replica does; `who` and `size` say to whom."""
+class Action:
+    """An action of an owner, the guardian or a replica. `who` and `size` are its arguments."""
 
     what: str
     who: int
     size: int
 
 
-happenings = st.lists(
+actions = st.lists(
     st.builds(
-        Happening,
+        Action,
         st.sampled_from(
             ("exit", "deposit", "key", "return", "redeem", "close", "resolve", "lie", "family") * 2
             + ("order",) * 6
@@ -65,15 +64,15 @@ happenings = st.lists(
 
 
 class Chain:
-    """What happens on the chain and around it, once a flow has run."""
+    """Performs actions on the chain and the venue after a flow has run."""
 
     def __init__(self, venue: BoundVenue) -> None:
-        """Go on with a venue."""
+        """Continue with an existing venue."""
         self.venue = venue
         self.orders = 10**10
 
-    def happen(self, one: Happening) -> None:
-        """Let one thing happen, if it can."""
+    def perform(self, one: Action) -> None:
+        """Perform one action, if it is possible."""
         getattr(self, f"_{one.what}")(one.who, one.size)
 
     @property
@@ -113,7 +112,7 @@ class Chain:
         self.venue.try_execute(c.MarketResolve(size % MARKETS + 1, (0, 0, 10_000, 3_333)[size % 4]))
 
     def _lie(self, _: int, size: int) -> None:
-        """Say something else of the next entry than the others will."""
+        """Report a wrong next inbox entry from one replica."""
         last: Entry = self._vault.inbox[-1]
         lie = last._replace(number=last.number + 1, value=size.to_bytes(32, "big"))
         self.venue.execute(InboxSeen(*lie), self.venue.replicas[2])
@@ -149,11 +148,11 @@ class Chain:
 
 
 @settings(max_examples=FEWER)
-@given(setting=settings_of_flows, most=gas, steps=busy_flows, then=happenings)
-def test_whatever_happens_on_the_chain_both_ledgers_agree_and_who_leaves_is_paid(
-    setting: Setting, most: int, steps: list[FlowStep], then: list[Happening]
+@given(setting=settings_of_flows, most=gas, steps=busy_flows, then=actions)
+def test_ledgers_agree_and_exits_are_paid_after_any_chain_activity(
+    setting: Setting, most: int, steps: list[FlowStep], then: list[Action]
 ) -> None:
-    """Exits, lies, returned payments, redemptions and restarts, while payouts are swept."""
+    """Exits, wrong reports, returned payments, redemptions and restarts happen during payouts."""
     setting = replace(setting, challenge_seconds=0, called=0, guards=None)
     flow = setting.start(BoundPair(setting.genesis(), 3, most))
     for _ in flow.run(steps):
@@ -163,7 +162,7 @@ def test_whatever_happens_on_the_chain_both_ledgers_agree_and_who_leaves_is_paid
     engine.execute(c.Configure(0, 16))
     chain = Chain(engine)
     for one in then:
-        chain.happen(one)
+        chain.perform(one)
     engine.flush()
     assert engine.vault is not None
     assert engine.vault.exits == []

@@ -1,4 +1,4 @@
-"""Plays every transcript beside this file; together they are the rule book of the venue."""
+"""Runs every transcript in this folder. Together they are the venue's rule book."""
 
 import re
 from pathlib import Path
@@ -13,7 +13,7 @@ FOLDER = Path(__file__).parent
 
 
 class Scenario(NamedTuple):
-    """One scenario: where it stands, and its lines with their numbers."""
+    """One scenario: its file, its first line number, and its numbered lines."""
 
     file: str
     first_line: int
@@ -37,8 +37,7 @@ def scenarios() -> list[Scenario]:
 @pytest.mark.parametrize(
     "scenario", scenarios(), ids=lambda scenario: f"{scenario[0]}:{scenario[1]}"
 )
-def test_the_venue_keeps_the_rule(scenario: Scenario) -> None:
-    """Every line of the transcript comes to what is written behind its arrow."""
+def test_scenario_produces_the_results_in_its_transcript(scenario: Scenario) -> None:
     transcript = Transcript()
     for number, line in scenario.lines:
         statement, arrow, expected = (part.strip() for part in line.partition("->"))
@@ -51,16 +50,14 @@ def test_the_venue_keeps_the_rule(scenario: Scenario) -> None:
     transcript.finish()
 
 
-def test_every_rejection_is_in_the_rule_book() -> None:
-    """Whoever adds a code writes down when it is given."""
+def test_every_rejection_code_appears_in_a_scenario() -> None:
     text = "\n".join(path.read_text() for path in FOLDER.glob("*.txt"))
     given = set(re.findall(r"(?:rejected|refused) ([A-Z_]+)", text))
     assert given <= set(Code.__members__)
     assert {code.name for code in Code} - {"OK"} - given == set()
 
 
-def test_the_contents_name_every_file_once() -> None:
-    """Whoever looks for a rule finds it by its subject."""
+def test_scenario_readme_lists_every_file_once() -> None:
     named = re.findall(r"\((\w+\.txt)\)", (FOLDER / "README.md").read_text())
 
     assert sorted(named) == sorted(path.name for path in FOLDER.glob("*.txt"))
