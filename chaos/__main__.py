@@ -14,7 +14,7 @@ _COMMANDS = {
     "powerloss": "cut the power of a whole cluster, again and again",
     "settlement": "kill who leads between the steps of batches, on a chain of its own",
     "measure": "print the figures: failover, recovery, damage, a limping node",
-    "attack": "fuzz the decoders, overload the door",
+    "attack": "fuzz the decoders, overload the gateway",
     "report": "show saved reports as tables or as one HTML page",
 }
 

@@ -1,4 +1,4 @@
-"""What clients did and what they were told: the history that checkers judge.
+"""The operations of clients and their outcomes, which the checkers read.
 
 One record an operation. A file of a history holds them as JSON lines, in any order.
 """

@@ -1,4 +1,4 @@
-"""Command lines that run as they are printed: with this interpreter, from the folder we are in."""
+"""Builds command lines that can be pasted into a shell in the current folder."""
 
 import shlex
 import sys

@@ -1,4 +1,4 @@
-"""What the machine did to a measurement: its load, and which cores processes had or waited for."""
+"""The machine's load, and the processor time that processes used or waited for."""
 
 import os
 from pathlib import Path

@@ -1,4 +1,4 @@
-"""What a worker owes the process that started it: never to outlive it."""
+"""Ends a worker process when its parent ends."""
 
 import ctypes
 import signal

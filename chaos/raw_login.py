@@ -1,4 +1,4 @@
-"""A login without the SDK, for clients that then do what it never would."""
+"""A login without the SDK, for clients that misbehave afterwards."""
 
 from struct import Struct
 from typing import Final
@@ -16,5 +16,5 @@ def answer_challenge(challenge: bytes, key: SigningKey, purpose: int, window: in
     """Return the LOGIN for a new session by which `key` answers a node's CHALLENGE."""
     oldest, newest, node, cluster_id, nonce = CHALLENGE.unpack(challenge)
     version, public = choose_version(oldest, newest), bytes(key.verify_key)
-    said = login_statement(cluster_id, node, nonce, version, purpose, 0, window, public)
-    return encode_login(version, purpose, 0, window, public, key.sign(said).signature)
+    statement = login_statement(cluster_id, node, nonce, version, purpose, 0, window, public)
+    return encode_login(version, purpose, 0, window, public, key.sign(statement).signature)

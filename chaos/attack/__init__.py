@@ -1,1 +1,1 @@
-"""Fuzzing: decoders are fed bytes that nobody sends, and may raise only what they document."""
+"""Fuzzing: decoders get invalid bytes, and may raise only the errors that they document."""

@@ -1,4 +1,4 @@
-"""The compiled core against its interpreted sources: the same bytes must get the same verdict."""
+"""Differential fuzzing: the compiled and the interpreted core must treat an input alike."""
 
 from collections.abc import Sequence
 from importlib import import_module

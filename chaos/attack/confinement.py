@@ -1,4 +1,4 @@
-"""What holds a process that is fed bytes from anybody: it has little memory, and says nothing."""
+"""Limits for a fuzzing process: little memory, and no log output."""
 
 import logging
 import resource

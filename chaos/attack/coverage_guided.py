@@ -1,4 +1,4 @@
-"""Decoders under atheris, which follows what their code does: an engine for who has it installed.
+"""Coverage-guided fuzzing with atheris, if it is installed.
 
 `python -m quorumbook.chaos.attack.coverage_guided TARGET PLACE PREFIX SECONDS EXECUTIONS`.
 Compiled modules show no coverage, so these processes run the pure form. Their executions are
@@ -36,15 +36,17 @@ def is_installed() -> bool:
 
 
 @dataclass(frozen=True, slots=True)
-class Followed:
-    """What one process did with one target."""
+class CoverageResult:
+    """The result of one process for one target."""
 
     name: str
     executions: int
     violations: list[Violation]
 
 
-def follow(names: Sequence[str], folder: Path, seconds: int, executions: int) -> Iterator[Followed]:
+def follow(
+    names: Sequence[str], folder: Path, seconds: int, executions: int
+) -> Iterator[CoverageResult]:
     """Attack targets side by side, a process for each of `names`; the same ones share a corpus.
 
     Each process ends after `seconds`, or earlier after so many `executions`. Raises RuntimeError
@@ -68,13 +70,13 @@ class _Running:
     prefix: str
     known: frozenset[Path]
 
-    def wait(self, seconds: float) -> Followed:
+    def wait(self, seconds: float) -> CoverageResult:
         self.process.wait(seconds)
-        said = self.log.read_bytes()
-        done = _DONE.search(said)
+        output = self.log.read_bytes()
+        done = _DONE.search(output)
         new = sorted(set(self.findings.glob(f"{self.prefix}*")) - self.known)
         if done is None and not new:
-            last = said.decode(errors="replace").strip().splitlines()[-1:]
+            last = output.decode(errors="replace").strip().splitlines()[-1:]
             raise RuntimeError(
                 f"atheris ended with code {self.process.returncode}: {' '.join(last)}"
             )
@@ -88,7 +90,7 @@ class _Running:
             )
             for file in whole
         ]
-        return Followed(self.name, int(done[1]) if done is not None else 0, violations)
+        return CoverageResult(self.name, int(done[1]) if done is not None else 0, violations)
 
 
 @contextmanager
@@ -115,8 +117,8 @@ def _started(
         process.wait()
 
 
-class Talk:
-    """One conversation after the other, of inputs that come one by one."""
+class ConversationFeeder:
+    """Groups single inputs into conversations for a decoder that has a state."""
 
     def __init__(
         self,
@@ -129,22 +131,22 @@ class Talk:
         self._repair = repair
         self._stem = stem
         self._heard = converse()
-        self._said: list[bytes] = []
+        self._inputs: list[bytes] = []
 
     def judge(self, data: bytes) -> None:
-        """Feed one input; raise what should not have come out, after writing all that was said."""
+        """Feed one input; raise what should not have come out, after writing all inputs so far."""
         # An input means the same each time: its length says whether it is repaired.
         if self._repair is not None and len(data) & 1:
             data = self._repair(data)
-        self._said.append(data)
+        self._inputs.append(data)
         try:
             self._heard.say(data)
-            if len(self._said) == CONVERSATION_INPUTS:
+            if len(self._inputs) == CONVERSATION_INPUTS:
                 self._heard.conclude()
-                self._heard, self._said = self._converse(), []
+                self._heard, self._inputs = self._converse(), []
         except Exception:
-            last = blake3(b"".join(self._said)).hexdigest(length=8)
-            save_inputs(self._stem.with_name(self._stem.name + last), self._said)
+            last = blake3(b"".join(self._inputs)).hexdigest(length=8)
+            save_inputs(self._stem.with_name(self._stem.name + last), self._inputs)
             raise
 
 
@@ -170,7 +172,7 @@ def main(arguments: Sequence[str]) -> None:
         target.judge([data])
 
     if target.converse is not None:
-        judge = Talk(target.converse, target.repair, artifacts).judge
+        judge = ConversationFeeder(target.converse, target.repair, artifacts).judge
     options = [
         sys.argv[0],
         f"-max_total_time={seconds}",

@@ -1,4 +1,4 @@
-"""Decoders of what lies on disk: journal segments, a snapshot's description, the genesis."""
+"""Fuzz targets for files: journal segments, snapshot metadata and the genesis."""
 
 from collections.abc import Sequence
 from pathlib import Path
@@ -134,7 +134,7 @@ def _judge_record(data: bytes) -> None:
     """Demand of the first record, and of a segment that is not the last, what their readers say."""
     stored = decode(data, SEGMENT_HEADER_SIZE, NONCE)
     if stored is not None and stored.end > len(data):
-        raise BrokenPromiseError("a record ends behind the segment")
+        raise BrokenPromiseError("a record ends after the segment")
     if len(data) & 3 == 0:
         try:
             header = decode_header(_PATH, data)
@@ -156,7 +156,7 @@ def judge_meta(inputs: Sequence[bytes]) -> None:
 
 
 def seal_meta(data: bytes) -> bytes:
-    """Return `data` with a right checksum behind it."""
+    """Return `data` with a right checksum after it."""
     body = data[:-4]
     checksum: int = google_crc32c.value(body)
     return body + checksum.to_bytes(4, "little")

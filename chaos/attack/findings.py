@@ -1,4 +1,4 @@
-"""What broke a promise, in files: one input, or all that were fed before it where that matters."""
+"""Saves and reads failing inputs, with the preceding inputs where those matter."""
 
 from collections.abc import Sequence
 from pathlib import Path

@@ -1,4 +1,4 @@
-"""Fuzzing: each decoder is fed in a process of its own, which may hang or die and tells of it."""
+"""Fuzzes each decoder in a process of its own, so that hangs and crashes are detected."""
 
 import time
 from collections.abc import Callable, Iterator, Sequence
@@ -25,7 +25,7 @@ Find = Callable[[str], Target]
 
 
 @dataclass(slots=True)
-class Fed:
+class FuzzResult:
     """The result for one decoder."""
 
     name: str
@@ -46,7 +46,7 @@ def fuzz(
     jobs: int,
     folder: Path,
     find: Find = target_named,
-) -> Iterator[Fed]:
+) -> Iterator[FuzzResult]:
     """Feed the decoders in `names` for `seconds` in total, several at a time.
 
     Findings of an earlier run in `folder` are tried first.
@@ -56,31 +56,31 @@ def fuzz(
         yield from pool.map(lambda name: _watched(find, name, seed, each, folder), names)
 
 
-def _watched(find: Find, name: str, seed: str, seconds: float, folder: Path) -> Fed:
+def _watched(find: Find, name: str, seed: str, seconds: float, folder: Path) -> FuzzResult:
     """Feed one decoder, and find the input that ends or hangs its process."""
-    fed = Fed(name)
+    fed = FuzzResult(name)
     batch, how = 0, ""
-    for said in _spoken(_feed, (find, name, seed, seconds, folder)):
-        if isinstance(said, str):
-            how = said
-        elif isinstance(said, Path):
-            fed.findings.append((how, said))
+    for message in _messages_from(_feed, (find, name, seed, seconds, folder)):
+        if isinstance(message, str):
+            how = message
+        elif isinstance(message, Path):
+            fed.findings.append((how, message))
             how = ""
         else:
-            batch, fed.executions = said
+            batch, fed.executions = message
     if how:  # Its process did not end normally: try the inputs of the last batch one by one.
         place = 0
-        for said in _spoken(_feed_singly, (find, name, seed, batch)):
-            place = said[0] if isinstance(said, tuple) else place
+        for message in _messages_from(_feed_singly, (find, name, seed, batch)):
+            place = message[0] if isinstance(message, tuple) else place
         data = inputs_of(find(name), seed, batch)[place]
         fed.findings.append((how, save_finding(folder, name, batch, [data])))
     return fed
 
 
-Said = str | Path | tuple[int, int]
+WorkerMessage = str | Path | tuple[int, int]
 
 
-def _spoken(work: Callable[..., None], given: tuple[object, ...]) -> Iterator[Said]:
+def _messages_from(work: Callable[..., None], given: tuple[object, ...]) -> Iterator[WorkerMessage]:
     """Run `work` in a process and yield its output.
 
     At the end, how it blocked or crashed, if it did.
@@ -93,10 +93,10 @@ def _spoken(work: Callable[..., None], given: tuple[object, ...]) -> Iterator[Sa
     patience = _START_SECONDS
     try:
         while here.poll(patience):
-            said = here.recv()
-            if said is None:
+            message = here.recv()
+            if message is None:
                 return
-            yield said
+            yield message
             patience = HANG_SECONDS
         yield "hung"
     except EOFError:
@@ -108,38 +108,38 @@ def _spoken(work: Callable[..., None], given: tuple[object, ...]) -> Iterator[Sa
         here.close()
 
 
-def _feed(find: Find, name: str, seed: str, seconds: float, folder: Path, said: Connection) -> None:
+def _feed(find: Find, name: str, seed: str, seconds: float, folder: Path, pipe: Connection) -> None:
     confine()
     target = find(name)
     for saved in [file for known, file in saved_findings(folder) if known == name]:
         if broken := failing_input(target, read_inputs(saved), together=True):
-            said.send(f"{broken[1]}, as in an earlier run")
-            said.send(saved)
+            pipe.send(f"{broken[1]}, as in an earlier run")
+            pipe.send(saved)
     done, ends = 0, time.monotonic() + seconds
     for batch in count():
-        said.send((batch, done))
+        pipe.send((batch, done))
         inputs = inputs_of(target, seed, batch)
         try:
             target.judge(inputs)
         except Exception as error:  # noqa: BLE001 - what comes out of it is the finding
             data, how = failing_input(target, inputs) or (inputs, f"only as a batch: {error!r}")
-            said.send(how)
-            said.send(save_finding(folder, name, batch, data))
+            pipe.send(how)
+            pipe.send(save_finding(folder, name, batch, data))
             break
         done += len(inputs)
         if time.monotonic() > ends:
-            said.send((batch, done))
+            pipe.send((batch, done))
             break
-    said.send(None)
+    pipe.send(None)
 
 
-def _feed_singly(find: Find, name: str, seed: str, batch: int, said: Connection) -> None:
+def _feed_singly(find: Find, name: str, seed: str, batch: int, pipe: Connection) -> None:
     confine()
     target = find(name)
     for place, data in enumerate(inputs_of(target, seed, batch)):
-        said.send((place, 0))
+        pipe.send((place, 0))
         failing_input(target, [data])
-    said.send(None)
+    pipe.send(None)
 
 
 def failing_input(

@@ -1,10 +1,10 @@
-"""Decoders around the login: what a node makes of strangers and clients, and clients of a node."""
+"""Fuzz targets for the login, in the node and in the client."""
 
 import asyncio
 from collections.abc import Callable, Coroutine, Sequence
 from typing import Any, Final
 
-from quorumbook.chaos.attack.door_targets import client_frames, cut_of, node_frames
+from quorumbook.chaos.attack.client_port_targets import client_frames, cut_of, node_frames
 from quorumbook.chaos.attack.small_node import (
     CLUSTER_ID,
     OPERATOR,
@@ -26,8 +26,8 @@ _ANSWER_BYTES_MAX: Final = 1 << 20
 _TURNS: Final = 400
 
 
-class OnALoop:
-    """Runs the judging of a batch on one loop, and finds what only the loop heard of."""
+class LoopRunner:
+    """Runs a batch on one event loop, and collects the exceptions that the loop catches."""
 
     def __init__(self, judge: Callable[[SmallNode, bytes], None]) -> None:
         """Judge each input with `judge`."""
@@ -62,7 +62,7 @@ async def _make() -> SmallNode:
 
 
 def recorded_logins() -> list[bytes]:
-    """Return logins that were good on some other connection, and what may be said beside them."""
+    """Return logins that were valid on another connection, and other handshake messages."""
     logins, public = [], b""
     for key in (OPERATOR, TRADER):
         public = bytes(key.verify_key)
@@ -74,8 +74,8 @@ def recorded_logins() -> list[bytes]:
             logins.append(encoding.encode_login(1, purpose, session, window, public, signature))
     domain = SigningDomain(CLUSTER_ID)
     wallet = Wallet(b"w" * 32)
-    said = Registration(domain, wallet.address, public, Rights.TRADE, 1 << 62, 1)
-    register = encoding.encode_register(1, said.said(), wallet.sign(said))
+    registration = Registration(domain, wallet.address, public, Rights.TRADE, 1 << 62, 1)
+    register = encoding.encode_register(1, registration.said(), wallet.sign(registration))
     return [*logins, register, encoding.encode_heartbeat(), encoding.encode_logout()]
 
 
@@ -119,7 +119,7 @@ def _judge_client(node: SmallNode, data: bytes) -> None:
     connection.connection_lost(None)
     node.drop_commands()
     if transport.written > _ANSWER_BYTES_MAX:
-        raise BrokenPromiseError(f"{transport.written} bytes were said to {len(data)}")
+        raise BrokenPromiseError(f"{transport.written} bytes were sent in answer to {len(data)}")
 
 
 def _judge_node(node: SmallNode, data: bytes) -> None:
@@ -142,7 +142,7 @@ def login_targets() -> list[Target]:
         "queries.queries",
         "feeds.feeds",
     )
-    door = tuple(f"quorumbook.node.gateway.{name}" for name in gateway)
+    modules_used = tuple(f"quorumbook.node.gateway.{name}" for name in gateway)
     queries = [
         encoding.encode_query(place, subject, 1, 1, place & 1, 0, 0)
         for place, subject in enumerate(messages.Subject)
@@ -156,22 +156,22 @@ def login_targets() -> list[Target]:
         Target(
             "login",
             "a stranger's bytes at the node",
-            door,
+            modules_used,
             recorded_logins(),
-            OnALoop(_judge_stranger),
+            LoopRunner(_judge_stranger),
         ),
         Target(
             "client",
             "a client's bytes after its login",
-            door,
+            modules_used,
             client_frames() + queries + subscribed,
-            OnALoop(_judge_client),
+            LoopRunner(_judge_client),
         ),
         Target(
             "client-connection",
             "a node's bytes at the client",
             ("quorumbook.client.transport.connection",),
             node_frames(),
-            OnALoop(_judge_node),
+            LoopRunner(_judge_node),
         ),
     ]

@@ -1,4 +1,4 @@
-"""Inputs that are almost right: valid messages, changed in batches under a seed.
+"""Seeded mutations of valid messages, in batches.
 
 A batch goes through one to three changes, and each change is made to all inputs of the batch with
 as few Python steps as it takes: bits are flipped in the whole batch by one exclusive or.
@@ -121,8 +121,8 @@ def _repeat(random: Random, corpus: Sequence[bytes], inputs: list[bytes]) -> lis
     if random.random() < 0.3:
         return [one * times for one in inputs if len(one) < _INPUT_BYTES_MAX]
     before = random.choices(corpus, k=len(inputs))
-    behind = random.choices(corpus, k=len(inputs))
-    return [a + one + b for a, one, b in zip(before, inputs, behind, strict=True)]
+    after = random.choices(corpus, k=len(inputs))
+    return [a + one + b for a, one, b in zip(before, inputs, after, strict=True)]
 
 
 def _noise(random: Random, corpus: Sequence[bytes], inputs: list[bytes]) -> list[bytes]:

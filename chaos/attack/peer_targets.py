@@ -6,10 +6,10 @@ from typing import Final
 
 from blake3 import blake3
 
-from quorumbook.chaos.attack.door_targets import cut_of
+from quorumbook.chaos.attack.client_port_targets import cut_of
 from quorumbook.chaos.attack.target import BrokenPromiseError, Target
 from quorumbook.node.consensus.errors import ConsensusError, WireError
-from quorumbook.node.consensus.peers import peer_messages as said
+from quorumbook.node.consensus.peers import peer_messages
 from quorumbook.node.consensus.peers.peer_handshake import (
     MAX_HANDSHAKE_FRAME,
     Handshake,
@@ -33,22 +33,22 @@ _COUNTER = Struct("<Q")
 MESSAGES: Final[tuple[Message, ...]] = (
     Append(3, 1, 4, 2, 3, 99, [(b"abc", 5, 2), (b"x" * 600, 6, 3)]),
     Append(3, 1, 0, 0, 0, -1, []),
-    said.Appended(1, 2, 3, accepted=True, recovering=False),
-    said.VoteRequest(1, 2, 3),
-    said.Vote(1),
-    said.PreVoteRequest(1, 2, 3),
-    said.MemberList(0b111),
-    said.PreVote(1, granted=False),
-    said.NewerTerm(1),
-    said.TimeoutNow(1),
-    said.ReadProbe(1, 2),
-    said.ReadProbed(1, 2),
-    said.SnapshotOffer(1, 2, 3, 4, b"h" * 32),
-    said.SnapshotChunk(1, 2, 3, b"bytes"),
-    said.SnapshotAck(1, 2, 3, 1),
-    said.Gossip(2, 65_535, -5, 6, b"d" * 32),
-    said.RecoveryRequest(1),
-    said.RecoveryResponse(1, 2, 3),
+    peer_messages.Appended(1, 2, 3, accepted=True, recovering=False),
+    peer_messages.VoteRequest(1, 2, 3),
+    peer_messages.Vote(1),
+    peer_messages.PreVoteRequest(1, 2, 3),
+    peer_messages.MemberList(0b111),
+    peer_messages.PreVote(1, granted=False),
+    peer_messages.NewerTerm(1),
+    peer_messages.TimeoutNow(1),
+    peer_messages.ReadProbe(1, 2),
+    peer_messages.ReadProbed(1, 2),
+    peer_messages.SnapshotOffer(1, 2, 3, 4, b"h" * 32),
+    peer_messages.SnapshotChunk(1, 2, 3, b"bytes"),
+    peer_messages.SnapshotAck(1, 2, 3, 1),
+    peer_messages.Gossip(2, 65_535, -5, 6, b"d" * 32),
+    peer_messages.RecoveryRequest(1),
+    peer_messages.RecoveryResponse(1, 2, 3),
 )
 
 
@@ -90,13 +90,13 @@ def judge_handshake(inputs: Sequence[bytes]) -> None:
 
 def _shake(side: Handshake, data: bytes, cut: int, expected: bytes) -> None:
     try:
-        said_back = len(side.receive(data[:cut])) + len(side.receive(data[cut:]))
+        reply_bytes = len(side.receive(data[:cut])) + len(side.receive(data[cut:]))
     except ConsensusError:
         if len(side.final_message) > MAX_HANDSHAKE_FRAME:
             raise BrokenPromiseError(f"last words of {len(side.final_message)} bytes") from None
         return
-    if said_back > 2 * MAX_HANDSHAKE_FRAME:
-        raise BrokenPromiseError(f"{said_back} bytes said to a stranger")
+    if reply_bytes > 2 * MAX_HANDSHAKE_FRAME:
+        raise BrokenPromiseError(f"{reply_bytes} bytes sent to an unknown peer")
     if side.keys is not None and not data.startswith(expected):
         raise BrokenPromiseError("a handshake succeeded without the cluster's key")
 
@@ -131,7 +131,7 @@ def seal_again(data: bytes) -> bytes:
 
 
 def judge_wire(inputs: Sequence[bytes]) -> None:
-    """Demand WireError or whole messages of a wire, and no memory for what was only said."""
+    """Require WireError or whole messages, and no allocation for a size that is only claimed."""
     keys = _receiver_keys()
     for data in inputs:
         wire = PeerWire(keys)

@@ -1,4 +1,4 @@
-"""A node without sockets, log or disk: the real gateway over a real venue, for bytes to be fed to.
+"""The real gateway and venue without sockets, log or disk, as a fuzz target.
 
 The seams that a node's composition root fills are filled here: leadership, history, transports.
 """
@@ -31,7 +31,7 @@ _GROUP = Struct("<ihhqii")
 
 
 class SilentTransport(asyncio.Transport):
-    """A socket whose other end never says anything by itself; what is written is counted."""
+    """A transport that receives nothing and counts the bytes written to it."""
 
     def __init__(self) -> None:
         """Be open."""
@@ -74,7 +74,7 @@ class SilentTransport(asyncio.Transport):
 
 
 class NoHistory:
-    """Past events: none is held any more."""
+    """An empty event history."""
 
     oldest_index = 1
     archive = None
@@ -153,7 +153,7 @@ class SmallNode:
             opening = encode_session_open(bytes(key.verify_key), 64, nonce, signature)
             self._apply(opening, 1)
             if number == 1:
-                self._apply(*_records(1, 1, _founding))
+                self._apply(*_records(1, 1, _write_setup))
         self._apply(*_records(2, 1, _orders))
 
     def _apply(self, records: bytes, count: int) -> None:
@@ -172,7 +172,7 @@ def _records(session: int, first: int, write: Callable[[CommandFrames], None]) -
     return scanner.records, scanner.count
 
 
-def _founding(frames: CommandFrames) -> None:
+def _write_setup(frames: CommandFrames) -> None:
     frames.account_open(1, b"a" * 20, bytes(TRADER.verify_key))
     frames.deposit(1, 10_000_000_000, 1)
     frames.event_create(exclusive=True, name="an event")

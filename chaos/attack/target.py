@@ -1,4 +1,4 @@
-"""What is attacked with bytes: a decoder, valid messages to start from, and what it promises."""
+"""A fuzz target: a decoder, its corpus of valid messages, and its checks."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
@@ -33,7 +33,7 @@ class BrokenPromiseError(Exception):
 
 @dataclass(frozen=True, slots=True)
 class Target:
-    """One decoder under attack."""
+    """One decoder to fuzz."""
 
     name: str
     says: str

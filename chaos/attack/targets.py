@@ -1,7 +1,7 @@
-"""All decoders under attack, by name."""
+"""All fuzz targets, by name."""
 
+from quorumbook.chaos.attack.client_port_targets import client_port_targets
 from quorumbook.chaos.attack.disk_targets import disk_targets
-from quorumbook.chaos.attack.door_targets import door_targets
 from quorumbook.chaos.attack.login_targets import login_targets
 from quorumbook.chaos.attack.mutation import Mutator
 from quorumbook.chaos.attack.peer_targets import peer_targets
@@ -11,7 +11,7 @@ from quorumbook.chaos.attack.venue_targets import venue_targets
 
 def all_targets() -> dict[str, Target]:
     """Return every target."""
-    outside = [*door_targets(), *login_targets(), *peer_targets()]
+    outside = [*client_port_targets(), *login_targets(), *peer_targets()]
     targets = [*outside, *disk_targets(), *venue_targets()]
     return {target.name: target for target in targets}
 

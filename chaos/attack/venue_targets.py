@@ -1,4 +1,4 @@
-"""The venue under any bytes: whatever a log may hold as a command, and as a whole entry.
+"""Fuzz targets for the venue: single commands and whole log entries.
 
 An input is applied to a venue with accounts, money, markets and orders. Nothing may come out of it
 but replies; what was not executed may have no events; and at the end a second venue that heard only
@@ -41,15 +41,15 @@ class AttackedVenue:
     """A small venue, and the log of the commands that it executed."""
 
     def __init__(self) -> None:
-        """Furnish it: three accounts with money, three open markets, a few orders."""
+        """Set up three accounts with money, three open markets, a few orders."""
         self.venue = Venue(Genesis(b"attacked venue..", 0, OPERATOR_KEY, default_limits()))
         self.next_sequence = 1
         self.executed: list[tuple[int, bytes]] = []
         opening = encode_session_open(OPERATOR_KEY, _WINDOW, bytes(32), bytes(64))
         self.venue.apply(1, build_group([opening], 1, STAMP_NS))
-        for frame in furniture():
+        for frame in setup_commands():
             if self.say(frame):
-                raise BrokenPromiseError("the furniture was refused")
+                raise BrokenPromiseError("a setup command was refused")
         self.executed.clear()
 
     def say(self, frame: bytes, stamp_ns: int = 0) -> int:
@@ -113,8 +113,8 @@ class AttackedVenue:
         return frozen.ledger_digest
 
 
-def furniture() -> list[bytes]:
-    """Return the commands that furnish the venue."""
+def setup_commands() -> list[bytes]:
+    """Return the commands that set up the venue."""
     frames = CommandFrames(1)
     for number in range(1, ACCOUNTS + 1):
         mode = terms.HOLD if number == ACCOUNTS else terms.NET

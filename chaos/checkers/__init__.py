@@ -1,4 +1,4 @@
-"""Judges of what happened: each takes histories and logs, and says what is wrong and what it saw.
+"""Checkers: each takes histories and logs, and returns its findings and how much it checked.
 
 A checker that looked at nothing says so: it must not look like one that found nothing.
 """

@@ -1,4 +1,4 @@
-"""What clients were told against what the log came to, one operation at a time."""
+"""Compares each reply that a client received with a replay of the log."""
 
 from collections.abc import Iterable
 from typing import Final, NamedTuple
@@ -77,8 +77,8 @@ class AcknowledgementCheck:
             self.findings.add(LOST, f"{_name(operation)}, and is not in the log")
             return
         rows, row = found
-        told = (operation.log_index, operation.code, operation.result, operation.filled)
-        if rows.reply_at(row) != told:
+        acknowledged = (operation.log_index, operation.code, operation.result, operation.filled)
+        if rows.reply_at(row) != acknowledged:
             self.findings.add(ALTERED, f"{_name(operation)}, and the log has {_show(rows, row)}")
         elif operation.frame and rows.frame_hash[row] != hash(operation.frame):
             self.findings.add(ALTERED, f"{_name(operation)}, and the log has another command there")
@@ -88,8 +88,10 @@ class AcknowledgementCheck:
         earlier = self.before.setdefault((operation.session, operation.sequence), operation)
         if earlier is operation:
             self.findings.saw("before the log")
-        elif _told(earlier) != _told(operation):
-            self.findings.add(ALTERED, f"{_name(operation)}, and before that as {_told(earlier)}")
+        elif _reply_of(earlier) != _reply_of(operation):
+            self.findings.add(
+                ALTERED, f"{_name(operation)}, and before that as {_reply_of(earlier)}"
+            )
 
     def _unknown(self, operation: Operation) -> None:
         # Refusals by the window do not reveal the command's earlier result.
@@ -161,7 +163,7 @@ def _what_is_untrue(operation: Operation) -> str:
     return ""
 
 
-def _told(operation: Operation) -> tuple[int, int, int, int]:
+def _reply_of(operation: Operation) -> tuple[int, int, int, int]:
     return operation.log_index, operation.code, operation.result, operation.filled
 
 

@@ -1,4 +1,4 @@
-"""What reads were told, against a replay of the log up to the index that each answer names."""
+"""Compares each answer to a query with a replay of the log up to the answer's index."""
 
 from collections.abc import Iterable
 from typing import Final
@@ -42,7 +42,7 @@ class AnswerCheck:
         if read.answer != owed:
             self.findings.add(
                 ANSWERED,
-                f"client {read.client} was told that {Subject(subject).name} {number} as of index "
+                f"client {read.client} read that {Subject(subject).name} {number} as of index "
                 f"{read.log_index} is {read.answer.hex()}, the log says {owed.hex() or 'nothing'}",
             )
 

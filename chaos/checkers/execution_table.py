@@ -1,4 +1,4 @@
-"""Where each command was executed and what it came to, read from a log and its replay.
+"""The log position and the result of every command, from a log and its replay.
 
 Columns of plain integers, one row a command: 64 bytes a row, so that millions fit into memory.
 """

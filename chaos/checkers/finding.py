@@ -1,4 +1,4 @@
-"""What a checker found, and how much it looked at."""
+"""The findings of a checker, and counts of what it checked."""
 
 from typing import Final, NamedTuple
 

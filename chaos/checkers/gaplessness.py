@@ -1,4 +1,4 @@
-"""Streams without gaps: every account, every market and the venue number their own events."""
+"""Checks that the event streams of accounts, markets and the venue have no gaps."""
 
 from quorumbook.chaos.checkers.finding import GAPLESS, Findings
 from quorumbook.chaos.checkers.log_event import LogEvent

@@ -1,4 +1,4 @@
-"""The judgement on a whole run: the histories of its clients and the data that its nodes left.
+"""Checks a whole run: the clients' histories against the nodes' data.
 
 Nodes are read one after the other and histories streamed, so that millions of operations fit into
 memory: about 100 bytes an operation and 8 an entry of each node's log, besides one node's journal.
@@ -61,7 +61,7 @@ _LOOKED_AT: Final = {
 
 
 class Judgement(NamedTuple):
-    """All that is wrong with a run, and how much was looked at."""
+    """All findings of a run, and counts of what was checked."""
 
     findings: list[Finding]
     """The first fifty of each invariant; `found` has all of them counted."""
@@ -242,20 +242,20 @@ class _Trial:
         agreed = self._agreed[self._logs.index(log)]
         with opened(log.root) as node:
             assert node.meta is not None
-            said = StateDigests(
+            stored = StateDigests(
                 node.meta.index,
                 node.meta.chain_digest,
                 node.meta.state_digest,
                 node.meta.ledger_digest,
                 node.meta.page_count,
             )
-            self._compare(log, log.snapshot_index, said, "its snapshot")
+            self._compare(log, log.snapshot_index, stored, "its snapshot")
             pages = node.snapshot_pages()
             check_state(pages, f"{log.name}, its snapshot", self._findings)
             replay = Replay(node.genesis, pages)
             replay.feed(entry for entry in node.entries if entry.index <= agreed)
         if replay.venue.log_index > log.snapshot_index:
-            self._compare(log, agreed, replay.digests(), "its snapshot and the log behind it")
+            self._compare(log, agreed, replay.digests(), "its snapshot and the log after it")
 
     def _compare(self, log: NodeLog, index: int, mine: StateDigests, what: str) -> None:
         reached = self._at_stop.get(index)

@@ -1,4 +1,4 @@
-"""The events that a group came to, read without the engine: one at a time, header and all."""
+"""Decodes the events of a log entry without the engine."""
 
 from collections.abc import Iterator
 from struct import Struct

@@ -1,4 +1,4 @@
-"""The records of a log entry, read without the engine: what clients had put into the log."""
+"""Decodes the commands and replies of a log entry without the engine."""
 
 from collections.abc import Iterator
 from struct import Struct

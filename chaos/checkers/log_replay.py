@@ -1,4 +1,4 @@
-"""A log fed to a fresh venue, as bytes in and bytes out."""
+"""Replays a log in a fresh venue."""
 
 from collections.abc import Iterable
 

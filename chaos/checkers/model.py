@@ -1,4 +1,4 @@
-"""A small sequential model, and the calls that clients made to it: what `wgl` searches over."""
+"""The interface of a sequential model and its calls, for the search in `wgl`."""
 
 from collections.abc import Hashable
 from typing import NamedTuple, Protocol

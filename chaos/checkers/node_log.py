@@ -1,4 +1,4 @@
-"""One stopped node's data, reduced to what tells its log from others': a few bytes an entry."""
+"""A hash of each log entry of a stopped node, to compare logs."""
 
 from array import array
 from collections.abc import Iterator, Sequence

@@ -1,4 +1,4 @@
-"""Real-time order: what returned before something else was asked for is before it in the log.
+"""Real-time order: an operation that ended before another began precedes it in the log.
 
 One sweep over both orders of time after sorting: n log n comparisons and 2 n steps.
 """
@@ -22,7 +22,7 @@ def place_of(index: int, position: int) -> int:
     return index << _POSITION_BITS | position
 
 
-def place_behind(index: int) -> int:
+def place_after(index: int) -> int:
     """Return the position after everything in the group at `index`, which is that of a read."""
     return index << _POSITION_BITS | _BEHIND_ALL
 
@@ -86,7 +86,7 @@ class _Columns:
             self.invoked_ns.extend(rows.invoked_ns)
             self.returned_ns.extend(rows.returned_ns)
         self._commands = len(self.places)
-        self.places.extend(place_behind(read.log_index) for read in reads)
+        self.places.extend(place_after(read.log_index) for read in reads)
         self.invoked_ns.extend(read.invoked_ns for read in reads)
         self.returned_ns.extend(read.returned_ns for read in reads)
 

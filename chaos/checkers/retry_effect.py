@@ -1,7 +1,7 @@
-"""Retries change nothing: a log whose retries are blanked must come to the same.
+"""Checks that retries have no effect: the log must give the same state without them.
 
 A venue that executes a retry and repeats the old reply deceives whoever compares replies. So each
-retry, told by its sequence and not by its reply, is given to a session that does not exist, which
+retry, known by its sequence and not by its reply, is given to a session that does not exist, which
 leaves every byte count of the log as it is. All events and all other replies must stay the same.
 """
 
@@ -74,7 +74,7 @@ class RetryEffect:
             if record.session == 0 or reply.code in UNSTORED:
                 continue
             # From a snapshot on, a session's first command tells where it stands: a retry of
-            # what came before it is none that could be told from it.
+            # what came before it cannot be distinguished from it.
             first = 0 if self._start == 0 else record.sequence - 1
             executed = self._executed.get(record.session, first)
             if record.sequence <= executed:

@@ -1,4 +1,4 @@
-"""Acknowledgements from before the log starts: only a session's window of replies still knows them.
+"""Checks replies from before the log's start against the sessions' reply windows.
 
 They are asked for as a client would: the commands are sent again, to a venue that is thrown away.
 """
@@ -52,16 +52,17 @@ def _answers(
 
 def _compare(operation: Operation, reply: LogReply, start_index: int, findings: Findings) -> None:
     name = f"session {operation.session} sequence {operation.sequence}"
-    told = (operation.log_index, operation.code, operation.result, operation.filled)
+    acknowledged = (operation.log_index, operation.code, operation.result, operation.filled)
     if reply.code in (Code.REPLY_FORGOTTEN, Code.UNKNOWN_SESSION):
         findings.saw("before the log, forgotten")
     elif reply.code == Code.SEQUENCE_GAP or reply.log_index > start_index:
         findings.add(
             LOST,
-            f"{name} was acknowledged as {told}, the snapshot at index {start_index} does not "
+            f"{name} was acknowledged as {acknowledged}, "
+            f"the snapshot at index {start_index} does not "
             "know it",
         )
-    elif told != (reply.log_index, reply.code, reply.result, reply.filled):
-        findings.add(ALTERED, f"{name} was acknowledged as {told}, its window says {reply}")
+    elif acknowledged != (reply.log_index, reply.code, reply.result, reply.filled):
+        findings.add(ALTERED, f"{name} was acknowledged as {acknowledged}, its window says {reply}")
     else:
         findings.saw("before the log, in a window")

@@ -1,4 +1,4 @@
-"""`attack`: what decoders do with bytes that nobody sends, and clients that crowd a node."""
+"""`python -m quorumbook.chaos attack`: fuzzes decoders, and overloads a node with clients."""
 
 import time
 from collections.abc import Sequence
@@ -60,7 +60,7 @@ def command(
     json_file: Path | None,
     html_file: Path | None,
 ) -> int:
-    """Fuzz the decoders, or crowd a node's door.
+    """Fuzz the decoders, or overload a node with clients.
 
     PART is fuzz, or overload, which is short for `real --faults crowd --times 3`; both unless
     named.
@@ -68,7 +68,7 @@ def command(
     Example: .venv/bin/python -m quorumbook.chaos attack fuzz --seconds 60 --jobs 2
     """
     from quorumbook.chaos.attack.targets import all_targets
-    from quorumbook.chaos.commands.real import Wish, play
+    from quorumbook.chaos.commands.real import RunOptions, run_faults
     from quorumbook.chaos.report.publish import publish
     from quorumbook.chaos.report.run_report import merge
 
@@ -85,7 +85,7 @@ def command(
         report, asked = _fuzz(names, drawn, seconds or (10 if quick else 60), jobs, engine, state)
         reports.append(report)
     if part != "fuzz" and not asked:
-        report, asked = play(Wish(rate=1_000, faults="crowd", times=1 if quick else 3))
+        report, asked = run_faults(RunOptions(rate=1_000, faults="crowd", times=1 if quick else 3))
         reports.append(report)
     return publish(merge(reports), json_file, html_file, asked)
 
@@ -98,10 +98,10 @@ def _fuzz(
     from quorumbook.chaos.attack.fuzz import fuzz
     from quorumbook.chaos.attack.targets import all_targets
     from quorumbook.chaos.invocation import invocation, invocation_given
-    from quorumbook.chaos.report.failure import failures_told
+    from quorumbook.chaos.report.failure import report_failures
     from quorumbook.chaos.report.run_report import RunReport, Violation
     from quorumbook.chaos.report.source_commit import source_commit
-    from quorumbook.chaos.unwinding import until_asked_to_end
+    from quorumbook.chaos.shutdown import until_shutdown
 
     started, begun = datetime.now(UTC).isoformat(timespec="seconds"), time.monotonic()
     report = RunReport("fuzzing", invocation_given(), source_commit(), started)
@@ -109,7 +109,7 @@ def _fuzz(
     def violate(what: str, how: str, *words: str) -> None:
         report.violations.append(Violation(what, how, invocation("attack", "fuzz", *words)))
 
-    with until_asked_to_end(report) as ending, failures_told(violate):
+    with until_shutdown(report) as ending, report_failures(violate):
         if engine == "atheris":
             if not coverage_guided.is_installed():
                 raise click.ClickException("--engine atheris needs atheris: `pip install atheris`")

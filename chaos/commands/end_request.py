@@ -1,4 +1,4 @@
-"""Being asked to end: noted, so that a run ends in order, with its state and its report."""
+"""Notes a request to shut down, so that a run ends in order and writes its report."""
 
 import multiprocessing
 import os
@@ -13,7 +13,7 @@ _KINDS: Final = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 _PATIENCE_SECONDS: Final = 5.0
 
 
-class EndRequest:
+class ShutdownRequest:
     """Whether Ctrl-C, SIGTERM or a closed terminal has asked this process to end."""
 
     def __init__(self) -> None:
@@ -40,9 +40,9 @@ class EndRequest:
 
 
 @contextmanager
-def interruptible() -> Iterator[EndRequest]:
+def interruptible() -> Iterator[ShutdownRequest]:
     """Note signals instead of being ended by them; SIGINT also where a shell has it ignored."""
-    interruption = EndRequest()
+    interruption = ShutdownRequest()
     before = {kind: signal.getsignal(kind) for kind in _KINDS}
     for kind in _KINDS:
         if kind != signal.SIGHUP or before[kind] is not signal.SIG_IGN:  # As `nohup` has it.

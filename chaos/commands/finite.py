@@ -1,4 +1,4 @@
-"""Numbers on a command line that mean something."""
+"""An option type for finite numbers."""
 
 import math
 
@@ -6,7 +6,7 @@ import click
 
 
 class FiniteRange(click.FloatRange):
-    """A range of numbers in which `nan` is none: it compares with nothing, and passes for all."""
+    """A range of numbers that also refuses `nan`, which no comparison would catch."""
 
     def convert(
         self, value: float, param: click.Parameter | None, ctx: click.Context | None

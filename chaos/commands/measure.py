@@ -8,13 +8,13 @@ from typing import Final, NamedTuple
 
 import click
 
-from quorumbook.chaos.commands.real import Wish, play
+from quorumbook.chaos.commands.real import RunOptions, run_faults
 from quorumbook.chaos.invocation import invocation, invocation_given
 from quorumbook.chaos.report.run_report import RunReport, merge
 from quorumbook.chaos.report.target import TARGET_FILE
 
 
-class Broken(NamedTuple):
+class MeasuredFault(NamedTuple):
     """The fault that `real` injects for a figure, and how often."""
 
     faults: str
@@ -23,10 +23,10 @@ class Broken(NamedTuple):
 
 
 BROKEN: Final = {
-    "failover": Broken("kill-leader", 50, 5),
-    "pauses": Broken("pause-leader-short,pause-follower-short,pause-leader", 50, 5),
-    "damage": Broken("damage", 100, 10),
-    "limping": Broken("slow-disk,starved", 14, 3),
+    "failover": MeasuredFault("kill-leader", 50, 5),
+    "pauses": MeasuredFault("pause-leader-short,pause-follower-short,pause-leader", 50, 5),
+    "damage": MeasuredFault("damage", 100, 10),
+    "limping": MeasuredFault("slow-disk,starved", 14, 3),
 }
 RECOVERY: Final = "recovery"
 
@@ -64,8 +64,8 @@ def command(
         else:
             broken = BROKEN[name]
             often = times or (broken.quick if quick else broken.times)
-            wish = Wish(seed=seed, rate=1_000, faults=broken.faults, times=often)
-            report, asked = play(wish, only_possible=True)
+            options = RunOptions(seed=seed, rate=1_000, faults=broken.faults, times=often)
+            report, asked = run_faults(options, only_possible=True)
         reports.append(report)
         if asked:
             break
@@ -74,11 +74,11 @@ def command(
 
 def _recovery(*, quick: bool, times: int | None, seed: int) -> tuple[RunReport, int]:
     from quorumbook.chaos.measure import recovery
-    from quorumbook.chaos.measure.arena import UnusableError
-    from quorumbook.chaos.measure.effort import Effort
-    from quorumbook.chaos.report.failure import failures_told
+    from quorumbook.chaos.measure.cluster import UnusableError
+    from quorumbook.chaos.measure.options import Measurement
+    from quorumbook.chaos.report.failure import report_failures
     from quorumbook.chaos.report.source_commit import source_commit
-    from quorumbook.chaos.unwinding import until_asked_to_end
+    from quorumbook.chaos.shutdown import until_shutdown
     from quorumbook.client import ClientError
     from quorumbook.cluster.load.flow_setup import FlowSetupError
     from quorumbook.cluster.output.failure import DeploymentError
@@ -92,11 +92,13 @@ def _recovery(*, quick: bool, times: int | None, seed: int) -> tuple[RunReport, 
         report.left_out["compiled core"] = "this is the core in pure Python: run `make build`"
     words = ["--quick"] if quick else []
     words += ["--times", str(times)] if times is not None else []
-    effort = Effort(report, invocation("measure", RECOVERY, *words), _say, quick, times, seed)
-    with until_asked_to_end(report) as ending:
+    measurement = Measurement(
+        report, invocation("measure", RECOVERY, *words), _say, quick, times, seed
+    )
+    with until_shutdown(report) as ending:
         known = (UnusableError, FlowSetupError, ClientError, DeploymentError)
-        with failures_told(effort.violation, *known):
-            recovery.measure(effort)
+        with report_failures(measurement.violation, *known):
+            recovery.measure(measurement)
     report.elapsed_seconds = time.monotonic() - began
     return report, ending.code
 

@@ -1,4 +1,4 @@
-"""`python -m quorumbook.chaos mutants`: what the simulation can see."""
+"""`python -m quorumbook.chaos mutants`: checks that the simulator finds planted bugs."""
 
 import os
 import time
@@ -24,7 +24,7 @@ from quorumbook.chaos.report.publish import publish
 from quorumbook.chaos.report.run_report import Figure, Moment, RunReport, Violation
 from quorumbook.chaos.report.source_commit import source_commit
 from quorumbook.chaos.report.target import TARGET_FILE
-from quorumbook.chaos.unwinding import until_asked_to_end
+from quorumbook.chaos.shutdown import until_shutdown
 from quorumbook.cluster.output.console import print_table
 
 _Tried = TypeVar("_Tried")
@@ -87,7 +87,7 @@ def command(
     began = time.monotonic()
     trials = Trials(seeds, seconds_each)
     verdicts: dict[str, Verdict] = {}
-    with until_asked_to_end(report) as ending:
+    with until_shutdown(report) as ending:
         if keep_copy is None:
             _try_all(chosen, trials, processes, verdicts, report.timeline)
             control = Trials(seeds[:_CONTROL_SEEDS], seconds_each)
@@ -156,12 +156,12 @@ def _say(verdict: Verdict) -> None:
 def _finding(verdict: Verdict) -> str:
     """Return the result of a trial. A violation that does not belong to the bug is marked."""
     if verdict.caught:
-        told = f'seed {verdict.seed} violates "{verdict.invariant}"'
+        text = f'seed {verdict.seed} violates "{verdict.invariant}"'
     else:
-        told = f"NOT SEEN in {verdict.seeds} seeds {verdict.what}".rstrip()
+        text = f"NOT SEEN in {verdict.seeds} seeds {verdict.what}".rstrip()
     if not verdict.others:
-        return told
-    return f"{told} (besides what it is not about: {'; '.join(verdict.others[:3])})"
+        return text
+    return f"{text} (besides what it is not about: {'; '.join(verdict.others[:3])})"
 
 
 def _try_all(
@@ -201,8 +201,8 @@ def _controls(chosen: Sequence[Mutant], trials: Trials, processes: int) -> list[
     def control(options: tuple[str, ...]) -> Verdict:
         verdict = trials.run(None, options)
         held = verdict.seeds > 0 and not verdict.caught
-        told = " ".join(options) or "all faults"
-        click.echo(f"{'no bug':38} {'holds' if held else 'BROKEN'} ({told})")
+        text = " ".join(options) or "all faults"
+        click.echo(f"{'no bug':38} {'holds' if held else 'BROKEN'} ({text})")
         return verdict
 
     options = dict.fromkeys(one.options for one in chosen)
@@ -254,7 +254,7 @@ def _add_row(report: RunReport, verdict: Verdict) -> None:
         again += f" --seeds {verdict.seed} --keep-copy mutant-{mutant.name}"
     else:
         value = f"not in {verdict.seeds}"
-        told = f"{mutant.name} ({mutant.what}): {_finding(verdict)}"
-        report.violations.append(Violation("planted bugs are seen", told, again))
+        text = f"{mutant.name} ({mutant.what}): {_finding(verdict)}"
+        report.violations.append(Violation("planted bugs are seen", text, again))
     name = f"{mutant.name} ({mutant.area})"
     report.figures.append(Figure(name, value, "seen", verdict.caught, again))

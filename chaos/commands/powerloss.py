@@ -4,7 +4,7 @@ from pathlib import Path
 
 import click
 
-from quorumbook.chaos.commands.real import Wish, play
+from quorumbook.chaos.commands.real import RunOptions, run_faults
 from quorumbook.chaos.report.publish import publish
 from quorumbook.chaos.report.target import TARGET_FILE
 
@@ -33,8 +33,8 @@ def command(
 
     Short for `real --faults power-cut-all --times N --rate 1000`. Needs root.
     """
-    report, asked = play(
-        Wish(
+    report, asked = run_faults(
+        RunOptions(
             nodes=int(nodes),
             seed=seed,
             rate=1_000,

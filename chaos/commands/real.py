@@ -10,12 +10,12 @@ import click
 
 from quorumbook.chaos.commands.finite import FiniteRange
 from quorumbook.chaos.invocation import invocation, invocation_given
-from quorumbook.chaos.real.abilities import Abilities
-from quorumbook.chaos.real.belongings import Belongings
-from quorumbook.chaos.real.campaign import Campaign, Course, run_course
+from quorumbook.chaos.real.campaign import Campaign, RunState, run_rounds
+from quorumbook.chaos.real.capabilities import Capabilities
 from quorumbook.chaos.real.catalogue import CATALOGUE, Kind
-from quorumbook.chaos.real.diary import Diary
 from quorumbook.chaos.real.node_process import NODE_MODULE
+from quorumbook.chaos.real.resources import Resources
+from quorumbook.chaos.real.timeline import Timeline
 from quorumbook.chaos.report.run_report import RunReport
 from quorumbook.chaos.report.target import TARGET_FILE
 
@@ -24,7 +24,7 @@ _TIMES_MINUTES: Final = 60.0
 """With --times: it ends sooner."""
 
 
-class Wish(NamedTuple):
+class RunOptions(NamedTuple):
     """The faults that a run should inject."""
 
     minutes: float | None = None
@@ -47,8 +47,8 @@ class Wish(NamedTuple):
 @click.option(
     "--minutes",
     type=FiniteRange(0.1, 10_000),
-    help="how long to break things, 2 unless said; the round that has begun is then healed and "
-    "judged, which takes up to a minute more; a short run strikes few kinds",
+    help="how long to break things, 2 by default; the round that has begun is then healed and "
+    "judged, which takes up to a minute more; a short run injects few kinds",
 )
 @click.option("--nodes", type=click.Choice(["3", "5"]), default="3", show_default=True)
 @click.option(
@@ -66,7 +66,7 @@ class Wish(NamedTuple):
 @click.option(
     "--times",
     type=click.IntRange(1),
-    help="break one thing at a time, until each kind has struck so often, and measure what it does",
+    help="inject one fault at a time, each kind so many times, and measure its effect",
 )
 @click.option(
     "--without-fdatasync",
@@ -107,16 +107,16 @@ def command(
     from quorumbook.chaos.report.publish import publish
 
     if list_faults:
-        _print_catalogue(Abilities(rootless=rootless))
+        _print_catalogue(Capabilities(rootless=rootless))
         return 0
-    wish = Wish(
+    options = RunOptions(
         minutes, int(nodes), seed, rate, rootless, faults, keep, times or 0, without_fdatasync
     )
-    report, asked = play(wish)
+    report, asked = run_faults(options)
     return publish(report, json_file, html_file, asked)
 
 
-def play(wish: Wish, *, only_possible: bool = False) -> tuple[RunReport, int]:
+def run_faults(options: RunOptions, *, only_possible: bool = False) -> tuple[RunReport, int]:
     """Inject the requested faults.
 
     Return the report, and the code of the signal that ended it, or 0. With `only_possible`, faults
@@ -124,58 +124,62 @@ def play(wish: Wish, *, only_possible: bool = False) -> tuple[RunReport, int]:
     """
     from quorumbook.chaos.real import faults as _  # noqa: F401 - fills the catalogue
     from quorumbook.chaos.real.leftovers import remove_leftovers
-    from quorumbook.chaos.real.telling import report_of
+    from quorumbook.chaos.real.report import report_of
 
-    abilities = Abilities(rootless=wish.rootless)
-    kinds = _chosen(wish.faults, abilities, only_possible=only_possible)
-    drawn = randbelow(1_000_000) if wish.seed is None else wish.seed
-    again = _again(wish, drawn)
+    capabilities = Capabilities(rootless=options.rootless)
+    kinds = _chosen(options.faults, capabilities, only_possible=only_possible)
+    drawn = randbelow(1_000_000) if options.seed is None else options.seed
+    again = _again(options, drawn)
     campaign = Campaign(
-        wish.minutes_most,
-        wish.nodes,
+        options.minutes_most,
+        options.nodes,
         drawn,
-        wish.rate,
-        wish.keep,
-        wish.times,
-        "quorumbook.chaos.disks.without_fdatasync" if wish.without_fdatasync else NODE_MODULE,
+        options.rate,
+        options.keep,
+        options.times,
+        "quorumbook.chaos.disks.without_fdatasync" if options.without_fdatasync else NODE_MODULE,
     )
-    course = Course(campaign, kinds, abilities, Belongings(), Diary(again, drawn), click.echo)
+    course = RunState(
+        campaign, kinds, capabilities, Resources(), Timeline(again, drawn), click.echo
+    )
     for what in remove_leftovers():
         click.echo(f"removed what an earlier run left behind: {what}")
     click.echo(f"{again}  ({len(kinds)} kinds of faults)")
     started, began = datetime.now(UTC), monotonic()
-    run_course(course)
-    drawn_seed = () if wish.seed is not None else ("--seed", str(drawn))
+    run_rounds(course)
+    drawn_seed = () if options.seed is not None else ("--seed", str(drawn))
     report = report_of(course, invocation_given(*drawn_seed), started, monotonic() - began)
     if course.interrupted:
         click.echo("interrupted: what was running is not judged", err=True)
     return report, course.asked_code
 
 
-def _print_catalogue(abilities: Abilities) -> None:
+def _print_catalogue(capabilities: Capabilities) -> None:
     from quorumbook.chaos.real import faults as _  # noqa: F401 - fills the catalogue
 
     for name, kind in sorted(CATALOGUE.items(), key=lambda item: (item[1].lane, item[0])):
-        lacking = abilities.lack(kind.needs)
+        lacking = capabilities.lack(kind.needs)
         note = f"  (left out here: {lacking})" if lacking else ""
         click.echo(f"{kind.lane:8} {name:22} {kind.promise}{note}")
-    able = sum(not abilities.lack(kind.needs) for kind in CATALOGUE.values())
+    able = sum(not capabilities.lack(kind.needs) for kind in CATALOGUE.values())
     click.echo(f"{len(CATALOGUE)} kinds, {able} of which work here")
 
 
-def _chosen(faults: str | None, abilities: Abilities, *, only_possible: bool) -> tuple[Kind, ...]:
+def _chosen(
+    faults: str | None, capabilities: Capabilities, *, only_possible: bool
+) -> tuple[Kind, ...]:
     """Return the kinds of faults to use.
 
     Raises a usage error for an unknown one, and a failure for one that was requested by name and
     does not work here.
     """
     if faults is None:
-        return tuple(kind for kind in CATALOGUE.values() if not abilities.lack(kind.needs))
+        return tuple(kind for kind in CATALOGUE.values() if not capabilities.lack(kind.needs))
     chosen = []
     for name in dict.fromkeys(part.strip() for part in faults.split(",") if part.strip()):
         if name not in CATALOGUE:
             raise click.UsageError(f"there is no fault {name!r}; --list-faults shows all")
-        lacking = abilities.lack(CATALOGUE[name].needs)
+        lacking = capabilities.lack(CATALOGUE[name].needs)
         if lacking and only_possible:
             continue
         if lacking:
@@ -186,11 +190,11 @@ def _chosen(faults: str | None, abilities: Abilities, *, only_possible: bool) ->
     return tuple(chosen)
 
 
-def _again(wish: Wish, seed: int) -> str:
+def _again(options: RunOptions, seed: int) -> str:
     """Return the command line that tries the same again."""
-    words = ["--nodes", str(wish.nodes), "--seed", str(seed), "--rate", str(wish.rate)]
-    words += ["--rootless"] if wish.rootless else []
-    words += ["--faults", wish.faults] if wish.faults else []
-    words += ["--times", str(wish.times)] if wish.times else []
-    words += ["--without-fdatasync"] if wish.without_fdatasync else []
-    return invocation("real", "--minutes", f"{wish.minutes_most:g}", *words)
+    words = ["--nodes", str(options.nodes), "--seed", str(seed), "--rate", str(options.rate)]
+    words += ["--rootless"] if options.rootless else []
+    words += ["--faults", options.faults] if options.faults else []
+    words += ["--times", str(options.times)] if options.times else []
+    words += ["--without-fdatasync"] if options.without_fdatasync else []
+    return invocation("real", "--minutes", f"{options.minutes_most:g}", *words)

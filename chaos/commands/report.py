@@ -1,4 +1,4 @@
-"""`report`: saved reports again, each or as one."""
+"""`python -m quorumbook.chaos report`: shows or merges saved reports."""
 
 from pathlib import Path
 

@@ -16,12 +16,12 @@ def seeds_of(ctx: click.Context, param: click.Parameter, value: str) -> range:
     """
     first, colon, last = value.partition(":")
     if not (_is_seed(first) and (_is_seed(last) if colon else not last)):
-        told = f"{value!r} is no range of seeds: write 0:1000, or one seed"
-        raise click.BadParameter(told, ctx, param)
+        message = f"{value!r} is no range of seeds: write 0:1000, or one seed"
+        raise click.BadParameter(message, ctx, param)
     seeds = range(int(first), int(last) if colon else int(first) + 1)
     if not seeds:
-        told = f"{value} has no seeds: the end of a range must be greater than its start"
-        raise click.BadParameter(told, ctx, param)
+        message = f"{value} has no seeds: the end of a range must be greater than its start"
+        raise click.BadParameter(message, ctx, param)
     return seeds
 
 

@@ -10,7 +10,7 @@ import click
 from quorumbook.chaos.invocation import invocation, invocation_given
 from quorumbook.chaos.report.run_report import RunReport
 from quorumbook.chaos.report.target import TARGET_FILE
-from quorumbook.chaos.unwinding import until_asked_to_end
+from quorumbook.chaos.shutdown import until_shutdown
 from quorumbook.client import ClientError
 from quorumbook.cluster.load.flow_generator import generate_flow
 from quorumbook.cluster.load.flow_setup import FlowSetupError
@@ -37,21 +37,21 @@ def command(
     Nodes, settlers and the chain are real. At the end, venue and vault must agree on every account.
     Faults of the chain itself are simulated: see `sim --list-faults`.
     """
-    from quorumbook.chaos.measure.arena import UnusableError
-    from quorumbook.chaos.measure.effort import Effort
+    from quorumbook.chaos.measure.cluster import UnusableError
+    from quorumbook.chaos.measure.options import Measurement
     from quorumbook.chaos.measure.settlement import EACH_SECONDS, RATE, soak
-    from quorumbook.chaos.report.failure import failures_told
+    from quorumbook.chaos.report.failure import report_failures
     from quorumbook.chaos.report.publish import publish
     from quorumbook.chaos.report.source_commit import source_commit
 
     started, began = datetime.now(UTC).isoformat("T", "seconds"), time.monotonic()
     report = RunReport("settlement", invocation_given(), source_commit(), started)
     again = invocation("settlement", "--kills", str(kills), "--chain", chain, "--seed", str(seed))
-    effort = Effort(report, again, _say, seed=seed)
+    measurement = Measurement(report, again, _say, seed=seed)
     flow = generate_flow(round(RATE * EACH_SECONDS * (kills + 1)), runners=2, seed=seed)
     known = (UnusableError, FlowSetupError, ClientError, DeploymentError)
-    with until_asked_to_end(report) as ending, failures_told(effort.violation, *known):
-        soak(effort, flow, kills, chain)
+    with until_shutdown(report) as ending, report_failures(measurement.violation, *known):
+        soak(measurement, flow, kills, chain)
     report.elapsed_seconds = time.monotonic() - began
     return publish(report, json_file, html_file, ending.code)
 

@@ -9,7 +9,7 @@ from typing import Final
 
 import click
 
-from quorumbook.chaos.commands.end_request import EndRequest, interruptible
+from quorumbook.chaos.commands.end_request import ShutdownRequest, interruptible
 from quorumbook.chaos.commands.finite import FiniteRange
 from quorumbook.chaos.commands.seeds import seeds_of
 from quorumbook.chaos.invocation import invocation_given
@@ -27,8 +27,8 @@ from quorumbook.chaos.simulation.rolling_upgrade import FAULTS as UPGRADES
 from quorumbook.chaos.simulation.scripts.registry import SCRIPTS
 from quorumbook.chaos.simulation.seed_run import Case, kinds_named
 from quorumbook.chaos.simulation.settlement import FAULTS as FAULTS_OF_CHAINS
-from quorumbook.chaos.simulation.telling import Telling
 from quorumbook.chaos.simulation.timeline import lines, run_recorded
+from quorumbook.chaos.simulation.violation_report import ViolationReporter
 from quorumbook.chaos.workloads.registry import EVERY
 
 _MANY: Final = 500
@@ -115,12 +115,14 @@ def command(
     tally = Tally(report)
     with interruptible() as interruption:
         wanted = _wanted(report, interruption, 60 * minutes, first=first)
-        telling = Telling(report, _say, shrink=shrink, wanted=lambda: not interruption.asked)
+        reporter = ViolationReporter(
+            report, _say, shrink=shrink, wanted=lambda: not interruption.asked
+        )
         died = ""
         if timeline:
-            _show(case, tally, telling)
+            _show(case, tally, reporter)
         else:
-            died = _run(cases, tally, telling, processes, wanted)
+            died = _run(cases, tally, reporter, processes, wanted)
             asked = interruption.asked or bool(died)
             report.interrupted = asked and report.seeds < len(cases)
             if case.is_whole and report.seeds >= _MANY and not report.interrupted:
@@ -134,7 +136,7 @@ def command(
 
 
 def _list_faults() -> None:
-    planned = {name: (kind.strike.__doc__ or "").split("\n")[0] for name, kind in FAULTS.items()}
+    planned = {name: (kind.injection.__doc__ or "").split("\n")[0] for name, kind in FAULTS.items()}
     click.echo("\n".join(f"{name:22} {what}" for name, what in planned.items()))
     click.echo("\nof their own accord, in every fourth seed:")
     unplanned = {**UPGRADES, **FAULTS_OF_CHAINS}
@@ -151,7 +153,7 @@ def _check_script(script: str | None, nodes: str, *, others: bool) -> None:
 
 
 def _wanted(
-    report: RunReport, interruption: EndRequest, seconds: float, *, first: bool
+    report: RunReport, interruption: ShutdownRequest, seconds: float, *, first: bool
 ) -> Callable[[], bool]:
     """Return whether to continue: until interrupted or out of time, and for at least one seed."""
     deadline = time.monotonic() + seconds if seconds else float("inf")
@@ -186,19 +188,19 @@ def _kept(keep: str | None, case: Case) -> tuple[int, ...] | None:
     try:
         kept = () if keep == "none" else tuple(int(number) for number in keep.split(","))
     except ValueError as error:
-        told = "numbers of planned faults, by comma, or `none`"
-        raise click.BadParameter(told, param_hint="--keep") from error
+        message = "numbers of planned faults, by comma, or `none`"
+        raise click.BadParameter(message, param_hint="--keep") from error
     strange = [str(number) for number in kept if number not in planned]
     if strange:
-        told = f"this run plans {len(planned)} faults, numbered from 0: no {', '.join(strange)}"
-        raise click.BadParameter(told, param_hint="--keep")
+        message = f"this run plans {len(planned)} faults, numbered from 0: no {', '.join(strange)}"
+        raise click.BadParameter(message, param_hint="--keep")
     return kept
 
 
 def _run(
     cases: Cases,
     tally: Tally,
-    telling: Telling,
+    reporter: ViolationReporter,
     processes: int,
     wanted: Callable[[], bool],
 ) -> str:
@@ -211,19 +213,19 @@ def _run(
         for result in run_cases(cases, processes, wanted):
             violation = tally.add(result)
             if violation is not None:
-                shown = telling.tell(result, violation)
+                shown = reporter.report(result, violation)
                 _say("\n".join([f"  {violation.reproduce}", *lines(shown.timeline)[-_LINES:]]))
     except WorkerDiedError as error:
         died = str(error)
     return died
 
 
-def _show(case: Case, tally: Tally, telling: Telling) -> None:
-    """Run one case with its timeline; a failing one as `telling` shows it best."""
+def _show(case: Case, tally: Tally, reporter: ViolationReporter) -> None:
+    """Run one case with its timeline; a failing one as `reporter` shows it best."""
     result = run_recorded(case)
     violation = tally.add(result)
     if violation is not None:
-        result = telling.tell(result, violation)
+        result = reporter.report(result, violation)
     tally.report.timeline = result.timeline
     _say("\n".join([*lines(result.timeline), f"trace {result.trace_hash}"]))
 
@@ -236,15 +238,15 @@ def _say(text: str) -> None:
 def _figures(report: RunReport) -> list[Figure]:
     """Return the figures that many seeds must reach: a check that never runs proves nothing."""
     kinds = [*FAULTS, *UPGRADES, *(FAULTS_OF_CHAINS if report.seeds >= _MANY_CHAINS else ())]
-    struck = [kind for kind in kinds if report.faults.get(kind)]
+    injected = [kind for kind in kinds if report.faults.get(kind)]
     missing = sorted(EVERY - report.commands.keys())
     looked = [one.name for one in INVARIANTS if report.checks.get(one.name)]
     return [
         Figure(
             "kinds of faults that struck",
-            f"{len(struck)} of {len(kinds)}",
+            f"{len(injected)} of {len(kinds)}",
             "all",
-            len(struck) == len(kinds),
+            len(injected) == len(kinds),
             report.command,
         ),
         Figure(

@@ -1,1 +1,1 @@
-"""Disks that lose what was not synced, and damage to what lies on them."""
+"""Disks that lose unsynced data, and damage to stored files."""

@@ -1,4 +1,4 @@
-"""Damage that chance would rarely choose: to a node's identity, and where it shows least."""
+"""Targeted damage that random damage rarely hits: a node's identity, and record boundaries."""
 
 from pathlib import Path
 from random import Random
@@ -7,11 +7,11 @@ from typing import Final
 from quorumbook.chaos.disks.damage import (
     Damage,
     DamageKind,
-    Duty,
     NothingToDamageError,
     Part,
+    Reaction,
+    damage_aimed,
     damage_node,
-    injure,
     rewrite,
 )
 from quorumbook.chaos.disks.journal_layout import SEGMENT_HEADER_BYTES, read_layout
@@ -43,17 +43,17 @@ def damage_file(folder: Path, name: str, kind: DamageKind, random: Random) -> Da
     """
     file = folder / name
     before = file.read_bytes()
-    after, begin, end = injure(before, kind, random)
+    after, begin, end = damage_aimed(before, kind, random)
     rewrite(file, after)
     return Damage(kind, Part.SNAPSHOT, file, begin, end - begin, *_duty(name), before)
 
 
-def _duty(name: str) -> tuple[Duty, str]:
+def _duty(name: str) -> tuple[Reaction, str]:
     if name == LOCK:
-        return Duty.START, "it lists readers, of which a stopped node has none"
+        return Reaction.START, "it lists readers, of which a stopped node has none"
     if name == IDENTITY_SEAL:
-        return Duty.START, "it is made anew from the files that it seals"
-    return Duty.REFUSE, "a node must not take part as somebody else"
+        return Reaction.START, "it is made anew from the files that it seals"
+    return Reaction.REFUSE, "a node must not take part as somebody else"
 
 
 def cut_between_records(folder: Path, random: Random) -> Damage:
@@ -68,4 +68,4 @@ def cut_between_records(folder: Path, random: Random) -> Damage:
     last.path.write_bytes(before[:at])
     why = "it ends with a whole record"
     kind, part = DamageKind.TRUNCATED, Part.JOURNAL
-    return Damage(kind, part, last.path, at, len(before) - at, Duty.CATCH_UP, why, before)
+    return Damage(kind, part, last.path, at, len(before) - at, Reaction.CATCH_UP, why, before)

@@ -1,8 +1,8 @@
-"""Damage at rest: the files of a stopped node are hurt on purpose, and what must follow is said.
+"""Damages the files of a stopped node, and states the reaction that is expected.
 
     damage = damage_node(folder, Random(seed))        # one thing, chosen by the seed
     damage = damage_node(folder, random, part=Part.JOURNAL, owed=Duty.REFUSE)
-    print(damage.said, damage.duty, damage.why)
+    print(damage.description, damage.duty, damage.why)
     damage.undo()                                     # the bytes are as they were
 
 `duty` is what the product owes after exactly this damage. It follows from the layout of the files
@@ -40,13 +40,13 @@ class DamageKind(StrEnum):
 
 
 class Part(StrEnum):
-    """Which files of a node are hurt."""
+    """Which files of a node are damaged."""
 
     JOURNAL = "journal"
     SNAPSHOT = "snapshot"
 
 
-class Duty(StrEnum):
+class Reaction(StrEnum):
     """The expected reaction to damage. In any case, no node may reach another state than its peers.
 
     REFUSE: the node ends with code 70, names the damage, and `--recover` rebuilds it. TELL: the
@@ -72,13 +72,13 @@ class Damage:
     """The first byte that changed; a truncated file ends here."""
     length: int
     """How many bytes it spans."""
-    duty: Duty
+    duty: Reaction
     why: str
     before: bytes = field(repr=False)
     """All bytes of the file as they were."""
 
     @property
-    def said(self) -> str:
+    def description(self) -> str:
         """Return a description of the damage."""
         place = self.file.name
         if self.kind is DamageKind.FLIPPED_BIT:
@@ -105,7 +105,7 @@ def damage_node(
     *,
     part: Part | None = None,
     kind: DamageKind | None = None,
-    owed: Duty | None = None,
+    owed: Reaction | None = None,
 ) -> Damage:
     """Damage one file of the stopped node in `folder`, chosen by `random`; return the damage.
 
@@ -120,7 +120,7 @@ def damage_node(
         if file is None:
             continue
         before = file.read_bytes()
-        after, begin, end = injure(before, drawn_kind, random)
+        after, begin, end = damage_aimed(before, drawn_kind, random)
         if after == before:
             continue  # A page that was zero, a file without a byte to lose.
         duty, why = _duty(folder, segments, file, begin, end, after)
@@ -152,7 +152,7 @@ def rewrite(file: Path, after: bytes | None) -> None:
         file.write_bytes(after)
 
 
-def injure(before: bytes, kind: DamageKind, random: Random) -> tuple[bytes | None, int, int]:
+def damage_aimed(before: bytes, kind: DamageKind, random: Random) -> tuple[bytes | None, int, int]:
     """Return a file's damaged bytes, None for no file, and the range that may differ."""
     if kind is DamageKind.REMOVED:
         return None, 0, len(before)
@@ -180,78 +180,80 @@ def _duty(
     begin: int,
     end: int,
     after: bytes | None,
-) -> tuple[Duty, str]:
+) -> tuple[Reaction, str]:
     if file.name == SEAL_NAME:
-        return Duty.START, "a seal is made anew from a snapshot whose contents are sound"
+        return Reaction.START, "a seal is made anew from a snapshot whose contents are sound"
     if file.name == SNAPSHOT_NAME:
         return _snapshot_duty(folder, removed=after is None)
     segment = next((segment for segment in segments if segment.path == file), None)
     if segment is None:
-        return Duty.START, "a mark only shows the loss of its segment, which is there"
+        return Reaction.START, "a mark only shows the loss of its segment, which is there"
     if after is None:
         return _removed_segment_duty(folder, segments, segment)
     if len(after) < end:
         return _cut_duty(segments, segment, begin)
-    return _hurt_duty(segments, segment, begin, end)
+    return _overwrite_duty(segments, segment, begin, end)
 
 
-def _snapshot_duty(folder: Path, *, removed: bool) -> tuple[Duty, str]:
+def _snapshot_duty(folder: Path, *, removed: bool) -> tuple[Reaction, str]:
     if removed and read_journal(folder / "journal")[0].base_index == 1:
-        return Duty.START, "the journal reaches back to the genesis"
+        return Reaction.START, "the journal reaches back to the genesis"
     if removed:
-        return Duty.REFUSE, "the journal does not reach back to the genesis"
+        return Reaction.REFUSE, "the journal does not reach back to the genesis"
     seal = folder / SEAL_NAME
     if seal.exists() and seal.read_bytes().startswith(_SEAL_MAGIC):
-        return Duty.REFUSE, "the seal says what every byte of the snapshot was"
-    return Duty.CATCH_UP, "without a seal, bytes that carry no state are not looked at"
+        return Reaction.REFUSE, "the seal says what every byte of the snapshot was"
+    return Reaction.CATCH_UP, "without a seal, bytes that carry no state are not looked at"
 
 
 def _removed_segment_duty(
-    folder: Path, segments: list[PlacedSegment], hurt: PlacedSegment
-) -> tuple[Duty, str]:
+    folder: Path, segments: list[PlacedSegment], damaged: PlacedSegment
+) -> tuple[Reaction, str]:
     base = read_journal(folder / "journal")[0].base_index
-    if hurt.marked:
-        return Duty.REFUSE, "its mark says that it has begun"
-    if hurt is not segments[0] and hurt is not segments[-1]:
-        return Duty.REFUSE, "the numbers of the segments have a gap"
+    if damaged.marked:
+        return Reaction.REFUSE, "its mark says that it has begun"
+    if damaged is not segments[0] and damaged is not segments[-1]:
+        return Reaction.REFUSE, "the numbers of the segments have a gap"
     if len(segments) == 1:
-        return Duty.REFUSE, "the node has taken part and has no journal"
-    if hurt is segments[0] and any(
-        record.kind == ENTRY_KIND and record.index >= base for record in hurt.records
+        return Reaction.REFUSE, "the node has taken part and has no journal"
+    if damaged is segments[0] and any(
+        record.kind == ENTRY_KIND and record.index >= base for record in damaged.records
     ):
-        return Duty.REFUSE, "the log no longer starts at its base"
-    return Duty.CATCH_UP, "no other segment needs what was in it"
+        return Reaction.REFUSE, "the log no longer starts at its base"
+    return Reaction.CATCH_UP, "no other segment needs what was in it"
 
 
-def _cut_duty(segments: list[PlacedSegment], hurt: PlacedSegment, offset: int) -> tuple[Duty, str]:
-    last = hurt is segments[-1]
+def _cut_duty(
+    segments: list[PlacedSegment], damaged: PlacedSegment, offset: int
+) -> tuple[Reaction, str]:
+    last = damaged is segments[-1]
     if offset < SEGMENT_HEADER_BYTES:
-        if last and not hurt.marked:
-            return Duty.CATCH_UP, "a segment that has not begun promises nothing"
-        return Duty.REFUSE, "the segment ends inside its header"
-    if offset in {SEGMENT_HEADER_BYTES, *(record.end for record in hurt.records)}:
-        return Duty.CATCH_UP, "it ends with a whole record"
-    if last and offset > max((record.end for record in hurt.records), default=0):
-        return Duty.START, "only zeros are cut that were reserved for later records"
+        if last and not damaged.marked:
+            return Reaction.CATCH_UP, "a segment that has not begun promises nothing"
+        return Reaction.REFUSE, "the segment ends inside its header"
+    if offset in {SEGMENT_HEADER_BYTES, *(record.end for record in damaged.records)}:
+        return Reaction.CATCH_UP, "it ends with a whole record"
+    if last and offset > max((record.end for record in damaged.records), default=0):
+        return Reaction.START, "only zeros are cut that were reserved for later records"
     if last:
-        return Duty.TELL, "a record at the journal's end is cut, as by a power loss"
-    return Duty.REFUSE, "a record is cut before the last segment"
+        return Reaction.TELL, "a record at the journal's end is cut, as by a power loss"
+    return Reaction.REFUSE, "a record is cut before the last segment"
 
 
-def _hurt_duty(
-    segments: list[PlacedSegment], hurt: PlacedSegment, begin: int, end: int
-) -> tuple[Duty, str]:
-    if hurt is not segments[-1]:
-        return Duty.REFUSE, "a record before the last segment fails its checksum"
+def _overwrite_duty(
+    segments: list[PlacedSegment], damaged: PlacedSegment, begin: int, end: int
+) -> tuple[Reaction, str]:
+    if damaged is not segments[-1]:
+        return Reaction.REFUSE, "a record before the last segment fails its checksum"
     if begin < SEGMENT_HEADER_BYTES:
-        return Duty.REFUSE, "the segment's header fails its checksum"
-    first = next((record for record in hurt.records if record.end > begin), None)
+        return Reaction.REFUSE, "the segment's header fails its checksum"
+    first = next((record for record in damaged.records if record.end > begin), None)
     if first is None:
-        return Duty.START, "it lies behind the journal's durable end"
-    later = [one for one in hurt.records if one.start >= end and one.flush > first.flush]
+        return Reaction.START, "it lies after the journal's durable end"
+    later = [one for one in damaged.records if one.start >= end and one.flush > first.flush]
     if later:
-        return Duty.REFUSE, f"flush {first.flush} is damaged and a later one is intact"
+        return Reaction.REFUSE, f"flush {first.flush} is damaged and a later one is intact"
     page_end = begin // PAGE_BYTES * PAGE_BYTES + PAGE_BYTES
-    if begin == first.start and end > begin + 1 and page_end >= hurt.records[-1].end:
-        return Duty.CATCH_UP, "it looks like room that was reserved for later records"
-    return Duty.TELL, f"flush {first.flush} may be a tail that was never durable"
+    if begin == first.start and end > begin + 1 and page_end >= damaged.records[-1].end:
+        return Reaction.CATCH_UP, "it looks like room that was reserved for later records"
+    return Reaction.TELL, f"flush {first.flush} may be a tail that was never durable"

@@ -1,4 +1,4 @@
-"""Where the records of a journal lie: read without the product's own reader, which is on trial.
+"""The positions of a journal's records, read independently of the product's reader.
 
 A segment is a header of 60 bytes and records of 40 bytes and a payload, little-endian. Only sound
 files are read here, before they are damaged.

@@ -1,4 +1,4 @@
-"""What survived a power loss, read from the disk before any node has touched it.
+"""Checks the data that survived a power loss, before any node starts on it.
 
 At that instant everything acknowledged must be durable on a majority: it must be in the log that
 Raft would go on with, with its reply, and on enough other disks.
@@ -75,21 +75,21 @@ def inspect_survivors(
         except UNREADABLE as error:
             found.refused += 1
             found.findings.append(f"{folder.name} would refuse to start: {error}")
-    told = [
+    acknowledgements = [
         _acknowledgement(one)
         for one in operations
         if one.sequence and one.outcome is not Outcome.UNKNOWN  # The others are questions.
     ]
-    found.acknowledged = len(told)
+    found.acknowledged = len(acknowledgements)
     found.torn_tails = sum(journal.summary.torn_tail for journal in journals)
     if not journals:
-        found.lost = len(told)
+        found.lost = len(acknowledgements)
         return found
     # The node that Raft would elect has everything that was committed.
     winner = max(journals, key=lambda journal: journal.newest)
     winner.take_beginning(min(journals, key=lambda journal: journal.oldest))
-    _check_replay(winner, genesis, told, found)
-    highest = max((one.log_index for one in told), default=0)
+    _check_replay(winner, genesis, acknowledgements, found)
+    highest = max((one.log_index for one in acknowledgements), default=0)
     held = sum(journal.agrees(winner, highest) for journal in journals)
     if highest and held * 2 <= len(folders):
         found.findings.append(
@@ -110,10 +110,10 @@ def _acknowledgement(operation: Operation) -> Acknowledgement:
 
 
 def _check_replay(
-    winner: _Journal, genesis: Genesis, told: list[Acknowledgement], found: Survivors
+    winner: _Journal, genesis: Genesis, acknowledgements: list[Acknowledgement], found: Survivors
 ) -> None:
     replay = Replay(genesis)
-    check = AcknowledgementCheck(told, replay.start_index)
+    check = AcknowledgementCheck(acknowledgements, replay.start_index)
     try:
         replay.feed(winner.entries, check.observe)
         replay.digests()

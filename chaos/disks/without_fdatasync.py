@@ -1,4 +1,4 @@
-"""A node whose journal does not wait for the disk: the power-loss test must find it out.
+"""A node whose journal skips fdatasync. The power-loss test must detect this.
 
 Run as `python -m quorumbook.chaos.disks.without_fdatasync --config node.toml`. It is the product
 as it is, but fdatasync of a journal's records returns at once. The sync after a segment's header

@@ -1,4 +1,4 @@
-"""The folder of one run: whatever the run mounted, attached or started below it goes with it.
+"""The temporary folder of a run. Its mounts, devices and processes are removed with it.
 
 A run that was killed leaves its folder behind, and the next one removes it. A folder's name says
 which process owns it: its number, when it started, and the machine or container that numbered it.

@@ -1,1 +1,1 @@
-"""The figures of a cluster: real processes on loopback, real clients, one figure a module."""
+"""Measurements of a cluster of real processes on loopback, one a module."""

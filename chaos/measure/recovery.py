@@ -1,4 +1,4 @@
-"""How long a node takes to come back: killed, with a million commands behind its snapshot."""
+"""Measures the recovery of a killed node with a million commands after its snapshot."""
 
 import signal
 import time
@@ -10,8 +10,8 @@ from typing import Final
 import uvloop
 
 from quorumbook.chaos.machine import core_seconds, load
-from quorumbook.chaos.measure.arena import UnusableError, arena, set_limit
-from quorumbook.chaos.measure.effort import Effort
+from quorumbook.chaos.measure.cluster import UnusableError, set_limit, temporary_cluster
+from quorumbook.chaos.measure.options import Measurement
 from quorumbook.chaos.report.distribution import percentile, spread
 from quorumbook.cluster.load.demonstration import await_agreement
 from quorumbook.cluster.load.flow_generator import generate_flow
@@ -55,31 +55,33 @@ class Recovery:
     """For how long it had a core until then: on a machine that others use, less than it took."""
 
 
-def measure(effort: Effort) -> None:
+def measure(measurement: Measurement) -> None:
     """Kill a node that has a million commands to replay, start it, and measure; several times.
 
     Then repeat it with as many commands in small groups, where the work per group matters more.
     """
-    _measure(effort, BUSY, "")
-    _measure(effort, QUIET, " from small groups")
+    _measure(measurement, BUSY, "")
+    _measure(measurement, QUIET, " from small groups")
 
 
-def _measure(effort: Effort, pace: LoadOptions, which: str) -> None:
-    commands = QUICK_COMMANDS if effort.quick else COMMANDS
-    times = effort.times(5, 2)
-    with arena() as deployment:
-        groups = uvloop.run(_fill(effort, deployment, commands, pace))
+def _measure(measurement: Measurement, pace: LoadOptions, which: str) -> None:
+    commands = QUICK_COMMANDS if measurement.quick else COMMANDS
+    times = measurement.times(5, 2)
+    with temporary_cluster() as deployment:
+        groups = uvloop.run(_fill(measurement, deployment, commands, pace))
         before = load()
-        recoveries = [_recover(effort, deployment, number, times) for number in range(times)]
+        recoveries = [_recover(measurement, deployment, number, times) for number in range(times)]
         machine = f"load {before} before, {load()} after"
         follower = _a_follower(deployment)
         stop_nodes(deployment, [follower])
         alone = _replay_alone(deployment.folder(follower))
     what = f"{commands:,} commands in {groups:,} groups; {build_form()} form; {machine}"
-    _report(effort, recoveries, alone, which, what)
+    _report(measurement, recoveries, alone, which, what)
 
 
-async def _fill(effort: Effort, deployment: Deployment, commands: int, pace: LoadOptions) -> int:
+async def _fill(
+    measurement: Measurement, deployment: Deployment, commands: int, pace: LoadOptions
+) -> int:
     """Have every node save a snapshot, then send `commands`; return in how many groups they are."""
     await set_limit(deployment, Limit.CHECKPOINT_BYTES, _NEVER_BYTES)
     async with operator_session(deployment) as operator:
@@ -89,11 +91,11 @@ async def _fill(effort: Effort, deployment: Deployment, commands: int, pace: Loa
         if time.monotonic() > deadline:
             raise UnusableError(f"no snapshot at index {index} on every node")
         time.sleep(_LOOK_SECONDS)  # noqa: ASYNC251 - nothing else is to be done meanwhile
-    effort.say(f"sending {commands:,} commands behind the snapshot at index {index}")
-    flow = generate_flow(commands, seed=effort.seed)
+    measurement.say(f"sending {commands:,} commands after the snapshot at index {index}")
+    flow = generate_flow(commands, seed=measurement.seed)
     result = await replay_flow(deployment, flow, pace)
-    effort.report.operations.acknowledged += result.commands
-    effort.say(f"sent at {result.per_second:,} a second")
+    measurement.report.operations.acknowledged += result.commands
+    measurement.say(f"sent at {result.per_second:,} a second")
     return await_agreement(deployment)[0].applied_index - index
 
 
@@ -106,13 +108,13 @@ def _a_follower(deployment: Deployment) -> int:
     return max(member.number for member in deployment.members if member.number != leader)
 
 
-def _recover(effort: Effort, deployment: Deployment, number: int, times: int) -> Recovery:
+def _recover(measurement: Measurement, deployment: Deployment, number: int, times: int) -> Recovery:
     """Kill a follower and start it again."""
     agreed = await_agreement(deployment)
     node = _a_follower(deployment)
     index = max(status.applied_index for status in agreed)
     signal_node(deployment, node, signal.SIGKILL)
-    effort.count("kill -9 of a follower")
+    measurement.count("kill -9 of a follower")
     await_stopped(deployment, [node])
     started_ns = time.perf_counter_ns()
     process = spawn_node(deployment, node)
@@ -125,17 +127,19 @@ def _recover(effort: Effort, deployment: Deployment, number: int, times: int) ->
             if status.applied_index >= index:
                 break
         if process.poll() is not None:
-            said = last_error_line(deployment, node)
-            raise UnusableError(f"node {node} ended with code {process.returncode}: {said}")
+            last_error = last_error_line(deployment, node)
+            raise UnusableError(f"node {node} ended with code {process.returncode}: {last_error}")
         if now_ms > _PATIENCE_SECONDS * 1_000:
             raise UnusableError(
                 f"node {node} had not applied everything {_PATIENCE_SECONDS:.0f} s after its start"
             )
         time.sleep(_LOOK_SECONDS)
     ended_ns, had_seconds = time.perf_counter_ns(), core_seconds(process.pid)
-    effort.moment(f"node {node}", "recovery", "killed, started, caught up", started_ns, ended_ns)
-    effort.report.recoveries_ms.append(now_ms)
-    effort.say(
+    measurement.moment(
+        f"node {node}", "recovery", "killed, started, caught up", started_ns, ended_ns
+    )
+    measurement.report.recoveries_ms.append(now_ms)
+    measurement.say(
         f"start {number + 1} of {times}: node {node} answered after {answered_ms:.0f} ms and had "
         f"applied everything after {now_ms:.0f} ms, with a core for {had_seconds:.1f} s of them"
     )
@@ -160,7 +164,7 @@ def _replay_alone(folder: Path) -> tuple[float, float, float]:
 
 
 def _report(
-    effort: Effort,
+    measurement: Measurement,
     recoveries: list[Recovery],
     alone: tuple[float, float, float],
     which: str,
@@ -170,7 +174,7 @@ def _report(
     answered = percentile([recovery.answered_ms for recovery in recoveries], 50)
     median_s = percentile(applied, 50) / 1_000
     had = percentile([recovery.core_seconds for recovery in recoveries], 50)
-    effort.figure(
+    measurement.figure(
         f"recovery{which}, from the start of the process to serving with everything applied",
         f"{median_s:.2f} s ({spread(applied)}; first answer after {answered:.0f} ms; with a core "
         f"for {had:.1f} s; {what})",
@@ -178,7 +182,7 @@ def _report(
         met=median_s <= LIMIT_SECONDS,
     )
     read_s, apply_s, alone_had = alone
-    effort.figure(
+    measurement.figure(
         f"replay{which} alone",
         f"{apply_s:.2f} s to apply, {read_s:.2f} s to read and check the journal; with a core for "
         f"{alone_had:.2f} s",

@@ -12,8 +12,8 @@ from typing import Final
 
 import uvloop
 
-from quorumbook.chaos.measure.arena import arena, start_all
-from quorumbook.chaos.measure.effort import Effort
+from quorumbook.chaos.measure.cluster import start_all, temporary_cluster
+from quorumbook.chaos.measure.options import Measurement
 from quorumbook.cluster.load.demonstration import await_agreement
 from quorumbook.cluster.load.flow import Flow
 from quorumbook.cluster.load.replaying import LoadOptions, ReplayResult, replay_flow
@@ -28,69 +28,75 @@ EACH_SECONDS: Final = 5.0
 """Between two kills."""
 
 
-def soak(effort: Effort, flow: Flow, kills: int, chain: str) -> None:
+def soak(measurement: Measurement, flow: Flow, kills: int, chain: str) -> None:
     """Trade with money in a vault, kill processes, and compare venue and vault."""
     from quorumbook.cluster.settlement.account_check import compare_accounts
 
-    wish = SettlementOptions(chain)
-    with arena(started=False) as deployment:
+    vault_options = SettlementOptions(chain)
+    with temporary_cluster(started=False) as deployment:
         try:
-            begin(deployment, wish)
+            begin(deployment, vault_options)
             start_all(deployment)
-            complete(deployment, wish)
-            result = uvloop.run(_trade(effort, deployment, flow, kills))
-            effort.say("trade has ended; waiting until the chain has the last batch for good")
+            complete(deployment, vault_options)
+            result = uvloop.run(_trade(measurement, deployment, flow, kills))
+            measurement.say("trade has ended; waiting until the chain has the last batch for good")
             await_settled(deployment.root)
             await_agreement(deployment)
             found = compare_accounts(deployment)
         finally:
             side_processes.stop_side_processes(deployment.root)
-        effort.checked("ledger = engine", found.accounts)
+        measurement.checked("ledger = engine", found.accounts)
         for one in found.differences:
-            effort.violation("ledger = engine", str(one))
-        effort.figure(
+            measurement.violation("ledger = engine", str(one))
+        measurement.figure(
             "accounts of which vault and venue say the same",
-            f"{found.accounts - len(found.differences)} of {found.accounts}, behind "
+            f"{found.accounts - len(found.differences)} of {found.accounts}, after "
             f"{found.batches} batches",
-            "all, behind at least one",
+            "all, after at least one",
             met=not found.differences and found.batches > 0,
         )
-        _audit(effort, deployment, result)
+        _audit(measurement, deployment, result)
 
 
-async def _trade(effort: Effort, deployment: Deployment, flow: Flow, kills: int) -> ReplayResult:
+async def _trade(
+    measurement: Measurement, deployment: Deployment, flow: Flow, kills: int
+) -> ReplayResult:
     trading = asyncio.create_task(replay_flow(deployment, flow, LoadOptions(rate=RATE)))
-    random = Random(effort.seed)
+    random = Random(measurement.seed)
     try:
         for number in range(kills):
             await asyncio.sleep(EACH_SECONDS * random.uniform(0.5, 1.5))
-            await asyncio.to_thread(_kill, effort, deployment, random, with_settler=number % 2 == 1)
-            effort.say(f"kill {number + 1} of {kills}")
+            await asyncio.to_thread(
+                _kill, measurement, deployment, random, with_settler=number % 2 == 1
+            )
+            measurement.say(f"kill {number + 1} of {kills}")
         return await trading
     finally:
         trading.cancel()
 
 
-def _kill(effort: Effort, deployment: Deployment, random: Random, *, with_settler: bool) -> None:
+def _kill(
+    measurement: Measurement, deployment: Deployment, random: Random, *, with_settler: bool
+) -> None:
     """Kill the leader, and a settler beside some node; start both again."""
     leader = await_leader(deployment).node
     signal_node(deployment, leader, signal.SIGKILL)
-    effort.count("kill -9 of the leader")
+    measurement.count("kill -9 of the leader")
     if with_settler:
         settler = random.choice([member.number for member in deployment.members])
         process = side_processes.running(deployment.root / f"settler-{settler}")
         if process is not None:
             os.kill(process, signal.SIGKILL)
-            effort.count("kill -9 of a settler")
+            measurement.count("kill -9 of a settler")
     await_stopped(deployment, [leader])
     started = time.monotonic()
     start_node(deployment, leader)
-    effort.report.recoveries_ms.append((time.monotonic() - started) * 1_000)
+    measurement.report.recoveries_ms.append((time.monotonic() - started) * 1_000)
     await_leader(deployment)
     complete(deployment, SettlementOptions())  # Starts the settler that is missing.
 
 
-def _audit(effort: Effort, deployment: Deployment, result: ReplayResult) -> None:
+def _audit(measurement: Measurement, deployment: Deployment, result: ReplayResult) -> None:
     """Search the logs of the stopped nodes for everything that was acknowledged."""
     from quorumbook.node.audit.verify import verify
 
@@ -101,7 +107,7 @@ def _audit(effort: Effort, deployment: Deployment, result: ReplayResult) -> None
         folders: Sequence[Path] = [deployment.folder(one.number) for one in deployment.members]
         found = verify(folders, acknowledgements=replies)
     seen = found.acknowledgements
-    effort.report.operations.acknowledged += acknowledged
-    effort.report.operations.lost += seen.lost if seen is not None else acknowledged
+    measurement.report.operations.acknowledged += acknowledged
+    measurement.report.operations.lost += seen.lost if seen is not None else acknowledged
     for finding in found.all_findings():
-        effort.violation("what was acknowledged is in every log", finding)
+        measurement.violation("what was acknowledged is in every log", finding)

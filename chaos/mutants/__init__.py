@@ -1,1 +1,1 @@
-"""Bugs planted on purpose, one at a time in a copy: what the simulation must be able to see."""
+"""Planted bugs, applied one at a time to a copy of the sources. The simulator must find each."""

@@ -1,4 +1,4 @@
-"""Planted bugs in the rules of accounts: whose money it is, and what may be done with it."""
+"""Planted bugs in accounts, balances and permissions."""
 
 from typing import Final
 
@@ -7,7 +7,7 @@ from quorumbook.chaos.mutants.mutant import RESTORED, Mutant
 ACCOUNTS: Final = (
     Mutant(
         "transfer-made-twice",
-        "a transfer that is said again moves its money again",
+        "a transfer that is sent again moves its money again",
         "node/engine/accounts/accounts.py",
         "    if subaccount_link is not None and number <= subaccount_link.last_transfer:\n",
         "    if subaccount_link is not None and number < subaccount_link.last_transfer:\n",

@@ -65,7 +65,7 @@ CONSENSUS: Final = (
     ),
     Mutant(
         "follower-always-truncates",
-        "everything behind the previous entry is cut, although it matches",
+        "everything after the previous entry is cut, although it matches",
         "node/consensus/raft/log_matching.py",
         "            if index > journal.last_index or journal.term_at(index) != term:\n"
         "                break\n",
@@ -127,7 +127,7 @@ CONSENSUS: Final = (
     ),
     Mutant(
         "snapshot-keeps-conflicting-log",
-        "the log behind an installed snapshot is kept whatever its term is there",
+        "the log after an installed snapshot is kept whatever its term is there",
         "node/consensus/raft/raft_core.py",
         "        if journal.holds(index) and journal.term_at(index) == term:\n",
         "        if journal.holds(index):\n",

@@ -1,4 +1,4 @@
-"""Planted bugs of what clients see: sessions, answers, feeds."""
+"""Planted bugs in the gateway: sessions, answers, feeds."""
 
 from typing import Final
 
@@ -53,7 +53,7 @@ GATEWAY: Final = (
     ),
     Mutant(
         "answers-from-the-replaced-state",
-        "behind an installed snapshot questions are answered from the state before it",
+        "after an installed snapshot questions are answered from the state before it",
         "node/assembly.py",
         "        self._view.replace(venue)\n",
         "",
@@ -62,7 +62,7 @@ GATEWAY: Final = (
     ),
     Mutant(
         "feeds-outlive-the-state",
-        "subscribers are not told that a snapshot has taken the state's place",
+        "subscribers are not notified when a snapshot replaces the state",
         "node/assembly.py",
         "        self.gateway.state_replaced()\n",
         "",

@@ -73,7 +73,7 @@ JOURNAL: Final = (
     ),
     Mutant(
         "segments-removed-too-early",
-        "segments go although the base behind them is not durable yet",
+        "segments go although the base after them is not durable yet",
         "node/consensus/journal/journal.py",
         "self._segments[0].max_index < self._durable[0]:",
         "self._segments[0].max_index < self.last_index:",

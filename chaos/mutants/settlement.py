@@ -1,4 +1,4 @@
-"""Planted bugs between the venue and the vault: in what replicas see, cut, sign and send."""
+"""Planted bugs in settlement: what replicas read, seal, sign and send."""
 
 from typing import Final
 
@@ -93,7 +93,7 @@ SETTLEMENT: Final = (
     ),
     Mutant(
         "sender-skips",
-        "after a reorganisation the sender goes on behind what was lost",
+        "after a reorganisation the sender goes on after what was lost",
         "cluster/settlement/settler/batch_submitter.py",
         '        self._posted = (await self._chain.progress("latest")).sequence\n',
         '        newest = (await self._chain.progress("latest")).sequence\n'

@@ -1,4 +1,4 @@
-"""Planted bugs of the connections between nodes, and of what is on its way over them."""
+"""Planted bugs in the connections and messages between nodes."""
 
 from typing import Final
 
@@ -15,7 +15,7 @@ TRANSPORT: Final = (
     ),
     Mutant(
         "altered-length-waited-for",
-        "a length that a bad line has made longer swallows everything behind it",
+        "a length that a bad line has made longer swallows everything after it",
         "node/consensus/peers/peer_wire.py",
         "            if buffer[start:body_start] != frame_header(size):\n",
         "            if not body_start:\n",
@@ -24,7 +24,7 @@ TRANSPORT: Final = (
     ),
     Mutant(
         "frame-counter-per-node",
-        "the sender's counter is not moved on: a repeated frame could not be told",
+        "the sender's counter is not moved on: a repeated frame cannot be detected",
         "node/consensus/peers/peer_wire.py",
         "        self._sent += 1\n",
         "",
@@ -59,7 +59,7 @@ TRANSPORT: Final = (
     ),
     Mutant(
         "success-told-for-a-conflicting-log",
-        "a follower says yes to entries that do not fit behind its own",
+        "a follower says yes to entries that do not fit after its own",
         "node/consensus/raft/log_matching.py",
         "            return False, wanted\n",
         "            return True, wanted\n",

@@ -1,4 +1,4 @@
-"""The simulation against planted bugs."""
+"""Runs the simulator against planted bugs."""
 
 import os
 import subprocess

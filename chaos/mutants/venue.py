@@ -18,7 +18,7 @@ VENUE: Final = (
     ),
     Mutant(
         "retries-execute-and-repeat",
-        "a retry is executed once more behind the old reply",
+        "a retry is executed once more after the old reply",
         "node/engine/venue.py",
         "            self.answer_out_of_turn(session, sequence)\n",
         "            if session.next_sequence - session.window <= sequence < session.next_sequence:\n"
@@ -297,7 +297,7 @@ VENUE: Final = (
     ),
     Mutant(
         "amended-order-keeps-its-place",
-        "an order that has grown or moved is first again behind a restart",
+        "an order that has grown or moved is first again after a restart",
         "node/engine/orders/amend.py",
         "    order.priority = state.next_order_id()\n",
         "    state.next_order_id()\n",
@@ -346,7 +346,7 @@ VENUE: Final = (
     ),
     Mutant(
         "restore-forgets-watermark",
-        "bids that were doomed live again behind a restart",
+        "bids that were doomed live again after a restart",
         "node/engine/snapshot/loader.py",
         "        position.bid_watermark = read_i64_le(value, offset + records.POSITION_BID_WATERMARK)\n",
         "",

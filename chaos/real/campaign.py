@@ -1,4 +1,4 @@
-"""A run: rounds until the time is over, each judged before the next begins."""
+"""A run: rounds until the time is over, each checked before the next begins."""
 
 import asyncio
 import shutil
@@ -13,20 +13,20 @@ from typing import Final
 
 from quorumbook.chaos.disks.ext4_disk import DiskUnavailableError
 from quorumbook.chaos.disks.workplace import workplace
-from quorumbook.chaos.real.abilities import Abilities
-from quorumbook.chaos.real.battle import Round, RoundFailedError
-from quorumbook.chaos.real.belongings import Belongings
+from quorumbook.chaos.real.capabilities import Capabilities
 from quorumbook.chaos.real.catalogue import Kind
 from quorumbook.chaos.real.clients.trading import TradingFailedError
-from quorumbook.chaos.real.diary import Diary
 from quorumbook.chaos.real.node_process import NODE_MODULE
 from quorumbook.chaos.real.phases import Phase, measure_latencies
+from quorumbook.chaos.real.resources import Resources
+from quorumbook.chaos.real.round import Round, RoundFailedError
 from quorumbook.chaos.real.threads import to_their_end
+from quorumbook.chaos.real.timeline import Timeline
 from quorumbook.chaos.real.tool import ToolFailedError
 from quorumbook.chaos.real.verdict import failovers_ms, judge_round
-from quorumbook.chaos.report.failure import failures_told
+from quorumbook.chaos.report.failure import report_failures
 from quorumbook.chaos.report.run_report import Operations, add_counts
-from quorumbook.chaos.unwinding import at_first_signal
+from quorumbook.chaos.shutdown import at_first_signal
 
 ROUND_SECONDS: Final = 110.0
 _KNOWN: Final = (RoundFailedError, TradingFailedError, ToolFailedError, DiskUnavailableError)
@@ -56,14 +56,14 @@ class Campaign:
 
 
 @dataclass
-class Course:
+class RunState:
     """The progress and the results of a run."""
 
     campaign: Campaign
     kinds: tuple[Kind, ...]
-    abilities: Abilities
-    belongings: Belongings
-    diary: Diary
+    capabilities: Capabilities
+    resources: Resources
+    timeline: Timeline
     say: Callable[[str], None]
     operations: Operations = field(default_factory=Operations)
     failovers_ms: list[float] = field(default_factory=list)
@@ -75,7 +75,7 @@ class Course:
     """Begun."""
     judged: int = 0
     """The number of rounds that were finished and checked."""
-    looks: int = 0
+    list_checks: int = 0
     checks: dict[str, int] = field(default_factory=dict)
     """How often each invariant was checked."""
     phases: list[Phase] = field(default_factory=list)
@@ -87,8 +87,8 @@ class Course:
     @property
     def wanted(self) -> set[str]:
         """Return the kinds that have taken effect less often than requested."""
-        struck, names = self.diary.faults, {kind.name for kind in self.kinds}
-        return {name for name in names if struck[name] < self.campaign.times}
+        injected, names = self.timeline.faults, {kind.name for kind in self.kinds}
+        return {name for name in names if injected[name] < self.campaign.times}
 
     @property
     def interrupted(self) -> bool:
@@ -98,24 +98,24 @@ class Course:
     def fail(self, invariant: str, what: str) -> None:
         """Write down the error that ends the run."""
         self.failed = True
-        self.diary.violate(invariant, what)
+        self.timeline.violate(invariant, what)
 
 
-def run_course(course: Course) -> None:
+def run_rounds(course: RunState) -> None:
     """Run rounds until the time is over or a signal arrives, then remove everything.
 
     An error ends the run and counts as a violation: the course has all results from before.
     """
     try:
-        with failures_told(course.fail, *_KNOWN):
+        with report_failures(course.fail, *_KNOWN):
             asyncio.run(_until_signalled(course))
     finally:
         at_first_signal(lambda _code: None)  # Further signals do not interrupt the removal.
-        for failure in course.belongings.remove_all():
-            course.diary.violate("everything that a run makes is removed", failure)
+        for failure in course.resources.remove_all():
+            course.timeline.violate("everything that a run makes is removed", failure)
 
 
-async def _until_signalled(course: Course) -> None:
+async def _until_signalled(course: RunState) -> None:
     playing = asyncio.create_task(_play(course))
     loop = asyncio.get_running_loop()
 
@@ -128,7 +128,7 @@ async def _until_signalled(course: Course) -> None:
         await playing
 
 
-async def _play(course: Course) -> None:
+async def _play(course: RunState) -> None:
     deadline = asyncio.get_running_loop().time() + course.campaign.minutes * 60
     with workplace() as home:
         while course.rounds == 0 or not course.failed:
@@ -140,39 +140,39 @@ async def _play(course: Course) -> None:
             await _play_round(course, home, min(ROUND_SECONDS, max(1.0, left)))
 
 
-async def _play_round(course: Course, home: Path, seconds: float) -> None:
+async def _play_round(course: RunState, home: Path, seconds: float) -> None:
     campaign = course.campaign
     course.rounds += 1
-    ticket = course.belongings.newest
+    ticket = course.resources.newest
     round_ = Round(
         home / f"round-{course.rounds}",
         f"{campaign.seed}/{course.rounds}",
         campaign.nodes,
         campaign.rate,
-        course.abilities,
-        course.belongings,
-        course.diary,
+        course.capabilities,
+        course.resources,
+        course.timeline,
         campaign.module,
     )
-    before = len(course.diary.violations)
+    before = len(course.timeline.violations)
     try:
-        with failures_told(course.fail, *_KNOWN):
+        with report_failures(course.fail, *_KNOWN):
             wanted = (lambda: course.wanted) if campaign.times else None
             await round_.play(course.kinds, seconds, wanted)
             await to_their_end(partial(_judge, course, round_))
     finally:
-        _tidy(course, round_, ticket, violated=len(course.diary.violations) > before)
+        _tidy(course, round_, ticket, violated=len(course.timeline.violations) > before)
 
 
-def _judge(course: Course, round_: Round) -> None:
+def _judge(course: RunState, round_: Round) -> None:
     recorded = round_.trading.recordings
-    began_ms = course.diary.now_ms()
+    began_ms = course.timeline.now_ms()
     lost = round_.trading.lost
-    judgement = judge_round(round_.folders, recorded, round_.folder, course.diary, lost)
-    course.diary.note("verdict", "verdict", "", began_ms, course.diary.now_ms())
+    judgement = judge_round(round_.folders, recorded, round_.folder, course.timeline, lost)
+    course.timeline.note("verdict", "verdict", "", began_ms, course.timeline.now_ms())
     found = judgement.operations
     course.operations.add(found)
-    kills = round_.scene.leader_kills_ns
+    kills = round_.context.leader_kills_ns
     course.failovers_ms += failovers_ms(recorded, [at for at, alone in kills if alone])
     course.troubled_failovers_ms += failovers_ms(recorded, [at for at, alone in kills if not alone])
     course.recoveries_ms += round_.cluster.recoveries_ms
@@ -180,18 +180,18 @@ def _judge(course: Course, round_: Round) -> None:
         measure_latencies(round_.phases, recorded)
         course.phases += round_.phases
     add_counts(course.checks, judgement.checks)
-    course.looks += round_.looks
+    course.list_checks += round_.list_checks
     course.judged += 1
     course.say(
         f"round {course.rounds}: {found.acknowledged + found.rejected:,} acknowledged, "
         f"{found.unknown:,} unknown, lost {found.lost}, duplicated {found.duplicated}, "
         f"altered {found.altered}, diverged {found.diverged}; so far "
-        f"{sum(course.diary.faults.values())} faults of {len(course.diary.faults)} kinds, "
-        f"{len(course.diary.violations)} violations"
+        f"{sum(course.timeline.faults.values())} faults of {len(course.timeline.faults)} kinds, "
+        f"{len(course.timeline.violations)} violations"
     )
 
 
-def _tidy(course: Course, round_: Round, ticket: int, *, violated: bool) -> None:
+def _tidy(course: RunState, round_: Round, ticket: int, *, violated: bool) -> None:
     """Remove what the round created.
 
     Keep its folder if requested, or if it has evidence of a violation.
@@ -201,8 +201,8 @@ def _tidy(course: Course, round_: Round, ticket: int, *, violated: bool) -> None
         keep = Path(tempfile.mkdtemp(prefix=f"quorumbook-chaos-seed-{course.campaign.seed}-"))
     if keep is not None:
         round_.unpack()
-    for failure in course.belongings.remove_all(down_to=ticket):
-        course.diary.violate("everything that a run makes is removed", failure)
+    for failure in course.resources.remove_all(down_to=ticket):
+        course.timeline.violate("everything that a run makes is removed", failure)
     if keep is not None:
         keep.mkdir(parents=True, exist_ok=True)
         target = new_folder(keep, round_.folder.name)

@@ -1,6 +1,6 @@
-"""The catalogue: every kind of fault by name, what it needs, how it begins and how it is healed.
+"""All kinds of real faults by name, with the capabilities that each needs.
 
-A kind is one async generator: up to its `yield` it breaks something, behind it it heals. What it
+A kind is one async generator: up to its `yield` it breaks something, after it it heals. What it
 yields says what was broken, for the timeline.
 """
 
@@ -11,14 +11,14 @@ from random import Random
 from typing import TYPE_CHECKING, Final
 
 if TYPE_CHECKING:
-    from quorumbook.chaos.real.scene import Scene
+    from quorumbook.chaos.real.context import Context
 
 NODES: Final = "nodes"
 NETWORK: Final = "network"
 DISK: Final = "disk"
 CLIENTS: Final = "clients"
 
-Breaking = Callable[["Scene", Random], AsyncIterator[str]]
+Breaking = Callable[["Context", Random], AsyncIterator[str]]
 
 
 @dataclass(frozen=True)
@@ -30,13 +30,13 @@ class Kind:
     promise: str
     """What the fault does, in one sentence."""
     needs: tuple[str, ...]
-    """Names of required abilities (see `chaos.real.abilities`).
+    """Names of required capabilities (see `chaos.real.capabilities`).
 
     If one is missing, the kind is left out.
     """
     seconds: tuple[float, float]
     """How long it lasts, at least and at most."""
-    apply: Callable[["Scene", Random], AbstractAsyncContextManager[str]]
+    apply: Callable[["Context", Random], AbstractAsyncContextManager[str]]
 
 
 CATALOGUE: Final[dict[str, Kind]] = {}

@@ -1,4 +1,4 @@
-"""The nodes of one round: who leads, who is whole, and until when a majority was connected."""
+"""The nodes of one round: the leader, the healthy nodes, and since when they are a majority."""
 
 import asyncio
 from collections.abc import Container, Iterable, Iterator
@@ -22,7 +22,7 @@ class UnsuitableError(Exception):
     """A fault is not possible in the current state, for example because no node is left for it."""
 
 
-class UnfeltError(Exception):
+class NoEffectError(Exception):
     """A fault was injected and healed without taking effect.
 
     For example, the system call that should fail never came.
@@ -43,7 +43,7 @@ class ClusterNodes:
         self._claimed: set[int] = set()
         self._may_end: dict[int, Container[int]] = {}
         """With which exit codes, by node on which a fault works."""
-        self._hurt: list[frozenset[int]] = []
+        self._degraded: list[frozenset[int]] = []
         self._majority_since_ns = monotonic_ns()
         self._damaged: set[int] = set()
         self._connected = True
@@ -98,7 +98,7 @@ class ClusterNodes:
     # Claims.
 
     @contextmanager
-    def crippling(self, *numbers: int, ends: Container[int] = ()) -> Iterator[None]:
+    def unavailable(self, *numbers: int, ends: Container[int] = ()) -> Iterator[None]:
         """Keep other faults off these nodes meanwhile, and expect nothing of them.
 
         With `ends` their processes may end, with one of these exit codes; with none otherwise.
@@ -111,7 +111,7 @@ class ClusterNodes:
         self._claimed |= set(numbers)
         self._may_end.update(dict.fromkeys(numbers, ends))
         try:
-            with self.hurting(*numbers):
+            with self.degraded(*numbers):
                 yield
         finally:
             self.look_for_ends()
@@ -133,15 +133,15 @@ class ClusterNodes:
                 )
 
     @contextmanager
-    def hurting(self, *numbers: int) -> Iterator[None]:
+    def degraded(self, *numbers: int) -> Iterator[None]:
         """Expect nothing of these nodes meanwhile: they do not count for a connected majority."""
         entry = frozenset(numbers)
-        self._hurt.append(entry)
+        self._degraded.append(entry)
         self._look()
         try:
             yield
         finally:
-            self._hurt.remove(entry)
+            self._degraded.remove(entry)
             self._look()
 
     @contextmanager
@@ -152,13 +152,13 @@ class ClusterNodes:
         self._damaged.add(number)
         try:
             yield
-        except (UnsuitableError, UnfeltError):
+        except (UnsuitableError, NoEffectError):
             self._damaged.discard(number)  # Nothing has to be rebuilt.
             raise
         self._damaged.discard(number)  # Not on the way out of an error: it is not rebuilt then.
 
     def _look(self) -> None:
-        whole = len(self.numbers.difference(*self._hurt))
+        whole = len(self.numbers.difference(*self._degraded))
         connected = whole > len(self.nodes) // 2
         if connected and not self._connected:
             self._majority_since_ns = monotonic_ns()
@@ -194,7 +194,7 @@ class ClusterNodes:
             if self.nodes[number].exit_code is not None:
                 raise NodeFailedError(
                     f"node {number} ended with code {self.nodes[number].exit_code} while it caught "
-                    f"up: {self.nodes[number].last_words()}"
+                    f"up: {self.nodes[number].last_output()}"
                 )
             await asyncio.sleep(_POLL_SECONDS)
 

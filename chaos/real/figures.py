@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from quorumbook.chaos.machine import load
-from quorumbook.chaos.real.campaign import Course
+from quorumbook.chaos.real.campaign import RunState
 from quorumbook.chaos.real.phases import Phase
 from quorumbook.chaos.report.distribution import percentile
 from quorumbook.chaos.report.run_report import Figure
@@ -23,11 +23,11 @@ _LEAST_MS: Final = 400
 """A shorter phase reveals nothing about the clients' latency."""
 
 
-def figures_of(course: Course) -> list[Figure]:
+def figures_of(course: RunState) -> list[Figure]:
     """Return the measured figures."""
     if not course.campaign.times:
         return []
-    command = course.diary.reproduce
+    command = course.timeline.reproduce
     return [
         Figure(name, f"{value}; load {load()}", goal, met, command)
         for name, value, goal, met in (
@@ -43,8 +43,8 @@ def _failover(silences_ms: Sequence[float]) -> Iterator[tuple[str, str, str, boo
         return
     for share, goal in ((50, FAILOVER_P50_MS), (99, FAILOVER_P99_MS)):
         value = percentile(silences_ms, share)
-        told = f"{value:.0f} ms of {len(silences_ms)} kills"
-        yield f"failover, p{share}", told, f"up to {goal} ms", value <= goal
+        text = f"{value:.0f} ms of {len(silences_ms)} kills"
+        yield f"failover, p{share}", text, f"up to {goal} ms", value <= goal
 
 
 def _pauses(pauses: Sequence[Phase]) -> Iterator[tuple[str, str, str, bool]]:
@@ -53,17 +53,17 @@ def _pauses(pauses: Sequence[Phase]) -> Iterator[tuple[str, str, str, bool]]:
     counted = [phase for phase in short if phase.ms + phase.machine_ms <= PAUSE_MS]
     if short:
         false = sum(phase.elected for phase in counted)
-        told = f"{false} in {len(short)} pauses"
+        text = f"{false} in {len(short)} pauses"
         excused = sum(phase.elected for phase in short) - false
         if excused:
-            told += f"; {excused} more in which the machine made the silence longer"
-        yield f"false elections, pauses up to {PAUSE_MS} ms", told, "none", not false
-    led = [phase for phase in pauses if phase.struck_leader and phase.ms > PAUSE_MS]
+            text += f"; {excused} more in which the machine made the silence longer"
+        yield f"false elections, pauses up to {PAUSE_MS} ms", text, "none", not false
+    led = [phase for phase in pauses if phase.hit_leader and phase.ms > PAUSE_MS]
     if led:
         shortest = min((phase.ms for phase in led if phase.elected), default=0.0)
-        told = f"{shortest:.0f} ms" if shortest else f"none of {len(led)}"
+        text = f"{shortest:.0f} ms" if shortest else f"none of {len(led)}"
         name = "shortest pause of the leader that led to an election"
-        yield name, told, f"above {PAUSE_MS} ms", True
+        yield name, text, f"above {PAUSE_MS} ms", True
 
 
 def _limping(phases: Sequence[Phase]) -> Iterator[tuple[str, str, str, bool]]:
@@ -77,7 +77,7 @@ def _limping(phases: Sequence[Phase]) -> Iterator[tuple[str, str, str, bool]]:
                 phase
                 for phase in phases
                 if phase.kind == kind
-                and phase.struck_leader == led
+                and phase.hit_leader == led
                 and phase.ms > _LEAST_MS
                 and phase.quiet_p99_ms
                 and phase.p99_ms
@@ -87,11 +87,11 @@ def _limping(phases: Sequence[Phase]) -> Iterator[tuple[str, str, str, bool]]:
             ratio = percentile([phase.p99_ms / phase.quiet_p99_ms for phase in found], 50)
             quiet = percentile([phase.quiet_p99_ms for phase in found], 50)
             limping = percentile([phase.p99_ms for phase in found], 50)
-            told = (
+            text = (
                 f"{ratio:.2f} times the p99 before it (median of {len(found)}); "
                 f"{limping:.1f} ms, {quiet:.1f} ms before"
             )
             judged = not led or kind == "crowd"
             goal = f"up to {RATIO_MAX:.0f} times" + ("" if judged else " (told only: it leads)")
             who = "the leader" if led else "a follower"
-            yield f"{who}{what}", told, goal, not judged or ratio <= RATIO_MAX
+            yield f"{who}{what}", text, goal, not judged or ratio <= RATIO_MAX

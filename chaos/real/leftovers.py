@@ -1,4 +1,4 @@
-"""What a run left behind that was itself killed with SIGKILL: found by its name, and removed."""
+"""Finds and removes the resources of a run that was killed with SIGKILL."""
 
 from pathlib import Path
 from typing import Final

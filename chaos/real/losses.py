@@ -1,4 +1,4 @@
-"""What sessions declared lost: nothing else may be without an outcome, and none of it with one.
+"""Checks that exactly the commands without an outcome were reported as lost.
 
 The cluster itself must lose nothing. It may forget a session to make room for others, or when its
 key is revoked. The clients of a run have far fewer sessions than the limits allow, their keys stay
@@ -54,9 +54,7 @@ class LossCheck:
                 f"{operation.log_index}",
             )
         if self._ended and not lost and not known:
-            self._complain(
-                operation.sequence, "has no outcome, and nobody was told that it is lost"
-            )
+            self._complain(operation.sequence, "has no outcome, and was not reported as lost")
 
     def _complain(self, sequence: int, what: str) -> None:
         self.wrong.append(f"session of {self._name}: sequence {sequence} {what}")

@@ -1,4 +1,4 @@
-"""One node of a run as a process: start, signal, watch; it restarts only when told."""
+"""Starts, signals and observes the process of one node. It never restarts by itself."""
 
 import asyncio
 import os
@@ -9,8 +9,8 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from quorumbook.chaos.real.belongings import Belongings
 from quorumbook.chaos.real.network.site import Site
+from quorumbook.chaos.real.resources import Resources
 from quorumbook.cluster.local.deployment import Deployment
 from quorumbook.cluster.local.status import NodeStatus, fetch_status
 
@@ -50,7 +50,7 @@ class NodeProcess:
         deployment: Deployment,
         number: int,
         site: Site,
-        belongings: Belongings,
+        resources: Resources,
         module: str = NODE_MODULE,
     ) -> None:
         """Prepare; nothing is started yet."""
@@ -61,10 +61,10 @@ class NodeProcess:
         self.environment: dict[str, str] = {}
         """Additional environment variables for the next start."""
         self._site = site
-        self._belongings = belongings
+        self._resources = resources
         self._process: subprocess.Popen[bytes] | None = None
         self._ticket = 0
-        self._said_before = 0
+        self._errors_before = 0
         """Size of its output file when the process started."""
         self._ends: list[End] = []
         self._taken: subprocess.Popen[bytes] | None = None
@@ -89,10 +89,10 @@ class NodeProcess:
         if recover:
             words.append("--recover")
         self._note_end()
-        self._said_before = self._errors_size()
-        self._belongings.remove(self._ticket)
+        self._errors_before = self._errors_size()
+        self._resources.remove(self._ticket)
         with self._errors_file().open("ab") as errors:
-            self._process, self._ticket = self._belongings.start(
+            self._process, self._ticket = self._resources.start(
                 f"process of node {self.number}",
                 self._site.command(self.number, words),
                 stdout=errors,
@@ -108,7 +108,7 @@ class NodeProcess:
         while await self.status() is None:
             if self.exit_code is not None:
                 raise NodeFailedError(
-                    f"node {self.number} ended with code {self.exit_code}: {self.last_words()}"
+                    f"node {self.number} ended with code {self.exit_code}: {self.last_output()}"
                 )
             if loop.time() > deadline:
                 raise NodeFailedError(
@@ -127,7 +127,7 @@ class NodeProcess:
             code = self.exit_code
             if code is None:
                 raise
-            return End(code, self.last_words())
+            return End(code, self.last_output())
         return None
 
     # Ending.
@@ -191,21 +191,21 @@ class NodeProcess:
     def peak_bytes(self) -> int:
         """Return the most memory that the process has had; 0 when it does not run."""
         try:
-            said = Path(f"/proc/{self.pid}/status").read_text()
+            status = Path(f"/proc/{self.pid}/status").read_text()
         except OSError:
             return 0
-        return int(said.partition("VmHWM:")[2].split()[0]) << 10
+        return int(status.partition("VmHWM:")[2].split()[0]) << 10
 
-    def last_words(self) -> str:
+    def last_output(self) -> str:
         """Return the last line on standard error of the current or last process."""
-        lines = _lines(self._errors_file(), self._said_before)
-        return lines[-1] if lines else "it said nothing"
+        lines = _lines(self._errors_file(), self._errors_before)
+        return lines[-1] if lines else "no output"
 
     def _last_lines(self) -> str:
         """Return the last lines of the process' output and of the node's log."""
-        said = _lines(self._errors_file(), self._said_before)[-_LINES_MOST:]
+        output = _lines(self._errors_file(), self._errors_before)[-_LINES_MOST:]
         logged = _lines(self.folder / "log" / "node.jsonl", 0)[-_LINES_MOST:]
-        lines = [*(said or ["it said nothing"]), *logged]
+        lines = [*(output or ["no output"]), *logged]
         return " / ".join(line[:_LINE_CHARACTERS_MOST] for line in lines)
 
     def _errors_file(self) -> Path:

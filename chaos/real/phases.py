@@ -1,4 +1,4 @@
-"""One fault at a time: what clients waited while it worked, and just before it did."""
+"""Clients' latencies during a single fault, and just before it."""
 
 import asyncio
 from collections.abc import Iterable, Sequence
@@ -21,7 +21,7 @@ _ELECTION_SECONDS: Final = 0.5
 
 @dataclass(slots=True)
 class Phase:
-    """One fault that worked alone, from `begin` to `end`."""
+    """The period from `begin` to `end` in which one fault was active alone."""
 
     kind: str
     leader: int
@@ -75,7 +75,7 @@ class Phase:
         return (self.until_ns - self.from_ns) / 1e6
 
     @property
-    def struck_leader(self) -> bool:
+    def hit_leader(self) -> bool:
         """Whether it was the leader that was broken."""
         return self.what.split(":")[0] == f"node {self.leader}"
 

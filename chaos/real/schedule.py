@@ -1,4 +1,4 @@
-"""Which fault comes next, when, and for how long: everything drawn from one seed."""
+"""Draws the kind, time and duration of each fault from one seed."""
 
 from collections.abc import Sequence
 from random import Random
@@ -34,7 +34,7 @@ class Drawn(NamedTuple):
     random: Random
     """The random generator for the fault's other choices."""
     again: bool = False
-    """Whether it was dealt before and did not suit the scene then."""
+    """Whether it was dealt before and was unsuitable then."""
 
 
 class _Card(NamedTuple):

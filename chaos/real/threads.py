@@ -1,4 +1,4 @@
-"""Work in threads that a signal does not leave behind."""
+"""Runs work in threads, and waits for them even when it is cancelled."""
 
 import asyncio
 from collections.abc import Callable

@@ -1,4 +1,4 @@
-"""The machine's own tools, run to their end."""
+"""Runs system tools and reports their failures."""
 
 import subprocess
 from typing import Final
@@ -19,6 +19,6 @@ def run_tool(*words: str, given: str = "") -> str:
     except (OSError, subprocess.TimeoutExpired) as error:
         raise ToolFailedError(f"{' '.join(words)}: {error}") from error
     if result.returncode != 0:
-        said = result.stderr.strip() or f"code {result.returncode}"
-        raise ToolFailedError(f"{' '.join(words)}: {said}")
+        reason = result.stderr.strip() or f"code {result.returncode}"
+        raise ToolFailedError(f"{' '.join(words)}: {reason}")
     return result.stdout

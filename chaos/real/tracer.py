@@ -1,4 +1,4 @@
-"""strace at work on a running node: chosen system calls fail, are late, or are the last ones.
+"""Attaches strace to a node, so that chosen system calls fail, are delayed, or kill it.
 
 Needs root; attaches and detaches without the node's help.
 """
@@ -11,8 +11,8 @@ from contextlib import asynccontextmanager
 from pathlib import Path
 from typing import Final
 
-from quorumbook.chaos.real.belongings import Belongings
 from quorumbook.chaos.real.cluster_nodes import UnsuitableError
+from quorumbook.chaos.real.resources import Resources
 
 _INJECTED: Final = b"(INJECTED)"
 _DELAYED: Final = b"(DELAYED)"
@@ -61,7 +61,7 @@ class Tracer:
 
 @asynccontextmanager
 async def tampering(
-    pid: int, injection: str, folder: Path, belongings: Belongings
+    pid: int, injection: str, folder: Path, resources: Resources
 ) -> AsyncIterator[Tracer]:
     """Change a process' system calls during the block.
 
@@ -72,14 +72,14 @@ async def tampering(
     calls = injection.partition(":")[0]
     words = ["strace", "-f", "-qq", "-p", str(pid), "-o", str(output)]
     words += ["-e", f"trace={calls}", "-e", "signal=none", "-e", f"inject={injection}"]
-    process, ticket = belongings.start(f"strace of process {pid}", words)
+    process, ticket = resources.start(f"strace of process {pid}", words)
     tracer = Tracer(process, output)
     try:
         await tracer.attached(pid)
         yield tracer
     finally:
         await tracer.detach()
-        belongings.remove(ticket)
+        resources.remove(ticket)
         output.unlink(missing_ok=True)
 
 

@@ -1,22 +1,22 @@
-"""What a round comes to: the clients' histories against what the stopped nodes hold."""
+"""Checks a round: the clients' histories against the data of the stopped nodes."""
 
 from collections.abc import Iterable
 from pathlib import Path
 from typing import Final
 
 from quorumbook.chaos.checkers.judgement import Judgement, judge
+from quorumbook.chaos.failover_gap import of_all
 from quorumbook.chaos.history import write_history
-from quorumbook.chaos.real.clients.recording import operations, recordings, silences
-from quorumbook.chaos.real.diary import Diary
+from quorumbook.chaos.real.clients.recording import failover_gaps, operations, recordings
 from quorumbook.chaos.real.losses import KEPT, LOSSES, LossCheck
-from quorumbook.chaos.silence import of_all
+from quorumbook.chaos.real.timeline import Timeline
 
 _COMPLAINTS_MOST: Final = 20
 """Of one session."""
 
 
 def judge_round(
-    folders: list[Path], recorded: Path, scratch: Path, diary: Diary, lost: int = 0
+    folders: list[Path], recorded: Path, scratch: Path, timeline: Timeline, lost: int = 0
 ) -> Judgement:
     """Check stopped nodes by their `folders` and the clients by their recordings.
 
@@ -31,17 +31,17 @@ def judge_round(
         check = LossCheck(recording)
         write_history(files[-1], check.watch(operations(recording)))
         declared += check.declared
-        diary.checks[LOSSES] += check.looked
-        diary.checks[KEPT] += check.looked > 0  # Readers have no session.
+        timeline.checks[LOSSES] += check.looked
+        timeline.checks[KEPT] += check.looked > 0  # Readers have no session.
         for forgotten in check.forgotten:
-            diary.violate(KEPT, forgotten)
+            timeline.violate(KEPT, forgotten)
         for wrong in check.wrong[:_COMPLAINTS_MOST]:
-            diary.violate(LOSSES, wrong)
+            timeline.violate(LOSSES, wrong)
     if lost > declared:
-        diary.violate(LOSSES, f"{lost} commands were counted as lost, {declared} are recorded")
+        timeline.violate(LOSSES, f"{lost} commands were counted as lost, {declared} are recorded")
     judgement = judge(files, folders, complete=True)
     for finding in judgement.findings:
-        diary.violate(finding.invariant, finding.what)
+        timeline.violate(finding.invariant, finding.what)
     return judgement
 
 
@@ -50,7 +50,7 @@ def failovers_ms(recorded: Path, killed_ns: Iterable[int]) -> list[float]:
 
     It lasts from the last acknowledgement on any old connection to the first on any new one.
     """
-    every = [silences(recording) for recording in recordings(recorded)]
+    every = [failover_gaps(recording) for recording in recordings(recorded)]
     found = []
     for at_ns in killed_ns:
         across = [next((one for one in session if one.until_ns > at_ns), None) for session in every]

@@ -1,1 +1,1 @@
-"""One report a run: what was done, what was broken, what held, and how to see it again."""
+"""The report of a run: operations, faults, violations, and commands that reproduce them."""

@@ -1,4 +1,4 @@
-"""A list of times, as the few numbers that people compare."""
+"""Percentiles of a list of times."""
 
 from collections.abc import Collection
 from typing import NamedTuple

@@ -1,4 +1,4 @@
-"""An error that ends a part of a run: told in the report, which is written all the same."""
+"""Records an error of a run as a violation, so that the report is still written."""
 
 import traceback
 from collections.abc import Callable, Iterator
@@ -12,7 +12,9 @@ FINISHED: Final = "the run comes to its end"
 
 
 @contextmanager
-def failures_told(violate: Callable[[str, str], object], *known: type[Exception]) -> Iterator[None]:
+def report_failures(
+    violate: Callable[[str, str], object], *known: type[Exception]
+) -> Iterator[None]:
     """Report an error of the block to `violate`, and continue after it.
 
     `violate` gets an invariant and a description. An error that is not of the `known` kinds is a

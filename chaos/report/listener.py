@@ -1,4 +1,4 @@
-"""Standard output with somebody who may stop reading it, as `| head` does."""
+"""Handles a closed standard output, as after `| head`."""
 
 import os
 import sys

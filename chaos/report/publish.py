@@ -1,4 +1,4 @@
-"""How every command ends: the report printed, saved where it was asked for, and the exit code."""
+"""Prints and saves a report, and returns the exit code."""
 
 from pathlib import Path
 from typing import Final

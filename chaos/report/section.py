@@ -1,4 +1,4 @@
-"""A report cut into titled tables: what a terminal prints and a page shows are the same cells."""
+"""Splits a report into titled tables, for both the terminal and the HTML page."""
 
 from collections.abc import Iterable
 from enum import Enum
@@ -8,7 +8,7 @@ from quorumbook.chaos.report.distribution import distribution
 from quorumbook.chaos.report.run_report import Figure, RunReport
 
 
-class Mood(Enum):
+class RowStyle(Enum):
     """The colour of a row."""
 
     PLAIN = "plain"
@@ -20,7 +20,7 @@ class Row(NamedTuple):
     """One line of a table."""
 
     cells: tuple[str, ...]
-    mood: Mood = Mood.PLAIN
+    mood: RowStyle = RowStyle.PLAIN
 
 
 class Section(NamedTuple):
@@ -59,7 +59,7 @@ def sections(report: RunReport) -> list[Section]:
         ),
         Section("Commands carried out", ("type", "times"), _counts(report.commands)),
         Section("Faults injected", ("kind", "times"), _counts(report.faults)),
-        Section("Faults not felt", ("kind", "times"), _counts(report.unfelt)),
+        Section("Faults without effect", ("kind", "times"), _counts(report.unfelt)),
         Section(
             "Faults left out",
             ("kind", "why"),
@@ -69,7 +69,7 @@ def sections(report: RunReport) -> list[Section]:
             "Invariants checked",
             ("invariant", "times"),
             [
-                Row((name, _number(count)), Mood.PLAIN if count else Mood.BAD)
+                Row((name, _number(count)), RowStyle.PLAIN if count else RowStyle.BAD)
                 for name, count in sorted(report.checks.items())
             ],
         ),
@@ -93,12 +93,12 @@ def facts(report: RunReport) -> list[tuple[str, str]]:
     if report.trace:
         listed.append(("trace", report.trace))
     if report.work:
-        told = (f"{count:,} {name}" for name, count in report.work.items())
-        listed.append(("in it", ", ".join(told)))
+        counts = (f"{count:,} {name}" for name, count in report.work.items())
+        listed.append(("in it", ", ".join(counts)))
     return listed
 
 
-def verdict(report: RunReport) -> tuple[str, Mood]:
+def verdict(report: RunReport) -> tuple[str, RowStyle]:
     """Return the run in one sentence, and whether it is good news."""
     missed = sum(not figure.met for figure in report.figures)
     parts = []
@@ -107,11 +107,11 @@ def verdict(report: RunReport) -> tuple[str, Mood]:
     if missed:
         parts.append(_several(missed, "figure") + " short of the goal")
     if report.interrupted:
-        told = ", ".join(parts) if parts else "no violation until then"
-        return f"interrupted: {told}", Mood.BAD if parts else Mood.PLAIN
+        text = ", ".join(parts) if parts else "no violation until then"
+        return f"interrupted: {text}", RowStyle.BAD if parts else RowStyle.PLAIN
     if parts:
-        return ", ".join(parts), Mood.BAD
-    return "every invariant held", Mood.GOOD
+        return ", ".join(parts), RowStyle.BAD
+    return "every invariant held", RowStyle.GOOD
 
 
 def duration(seconds: float) -> str:
@@ -124,7 +124,7 @@ def duration(seconds: float) -> str:
 
 
 def _figure(figure: Figure) -> Row:
-    met, mood = ("yes", Mood.GOOD) if figure.met else ("NO", Mood.BAD)
+    met, mood = ("yes", RowStyle.GOOD) if figure.met else ("NO", RowStyle.BAD)
     return Row((figure.name, figure.value, figure.goal, met, figure.command), mood)
 
 
@@ -139,7 +139,9 @@ def _found(report: RunReport) -> list[Row]:
     wrong = (counts.lost, counts.duplicated, counts.altered, counts.diverged)
     if not any((*wrong, counts.acknowledged)):
         return []
-    return [Row(tuple(_number(count) for count in wrong), Mood.BAD if any(wrong) else Mood.GOOD)]
+    return [
+        Row(tuple(_number(count) for count in wrong), RowStyle.BAD if any(wrong) else RowStyle.GOOD)
+    ]
 
 
 def _times(name: str, times_ms: list[float]) -> Iterable[Row]:

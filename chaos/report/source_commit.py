@@ -1,4 +1,4 @@
-"""Which sources ran: without it, a seed reproduces nothing."""
+"""The commit of the running sources, which is needed to reproduce a seed."""
 
 import subprocess
 from pathlib import Path

@@ -1,4 +1,4 @@
-"""The report of a run for a terminal, and the same as a page."""
+"""Renders a report for the terminal and as an HTML page."""
 
 import io
 from collections.abc import Iterator
@@ -11,9 +11,9 @@ from rich.table import Table
 from rich.text import Text
 
 from quorumbook.chaos.report.run_report import RunReport, Violation
-from quorumbook.chaos.report.section import Mood, Section, facts, sections, verdict
+from quorumbook.chaos.report.section import RowStyle, Section, facts, sections, verdict
 
-_STYLES: Final = {Mood.PLAIN: "", Mood.GOOD: "green", Mood.BAD: "bold red"}
+_STYLES: Final = {RowStyle.PLAIN: "", RowStyle.GOOD: "green", RowStyle.BAD: "bold red"}
 _PIPE_COLUMNS: Final = 160
 _MOST_VIOLATIONS: Final = 20
 _MOST_TIMELINE_LINES: Final = 60

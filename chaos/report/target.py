@@ -1,4 +1,4 @@
-"""Files that a command writes at its end, looked at before it begins."""
+"""An option type for output files, which are checked before the run begins."""
 
 import os
 from pathlib import Path

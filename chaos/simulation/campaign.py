@@ -1,4 +1,4 @@
-"""Many seeds over the cores of this machine."""
+"""Runs many seeds in parallel."""
 
 import multiprocessing
 import signal
@@ -16,7 +16,7 @@ from quorumbook.chaos.checkers.finding import LOST, TWICE
 from quorumbook.chaos.parent_process import die_with_parent
 from quorumbook.chaos.report.run_report import Operations, RunReport, Violation, add_counts
 from quorumbook.chaos.simulation.invariants.clients import ExactlyOnce
-from quorumbook.chaos.simulation.invariants.consensus import OneLog
+from quorumbook.chaos.simulation.invariants.consensus import ReplicasAgree
 from quorumbook.chaos.simulation.quiet_logs import silence
 from quorumbook.chaos.simulation.seed_run import Case, SeedResult, run_case
 from quorumbook.chaos.simulation.world import REPLAY_EQUALS_LIVE
@@ -113,7 +113,7 @@ def _count_loss(operations: Operations, result: SeedResult) -> None:
         operations.duplicated += 1
     elif result.invariant == ExactlyOnce.name:
         operations.altered += 1
-    elif result.invariant in {OneLog.name, REPLAY_EQUALS_LIVE}:
+    elif result.invariant in {ReplicasAgree.name, REPLAY_EQUALS_LIVE}:
         operations.diverged += 1
 
 
@@ -139,8 +139,8 @@ class Tally:
         add_counts(report.commands, result.commands)
         add_counts(report.faults, result.faults)
         add_counts(report.checks, result.checks)
-        told = f"{report.trace} {result.case.seed} {result.trace_hash}"
-        report.trace = blake3(told.encode()).hexdigest(length=16)
+        text = f"{report.trace} {result.case.seed} {result.trace_hash}"
+        report.trace = blake3(text.encode()).hexdigest(length=16)
         self._note_time()
         if result.held:
             return None

@@ -26,7 +26,7 @@ _PACES_MS = (30, 60, 120)
 
 
 class ClientHost:
-    """One key with one session. It writes commands, sometimes many at once, until told to stop."""
+    """One key with one session. It writes commands, sometimes many at once, until stopped."""
 
     def __init__(
         self,
@@ -147,7 +147,9 @@ class ClientHost:
         replies = parse_replies(frames)
         for number, reply in enumerate(replies):
             if reply.sequence not in self._pending:
-                self.lost.append(f"was told of sequence {reply.sequence}, for which it did not ask")
+                self.lost.append(
+                    f"got a reply to sequence {reply.sequence}, for which it did not ask"
+                )
                 continue
             frame, invoked_ns = self._pending.pop(reply.sequence)
             self.knowledge.note_reply(frames[number * REPLY_SIZE : (number + 1) * REPLY_SIZE])

@@ -1,4 +1,4 @@
-"""A whole cluster and its clients in one process: hosts, network, time, and who watches."""
+"""A whole cluster in one process: nodes, clients, settlers and invariants."""
 
 from collections.abc import Callable, Iterator
 from functools import partial
@@ -8,13 +8,13 @@ from typing import Protocol
 from nacl.signing import SigningKey
 
 from quorumbook.chaos.simulation.client_host import ClientHost
-from quorumbook.chaos.simulation.furnishing import write_accounts, write_markets
 from quorumbook.chaos.simulation.host import Host
+from quorumbook.chaos.simulation.probes import attach_probes
 from quorumbook.chaos.simulation.reader_host import ReaderHost
 from quorumbook.chaos.simulation.rolling_upgrade import RollingUpgrade
 from quorumbook.chaos.simulation.setting import trader_key
 from quorumbook.chaos.simulation.settlement import Settlement
-from quorumbook.chaos.simulation.taps import tap
+from quorumbook.chaos.simulation.venue_setup import write_accounts, write_markets
 from quorumbook.chaos.simulation.wallet_host import WalletHost
 from quorumbook.chaos.simulation.world import World
 from quorumbook.chaos.workloads import orders
@@ -40,7 +40,7 @@ class Checker(Protocol):
     name: str
     checked: int
 
-    def looks(self) -> Iterator[tuple[str | int, Callable[..., None]]]:
+    def list_checks(self) -> Iterator[tuple[str | int, Callable[..., None]]]:
         """Yield each check with the occasion, or the kind of event, on which it runs."""
 
 
@@ -64,8 +64,8 @@ class Cluster(World):
         self.converged = False
         self.invariants = [invariant(self) for invariant in invariants]
         for one in self.invariants:
-            for occasion, look in one.looks():
-                self._looking.setdefault(occasion, []).append(look)
+            for occasion, look in one.list_checks():
+                self._checks.setdefault(occasion, []).append(look)
         self.hosts = {
             number: Host(
                 number,
@@ -99,7 +99,7 @@ class Cluster(World):
 
     def _add_clients(self) -> None:
         operator = self._client(0, self.setting.operator, OPERATOR)
-        operator.open(self._furnish)
+        operator.open(self._set_up)
 
     def _client(self, number: int, key: SigningKey, workloads: tuple[Workload, ...]) -> ClientHost:
         known = Knowledge(number, TRADERS, MARKETS, now_ns=self.wall_ns)
@@ -114,7 +114,7 @@ class Cluster(World):
         self.readers.append(reader)
         reader.open()
 
-    def _furnish(self) -> None:
+    def _set_up(self) -> None:
         """Let the operator create accounts, money and markets; then let everybody trade."""
         operator = self.clients[0]
         players = [trader_key(number) for number in SETTLERS]
@@ -129,7 +129,7 @@ class Cluster(World):
             operator.knowledge.deposits = TRADERS
             return operator.session.frames.count
 
-        async def furnish() -> None:
+        async def set_up() -> None:
             operator.write(write)
             await operator.session.drained()
             operator.trade()
@@ -152,7 +152,7 @@ class Cluster(World):
             if self.upgrade is not None:
                 self.upgrade.open()
 
-        operator.loop.create_task(furnish())
+        operator.loop.create_task(set_up())
 
     def stop_clients(self) -> None:
         """Stop all clients from writing."""
@@ -168,7 +168,7 @@ class Cluster(World):
         assert node is not None
         self.trace(4, host.number, host.lives)
         self.note(host.lane, "start", f"starts for the {host.lives}. time")
-        tap(self, host, node)
+        attach_probes(self, host, node)
         self.watch("started", host)
 
     # The course of a run.
@@ -188,18 +188,18 @@ class Cluster(World):
         if self.settlement is not None:
             self.settlement.heal()
 
-    def come_to_rest(self, most_seconds: float) -> None:
+    def run_until_idle(self, most_seconds: float) -> None:
         """Run until every client has its replies and all nodes have applied the same."""
         waited = 0.0
         while self.violation is None and waited < most_seconds:
             self.run(0.05)
             waited += 0.05
-            told = all(client.is_idle for client in self.clients)
-            told = told and all(reader.is_idle for reader in self.readers)
-            told = told and (self.wallet is None or self.wallet.is_idle)
-            told = told and (self.upgrade is None or self.upgrade.is_idle)
+            is_idle = all(client.is_idle for client in self.clients)
+            is_idle = is_idle and all(reader.is_idle for reader in self.readers)
+            is_idle = is_idle and (self.wallet is None or self.wallet.is_idle)
+            is_idle = is_idle and (self.upgrade is None or self.upgrade.is_idle)
             settled = self.settlement is None or self.settlement.is_idle
-            if told and settled and self.agree():
+            if is_idle and settled and self.agree():
                 self.converged = True
                 return
 
@@ -236,18 +236,18 @@ class Cluster(World):
 
     def describe(self) -> str:
         """Return the position of every node."""
-        told = []
+        lines = []
         for number, host in self.hosts.items():
             if host.node is None:
-                told.append(f"{number}: down")
+                lines.append(f"{number}: down")
                 continue
             replica = host.node.replica
-            told.append(
+            lines.append(
                 f"{number}: {replica.role.name.lower()} term {replica.term} commit "
                 f"{replica.commit_index} applied {replica.applied_index} of {replica.last_index}"
                 f"{' recovering' if replica.recovering else ''}"
             )
-        return "; ".join(told)
+        return "; ".join(lines)
 
 
 def _begin_trading(trader: ClientHost) -> None:

@@ -1,4 +1,4 @@
-"""What the cluster as a whole has executed: the first replica to apply an index writes it down."""
+"""The log of the whole cluster, recorded by the first replica that applies each index."""
 
 from collections import Counter
 from typing import NamedTuple

@@ -1,4 +1,4 @@
-"""A disk in memory that forgets what was not synced, in place of the operating system's files."""
+"""An in-memory file system that loses unsynced data on a power loss."""
 
 import errno
 from collections.abc import Callable, Sequence

@@ -1,4 +1,4 @@
-"""What a power loss would leave of a host's log: known from its disk, whatever its journal says."""
+"""The part of a host's log that would survive a power loss, read from its disk."""
 
 from collections.abc import Sequence
 from pathlib import Path

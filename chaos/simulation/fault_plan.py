@@ -1,4 +1,4 @@
-"""What breaks and when: drawn from the seed before the run, so that parts can be left out."""
+"""The faults of a run, drawn from the seed in advance so that some can be left out."""
 
 from collections.abc import Collection
 from random import Random
@@ -14,7 +14,7 @@ Later ones are disturbed too.
 
 
 class PlannedFault(NamedTuple):
-    """One fault: its place in the plan, when it strikes, and the seed of its dice."""
+    """One fault: its number in the plan, its time, and its own seed."""
 
     number: int
     at_ms: float

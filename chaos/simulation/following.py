@@ -1,4 +1,4 @@
-"""One subscription of a simulated reader, and what the log owes it."""
+"""One subscription of a simulated reader, and the events that it must receive."""
 
 from collections import deque
 

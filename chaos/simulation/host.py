@@ -174,9 +174,9 @@ class Host:
     def sync_ns(self) -> int:
         """Return a random duration of one sync. Faults that slow the disk down make it longer."""
         took_ns = self.random.choice((150_000, 200_000, 500_000, 4_000_000))
-        for slow_ns, felt in self._slowness.values():
+        for slow_ns, note_effect in self._slowness.values():
             took_ns += slow_ns
-            felt()
+            note_effect()
         return took_ns
 
     def _monotonic_ns(self) -> int:
@@ -266,13 +266,13 @@ class Host:
         self.skew_ns = skew_ns
         self._skew_seen = seen
 
-    def slow_disk_down(self, slow_ns: int, felt: Action) -> Action:
+    def slow_disk_down(self, slow_ns: int, note_effect: Action) -> Action:
         """Make syncs slower until the returned action is called; other delays stay.
 
-        `felt` is called for every sync that took longer.
+        `note_effect` is called for every sync that took longer.
         """
         self._slowed = number = self._slowed + 1
-        self._slowness[number] = slow_ns, felt
+        self._slowness[number] = slow_ns, note_effect
 
         def end() -> None:
             self._slowness.pop(number, None)

@@ -12,10 +12,10 @@ _SPREAD_NS = 450_000
 
 
 def _unnoticed() -> None:
-    """Tell nobody that a trouble was felt."""
+    """Ignore that a fault took effect."""
 
 
-class Trouble(NamedTuple):
+class LinkFault(NamedTuple):
     """The effect of one fault on a link."""
 
     cut: bool = False
@@ -23,11 +23,11 @@ class Trouble(NamedTuple):
     """Added to the time of everything."""
     loss: float = 0.0
     """The chance that a packet must be sent again, 200 ms later."""
-    felt: Callable[[], None] = _unnoticed
+    note_effect: Callable[[], None] = _unnoticed
     """Called whenever it has delayed or dropped something."""
 
 
-CUT = Trouble(cut=True)
+CUT = LinkFault(cut=True)
 
 
 class Link:
@@ -43,7 +43,7 @@ class Link:
         self._scheduler = scheduler
         self._random = random
         self._held: deque[Action] = deque()
-        self._troubles: dict[int, Trouble] = {}
+        self._troubles: dict[int, LinkFault] = {}
         self._suffered = 0
         self.cut = False
         """Whether a fault interrupts it now."""
@@ -65,7 +65,7 @@ class Link:
             if lost:
                 lost_ns = 200_000_000
             if lost or trouble.slow_ns:
-                trouble.felt()
+                trouble.note_effect()
         return slow_ns + lost_ns
 
     def carry(self, action: Action, not_before_ns: int = 0) -> int:
@@ -82,9 +82,9 @@ class Link:
         self._held.append(action)
         for trouble in self._troubles.values():
             if trouble.cut:
-                trouble.felt()
+                trouble.note_effect()
 
-    def suffer(self, trouble: Trouble) -> Action:
+    def suffer(self, trouble: LinkFault) -> Action:
         """Apply `trouble` until the returned action is called. Other faults are not affected."""
         self._suffered = number = self._suffered + 1
         self._troubles[number] = trouble

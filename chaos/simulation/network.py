@@ -61,7 +61,7 @@ class Network:
         self._links: dict[tuple[str, str], Link] = {}
         self._servers: dict[tuple[str, int], VirtualServer] = {}
         self._streams: list[tuple[VirtualStream, VirtualStream]] = []
-        self._dark: set[str] = set()
+        self._powered_off: set[str] = set()
 
     def link(self, sender: str, receiver: str) -> Link:
         """Return the link that leads from one host to another."""
@@ -106,7 +106,7 @@ class Network:
         connected: asyncio.Future[VirtualStream] = loop.create_future()
 
         def arrive() -> None:
-            if host in self._dark:
+            if host in self._powered_off:
                 return  # No answer, ever; the caller has a timeout.
             server = self._servers.get((host, port))
             back = self.link(host, loop.host)
@@ -151,15 +151,15 @@ class Network:
                 kept.append(pair)
         self._streams = kept
         if silent:
-            self._dark.add(loop.host)
+            self._powered_off.add(loop.host)
 
     def power_up(self, host: str) -> None:
         """Let the host answer again, if only with resets."""
-        self._dark.discard(host)
+        self._powered_off.discard(host)
 
-    def is_dark(self, host: str) -> bool:
+    def is_powered_off(self, host: str) -> bool:
         """Return whether the host has no power."""
-        return host in self._dark
+        return host in self._powered_off
 
     def reset(self, one: str, other: str) -> int:
         """Reset every connection between two hosts; return how many there were."""
@@ -168,13 +168,13 @@ class Network:
             stream.reset()
         return len(found)
 
-    def tear(self, sender: str, receiver: str, felt: Action) -> None:
+    def tear(self, sender: str, receiver: str, note_effect: Action) -> None:
         """Reset every connection of two hosts once half of the next message was read.
 
-        `felt` is called for each.
+        `note_effect` is called for each.
         """
         for stream in self._between(sender, receiver):
-            (stream if stream.loop.host == receiver else stream.peer).torn = felt
+            (stream if stream.loop.host == receiver else stream.peer).torn = note_effect
 
     def forge(self, sender: str, receiver: str, forgery: Forgery) -> None:
         """Change the next bytes that `receiver` reads on every connection with `sender`."""

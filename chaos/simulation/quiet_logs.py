@@ -1,4 +1,4 @@
-"""What simulated nodes log: nothing, or lines of the timeline."""
+"""Discards the logs of simulated nodes, or passes them to the timeline."""
 
 import logging
 from collections.abc import Callable

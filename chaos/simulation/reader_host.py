@@ -1,4 +1,4 @@
-"""A client that only reads: questions and one feed, through the real SDK, whatever node answers."""
+"""A read-only client: queries and one feed, through the real SDK, at any node."""
 
 import asyncio
 from random import Random
@@ -27,7 +27,7 @@ _LINEARIZABLE_SHARE = 0.8
 
 
 class ReaderHost:
-    """One key that sends queries and subscribes until told to stop; it never writes."""
+    """One key that sends queries and subscribes until stopped; it never writes."""
 
     def __init__(
         self, world: World, number: int, key: "SigningKey", accounts: int, random: Random
@@ -120,7 +120,7 @@ class ReaderHost:
         subject = self._random.choice((messages.TREASURY, messages.ACCOUNT, messages.STATUS))
         number = self._random.randint(1, self._accounts) if subject == messages.ACCOUNT else 0
         linearizable = self._random.random() < _LINEARIZABLE_SHARE
-        floor, asked_ns = self._world.newest_told, self._world.scheduler.now_ns
+        floor, asked_ns = self._world.newest_seen, self._world.scheduler.now_ns
         answer = await self._reader.ask(
             subject,
             number,

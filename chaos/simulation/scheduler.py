@@ -1,4 +1,4 @@
-"""Virtual time: what happens next, in an order that only the seed decides."""
+"""The event queue of virtual time. Its order depends only on the seed."""
 
 import asyncio
 from collections import deque
@@ -11,7 +11,7 @@ _NOTHING: tuple[()] = ()
 
 
 class Scheduler:
-    """Runs actions in order of time, and of asking where times are equal."""
+    """Runs actions in order of time, and in order of scheduling where times are equal."""
 
     def __init__(self, now_ns: int) -> None:
         """Start at `now_ns` with nothing to do."""

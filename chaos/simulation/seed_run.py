@@ -1,4 +1,4 @@
-"""One seed from start to judgement."""
+"""Runs and checks one seed."""
 
 import gc
 from bisect import bisect
@@ -12,8 +12,8 @@ from quorumbook.chaos.invocation import invocation
 from quorumbook.chaos.report.run_report import Moment
 from quorumbook.chaos.simulation.cluster import Cluster
 from quorumbook.chaos.simulation.fault_plan import PlannedFault, draw_plan
+from quorumbook.chaos.simulation.faults.injection import Injection
 from quorumbook.chaos.simulation.faults.registry import FAULTS
-from quorumbook.chaos.simulation.faults.strike import Strike
 from quorumbook.chaos.simulation.invariants.registry import INVARIANTS
 from quorumbook.chaos.simulation.scripts.registry import SCRIPTS
 from quorumbook.chaos.simulation.scripts.script import PATIENT
@@ -47,13 +47,13 @@ class Case(NamedTuple):
 
     @property
     def duration(self) -> float:
-        """How long faults strike, in seconds."""
+        """How long faults injection, in seconds."""
         if self.seconds:
             return self.seconds
         return round(Random(self.seed).uniform(LEAST_SECONDS, MOST_SECONDS), 3)
 
     def plan(self) -> list[PlannedFault]:
-        """Return the faults that strike."""
+        """Return the faults that injection."""
         if self.script:
             return []
         drawn = draw_plan(self.seed, self.duration, self.kinds)
@@ -125,7 +125,7 @@ def run_case(
         cluster.stop_clients()
         cluster.note("cluster", "heal", "all faults end")
         cluster.heal()
-        cluster.come_to_rest(REST_SECONDS)
+        cluster.run_until_idle(REST_SECONDS)
         cluster.judge()
         if cluster.settlement is not None:
             faults |= cluster.settlement.faults
@@ -165,12 +165,12 @@ def _schedule(cluster: Cluster, plan: list[PlannedFault]) -> dict[str, int]:
         if kind in _ENDS_OF_LEADERS:
             cluster.leaders_ended_at_ns.append(cluster.scheduler.now_ns)
 
-    def strike(planned: PlannedFault) -> None:
-        FAULTS[planned.kind].strike(Strike(cluster, planned.kind, planned.dice, count))
+    def injection(planned: PlannedFault) -> None:
+        FAULTS[planned.kind].injection(Injection(cluster, planned.kind, planned.dice, count))
 
     for planned in plan:
         at_ns = START_NS + round(planned.at_ms * 1e6)
-        cluster.scheduler.at(at_ns, lambda planned=planned: strike(planned))
+        cluster.scheduler.at(at_ns, lambda planned=planned: injection(planned))
     return counts
 
 

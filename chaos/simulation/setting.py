@@ -1,4 +1,4 @@
-"""What a simulated cluster is made of: members, keys, genesis, and sizes small enough to matter."""
+"""The settings of a simulated cluster: members, keys, genesis, and limits that runs reach."""
 
 from dataclasses import dataclass, field
 from dataclasses import replace as replace_timing

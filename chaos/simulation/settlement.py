@@ -1,4 +1,4 @@
-"""What a simulated venue has beside its nodes when a vault is bound: chain, owners and settlers."""
+"""The chain, owners and settlers of a simulated venue with a vault."""
 
 from random import Random
 from typing import Final
@@ -6,7 +6,7 @@ from typing import Final
 from nacl.signing import SigningKey
 
 from quorumbook.chaos.simulation.chain.blocks import SimulatedChain
-from quorumbook.chaos.simulation.chain.chain_node import SimulatedChainNode, Weather
+from quorumbook.chaos.simulation.chain.chain_node import ChainNodeFaults, SimulatedChainNode
 from quorumbook.chaos.simulation.chain.vault import SimulatedVault
 from quorumbook.chaos.simulation.settler_host import SettlerHost
 from quorumbook.chaos.simulation.world import World
@@ -132,15 +132,15 @@ class Settlement:
     def _clear_up(self, dropped: float, stuck_s: float) -> None:
         """Let every chain node answer correctly and at once."""
         for settler in self.settlers:
-            settler.chain.weather = Weather(delay_s=0.002, dropped=dropped, stuck_s=stuck_s)
+            settler.chain.weather = ChainNodeFaults(delay_s=0.002, dropped=dropped, stuck_s=stuck_s)
 
-    def _weather(self) -> Weather:
+    def _weather(self) -> ChainNodeFaults:
         random = self._random
         others_lie = any(
             one.chain.weather.lies or one.chain.weather.drops_and_lies for one in self.settlers
         )
         lie = "" if others_lie else random.choice(("deposits", "receipt", *8 * ("",)))
-        return Weather(
+        return ChainNodeFaults(
             delay_s=random.choice((0.002, 0.05)),
             silent=random.choice((0.0, 0.4)),
             behind_s=random.choice((0.0, 0.1)),

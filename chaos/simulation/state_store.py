@@ -1,4 +1,4 @@
-"""A snapshot store in memory: what LMDB promises, without LMDB.
+"""An in-memory snapshot store with the guarantees of LMDB.
 
 A commit is atomic and durable at the instant it runs; a copy is a file on the host's disk, with the
 same checks before it is installed. What LMDB itself does to real disks is tested with real disks.
@@ -92,7 +92,7 @@ class SimulatedStore:
         pages, meta = _decode(content)
         latest = self._stored.meta
         if latest is not None and meta.index < latest.index:
-            raise SnapshotMismatchError(file, f"it ends at {meta.index}, behind {latest.index}")
+            raise SnapshotMismatchError(file, f"it ends at {meta.index}, after {latest.index}")
         self._stored = Stored(pages, meta)
         self._owed = {}
         self.installs += 1

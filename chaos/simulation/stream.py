@@ -21,11 +21,11 @@ class Forgery(NamedTuple):
 
     bit: int
     """Counted round and round what is read at once."""
-    felt: Action
+    note_effect: Action
 
     def apply(self, segment: bytes) -> bytes:
         """Flip the bit."""
-        self.felt()
+        self.note_effect()
         place, bit = divmod(self.bit % (8 * len(segment)), 8)
         return segment[:place] + bytes([segment[place] ^ 1 << bit]) + segment[place + 1 :]
 
@@ -42,7 +42,7 @@ class Carrier(Protocol):
     def link(self, sender: str, receiver: str) -> Link:
         """Return the link from one host to another."""
 
-    def is_dark(self, host: str) -> bool:
+    def is_powered_off(self, host: str) -> bool:
         """Return whether the host has no power."""
 
 
@@ -75,7 +75,7 @@ class VirtualStream(asyncio.Transport):
         self._high_bytes = _HIGH_WATER_BYTES
         self._writing_paused = False
         self.torn: Action | None = None
-        """Told when this end has read half of what arrives next, and the connection is lost."""
+        """Called when this end has read half of what arrives next, and the connection is lost."""
         self.forged: Forgery | None = None
         """What happens to the next bytes that this end reads."""
 
@@ -177,7 +177,7 @@ class VirtualStream(asyncio.Transport):
     def arrive(self, segment: bytes) -> None:
         """Receive a segment from the link."""
         if self.ended:
-            if not self._network.is_dark(self.loop.host) and segment is not END:
+            if not self._network.is_powered_off(self.loop.host) and segment is not END:
                 self._send_reset()
             return
         self._network.observe(self._remote, self.loop.host, len(segment))

@@ -1,4 +1,4 @@
-"""A run as lines that a person can follow."""
+"""Formats the timeline of a run as lines of text."""
 
 from typing import Any
 
@@ -7,7 +7,7 @@ from quorumbook.chaos.simulation import quiet_logs
 from quorumbook.chaos.simulation.cluster import Cluster
 from quorumbook.chaos.simulation.seed_run import Case, SeedResult, run_case
 
-_UNTOLD = frozenset({"gateway_started"})
+_OMITTED = frozenset({"gateway_started"})
 
 
 def run_recorded(case: Case) -> SeedResult:
@@ -15,11 +15,11 @@ def run_recorded(case: Case) -> SeedResult:
     running: list[Cluster] = []
 
     def take(event: str, facts: dict[str, Any]) -> None:
-        if event in _UNTOLD or not running:
+        if event in _OMITTED or not running:
             return
         level = facts.pop("level")
-        told = " ".join(f"{key}={_short(value)}" for key, value in facts.items())
-        running[0].note("log", level, f"{event} {told}")
+        text = " ".join(f"{key}={_short(value)}" for key, value in facts.items())
+        running[0].note("log", level, f"{event} {text}")
 
     quiet_logs.hand_lines_to(take)
     try:

@@ -1,4 +1,4 @@
-"""An owner's wallet: it lets keys trade, changes its mind and ends them, through the real SDK."""
+"""An owner's wallet that registers, changes and revokes keys through the real SDK."""
 
 import asyncio
 from random import Random
@@ -66,16 +66,16 @@ class WalletHost:
             finally:
                 self._saying = False
 
-    async def _say(self, said: Registration) -> None:
-        self.last = said
+    async def _say(self, registration: Registration) -> None:
+        self.last = registration
         try:
-            await self._registry.register(said, self._wallet.sign(said))
+            await self._registry.register(registration, self._wallet.sign(registration))
         except NotRegisteredError as error:
             self.refused.append(error.code)
         except NotConnectedError:
             pass  # The log may have taken it.
         else:
-            self.taken.append(said)
+            self.taken.append(registration)
 
     def _draw(self) -> Registration:
         """Return the next registration, mostly for the last key."""

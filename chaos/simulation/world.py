@@ -78,10 +78,10 @@ class World:
         """Whether clients have stopped writing."""
         self._record = record
         self._trace = blake3()
-        self._looking: dict[str | int, list[Callable[..., None]]] = {}
+        self._checks: dict[str | int, list[Callable[..., None]]] = {}
         """The invariants' methods by occasion, or by kind of event."""
-        self.newest_told = 0
-        """The highest log index that any client has been told."""
+        self.newest_seen = 0
+        """The highest log index that any client has seen."""
         self.hosts: dict[int, Host] = {}
 
     def begin_process(self, address: str, who: str) -> VirtualLoop:
@@ -97,7 +97,7 @@ class World:
 
     def acknowledged(self, client: int, count: int, newest: int) -> None:
         """Process replies to a client; the newest one is to a command at index `newest`."""
-        self.newest_told = max(self.newest_told, newest)
+        self.newest_seen = max(self.newest_seen, newest)
         self.acknowledged_at_ns.append(self.scheduler.now_ns)
         self.trace(3, client, count)
 
@@ -106,7 +106,7 @@ class World:
         self.trace(8, answer.subject, answer.log_index)
         self.watch("answered", answer)
         if answer.linearizable:
-            self.newest_told = max(self.newest_told, answer.log_index)
+            self.newest_seen = max(self.newest_seen, answer.log_index)
 
     def heard(self, following: Following, frames: bytes) -> None:
         """Process events that a subscriber received."""
@@ -143,7 +143,7 @@ class World:
         if self.violation is not None:
             return
         try:
-            for look in self._looking.get(occasion, ()):
+            for look in self._checks.get(occasion, ()):
                 look(*seen, **known)
         except ViolationError as violation:
             self.violate(violation)

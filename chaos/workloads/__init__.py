@@ -1,1 +1,1 @@
-"""What clients do: a registry of workloads that every new command joins (`registry`)."""
+"""The commands that clients send. Every new command is added to `registry`."""

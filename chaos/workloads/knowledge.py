@@ -1,4 +1,4 @@
-"""What a client remembers of what it did, so that its next commands mean something."""
+"""A client's view of the venue, so that its next commands refer to things that exist."""
 
 from collections import deque
 from collections.abc import Callable
@@ -46,7 +46,7 @@ class Knowledge:
     transfers: int = 0
     keys: int = 0
     inbox_cursor: int = 0
-    """The last entry of the vault's inbox that the venue has taken, as a replica was told."""
+    """The last entry of the vault's inbox that the venue has taken, as a replica knows it."""
     batches: int = 0
     """The last batch that a replica has signed."""
     now_ns: Callable[[], int] = time_ns

@@ -7,7 +7,7 @@ from functools import partial
 from random import Random
 from typing import Final
 
-from quorumbook.chaos.workloads import accounts, expiries, lives, orders, takers, vaults
+from quorumbook.chaos.workloads import accounts, expiries, lifecycle, orders, takers, vaults
 from quorumbook.chaos.workloads.knowledge import Knowledge
 from quorumbook.chaos.workloads.workload import Workload, Write
 from quorumbook.node.domain import commands, terms, vault_commands
@@ -132,8 +132,8 @@ TRADER: Final = (
     Workload(commands.STOP_LIFT, 3, accounts.stop(commands.STOP_LIFT)),
     Workload(commands.DEADLINE_SET, 1, accounts.deadline_set),
     Workload(commands.ON_DISCONNECT, 3, accounts.on_disconnect),
-    Workload(commands.CONVERT, 4, lives.convert),
-    Workload(commands.MERGE_OUTCOMES, 2, lives.merge_outcomes),
+    Workload(commands.CONVERT, 4, lifecycle.convert),
+    Workload(commands.MERGE_OUTCOMES, 2, lifecycle.merge_outcomes),
 )
 OPERATOR: Final = (
     Workload(commands.CHECKPOINT, 14, _checkpoint),
@@ -157,16 +157,16 @@ OPERATOR: Final = (
     Workload(commands.BOUNDS_SET, 2, accounts.bounds_set),
     Workload(commands.WITHDRAW_CONFIRM, 2, accounts.withdraw_answer(commands.WITHDRAW_CONFIRM)),
     Workload(commands.WITHDRAW_REJECT, 1, accounts.withdraw_answer(commands.WITHDRAW_REJECT)),
-    Workload(commands.AUCTION_CALL, 3, lives.auction_call),
-    Workload(commands.MARKET_TIMES, 2, lives.market_times),
-    Workload(commands.PAUSE, 3, lives.pause),
-    Workload(commands.EVENT_RESOLVE, 1, lives.event_resolve),
-    Workload(commands.OUTCOME_NAME, 2, lives.outcome_name),
-    Workload(commands.PROPOSE, 2, lives.propose),
-    Workload(commands.DECIDE, 1, lives.decide),
-    Workload(commands.DISPUTE, 1, lives.dispute),
-    Workload(commands.ATTEST, 3, lives.attest),
-    Workload(commands.KEY_GRANT, 1, lives.grant_resolver),
+    Workload(commands.AUCTION_CALL, 3, lifecycle.auction_call),
+    Workload(commands.MARKET_TIMES, 2, lifecycle.market_times),
+    Workload(commands.PAUSE, 3, lifecycle.pause),
+    Workload(commands.EVENT_RESOLVE, 1, lifecycle.event_resolve),
+    Workload(commands.OUTCOME_NAME, 2, lifecycle.outcome_name),
+    Workload(commands.PROPOSE, 2, lifecycle.propose),
+    Workload(commands.DECIDE, 1, lifecycle.decide),
+    Workload(commands.DISPUTE, 1, lifecycle.dispute),
+    Workload(commands.ATTEST, 3, lifecycle.attest),
+    Workload(commands.KEY_GRANT, 1, lifecycle.grant_resolver),
 )
 """One operator is assumed: with two, deposit cursors would mostly be rejected."""
 

@@ -1,4 +1,4 @@
-"""Buys that trade at once, for so much money or against a position; few others would fill."""
+"""Workloads of marketable buys: limited by an amount of money, or reduce-only."""
 
 from random import Random
 

@@ -1,6 +1,6 @@
-"""What replicas' settlers say of a simulated vault, whose inbox is the same to all of them.
+"""Workloads of settlers' reports about a simulated vault, whose inbox is the same for all.
 
-Entry 1 and those behind it are the traders' first deposits, in order; later ones are drawn from
+Entry 1 and those after it are the traders' first deposits, in order; later ones are drawn from
 their index. Now and then a replica lies, or speaks of what is not there.
 """
 

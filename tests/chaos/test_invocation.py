@@ -1,4 +1,4 @@
-"""Command lines that are printed run as they are printed."""
+"""Printed command lines run unchanged in a shell."""
 
 import re
 import subprocess
@@ -27,8 +27,9 @@ def in_a_shell(line: str, folder: Path) -> str:
     return done.stdout
 
 
-def test_the_interpreter_is_named_from_where_we_are(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Short below the folder we are in, whole elsewhere, and quoted for a shell."""
+def test_interpreter_path_is_relative_where_possible_and_quoted(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     monkeypatch.setattr(sys, "executable", "/work tree/.venv/bin/python")
     monkeypatch.setattr(Path, "cwd", lambda: Path("/work tree"))
     assert invocation("sim", "--seeds", "1") == ".venv/bin/python -m quorumbook.chaos sim --seeds 1"
@@ -37,8 +38,7 @@ def test_the_interpreter_is_named_from_where_we_are(monkeypatch: pytest.MonkeyPa
     assert invocation("sim") == "'/work tree/.venv/bin/python' -m quorumbook.chaos sim"
 
 
-def test_what_a_report_says_ran_it_runs_again(tmp_path: Path) -> None:
-    """The command in a report, given to a plain shell, does the same once more."""
+def test_command_in_a_report_runs_in_a_shell(tmp_path: Path) -> None:
     file = tmp_path / "a report.json"
     subprocess.run(
         [sys.executable, "-m", "quorumbook.chaos", "sim", "--seeds", "3:4", "--json", str(file)],
@@ -55,13 +55,11 @@ def test_what_a_report_says_ran_it_runs_again(tmp_path: Path) -> None:
     assert again.simulated_seconds == first.simulated_seconds
 
 
-def test_the_command_of_a_case_runs() -> None:
-    """A plain shell finds what a violation says shows it again."""
+def test_command_that_reproduces_a_case_runs_in_a_shell() -> None:
     assert "trace " in in_a_shell(Case(3, 3, 1.0, (), ()).command(), Path.cwd())
 
 
-def test_the_page_shows_commands_as_a_new_user_gives_them() -> None:
-    """Every line of docs/chaos.md names the interpreter that `make build` made."""
+def test_documented_commands_use_the_interpreter_of_the_build() -> None:
     page = (SOURCES / "docs" / "chaos.md").read_text()
     lines = [
         line

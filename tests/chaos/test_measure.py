@@ -1,4 +1,4 @@
-"""Figures that are measured: what is counted for what, and that no run leaves anything."""
+"""The figures of measurements, and their cleanup."""
 
 import os
 import signal
@@ -19,12 +19,12 @@ from quorumbook.chaos.disks.aimed_damage import (
     cut_between_records,
     damage_file,
 )
-from quorumbook.chaos.disks.damage import DamageKind, Duty
+from quorumbook.chaos.disks.damage import DamageKind, Reaction
 from quorumbook.chaos.disks.journal_layout import read_layout
 from quorumbook.chaos.disks.workplace import workplace
 from quorumbook.chaos.measure import recovery
-from quorumbook.chaos.measure.effort import Effort
-from quorumbook.chaos.real.campaign import Course
+from quorumbook.chaos.measure.options import Measurement
+from quorumbook.chaos.real.campaign import RunState
 from quorumbook.chaos.real.figures import figures_of
 from quorumbook.chaos.real.phases import Phase
 from quorumbook.chaos.report.distribution import percentile, spread
@@ -49,15 +49,14 @@ def figures(*phases: Phase, failovers_ms: tuple[float, ...] = ()) -> dict[str, F
     """Return the figures of a run with these phases, by name."""
     course = SimpleNamespace(
         campaign=SimpleNamespace(times=1),
-        diary=SimpleNamespace(reproduce="again"),
+        timeline=SimpleNamespace(reproduce="again"),
         failovers_ms=failovers_ms,
         phases=phases,
     )
-    return {figure.name: figure for figure in figures_of(cast("Course", course))}
+    return {figure.name: figure for figure in figures_of(cast("RunState", course))}
 
 
-def test_a_percentile_is_a_value_that_was_measured() -> None:
-    """The smallest that the share does not exceed; of few values a high one is the largest."""
+def test_percentile_is_a_measured_value() -> None:
     values = [float(value) for value in range(100, 0, -1)]
 
     assert [percentile(values, share) for share in (50, 99, 100)] == [50.0, 99.0, 100.0]
@@ -67,8 +66,7 @@ def test_a_percentile_is_a_value_that_was_measured() -> None:
         percentile([], 50)
 
 
-def test_failovers_have_a_goal_each() -> None:
-    """One slow one of a hundred is the 99th percentile's business only."""
+def test_each_failover_percentile_has_its_own_goal() -> None:
     found = figures(failovers_ms=(240.0, 260.0, 1_400.0))
 
     assert [found[f"failover, p{share}"].met for share in (50, 99)] == [True, False]
@@ -77,17 +75,15 @@ def test_failovers_have_a_goal_each() -> None:
 @pytest.mark.parametrize(
     ("machine_ms", "elected", "met"), [(0.0, False, True), (0.0, True, False), (60.0, True, True)]
 )
-def test_only_an_election_that_the_machine_did_not_cause_is_false(
+def test_election_caused_by_machine_load_is_not_counted_as_false(
     machine_ms: float, elected: bool, met: bool
 ) -> None:
-    """A pause that the machine made longer is counted apart, and said."""
     pause = phase("pause-leader-short", 99.0, machine_ms=machine_ms, elected=elected)
 
     assert [figure.met for figure in figures(pause).values()] == [met]
 
 
-def test_a_pause_beyond_the_limit_may_elect() -> None:
-    """What is told is the shortest pause, as long as it really was, that led to an election."""
+def test_shortest_pause_that_caused_an_election_is_reported() -> None:
     longer = [phase("pause-leader", ms, elected=ms > 200) for ms in (121.0, 350.0, 302.0)]
 
     (figure,) = figures(*longer).values()
@@ -95,8 +91,7 @@ def test_a_pause_beyond_the_limit_may_elect() -> None:
     assert figure.value.startswith("302 ms")
 
 
-def test_a_limping_follower_is_judged_by_the_second_before() -> None:
-    """A leader that limps is told, and has no goal."""
+def test_latency_with_a_slow_follower_is_compared_with_the_second_before() -> None:
     slow = {"quiet_p99_ms": 10.0, "p99_ms": 25.0}
     found = figures(phase("slow-disk", 900.0, 2, **slow), phase("slow-disk", 900.0, 1, **slow))
 
@@ -104,15 +99,14 @@ def test_a_limping_follower_is_judged_by_the_second_before() -> None:
     assert found["the leader's syncs take longer"].met
 
 
-def test_a_recovery_says_what_was_replayed_and_by_which_form() -> None:
-    """Whole time counts, not that with a core; groups of another size are a figure of their own."""
-    effort = Effort(RunReport("a test", "", "", ""), "again", lambda _text: None)
+def test_recovery_figure_names_the_replayed_work_and_the_build() -> None:
+    measurement = Measurement(RunReport("a test", "", "", ""), "again", lambda _text: None)
     slow = [recovery.Recovery(500.0, applied_ms, 2.0) for applied_ms in (4_000.0, 5_100.0, 6_000.0)]
 
-    recovery._report(effort, slow, (0.4, 4.5, 4.9), "", "9 commands in 3 groups; pure form")
-    recovery._report(effort, slow[:1], (0.6, 4.5, 4.9), " from small groups", "9 in 9 groups")
+    recovery._report(measurement, slow, (0.4, 4.5, 4.9), "", "9 commands in 3 groups; pure form")
+    recovery._report(measurement, slow[:1], (0.6, 4.5, 4.9), " from small groups", "9 in 9 groups")
 
-    named = {figure.name: figure for figure in effort.report.figures}
+    named = {figure.name: figure for figure in measurement.report.figures}
     assert [figure.met for figure in named.values()] == [False, True, True, False]
     whole, alone, small, small_alone = named
     assert "9 commands in 3 groups; pure form" in named[whole].value
@@ -122,10 +116,9 @@ def test_a_recovery_says_what_was_replayed_and_by_which_form() -> None:
 
 @pytest.mark.parametrize("kind", list(DamageKind))
 @pytest.mark.parametrize("name", [GENESIS, CLUSTER_KEY, IDENTITY_SEAL])
-def test_an_aimed_injury_is_done_and_says_what_it_was(
+def test_targeted_damage_changes_the_bytes_that_it_names(
     tmp_path: Path, name: str, kind: DamageKind
 ) -> None:
-    """The file differs afterwards, within the bytes that are named; who a node is must be true."""
     before = bytes(range(1, 65))
     (tmp_path / name).write_bytes(before)
 
@@ -135,11 +128,10 @@ def test_an_aimed_injury_is_done_and_says_what_it_was(
     assert after != before
     if after is not None:
         assert after[: damage.offset] == before[: damage.offset]
-    assert damage.duty is (Duty.START if name == IDENTITY_SEAL else Duty.REFUSE)
+    assert damage.duty is (Reaction.START if name == IDENTITY_SEAL else Reaction.REFUSE)
 
 
-def test_a_journal_cut_between_records_looks_whole(tmp_path: Path) -> None:
-    """It can be read, and holds less than before."""
+def test_journal_truncated_between_records_is_still_readable(tmp_path: Path) -> None:
     folder = write_node(tmp_path / "node", build_log(60))
     whole = len(read_journal(folder / "journal")[1])
 
@@ -169,8 +161,7 @@ def measure(folder: Path, *words: str) -> "subprocess.Popen[bytes]":
 
 @pytest.mark.slow
 @pytest.mark.integration
-def test_a_killed_leader_costs_nobody_an_acknowledged_command(tmp_path: Path) -> None:
-    """The quick form fills the report whole, finds everything afterwards, and leaves nothing."""
+def test_failover_measurement_loses_no_acknowledged_command(tmp_path: Path) -> None:
     with measure(tmp_path, "failover", "--quick", "--times", "1") as process:
         _, output = process.communicate(timeout=300)
     report = from_json((tmp_path / "r.json").read_bytes())
@@ -184,8 +175,7 @@ def test_a_killed_leader_costs_nobody_an_acknowledged_command(tmp_path: Path) ->
 
 
 @pytest.mark.integration
-def test_an_interrupted_measurement_leaves_nothing(tmp_path: Path) -> None:
-    """Nodes and folders are gone with the run, which tells what it had."""
+def test_interrupted_measurement_removes_its_nodes_and_folders(tmp_path: Path) -> None:
     with measure(tmp_path, "recovery", "--quick") as process:
         assert await_true(lambda: any(tmp_path.glob("quorumbook-chaos-*/cluster/node-3")), 100.0)
         process.send_signal(signal.SIGTERM)
@@ -197,10 +187,9 @@ def test_an_interrupted_measurement_leaves_nothing(tmp_path: Path) -> None:
 
 
 @pytest.mark.integration
-def test_the_next_run_ends_the_nodes_of_a_killed_measurement(
+def test_next_run_stops_the_nodes_of_a_killed_measurement(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """They go on until then, since no process is left that could stop them."""
     monkeypatch.setattr(tempfile, "tempdir", str(tmp_path))
     with measure(tmp_path, "recovery", "--quick") as process:
         assert await_true(lambda: len(nodes_in(tmp_path)) == 3, 100.0)

@@ -1,4 +1,4 @@
-"""Planted bugs: each patch fits the sources as they are, and the simulation sees what it should."""
+"""Every planted bug applies to the current sources, and the simulator catches it."""
 
 import ast
 import os
@@ -26,8 +26,7 @@ from tests.support.chaos.processes import await_true
 pytestmark = pytest.mark.integration
 
 
-def test_there_are_enough_of_them_everywhere() -> None:
-    """The log, the journal, the rules, sessions, snapshots and the gateway each have some."""
+def test_every_component_has_planted_bugs() -> None:
     assert len(MUTANTS) >= 32
     assert {mutant.area for mutant in MUTANTS.values()} >= {"consensus", "engine", "gateway"}
     files = {mutant.file.rpartition("/")[2] for mutant in MUTANTS.values()}
@@ -36,8 +35,7 @@ def test_there_are_enough_of_them_everywhere() -> None:
 
 
 @pytest.mark.parametrize("mutant", MUTANTS.values(), ids=MUTANTS)
-def test_a_patch_fits(mutant: Mutant) -> None:
-    """Its text stands exactly once in its file, and what comes of it is Python."""
+def test_mutant_patch_applies_once_and_gives_valid_python(mutant: Mutant) -> None:
     source = (SOURCES / mutant.file).read_text()
     changed = patched(mutant, source)
 
@@ -56,16 +54,14 @@ OF_THE_CLUSTER = {
 
 
 @pytest.mark.parametrize("mutant", MUTANTS.values(), ids=MUTANTS)
-def test_a_bug_names_what_it_must_break(mutant: Mutant) -> None:
-    """By names that invariants have."""
+def test_every_mutant_names_existing_invariants(mutant: Mutant) -> None:
     known = OF_THE_CLUSTER | {invariant.name for invariant in INVARIANTS}
 
     assert mutant.breaks
     assert set(mutant.breaks) <= known
 
 
-def test_what_a_bug_is_not_about_does_not_count() -> None:
-    """It is passed over, told by name, and the bug is not seen."""
+def test_unrelated_violation_does_not_count_as_catching_a_mutant() -> None:
     verdict = Trials(range(1), 120).run(MUTANTS["fifo-broken"]._replace(breaks=("time goes on",)))
 
     assert not verdict.caught
@@ -77,14 +73,14 @@ _CHANCE = re.compile(r"\bid\(|=id\b|\bhash\(|\bset\(|time_ns|monotonic|perf_coun
 
 
 @pytest.mark.parametrize("mutant", MUTANTS.values(), ids=MUTANTS)
-def test_a_patch_brings_no_chance_of_its_own(mutant: Mutant) -> None:
-    """No address in memory, no clock of this machine, no order of a hash: the seed decides."""
+def test_mutant_patches_are_deterministic(mutant: Mutant) -> None:
     assert len(_CHANCE.findall(mutant.new)) <= len(_CHANCE.findall(mutant.old))
 
 
 @pytest.mark.slow
-def test_a_planted_bug_shows_the_same_way_again(monkeypatch: pytest.MonkeyPatch) -> None:
-    """With the same seed, invariant and words, whatever the hash seed."""
+def test_planted_bug_is_caught_the_same_way_with_any_hash_seed(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     verdicts = []
     for hash_seed in ("0", "4711"):
         monkeypatch.setenv("PYTHONHASHSEED", hash_seed)
@@ -94,16 +90,14 @@ def test_a_planted_bug_shows_the_same_way_again(monkeypatch: pytest.MonkeyPatch)
     assert verdicts[0] == verdicts[1]
 
 
-def test_a_stale_patch_is_an_error() -> None:
-    """A text that is gone is told, with the file: it must not pass for a bug that was caught."""
+def test_stale_mutant_patch_is_an_error() -> None:
     stale = Mutant("stale", "nothing", "node/machine.py", "this is not there", "", ())
 
     with pytest.raises(StalePatchError, match=r"stale.*0 times in node/machine\.py"):
         patched(stale, (SOURCES / stale.file).read_text())
 
 
-def test_a_copy_is_gone_afterwards() -> None:
-    """Sources only, no compiled modules, and nothing is left behind."""
+def test_mutant_copy_has_only_sources_and_is_removed_afterwards() -> None:
     with planted(MUTANTS["fifo-broken"]) as root:
         assert (root / "quorumbook/node/engine/records/order_book.py").exists()
         assert not list(root.rglob("*.so"))
@@ -123,8 +117,7 @@ def test_a_copy_is_gone_afterwards() -> None:
         "doomed-orders-fill",
     ],
 )
-def test_the_simulation_sees(name: str) -> None:
-    """Bugs of the log, the rules, the disk and the wire, each within a few seeds."""
+def test_simulation_catches_planted_bugs_within_a_few_seeds(name: str) -> None:
     verdict = Trials(range(10), 120).run(MUTANTS[name])
 
     assert verdict.caught, verdict
@@ -132,8 +125,7 @@ def test_the_simulation_sees(name: str) -> None:
 
 
 @pytest.mark.slow
-def test_without_a_bug_the_same_seeds_hold() -> None:
-    """What sees the bugs sees nothing where there is none."""
+def test_same_seeds_pass_without_a_planted_bug() -> None:
     verdict = Trials(range(1), 120).run(None)
 
     assert not verdict.caught
@@ -141,8 +133,7 @@ def test_without_a_bug_the_same_seeds_hold() -> None:
 
 
 @pytest.mark.slow
-def test_a_trial_that_runs_out_of_time_says_how_far_it_came() -> None:
-    """It counts the seeds that were run, which hold, and does not pass for all of them."""
+def test_timed_out_trial_reports_how_many_seeds_ran() -> None:
     verdict = Trials(range(1_000), 1).run(None)
 
     assert not verdict.caught
@@ -151,11 +142,7 @@ def test_a_trial_that_runs_out_of_time_says_how_far_it_came() -> None:
 
 
 @pytest.mark.slow
-def test_a_caught_bug_can_be_shown_again(tmp_path: Path) -> None:
-    """The copy stays, and the printed command breaks the invariant that is named as violated.
-
-    On the timeline is when the bug was tried, from its first seed until it was seen.
-    """
+def test_printed_command_reproduces_a_caught_bug(tmp_path: Path) -> None:
     folder, json_file, html_file = tmp_path / "a copy", tmp_path / "r.json", tmp_path / "r.html"
     words = ["--only", "read-without-quorum", "--seeds", "0:10", "--processes", "1"]
     words += ["--keep-copy", str(folder), "--json", str(json_file), "--html", str(html_file)]
@@ -183,8 +170,7 @@ def test_a_caught_bug_can_be_shown_again(tmp_path: Path) -> None:
     assert found[1] in html_file.read_text()
 
 
-def test_a_copy_takes_an_empty_folder_and_one_bug(tmp_path: Path) -> None:
-    """It writes over nothing, and says which of two bugs it cannot mean."""
+def test_mutant_copy_requires_an_empty_folder_and_exactly_one_bug(tmp_path: Path) -> None:
     (tmp_path / "mine").touch()
     for more in (["--only", "fifo-broken"], []):
         asked = [*more, "--keep-copy", str(tmp_path)]
@@ -192,10 +178,9 @@ def test_a_copy_takes_an_empty_folder_and_one_bug(tmp_path: Path) -> None:
     assert [path.name for path in tmp_path.iterdir()] == ["mine"]
 
 
-def test_the_next_suite_removes_what_a_killed_one_left(
+def test_next_mutant_run_removes_the_leftovers_of_a_killed_one(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Its copies, and the simulations that still run in them."""
     monkeypatch.setattr(tempfile, "tempdir", str(tmp_path))
     with subprocess.Popen(
         [
@@ -232,8 +217,7 @@ def at_work_below(folder: Path) -> list[str]:
     return found
 
 
-def test_an_interrupted_suite_leaves_nothing(tmp_path: Path) -> None:
-    """Asked to end, it ends its processes, removes its copies, and tells how far it came."""
+def test_interrupted_mutant_run_removes_its_processes_and_copies(tmp_path: Path) -> None:
     suite = subprocess.Popen(
         [sys.executable, "-m", "quorumbook.chaos", "mutants", "--only", "fifo-broken,no-fdatasync"],
         cwd=SOURCES,

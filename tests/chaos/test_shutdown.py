@@ -1,4 +1,4 @@
-"""Being asked to end: whatever runs just then, a command unwinds, once, and cleans up."""
+"""A signal shuts a command down once, and cleanup completes."""
 
 import subprocess
 import sys
@@ -11,16 +11,16 @@ SERVED = """
 import asyncio, os, signal, uvloop
 from {module} import {function}
 
-class Struck(asyncio.Protocol):
+class Signalled(asyncio.Protocol):
     def data_received(self, data):
         os.kill(os.getpid(), signal.{kind})  # The handler runs before this callback ends.
 
 async def serve():
     loop = asyncio.get_running_loop()
-    server = await loop.create_server(Struck, "127.0.0.1", 0)
+    server = await loop.create_server(Signalled, "127.0.0.1", 0)
     try:
         _, writer = await asyncio.open_connection(*server.sockets[0].getsockname())
-        writer.write(b"strike")
+        writer.write(b"injection")
         await asyncio.sleep(20)
         print("went on")
     finally:
@@ -32,10 +32,10 @@ async def serve():
 """
 IMPATIENT = """
 import os, signal, time
-from quorumbook.chaos.unwinding import unwind_once
+from quorumbook.chaos.shutdown import exit_on_first_signal
 
 signal.signal(signal.SIGINT, signal.SIG_IGN)  # As in the background of a script.
-unwind_once()
+exit_on_first_signal()
 try:
     try:
         os.kill(os.getpid(), signal.{first})
@@ -52,10 +52,10 @@ except KeyboardInterrupt:
 REPORTED = """
 import os, signal, time
 from quorumbook.chaos.report.run_report import RunReport
-from quorumbook.chaos.unwinding import until_asked_to_end
+from quorumbook.chaos.shutdown import until_shutdown
 
 report = RunReport("a run", "", "", "")
-with until_asked_to_end(report) as ending:
+with until_shutdown(report) as ending:
     try:
         os.kill(os.getpid(), signal.{kind})
         time.sleep(20)
@@ -77,14 +77,14 @@ def run(program: str) -> "subprocess.CompletedProcess[str]":
     ("module", "function", "kind"),
     [
         ("quorumbook.cluster.local.processes", "end_on_sigterm", "SIGTERM"),
-        ("quorumbook.chaos.unwinding", "unwind_once", "SIGTERM"),
-        ("quorumbook.chaos.unwinding", "unwind_once", "SIGINT"),
+        ("quorumbook.chaos.shutdown", "exit_on_first_signal", "SIGTERM"),
+        ("quorumbook.chaos.shutdown", "exit_on_first_signal", "SIGINT"),
     ],
 )
-def test_a_signal_in_a_callback_ends_the_process(
+def test_signal_during_a_protocol_callback_ends_the_process(
     module: str, function: str, kind: str, loop: str
 ) -> None:
-    """It does not end one connection and get lost, as what a transport's callback raises does."""
+    """An ordinary exception there would only close one connection."""
     done = run(SERVED.format(module=module, function=function, kind=kind, run=loop))
 
     assert done.stdout.split("\n")[0] == "cleaned up", done
@@ -92,16 +92,14 @@ def test_a_signal_in_a_callback_ends_the_process(
 
 
 @pytest.mark.parametrize("first", ["SIGINT", "SIGTERM", "SIGHUP"])
-def test_the_impatient_do_not_cut_cleaning_up_short(first: str) -> None:
-    """The first signal unwinds, also where SIGINT was ignored; those after it change nothing."""
+def test_repeated_signals_do_not_interrupt_cleanup(first: str) -> None:
     done = run(IMPATIENT.format(first=first))
 
     assert done.stdout.split("\n")[:2] == ["cleaned up", "ended"], done
 
 
 @pytest.mark.parametrize(("kind", "code"), [("SIGINT", 130), ("SIGTERM", 143), ("SIGHUP", 129)])
-def test_what_was_done_until_then_is_reported(kind: str, code: int) -> None:
-    """The run goes on behind the block, with a report that says so, and the signal's code."""
+def test_interrupted_command_reports_its_progress(kind: str, code: int) -> None:
     done = run(REPORTED.format(kind=kind))
 
     assert done.stdout.split() == ["removed", "True", str(code)], done

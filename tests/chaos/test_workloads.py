@@ -10,18 +10,14 @@ from quorumbook.node.protocol.command_frames import CommandFrames
 
 
 def test_every_command_has_a_workload() -> None:
-    """A new command without a workload fails here: then no simulation would ever try it.
-
-    But for RULES_SET, which simulated upgrades send: the leader refuses it while a node is missing.
-    """
+    """The exception is RULES_SET, which simulated upgrades send."""
     known = {workload.kind for workload in (*TRADER, *OPERATOR, *REPLICA)}
     sent_by_clients = {kind for kind, size in enumerate(CLIENT_COMMAND_SIZES) if size}
 
     assert known == sent_by_clients - {commands.RULES_SET}
 
 
-def test_a_workload_writes_whole_frames_of_its_kind() -> None:
-    """Whatever is drawn, the first frame is of its kind; what follows it goes with it."""
+def test_workload_writes_whole_frames_of_its_command_type() -> None:
     random, known = Random(1), Knowledge(1, 3, 3)
     for workload in (*TRADER, *OPERATOR, *REPLICA):
         for _ in range(20):
@@ -36,8 +32,7 @@ def test_a_workload_writes_whole_frames_of_its_kind() -> None:
             assert len(kinds) == frames.next_sequence - 1
 
 
-def test_the_mix_is_drawn_by_weight() -> None:
-    """Placements are most of what a trader does, and everything happens now and then."""
+def test_workloads_are_drawn_by_weight() -> None:
     random, known, frames = Random(2), Knowledge(1, 3, 3), CommandFrames(1)
     seen: dict[int, int] = {}
     for _ in range(2_000):

@@ -1,1 +1,1 @@
-"""The clients that trade during a run, and record what they were told."""
+"""The clients that trade during a run and record their replies."""

@@ -17,7 +17,7 @@ import msgspec
 import uvloop
 from nacl.signing import SigningKey
 
-from quorumbook.chaos.real.clients.command_mix import Stage, TradeMix
+from quorumbook.chaos.real.clients.command_mix import TradeMix, VenueSetup
 from quorumbook.chaos.real.clients.operator_script import Operator
 from quorumbook.chaos.real.clients.progress import ProgressFile
 from quorumbook.chaos.real.clients.recorded_session import TIMING, RecordedSession
@@ -81,7 +81,7 @@ class TradingClient:
         self._sessions: list[RecordedSession] = []
 
     async def run(self) -> None:
-        """Trade until told to stop."""
+        """Trade until stopped."""
         loop = asyncio.get_running_loop()
         for number in (signal.SIGTERM, signal.SIGINT):
             loop.add_signal_handler(number, self._stopping.set)
@@ -128,7 +128,7 @@ class TradingClient:
                 continue
             return session
 
-    async def _found(self, tasks: list[asyncio.Task[None]]) -> Stage:
+    async def _found(self, tasks: list[asyncio.Task[None]]) -> VenueSetup:
         """Create the markets and accounts, and continue as operator and as a trader."""
         settings = self._settings
         trader = read_key(Path(settings.trader_key))
@@ -144,14 +144,16 @@ class TradingClient:
         tasks.append(asyncio.create_task(self._trade(trader, stage, "trader", settings.rate)))
         return stage
 
-    async def _operate(self, operator: Operator, session: RecordedSession, stage: Stage) -> None:
+    async def _operate(
+        self, operator: Operator, session: RecordedSession, stage: VenueSetup
+    ) -> None:
         try:
             await operator.run(stage, self._stopping)
         except (OutcomeUnknownError, SessionOverError) as error:
             sys.stderr.write(f"the operator's session ended: {error}\n")
         await self._end(session)
 
-    async def _trade(self, key: SigningKey, stage: Stage, name: str, rate: int) -> None:
+    async def _trade(self, key: SigningKey, stage: VenueSetup, name: str, rate: int) -> None:
         flooder = name == "broker-0"
         with suppress(NotConnectedError):
             session = await self._open(key, name, _FLOOD_WINDOW if flooder else _WINDOW)
@@ -199,7 +201,7 @@ class TradingClient:
                 await session.drained()
         await session.close()
 
-    async def _read(self, key: SigningKey, stage: Stage) -> None:
+    async def _read(self, key: SigningKey, stage: VenueSetup) -> None:
         """Send linearizable queries one after the other, and record the answers."""
         recorder = self._open_recorder("reader")
         reader = Reader(self._addresses, key, timing=TIMING, random=Random(self._random.random()))
@@ -229,8 +231,8 @@ class TradingClient:
         recorder.close()
 
 
-def _read_stage(path: Path) -> Stage:
-    return msgspec.json.decode(path.read_bytes(), type=Stage)
+def _read_stage(path: Path) -> VenueSetup:
+    return msgspec.json.decode(path.read_bytes(), type=VenueSetup)
 
 
 def main() -> None:

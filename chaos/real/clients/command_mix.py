@@ -1,4 +1,4 @@
-"""What traders and the operator do: a seeded mix of every kind of command that a socket may bring.
+"""A seeded mix of all kinds of commands that traders and the operator send.
 
 Rejections are part of it: whoever trades at the market makes mistakes, and a rejection must be
 replicated and repeated like any other outcome.
@@ -32,7 +32,7 @@ _TIMES: Final = (terms.GTC, terms.IOC, terms.FOK, terms.POST_ONLY)
 _TIME_WEIGHTS: Final = (16, 2, 1, 1)
 
 
-class Stage(msgspec.Struct, frozen=True):
+class VenueSetup(msgspec.Struct, frozen=True):
     """The markets and accounts that the first client has created, for all others to use."""
 
     event: int
@@ -51,7 +51,7 @@ class _Placed(NamedTuple):
 class TradeMix:
     """Orders, cancels, reductions, splits, merges and redemptions of one session."""
 
-    def __init__(self, random: Random, stage: Stage, client: int) -> None:
+    def __init__(self, random: Random, stage: VenueSetup, client: int) -> None:
         """Trade on `stage`, for any account."""
         self._random = random
         self._stage = stage

@@ -1,4 +1,4 @@
-"""The operator: makes the stage, and then runs markets through their lives while others trade."""
+"""The operator: sets up the venue, then takes markets through their lifecycle."""
 
 import asyncio
 from collections.abc import Callable, Sequence
@@ -8,7 +8,7 @@ from typing import Final
 
 from nacl.signing import SigningKey
 
-from quorumbook.chaos.real.clients.command_mix import CONFIGURED, Stage
+from quorumbook.chaos.real.clients.command_mix import CONFIGURED, VenueSetup
 from quorumbook.chaos.real.clients.recorded_session import RecordedSession
 from quorumbook.chaos.workloads.knowledge import Knowledge
 from quorumbook.chaos.workloads.registry import OPERATOR, write_one
@@ -53,7 +53,7 @@ The markets must stay usable, and checkpoints must not be too frequent.
 _REGISTERED: Final = tuple(workload for workload in OPERATOR if workload.kind not in _SCRIPTED)
 
 
-class StageFailedError(Exception):
+class SetupFailedError(Exception):
     """The venue rejected a command that all later ones depend on."""
 
 
@@ -78,10 +78,10 @@ class Operator:
 
     async def found(
         self, brokers: Sequence[SigningKey], trader: SigningKey, checkpoint_bytes: int
-    ) -> Stage:
+    ) -> VenueSetup:
         """Create the markets and accounts, funded and open.
 
-        Raises StageFailedError or OutcomeUnknownError.
+        Raises SetupFailedError or OutcomeUnknownError.
         """
 
         def prepare(out: CommandFrames) -> None:
@@ -112,13 +112,13 @@ class Operator:
                 out.deposit(account, _DEPOSIT, self._cursor)
 
         await self._needed(open_all)
-        return Stage(event, markets, accounts)
+        return VenueSetup(event, markets, accounts)
 
     async def _needed(self, write: Write) -> list[Reply]:
         replies = await self._session.ask_all(write)
         rejected = [Code(reply.code).name for reply in replies if reply.code != Code.OK]
         if rejected:
-            raise StageFailedError(f"the venue rejected what the stage needs: {rejected}")
+            raise SetupFailedError(f"the venue rejected what the stage needs: {rejected}")
         return replies
 
     def _account(self, out: CommandFrames, public_key: bytes = b"") -> None:
@@ -129,7 +129,7 @@ class Operator:
 
     # Life.
 
-    async def run(self, stage: Stage, stopping: asyncio.Event) -> None:
+    async def run(self, stage: VenueSetup, stopping: asyncio.Event) -> None:
         """Open, halt, close and settle markets, and send other operator commands."""
         while not stopping.is_set():
             draw = self._random.random()
@@ -153,7 +153,7 @@ class Operator:
                 await self._session.ask(lambda out: out.checkpoint())
             await asyncio.sleep(_PAUSE_SECONDS)
 
-    async def _deposit(self, stage: Stage) -> None:
+    async def _deposit(self, stage: VenueSetup) -> None:
         """Credit an account; sometimes with a deposit that was credited before."""
         account = self._random.choice(stage.accounts)
         repeated = self._random.random() < 0.1

@@ -1,4 +1,4 @@
-"""How far the clients are: a few counters in a file that both sides have mapped."""
+"""The clients' progress counters, in a memory-mapped file that the run reads."""
 
 import mmap
 from pathlib import Path

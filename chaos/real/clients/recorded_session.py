@@ -110,7 +110,7 @@ class RecordedSession:
 
     def _take_replies(self, replies: bytes) -> None:
         reconnections = self.session.reconnections
-        self._recorder.told(reconnections, replies)
+        self._recorder.received(reconnections, replies)
         self._progress.acknowledge(self._slot, len(replies) // REPLY_BYTES, reconnections)
         self._waiters.take_replies(replies)
         if self.listener is not None:

@@ -1,4 +1,4 @@
-"""What one session asked and was told, as it happened: append-only files of each session.
+"""Append-only files with the requests and replies of each session.
 
 Commands are on file before they are sent, so that even a client that is killed has recorded every
 command that may be in the log. `operations` joins the files into a history afterwards; nothing
@@ -14,14 +14,14 @@ from typing import Final, NamedTuple
 
 import msgspec
 
+from quorumbook.chaos.failover_gap import FailoverGap
 from quorumbook.chaos.history import UNSTORED, Operation, Outcome, as_seen
-from quorumbook.chaos.silence import Silence
 from quorumbook.client.replies import REPLY_BYTES, Reply, parse_replies
 from quorumbook.node.protocol.command_frames import bytes_of_frames
 
 _SENT: Final = Struct("<qqqqq")
 """When (ns), session, first sequence, count, size of the frames that follow."""
-_TOLD: Final = Struct("<qqqq")
+_REPLIES_HEAD: Final = Struct("<qqqq")
 """When (ns), reconnections so far, 0, size of the replies that follow."""
 _LOST: Final = Struct("<qqqq")
 """When (ns), first and last sequence that are lost, size of the reason that follows.
@@ -40,7 +40,7 @@ class SessionRecorder:
         """Record as `client` in files called after `name`, which must be new."""
         self._files = [
             _create(folder / f"{client:04d}-{name}.{kind}")
-            for kind in ("sent", "told", "read", "lost")
+            for kind in ("sent", "replies", "read", "lost")
         ]
 
     def sent(self, session: int, first: int, count: int, frames: bytes) -> None:
@@ -48,9 +48,9 @@ class SessionRecorder:
         head = _SENT.pack(monotonic_ns(), session, first, count, len(frames))
         os.write(self._files[0], head + frames)
 
-    def told(self, reconnections: int, replies: bytes) -> None:
+    def received(self, reconnections: int, replies: bytes) -> None:
         """Record replies that have just arrived."""
-        head = _TOLD.pack(monotonic_ns(), reconnections, 0, len(replies))
+        head = _REPLIES_HEAD.pack(monotonic_ns(), reconnections, 0, len(replies))
         os.write(self._files[1], head + replies)
 
     def read(self, asked_ns: int, query: bytes, log_index: int, answer: bytes | None) -> None:
@@ -83,15 +83,15 @@ def _create(path: Path) -> int:
 
 
 def recordings(folder: Path) -> list[Path]:
-    """Return the arguments for `operations` and `silences`: one path per recorded session."""
+    """Return the arguments for `operations` and `failover_gaps`: one path per recorded session."""
     return sorted(path.with_suffix("") for path in folder.glob("*.sent"))
 
 
 def operations(recording: Path) -> Iterator[Operation]:
     """Yield every command and read of one session's recording, commands in order of sequence."""
     client = int(recording.name.split("-")[0])
-    told = _replies(recording)
-    held = next(told, None)
+    received = _replies(recording)
+    held = next(received, None)
     for at_ns, session, first, count, frames in _sent(recording):
         offset = 0
         for sequence in range(first, first + count):
@@ -99,10 +99,10 @@ def operations(recording: Path) -> Iterator[Operation]:
             frame = frames[offset : offset + size]
             offset += size
             while held is not None and held[1].sequence < sequence:
-                held = next(told, None)
+                held = next(received, None)
             if held is not None and held[1].sequence == sequence:
-                told_ns, reply = held
-                times_ns = (at_ns, told_ns)
+                replied_ns, reply = held
+                times_ns = (at_ns, replied_ns)
                 yield _answered(as_seen(client, session, sequence, frame, times_ns, reply))
             else:
                 yield as_seen(client, session, sequence, frame, (at_ns, 0), None)
@@ -114,13 +114,13 @@ def _answered(seen: Operation) -> Operation:
     return msgspec.structs.replace(seen, outcome=Outcome.UNKNOWN) if unknown else seen
 
 
-def silences(recording: Path) -> list[Silence]:
+def failover_gaps(recording: Path) -> list[FailoverGap]:
     """Return the silences of one session across its reconnections, in order."""
-    found: list[Silence] = []
+    found: list[FailoverGap] = []
     last_ns = connection = 0
-    for at_ns, reconnections, _ in _told(recording):
+    for at_ns, reconnections, _ in _reply_batches(recording):
         if last_ns and reconnections != connection:
-            found.append(Silence(last_ns, at_ns))
+            found.append(FailoverGap(last_ns, at_ns))
         last_ns, connection = at_ns, reconnections
     return found
 
@@ -159,7 +159,7 @@ def losses(recording: Path) -> Losses:
 
 
 def _replies(recording: Path) -> Iterator[tuple[int, Reply]]:
-    for at_ns, _, replies in _told(recording):
+    for at_ns, _, replies in _reply_batches(recording):
         for reply in parse_replies(replies):
             yield at_ns, reply
 
@@ -170,8 +170,10 @@ def _sent(recording: Path) -> Iterator[tuple[int, int, int, int, bytes]]:
         yield at_ns, session, first, count, frames
 
 
-def _told(recording: Path) -> Iterator[tuple[int, int, bytes]]:
-    for (at_ns, reconnections, _, size), replies in _records(recording, "told", _TOLD, 1):
+def _reply_batches(recording: Path) -> Iterator[tuple[int, int, bytes]]:
+    for (at_ns, reconnections, _, size), replies in _records(
+        recording, "replies", _REPLIES_HEAD, 1
+    ):
         assert size % REPLY_BYTES == 0
         yield at_ns, reconnections, replies
 

@@ -1,4 +1,4 @@
-"""What a trader does who knows only its own orders: every trader's command of the registry."""
+"""A mix of all traders' commands in the workload registry."""
 
 from random import Random
 from typing import Final

@@ -1,4 +1,4 @@
-"""The client processes of one round: started, killed, flooding, stopped."""
+"""Starts, kills and stops the client processes of one round."""
 
 import asyncio
 import os
@@ -12,11 +12,11 @@ from typing import Final
 import msgspec
 from nacl.signing import SigningKey
 
-from quorumbook.chaos.real.belongings import Belongings
 from quorumbook.chaos.real.clients.client_process import ClientSettings
 from quorumbook.chaos.real.clients.progress import Progress, ProgressFile
 from quorumbook.chaos.real.cluster_nodes import UnsuitableError
 from quorumbook.chaos.real.network.site import CLIENTS_HOST, Site
+from quorumbook.chaos.real.resources import Resources
 from quorumbook.cluster.local.deployment import Deployment, write_key
 
 _POLL_SECONDS: Final = 0.05
@@ -40,13 +40,13 @@ class _ClientProcess:
 
 
 class Trading:
-    """Two client processes: the founder, which is never killed, and the mortal one."""
+    """Two client processes: one that sets up the venue and is never killed, and one that may be."""
 
     def __init__(
         self,
         deployment: Deployment,
         site: Site,
-        belongings: Belongings,
+        resources: Resources,
         folder: Path,
         seed: str,
         rate: int,
@@ -56,7 +56,7 @@ class Trading:
         self.recordings.mkdir()
         self._deployment = deployment
         self._site = site
-        self._belongings = belongings
+        self._resources = resources
         self._folder = folder
         self._seed = seed
         self._rate = rate
@@ -76,7 +76,7 @@ class Trading:
         deadline = loop.time() + _FOUND_SECONDS
         while not self._stage.exists():
             if founder.process.poll() is not None or loop.time() > deadline:
-                raise TradingFailedError(f"the stage was not made: {_said(founder)}")
+                raise TradingFailedError(f"the stage was not made: {_output_of(founder)}")
             await asyncio.sleep(_POLL_SECONDS)
         self._start(founds=False)
 
@@ -98,12 +98,12 @@ class Trading:
         file.write_bytes(msgspec.json.encode(settings))
         errors = self._folder / f"client-{number}.log"
         words = [sys.executable, "-m", "quorumbook.chaos.real.clients.client_process", str(file)]
-        with errors.open("ab") as said:
-            process, _ = self._belongings.start(
+        with errors.open("ab") as output:
+            process, _ = self._resources.start(
                 f"client process {number}",
                 self._site.command(CLIENTS_HOST, words),
-                stdout=said,
-                stderr=said,
+                stdout=output,
+                stderr=output,
             )
         client = _ClientProcess(process, Path(settings.progress), errors)
         self._clients.append(client)
@@ -160,7 +160,7 @@ class Trading:
         with suppress(ProcessLookupError):
             os.kill(self._clients[0].process.pid, signal.SIGUSR1 if on else signal.SIGUSR2)
 
-    async def start_pest(self, kind: str, number: int, least: int = 1) -> int:
+    async def start_bad_client(self, kind: str, number: int, least: int = 1) -> int:
         """Start a client that harms a node, and return its ticket once it is active.
 
         Raises UnsuitableError if it does not get `least` connections to the node now.
@@ -169,21 +169,21 @@ class Trading:
         words = [
             sys.executable,
             "-m",
-            "quorumbook.chaos.real.clients.pest_process",
+            "quorumbook.chaos.real.clients.misbehaving_client",
             kind,
             member.host,
         ]
         words += [str(member.client_port), str(self._brokers[-1])]
         command = self._site.command(CLIENTS_HOST, words)
-        process, ticket = self._belongings.start(f"{kind} client", command, stdout=subprocess.PIPE)
+        process, ticket = self._resources.start(f"{kind} client", command, stdout=subprocess.PIPE)
         if await asyncio.to_thread(_connections, process) < least:
-            self.end_pest(ticket)
+            self.end_bad_client(ticket)
             raise UnsuitableError(f"nobody can connect to node {number} just now")
         return ticket
 
-    def end_pest(self, ticket: int) -> None:
+    def end_bad_client(self, ticket: int) -> None:
         """End a client that does harm."""
-        self._belongings.remove(ticket)
+        self._resources.remove(ticket)
 
     # The end.
 
@@ -202,9 +202,9 @@ class Trading:
                 client.process.kill()
                 wrong.append(f"a client did not end within {_STOP_SECONDS:.0f} s")
             if client.process.wait():
-                wrong.append(f"a client failed: {_said(client)}")
+                wrong.append(f"a client failed: {_output_of(client)}")
         died = [client for client in self._clients if client.process.returncode not in {0, -9}]
-        wrong += [f"a client died: {_said(client)}" for client in died if client not in living]
+        wrong += [f"a client died: {_output_of(client)}" for client in died if client not in living]
         self.lost = self.progress().lost
         for client in self._clients:
             client.progress.close()
@@ -214,10 +214,10 @@ class Trading:
 def _connections(process: "subprocess.Popen[bytes]") -> int:
     """Wait until such a client reports its number of connections; one that ends has none."""
     assert process.stdout is not None
-    with process.stdout as said:
-        return int(said.readline() or b"0")
+    with process.stdout as output:
+        return int(output.readline() or b"0")
 
 
-def _said(client: _ClientProcess) -> str:
+def _output_of(client: _ClientProcess) -> str:
     lines = client.errors.read_text(errors="replace").strip().splitlines()
-    return " / ".join(lines[-3:]) or "it said nothing"
+    return " / ".join(lines[-3:]) or "no output"

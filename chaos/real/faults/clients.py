@@ -5,74 +5,74 @@ from contextlib import asynccontextmanager
 from random import Random
 
 from quorumbook.chaos.real.catalogue import CLIENTS, kind
-from quorumbook.chaos.real.clients.pest_process import CROWD, CROWD_SIZE, SILENT, SLOW_READER
-from quorumbook.chaos.real.cluster_nodes import UnfeltError
-from quorumbook.chaos.real.scene import PromiseBrokenError, Scene
+from quorumbook.chaos.real.clients.misbehaving_client import CROWD, CROWD_SIZE, SILENT, SLOW_READER
+from quorumbook.chaos.real.cluster_nodes import NoEffectError
+from quorumbook.chaos.real.context import Context, PromiseBrokenError
 from quorumbook.config import NodeConfig
 
 
 @kind("client-killed", CLIENTS, (0.1, 1.5))
-async def client_killed(scene: Scene, random: Random) -> AsyncIterator[str]:
+async def client_killed(context: Context, random: Random) -> AsyncIterator[str]:
     """Kill a client with commands in flight; another one replaces it."""
     del random
-    await scene.trading.kill_mortal()
+    await context.trading.kill_mortal()
     yield "the mortal client"
-    scene.trading.start_mortal()
+    context.trading.start_mortal()
 
 
 @kind("client-flood", CLIENTS, (1.0, 3.0))
-async def client_flood(scene: Scene, random: Random) -> AsyncIterator[str]:
+async def client_flood(context: Context, random: Random) -> AsyncIterator[str]:
     """Let one client send as much as its window allows while the others trade."""
     del random
-    before = scene.trading.progress().acknowledged
-    scene.trading.flood(on=True)
+    before = context.trading.progress().acknowledged
+    context.trading.flood(on=True)
     try:
         yield "broker 0"
     finally:
-        scene.trading.flood(on=False)
-    if scene.trading.progress().acknowledged == before:
-        raise UnfeltError("no node took any command")
+        context.trading.flood(on=False)
+    if context.trading.progress().acknowledged == before:
+        raise NoEffectError("no node took any command")
 
 
 @asynccontextmanager
-async def _pestered(scene: Scene, random: Random, pest: str) -> AsyncIterator[str]:
-    number = random.choice(sorted(scene.cluster.numbers))
-    ticket = await scene.trading.start_pest(pest, number)
+async def _with_bad_client(context: Context, random: Random, behaviour: str) -> AsyncIterator[str]:
+    number = random.choice(sorted(context.cluster.numbers))
+    ticket = await context.trading.start_bad_client(behaviour, number)
     try:
         yield f"at node {number}"
     finally:
-        scene.trading.end_pest(ticket)
+        context.trading.end_bad_client(ticket)
 
 
 @kind("half-open-logins", CLIENTS, (0.5, 4.0))
-async def half_open_logins(scene: Scene, random: Random) -> AsyncIterator[str]:
+async def half_open_logins(context: Context, random: Random) -> AsyncIterator[str]:
     """Keep 150 connections to a node open that never log in."""
-    async with _pestered(scene, random, SILENT) as what:
+    async with _with_bad_client(context, random, SILENT) as what:
         yield what
 
 
 @kind("slow-reader", CLIENTS, (1.0, 5.0))
-async def slow_reader(scene: Scene, random: Random) -> AsyncIterator[str]:
+async def slow_reader(context: Context, random: Random) -> AsyncIterator[str]:
     """Let clients subscribe to everything and send many queries, and read nothing."""
-    async with _pestered(scene, random, SLOW_READER) as what:
+    async with _with_bad_client(context, random, SLOW_READER) as what:
         yield what
 
 
 @kind("crowd", CLIENTS, (3.0, 6.0))
-async def crowd(scene: Scene, random: Random) -> AsyncIterator[str]:
+async def crowd(context: Context, random: Random) -> AsyncIterator[str]:
     """Keep 900 connections to the leader open while another client floods it."""
     del random
-    leader = await scene.cluster.leader()
+    leader = await context.cluster.leader()
     process = leader.pid
     leader.forget_peak()  # Otherwise an earlier crowd hides this one.
     before = leader.peak_bytes()
-    ticket = await scene.trading.start_pest(CROWD, leader.number, CROWD_SIZE)
-    scene.trading.flood(on=True)
+    ticket = await context.trading.start_bad_client(CROWD, leader.number, CROWD_SIZE)
+    context.trading.flood(on=True)
     try:
         yield f"node {leader.number}: {CROWD_SIZE} connections"
     finally:
-        scene.trading.flood(on=False)
-        scene.trading.end_pest(ticket)
+        context.trading.flood(on=False)
+        context.trading.end_bad_client(ticket)
     taken = leader.peak_bytes() - before
     allowed = _allowed_bytes(leader.deployment.config(leader.number))
     if leader.pid == process and taken > allowed:  # Another fault may have restarted it.

@@ -1,4 +1,4 @@
-"""One direction between two hosts: what becomes of each frame, drawn from a seed. No I/O."""
+"""One direction between two hosts: decides from a seed what happens to each frame. No I/O."""
 
 from collections.abc import Iterable
 from random import Random
@@ -79,7 +79,7 @@ class Tally(msgspec.Struct):
     queue_full: int = 0
 
     @property
-    def strikes(self) -> int:
+    def affected(self) -> int:
         """How often something was done to a frame."""
         return sum(getattr(self, name) for name in self.__struct_fields__)
 

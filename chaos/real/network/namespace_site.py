@@ -10,10 +10,10 @@ from pathlib import Path
 from typing import Final, TypeVar
 
 from quorumbook.chaos.disks.workplace import owner_name
-from quorumbook.chaos.real.belongings import Belongings
 from quorumbook.chaos.real.network.site import CLIENTS_HOST
 from quorumbook.chaos.real.network.switch_process import DEVICE, MTU, enter_namespace, mac_address
 from quorumbook.chaos.real.network.wire import Wire
+from quorumbook.chaos.real.resources import Resources
 from quorumbook.chaos.real.tool import ToolFailedError, run_tool
 from quorumbook.config import Member
 
@@ -31,26 +31,26 @@ def delete_namespace(name: str) -> None:
 class NamespaceSite:
     """The hosts of one cluster and its clients, and the wire between them."""
 
-    def __init__(self, nodes: int, seed: str, belongings: Belongings) -> None:
+    def __init__(self, nodes: int, seed: str, resources: Resources) -> None:
         """Create the namespaces and start the switch. Raises ToolFailedError."""
         self.hosts: Final = [*range(1, nodes + 1), CLIENTS_HOST]
         self._names = {host: f"{owner_name()}h{host}" for host in self.hosts}
         for name in self._names.values():
-            belongings.add(f"namespace {name}", partial(delete_namespace, name))
+            resources.add(f"namespace {name}", partial(delete_namespace, name))
             delete_namespace(name)
             run_tool("ip", "netns", "add", name)
-        self.wire: Final = Wire(self._start_switch(seed, belongings))
+        self.wire: Final = Wire(self._start_switch(seed, resources))
         for host in self.hosts:
             self._configure(host)
         self._askers = {
             host: ThreadPoolExecutor(2, f"host-{host}", enter_namespace, (name,))
             for host, name in self._names.items()
         }
-        belongings.add("threads in namespaces", self._let_go)
+        resources.add("threads in namespaces", self._let_go)
 
-    def _start_switch(self, seed: str, belongings: Belongings) -> "subprocess.Popen[bytes]":
+    def _start_switch(self, seed: str, resources: Resources) -> "subprocess.Popen[bytes]":
         hosts = [f"{host}={name}" for host, name in self._names.items()]
-        process, _ = belongings.start(
+        process, _ = resources.start(
             "the switch",
             [sys.executable, "-m", "quorumbook.chaos.real.network.switch_process", seed, *hosts],
             stdin=subprocess.PIPE,

@@ -1,4 +1,4 @@
-"""Where a run takes place: which addresses hosts have, and how to start and ask something there."""
+"""The hosts of a run: their addresses, and how to start and query processes on them."""
 
 import asyncio
 from collections.abc import Callable

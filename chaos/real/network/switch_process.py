@@ -171,7 +171,7 @@ class Switch:
                 self._change(link)
             if order.asked:
                 asked = (self._tallies.get(ends) for ends in order.asked)
-                os.write(1, b"%d\n" % sum(tally.strikes for tally in asked if tally is not None))
+                os.write(1, b"%d\n" % sum(tally.affected for tally in asked if tally is not None))
         return True
 
     def _change(self, order: LinkOrder) -> None:

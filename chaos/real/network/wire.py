@@ -1,4 +1,4 @@
-"""The run's hand on the network: faults put on links and taken off again, in any order."""
+"""Adds faults to the switch's links and removes them, in any order."""
 
 import subprocess
 from collections.abc import Iterable, Iterator, Mapping
@@ -51,8 +51,8 @@ class Wire:
         assert self._process.stdin is not None
         return self._process.stdin
 
-    def strikes(self, links: Iterable[Ends]) -> int:
-        """Return how often faults have struck a frame on these links so far.
+    def affected(self, links: Iterable[Ends]) -> int:
+        """Return how often faults have affected a frame on these links so far.
 
         Raises ToolFailedError when the switch has ended.
         """

@@ -14,8 +14,8 @@ _file = os.open(os.environ["QUORUMBOOK_CHAOS_CLOCK"], os.O_RDONLY | os.O_CLOEXEC
 
 def wrong_time_ns() -> int:
     """Return the wrong time."""
-    said = os.pread(_file, 32, 0)
-    return _true_ns() + int(said or b"0") * 1_000_000_000
+    offset = os.pread(_file, 32, 0)
+    return _true_ns() + int(offset or b"0") * 1_000_000_000
 
 
 time.time_ns = wrong_time_ns

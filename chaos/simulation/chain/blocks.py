@@ -1,4 +1,4 @@
-"""The simulated chain: transactions become blocks, and blocks become final or are forgotten."""
+"""The simulated chain: transactions become blocks, which become final or are reorganised away."""
 
 from collections.abc import Callable
 from dataclasses import dataclass, field

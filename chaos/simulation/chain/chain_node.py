@@ -1,4 +1,4 @@
-"""What one settler hears of the simulated chain: late, old, nothing, or a lie."""
+"""One settler's chain node, whose answers can be late, stale, missing or false."""
 
 import asyncio
 from collections.abc import Callable
@@ -22,8 +22,8 @@ from quorumbook.cluster.settlement.chain.vault_chain import (
 )
 
 
-class Weather(msgspec.Struct):
-    """How a chain node behaves now; all is well by default."""
+class ChainNodeFaults(msgspec.Struct):
+    """The active faults of a chain node; none by default."""
 
     delay_s: float = 0.05
     silent: float = 0.0
@@ -37,12 +37,12 @@ class Weather(msgspec.Struct):
     """How often a transaction was lost."""
     stuck_s: float = 0.0
     """How much longer than others a transaction waits, until it is replaced."""
-    felt: set[str] = msgspec.field(default_factory=set)
+    noticed: set[str] = msgspec.field(default_factory=set)
     """The kinds of faults that have affected its settler so far."""
 
 
 def _unnoticed(_kind: str) -> None:
-    """Tell nobody that a fault was felt."""
+    """Ignore that a fault took effect."""
 
 
 class SimulatedChainNode:
@@ -55,7 +55,7 @@ class SimulatedChainNode:
 
         Pass each kind of fault that takes effect to `count`, once per phase.
         """
-        self.weather = Weather()
+        self.weather = ChainNodeFaults()
         self.sent = 0
         self.batches_read = 0
         self._chain = chain
@@ -65,15 +65,15 @@ class SimulatedChainNode:
         self._untrue: tuple[int, bytes] | None = None
         """Sequence and digest of a batch that was dropped."""
 
-    def _feel(self, kind: str) -> None:
-        if kind not in self.weather.felt:
-            self.weather.felt.add(kind)
+    def _note_effect(self, kind: str) -> None:
+        if kind not in self.weather.noticed:
+            self.weather.noticed.add(kind)
             self._count(kind)
 
     async def _answer(self) -> None:
         await asyncio.sleep(self.weather.delay_s * self._random.random())
         if self._random.random() < self.weather.silent:
-            self._feel("chain-silent")
+            self._note_effect("chain-silent")
             await asyncio.sleep(1.0)
             raise ChainError("the simulated chain node did not answer")
         self._chain.advance()
@@ -91,9 +91,9 @@ class SimulatedChainNode:
         await self._answer()
         known = self._chain.progress(depth, self.weather.behind_s)
         if self.weather.behind_s and known != self._chain.progress(depth):
-            self._feel("chain-behind")
+            self._note_effect("chain-behind")
         if self.weather.drops_and_lies and self._untrue and known.sequence < self._untrue[0]:
-            self._feel("chain-receipt")
+            self._note_effect("chain-receipt")
             sequence, digest = self._untrue
             return msgspec.structs.replace(known, sequence=sequence, last_batch=digest)
         return known
@@ -102,12 +102,12 @@ class SimulatedChainNode:
         """Return entries of the inbox by index."""
         await self._answer()
         count = self._chain.progress("latest", self.weather.behind_s).inbox_count
-        told = entries = self._chain.vault.entries[: min(last, count)]
+        reported = entries = self._chain.vault.entries[: min(last, count)]
         if self.weather.lies:
-            told = _inflated(entries)
-        if told[first - 1 :] != entries[first - 1 :]:
-            self._feel("chain-lie")
-        return told[first - 1 :]
+            reported = _inflated(entries)
+        if reported[first - 1 :] != entries[first - 1 :]:
+            self._note_effect("chain-lie")
+        return reported[first - 1 :]
 
     async def batches(self, first: int, last: int) -> list[Batch]:
         """Return settled batches by sequence."""
@@ -140,13 +140,13 @@ class SimulatedChainNode:
         await self._answer()
         digest = self._chain.vault.check(header, payload, signatures)
         if self._chain.senders.setdefault(header.sequence, self) is not self:
-            self._feel("settler-rivals")
+            self._note_effect("settler-rivals")
         if self.weather.drops_and_lies:
             self._untrue = header.sequence, digest
             return digest
         after_s = 0.25 * self._random.random() + self.weather.stuck_s
         if self.weather.stuck_s:
-            self._feel("chain-stuck")
+            self._note_effect("chain-stuck")
         if self._pending is not None and self._chain.is_pending(self._pending):
             self._chain.drop(self._pending)
             after_s = 0.0
@@ -157,7 +157,7 @@ class SimulatedChainNode:
         self.sent += 1
         self._pending = self._chain.send(change, after_s)
         if self._random.random() < self.weather.dropped:
-            self._feel("chain-drop")
+            self._note_effect("chain-drop")
             self._chain.drop(self._pending)
         return digest
 

@@ -3,7 +3,7 @@
 import errno
 from pathlib import Path
 
-from quorumbook.chaos.simulation.faults.strike import Strike
+from quorumbook.chaos.simulation.faults.injection import Injection
 from quorumbook.chaos.simulation.host import DAMAGED, JOURNAL, Host, restart_host
 from quorumbook.node.consensus.errors import ConsensusError, JournalDamageError
 from quorumbook.node.consensus.journal.journal_recovery import recover
@@ -17,41 +17,41 @@ _OF_NAMES = 0.4
 """Share of failures that affect the names of files, and not their contents."""
 
 
-def slow_disk(strike: Strike) -> None:
+def slow_disk(injection: Injection) -> None:
     """Make a machine's syncs slow."""
-    host = strike.random.choice(strike.hosts)
-    slow_ms = strike.random.choice((5, 30, 200))
-    end = host.slow_disk_down(slow_ms * 1_000_000, strike.felt)
-    strike.note(host.lane, f"syncs take {slow_ms} ms more", strike.later(0.5, end))
+    host = injection.random.choice(injection.hosts)
+    slow_ms = injection.random.choice((5, 30, 200))
+    end = host.slow_disk_down(slow_ms * 1_000_000, injection.note_effect)
+    injection.note(host.lane, f"syncs take {slow_ms} ms more", injection.later(0.5, end))
 
 
-def _expects_failure(strike: Strike, host: Host | None) -> bool:
-    return host is not None and not host.excused and len(strike.alive) > strike.quorum
+def _expects_failure(injection: Injection, host: Host | None) -> bool:
+    return host is not None and not host.excused and len(injection.alive) > injection.quorum
 
 
-def sync_error(strike: Strike) -> None:
+def sync_error(injection: Injection) -> None:
     """Let a machine's next sync fail, of all files or only of names: its node must end."""
-    host = strike.any_alive()
-    if host is not None and _expects_failure(strike, host):
-        if strike.random.random() < _OF_NAMES:
-            host.disk.fail_names(errno.EIO, strike.felt)
-            strike.note(host.lane, "cannot keep names of files any more (EIO)")
+    host = injection.any_alive()
+    if host is not None and _expects_failure(injection, host):
+        if injection.random.random() < _OF_NAMES:
+            host.disk.fail_names(errno.EIO, injection.note_effect)
+            injection.note(host.lane, "cannot keep names of files any more (EIO)")
         else:
-            host.disk.fail_syncs(errno.EIO, strike.felt)
-            strike.note(host.lane, "cannot sync any more (EIO)")
-        _expect_end(strike, host, errno.EIO)
+            host.disk.fail_syncs(errno.EIO, injection.note_effect)
+            injection.note(host.lane, "cannot sync any more (EIO)")
+        _expect_end(injection, host, errno.EIO)
 
 
-def disk_full(strike: Strike) -> None:
+def disk_full(injection: Injection) -> None:
     """Fill a machine's disk: its node must end, and not continue without a log."""
-    host = strike.any_alive()
-    if host is not None and _expects_failure(strike, host):
-        host.disk.fill_up(strike.felt)
-        strike.note(host.lane, "has a full disk (ENOSPC)")
-        _expect_end(strike, host, errno.ENOSPC)
+    host = injection.any_alive()
+    if host is not None and _expects_failure(injection, host):
+        host.disk.fill_up(injection.note_effect)
+        injection.note(host.lane, "has a full disk (ENOSPC)")
+        _expect_end(injection, host, errno.ENOSPC)
 
 
-def _expect_end(strike: Strike, host: Host, number: int) -> None:
+def _expect_end(injection: Injection, host: Host, number: int) -> None:
     """Excuse the end of a node that met the fault, and report it if it does not end."""
     host.excused = number
     failures, life, repairs = host.disk.failures, host.lives, host.disk.repairs
@@ -66,87 +66,87 @@ def _expect_end(strike: Strike, host: Host, number: int) -> None:
             restart_host(host)
             host.repair()
 
-    strike.later(0.3, look)
+    injection.later(0.3, look)
 
 
-def _others_are_whole(strike: Strike) -> bool:
+def _others_are_whole(injection: Injection) -> bool:
     """Return whether no other machine has lost data, or is about to lose it."""
-    return not any(host.excused or host.misses_promises for host in strike.hosts)
+    return not any(host.excused or host.misses_promises for host in injection.hosts)
 
 
-def lose_disk(strike: Strike) -> None:
+def lose_disk(injection: Injection) -> None:
     """Replace a machine's disk by an empty one; its node recovers from the others."""
-    if not _others_are_whole(strike):
+    if not _others_are_whole(injection):
         return
-    host = strike.random.choice(strike.hosts)
+    host = injection.random.choice(injection.hosts)
     host.note_holdings()
     if host.alive:
         host.lose_power()
-    strike.felt()
-    strike.note(host.lane, "loses its whole disk")
+    injection.note_effect()
+    injection.note(host.lane, "loses its whole disk")
     host.lose_disk()
-    strike.later(strike.random.random() * 0.1, lambda: restart_host(host))
+    injection.later(injection.random.random() * 0.1, lambda: restart_host(host))
 
 
-def flip_bit(strike: Strike) -> None:
+def flip_bit(injection: Injection) -> None:
     """Flip a bit of the journal of a stopped node, in a flush that a later one follows.
 
     The next start must detect it and refuse. Then the node is rebuilt from the others.
     """
-    host = _victim_at_rest(strike)
+    host = _victim_at_rest(injection)
     if host is None:
         return
-    place = _guarded_byte(strike, host)
+    place = _guarded_byte(injection, host)
     if place is None:
-        _lose_power_only(strike, host, "its journal has no byte that a later flush guards")
+        _lose_power_only(injection, host, "its journal has no byte that a later flush guards")
         return
     path, at = place
     content = bytearray(host.disk.read(path))
-    content[at] ^= 1 << strike.random.randrange(8)
+    content[at] ^= 1 << injection.random.randrange(8)
     host.disk.replace(path, bytes(content))
-    strike.felt()
-    strike.note(host.lane, f"a bit of {path.name} flips at byte {at}")
-    _must_refuse(strike, host, path, at)
+    injection.note_effect()
+    injection.note(host.lane, f"a bit of {path.name} flips at byte {at}")
+    _must_refuse(injection, host, path, at)
 
 
-def lose_segment(strike: Strike) -> None:
+def lose_segment(injection: Injection) -> None:
     """Delete the newest segment of a stopped node's journal.
 
     The remaining journal looks complete, and only the mark beside it reveals the loss. The next
     start must refuse.
     """
-    host = _victim_at_rest(strike)
+    host = _victim_at_rest(injection)
     if host is None:
         return
     path = _newest_segment(host)
     if path is None:
-        _lose_power_only(strike, host, "its newest segment has no records")
+        _lose_power_only(injection, host, "its newest segment has no records")
         return
     host.disk.remove(path)
-    strike.felt()
-    strike.note(host.lane, f"loses {path.name}")
-    _must_refuse(strike, host, path, 0)
+    injection.note_effect()
+    injection.note(host.lane, f"loses {path.name}")
+    _must_refuse(injection, host, path, 0)
 
 
-def _victim_at_rest(strike: Strike) -> Host | None:
+def _victim_at_rest(injection: Injection) -> Host | None:
     """Choose a machine whose disk may be damaged, and cut its power."""
-    host = strike.any_alive()
-    if host is None or not _others_are_whole(strike) or len(strike.alive) < strike.quorum:
+    host = injection.any_alive()
+    if host is None or not _others_are_whole(injection) or len(injection.alive) < injection.quorum:
         return None
     host.note_holdings()
     host.lose_power()
     return host
 
 
-def _lose_power_only(strike: Strike, host: Host, why: str) -> None:
+def _lose_power_only(injection: Injection, host: Host, why: str) -> None:
     """Start a machine again whose disk had nothing to damage: it counts as a loss of power."""
-    strike.kind = "power-loss"
-    strike.felt()
-    strike.note(host.lane, f"loses power; {why}")
+    injection.kind = "power-loss"
+    injection.note_effect()
+    injection.note(host.lane, f"loses power; {why}")
     restart_host(host)
 
 
-def _must_refuse(strike: Strike, host: Host, path: Path, at: int) -> None:
+def _must_refuse(injection: Injection, host: Host, path: Path, at: int) -> None:
     """Start the damaged node; once it has refused, rebuild it from the others."""
     host.excused = DAMAGED
     host.start()
@@ -155,7 +155,7 @@ def _must_refuse(strike: Strike, host: Host, path: Path, at: int) -> None:
         host.watcher.broke_promise(host, f"it starts on {path.name}, damaged at byte {at}")
         return
     host.lose_disk()
-    strike.later(0.05, host.start)
+    injection.later(0.05, host.start)
 
 
 def _newest_segment(host: Host) -> Path | None:
@@ -169,7 +169,7 @@ def _newest_segment(host: Host) -> Path | None:
     return newest if holds_records else None
 
 
-def _guarded_byte(strike: Strike, host: Host) -> tuple[Path, int] | None:
+def _guarded_byte(injection: Injection, host: Host) -> tuple[Path, int] | None:
     """Choose a byte of a record that an intact record of a later flush follows."""
     try:
         recover(host.disk, JOURNAL)  # What a torn tail is, the first start decides.
@@ -191,5 +191,5 @@ def _guarded_byte(strike: Strike, host: Host) -> tuple[Path, int] | None:
             start = end
     if not choices:
         return None
-    path, start, end = strike.random.choice(choices)
-    return path, strike.random.randrange(start, end)
+    path, start, end = injection.random.choice(choices)
+    return path, injection.random.randrange(start, end)

@@ -3,13 +3,13 @@
 from collections.abc import Callable
 from functools import partial
 
-from quorumbook.chaos.simulation.faults.strike import Strike
+from quorumbook.chaos.simulation.faults.injection import Injection
 from quorumbook.chaos.simulation.host import Host
-from quorumbook.chaos.simulation.link import Link, Trouble
+from quorumbook.chaos.simulation.link import Link, LinkFault
 from quorumbook.chaos.simulation.stream import Forgery
 
 
-def _trouble(links: list[Link], trouble: Trouble) -> Callable[[], None]:
+def _trouble(links: list[Link], trouble: LinkFault) -> Callable[[], None]:
     """Disturb links until the returned action is called; other faults of them continue."""
     ends = [link.suffer(trouble) for link in links]
 
@@ -20,172 +20,178 @@ def _trouble(links: list[Link], trouble: Trouble) -> Callable[[], None]:
     return end
 
 
-def _cut(strike: Strike, ways: list[tuple[str, str]], seconds: float) -> float:
+def _cut(injection: Injection, ways: list[tuple[str, str]], seconds: float) -> float:
     """Interrupt links in one direction each, and restore them later."""
-    links = [strike.cluster.network.link(*way) for way in ways]
-    return strike.later(seconds, _trouble(links, Trouble(cut=True, felt=strike.felt)))
+    links = [injection.cluster.network.link(*way) for way in ways]
+    return injection.later(
+        seconds, _trouble(links, LinkFault(cut=True, note_effect=injection.note_effect))
+    )
 
 
-def _duration(strike: Strike) -> float:
-    return strike.random.choice((0.05, 0.2, 0.5, 1.0))
+def _duration(injection: Injection) -> float:
+    return injection.random.choice((0.05, 0.2, 0.5, 1.0))
 
 
-def _isolate(strike: Strike, host: Host) -> None:
-    seconds = _duration(strike)
+def _isolate(injection: Injection, host: Host) -> None:
+    seconds = _duration(injection)
     ways = []
-    for other in strike.hosts:
+    for other in injection.hosts:
         if other is not host:
             ways += [(host.address, other.address), (other.address, host.address)]
-    until = _cut(strike, ways, seconds)
-    strike.note(host.lane, f"is cut off from all other nodes for {seconds:.2f} s", until)
+    until = _cut(injection, ways, seconds)
+    injection.note(host.lane, f"is cut off from all other nodes for {seconds:.2f} s", until)
 
 
-def isolate(strike: Strike) -> None:
+def isolate(injection: Injection) -> None:
     """Isolate one node from the others; clients still reach it."""
-    _isolate(strike, strike.random.choice(strike.hosts))
+    _isolate(injection, injection.random.choice(injection.hosts))
 
 
-def isolate_leader(strike: Strike) -> None:
+def isolate_leader(injection: Injection) -> None:
     """Isolate the leader; it may still answer the clients that reach it."""
-    if strike.leaders:
-        _isolate(strike, strike.random.choice(strike.leaders))
+    if injection.leaders:
+        _isolate(injection, injection.random.choice(injection.leaders))
 
 
-def one_way(strike: Strike) -> None:
+def one_way(injection: Injection) -> None:
     """Stop one node from receiving another one's messages, in one direction only."""
-    one, other = strike.pair()
-    seconds = _duration(strike)
-    until = _cut(strike, [(one.address, other.address)], seconds)
-    strike.note(other.lane, f"hears nothing of node {one.number} for {seconds:.2f} s", until)
+    one, other = injection.pair()
+    seconds = _duration(injection)
+    until = _cut(injection, [(one.address, other.address)], seconds)
+    injection.note(other.lane, f"hears nothing of node {one.number} for {seconds:.2f} s", until)
 
 
-def deaf(strike: Strike) -> None:
+def deaf(injection: Injection) -> None:
     """Stop one node from receiving any messages of the others, while they receive its own."""
-    host = strike.random.choice(strike.hosts)
-    seconds = _duration(strike)
-    ways = [(other.address, host.address) for other in strike.hosts if other is not host]
-    until = _cut(strike, ways, seconds)
-    strike.note(host.lane, f"hears no other node for {seconds:.2f} s", until)
+    host = injection.random.choice(injection.hosts)
+    seconds = _duration(injection)
+    ways = [(other.address, host.address) for other in injection.hosts if other is not host]
+    until = _cut(injection, ways, seconds)
+    injection.note(host.lane, f"hears no other node for {seconds:.2f} s", until)
 
 
-def bridge(strike: Strike) -> None:
+def bridge(injection: Injection) -> None:
     """Split the cluster so that only one node reaches all others."""
-    middle = strike.random.choice(strike.hosts)
-    seconds = _duration(strike)
-    others = [host for host in strike.hosts if host is not middle]
+    middle = injection.random.choice(injection.hosts)
+    seconds = _duration(injection)
+    others = [host for host in injection.hosts if host is not middle]
     ways = [(one.address, other.address) for one in others for other in others if one is not other]
-    until = _cut(strike, ways, seconds)
-    strike.note(middle.lane, f"alone reaches all others for {seconds:.2f} s", until)
+    until = _cut(injection, ways, seconds)
+    injection.note(middle.lane, f"alone reaches all others for {seconds:.2f} s", until)
 
 
-def swizzle(strike: Strike) -> None:
+def swizzle(injection: Injection) -> None:
     """Interrupt links one after the other and restore them in another order."""
-    hosts = strike.hosts
+    hosts = injection.hosts
     ways = [(one.address, other.address) for one in hosts for other in hosts if one is not other]
-    strike.random.shuffle(ways)
+    injection.random.shuffle(ways)
     for way in ways[: len(ways) // 2]:
-        seconds = strike.random.random() * 0.6
-        delay = strike.random.random() * 0.3
-        strike.later(delay, partial(_cut_quietly, strike, way, seconds))
-    strike.note("network", f"{len(ways) // 2} links go down and come up in turn")
+        seconds = injection.random.random() * 0.6
+        delay = injection.random.random() * 0.3
+        injection.later(delay, partial(_cut_quietly, injection, way, seconds))
+    injection.note("network", f"{len(ways) // 2} links go down and come up in turn")
 
 
-def _cut_quietly(strike: Strike, way: tuple[str, str], seconds: float) -> None:
-    if not strike.cluster.closing:  # All faults have ended meanwhile.
-        _cut(strike, [way], seconds)
+def _cut_quietly(injection: Injection, way: tuple[str, str], seconds: float) -> None:
+    if not injection.cluster.closing:  # All faults have ended meanwhile.
+        _cut(injection, [way], seconds)
 
 
-def reset(strike: Strike) -> None:
+def reset(injection: Injection) -> None:
     """Reset the connections of two nodes; data in flight is lost."""
-    one, other = strike.pair()
-    if strike.cluster.network.reset(one.address, other.address):
-        strike.felt()
-        strike.note("network", f"nodes {one.number} and {other.number} lose their connection")
+    one, other = injection.pair()
+    if injection.cluster.network.reset(one.address, other.address):
+        injection.note_effect()
+        injection.note("network", f"nodes {one.number} and {other.number} lose their connection")
 
 
-def flap(strike: Strike) -> None:
+def flap(injection: Injection) -> None:
     """Reset the connection of two nodes again and again, over a link that is slow meanwhile."""
-    one, other = strike.pair()
-    network = strike.cluster.network
+    one, other = injection.pair()
+    network = injection.cluster.network
     links = [
         network.link(one.address, other.address),
         network.link(other.address, one.address),
     ]
-    slow_ns = strike.random.choice((2, 10, 30)) * 1_000_000
-    end = _trouble(links, Trouble(slow_ns=slow_ns))
+    slow_ns = injection.random.choice((2, 10, 30)) * 1_000_000
+    end = _trouble(links, LinkFault(slow_ns=slow_ns))
 
     def again(left: int) -> None:
         if network.reset(one.address, other.address):
-            strike.felt()
-        if left and not strike.cluster.closing:
-            strike.later(0.12 + strike.random.random() * 0.1, partial(again, left - 1))
+            injection.note_effect()
+        if left and not injection.cluster.closing:
+            injection.later(0.12 + injection.random.random() * 0.1, partial(again, left - 1))
         else:
             end()
 
-    again(strike.random.randint(1, 4))
-    strike.note("network", f"nodes {one.number} and {other.number} lose each other repeatedly")
+    again(injection.random.randint(1, 4))
+    injection.note("network", f"nodes {one.number} and {other.number} lose each other repeatedly")
 
 
-def forge(strike: Strike) -> None:
+def forge(injection: Injection) -> None:
     """Flip a bit in what one node receives from another, mostly in the header of a frame.
 
     TCP's checksum misses some; the nodes' own must miss none, and the two nodes must soon be
     connected again.
     """
-    one, other = strike.pair()
-    bit = strike.random.randrange(1 << strike.random.choice((5, 6, 12)))
+    one, other = injection.pair()
+    bit = injection.random.randrange(1 << injection.random.choice((5, 6, 12)))
 
-    def felt() -> None:
-        strike.felt()
+    def note_effect() -> None:
+        injection.note_effect()
         for host in (one, other):  # An altered greeting is noticed by who sent it.
             host.deceived += 1
 
-    strike.cluster.network.forge(one.address, other.address, Forgery(bit, felt))
-    strike.note("network", f"alters a bit of what node {other.number} hears of node {one.number}")
+    injection.cluster.network.forge(one.address, other.address, Forgery(bit, note_effect))
+    injection.note(
+        "network", f"alters a bit of what node {other.number} hears of node {one.number}"
+    )
 
 
-def reset_clients(strike: Strike) -> None:
+def reset_clients(injection: Injection) -> None:
     """Reset all connections of one client, or of all, possibly in the middle of a message."""
-    clients = strike.clients
-    chosen = clients if strike.random.random() < 0.3 else [strike.random.choice(clients)]
-    torn = strike.random.random() < 0.5
-    network = strike.cluster.network
+    clients = injection.clients
+    chosen = clients if injection.random.random() < 0.3 else [injection.random.choice(clients)]
+    torn = injection.random.random() < 0.5
+    network = injection.cluster.network
     for client in chosen:
-        for host in strike.hosts:
+        for host in injection.hosts:
             if torn:
-                network.tear(host.address, client.address, strike.felt)
+                network.tear(host.address, client.address, injection.note_effect)
             elif network.reset(client.address, host.address):
-                strike.felt()
+                injection.note_effect()
         when = ", in the middle of what it hears next" if torn else ""
-        strike.note("clients", f"client {client.number} loses its connection{when}")
+        injection.note("clients", f"client {client.number} loses its connection{when}")
 
 
-def cut_client(strike: Strike) -> None:
+def cut_client(injection: Injection) -> None:
     """Isolate a client from all nodes, in one direction or both, for a while."""
-    client = strike.random.choice(strike.clients)
-    seconds = _duration(strike)
-    ways = [(client.address, host.address) for host in strike.hosts]
-    if strike.random.random() < 0.5:
+    client = injection.random.choice(injection.clients)
+    seconds = _duration(injection)
+    ways = [(client.address, host.address) for host in injection.hosts]
+    if injection.random.random() < 0.5:
         ways = [(receiver, sender) for sender, receiver in ways]
-    until = _cut(strike, ways, seconds)
-    strike.note("clients", f"client {client.number} is cut off for {seconds:.2f} s", until)
+    until = _cut(injection, ways, seconds)
+    injection.note("clients", f"client {client.number} is cut off for {seconds:.2f} s", until)
 
 
-def delay(strike: Strike) -> None:
+def delay(injection: Injection) -> None:
     """Slow one direction down."""
-    one, other = strike.pair()
-    link = strike.cluster.network.link(one.address, other.address)
-    slow_ms = strike.random.choice((10, 50, 200))
-    end = _trouble([link], Trouble(slow_ns=slow_ms * 1_000_000, felt=strike.felt))
-    until = strike.later(_duration(strike), end)
+    one, other = injection.pair()
+    link = injection.cluster.network.link(one.address, other.address)
+    slow_ms = injection.random.choice((10, 50, 200))
+    end = _trouble(
+        [link], LinkFault(slow_ns=slow_ms * 1_000_000, note_effect=injection.note_effect)
+    )
+    until = injection.later(_duration(injection), end)
     text = f"from node {one.number} to {other.number} takes {slow_ms} ms more"
-    strike.note("network", text, until)
+    injection.note("network", text, until)
 
 
-def loss(strike: Strike) -> None:
+def loss(injection: Injection) -> None:
     """Lose packets everywhere: each lost one arrives 200 ms later, and all after it wait."""
-    links = strike.cluster.network.links()
-    rate = strike.random.choice((0.01, 0.05, 0.2))
-    end = _trouble(links, Trouble(loss=rate, felt=strike.felt))
-    until = strike.later(_duration(strike), end)
-    strike.note("network", f"loses {rate:.0%} of all packets", until)
+    links = injection.cluster.network.links()
+    rate = injection.random.choice((0.01, 0.05, 0.2))
+    end = _trouble(links, LinkFault(loss=rate, note_effect=injection.note_effect))
+    until = injection.later(_duration(injection), end)
+    injection.note("network", f"loses {rate:.0%} of all packets", until)

@@ -4,14 +4,14 @@ from collections.abc import Callable
 from typing import Final, NamedTuple
 
 from quorumbook.chaos.simulation.faults import disks, links, processes
-from quorumbook.chaos.simulation.faults.strike import Strike
+from quorumbook.chaos.simulation.faults.injection import Injection
 
 
 class FaultKind(NamedTuple):
     """A fault and how often it is drawn among the others."""
 
     weight: int
-    strike: Callable[[Strike], None]
+    injection: Callable[[Injection], None]
 
 
 FAULTS: Final[dict[str, FaultKind]] = {

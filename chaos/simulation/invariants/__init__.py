@@ -1,1 +1,1 @@
-"""What must hold, each in a file of its own; `registry` lists them."""
+"""The invariants of a simulated cluster; `registry` lists them."""

@@ -5,7 +5,7 @@ from functools import cache
 from typing import TYPE_CHECKING
 
 from quorumbook.chaos.checkers.log_event import LogEvent
-from quorumbook.chaos.simulation.invariants.invariant import Invariant, sees
+from quorumbook.chaos.simulation.invariants.invariant import Invariant, on_event
 from quorumbook.node.domain import events as layout
 from quorumbook.node.domain.terms import AUCTION, BID, OPEN, UNCROSSING
 from quorumbook.node.domain.units import PRICE_SCALE
@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from quorumbook.chaos.simulation.cluster import Cluster
 
 
-class CallsClear(Invariant):
+class AuctionsClear(Invariant):
     """An auction trades at the right price: most volume, then smallest imbalance, then its side.
 
     Nothing fills during the auction, or before the price is published; and a market that opens is
@@ -33,13 +33,13 @@ class CallsClear(Invariant):
         self._states: dict[int, int] = {}
         self._is_priced: dict[int, bool] = {}
 
-    @sees(layout.MARKET_CREATED)
+    @on_event(layout.MARKET_CREATED)
     def created(self, event: LogEvent) -> None:
         """Note a market's grid."""
         self._grids[event.stream] = grid(event.i32(layout.MARKET_CREATED_TICK), 0, 1)
         self._depth[event.stream] = ({}, {})
 
-    @sees(layout.GRID_CHANGED)
+    @on_event(layout.GRID_CHANGED)
     def regridded(self, event: LogEvent) -> None:
         """Note a market's new grid."""
         self._grids[event.stream] = grid(
@@ -48,7 +48,7 @@ class CallsClear(Invariant):
             event.i32(layout.GRID_CHANGED_EDGE_TICK),
         )
 
-    @sees(layout.DEPTH)
+    @on_event(layout.DEPTH)
     def deepened(self, event: LogEvent) -> None:
         """Note the lots at a price."""
         side = self._depth[event.stream][event.i32(layout.DEPTH_SIDE) != BID]
@@ -57,7 +57,7 @@ class CallsClear(Invariant):
         if not lots:
             del side[price]
 
-    @sees(layout.MARKET_STATE)
+    @on_event(layout.MARKET_STATE)
     def moved(self, event: LogEvent) -> None:
         """Store a market's state; when it opens, its book may not be crossed."""
         market = event.stream
@@ -67,20 +67,22 @@ class CallsClear(Invariant):
         if self._states[market] == OPEN and bids and asks:
             self.require(max(bids) < min(asks), f"market {market} opens and is crossed")
 
-    @sees(layout.AUCTION_PRICED)
+    @on_event(layout.AUCTION_PRICED)
     def priced(self, event: LogEvent) -> None:
         """Compare a published price with the one that the depth gives."""
         market = event.stream
-        said = (
+        published = (
             event.i64(layout.AUCTION_PRICED_PRICE),
             event.i64(layout.AUCTION_PRICED_LOTS),
             event.i64(layout.AUCTION_PRICED_SURPLUS),
         )
         found = clearing(*self._depth[market], self._grids[market])
-        self.require(said == found, f"market {market} clears at {said}, its depth at {found}")
+        self.require(
+            published == found, f"market {market} clears at {published}, its depth at {found}"
+        )
         self._is_priced[market] = True
 
-    @sees(layout.FILL)
+    @on_event(layout.FILL)
     def filled(self, event: LogEvent) -> None:
         """Check that a called market fills nothing before it has a price."""
         market = event.stream

@@ -1,4 +1,4 @@
-"""Invariants of what clients were told, looked at once all is over."""
+"""Invariants of the clients' replies, checked at the end of a run."""
 
 from typing import TYPE_CHECKING
 
@@ -10,7 +10,7 @@ from quorumbook.chaos.checkers.log_record import records_of, replies_of
 from quorumbook.chaos.checkers.log_replay import LogReplay
 from quorumbook.chaos.checkers.retry_effect import RetryEffect
 from quorumbook.chaos.checkers.sequence_order import conclude
-from quorumbook.chaos.simulation.invariants.invariant import Invariant, sees
+from quorumbook.chaos.simulation.invariants.invariant import Invariant, on_event
 from quorumbook.node.domain.events import FIRST_PRIVATE_EVENT
 from quorumbook.node.protocol.messages import FIRST_MESSAGE
 
@@ -43,10 +43,10 @@ class ExactlyOnce(Invariant):
         findings = conclude(check, table)
         findings.take(effect.findings)
         if not any(client.history for client in cluster.clients):
-            return  # Nobody was served, which `EverythingEnds` judges.
+            return  # Nobody was served, which `EveryCommandIsAnswered` judges.
         self.checked += findings.counts["operations"]
-        told = "; ".join(f"{one.invariant}: {one.what}" for one in findings.examples[:3])
-        self.require(findings.ok, told)
+        message = "; ".join(f"{one.invariant}: {one.what}" for one in findings.examples[:3])
+        self.require(findings.ok, message)
         for client in cluster.clients:
             self.require(not client.lost, f"client {client.number} lost {client.lost}")
             sequences = [one.sequence for one in client.history]
@@ -66,7 +66,7 @@ class StreamsAreGapless(Invariant):
         super().__init__(cluster)
         self._check = StreamCheck(from_start=True)
 
-    @sees(*range(FIRST_PRIVATE_EVENT, FIRST_MESSAGE))
+    @on_event(*range(FIRST_PRIVATE_EVENT, FIRST_MESSAGE))
     def follow(self, event: LogEvent) -> None:
         """Follow every stream."""
         self._check.take(event)
@@ -74,7 +74,7 @@ class StreamsAreGapless(Invariant):
         self.require(findings.ok, findings.examples[0].what if findings.examples else "")
 
 
-class EverythingEnds(Invariant):
+class EveryCommandIsAnswered(Invariant):
     """Once a majority is connected, every command gets its reply within a time limit."""
 
     name = "everything ends"

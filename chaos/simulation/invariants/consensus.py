@@ -1,4 +1,4 @@
-"""Invariants of the log: one leader a term, one log, nothing goes back or is only promised."""
+"""Invariants of Raft: election safety, leader completeness, durability, and log time."""
 
 from typing import TYPE_CHECKING, Final
 
@@ -20,7 +20,7 @@ HEARD_NS: Final = 500_000_000
 """Time after the end of all faults in which every node has received the clocks of the others."""
 
 
-class OneLeaderATerm(Invariant):
+class ElectionSafety(Invariant):
     """At most one node leads in a term."""
 
     name = "one leader a term"
@@ -88,7 +88,7 @@ class PromisesAreDurable(Invariant):
             )
 
 
-class LeadersKnowAll(Invariant):
+class LeaderCompleteness(Invariant):
     """The winner of an election has everything in its log that was applied before its term.
 
     A node that receives its votes late leads a term that has ended, and may lack entries of later
@@ -116,7 +116,7 @@ class LeadersKnowAll(Invariant):
         )
 
 
-class OneLog(Invariant):
+class ReplicasAgree(Invariant):
     """Every replica applies the same group at an index and gets the same digest."""
 
     name = "one log"
@@ -136,7 +136,7 @@ class OneLog(Invariant):
         )
 
 
-class TimeGoesOn(Invariant):
+class LogTimeAdvances(Invariant):
     """Log time never goes back or stands still, and follows the clocks of a majority.
 
     Within a term, a leader's stamps move by half of what passes at least, less `READING_NS`. No

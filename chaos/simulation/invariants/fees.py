@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from quorumbook.chaos.checkers.log_event import LogEvent
 from quorumbook.chaos.simulation.committed_log import Applied
 from quorumbook.chaos.simulation.host import Host
-from quorumbook.chaos.simulation.invariants.invariant import Invariant, sees
+from quorumbook.chaos.simulation.invariants.invariant import Invariant, on_event
 from quorumbook.chaos.simulation.invariants.replacements import replacements_of
 from quorumbook.node.domain import events as layout
 from quorumbook.node.domain.terms import CLOSE_BY_REPLACE, FLAT, SHAPED, TAKER
@@ -84,7 +84,7 @@ class FeesAreAsAgreed(Invariant):
         """Of the last order in whose stead another comes."""
         self._replacements: dict[int, int] = {}
         self._share_bps = 0
-        """How much of the taker's fee is the maker's in the fill that is told just now."""
+        """How much of the taker's fee is the maker's in the fill that is being checked."""
         self._rebate = 0
         """What that comes to and was not received yet."""
 
@@ -94,13 +94,13 @@ class FeesAreAsAgreed(Invariant):
         if first:
             self._replacements = replacements_of(applied)
 
-    @sees(layout.FILL)
+    @on_event(layout.FILL)
     def filled_in_market(self, event: LogEvent) -> None:
         """Check that the maker of the fill before has got its share."""
         what = f"before fill {event.i64(layout.FILL_ID)} a maker is not given {self._rebate}"
         self.require(self._rebate == 0, what)
 
-    @sees(layout.MARKET_CREATED)
+    @on_event(layout.MARKET_CREATED)
     def created(self, event: LogEvent) -> None:
         """Note a market's rates."""
         self._offered[event.stream] = Schedule(
@@ -111,7 +111,7 @@ class FeesAreAsAgreed(Invariant):
             0,
         )
 
-    @sees(layout.SCHEDULE_CHANGED)
+    @on_event(layout.SCHEDULE_CHANGED)
     def rescheduled(self, event: LogEvent) -> None:
         """Store the new fees."""
         self._offered[event.stream] = Schedule(
@@ -122,19 +122,19 @@ class FeesAreAsAgreed(Invariant):
             event.i64(layout.SCHEDULE_CHANGED_CAP),
         )
 
-    @sees(layout.ORDER_RESTED)
+    @on_event(layout.ORDER_RESTED)
     def rested(self, event: LogEvent) -> None:
         """Store the fees of a new order."""
         self._bill(event, event.i64(layout.RESTED_LEAVES))
 
-    @sees(layout.ORDER_REDUCED)
+    @on_event(layout.ORDER_REDUCED)
     def reduced(self, event: LogEvent) -> None:
         """Note that an order is smaller."""
         order = event.i64(layout.ORDER_ID)
         bill = self._bills[order]
         self._bills[order] = bill._replace(leaves=event.i64(layout.REDUCED_LEAVES))
 
-    @sees(layout.ORDER_AMENDED)
+    @on_event(layout.ORDER_AMENDED)
     def amended(self, event: LogEvent) -> None:
         """Apply the current fees to an order that loses its time priority."""
         order, leaves = event.i64(layout.ORDER_ID), event.i64(layout.AMENDED_LEAVES)
@@ -143,14 +143,14 @@ class FeesAreAsAgreed(Invariant):
         offer = bill.schedule if keeps_place else self._offer(event)
         self._bills[order] = bill.under(offer, leaves)
 
-    @sees(layout.ORDER_CLOSED)
+    @on_event(layout.ORDER_CLOSED)
     def closed(self, event: LogEvent) -> None:
         """Remove an order; what it has paid may count for its replacement."""
         bill = self._bills.pop(event.i64(layout.ORDER_ID), None)
         if event.i32(layout.CLOSED_REASON) == CLOSE_BY_REPLACE and bill is not None:
             self._replaced = bill
 
-    @sees(layout.ORDER_FILLED)
+    @on_event(layout.ORDER_FILLED)
     def filled(self, event: LogEvent) -> None:
         """Check one side of a fill."""
         order, fee = event.i64(layout.ORDER_ID), event.i64(layout.FILLED_FEE)
@@ -171,7 +171,7 @@ class FeesAreAsAgreed(Invariant):
         else:
             self._bills[order] = bill.after(more, leaves)
 
-    @sees(layout.FEE_RECEIVED)
+    @on_event(layout.FEE_RECEIVED)
     def received(self, event: LogEvent) -> None:
         """Check that a maker gets its share of the taker's fee, and of no other's."""
         order = event.i64(layout.FEE_RECEIVED_ORDER_ID)

@@ -1,6 +1,6 @@
-"""Invariants of fills, from the events alone: a naive book beside the engine's.
+"""Invariants of fills, checked with a reference order book that is built from the events.
 
-It knows who rests where from what the venue told their owners, and nothing of how the engine keeps
+It knows who rests where from their owners' private events, and nothing of how the engine keeps
 its books or locks.
 """
 
@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from quorumbook.chaos.checkers.log_event import LogEvent
 from quorumbook.chaos.simulation.committed_log import Applied
 from quorumbook.chaos.simulation.host import Host
-from quorumbook.chaos.simulation.invariants.invariant import Invariant, sees
+from quorumbook.chaos.simulation.invariants.invariant import Invariant, on_event
 from quorumbook.chaos.simulation.invariants.replacements import replacements_of
 from quorumbook.node.domain import events as layout
 from quorumbook.node.domain.terms import BID, BUY_YES, CLOSE_BY_REPLACE, SELL_NO, SELL_YES
@@ -23,7 +23,7 @@ Level = tuple[int, bool, int]
 """Market, whether bids, and the YES price."""
 
 
-class Known(NamedTuple):
+class RestingOrder(NamedTuple):
     """A resting order."""
 
     level: Level
@@ -39,7 +39,7 @@ class FillsAreFair(Invariant):
         """Start with an empty book."""
         super().__init__(cluster)
         self._levels: dict[Level, dict[int, None]] = {}
-        self._resting: dict[int, Known] = {}
+        self._resting: dict[int, RestingOrder] = {}
         self._leaves: dict[int, int] = {}
         self._filled: dict[int, int] = {}
         """What each order has filled, and those in whose stead it came."""
@@ -55,7 +55,7 @@ class FillsAreFair(Invariant):
         if first:
             self._replacements = replacements_of(applied)
 
-    @sees(layout.ORDER_RESTED)
+    @on_event(layout.ORDER_RESTED)
     def rested(self, event: LogEvent) -> None:
         """Add an order after all others at its price."""
         order, market = event.i64(layout.ORDER_ID), event.i32(layout.ORDER_MARKET)
@@ -66,10 +66,10 @@ class FillsAreFair(Invariant):
         leaves = event.i64(layout.RESTED_LEAVES)
         if order not in self._leaves:
             self._enter(order, leaves)
-        self._resting[order] = Known(level, leaves)
+        self._resting[order] = RestingOrder(level, leaves)
         self._leaves[order] = leaves
 
-    @sees(layout.ORDER_CLOSED)
+    @on_event(layout.ORDER_CLOSED)
     def closed(self, event: LogEvent) -> None:
         """Remove an order from the book."""
         order = event.i64(layout.ORDER_ID)
@@ -78,12 +78,12 @@ class FillsAreFair(Invariant):
             self._replaced = (filled, filled + event.i64(layout.CLOSED_LEAVES))
         self._forget(order)
 
-    @sees(layout.ORDER_REDUCED)
+    @on_event(layout.ORDER_REDUCED)
     def reduced(self, event: LogEvent) -> None:
         """Store the remaining lots of an order."""
         self._leaves[event.i64(layout.ORDER_ID)] = event.i64(layout.REDUCED_LEAVES)
 
-    @sees(layout.ORDER_AMENDED)
+    @on_event(layout.ORDER_AMENDED)
     def amended(self, event: LogEvent) -> None:
         """Store an order's new size.
 
@@ -94,18 +94,18 @@ class FillsAreFair(Invariant):
             self._leave_level(order)
         self._leaves[order] = event.i64(layout.AMENDED_LEAVES)
 
-    @sees(layout.MARKET_STATE)
+    @on_event(layout.MARKET_STATE)
     def moved(self, event: LogEvent) -> None:
         """Forget the price of a market that is uncrossed, or called again."""
         self._uncrossed.pop(event.stream, None)
 
-    @sees(layout.AUCTION_PRICED)
+    @on_event(layout.AUCTION_PRICED)
     def priced(self, event: LogEvent) -> None:
         """Note at which price a called market is uncrossed."""
         price = event.i64(layout.AUCTION_PRICED_PRICE)
         self._uncrossed[event.stream] = price
 
-    @sees(layout.FILL)
+    @on_event(layout.FILL)
     def filled_in_market(self, event: LogEvent) -> None:
         """Check that the maker is the oldest order at the best price; in an auction, both are."""
         maker = event.i64(layout.FILL_MAKER_ORDER_ID)
@@ -138,7 +138,7 @@ class FillsAreFair(Invariant):
         )
         return best
 
-    @sees(layout.ORDER_FILLED)
+    @on_event(layout.ORDER_FILLED)
     def filled(self, event: LogEvent) -> None:
         """Check that the order had enough lots left."""
         order, lots = event.i64(layout.ORDER_ID), event.i64(layout.FILLED_LOTS)
@@ -164,7 +164,7 @@ class FillsAreFair(Invariant):
             size = size or self._replaced[1]
             self.require(
                 filled + leaves == size,
-                f"order {order} of {size} lots has {leaves} left behind {filled} filled before it",
+                f"order {order} of {size} lots has {leaves} left after {filled} filled before it",
             )
 
     def _forget(self, order: int) -> None:

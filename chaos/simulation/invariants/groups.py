@@ -6,7 +6,7 @@ from quorumbook.chaos.checkers.log_event import LogEvent
 from quorumbook.chaos.checkers.log_record import records_of, replies_of
 from quorumbook.chaos.simulation.committed_log import Applied
 from quorumbook.chaos.simulation.host import Host
-from quorumbook.chaos.simulation.invariants.invariant import Invariant, sees
+from quorumbook.chaos.simulation.invariants.invariant import Invariant, on_event
 from quorumbook.node.domain import commands
 from quorumbook.node.domain import events as layout
 from quorumbook.node.domain.codes import Code
@@ -26,7 +26,7 @@ class GroupsKeepTheirLimits(Invariant):
     """No group of orders fills more than its limit within fifteen seconds, or once it is triggered.
 
     Which order is of which group is known from the commands and replies; what counts, since the
-    group was last told to have filled nothing.
+    group was last reported to have filled nothing.
     """
 
     name = "groups of orders keep their limits"
@@ -53,7 +53,7 @@ class GroupsKeepTheirLimits(Invariant):
             if reply.code == Code.OK and reply.result not in self._group_of:
                 self._let_in(record.frame, reply.result)
 
-    @sees(layout.ORDER_GROUP_CHANGED)
+    @on_event(layout.ORDER_GROUP_CHANGED)
     def changed(self, event: LogEvent) -> None:
         """Store the state of a group."""
         named = (event.stream, event.i32(layout.ORDER_GROUP_NUMBER))
@@ -63,7 +63,7 @@ class GroupsKeepTheirLimits(Invariant):
             if event.i64(layout.ORDER_GROUP_FILLED) == 0:
                 self._fills[named] = []
 
-    @sees(layout.ORDER_FILLED)
+    @on_event(layout.ORDER_FILLED)
     def filled(self, event: LogEvent) -> None:
         """Add up the fills of the order's group."""
         order = event.i64(layout.ORDER_ID)

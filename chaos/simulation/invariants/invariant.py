@@ -1,4 +1,4 @@
-"""What an invariant may look at, and when."""
+"""The base class of invariants, and the occasions on which they are checked."""
 
 from collections.abc import Callable, Iterator
 from typing import TYPE_CHECKING, Final, TypeVar
@@ -30,16 +30,16 @@ OCCASIONS: Final = (
 """When an invariant can look: its methods of these names."""
 
 
-_Look = TypeVar("_Look", bound=Callable[..., None])
+_Check = TypeVar("_Check", bound=Callable[..., None])
 
 
-def sees(*kinds: int) -> Callable[[_Look], _Look]:
+def on_event(*kinds: int) -> Callable[[_Check], _Check]:
     """Call a method for every event of these kinds, in the order of the log, once.
 
     It is called after `applied`, for the first node that applies the event's group.
     """
 
-    def mark(look: _Look) -> _Look:
+    def mark(look: _Check) -> _Check:
         look.kinds = kinds  # type: ignore[attr-defined]
         return look
 
@@ -65,7 +65,7 @@ class Invariant:
         if not holds:
             raise ViolationError(self.name, what)
 
-    def looks(self) -> Iterator[tuple[str | int, Callable[..., None]]]:
+    def list_checks(self) -> Iterator[tuple[str | int, Callable[..., None]]]:
         """Yield its methods that check something, each with the occasion or the kind of event."""
         for occasion in OCCASIONS:
             if getattr(type(self), occasion) is not getattr(Invariant, occasion):

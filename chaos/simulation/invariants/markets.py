@@ -1,4 +1,4 @@
-"""An invariant of what readers are shown of a market that is not a stream of its events."""
+"""An invariant of the tickers and order books that readers receive."""
 
 from collections import defaultdict
 from struct import Struct
@@ -47,8 +47,8 @@ class MarketsAreAsShown(Invariant):
         if isinstance(seen, Ticker):
             truth = self.tickers.get(seen.log_index)
             if truth is not None:
-                told = f"the ticker as of {seen.log_index} is {seen}"
-                self.require(seen[2:] == _TICKER.unpack(truth), told)
+                message = f"the ticker as of {seen.log_index} is {seen}"
+                self.require(seen[2:] == _TICKER.unpack(truth), message)
             return
         queues: dict[tuple[int, int], list[QueuedOrder]] = defaultdict(list)
         orders = self.queues.get(seen.log_index)

@@ -6,8 +6,8 @@ from quorumbook.chaos.checkers.log_event import LogEvent
 from quorumbook.chaos.checkers.log_record import records_of, replies_of
 from quorumbook.chaos.simulation.committed_log import Applied
 from quorumbook.chaos.simulation.host import Host
-from quorumbook.chaos.simulation.invariants.invariant import Invariant, sees
-from quorumbook.node.domain import commands as said
+from quorumbook.chaos.simulation.invariants.invariant import Invariant, on_event
+from quorumbook.node.domain import commands
 from quorumbook.node.domain import events as layout
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import BUY_NO, BUY_YES, NET, REDUCE_ONLY, SELL_NO
@@ -53,19 +53,19 @@ class PromisesAreKept(Invariant):
         self._promised = _promises(applied)
         self._spent = {}
 
-    @sees(layout.ACCOUNT_OPENED)
+    @on_event(layout.ACCOUNT_OPENED)
     def opened(self, event: LogEvent) -> None:
         """Store an account whose pairs merge automatically."""
         if event.i32(layout.ACCOUNT_OPENED_MODE) == NET:
             self._net_accounts.add(event.i32(layout.ACCOUNT_OPENED_ACCOUNT))
 
-    @sees(layout.MARKET_CREATED)
+    @on_event(layout.MARKET_CREATED)
     def created(self, event: LogEvent) -> None:
         """Note one more outcome of an event."""
         outcomes = self._outcomes.setdefault(event.i32(layout.MARKET_CREATED_EVENT), [])
         outcomes.append(event.stream)
 
-    @sees(layout.ORDER_FILLED)
+    @on_event(layout.ORDER_FILLED)
     def filled(self, event: LogEvent) -> None:
         """Count a fill, and compare it with the order's limits."""
         account, market = event.stream, event.i32(layout.ORDER_MARKET)
@@ -90,20 +90,20 @@ class PromisesAreKept(Invariant):
                 f"{held} YES more than NO in market {market}",
             )
 
-    @sees(layout.REDEEMED)
+    @on_event(layout.REDEEMED)
     def redeemed(self, event: LogEvent) -> None:
         """Count a payout of all free shares."""
         gone = event.i64(layout.REDEEMED_NO) - event.i64(layout.REDEEMED_YES)
         self._change(event.stream, event.i32(layout.REDEEMED_MARKET), gone)
 
-    @sees(layout.CONVERTED)
+    @on_event(layout.CONVERTED)
     def converted(self, event: LogEvent) -> None:
         """Count a conversion: NO of the given outcomes is removed, YES of all others is added."""
         lots = event.i64(layout.CONVERTED_LOTS)
         for market in self._outcomes[event.i32(layout.CONVERTED_EVENT)]:
             self._change(event.stream, market, lots)
 
-    @sees(layout.OUTCOMES_MERGED)
+    @on_event(layout.OUTCOMES_MERGED)
     def merged(self, event: LogEvent) -> None:
         """Count a merge of outcomes: YES of each is removed."""
         lots = event.i64(layout.OUTCOMES_MERGED_LOTS)
@@ -121,11 +121,11 @@ def _promises(applied: Applied) -> dict[int, Promise]:
     promises = {}
     for record in records_of(applied.group):
         frame = record.frame
-        if int.from_bytes(frame[4:6], "little") == said.PLACE_WITH_TERMS and (
-            len(frame) == said.TERMS_SIZE
+        if int.from_bytes(frame[4:6], "little") == commands.PLACE_WITH_TERMS and (
+            len(frame) == commands.TERMS_SIZE
         ):
-            flags = field_i32(frame, said.TERMS_FLAGS)
-            promise = Promise(field_i64(frame, said.TERMS_SPEND), flags & REDUCE_ONLY)
+            flags = field_i32(frame, commands.TERMS_FLAGS)
+            promise = Promise(field_i64(frame, commands.TERMS_SPEND), flags & REDUCE_ONLY)
             promises[record.session, record.sequence] = promise
     return {
         reply.result: promises[reply.session, reply.sequence]

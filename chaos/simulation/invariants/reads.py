@@ -1,4 +1,4 @@
-"""Invariants of what readers were told: answers, and every single event of a feed."""
+"""Invariants of what readers receive: answers to queries, and the events of feeds."""
 
 from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING, Final
@@ -29,7 +29,7 @@ _Records = dict[tuple[int, int], bytes]
 
 
 class ReadsAreLinearizable(Invariant):
-    """An answer knows everything that anybody was told before it was asked, and tells the truth.
+    """An answer matches the log, and includes all that was acknowledged before its query.
 
     That holds for commands acknowledged to any client, and for linearizable answers themselves. The
     records are compared with those of a replay of the log up to the index that the answer names.
@@ -44,7 +44,7 @@ class ReadsAreLinearizable(Invariant):
         super().__init__(cluster)
         self._records: dict[int, _Records] = {}
         self._cursors: list[Call] = []
-        """What the treasury was said to have counted."""
+        """The treasury's counts, as answers gave them."""
 
     def applied(self, host: Host, applied: Applied, *, first: bool) -> None:
         """Store the records that are queried, at this index."""
@@ -62,7 +62,7 @@ class ReadsAreLinearizable(Invariant):
         """Compare an answer with what was known when the query was sent, and with the log."""
         self.require(
             answer.log_index >= answer.floor,
-            f"an answer as of {answer.log_index} was asked when {answer.floor} had been told",
+            f"an answer as of {answer.log_index} was asked when {answer.floor} was known",
         )
         last = self.cluster.log.last_index
         self.require(
@@ -78,16 +78,16 @@ class ReadsAreLinearizable(Invariant):
             return
         if answer.subject == messages.STATUS:
             truth: bytes | None = applied.digest
-            told = answer.records[:_DIGEST_SIZE]
+            reported = answer.records[:_DIGEST_SIZE]
         else:
             kept = self._records.get(answer.log_index, {})
             truth = kept.get((answer.subject, answer.number))
-            told = answer.records
+            reported = answer.records
         if truth is not None:
             self.require(
-                told == truth,
+                reported == truth,
                 f"{messages.Subject(answer.subject).name} {answer.number} as of "
-                f"{answer.log_index} is {told.hex()}, the log says {truth.hex()}",
+                f"{answer.log_index} is {reported.hex()}, the log says {truth.hex()}",
             )
 
     def ended(self) -> None:
@@ -103,7 +103,7 @@ class ReadsAreLinearizable(Invariant):
 
 
 def _deposits(history: Iterable[Operation]) -> Iterator[Call]:
-    """Yield the deposits that were counted: each has the number behind the last one."""
+    """Yield the deposits that were counted: each has the number after the last one."""
     for one in history:
         if one.outcome == Outcome.OK and field_i16(one.frame, 4) == DEPOSIT:
             number = field_i64(one.frame, DEPOSIT_CURSOR)
@@ -131,12 +131,12 @@ class FeedsAreExact(Invariant):
             owed = following.take()
             if owed is None:
                 last = self.cluster.log.last_index
-                told = f"the log, up to {last}, has no such event of {event.log_index}"
+                expectation = f"the log, up to {last}, has no such event of {event.log_index}"
             else:
-                told = f"{owed.hex()} is next"
+                expectation = f"{owed.hex()} is next"
             self.require(
                 event.frame == owed,
-                f"{following}: {event.frame.hex()} of {event.log_index} came, {told}",
+                f"{following}: {event.frame.hex()} of {event.log_index} came, {expectation}",
             )
 
     def ended(self) -> None:

@@ -1,27 +1,27 @@
-"""Every invariant that a simulated cluster is watched by: a later feature adds its own here."""
+"""All invariants of a simulated cluster. A new feature adds its own here."""
 
 from typing import Final
 
-from quorumbook.chaos.simulation.invariants.auctions import CallsClear
+from quorumbook.chaos.simulation.invariants.auctions import AuctionsClear
+from quorumbook.chaos.simulation.invariants.circuit_breakers import CircuitBreakersHold
 from quorumbook.chaos.simulation.invariants.clients import (
-    EverythingEnds,
+    EveryCommandIsAnswered,
     ExactlyOnce,
     StreamsAreGapless,
 )
 from quorumbook.chaos.simulation.invariants.consensus import (
     CommitNeverGoesBack,
     DurableOnAQuorum,
+    ElectionSafety,
+    LeaderCompleteness,
     LeadersAreElected,
-    LeadersKnowAll,
-    OneLeaderATerm,
-    OneLog,
+    LogTimeAdvances,
     PromisesAreDurable,
-    TimeGoesOn,
+    ReplicasAgree,
 )
 from quorumbook.chaos.simulation.invariants.fees import FeesAreAsAgreed
 from quorumbook.chaos.simulation.invariants.fills import FillsAreFair
 from quorumbook.chaos.simulation.invariants.groups import GroupsKeepTheirLimits
-from quorumbook.chaos.simulation.invariants.guards import PricesPause
 from quorumbook.chaos.simulation.invariants.invariant import Invariant
 from quorumbook.chaos.simulation.invariants.markets import MarketsAreAsShown
 from quorumbook.chaos.simulation.invariants.promises import PromisesAreKept
@@ -30,38 +30,38 @@ from quorumbook.chaos.simulation.invariants.rules import RulesAreSupported
 from quorumbook.chaos.simulation.invariants.settlement import BatchesSettle
 from quorumbook.chaos.simulation.invariants.venue import (
     BooksAreSound,
+    KillSwitchesHold,
     MoneyIsConserved,
     SnapshotsRestore,
-    StopsHold,
 )
 from quorumbook.chaos.simulation.invariants.wallets import KeysFollowWallets
 
 INVARIANTS: Final[tuple[type[Invariant], ...]] = (
-    OneLeaderATerm,
+    ElectionSafety,
     LeadersAreElected,
     PromisesAreDurable,
-    LeadersKnowAll,
-    OneLog,
-    TimeGoesOn,
+    LeaderCompleteness,
+    ReplicasAgree,
+    LogTimeAdvances,
     CommitNeverGoesBack,
     DurableOnAQuorum,
     RulesAreSupported,
     MoneyIsConserved,
     BooksAreSound,
-    StopsHold,
+    KillSwitchesHold,
     FillsAreFair,
     FeesAreAsAgreed,
-    PricesPause,
+    CircuitBreakersHold,
     GroupsKeepTheirLimits,
     PromisesAreKept,
-    CallsClear,
+    AuctionsClear,
     StreamsAreGapless,
     ReadsAreLinearizable,
     FeedsAreExact,
     MarketsAreAsShown,
     ExactlyOnce,
     BatchesSettle,
-    EverythingEnds,
+    EveryCommandIsAnswered,
     KeysFollowWallets,
     SnapshotsRestore,
 )

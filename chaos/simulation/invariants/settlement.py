@@ -40,7 +40,7 @@ class BatchesSettle(Invariant):
         self.require(
             vault.inbox_cursor <= seen
             and vault.inbox_hash == settlement.chain.vault.ledger.inbox[vault.inbox_cursor],
-            f"the venue took entry {vault.inbox_cursor} behind {applied.index}, of which the chain "
+            f"the venue took entry {vault.inbox_cursor} after {applied.index}, of which the chain "
             "has another, or none",
         )
 
@@ -48,7 +48,7 @@ class BatchesSettle(Invariant):
         """Compare every account once the chain has everything."""
         settlement = self.cluster.settlement
         if settlement is None or not settlement.is_open or not self.cluster.agree():
-            return  # `EverythingEnds` judges nodes that have not come to rest.
+            return  # `EveryCommandIsAnswered` judges nodes that have not come to rest.
         for settler in settlement.settlers:
             assert settler.settler is not None
             alarms = [str(alarm) for alarm in settler.settler.alarms.values()]
@@ -92,7 +92,7 @@ class BatchesSettle(Invariant):
         self.require(vault.ledger.contents() == before, "a batch that is refused changes something")
 
     def _look_at_roots(self, vault: SimulatedVault) -> None:
-        """Build the tree over all cash behind each batch at once, from the vault's history."""
+        """Build the tree over all cash after each batch at once, from the vault's history."""
         terms = vault.terms
         ledger = Ledger(terms.chain_id, terms.vault, terms.fee_owner)
         for batch in vault.batches:
@@ -106,7 +106,7 @@ class BatchesSettle(Invariant):
             )
             self.require(
                 tree.root == batch.header.liabilities_root,
-                f"the root in batch {batch.header.sequence} is not that of all cash behind it",
+                f"the root in batch {batch.header.sequence} is not that of all cash after it",
             )
 
 

@@ -1,11 +1,11 @@
-"""Invariants of money and books, looked at after every group."""
+"""Invariants of money and books, checked after every log entry."""
 
 from typing import TYPE_CHECKING
 
 from quorumbook.chaos.checkers.log_event import LogEvent
 from quorumbook.chaos.simulation.committed_log import Applied
 from quorumbook.chaos.simulation.host import Host
-from quorumbook.chaos.simulation.invariants.invariant import Invariant, sees
+from quorumbook.chaos.simulation.invariants.invariant import Invariant, on_event
 from quorumbook.node.audit.canonical import read_state
 from quorumbook.node.audit.conservation import check_conservation
 from quorumbook.node.audit.replay import GROUP_KIND, Replay, StateDigests, whole_checkpoint
@@ -31,11 +31,11 @@ if TYPE_CHECKING:
 
 
 class MoneyIsConserved(Invariant):
-    """What came and has not left is cash, collateral and fees, exactly; nothing is negative.
+    """Deposits less withdrawals equal cash, collateral and fees exactly; nothing is negative.
 
     Locks against orders, positions against collateral and the rest of the ledger are audited from
     the canonical pages, by code that knows nothing of the engine, at the end of the run and at some
-    groups on the way. A transfer moves money once, however often it is said.
+    groups on the way. A transfer moves money once, however often it is sent.
     """
 
     name = "money is conserved"
@@ -47,13 +47,13 @@ class MoneyIsConserved(Invariant):
         self._transfers: dict[int, int] = {}
         """The last transfer from or to each account: an owner's are numbered upwards."""
 
-    @sees(TRANSFERRED)
+    @on_event(TRANSFERRED)
     def transferred(self, event: LogEvent) -> None:
         """Compare with the last one that the account had part in."""
         number, last = event.i64(TRANSFERRED_TRANSFER), self._transfers.get(event.stream, 0)
         if number == 0:  # The venue has moved the cash of an owner who leaves the vault.
             return
-        self.require(number > last, f"account {event.stream} has transfer {number} behind {last}")
+        self.require(number > last, f"account {event.stream} has transfer {number} after {last}")
         self._transfers[event.stream] = number
 
     def applied(self, host: Host, applied: Applied, *, first: bool) -> None:
@@ -70,11 +70,11 @@ class MoneyIsConserved(Invariant):
                 if account.cash_free < 0 or account.cash_locked < 0:
                     self.require(
                         holds=False,
-                        what=f"account {account.number} is negative behind {applied.index}",
+                        what=f"account {account.number} is negative after {applied.index}",
                     )
         self.require(
             held == treasury.deposits,
-            f"{treasury.deposits} micro-USDC were deposited, {held} are held or gone behind "
+            f"{treasury.deposits} micro-USDC were deposited, {held} are held or gone after "
             f"{applied.index}",
         )
         if len(self.cluster.log.by_index) % self._AUDIT_EVERY == 0:
@@ -86,7 +86,7 @@ class MoneyIsConserved(Invariant):
         index = replay.digests().index
         conservation = check_conservation(read_state(replay.canonical_pages()))
         what = "; ".join(conservation.findings[:3])
-        self.require(not conservation.findings, f"behind {index}: {what}")
+        self.require(not conservation.findings, f"after {index}: {what}")
 
     def ended(self) -> None:
         """Audit the final state."""
@@ -111,7 +111,7 @@ class BooksAreSound(Invariant):
             bids, asks = market.book.bids, market.book.asks
             self.require(
                 bids.best < asks.best or market.state in {AUCTION, UNCROSSING},
-                f"market {market.number} bids {bids.best} and asks {asks.best} behind "
+                f"market {market.number} bids {bids.best} and asks {asks.best} after "
                 f"{applied.index}",
             )
             for side in (bids, asks):
@@ -125,8 +125,8 @@ class BooksAreSound(Invariant):
                     order = order.behind
 
 
-class StopsHold(Invariant):
-    """What is stopped has no order that could trade, and an account's locks are its keys' locks.
+class KillSwitchesHold(Invariant):
+    """No order under a kill switch can trade, and an account's locks equal those of its keys.
 
     Nor does an order of a stopped account trade before a sweep has closed it, but for calls that
     had begun to open.
@@ -142,25 +142,25 @@ class StopsHold(Invariant):
         self._stopped_before: dict[int, set[int]] = {}
         """Those that were when a called market began to open."""
 
-    @sees(STOPPED)
+    @on_event(STOPPED)
     def stopped(self, event: LogEvent) -> None:
         """Store an account whose kill switch is active."""
         if event.i32(STOPPED_SCOPE) == SCOPE_ACCOUNT:
             self._stopped.add(event.i32(STOPPED_SUBJECT))
 
-    @sees(STOP_LIFTED)
+    @on_event(STOP_LIFTED)
     def lifted(self, event: LogEvent) -> None:
         """Note that an account may trade again."""
         if event.i32(STOPPED_SCOPE) == SCOPE_ACCOUNT:
             self._stopped.discard(event.i32(STOPPED_SUBJECT))
 
-    @sees(MARKET_STATE)
+    @on_event(MARKET_STATE)
     def moved(self, event: LogEvent) -> None:
         """Note who has no say in a call."""
         if event.i32(MARKET_STATE_STATE) == UNCROSSING:
             self._stopped_before[event.stream] = set(self._stopped)
 
-    @sees(ORDER_FILLED)
+    @on_event(ORDER_FILLED)
     def filled(self, event: LogEvent) -> None:
         """Look whose order it is."""
         stopped = self._stopped
@@ -187,13 +187,13 @@ class StopsHold(Invariant):
                 ]
                 self.require(
                     not living,
-                    f"account {account.number} is stopped behind {applied.index}, and its orders "
+                    f"account {account.number} is stopped after {applied.index}, and its orders "
                     f"{living[:3]} live",
                 )
         exposed = sum(key.exposure for key in state.keys if key is not None)
         self.require(
             exposed == locked,
-            f"orders of accounts have locked {locked}, those of keys {exposed} micro-USDC behind "
+            f"orders of accounts have locked {locked}, those of keys {exposed} micro-USDC after "
             f"{applied.index}",
         )
 
@@ -204,7 +204,7 @@ class SnapshotsRestore(Invariant):
     name = "snapshot and log give the live digest"
 
     def ended(self) -> None:
-        """Compare each node's state, and each snapshot with the log behind it, with a replay."""
+        """Compare each node's state, and each snapshot with the log after it, with a replay."""
         cluster = self.cluster
         wanted = cluster.replay.digests()
         entries = [

@@ -26,7 +26,7 @@ class KeysFollowWallets(Invariant):
             self.require(last.rights == 0, "a key is forgotten that its owner's wallet lets act")
         elif key.revoked:
             ended = last.rights == 0 or last.expiry_ns <= venue.stamp_ns
-            self.require(ended, f"key {key.number} has ended, and its owner has not said so")
+            self.require(ended, f"key {key.number} has ended, and its owner has not revoked it")
         else:
-            said = f"key {key.number} has rights {key.rights}, its owner gave {last.rights}"
-            self.require(key.rights == last.rights, said)
+            message = f"key {key.number} has rights {key.rights}, its owner gave {last.rights}"
+            self.require(key.rights == last.rights, message)

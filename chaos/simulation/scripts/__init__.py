@@ -1,1 +1,1 @@
-"""Schedules that chance would take long to find: each plays one, event by event."""
+"""Scripted schedules that random faults would take long to find."""

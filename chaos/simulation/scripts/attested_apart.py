@@ -1,9 +1,9 @@
-"""Two resolvers who say the same, one before a snapshot and one behind it."""
+"""Two resolvers attest the same outcome, one before a snapshot and one after it."""
 
 from quorumbook.chaos.simulation.host import Host
 from quorumbook.chaos.simulation.scripts.operator_script import OperatorScript
 from quorumbook.chaos.simulation.scripts.script import STEP
-from quorumbook.chaos.workloads.lives import RESOLVERS, write_attestation
+from quorumbook.chaos.workloads.lifecycle import RESOLVERS, write_attestation
 from quorumbook.node.domain import commands, terms
 
 _MARKET = 2
@@ -31,7 +31,7 @@ class AttestedApart(OperatorScript):
         self._attest(0)
         self.say("node 3 starts again from a snapshot")
         self.tell(lambda frames: frames.checkpoint())
-        index, host = self.cluster.newest_told, self.hosts[3]
+        index, host = self.cluster.newest_seen, self.hosts[3]
         self.wait_until(lambda: _has_snapshot(host, index), STEP)
         host.kill()
         host.start()

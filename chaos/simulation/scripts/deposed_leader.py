@@ -1,4 +1,4 @@
-"""A leader that has not heard of the next one, and a reader who goes on asking it."""
+"""A reader keeps querying a leader that does not know that it was deposed."""
 
 from random import Random
 from typing import Final

@@ -1,4 +1,4 @@
-"""A script whose commands an operator gives: whole venues in which nobody else says a word."""
+"""Base class for scripts in which only the operator sends commands."""
 
 from collections.abc import Callable
 

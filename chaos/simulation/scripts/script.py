@@ -1,4 +1,4 @@
-"""Machines that do what they are told, when they are told: no election begins by itself."""
+"""Base class for scripts, which control every node: no election begins by itself."""
 
 from collections.abc import Callable
 from dataclasses import replace

@@ -1,4 +1,4 @@
-"""Orders of a stopped account that wait for the sweep, and a taker who comes before it."""
+"""A taker meets orders that a kill switch has cancelled but not yet removed from the book."""
 
 from quorumbook.chaos.simulation.scripts.operator_script import OperatorScript
 from quorumbook.node.domain import commands, terms

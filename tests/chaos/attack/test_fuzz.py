@@ -1,4 +1,4 @@
-"""Fuzzing finds what breaks promises, counts what it did, and can do it again."""
+"""The fuzzer finds faulty decoders, counts its inputs, and reproduces its findings."""
 
 import os
 import subprocess
@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner
 
-from quorumbook.chaos.attack import coverage_guided, door_targets, fuzz
+from quorumbook.chaos.attack import client_port_targets, coverage_guided, fuzz
 from quorumbook.chaos.attack.both_forms import compare, load_forms
 from quorumbook.chaos.attack.findings import read_inputs
 from quorumbook.chaos.attack.fuzz import failing_input
@@ -26,12 +26,11 @@ CORPUS = (b"first message", b"second", bytes(range(64)))
 
 
 def silent(inputs: Sequence[bytes]) -> None:
-    """Promise nothing, keep everything."""
+    """Accept every input."""
 
 
 @pytest.mark.parametrize("name", TARGETS)
-def test_every_decoder_keeps_its_promises(name: str) -> None:
-    """With its own valid messages, and with what a few batches make of them."""
+def test_every_decoder_passes_its_corpus_and_some_mutations(name: str) -> None:
     target = TARGETS[name]
     target.judge(target.corpus)
     for batch in range(2):
@@ -39,14 +38,13 @@ def test_every_decoder_keeps_its_promises(name: str) -> None:
 
 
 @pytest.mark.integration
-def test_a_batch_is_the_same_wherever_it_is_made() -> None:
-    """The seed and the number of a batch say all of its inputs, in any process."""
+def test_mutation_batch_depends_only_on_seed_and_number() -> None:
     code = (
         "from quorumbook.chaos.attack.mutation import Mutator; from blake3 import blake3;"
         f"made = Mutator({CORPUS!r}, 'seed').batch(3);"
         "print(blake3(b'|'.join(made)).hexdigest(), len(made))"
     )
-    said = {
+    outputs = {
         subprocess.run(
             [sys.executable, "-c", code],
             env={**os.environ, "PYTHONHASHSEED": seed},
@@ -56,12 +54,11 @@ def test_a_batch_is_the_same_wherever_it_is_made() -> None:
         for seed in ("1", "2")
     }
 
-    assert len(said) == 1
+    assert len(outputs) == 1
     assert Mutator(CORPUS, "seed").batch(3) != Mutator(CORPUS, "other").batch(3)
 
 
 def test_mutations_differ_from_the_corpus_and_from_each_other() -> None:
-    """A batch is not the same few messages again and again."""
     mutator = Mutator(CORPUS, "variety")
     made = {data for batch in range(8) for data in mutator.batch(batch)}
 
@@ -69,9 +66,7 @@ def test_mutations_differ_from_the_corpus_and_from_each_other() -> None:
     assert max(map(len, made)) > max(map(len, CORPUS))
 
 
-def test_an_input_that_raises_is_found_among_thousands() -> None:
-    """The finding is one input, not the batch that it was in."""
-
+def test_fuzzer_isolates_the_failing_input_of_a_batch() -> None:
     def judge(inputs: Sequence[bytes]) -> None:
         for data in inputs:
             if data[:1] == b"\xff":
@@ -84,8 +79,8 @@ def test_an_input_that_raises_is_found_among_thousands() -> None:
     assert failing_input(target, [b"a", b"b"]) is None
 
 
-class Forgetful:
-    """A stream that loses what was left of its last chunk."""
+class LossyStream:
+    """A stream that loses the incomplete rest of its last chunk."""
 
     def __init__(self) -> None:
         """Start with nothing received."""
@@ -101,16 +96,17 @@ class Forgetful:
         self.messages, self.failed = stream.messages, stream.failed
 
 
-def test_a_stream_that_minds_where_chunks_end_is_found(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Broken promises that raise nothing are seen too."""
-    monkeypatch.setattr(door_targets, "NodeStream", Forgetful)
+def test_fuzzer_finds_a_decoder_that_depends_on_chunk_boundaries(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(client_port_targets, "NodeStream", LossyStream)
 
     with pytest.raises(BrokenPromiseError, match="sorted otherwise"):
         TARGETS["stream"].judge(inputs_of(TARGETS["stream"], "a test", 0))
 
 
 def hangs(data: bytes) -> None:
-    """Come to no end."""
+    """Never return."""
     while data:
         pass
 
@@ -154,24 +150,22 @@ def planted(name: str) -> Target:
         ("raises", "KeyError"),
     ],
 )
-def test_planted_mistakes_are_found_from_outside(
+def test_fuzzer_reports_hangs_crashes_memory_use_and_exceptions(
     name: str, how: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """A decoder that hangs, kills its process, takes all memory or raises is named by its input."""
     monkeypatch.setattr(fuzz, "HANG_SECONDS", 5.0)
 
     (fed,) = fuzz.fuzz([name], "1", 60.0, 1, tmp_path, planted)
 
-    ((told, file),) = fed.findings
-    assert how in told
+    ((message, file),) = fed.findings
+    assert how in message
     assert read_inputs(file)[0][:2] == b"\xff\xff"
     if name == "raises":  # The next run feeds it again, and has it first.
         (again,) = fuzz.fuzz([name], "2", 1.0, 1, tmp_path, planted)
         assert "as in an earlier run" in again.findings[0][0]
 
 
-def test_compiled_and_pure_give_the_same_verdicts() -> None:
-    """On every decoder that has both forms."""
+def test_compiled_and_interpreted_decoders_agree() -> None:
     if build_form() == "pure":
         assert load_forms() is None
         pytest.skip("the core is not compiled here, there is only one form")
@@ -184,8 +178,7 @@ def test_compiled_and_pure_give_the_same_verdicts() -> None:
 
 
 @pytest.mark.integration
-def test_the_command_tells_what_it_reached(tmp_path: Path) -> None:
-    """One decoder for a second: how many inputs it took, and an exit code of 0."""
+def test_fuzz_command_reports_the_number_of_inputs(tmp_path: Path) -> None:
     json_file = tmp_path / "report.json"
     arguments = ["fuzz", "--seconds", "1", "--target", "genesis", "--state", str(tmp_path)]
     arguments += ["--json", str(json_file)]
@@ -195,8 +188,7 @@ def test_the_command_tells_what_it_reached(tmp_path: Path) -> None:
     assert from_json(json_file.read_bytes()).checks["genesis"] > 0
 
 
-def test_a_saved_input_is_fed_again(tmp_path: Path) -> None:
-    """The reproduction of a finding raises what was found, or says that promises are kept."""
+def test_saved_fuzz_input_can_be_replayed(tmp_path: Path) -> None:
     file = tmp_path / "input.bin"
     file.write_bytes(TARGETS["frame"].corpus[0])
     arguments = ["fuzz", "--target", "frame", "--replay", str(file)]
@@ -206,8 +198,7 @@ def test_a_saved_input_is_fed_again(tmp_path: Path) -> None:
     assert "kept its promises" in result.output
 
 
-def test_coverage_is_followed_where_atheris_is_installed(tmp_path: Path) -> None:
-    """A short run counts its executions and finds nothing."""
+def test_coverage_guided_fuzzing_counts_its_executions(tmp_path: Path) -> None:
     if not coverage_guided.is_installed():
         pytest.skip("atheris is not installed: `pip install atheris`")
     followed = list(coverage_guided.follow(["genesis", "venue-commands"], tmp_path, 120, 600))
@@ -219,9 +210,7 @@ def test_coverage_is_followed_where_atheris_is_installed(tmp_path: Path) -> None
     assert b"Instrumenting quorumbook.node.engine.matching.matching" in log
 
 
-def test_inputs_that_break_a_promise_together_are_kept_together(tmp_path: Path) -> None:
-    """A finding of several inputs is fed again as it was; the last one alone breaks nothing."""
-
+def test_finding_of_several_inputs_is_saved_and_replayed_whole(tmp_path: Path) -> None:
     class Grudge:
         """Breaks its promise when it has heard all of a word."""
 
@@ -235,7 +224,7 @@ def test_inputs_that_break_a_promise_together_are_kept_together(tmp_path: Path) 
         def conclude(self) -> None:
             raise AssertionError("no conversation is so long here")
 
-    talk = coverage_guided.Talk(Grudge, None, tmp_path / "0-")
+    talk = coverage_guided.ConversationFeeder(Grudge, None, tmp_path / "0-")
     for data in (b"-", b"a", b"b"):
         talk.judge(data)
     with pytest.raises(BrokenPromiseError, match="heard it all"):
@@ -248,8 +237,7 @@ def test_inputs_that_break_a_promise_together_are_kept_together(tmp_path: Path) 
         read_inputs(file)
 
 
-def test_a_target_is_named_or_refused(tmp_path: Path) -> None:
-    """A misspelt decoder is a wrong usage, not an attack on nothing."""
+def test_unknown_fuzz_target_is_a_usage_error(tmp_path: Path) -> None:
     arguments = ["fuzz", "--target", "fram", "--state", str(tmp_path)]
     result = CliRunner().invoke(command, arguments)
 

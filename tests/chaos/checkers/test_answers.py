@@ -1,4 +1,4 @@
-"""Answers to queries against the log: what a history says it was told must be what was so."""
+"""The check of query answers against a replay of the log."""
 
 from collections.abc import Callable
 
@@ -15,13 +15,13 @@ from tests.support.chaos.checked_history import Log, busy_run
 from tests.support.node.data_directories import GENESIS
 
 SUBJECTS = ((messages.ACCOUNT, 1), (messages.MARKET, 1), (messages.TREASURY, 0))
-Told = Callable[[int, int, int, bytes], tuple[int, bytes]]
+Responder = Callable[[int, int, int, bytes], tuple[int, bytes]]
 
 
-def reads_of(log: Log, told: Told) -> list[Operation]:
-    """Return a read of each subject behind each group.
+def reads_of(log: Log, respond: Responder) -> list[Operation]:
+    """Return a read of each subject after each log entry.
 
-    `told` makes index and records of the answer from subject, number, and the true ones.
+    `respond` makes index and records of the answer from subject, number, and the true ones.
     """
     replay = LogReplay(GENESIS)
     reads = []
@@ -31,10 +31,12 @@ def reads_of(log: Log, told: Told) -> list[Operation]:
             truth = answer_of(replay.audit.venue, subject, number)
             if not truth:
                 continue
-            said_index, said = told(subject, number, index, truth)
+            reported_index, reported = respond(subject, number, index, truth)
             query = encode_query(0, subject, number, 0, messages.LINEARIZABLE, 0, 0)
             reads.append(
-                Operation(9, 0, 0, query, 1, 2, Outcome.OK, log_index=said_index, answer=said)
+                Operation(
+                    9, 0, 0, query, 1, 2, Outcome.OK, log_index=reported_index, answer=reported
+                )
             )
     return reads
 
@@ -50,8 +52,7 @@ def judged(log: Log, reads: list[Operation], start: int = 0) -> Findings:
     return check.findings
 
 
-def test_true_answers_are_all_compared() -> None:
-    """Behind every group, whatever the order in which the history has them."""
+def test_correct_answers_are_all_checked_in_any_order() -> None:
     _, log = busy_run()
     reads = reads_of(log, lambda _subject, _number, index, truth: (index, truth))
 
@@ -62,32 +63,31 @@ def test_true_answers_are_all_compared() -> None:
 
 
 @pytest.mark.parametrize("wanted", SUBJECTS)
-def test_one_wrong_bit_in_an_answer_is_found(wanted: tuple[int, int]) -> None:
-    """In a record of any subject; the finding says what was told and what is so."""
+def test_answer_with_one_wrong_bit_is_detected(wanted: tuple[int, int]) -> None:
     _, log = busy_run()
     last = log[-1][0]
 
-    def told(subject: int, number: int, index: int, truth: bytes) -> tuple[int, bytes]:
+    def respond(subject: int, number: int, index: int, truth: bytes) -> tuple[int, bytes]:
         wrong = (subject, number) == wanted and index == last
         return index, bytes([truth[0] ^ 1]) + truth[1:] if wrong else truth
 
-    findings = judged(log, reads_of(log, told))
+    findings = judged(log, reads_of(log, respond))
 
     (finding,) = findings.examples
     assert finding.invariant == ANSWERED
     assert f"as of index {last}" in finding.what
 
 
-def test_an_answer_that_names_a_later_index_is_found() -> None:
-    """Stale records under a new index are what a deposed leader would tell."""
+def test_stale_answer_with_a_later_index_is_detected() -> None:
+    """A deposed leader would answer like this."""
     _, log = busy_run()
     reads = reads_of(log, lambda _subject, _number, index, truth: (index + 1, truth))
 
     assert judged(log, reads).found[ANSWERED] > 0
 
 
-def test_what_cannot_be_compared_is_not_counted() -> None:
-    """Unanswered reads, other subjects, and answers from before the log are passed over."""
+def test_answers_that_cannot_be_compared_are_not_counted() -> None:
+    """These are unanswered reads, other subjects, and answers from before the log's start."""
     _, log = busy_run()
     reads = reads_of(log, lambda _subject, _number, index, _truth: (index, b"wrong"))
     depth = encode_query(0, messages.DEPTH, 1, 0, messages.LINEARIZABLE, 0, 0)

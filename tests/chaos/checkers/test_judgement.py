@@ -1,4 +1,4 @@
-"""The judgement on a whole run, from files: sound nodes pass, each kind of wrong is counted."""
+"""The check of a whole run from its files: correct data passes, each error is counted."""
 
 from collections.abc import Callable, Sequence
 from pathlib import Path
@@ -35,7 +35,7 @@ Judges = Callable[..., Judgement]
 
 @pytest.fixture(scope="module")
 def nodes(tmp_path_factory: pytest.TempPathFactory) -> list[Path]:
-    """Three nodes of one cluster: a whole log, a snapshot besides, and a log cut behind one."""
+    """Three nodes: one with a whole log, one with a snapshot too, and one with a compacted log."""
     root = tmp_path_factory.mktemp("nodes")
     return [
         write_node(root / "1", LOG),
@@ -58,10 +58,9 @@ def altered(place: int, **fields: Any) -> list[Operation]:
     return [*HISTORY[:place], changed, *HISTORY[place + 1 :]]
 
 
-def test_a_sound_run_has_no_finding_and_all_of_it_was_looked_at(
+def test_correct_run_passes_and_every_invariant_is_checked(
     tmp_path: Path, nodes: list[Path]
 ) -> None:
-    """Every invariant was checked at least once, on every operation and every node."""
     judgement = judge(recorded(tmp_path, HISTORY), nodes, genesis=GENESIS, complete=True)
 
     assert judgement.findings == []
@@ -74,10 +73,9 @@ def test_a_sound_run_has_no_finding_and_all_of_it_was_looked_at(
     assert judgement.counts["states conserved"] > 8
 
 
-def test_the_same_node_alone_is_judged_from_its_snapshot_on(
+def test_node_with_compacted_log_is_checked_from_its_snapshot(
     tmp_path: Path, nodes: list[Path]
 ) -> None:
-    """What was acknowledged before the log starts is counted apart; its window still answers."""
     history = recorded(tmp_path, HISTORY)
 
     judgement = judge(history, nodes[2:])
@@ -88,10 +86,9 @@ def test_the_same_node_alone_is_judged_from_its_snapshot_on(
     assert judgement.counts["before the log, in a window"] == before
 
 
-def test_lost_altered_and_disordered_operations_are_counted(
+def test_lost_altered_and_reordered_operations_are_counted_separately(
     tmp_path: Path, nodes: list[Path]
 ) -> None:
-    """Each kind has its own number in the report."""
     last = HISTORY[-1]
     history = [
         *altered(50, filled=HISTORY[50].filled + 1),
@@ -107,15 +104,15 @@ def test_lost_altered_and_disordered_operations_are_counted(
     assert (judgement.operations.unknown, judgement.operations.reads) == (1, 1)
 
 
-def test_a_read_of_what_never_was_is_lost(tmp_path: Path, nodes: list[Path]) -> None:
-    """An answer as of an index behind the end of every log."""
+def test_read_beyond_the_end_of_every_log_counts_as_lost(tmp_path: Path, nodes: list[Path]) -> None:
     history = [*HISTORY, read_at(END + 1, 10**9, 10**9 + 1)]
 
     assert judge(recorded(tmp_path, history), nodes).found[LOST] == 1
 
 
-def test_an_acknowledgement_on_a_minority_is_told(tmp_path: Path, nodes: list[Path]) -> None:
-    """Two of three nodes never got the end: it was acknowledged without a majority."""
+def test_acknowledgement_stored_on_a_minority_is_detected(
+    tmp_path: Path, nodes: list[Path]
+) -> None:
     short = [write_node(tmp_path / str(node), LOG, last=END - 3) for node in (2, 3)]
     history = recorded(tmp_path, HISTORY)
 
@@ -134,8 +131,7 @@ def appended(root: Path, *entries: tuple[bytes, int, int]) -> Path:
     return root
 
 
-def test_a_tail_that_never_was_committed_may_differ(tmp_path: Path) -> None:
-    """A deposed leader's log is longer, of an older term: it neither counts nor diverges."""
+def test_uncommitted_log_tail_may_differ_between_nodes(tmp_path: Path) -> None:
     led = [
         appended(write_node(tmp_path / str(node), LOG), (b"\x01", END + 1, 2)) for node in (1, 2)
     ]
@@ -149,8 +145,9 @@ def test_a_tail_that_never_was_committed_may_differ(tmp_path: Path) -> None:
     assert LOST in judge(recorded(tmp_path / "seen", seen), [*led, deposed]).found
 
 
-def test_another_entry_at_a_committed_index_is_told(tmp_path: Path, nodes: list[Path]) -> None:
-    """One node holds another group at one index in the middle."""
+def test_different_entry_at_a_committed_index_is_detected(
+    tmp_path: Path, nodes: list[Path]
+) -> None:
     entries = [*LOG.entries]
     payload, index, term = entries[20]
     entries[20] = (payload[:-1] + bytes([payload[-1] ^ 1]), index, term)
@@ -163,8 +160,7 @@ def test_another_entry_at_a_committed_index_is_told(tmp_path: Path, nodes: list[
     assert "different entries at index 21" in judgement.findings[0].what
 
 
-def test_a_snapshot_of_another_state_is_told(tmp_path: Path, nodes: list[Path]) -> None:
-    """A replica that went astray before its snapshot has other digests there, and at its end."""
+def test_snapshot_of_a_diverged_state_is_detected(tmp_path: Path, nodes: list[Path]) -> None:
     other = build_log(60, seed=2, checkpoint_every=20)
     assert len(other.entries) <= len(LOG.entries)
     astray = write_node(tmp_path / "astray", LOG)
@@ -177,8 +173,9 @@ def test_a_snapshot_of_another_state_is_told(tmp_path: Path, nodes: list[Path]) 
     assert "its snapshot came to" in judgement.findings[0].what
 
 
-def test_a_damaged_node_and_a_missing_one_are_told(tmp_path: Path, nodes: list[Path]) -> None:
-    """What cannot be read is a finding; the others are judged all the same."""
+def test_damaged_and_missing_nodes_are_reported_and_others_still_checked(
+    tmp_path: Path, nodes: list[Path]
+) -> None:
     damaged = write_node(tmp_path / "damaged", LOG)
     segments = DataDirectory(damaged).journal.iterdir()
     segment = max(segments, key=lambda path: path.stat().st_size)
@@ -194,8 +191,9 @@ def test_a_damaged_node_and_a_missing_one_are_told(tmp_path: Path, nodes: list[P
     assert judge(history, [tmp_path / "nothing"]).found == {SOUND: 1, LOOKED: 1}
 
 
-def test_commands_that_no_history_mentions_are_counted(tmp_path: Path, nodes: list[Path]) -> None:
-    """Where the histories are said to be complete, a dropped record is a finding."""
+def test_logged_commands_missing_from_complete_histories_are_counted(
+    tmp_path: Path, nodes: list[Path]
+) -> None:
     history = recorded(tmp_path, [*HISTORY[:70], *HISTORY[71:]])
 
     assert judge(history, nodes).counts["executed, in no history"] == 1
@@ -204,8 +202,7 @@ def test_commands_that_no_history_mentions_are_counted(tmp_path: Path, nodes: li
     assert f"sequence {HISTORY[70].sequence} first" in judgement.findings[0].what
 
 
-def test_another_genesis_is_told(tmp_path: Path, nodes: list[Path]) -> None:
-    """A run is judged by its own cluster's data."""
+def test_node_with_a_different_genesis_is_detected(tmp_path: Path, nodes: list[Path]) -> None:
     genesis = type(GENESIS)(b"another cluster.", 0, GENESIS.operator_public_key, GENESIS.limits)
 
     judgement = judge(recorded(tmp_path, HISTORY), nodes, genesis=genesis)
@@ -213,16 +210,16 @@ def test_another_genesis_is_told(tmp_path: Path, nodes: list[Path]) -> None:
     assert judgement.found == {SOUND: 1}
 
 
-def test_an_empty_history_is_told(tmp_path: Path, nodes: list[Path]) -> None:
-    """Nothing recorded is not the same as nothing wrong."""
+def test_empty_history_is_a_finding(tmp_path: Path, nodes: list[Path]) -> None:
     assert judge([], nodes).found == {LOOKED: 1}
     (tmp_path / "broken").write_text("{}\n")
     with pytest.raises(ValueError, match="line 1 is no operation"):
         judge([tmp_path / "broken"], nodes)
 
 
-def test_a_judgement_counts_as_reports_do(tmp_path: Path, nodes: list[Path]) -> None:
-    """What was told otherwise is one altered operation among all that were looked at."""
+def test_judgement_gives_the_operation_counts_for_the_report(
+    tmp_path: Path, nodes: list[Path]
+) -> None:
     history = recorded(tmp_path, altered(50, filled=HISTORY[50].filled + 1))
 
     judgement = judge(history, nodes)

@@ -1,4 +1,4 @@
-"""Whatever hypothesis thinks of: legal overlaps are accepted, a single corruption is found."""
+"""Property tests of the checkers: legal overlaps pass, and any single corruption is detected."""
 
 import random
 
@@ -24,7 +24,7 @@ seeds = st.integers(0, 2**32)
 
 
 def overlapping(history: History, rng: random.Random) -> History:
-    """Return `history` with other times, each legal: asked for before, told after the commit."""
+    """Return `history` with other legal times: sent before the commit, answered after it."""
     width = rng.choice((0, GAP_NS // 2, 3 * GAP_NS, HORIZON_NS))
     stretched = [
         msgspec.structs.replace(
@@ -60,7 +60,6 @@ def overlapping(history: History, rng: random.Random) -> History:
 
 @given(run=runs, seed=seeds)
 def test_legal_overlaps_are_always_accepted(run: tuple[History, Log], seed: int) -> None:
-    """An order of the log with an instant for each group explains these times: no false alarm."""
     history, log = run
 
     findings = judged(overlapping(history, random.Random(seed)), log)
@@ -69,33 +68,33 @@ def test_legal_overlaps_are_always_accepted(run: tuple[History, Log], seed: int)
 
 
 @given(run=runs, seed=seeds, field=st.sampled_from(("result", "filled", "log_index", "code")))
-def test_an_altered_acknowledgement_is_always_found(
+def test_altered_acknowledgement_is_always_detected(
     run: tuple[History, Log], seed: int, field: str
 ) -> None:
-    """Any field of any acknowledgement, by any amount."""
     history, log = run
     rng = random.Random(seed)
     history = overlapping(history, rng)
     place = rng.choice([n for n, op in enumerate(history) if op.sequence and op.log_index])
-    told = history[place]
-    value = getattr(told, field) + rng.choice((1, -1, 7, 1 << 40))
+    original = history[place]
+    value = getattr(original, field) + rng.choice((1, -1, 7, 1 << 40))
     if field == "code":
-        value = 409 if told.code != 409 else 408
+        value = 409 if original.code != 409 else 408
     if field == "log_index":
-        value = max(1, value) if value != told.log_index else told.log_index + 1
+        value = max(1, value) if value != original.log_index else original.log_index + 1
     fields = {field: value}
     if field == "code":
         fields["outcome"] = Outcome.REJECTED
-    history[place] = msgspec.structs.replace(told, **fields)
+    history[place] = msgspec.structs.replace(original, **fields)
 
     findings = judged(history, log)
 
-    assert value == getattr(told, field) or findings.found.get(ALTERED) == 1
+    assert value == getattr(original, field) or findings.found.get(ALTERED) == 1
 
 
 @given(run=runs, seed=seeds)
-def test_a_moved_acknowledgement_is_always_found(run: tuple[History, Log], seed: int) -> None:
-    """One operation whose times lie behind the end of a later one, or before an earlier one."""
+def test_acknowledgement_moved_in_time_is_always_detected(
+    run: tuple[History, Log], seed: int
+) -> None:
     history, log = run
     rng = random.Random(seed)
     place = rng.randrange(len(history))
@@ -116,10 +115,9 @@ def test_a_moved_acknowledgement_is_always_found(run: tuple[History, Log], seed:
 
 
 @given(run=runs, seed=seeds)
-def test_a_command_dropped_from_the_log_is_always_found(
+def test_command_dropped_from_the_log_is_always_detected(
     run: tuple[History, Log], seed: int
 ) -> None:
-    """Whatever the venue makes of the rest, an acknowledged command is missed."""
     history, log = run
     rng = random.Random(seed)
     place = rng.choice([n for n, (_, group) in enumerate(log) if n and any(records_of(group))])
@@ -134,8 +132,7 @@ def test_a_command_dropped_from_the_log_is_always_found(
 
 
 @given(run=runs, seed=seeds)
-def test_a_command_executed_twice_is_always_found(run: tuple[History, Log], seed: int) -> None:
-    """Any command of any group, sent again and executed again at the end of the log."""
+def test_command_executed_twice_is_always_detected(run: tuple[History, Log], seed: int) -> None:
     _, log = run
     rng = random.Random(seed)
     _, group = rng.choice([entry for entry in log if any(records_of(entry[1]))][1:])
@@ -157,8 +154,7 @@ def test_a_command_executed_twice_is_always_found(run: tuple[History, Log], seed
 
 
 @given(seed=seeds)
-def test_the_order_of_the_recording_does_not_matter(seed: int) -> None:
-    """Histories of many clients come in any order: the verdict is the same."""
+def test_verdict_does_not_depend_on_the_order_of_the_history(seed: int) -> None:
     history, log = RUNS[0]
     rng = random.Random(seed)
     wrong = msgspec.structs.replace(history[9], filled=history[9].filled + 1)

@@ -1,4 +1,4 @@
-"""Streams and conservation: known good and known bad."""
+"""The checks of event streams and of conservation."""
 
 import random
 from collections.abc import Iterable
@@ -41,8 +41,7 @@ def followed(events: Iterable[LogEvent], *, from_start: bool = True) -> Findings
     return check.findings
 
 
-def test_every_stream_of_the_log_is_gapless() -> None:
-    """From the start each begins with 1; behind a snapshot, anywhere."""
+def test_event_streams_of_a_correct_log_have_no_gaps() -> None:
     whole = followed(event for events in EVENTS for event in events_of(events))
     rest = [event for events in EVENTS[20:] for event in events_of(events)]
 
@@ -53,8 +52,7 @@ def test_every_stream_of_the_log_is_gapless() -> None:
 
 
 @pytest.mark.parametrize("seed", range(5))
-def test_an_event_left_out_told_twice_or_moved_is_found(seed: int) -> None:
-    """Wherever it stands in the stream."""
+def test_missing_repeated_or_reordered_event_is_detected(seed: int) -> None:
     market = market_events()
     at = random.Random(seed).randrange(1, len(market) - 2)
     for wrong in (
@@ -66,7 +64,7 @@ def test_an_event_left_out_told_twice_or_moved_is_found(seed: int) -> None:
 
 
 def state_pages() -> dict[bytes, bytes]:
-    """Return the pages of the state that the log comes to."""
+    """Return the pages of the state after the log."""
     replay = LogReplay(GENESIS)
     for index, group in LOG:
         replay.apply(index, group)
@@ -74,8 +72,7 @@ def state_pages() -> dict[bytes, bytes]:
     return dict(replay.audit.canonical_pages())
 
 
-def test_a_sound_state_is_conserved() -> None:
-    """And the count says that there was something in it."""
+def test_correct_state_passes_the_conservation_check() -> None:
     findings = Findings()
     check_state(sorted(state_pages().items()), "node 1", findings)
 
@@ -86,8 +83,7 @@ def test_a_sound_state_is_conserved() -> None:
 
 
 @pytest.mark.parametrize(("kind", "offset"), [(TREASURY, 0), (TREASURY, 8), (ACCOUNT, 40)])
-def test_one_micro_usdc_too_much_is_told(kind: int, offset: int) -> None:
-    """Whether deposits, fees or an account's cash: everything must add up exactly."""
+def test_surplus_of_one_micro_usdc_is_detected(kind: int, offset: int) -> None:
     pages = state_pages()
     key = next(key for key in sorted(pages) if int.from_bytes(key[:2], "big") == kind)
     content = bytearray(pages[key])
@@ -101,8 +97,7 @@ def test_one_micro_usdc_too_much_is_told(kind: int, offset: int) -> None:
     assert CONSERVED in findings.found
 
 
-def test_pages_that_no_venue_encodes_are_told() -> None:
-    """A state that cannot be read is not taken for one that is sound."""
+def test_undecodable_state_pages_are_a_finding() -> None:
     pages = state_pages()
     key = next(key for key in sorted(pages) if int.from_bytes(key[:2], "big") == ACCOUNT)
     pages[key] = pages[key][:-1]

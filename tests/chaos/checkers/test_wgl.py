@@ -1,4 +1,4 @@
-"""The search for an order: right where greed is wrong, and honest when it gives up."""
+"""The Wing-Gong-Lowe search for a linearization."""
 
 import random
 from collections.abc import Hashable
@@ -25,7 +25,7 @@ def read(value: Hashable, invoked: int, returned: int) -> Call:
 
 
 def greedy_by_return(calls: list[Call], model: Model) -> bool:
-    """Return what a naive checker says: the order of the ends explains the answers."""
+    """Return whether the order of the replies explains the results."""
     state = model.initial()
     for call in sorted(calls, key=lambda call: call.returned_ns):
         state, answer = model.step(state, call.command)
@@ -58,8 +58,8 @@ def explains(order: list[Call], model: Model) -> bool:
     return True
 
 
-def test_an_order_is_found_where_greed_fails() -> None:
-    """Two overlapping writes took effect against the order of their ends: only a search sees it."""
+def test_search_finds_an_order_that_a_greedy_checker_misses() -> None:
+    """Two overlapping writes take effect in the opposite order of their replies."""
     calls = [write(1, 0, 10), write(2, 0, 20), read(2, 11, 12), read(1, 21, 22)]
     reordered = [write(1, 0, 20), write(2, 0, 10), read(1, 21, 22), read(1, 30, 31)]
     crossed = [write(1, 0, 30), write(2, 0, 30), read(2, 1, 10), read(1, 11, 20)]
@@ -70,8 +70,7 @@ def test_an_order_is_found_where_greed_fails() -> None:
     assert not greedy_by_return(crossed, Register())
 
 
-def test_a_stale_read_has_no_order() -> None:
-    """A read that began after a write had ended cannot return what was before it."""
+def test_stale_read_is_not_linearizable() -> None:
     findings = Findings()
     check_calls([write(1, 0, 1), write(2, 2, 3), read(1, 4, 5)], Register(), findings)
 
@@ -79,8 +78,7 @@ def test_a_stale_read_has_no_order() -> None:
     assert "at best all up to Call(client=2" in findings.examples[0].what
 
 
-def test_an_unknown_write_may_take_effect_late_or_never() -> None:
-    """Both are orders; that it took effect before it was asked for is none."""
+def test_write_with_unknown_outcome_may_take_effect_late_or_never() -> None:
     unknown = write(7, 5)
 
     assert search([unknown, read(None, 10, 11)], Register()).answer is Answer.YES
@@ -88,8 +86,7 @@ def test_an_unknown_write_may_take_effect_late_or_never() -> None:
     assert search([unknown, read(7, 1, 2)], Register()).answer is Answer.NO
 
 
-def test_an_unknown_call_that_took_effect_twice_has_no_order() -> None:
-    """One credit of unknown outcome explains one credit, never two."""
+def test_call_with_unknown_outcome_may_not_take_effect_twice() -> None:
     unknown = Call(1, Credit(5), True, 0)
 
     def balance(amount: int) -> list[Call]:
@@ -100,8 +97,7 @@ def test_an_unknown_call_that_took_effect_twice_has_no_order() -> None:
     assert search(balance(10), Balance()).answer is Answer.NO
 
 
-def test_a_balance_is_never_spent_twice() -> None:
-    """Two debits that both succeeded on money for one have no order."""
+def test_double_spend_is_not_linearizable() -> None:
     debits = [Call(client, Debit(8), True, 0, 10) for client in (1, 2)]
     refused = [debits[0], Call(2, Debit(8), False, 0, 10)]
 
@@ -109,8 +105,7 @@ def test_a_balance_is_never_spent_twice() -> None:
     assert search(refused, Balance(10)).answer is Answer.YES
 
 
-def test_compare_and_set_orders_what_writes_leave_open() -> None:
-    """Each answer of a compare-and-set says what was there just before."""
+def test_compare_and_set_results_determine_the_order_of_writes() -> None:
     swaps = [
         Call(1, CompareAndSet(None, 1), True, 0, 100),
         Call(2, CompareAndSet(1, 2), True, 0, 100),
@@ -121,8 +116,7 @@ def test_compare_and_set_orders_what_writes_leave_open() -> None:
     assert search([*swaps, read(3, 101, 102)], Register()).answer is Answer.NO
 
 
-def test_a_search_that_gives_up_does_not_pass() -> None:
-    """Beyond its bound it says so, with the number of states, and that is a finding."""
+def test_search_that_exceeds_its_bound_is_a_finding() -> None:
     calls = [write(value, 0, 1_000) for value in range(14)] + [read(99, 1_001, 1_002)]
     findings = Findings()
 
@@ -133,8 +127,8 @@ def test_a_search_that_gives_up_does_not_pass() -> None:
     assert findings.counts["states searched"] == 500
 
 
-def test_configurations_are_remembered() -> None:
-    """Twelve overlapping equal writes are 12! orders and at most 2^12 configurations."""
+def test_search_visits_each_configuration_once() -> None:
+    """Twelve overlapping equal writes have 12! orders but at most 2^12 configurations."""
     calls = [write(1, 0, 1_000) for _ in range(12)] + [read(2, 1_001, 1_002)]
 
     outcome = search(calls, Register(), most_states=5_000)
@@ -143,8 +137,7 @@ def test_configurations_are_remembered() -> None:
     assert outcome.states <= 1 << 12
 
 
-def test_a_long_history_of_few_clients_is_searched_without_haste() -> None:
-    """Ten thousand calls of three clients take about as many states."""
+def test_search_is_linear_for_a_long_history_of_few_clients() -> None:
     rng = random.Random(5)
     calls, state = [], None
     for at in range(10_000):
@@ -160,8 +153,7 @@ def test_a_long_history_of_few_clients_is_searched_without_haste() -> None:
     assert outcome.states <= 10_001
 
 
-def test_no_calls_are_a_finding() -> None:
-    """A search over nothing is told from one that found an order."""
+def test_search_without_calls_is_a_finding() -> None:
     findings = Findings()
     check_calls([], Register(), findings)
 
@@ -184,8 +176,7 @@ register_calls = st.one_of(
 
 
 @given(calls=st.lists(register_calls, max_size=5))
-def test_the_search_agrees_with_trying_every_order(calls: list[Call]) -> None:
-    """On small histories the answer is that of the definition itself."""
+def test_search_agrees_with_brute_force_on_small_histories(calls: list[Call]) -> None:
     expected = Answer.YES if exists_by_trying(calls, Register()) else Answer.NO
 
     assert search(calls, Register()).answer is expected

@@ -1,4 +1,4 @@
-"""Numbers on the command lines of chaos: each means something, or the command does not begin."""
+"""Validation of the numeric options of the chaos commands."""
 
 import click
 import pytest
@@ -17,8 +17,9 @@ from quorumbook.chaos.commands import attack, mutants, real
     ],
     ids=["real", "attack", "mutants"],
 )
-def test_a_length_is_finite_and_not_zero(command: click.Command, option: str, number: str) -> None:
-    """`nan` compares with nothing, and a run without an end has no report: usage errors."""
+def test_duration_options_must_be_finite_and_not_zero(
+    command: click.Command, option: str, number: str
+) -> None:
     done = CliRunner().invoke(command, [f"{option}={number}"])
 
     assert (done.exit_code, option in done.output) == (2, True)

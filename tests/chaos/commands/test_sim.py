@@ -1,4 +1,4 @@
-"""`sim` as a person uses it: what it refuses, how it stops, and what it leaves in files."""
+"""The `sim` command: its options, its interruption, and its report files."""
 
 import os
 import signal
@@ -27,7 +27,7 @@ pytestmark = pytest.mark.integration
 
 @pytest.fixture(autouse=True)
 def restored() -> Iterator[None]:
-    """Give the logs back that the command silences."""
+    """Restore the logging that the command turns off."""
     yield
     structlog.reset_defaults()
 
@@ -62,11 +62,9 @@ def planted(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.mark.slow
-def test_a_worker_that_is_killed_ends_the_run_by_name(
+def test_killed_worker_ends_the_simulation_with_an_error(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """It neither waits for what nobody runs any more nor passes for a smaller run that held."""
-
     def killed(case: Case) -> SeedResult:
         if case.seed == 23:
             os.kill(os.getpid(), signal.SIGKILL)
@@ -87,8 +85,9 @@ def test_a_worker_that_is_killed_ends_the_run_by_name(
 @pytest.mark.slow
 @pytest.mark.usefixtures("planted")
 @pytest.mark.parametrize("processes", ["1", "2"])
-def test_the_first_violation_ends_it_with_its_timeline(tmp_path: Path, processes: str) -> None:
-    """One violation is counted and told, though workers found more; JSON and page show it."""
+def test_option_first_stops_at_one_violation_and_reports_its_timeline(
+    tmp_path: Path, processes: str
+) -> None:
     json_file, html_file = tmp_path / "r.json", tmp_path / "r.html"
     words = ["--seeds", "0:20", "--first", "--processes", processes]
 
@@ -105,8 +104,7 @@ def test_the_first_violation_ends_it_with_its_timeline(tmp_path: Path, processes
 
 @pytest.mark.usefixtures("planted")
 @pytest.mark.parametrize("more", [["--first"], ["--timeline"]], ids=["range", "timeline"])
-def test_the_report_says_the_smallest_case_again(tmp_path: Path, more: list[str]) -> None:
-    """What `--shrink` found is the command in the report, and its run the timeline."""
+def test_report_reproduces_the_shrunk_case(tmp_path: Path, more: list[str]) -> None:
     seed = next(seed for seed in range(20) if not broken(Case(seed)).held)
     json_file = tmp_path / "r.json"
 
@@ -124,8 +122,7 @@ def test_the_report_says_the_smallest_case_again(tmp_path: Path, more: list[str]
 
 
 @pytest.mark.slow
-def test_a_range_that_held_has_a_trace(tmp_path: Path) -> None:
-    """The same seeds give the same trace in the table and the JSON, whoever ran them."""
+def test_same_seeds_give_the_same_trace_in_table_and_json(tmp_path: Path) -> None:
     reports = []
     json_file, html_file = tmp_path / "r.json", tmp_path / "r.html"
     for processes in ("1", "2"):
@@ -161,33 +158,32 @@ def test_a_range_that_held_has_a_trace(tmp_path: Path) -> None:
     ],
     ids=" ".join,
 )
-def test_nonsense_is_wrong_usage(words: list[str]) -> None:
-    """It is refused before anything runs, with code 2: it must not pass for a run that held."""
+def test_invalid_options_are_usage_errors(words: list[str]) -> None:
     outcome = CliRunner().invoke(sim.command, words)
 
     assert outcome.exit_code == 2, outcome.output
     assert "held" not in outcome.output
 
 
-def test_a_range_without_end_begins_at_once() -> None:
-    """Cases are made as they are run; time that is up ends it, after one seed at least."""
+def test_huge_seed_range_starts_at_once_and_ends_at_the_time_limit() -> None:
     done = invoke("--seeds", "7:999999999999999999", "--minutes", "0.00001", "--processes", "1")
 
     assert done.return_value == 0
     assert "1 (" in done.output
 
 
-def test_ctrl_c_keeps_the_report(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """What was done until then is counted and told, under a code of its own."""
+def test_interrupted_simulation_still_writes_its_report(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     ran = []
 
-    def struck(case: Case) -> SeedResult:
+    def interrupted_case(case: Case) -> SeedResult:
         ran.append(case.seed)
         if len(ran) == 2:
             os.kill(os.getpid(), signal.SIGINT)
         return run_case(case)
 
-    monkeypatch.setattr("quorumbook.chaos.simulation.campaign.run_case", struck)
+    monkeypatch.setattr("quorumbook.chaos.simulation.campaign.run_case", interrupted_case)
     json_file = tmp_path / "r.json"
 
     done = invoke("--seeds", "0:4", "--processes", "1", "--json", str(json_file))
@@ -198,16 +194,16 @@ def test_ctrl_c_keeps_the_report(tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 
 
 @pytest.mark.usefixtures("planted")
-def test_an_interrupted_run_with_a_violation_ends_with_1(monkeypatch: pytest.MonkeyPatch) -> None:
-    """What was found counts more than who ended it."""
-
-    def struck(case: Case) -> SeedResult:
+def test_interrupted_simulation_with_a_violation_exits_with_1(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    def interrupted_case(case: Case) -> SeedResult:
         result = broken(case)
         if not result.held:
             os.kill(os.getpid(), signal.SIGTERM)
         return result
 
-    monkeypatch.setattr("quorumbook.chaos.simulation.campaign.run_case", struck)
+    monkeypatch.setattr("quorumbook.chaos.simulation.campaign.run_case", interrupted_case)
     done = invoke("--seeds", "0:50", "--processes", "1", "--shrink")
 
     assert done.return_value == 1
@@ -217,8 +213,8 @@ def test_an_interrupted_run_with_a_violation_ends_with_1(monkeypatch: pytest.Mon
 def children(process: int) -> list[int]:
     """Return the processes that `process` has started and that live."""
     listing = ["ps", "-o", "pid=", "--ppid", str(process)]
-    said = subprocess.run(listing, capture_output=True, text=True, check=False).stdout
-    return [int(word) for word in said.split()]
+    output = subprocess.run(listing, capture_output=True, text=True, check=False).stdout
+    return [int(word) for word in output.split()]
 
 
 def lives(process: int) -> bool:
@@ -235,8 +231,8 @@ def lives(process: int) -> bool:
     ("number", "code"),
     [(signal.SIGINT, 130), (signal.SIGTERM, 143), (signal.SIGHUP, 129), (signal.SIGKILL, -9)],
 )
-def test_however_it_ends_no_worker_stays(tmp_path: Path, number: int, code: int) -> None:
-    """Asked by any signal, from a background in which SIGINT is ignored too, or killed."""
+def test_no_worker_outlives_the_simulation(tmp_path: Path, number: int, code: int) -> None:
+    """This holds for every signal, also for SIGKILL and when SIGINT is ignored."""
     json_file = tmp_path / "r.json"
     words = ["--seeds", "0:1000000000000", "--processes", "2", "--json", str(json_file)]
     running = subprocess.Popen(
@@ -259,8 +255,7 @@ def test_however_it_ends_no_worker_stays(tmp_path: Path, number: int, code: int)
         assert from_json(json_file.read_bytes()).interrupted
 
 
-def test_a_short_run_says_what_it_did_not_touch(tmp_path: Path) -> None:
-    """One seed shows little: which faults never struck is in its report, by name."""
+def test_short_simulation_lists_the_faults_that_were_never_injected(tmp_path: Path) -> None:
     file = tmp_path / "r.json"
     outcome = CliRunner().invoke(sim.command, ["--seeds", "0:1", "--json", str(file)])
 

@@ -1,4 +1,4 @@
-"""Damage at rest: what it says was done was done, and what it says must follow does follow."""
+"""Damage to a stopped node's files, and the product's reaction to it."""
 
 import shutil
 from pathlib import Path
@@ -10,9 +10,9 @@ from quorumbook.chaos.disks.damage import (
     PAGE_BYTES,
     Damage,
     DamageKind,
-    Duty,
     NothingToDamageError,
     Part,
+    Reaction,
     damage_node,
 )
 from quorumbook.chaos.disks.journal_layout import SEGMENT_HEADER_BYTES, read_layout
@@ -46,7 +46,7 @@ def stopped(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture
 def folder(stopped: Path, tmp_path: Path) -> Path:
-    """Return a copy that may be hurt."""
+    """Return a copy that may be damaged."""
     return shutil.copytree(stopped, tmp_path / "node")
 
 
@@ -65,19 +65,18 @@ def verdict(folder: Path) -> tuple[bool, bool, int]:
 
 
 def check_duty(damage: Damage, folder: Path, whole: int) -> None:
-    """Assert that the product does what `damage` says that it owes."""
+    """Assert that the product reacts as `damage` expects."""
     refused, dropped, reached = verdict(folder)
-    said = f"{damage.said}: {damage.duty} since {damage.why}"
-    if damage.duty is Duty.REFUSE:
-        assert refused, said
-    elif damage.duty is Duty.TELL:
-        assert (refused, dropped) == (False, True), said
-    elif damage.duty is Duty.START:
-        assert (refused, reached) == (False, whole), said
+    message = f"{damage.description}: {damage.duty} since {damage.why}"
+    if damage.duty is Reaction.REFUSE:
+        assert refused, message
+    elif damage.duty is Reaction.TELL:
+        assert (refused, dropped) == (False, True), message
+    elif damage.duty is Reaction.START:
+        assert (refused, reached) == (False, whole), message
 
 
-def test_the_layout_is_the_one_that_the_product_writes(stopped: Path) -> None:
-    """Every byte of every segment is header or record, and the newest segment is marked."""
+def test_journal_layout_matches_the_files_that_the_product_writes(stopped: Path) -> None:
     segments = read_layout(stopped / "journal")
 
     assert SEGMENT_HEADER_BYTES == SEGMENT_HEADER_SIZE
@@ -87,8 +86,7 @@ def test_the_layout_is_the_one_that_the_product_writes(stopped: Path) -> None:
     assert [segment.marked for segment in segments] == [False] * (len(segments) - 1) + [True]
 
 
-def test_the_product_owes_what_damage_to_a_journal_says(folder: Path) -> None:
-    """For hundreds of seeds and every kind, the journal's reader does what the duty says."""
+def test_journal_reacts_to_each_kind_of_damage_as_expected(folder: Path) -> None:
     whole = verdict(folder)[2]
     seen = set()
     for seed in range(SEEDS):
@@ -99,36 +97,36 @@ def test_the_product_owes_what_damage_to_a_journal_says(folder: Path) -> None:
         damage.undo()
 
     assert {kind for kind, _ in seen} == set(DamageKind)
-    assert {duty for _, duty in seen} >= {Duty.REFUSE, Duty.TELL, Duty.START}
+    assert {duty for _, duty in seen} >= {Reaction.REFUSE, Reaction.TELL, Reaction.START}
 
 
 @pytest.mark.integration
 @pytest.mark.parametrize("kind", list(DamageKind))
-def test_a_sealed_snapshot_is_refused_whatever_is_hurt(folder: Path, kind: DamageKind) -> None:
-    """While the seal is there, no damage to the snapshot passes the probe."""
+def test_sealed_snapshot_with_any_damage_is_refused(folder: Path, kind: DamageKind) -> None:
     for seed in range(2):
         damage = damage_node(folder, Random(seed), part=Part.SNAPSHOT, kind=kind)
         if damage.file.name == "state.lmdb":
             # Without any snapshot, the node replays this journal, which begins at the genesis.
-            assert damage.duty is (Duty.START if kind is DamageKind.REMOVED else Duty.REFUSE)
+            assert damage.duty is (
+                Reaction.START if kind is DamageKind.REMOVED else Reaction.REFUSE
+            )
             with pytest.raises((SnapshotDamagedError, FileNotFoundError)):
                 probe_file(damage.file)
         else:
-            assert damage.duty is Duty.START
+            assert damage.duty is Reaction.START
             assert probe_file(folder / "state.lmdb").sealed is False
         damage.undo()
 
 
-def test_one_file_changes_and_comes_back(folder: Path) -> None:
-    """Exactly the file that is named differs, where it is said to; `undo` leaves no trace."""
+def test_damage_changes_only_the_named_file_and_can_be_undone(folder: Path) -> None:
     sound = contents(folder)
     for seed in range(40):
         damage = damage_node(folder, Random(seed))
-        hurt = contents(folder)
+        damaged = contents(folder)
 
-        differing = {path for path in sound if sound[path] != hurt.get(path)}
+        differing = {path for path in sound if sound[path] != damaged.get(path)}
         assert differing == {damage.file}
-        after = hurt.get(damage.file, b"")
+        after = damaged.get(damage.file, b"")
         assert after[: damage.offset] == sound[damage.file][: damage.offset]
         if damage.kind in {DamageKind.FLIPPED_BIT, DamageKind.ZEROED_PAGE}:
             assert damage.length <= PAGE_BYTES
@@ -139,15 +137,13 @@ def test_one_file_changes_and_comes_back(folder: Path) -> None:
 
 
 def test_equal_seeds_give_equal_damage(folder: Path) -> None:
-    """A report that names the seed is enough to do the same again."""
     first = damage_node(folder, Random(5))
     first.undo()
 
     assert damage_node(folder, Random(5)) == first
 
 
-def test_a_node_without_the_part_has_nothing_to_damage(folder: Path) -> None:
-    """Asked for the impossible, it says so and touches nothing."""
+def test_damaging_a_missing_part_raises_and_changes_nothing(folder: Path) -> None:
     for path in folder.glob("state.lmdb*"):
         path.unlink()
     before = contents(folder)

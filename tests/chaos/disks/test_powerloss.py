@@ -1,4 +1,4 @@
-"""The power-loss test itself: it passes on the product, and fails where it must."""
+"""The power-loss check passes on correct data and detects lost data."""
 
 import shutil
 import subprocess
@@ -11,8 +11,8 @@ import pytest
 from quorumbook.chaos.checkers.finding import DURABLE
 from quorumbook.chaos.disks.survivors import inspect_survivors
 from quorumbook.chaos.history import Operation
-from quorumbook.chaos.history import Outcome as Told
-from quorumbook.chaos.real.abilities import VOLUMES, Abilities
+from quorumbook.chaos.history import Outcome as ClientOutcome
+from quorumbook.chaos.real.capabilities import VOLUMES, Capabilities
 from quorumbook.chaos.report.run_report import from_json
 from quorumbook.client.replies import parse_replies
 from quorumbook.node.consensus.journal.journal import Journal
@@ -36,17 +36,17 @@ def nodes(cluster: Path, tmp_path: Path) -> list[Path]:
 
 
 @pytest.fixture(scope="module")
-def told() -> list[Operation]:
-    """Return what a client was truly told of the commands in that log."""
+def history() -> list[Operation]:
+    """Return the correct history of the commands in that log."""
     replies = {one[2]: one for one in parse_replies(b"".join(build_log(60).replies)) if one[2]}
     return [
-        Operation(1, one.session, sequence, b"", 0, 1, Told.OK, one.code, *one[3:6])
+        Operation(1, one.session, sequence, b"", 0, 1, ClientOutcome.OK, one.code, *one[3:6])
         for sequence, one in sorted(replies.items())
     ]
 
 
 def cut_to(folder: Path, last: int) -> None:
-    """Let a node's journal end at index `last`, as if nothing behind it had been synced."""
+    """Truncate a node's journal after index `last`, as if the rest had not been synced."""
     log = build_log(60)
     shutil.rmtree(folder / "journal")
     journal = Journal(folder / "journal")
@@ -57,67 +57,69 @@ def cut_to(folder: Path, last: int) -> None:
     journal.close()
 
 
-def test_survivors_that_hold_everything_are_found_sound(
-    nodes: list[Path], told: list[Operation]
+def test_power_loss_check_passes_when_a_majority_holds_everything(
+    nodes: list[Path], history: list[Operation]
 ) -> None:
-    """All nodes whole, or one of three short of the end: the promise is kept."""
-    assert inspect_survivors(nodes, GENESIS, told).findings == []
+    assert inspect_survivors(nodes, GENESIS, history).findings == []
     cut_to(nodes[0], 20)
 
-    found = inspect_survivors(nodes, GENESIS, told)
+    found = inspect_survivors(nodes, GENESIS, history)
 
     assert (found.lost, found.altered, found.refused, found.findings) == (0, 0, 0, [])
-    assert found.acknowledged == len(told) > 100
+    assert found.acknowledged == len(history) > 100
 
 
-def test_what_only_a_minority_holds_is_found(nodes: list[Path], told: list[Operation]) -> None:
-    """Nothing is lost as long as that node lives, and yet the promise is broken."""
+def test_power_loss_check_detects_entries_on_only_a_minority(
+    nodes: list[Path], history: list[Operation]
+) -> None:
     cut_to(nodes[0], 20)
     cut_to(nodes[1], 20)
 
-    found = inspect_survivors(nodes, GENESIS, told)
+    found = inspect_survivors(nodes, GENESIS, history)
 
     assert found.lost == 0
     assert "1 of 3 nodes hold it" in found.findings[0]
 
 
-def test_what_no_disk_holds_is_counted_as_lost(nodes: list[Path], told: list[Operation]) -> None:
-    """Every acknowledgement behind the longest log is lost, none before it."""
+def test_power_loss_check_counts_entries_on_no_disk_as_lost(
+    nodes: list[Path], history: list[Operation]
+) -> None:
     for node in nodes:
         cut_to(node, 20)
 
-    found = inspect_survivors(nodes, GENESIS, told)
+    found = inspect_survivors(nodes, GENESIS, history)
 
-    assert found.lost == sum(one.log_index > 20 for one in told) > 0
+    assert found.lost == sum(one.log_index > 20 for one in history) > 0
 
 
-def test_another_reply_than_was_told_is_found(nodes: list[Path], told: list[Operation]) -> None:
-    """The log holds the command, and the client was told something else about it."""
-    wrong = told[40]
+def test_power_loss_check_detects_a_reply_that_differs_from_the_log(
+    nodes: list[Path], history: list[Operation]
+) -> None:
+    wrong = history[40]
     changed = msgspec.structs.replace(wrong, filled=wrong.filled + 1)
 
-    found = inspect_survivors(nodes, GENESIS, [*told[:40], changed, *told[41:]])
+    found = inspect_survivors(nodes, GENESIS, [*history[:40], changed, *history[41:]])
 
     assert (found.lost, found.altered) == (0, 1)
 
 
-def test_a_journal_that_would_be_refused_is_found(nodes: list[Path], told: list[Operation]) -> None:
-    """A damaged journal is no crash of the test but a finding that names the node."""
+def test_power_loss_check_reports_a_damaged_journal(
+    nodes: list[Path], history: list[Operation]
+) -> None:
     segment = next((nodes[1] / "journal").glob("segment-*"))
     content = bytearray(segment.read_bytes())
     content[100] ^= 1
     segment.write_bytes(content)
 
-    found = inspect_survivors(nodes, GENESIS, told)
+    found = inspect_survivors(nodes, GENESIS, history)
 
     assert found.refused == 1
     assert "node-2 would refuse to start" in found.findings[0]
 
 
-def test_a_log_that_was_cut_has_its_beginning_from_another_node(
-    nodes: list[Path], told: list[Operation]
+def test_power_loss_check_takes_a_compacted_prefix_from_another_node(
+    nodes: list[Path], history: list[Operation]
 ) -> None:
-    """The newest log may lack what its snapshot covers: a replay starts at the genesis."""
     log = build_log(60)
     shutil.rmtree(nodes[2] / "journal")
     journal = Journal(nodes[2] / "journal")
@@ -128,14 +130,13 @@ def test_a_log_that_was_cut_has_its_beginning_from_another_node(
     journal.sync()
     journal.close()
 
-    assert inspect_survivors(nodes, GENESIS, told).findings == []
+    assert inspect_survivors(nodes, GENESIS, history).findings == []
 
 
 @pytest.mark.slow
 @pytest.mark.integration
-def test_without_the_fdatasync_acknowledgements_are_lost(tmp_path: Path) -> None:
-    """The same run that holds with it finds the loss, and ends with 1."""
-    lacking = Abilities().lack((VOLUMES,))
+def test_power_loss_run_detects_a_missing_fdatasync(tmp_path: Path) -> None:
+    lacking = Capabilities().lack((VOLUMES,))
     if lacking:
         pytest.skip(f"no disk that can lose its power: {lacking}")
     file = tmp_path / "r.json"

@@ -1,4 +1,4 @@
-"""The folder of a run: what is removed with it, and what belongs to others and stays."""
+"""Cleanup of a run's temporary folder and processes."""
 
 import os
 import signal
@@ -56,8 +56,7 @@ def folder_of(process: "subprocess.Popen[bytes]") -> Path:
     return Path(process.stdout.readline().decode().strip())
 
 
-def test_only_processes_of_the_run_end_with_its_folder() -> None:
-    """A shell or an editor of somebody who looks into the folder goes on."""
+def test_removing_a_run_folder_ends_only_the_processes_of_that_run() -> None:
     others = {name: value for name, value in os.environ.items() if "QUORUMBOOK" not in name}
     with ExitStack() as processes:
         with workplace() as folder:
@@ -69,8 +68,8 @@ def test_only_processes_of_the_run_end_with_its_folder() -> None:
         assert not folder.exists()
 
 
-def test_the_folder_of_a_killed_run_is_removed_by_the_next() -> None:
-    """As soon as its process has ended, though its parent has not asked for its exit code yet."""
+def test_folder_of_a_killed_run_is_removed_by_the_next_run() -> None:
+    """The killed process may still be a zombie."""
     with started(OWN) as run:
         folder = folder_of(run)
         assert remove_leftovers() == []
@@ -80,8 +79,8 @@ def test_the_folder_of_a_killed_run_is_removed_by_the_next() -> None:
         assert not folder.exists()
 
 
-def test_a_run_in_another_container_keeps_its_folder() -> None:
-    """Its process has a number there that means nothing here."""
+def test_run_in_another_container_keeps_its_folder() -> None:
+    """Its process id means nothing in this PID namespace."""
     if subprocess.run([*ELSEWHERE, "true"], check=False, capture_output=True).returncode:
         pytest.skip("no PID namespaces for this user")
     with started([*ELSEWHERE, *OWN]) as run:

@@ -1,4 +1,4 @@
-"""Errors that come late in a run: what was judged before is reported all the same."""
+"""A run that ends with an error still reports its earlier results."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -7,20 +7,20 @@ import click
 import pytest
 from click.testing import CliRunner
 
-from quorumbook.chaos.attack.fuzz import Fed
+from quorumbook.chaos.attack.fuzz import FuzzResult
 from quorumbook.chaos.commands import attack, real
 from quorumbook.chaos.real import campaign
-from quorumbook.chaos.real.battle import RoundFailedError
-from quorumbook.chaos.real.campaign import Course
+from quorumbook.chaos.real.campaign import RunState
+from quorumbook.chaos.real.round import RoundFailedError
 from quorumbook.chaos.real.tool import ToolFailedError
-from quorumbook.chaos.report.failure import FINISHED, failures_told
+from quorumbook.chaos.report.failure import FINISHED, report_failures
 from quorumbook.chaos.report.run_report import RunReport, from_json
 
 pytestmark = pytest.mark.integration
 
 
 def reported(command: click.Command, folder: Path, *words: str) -> RunReport:
-    """Run a command, which must end with 1 and say so everywhere; return its report."""
+    """Run a command that must exit with 1, and return its report."""
     json_file, html_file = folder / "report.json", folder / "report.html"
     asked = [*words, "--json", str(json_file), "--html", str(html_file)]
     done = CliRunner().invoke(command, asked, standalone_mode=False)
@@ -53,13 +53,12 @@ class FailingRound:
 @pytest.mark.parametrize(
     "error", [RoundFailedError("no leader"), ToolFailedError("mkfs: oh"), ValueError("a bug")]
 )
-def test_a_real_run_reports_the_rounds_before_an_error(
+def test_real_run_reports_the_rounds_before_an_error(
     error: Exception, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Two rounds begin, one is judged and counts; the error is a violation, with its seed."""
     tidied = []
 
-    def judge(course: Course, _: object) -> None:
+    def judge(course: RunState, _: object) -> None:
         course.judged += 1
         course.operations.acknowledged += 7
 
@@ -85,16 +84,14 @@ def test_a_real_run_reports_the_rounds_before_an_error(
     assert tidied == [False, True]  # What the failed round left is kept.
 
 
-def test_fuzzing_that_fails_reports_the_error(
+def test_fuzz_report_includes_an_error_and_earlier_findings(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """What was found before it is in the report, too."""
-
-    def failing(*_: object) -> Iterator[Fed]:
-        yield Fed("genesis", 7)
+    def failing(*_: object) -> Iterator[FuzzResult]:
+        yield FuzzResult("genesis", 7)
         raise RuntimeError("no process can be started")
 
-    monkeypatch.setattr("quorumbook.chaos.unwinding.unwind_once", lambda: None)
+    monkeypatch.setattr("quorumbook.chaos.shutdown.exit_on_first_signal", lambda: None)
     monkeypatch.setattr("quorumbook.chaos.attack.fuzz.fuzz", failing)
 
     report = reported(attack.command, tmp_path, "fuzz")
@@ -105,11 +102,16 @@ def test_fuzzing_that_fails_reports_the_error(
     assert violation.reproduce.endswith("attack fuzz")
 
 
-def test_what_is_about_the_command_line_and_what_ends_the_run_comes_out() -> None:
-    """Neither is an error of the run."""
-    told: list[str] = []
-    with pytest.raises(click.UsageError), failures_told(lambda *said: told.extend(said)):
+def test_usage_errors_and_interrupts_are_not_recorded_as_violations() -> None:
+    violations: list[str] = []
+    with (
+        pytest.raises(click.UsageError),
+        report_failures(lambda *arguments: violations.extend(arguments)),
+    ):
         raise click.UsageError("no such target")
-    with pytest.raises(KeyboardInterrupt), failures_told(lambda *said: told.extend(said)):
+    with (
+        pytest.raises(KeyboardInterrupt),
+        report_failures(lambda *arguments: violations.extend(arguments)),
+    ):
         raise KeyboardInterrupt
-    assert told == []
+    assert violations == []

@@ -1,4 +1,4 @@
-"""What a link does to frames, without any network."""
+"""The effect of link faults on frames, without a network."""
 
 import asyncio
 from collections.abc import Iterator
@@ -11,7 +11,7 @@ import pytest
 
 import quorumbook.chaos.real.faults  # noqa: F401 - fills the catalogue
 from quorumbook.chaos.real.catalogue import CATALOGUE
-from quorumbook.chaos.real.cluster_nodes import UnfeltError
+from quorumbook.chaos.real.cluster_nodes import NoEffectError
 from quorumbook.chaos.real.network.link import (
     HEALTHY,
     Link,
@@ -52,8 +52,7 @@ def sent(faults: LinkFaults, count: int) -> tuple[list[tuple[float, bytes]], Tal
     return planned, tally
 
 
-def test_a_healthy_link_delivers_all_at_once_and_in_order() -> None:
-    """Nothing is late, changed, lost or doubled."""
+def test_healthy_link_delivers_all_frames_at_once_and_in_order() -> None:
     planned, _ = sent(HEALTHY, 50)
 
     assert [due for due, _ in planned] == [1.0] * 50
@@ -62,16 +61,14 @@ def test_a_healthy_link_delivers_all_at_once_and_in_order() -> None:
     ]
 
 
-def test_a_cut_link_delivers_nothing() -> None:
-    """Every frame is counted as cut."""
+def test_cut_link_delivers_nothing() -> None:
     planned, tally = sent(LinkFaults(cut=True), 20)
 
     assert planned == []
-    assert tally.cut == tally.strikes == 20
+    assert tally.cut == tally.affected == 20
 
 
-def test_delay_keeps_the_order_and_jitter_too() -> None:
-    """Late frames arrive in order, between the delay and delay plus jitter."""
+def test_delay_and_jitter_keep_frames_in_order() -> None:
     planned, tally = sent(LinkFaults(delay_ms=10, jitter_ms=30), 200)
     dues = [due for due, _ in planned]
 
@@ -90,15 +87,13 @@ def test_delay_keeps_the_order_and_jitter_too() -> None:
         (LinkFaults(forgery=0.3), "forged"),
     ],
 )
-def test_a_share_of_frames_is_hit(faults: LinkFaults, counted: str) -> None:
-    """About the share that was asked for, and not all."""
+def test_link_fault_affects_the_requested_share_of_frames(faults: LinkFaults, counted: str) -> None:
     _, tally = sent(faults, 1_000)
 
     assert 150 < getattr(tally, counted) < 450
 
 
-def test_a_slow_link_queues_and_then_drops() -> None:
-    """Frames leave one after the other; what would wait too long is dropped."""
+def test_slow_link_queues_frames_and_then_drops_them() -> None:
     planned, tally = sent(LinkFaults(bytes_per_second=10_000), 200)
 
     assert tally.queue_full > 0
@@ -106,8 +101,7 @@ def test_a_slow_link_queues_and_then_drops() -> None:
     assert planned[-1][0] > planned[0][0]
 
 
-def test_a_flipped_bit_spares_the_addresses() -> None:
-    """Exactly one bit changes, behind the headers that deliver the frame."""
+def test_bit_flip_leaves_the_address_headers_intact() -> None:
     frame = tcp_frame(b"payload!" * 4)
     for seed in range(50):
         changed = flip_bit(frame, Random(seed))
@@ -116,8 +110,7 @@ def test_a_flipped_bit_spares_the_addresses() -> None:
         assert difference.bit_count() == 1
 
 
-def test_a_forged_frame_passes_the_checksum_of_tcp() -> None:
-    """Two bits of the payload change, and the sum of words does not."""
+def test_forged_frame_passes_the_tcp_checksum() -> None:
     frame = tcp_frame(bytes(range(200)))
     for seed in range(50):
         changed = forge(frame, Random(seed))
@@ -126,14 +119,12 @@ def test_a_forged_frame_passes_the_checksum_of_tcp() -> None:
         assert internet_sum(changed) == internet_sum(frame)
 
 
-def test_what_is_no_tcp_with_payload_is_not_forged() -> None:
-    """It comes back as it is."""
+def test_frame_without_tcp_payload_is_not_forged() -> None:
     assert forge(b"short", Random(1)) == b"short"
     assert forge(tcp_frame(b""), Random(1)) == tcp_frame(b"")
 
 
-def test_faults_that_overlap_add_up() -> None:
-    """Delays add, shares combine, the slower limit and any cut win."""
+def test_overlapping_link_faults_are_combined() -> None:
     merged = merge(
         [
             LinkFaults(delay_ms=5, loss=0.5, bytes_per_second=100),
@@ -146,40 +137,39 @@ def test_faults_that_overlap_add_up() -> None:
 
 
 class CountingWire:
-    """A wire on which every disturbance strikes as many frames as it is told."""
+    """A wire on which every fault affects a given number of frames."""
 
-    def __init__(self, struck: int) -> None:
-        """Strike `struck` frames."""
-        self._struck = struck
-        self._strikes = 0
+    def __init__(self, affected: int) -> None:
+        """Let each fault affect `affected` frames."""
+        self._affected = affected
+        self._affected_total = 0
 
     @contextmanager
     def disturbing(self, _faults: object) -> Iterator[None]:
-        """Strike."""
+        """Count the affected frames."""
         yield
-        self._strikes += self._struck
+        self._affected_total += self._affected
 
-    def strikes(self, _links: object) -> int:
-        """Return how many frames were struck."""
-        return self._strikes
+    def affected(self, _links: object) -> int:
+        """Return how many frames were affected."""
+        return self._affected_total
 
 
-async def applied(kind: str, struck: int) -> None:
+async def applied(kind: str, affected: int) -> None:
     """Apply a fault to three nodes, on links with as many frames."""
     nodes = dict.fromkeys((1, 2, 3))
     cluster = SimpleNamespace(
-        nodes=nodes, numbers=frozenset(nodes), hurting=lambda *_numbers: nullcontext()
+        nodes=nodes, numbers=frozenset(nodes), degraded=lambda *_numbers: nullcontext()
     )
-    scene: Any = SimpleNamespace(cluster=cluster, wire=CountingWire(struck))
-    async with CATALOGUE[kind].apply(scene, Random(1)):
+    context: Any = SimpleNamespace(cluster=cluster, wire=CountingWire(affected))
+    async with CATALOGUE[kind].apply(context, Random(1)):
         pass
 
 
 @pytest.mark.parametrize(
     "kind", ["partition-minority", "cut-incoming", "flapping", "swizzle", "loss", "slow-link"]
 )
-def test_a_fault_that_strikes_no_frame_is_not_felt(kind: str) -> None:
-    """A cut link to a node that is down, say: it does not count among the faults injected."""
+def test_network_fault_that_affects_no_frame_is_not_counted(kind: str) -> None:
     asyncio.run(applied(kind, 1))
-    with pytest.raises(UnfeltError):
+    with pytest.raises(NoEffectError):
         asyncio.run(applied(kind, 0))

@@ -1,4 +1,4 @@
-"""What sessions declare lost, and what of that is wrong."""
+"""The check of the commands that sessions report as lost."""
 
 import asyncio
 from pathlib import Path
@@ -24,7 +24,7 @@ def checked(
     recorder = SessionRecorder(folder, "trader", 7)
     recorder.sent(SESSION, 1, 5, frames_from(1, 5))
     for sequence in range(1, answered + 1):
-        recorder.told(0, reply(sequence, Code.OK, 40))
+        recorder.received(0, reply(sequence, Code.OK, 40))
     for first, last in lost:
         recorder.lost(first, last)
     if ended:
@@ -35,8 +35,7 @@ def checked(
     return check
 
 
-def test_what_has_no_outcome_and_was_declared_lost_is_well(tmp_path: Path) -> None:
-    """Once or twice: a session that is lost and then closed says so again."""
+def test_unanswered_commands_reported_as_lost_are_accepted(tmp_path: Path) -> None:
     check = checked(tmp_path, [(4, 5), (4, 5)])
 
     assert check.wrong == []
@@ -44,25 +43,22 @@ def test_what_has_no_outcome_and_was_declared_lost_is_well(tmp_path: Path) -> No
 
 
 @pytest.mark.parametrize(
-    ("lost", "sequence", "said"),
+    ("lost", "sequence", "message"),
     [
         ([(3, 5)], 3, "was declared lost, and ended OK at index 40"),
-        ([(5, 5)], 4, "has no outcome, and nobody was told that it is lost"),
+        ([(5, 5)], 4, "has no outcome, and was not reported as lost"),
         ([(4, 6)], 6, "was declared lost, and never sent"),
     ],
 )
-def test_what_is_not_so_is_found(
-    lost: list[tuple[int, int]], sequence: int, said: str, tmp_path: Path
+def test_wrong_or_missing_loss_report_is_detected(
+    lost: list[tuple[int, int]], sequence: int, message: str, tmp_path: Path
 ) -> None:
-    """Lost and yet answered, neither, and lost without having been sent."""
     (wrong,) = checked(tmp_path, lost).wrong
 
-    assert wrong == f"session of 0007-trader: sequence {sequence} {said}"
+    assert wrong == f"session of 0007-trader: sequence {sequence} {message}"
 
 
-def test_a_session_that_the_cluster_forgot_is_a_violation(tmp_path: Path) -> None:
-    """The client records why, and the verdict names it, though all its losses were declared."""
-
+def test_session_lost_by_the_cluster_is_a_violation(tmp_path: Path) -> None:
     async def forget() -> None:
         recorder, progress = SessionRecorder(tmp_path, "trader", 7), ProgressFile(tmp_path / "p")
         session = RecordedSession(
@@ -86,16 +82,13 @@ def test_a_session_that_the_cluster_forgot_is_a_violation(tmp_path: Path) -> Non
     assert check.forgotten == ["session of 0007-trader: the cluster does not know the session"]
 
 
-def test_what_a_leaving_client_does_not_wait_for_is_its_own_loss(tmp_path: Path) -> None:
-    """Nobody forgot its session."""
+def test_commands_abandoned_by_a_closing_client_are_no_violation(tmp_path: Path) -> None:
     assert checked(tmp_path, [(4, 5)]).forgotten == []
 
 
-def test_a_client_that_was_killed_owes_no_word(tmp_path: Path) -> None:
-    """What it had under way is unknown, and nobody could be told."""
+def test_killed_client_need_not_report_its_losses(tmp_path: Path) -> None:
     assert checked(tmp_path, [], ended=False).wrong == []
 
 
-def test_a_killed_client_must_not_have_been_told_twice_either(tmp_path: Path) -> None:
-    """What it was told of before it was killed counts."""
+def test_loss_reports_of_a_killed_client_are_still_checked(tmp_path: Path) -> None:
     assert len(checked(tmp_path, [(2, 3)], ended=False).wrong) == 2

@@ -1,4 +1,4 @@
-"""What recorded clients leave behind is a true history, also of a client that was killed."""
+"""Clients' recordings give a correct history, even after a client is killed."""
 
 import struct
 from pathlib import Path
@@ -6,9 +6,9 @@ from pathlib import Path
 from quorumbook.chaos.history import Outcome
 from quorumbook.chaos.real.clients.recording import (
     SessionRecorder,
+    failover_gaps,
     operations,
     recordings,
-    silences,
 )
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.replies import REPLY_SIZE
@@ -36,9 +36,9 @@ def recorded(folder: Path) -> Path:
     """Record five commands, of which three are answered, and two reads; return the recording."""
     recorder = SessionRecorder(folder, "trader", 7)
     recorder.sent(SESSION, 1, 3, frames_from(1, 3))
-    recorder.told(0, reply(1, Code.OK, 40) + reply(2, Code.UNKNOWN_ACCOUNT, 40))
+    recorder.received(0, reply(1, Code.OK, 40) + reply(2, Code.UNKNOWN_ACCOUNT, 40))
     recorder.sent(SESSION, 4, 2, frames_from(4, 2))
-    recorder.told(1, reply(3, Code.SEQUENCE_GAP, 0))
+    recorder.received(1, reply(3, Code.SEQUENCE_GAP, 0))
     recorder.read(5, b"query", 0, None)
     recorder.read(6, b"query", 41, b"records")
     recorder.close()
@@ -46,8 +46,7 @@ def recorded(folder: Path) -> Path:
     return recording
 
 
-def test_commands_meet_their_replies(tmp_path: Path) -> None:
-    """Each command has its frame, session, outcome and index; what was no outcome is unknown."""
+def test_recording_pairs_commands_with_their_replies(tmp_path: Path) -> None:
     first, second, third, fourth, fifth, *_ = operations(recorded(tmp_path))
 
     assert (first.outcome, first.log_index, first.result) == (Outcome.OK, 40, 9)
@@ -59,8 +58,7 @@ def test_commands_meet_their_replies(tmp_path: Path) -> None:
     assert 0 < first.invoked_ns < first.returned_ns
 
 
-def test_reads_are_in_the_history(tmp_path: Path) -> None:
-    """A read has its index and answer; one without an answer is unknown."""
+def test_recording_includes_reads(tmp_path: Path) -> None:
     *_, unanswered, answered = operations(recorded(tmp_path))
 
     assert (unanswered.outcome, unanswered.returned_ns) == (Outcome.UNKNOWN, 0)
@@ -68,8 +66,7 @@ def test_reads_are_in_the_history(tmp_path: Path) -> None:
     assert (answered.frame, answered.answer) == (b"query", b"records")
 
 
-def test_a_record_cut_short_by_a_kill_was_never_sent(tmp_path: Path) -> None:
-    """What a killed client had half on file counts for nothing; the rest is whole."""
+def test_record_truncated_by_a_kill_counts_as_never_sent(tmp_path: Path) -> None:
     recording = recorded(tmp_path)
     sent = recording.with_suffix(".sent")
     sent.write_bytes(sent.read_bytes()[:-3])
@@ -78,9 +75,8 @@ def test_a_record_cut_short_by_a_kill_was_never_sent(tmp_path: Path) -> None:
     assert commands == [1, 2, 3]
 
 
-def test_a_reconnection_is_a_silence(tmp_path: Path) -> None:
-    """From the last reply on the old connection to the first on the new one."""
+def test_reconnection_is_recorded_as_a_failover_gap(tmp_path: Path) -> None:
     recording = recorded(tmp_path)
-    (silence,) = silences(recording)
+    (silence,) = failover_gaps(recording)
 
     assert silence.from_ns < silence.until_ns

@@ -1,58 +1,60 @@
-"""What the report of a real run says of how much was done."""
+"""The report of a real run states how much was tested."""
 
 from datetime import UTC, datetime
 
 import pytest
 
 from quorumbook.chaos.real import faults as _  # noqa: F401 - fills the catalogue
-from quorumbook.chaos.real.abilities import Abilities
-from quorumbook.chaos.real.belongings import Belongings
-from quorumbook.chaos.real.campaign import Campaign, Course
+from quorumbook.chaos.real.campaign import Campaign, RunState
+from quorumbook.chaos.real.capabilities import Capabilities
 from quorumbook.chaos.real.catalogue import CATALOGUE
-from quorumbook.chaos.real.diary import Diary
-from quorumbook.chaos.real.telling import left_out, report_of
+from quorumbook.chaos.real.report import left_out, report_of
+from quorumbook.chaos.real.resources import Resources
+from quorumbook.chaos.real.timeline import Timeline
 
 pytestmark = pytest.mark.integration
 
 
 @pytest.fixture
-def course() -> Course:
+def course() -> RunState:
     """Return a minute without root, of which one round was judged."""
-    abilities = Abilities(rootless=True)
-    kinds = tuple(kind for kind in CATALOGUE.values() if not abilities.lack(kind.needs))
-    made = Course(
-        Campaign(1.0, 3, 7, 400, None), kinds, abilities, Belongings(), Diary("again", 7), print
+    capabilities = Capabilities(rootless=True)
+    kinds = tuple(kind for kind in CATALOGUE.values() if not capabilities.lack(kind.needs))
+    made = RunState(
+        Campaign(1.0, 3, 7, 400, None),
+        kinds,
+        capabilities,
+        Resources(),
+        Timeline("again", 7),
+        print,
     )
     made.rounds = made.judged = 1
     made.operations.acknowledged = 10
     return made
 
 
-def test_a_kind_that_was_never_drawn_ran_out_of_time(course: Course) -> None:
-    """Only one that was drawn can have found the scene unsuitable."""
+def test_fault_kind_that_was_never_drawn_is_reported_as_out_of_time(course: RunState) -> None:
     drawn, never = course.kinds[0].name, course.kinds[1].name
-    course.diary.unsuitable[drawn] = 2
+    course.timeline.unsuitable[drawn] = 2
 
     reasons = left_out(course)
 
-    assert reasons[drawn] == "drawn, but the scene never suited it: 2"
+    assert reasons[drawn] == "drawn, but the cluster was never in a state for it: 2"
     assert reasons[never] == "its turn did not come before the time was over"
 
 
-def test_a_kind_that_was_not_felt_is_listed_apart(course: Course) -> None:
-    """It is not among the faults injected, and says so where it never struck."""
-    course.diary.unfelt[course.kinds[0].name] = 2
+def test_fault_kind_without_effect_is_listed_separately(course: RunState) -> None:
+    course.timeline.unfelt[course.kinds[0].name] = 2
 
     report = report_of(course, "the whole command", datetime.now(UTC), 60.0)
 
     assert report.unfelt == {course.kinds[0].name: 2}
     assert report.faults == {}
-    assert report.left_out[course.kinds[0].name] == "tried, but not felt: 2"
+    assert report.left_out[course.kinds[0].name] == "tried, but without effect: 2"
 
 
-def test_the_title_says_how_much_was_done(course: Course) -> None:
-    """A short run that broke little does not read like a long one."""
-    course.diary.faults[course.kinds[0].name] = 3
+def test_report_title_states_how_much_was_tested(course: RunState) -> None:
+    course.timeline.faults[course.kinds[0].name] = 3
 
     report = report_of(course, "the whole command", datetime.now(UTC), 60.0)
 
@@ -63,8 +65,9 @@ def test_the_title_says_how_much_was_done(course: Course) -> None:
 
 
 @pytest.mark.parametrize("judged", [0, 2])
-def test_an_interrupted_run_is_called_so(course: Course, judged: int) -> None:
-    """It is measured by no goal that it had no time for, and counts only rounds it judged."""
+def test_interrupted_run_is_marked_and_counts_only_checked_rounds(
+    course: RunState, judged: int
+) -> None:
     course.asked_code = 130
     course.rounds, course.judged = judged + 1, judged
     course.operations.acknowledged = 0

@@ -1,4 +1,4 @@
-"""Real runs, short ones: what they promise, what they find, and that nothing is left of them."""
+"""Short runs with real faults: their checks, their findings, and their cleanup."""
 
 import os
 import shutil
@@ -14,11 +14,11 @@ import pytest
 
 from quorumbook.chaos.checkers.finding import ANSWERED
 from quorumbook.chaos.disks.workplace import owned_folders
-from quorumbook.chaos.real.abilities import NETWORK, VOLUMES, Abilities
 from quorumbook.chaos.real.campaign import new_folder
-from quorumbook.chaos.real.diary import Diary
+from quorumbook.chaos.real.capabilities import NETWORK, VOLUMES, Capabilities
 from quorumbook.chaos.real.leftovers import remove_leftovers
 from quorumbook.chaos.real.losses import LOSSES
+from quorumbook.chaos.real.timeline import Timeline
 from quorumbook.chaos.real.verdict import judge_round
 from quorumbook.chaos.report.run_report import RunReport, from_json
 from tests.support.chaos.processes import await_true
@@ -59,7 +59,8 @@ def running() -> Iterator["subprocess.Popen[bytes]"]:
     try:
         assert await_true(
             lambda: any(
-                any(home.glob("round-1/recordings/*.told")) for home in owned_folders(process.pid)
+                any(home.glob("round-1/recordings/*.replies"))
+                for home in owned_folders(process.pid)
             )
         )
         yield process
@@ -72,8 +73,8 @@ def remains_of(owner: int) -> list[str]:
     """Return what is there of a run: processes, folders, namespaces and mounts."""
     mark = f"quorumbook-chaos-{owner}-"
     listing = ["ps", "-ww", "-eo", "args"]
-    said = subprocess.run(listing, capture_output=True, text=True, check=True).stdout
-    lines = [*said.splitlines(), *Path("/proc/self/mounts").read_text().splitlines()]
+    output = subprocess.run(listing, capture_output=True, text=True, check=True).stdout
+    lines = [*output.splitlines(), *Path("/proc/self/mounts").read_text().splitlines()]
     return [
         *(line for line in lines if mark in line),
         *map(str, owned_folders(owner)),
@@ -93,8 +94,9 @@ def kept(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[RunReport, 
     shutil.rmtree(folder)
 
 
-def test_a_run_without_root_holds(kept: tuple[RunReport, int, Path]) -> None:
-    """It ends with 0, has broken something, lost nothing, and says what it left out and why."""
+def test_run_without_root_passes_and_lists_the_skipped_faults(
+    kept: tuple[RunReport, int, Path],
+) -> None:
     report, code, _ = kept
 
     assert (report.violations, code) == ([], 0)
@@ -107,57 +109,55 @@ def test_a_run_without_root_holds(kept: tuple[RunReport, int, Path]) -> None:
     assert "kill-follower" not in report.left_out
 
 
-def test_an_acknowledgement_that_is_not_in_the_log_is_found(
+def test_recorded_acknowledgement_missing_from_the_log_is_a_violation(
     kept: tuple[RunReport, int, Path], tmp_path: Path
 ) -> None:
-    """One told command too many in a recording, and the verdict is a violation."""
     recorded = tmp_path / "recordings"
     shutil.copytree(kept[2] / "recordings", recorded)
-    told = max(recorded.glob("*.told"), key=lambda file: file.stat().st_size)
-    content = bytearray(told.read_bytes())
-    content[32 + 32] ^= 1  # The first reply's result, behind the head of its record.
-    told.write_bytes(content)
-    diary = Diary("again", 1)
+    file_to_change = max(recorded.glob("*.replies"), key=lambda file: file.stat().st_size)
+    content = bytearray(file_to_change.read_bytes())
+    content[32 + 32] ^= 1  # The first reply's result, after the head of its record.
+    file_to_change.write_bytes(content)
+    timeline = Timeline("again", 1)
 
-    judgement = judge_round(sorted((kept[2] / "cluster").glob("node-*")), recorded, tmp_path, diary)
+    judgement = judge_round(
+        sorted((kept[2] / "cluster").glob("node-*")), recorded, tmp_path, timeline
+    )
 
     assert judgement.operations.altered > 0
-    assert diary.violations
+    assert timeline.violations
 
 
-def test_an_answer_that_the_log_does_not_give_is_found(
+def test_recorded_answer_that_differs_from_the_log_is_a_violation(
     kept: tuple[RunReport, int, Path], tmp_path: Path
 ) -> None:
-    """One bit of what one linearizable query was answered, and the verdict is a violation."""
     recorded = tmp_path / "recordings"
     shutil.copytree(kept[2] / "recordings", recorded)
-    told = next(file for file in sorted(recorded.glob("*.read")) if file.stat().st_size)
-    content = told.read_bytes()
+    file_to_change = next(file for file in sorted(recorded.glob("*.read")) if file.stat().st_size)
+    content = file_to_change.read_bytes()
     answered = int.from_bytes(content[8:16], "little")
     assert answered, "the first query had no answer"
     size = sum(int.from_bytes(content[at : at + 8], "little") for at in (24, 32))
-    told.write_bytes(content[: 40 + size - 1] + bytes([content[40 + size - 1] ^ 1]))
-    diary = Diary("again", 1)
+    file_to_change.write_bytes(content[: 40 + size - 1] + bytes([content[40 + size - 1] ^ 1]))
+    timeline = Timeline("again", 1)
 
-    judge_round(sorted((kept[2] / "cluster").glob("node-*")), recorded, tmp_path, diary)
+    judge_round(sorted((kept[2] / "cluster").glob("node-*")), recorded, tmp_path, timeline)
 
-    assert {violation.invariant for violation in diary.violations} == {ANSWERED}
+    assert {violation.invariant for violation in timeline.violations} == {ANSWERED}
 
 
-def test_a_loss_that_is_nowhere_recorded_is_found(
+def test_lost_command_without_a_loss_record_is_a_violation(
     kept: tuple[RunReport, int, Path], tmp_path: Path
 ) -> None:
-    """What the clients counted as lost must be told by name."""
-    diary = Diary("again", 1)
+    timeline = Timeline("again", 1)
     folders = sorted((kept[2] / "cluster").glob("node-*"))
 
-    judge_round(folders, kept[2] / "recordings", tmp_path, diary, lost=1_000_000)
+    judge_round(folders, kept[2] / "recordings", tmp_path, timeline, lost=1_000_000)
 
-    assert [violation.invariant for violation in diary.violations] == [LOSSES]
+    assert [violation.invariant for violation in timeline.violations] == [LOSSES]
 
 
-def test_rounds_of_several_runs_are_kept_side_by_side(tmp_path: Path) -> None:
-    """The second run has a round 1, too, and must not put it into that of the first."""
+def test_kept_rounds_of_several_runs_get_separate_folders(tmp_path: Path) -> None:
     kept = []
     for _ in range(3):
         kept.append(new_folder(tmp_path, "round-1"))
@@ -166,9 +166,8 @@ def test_rounds_of_several_runs_are_kept_side_by_side(tmp_path: Path) -> None:
     assert [folder.name for folder in kept] == ["round-1", "round-1-2", "round-1-3"]
 
 
-def test_a_run_in_namespaces_holds(tmp_path: Path) -> None:
-    """Links, disks and system calls are broken, and nothing is lost."""
-    lacking = Abilities().lack((NETWORK, VOLUMES))
+def test_run_in_network_namespaces_passes(tmp_path: Path) -> None:
+    lacking = Capabilities().lack((NETWORK, VOLUMES))
     if lacking:
         pytest.skip(f"no namespaces or disks: {lacking}")
     done, report = play(tmp_path / "report.json", "--faults", "leader-isolated,loss,power-cut")
@@ -179,8 +178,7 @@ def test_a_run_in_namespaces_holds(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM])
-def test_nothing_is_left_of_an_interrupted_run(number: signal.Signals) -> None:
-    """It ends by itself, with the signal's code, and everything that it made is gone."""
+def test_interrupted_run_removes_all_its_resources(number: signal.Signals) -> None:
     with running() as process:
         assert remains_of(process.pid)
         process.send_signal(number)
@@ -188,8 +186,7 @@ def test_nothing_is_left_of_an_interrupted_run(number: signal.Signals) -> None:
         assert remains_of(process.pid) == []
 
 
-def test_the_next_run_removes_what_a_killed_one_left() -> None:
-    """Processes, folders, namespaces and mounts of a run that was killed are removed."""
+def test_next_run_removes_the_resources_of_a_killed_run() -> None:
     with running() as process:
         process.kill()
         process.wait()
@@ -200,8 +197,7 @@ def test_the_next_run_removes_what_a_killed_one_left() -> None:
         assert await_true(lambda: remains_of(process.pid) == [])
 
 
-def test_an_unknown_fault_is_named() -> None:
-    """It is a usage error that says where to look."""
+def test_unknown_fault_name_is_a_usage_error() -> None:
     done = subprocess.run(
         words("--faults", "gremlins"), capture_output=True, text=True, check=False
     )
@@ -210,13 +206,12 @@ def test_an_unknown_fault_is_named() -> None:
     assert "--list-faults" in done.stderr
 
 
-def test_a_wrong_clock_is_wrong_by_what_its_file_says(tmp_path: Path) -> None:
-    """A process on that path has another wall clock, anew each time, and a true monotonic one."""
-    said = tmp_path / "clock"
-    said.write_text("+7200\n")
+def test_clock_file_shifts_the_wall_clock_but_not_the_monotonic_clock(tmp_path: Path) -> None:
+    clock_file = tmp_path / "clock"
+    clock_file.write_text("+7200\n")
     script = (
         "import time; print(time.time_ns(), time.monotonic_ns(), flush=True); "
-        f"open({str(said)!r}, 'w').write('-7200'); print(time.time_ns())"
+        f"open({str(clock_file)!r}, 'w').write('-7200'); print(time.time_ns())"
     )
     before = time.time_ns(), time.monotonic_ns()
     printed = subprocess.run(
@@ -224,7 +219,11 @@ def test_a_wrong_clock_is_wrong_by_what_its_file_says(tmp_path: Path) -> None:
         capture_output=True,
         text=True,
         check=True,
-        env={**os.environ, "PYTHONPATH": str(WRONG_CLOCK), "QUORUMBOOK_CHAOS_CLOCK": str(said)},
+        env={
+            **os.environ,
+            "PYTHONPATH": str(WRONG_CLOCK),
+            "QUORUMBOOK_CHAOS_CLOCK": str(clock_file),
+        },
     ).stdout.split()
     after = time.time_ns(), time.monotonic_ns()
     first, monotonic, second = (int(number) for number in printed)

@@ -1,4 +1,4 @@
-"""The plan of a real run: what is in the catalogue, what is left out and why, what comes when."""
+"""The catalogue of real faults and the order in which they are drawn."""
 
 from collections import Counter
 from types import SimpleNamespace
@@ -7,7 +7,7 @@ from typing import cast
 import pytest
 
 from quorumbook.chaos.real import faults
-from quorumbook.chaos.real.abilities import Abilities
+from quorumbook.chaos.real.capabilities import Capabilities
 from quorumbook.chaos.real.catalogue import CATALOGUE
 from quorumbook.chaos.real.cluster_nodes import ClusterNodes, UnsuitableError
 from quorumbook.chaos.real.node_process import NodeFailedError, NodeProcess
@@ -36,26 +36,23 @@ def next_of(schedule: Schedule) -> Drawn:
     return found
 
 
-def test_the_catalogue_is_broad() -> None:
-    """There are far more than 25 kinds, each with a promise, in every lane."""
+def test_catalogue_has_many_described_faults_in_every_category() -> None:
     assert set(faults.__all__) >= {"clients", "damage", "disks", "network", "processes"}
     assert len(KINDS) >= 45
     assert {kind.lane for kind in KINDS} == {"nodes", "network", "disk", "clients"}
     assert all(kind.promise.endswith(".") for kind in KINDS)
 
 
-def test_without_root_much_is_left_and_the_rest_has_reasons() -> None:
-    """A run without root has at least 20 kinds; each that it lacks says why."""
-    abilities = Abilities(rootless=True)
-    lacking = {kind.name: abilities.lack(kind.needs) for kind in KINDS}
+def test_faults_that_need_root_are_skipped_with_a_reason() -> None:
+    capabilities = Capabilities(rootless=True)
+    lacking = {kind.name: capabilities.lack(kind.needs) for kind in KINDS}
 
     assert sum(not why for why in lacking.values()) >= 20
     assert lacking["partition-minority"].startswith(("asked to run without root", "needs root"))
     assert lacking["kill-leader"] == ""
 
 
-def test_every_kind_comes_before_any_comes_again() -> None:
-    """The first deck has each kind once, and those that are timed more often."""
+def test_schedule_draws_every_fault_kind_before_repeating() -> None:
     schedule = Schedule("7", KINDS)
     deck = [schedule.draw() for _ in range(len(KINDS) + 2)]
 
@@ -65,14 +62,12 @@ def test_every_kind_comes_before_any_comes_again() -> None:
     assert set(counted.values()) == {1}
 
 
-def test_a_seed_tries_the_same_again() -> None:
-    """One seed draws the same kinds, lengths, gaps and choices; another one others."""
+def test_same_seed_gives_the_same_schedule() -> None:
     assert drawn("11", 120) == drawn("11", 120)
     assert drawn("11", 120) != drawn("12", 120)
 
 
-def test_a_kind_at_work_is_not_drawn_and_comes_later() -> None:
-    """What overlaps is of different kinds; when all are at work, nothing is drawn."""
+def test_active_fault_kind_is_postponed() -> None:
     schedule = Schedule("3", KINDS[:2])
     first = schedule.draw()
     assert first is not None
@@ -82,8 +77,7 @@ def test_a_kind_at_work_is_not_drawn_and_comes_later() -> None:
     assert schedule.draw(frozenset({first.kind.name, second.kind.name})) is None
 
 
-def test_a_fault_without_a_place_comes_again_when_all_others_had_their_turn() -> None:
-    """What did not suit the scene is drawn last of its deck."""
+def test_unsuitable_fault_is_retried_after_all_others() -> None:
     schedule = Schedule("5", ONCE[:5])
     deck = [next_of(schedule) for _ in range(5)]
     schedule = Schedule("5", ONCE[:5])
@@ -93,8 +87,7 @@ def test_a_fault_without_a_place_comes_again_when_all_others_had_their_turn() ->
     assert names == [*(one.kind.name for one in deck[1:]), deck[0].kind.name]
 
 
-def test_a_fault_that_never_suits_is_not_drawn_for_ever() -> None:
-    """A kind has two chances a deck: the others come as often as if it had not been there."""
+def test_unsuitable_fault_is_retried_only_once_per_cycle() -> None:
     schedule = Schedule("5", ONCE[:4])
     never = ONCE[0].name
     counted: Counter[str] = Counter()
@@ -108,8 +101,8 @@ def test_a_fault_that_never_suits_is_not_drawn_for_ever() -> None:
     assert set(counted.values()) == {10}
 
 
-def test_a_disk_that_could_not_be_damaged_is_free_for_the_next_damage() -> None:
-    """The lock of a fault that found no place is released; that of one that failed is not."""
+def test_damage_lock_is_released_when_the_fault_was_unsuitable() -> None:
+    """It stays held when the fault failed."""
     cluster = ClusterNodes(
         cast("NodeProcess", SimpleNamespace(number=number, pid=0)) for number in (1, 2, 3)
     )

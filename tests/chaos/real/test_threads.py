@@ -1,4 +1,4 @@
-"""Runs that are asked to end while threads work for them: nothing goes on behind their back."""
+"""Cancelling a run while its threads are working."""
 
 import asyncio
 import time
@@ -11,13 +11,13 @@ from click.testing import CliRunner
 
 from quorumbook.chaos.commands import real
 from quorumbook.chaos.real import campaign
-from quorumbook.chaos.real.campaign import Course
+from quorumbook.chaos.real.campaign import RunState
 from quorumbook.chaos.real.threads import to_their_end
 from quorumbook.chaos.report.run_report import from_json
 
 
-def test_who_is_cancelled_waits_for_all_threads() -> None:
-    """A disk that is being mounted is mounted before anybody removes what the run made."""
+def test_cancelled_task_waits_for_its_threads() -> None:
+    """Otherwise cleanup could run while a disk is still being mounted."""
     began, done = Event(), []
 
     def mount() -> None:
@@ -39,9 +39,7 @@ def test_who_is_cancelled_waits_for_all_threads() -> None:
     assert asyncio.run(cancelled()) == ["mounted", "mounted"]
 
 
-def test_an_error_in_a_thread_comes_out() -> None:
-    """Otherwise each result does, in order."""
-
+def test_exception_in_a_thread_is_propagated() -> None:
     def fail() -> int:
         raise OSError("busy")
 
@@ -51,7 +49,7 @@ def test_an_error_in_a_thread_comes_out() -> None:
 
 
 class QuietRound:
-    """Nothing happens in it."""
+    """A round that does nothing."""
 
     def __init__(self, folder: Path, *_: object) -> None:
         """Make nothing."""
@@ -62,19 +60,19 @@ class QuietRound:
 
 
 @pytest.mark.integration
-def test_a_round_is_judged_to_its_end_before_its_files_go(
+def test_round_is_checked_completely_before_its_files_are_removed(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """A signal in the middle must not make missing files look like lost commands."""
+    """After a signal, missing files must not look like lost commands."""
     signals: list[Callable[[int], None]] = []
     judged_when_tidied = []
 
-    def judge(course: Course, _: object) -> None:
+    def judge(course: RunState, _: object) -> None:
         signals[0](143)
         time.sleep(0.1)
         course.judged += 1
 
-    def tidy(course: Course, *_: object, violated: bool) -> None:
+    def tidy(course: RunState, *_: object, violated: bool) -> None:
         judged_when_tidied.append((course.judged, violated))
 
     monkeypatch.setattr(campaign, "Round", QuietRound)

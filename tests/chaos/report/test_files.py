@@ -1,4 +1,4 @@
-"""How a report is saved: targets that work, files before words, and the commit that it is of."""
+"""Saving reports: output paths, exit codes, and the source commit."""
 
 import os
 import subprocess
@@ -19,8 +19,7 @@ from quorumbook.chaos.report.target import TARGET_FILE
 from tests.chaos.report.test_run_report import report, violated
 
 
-def test_publishing_writes_what_was_asked_for_and_tells_the_code(tmp_path: Path) -> None:
-    """0 when all held and every goal was met; 1 for a violation, 1 for a missed goal."""
+def test_publish_writes_the_requested_files_and_returns_the_exit_code(tmp_path: Path) -> None:
     json_file, html_file = tmp_path / "run.json", tmp_path / "run.html"
 
     assert publish(report(), json_file, html_file) == 0
@@ -31,8 +30,7 @@ def test_publishing_writes_what_was_asked_for_and_tells_the_code(tmp_path: Path)
     assert publish(missed, None, None) == 1
 
 
-def test_a_run_that_was_asked_to_end_says_by_what_unless_it_found_something() -> None:
-    """The signal's code, or 1 for what was violated or missed before it came."""
+def test_interrupted_run_exits_with_the_signal_code_unless_it_failed() -> None:
     assert publish(report(interrupted=True), None, None, 143) == 143
     assert publish(report(), None, None, 143) == 0  # It was done by then.
     broken = violated()
@@ -40,10 +38,9 @@ def test_a_run_that_was_asked_to_end_says_by_what_unless_it_found_something() ->
     assert publish(broken, None, None, 143) == 1
 
 
-def test_a_file_that_fails_costs_no_other(
+def test_failure_to_write_one_report_file_does_not_prevent_the_other(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    """A full disk under one file: the other is written and the table printed before it is told."""
     html_file = tmp_path / "run.html"
 
     with pytest.raises(click.ClickException, match="cannot be written"):
@@ -53,8 +50,7 @@ def test_a_file_that_fails_costs_no_other(
 
 
 @pytest.mark.integration
-def test_nobody_has_to_read_what_is_printed(tmp_path: Path) -> None:
-    """Into a closed pipe, as behind `head`: the files are whole and the code is the run's."""
+def test_closed_output_pipe_affects_neither_files_nor_exit_code(tmp_path: Path) -> None:
     saved = tmp_path / "saved.json"
     saved.write_bytes(to_json(violated()))
     json_file, html_file = tmp_path / "again.json", tmp_path / "again.html"
@@ -78,8 +74,7 @@ def test_nobody_has_to_read_what_is_printed(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("name", ["sim", "mutants", "real", "powerloss", "measure", "attack"])
 @pytest.mark.parametrize("option", ["--json", "--html"])
-def test_a_target_is_looked_at_before_the_run(tmp_path: Path, name: str, option: str) -> None:
-    """A folder that is missing or in the way is wrong usage at once, and none is made."""
+def test_output_path_is_checked_before_the_run(tmp_path: Path, name: str, option: str) -> None:
     for target in (tmp_path / "missing" / "report", tmp_path):
         outcome = CliRunner().invoke(app, [name, option, str(target)])
         assert outcome.exit_code == 2, outcome.output
@@ -87,8 +82,7 @@ def test_a_target_is_looked_at_before_the_run(tmp_path: Path, name: str, option:
     assert not list(tmp_path.iterdir())
 
 
-def test_a_write_protected_target_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Also for root on a read-only disk: the system is asked, not the permissions."""
+def test_write_protected_output_path_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("os.access", lambda _path, _mode: False)
 
     with pytest.raises(click.BadParameter, match="write-protected"):
@@ -96,14 +90,12 @@ def test_a_write_protected_target_is_refused(monkeypatch: pytest.MonkeyPatch) ->
 
 
 @pytest.mark.parametrize("seeds", ["5:5", "10:5", "0:0", "-1:3", "1:", "0:1" + 30 * "0", "x"])
-def test_no_seeds_are_no_run(seeds: str) -> None:
-    """A range that is empty, or no range, is wrong usage: it must not pass for one that held."""
+def test_empty_or_invalid_seed_range_is_a_usage_error(seeds: str) -> None:
     with pytest.raises(click.BadParameter):
         seeds_of(None, None, seeds)  # type: ignore[arg-type]
 
 
 def test_saved_reports_are_shown_and_merged(tmp_path: Path) -> None:
-    """`report` adds counts up, joins lists, writes a page, and ends with 1 for any violation."""
     for number, content in enumerate((report(), report(), violated())):
         (tmp_path / f"{number}.json").write_bytes(to_json(content))
     files = [str(tmp_path / f"{number}.json") for number in range(3)]
@@ -124,8 +116,7 @@ def test_saved_reports_are_shown_and_merged(tmp_path: Path) -> None:
     assert run(*files)[0] == 1
 
 
-def test_what_is_no_report_is_said(tmp_path: Path) -> None:
-    """A file of something else ends the command with its name."""
+def test_file_that_is_not_a_report_is_refused_by_name(tmp_path: Path) -> None:
     wrong = tmp_path / "wrong.json"
     wrong.write_text('{"title": 3}')
 
@@ -136,9 +127,7 @@ def test_what_is_no_report_is_said(tmp_path: Path) -> None:
 
 
 @pytest.mark.integration
-def test_the_commit_of_the_sources_is_told_or_unknown(tmp_path: Path) -> None:
-    """A clone has one, marked when its files differ; a copy inside another clone has none."""
-
+def test_source_commit_is_reported_only_for_a_clone_of_the_project(tmp_path: Path) -> None:
     def git(*arguments: str) -> str:
         identity = ("-c", "user.name=t", "-c", "user.email=t@localhost")
         command = ["git", "-C", str(tmp_path), *identity, *arguments]
@@ -159,10 +148,10 @@ def test_the_commit_of_the_sources_is_told_or_unknown(tmp_path: Path) -> None:
 
 @pytest.mark.integration
 @pytest.mark.skipif(os.geteuid() != 0, reason="only root can give files away")
-def test_somebody_elses_clone_has_a_commit_too(
+def test_source_commit_is_reported_for_a_clone_of_another_user(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Git distrusts folders of other users; but it is their code that runs here anyway."""
+    """Git distrusts other users' folders by default, but their code already runs here."""
     monkeypatch.setenv("GIT_CONFIG_GLOBAL", os.devnull)
     monkeypatch.setenv("GIT_CONFIG_SYSTEM", os.devnull)
     identity = ("-c", "user.name=t", "-c", "user.email=t@localhost")

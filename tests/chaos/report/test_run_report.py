@@ -1,4 +1,4 @@
-"""One report a run: the same for people, programs and browsers, and an exit code that is right."""
+"""Rendering a report for the terminal and as HTML."""
 
 import re
 from html.parser import HTMLParser
@@ -66,7 +66,7 @@ def violated() -> RunReport:
 
 
 class Checked(HTMLParser):
-    """A page whose elements are closed in order, with what it refers to and says."""
+    """An HTML parser that checks nesting, and collects references and text."""
 
     def __init__(self, content: str) -> None:
         super().__init__()
@@ -96,8 +96,7 @@ class Checked(HTMLParser):
         self.text += data
 
 
-def test_whatever_a_run_says_is_shown_as_text() -> None:
-    """Names, reasons and timelines may hold anything: nothing of it becomes markup."""
+def test_report_text_is_never_interpreted_as_markup() -> None:
     nasty = report(
         title=NASTY,
         command=NASTY,
@@ -119,14 +118,15 @@ def test_whatever_a_run_says_is_shown_as_text() -> None:
     assert page.references == []
 
 
-def test_the_table_and_the_page_say_the_same(capsys: pytest.CaptureFixture[str]) -> None:
-    """Every fact of the report is in both, violations with their reproduction and timeline."""
+def test_terminal_table_and_html_page_show_the_same_facts(
+    capsys: pytest.CaptureFixture[str],
+) -> None:
     filled = violated()
     print_report(filled)
     printed = capsys.readouterr().out
     page = Checked(page_of(filled)).text
 
-    for said in (printed, page):
+    for output in (printed, page):
         for fact in (
             "Real faults",
             "python -m quorumbook.chaos real --minutes 2",
@@ -147,14 +147,13 @@ def test_the_table_and_the_page_say_the_same(capsys: pytest.CaptureFixture[str])
             "python -m quorumbook.chaos sim --seeds 4711:4712",
             "node 3  step 29",
         ):
-            assert fact in said, fact
-        assert re.search(r"failover\W*200\W*100\.0\W*180\.0\W*198\.0\W*200\.0", said)
+            assert fact in output, fact
+        assert re.search(r"failover\W*200\W*100\.0\W*180\.0\W*198\.0\W*200\.0", output)
 
 
-def test_a_long_timeline_of_a_violation_is_cut_at_its_begin(
+def test_long_violation_timeline_keeps_only_its_end(
     capsys: pytest.CaptureFixture[str],
 ) -> None:
-    """The end is where it happened; what is left out is said, and so are further violations."""
     filled = violated()
     filled.violations[0].timeline = [f"step {number}" for number in range(1_000)]
     filled.violations *= 25
@@ -167,8 +166,7 @@ def test_a_long_timeline_of_a_violation_is_cut_at_its_begin(
     assert "and 5 more violations" in printed
 
 
-def test_an_empty_report_is_shown_as_well(capsys: pytest.CaptureFixture[str]) -> None:
-    """A run that did nothing yet has a head and a verdict, and no empty tables."""
+def test_empty_report_is_rendered_without_empty_tables(capsys: pytest.CaptureFixture[str]) -> None:
     empty = RunReport("nothing", "python -m quorumbook.chaos sim", UNKNOWN, "2026-01-01T12:00:00Z")
     print_report(empty)
 
@@ -177,8 +175,7 @@ def test_an_empty_report_is_shown_as_well(capsys: pytest.CaptureFixture[str]) ->
     assert "every invariant held" in page.text
 
 
-def test_percentiles_are_times_that_were_measured() -> None:
-    """By nearest rank: none is invented in between."""
+def test_percentiles_use_the_nearest_rank() -> None:
     assert distribution([]) == Distribution(0, 0, 0, 0, 0)
     assert distribution([7.5]) == Distribution(1, 7.5, 7.5, 7.5, 7.5)
     assert distribution([4, 1, 3, 2]) == Distribution(4, 2, 4, 4, 4)
@@ -186,7 +183,7 @@ def test_percentiles_are_times_that_were_measured() -> None:
 
 
 @pytest.mark.parametrize(
-    ("seconds", "said"),
+    ("seconds", "expected"),
     [
         (0, "0.0 s"),
         (59.94, "59.9 s"),
@@ -195,13 +192,13 @@ def test_percentiles_are_times_that_were_measured() -> None:
         (3_660, "1 h 01 min"),
     ],
 )
-def test_lengths_of_time_are_said_as_people_say_them(seconds: float, said: str) -> None:
-    """Tenths below a minute, seconds below an hour."""
-    assert duration(seconds) == said
+def test_durations_are_formatted_in_readable_units(seconds: float, expected: str) -> None:
+    assert duration(seconds) == expected
 
 
-def test_an_interrupted_run_says_so(capsys: pytest.CaptureFixture[str]) -> None:
-    """In its first sentence, with what held until then or what did not."""
+def test_report_of_an_interrupted_run_is_marked_as_interrupted(
+    capsys: pytest.CaptureFixture[str],
+) -> None:
     print_report(report(interrupted=True))
     assert "interrupted: no violation until then" in capsys.readouterr().out
     broken = violated()
@@ -209,8 +206,7 @@ def test_an_interrupted_run_says_so(capsys: pytest.CaptureFixture[str]) -> None:
     assert "interrupted: 1 invariant violation" in Checked(page_of(broken)).text
 
 
-def test_merged_runs_name_every_commit_and_command() -> None:
-    """None of them speaks for the others; what all have in common is said once."""
+def test_merged_report_names_every_commit_and_command() -> None:
     other = report(commit="0123abcd", started="2001-01-01T00:00:00+00:00")
     total = merge([report(), other, report()])
 

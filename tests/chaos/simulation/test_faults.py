@@ -1,4 +1,4 @@
-"""Faults of simulated clusters: each ends by itself only, and counts only if it took effect."""
+"""Simulated faults end independently, and count only if they take effect."""
 
 import errno
 from collections.abc import Iterator
@@ -10,11 +10,11 @@ import structlog
 from quorumbook.chaos.simulation import quiet_logs
 from quorumbook.chaos.simulation.cluster import Cluster
 from quorumbook.chaos.simulation.faults import disks, links, processes
+from quorumbook.chaos.simulation.faults.injection import Injection
 from quorumbook.chaos.simulation.faults.registry import FAULTS
-from quorumbook.chaos.simulation.faults.strike import Strike
 from quorumbook.chaos.simulation.host import restart_host
 from quorumbook.chaos.simulation.invariants.registry import INVARIANTS
-from quorumbook.chaos.simulation.link import CUT, Link, Trouble
+from quorumbook.chaos.simulation.link import CUT, Link, LinkFault
 from quorumbook.chaos.simulation.rolling_upgrade import FAULTS as UPGRADES
 from quorumbook.chaos.simulation.scheduler import Scheduler
 from quorumbook.chaos.simulation.seed_run import Case, run_case
@@ -38,11 +38,11 @@ def cluster() -> Iterator[Cluster]:
 
 
 class Counted:
-    """A strike and the kinds that were counted for it."""
+    """An injection and the fault kinds that were counted for it."""
 
     def __init__(self, cluster: Cluster, kind: str, dice: int = 1) -> None:
         self.kinds: list[str] = []
-        self.strike = Strike(cluster, kind, dice, self.kinds.append)
+        self.injection = Injection(cluster, kind, dice, self.kinds.append)
 
 
 def link_at_rest() -> tuple[Scheduler, Link, list[int]]:
@@ -51,8 +51,7 @@ def link_at_rest() -> tuple[Scheduler, Link, list[int]]:
     return scheduler, Link(scheduler, Random(1)), []
 
 
-def test_a_link_is_cut_until_the_last_cut_ends() -> None:
-    """The first of two overlapping cuts ends: what is on its way waits on, then comes in order."""
+def test_link_stays_cut_until_the_last_overlapping_cut_ends() -> None:
     scheduler, link, carried = link_at_rest()
     end_first = link.suffer(CUT)
     end_second = link.suffer(CUT)
@@ -72,12 +71,11 @@ def test_a_link_is_cut_until_the_last_cut_ends() -> None:
     assert carried == [0, 1, 2]
 
 
-def test_a_cut_that_ends_leaves_a_link_as_slow_as_it_was() -> None:
-    """Kinds do not heal each other either, and delays add up."""
+def test_ending_a_cut_does_not_end_a_delay() -> None:
     scheduler, link, _carried = link_at_rest()
     end_cut = link.suffer(CUT)
-    end_slow = link.suffer(Trouble(slow_ns=SLOW_NS))
-    end_slower = link.suffer(Trouble(slow_ns=2 * SLOW_NS))
+    end_slow = link.suffer(LinkFault(slow_ns=SLOW_NS))
+    end_slower = link.suffer(LinkFault(slow_ns=2 * SLOW_NS))
     end_cut()
     assert 3 * SLOW_NS <= link.arrival_ns() < 4 * SLOW_NS
     end_slow()
@@ -87,8 +85,7 @@ def test_a_cut_that_ends_leaves_a_link_as_slow_as_it_was() -> None:
     assert scheduler.now_ns == 0
 
 
-def test_once_all_is_healed_an_old_fault_ends_nothing() -> None:
-    """Its end comes late, and a newer one has begun meanwhile."""
+def test_late_end_of_a_healed_fault_does_not_end_a_newer_fault() -> None:
     _scheduler, link, _carried = link_at_rest()
     end_old = link.suffer(CUT)
     link.heal()
@@ -98,16 +95,17 @@ def test_once_all_is_healed_an_old_fault_ends_nothing() -> None:
     assert link.cut
 
 
-def test_two_faults_of_the_network_overlap(cluster: Cluster) -> None:
-    """Isolated and deaf at once, a node hears nothing until both have ended."""
+def test_node_is_unreachable_until_both_overlapping_network_faults_end(cluster: Cluster) -> None:
     host = cluster.hosts[1]
     isolated, deaf = Counted(cluster, "isolate"), Counted(cluster, "deaf")
     with pytest.MonkeyPatch.context() as patch:
         for one in (isolated, deaf):
-            patch.setattr(one.strike.random, "choice", lambda _hosts: host)
-        patch.setattr(links, "_duration", lambda strike: 0.1 if strike is deaf.strike else 0.5)
-        links.isolate(isolated.strike)
-        links.deaf(deaf.strike)
+            patch.setattr(one.injection.random, "choice", lambda _hosts: host)
+        patch.setattr(
+            links, "_duration", lambda injection: 0.1 if injection is deaf.injection else 0.5
+        )
+        links.isolate(isolated.injection)
+        links.deaf(deaf.injection)
     into = cluster.network.link(cluster.hosts[2].address, host.address)
     cluster.run(0.3)
     assert into.cut
@@ -116,17 +114,16 @@ def test_two_faults_of_the_network_overlap(cluster: Cluster) -> None:
     assert not into.cut
 
 
-def test_a_disk_is_slow_until_the_last_slowness_ends(cluster: Cluster) -> None:
-    """And as slow as all of them together; healing the machine ends all."""
+def test_disk_stays_slow_until_the_last_overlapping_fault_ends(cluster: Cluster) -> None:
     host = cluster.hosts[1]
-    felt: list[int] = []
-    end_first = host.slow_disk_down(SLOW_NS, lambda: felt.append(1))
-    end_second = host.slow_disk_down(2 * SLOW_NS, lambda: felt.append(2))
+    effects: list[int] = []
+    end_first = host.slow_disk_down(SLOW_NS, lambda: effects.append(1))
+    end_second = host.slow_disk_down(2 * SLOW_NS, lambda: effects.append(2))
     assert host.sync_ns() >= 3 * SLOW_NS
     end_first()
     end_first()
     assert 2 * SLOW_NS <= host.sync_ns() < 3 * SLOW_NS
-    assert felt == [1, 2, 2]
+    assert effects == [1, 2, 2]
     end_second()
     assert host.sync_ns() < SLOW_NS
     end_third = host.slow_disk_down(SLOW_NS, lambda: None)
@@ -135,19 +132,18 @@ def test_a_disk_is_slow_until_the_last_slowness_ends(cluster: Cluster) -> None:
     assert host.sync_ns() < SLOW_NS
 
 
-def test_a_failing_disk_is_repaired_by_its_own_fault_only(cluster: Cluster) -> None:
-    """Restarted and struck again, it still fails when the first fault's time is over."""
+def test_failing_disk_is_repaired_only_by_its_own_fault(cluster: Cluster) -> None:
     first = Counted(cluster, "sync-error")
-    disks.sync_error(first.strike)
+    disks.sync_error(first.injection)
     (host,) = [host for host in cluster.hosts.values() if host.excused]
     cluster.run(0.1)
     assert first.kinds == ["sync-error"]
     restart_host(host)
     assert not host.excused
     second = Counted(cluster, "disk-full")
-    second.strike.any_alive = lambda: host  # type: ignore[method-assign]
+    second.injection.any_alive = lambda: host  # type: ignore[method-assign]
     cluster.run(0.15)
-    disks.disk_full(second.strike)
+    disks.disk_full(second.injection)
     assert host.excused == errno.ENOSPC
     cluster.run(0.1)
     assert host.disk.full
@@ -155,31 +151,29 @@ def test_a_failing_disk_is_repaired_by_its_own_fault_only(cluster: Cluster) -> N
     assert not host.disk.full
 
 
-def test_what_a_machine_that_is_down_does_not_feel_does_not_count(cluster: Cluster) -> None:
-    """A slow disk that nothing is synced to, and a wrong clock that nobody reads, show nothing."""
+def test_faults_on_a_stopped_host_are_not_counted(cluster: Cluster) -> None:
     for host in cluster.hosts.values():
         host.kill()
-    for strike in (disks.slow_disk, processes.skew, links.delay, links.loss):
+    for injection in (disks.slow_disk, processes.skew, links.delay, links.loss):
         counted = Counted(cluster, "it")
-        strike(counted.strike)
+        injection(counted.injection)
         cluster.run(0.0)
-        if strike is not links.loss:  # Clients go on dialling.
+        if injection is not links.loss:  # Clients go on dialling.
             assert counted.kinds == []
     for host in cluster.hosts.values():
         host.start()
     counted = Counted(cluster, "slow-disk")
-    disks.slow_disk(counted.strike)
+    disks.slow_disk(counted.injection)
     cluster.run(0.4)
     assert counted.kinds == ["slow-disk"]
 
 
-def test_a_clock_that_is_set_wrong_is_wrong(cluster: Cluster) -> None:
-    """Every skew changes what a running node reads; only one machine is ever off by hours."""
+def test_clock_skew_changes_the_time_that_a_node_reads(cluster: Cluster) -> None:
     far = set()
     for dice in range(60):
         before = {number: host.skew_ns for number, host in cluster.hosts.items()}
         counted = Counted(cluster, "clock-skew", dice)
-        processes.skew(counted.strike)
+        processes.skew(counted.injection)
         (changed,) = [
             host for host in cluster.hosts.values() if host.skew_ns != before[host.number]
         ]
@@ -192,20 +186,18 @@ def test_a_clock_that_is_set_wrong_is_wrong(cluster: Cluster) -> None:
     assert len(far) == 1
 
 
-def test_an_altered_frame_costs_a_connection_and_no_more(cluster: Cluster) -> None:
-    """Whichever bit: the receiver says that it cannot read it, and hears its peer again at once."""
+def test_corrupted_peer_frame_only_causes_a_reconnect(cluster: Cluster) -> None:
     nodes = [host.node for host in cluster.hosts.values() if host.node is not None]
     for dice in range(30):
         counted = Counted(cluster, "forgery", dice)
-        links.forge(counted.strike)
+        links.forge(counted.injection)
         cluster.run(0.3)
         assert counted.kinds == ["forgery"]
         assert [len(node.replica.connected_peers) for node in nodes] == [2, 2, 2]
     assert sum(node.replica.stats.refusals.get("wire", 0) for node in nodes) >= 30
 
 
-def test_what_befalls_a_chain_is_counted_once_felt() -> None:
-    """Only where there is one; now and then what settlers send is lost while batches settle."""
+def test_chain_faults_are_counted_when_they_take_effect() -> None:
     quiet_logs.silence()
     found = set(run_case(Case(77)).faults)
     calm = set(run_case(Case(2)).faults)

@@ -1,4 +1,4 @@
-"""Fees of simulated orders: the naive model knows what counts when terms or orders change."""
+"""The fee invariant when orders and fees change."""
 
 from collections.abc import Iterator
 
@@ -35,8 +35,7 @@ def changing(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
 
 
 @pytest.mark.parametrize("seed", [6, 54, 75])
-def test_what_an_order_has_paid_counts_when_it_is_replaced_or_moved(seed: int) -> None:
-    """Towards a cap too; and a moved order pays what its market charges by then."""
+def test_fee_invariant_holds_when_orders_and_fees_change_often(seed: int) -> None:
     result = run_case(Case(seed, seconds=2.0, kinds=()))
 
     assert result.held, result.what

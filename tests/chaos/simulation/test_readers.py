@@ -1,4 +1,4 @@
-"""Readers of a simulated cluster: every answer and every event is judged."""
+"""The invariants of simulated readers' answers and events."""
 
 import struct
 from collections.abc import Iterator
@@ -60,12 +60,11 @@ def _cluster() -> Iterator[Cluster]:
 
 
 def hear(cluster: Cluster, following: Following, *frames: bytes) -> None:
-    """Hand frames to the invariant, as they would come."""
+    """Pass frames to the invariant, as a subscriber would."""
     FeedsAreExact(cluster).heard(following, b"".join(frames))
 
 
-def test_a_stream_is_owed_from_where_it_began(cluster: Cluster) -> None:
-    """Of one account or all, of one feed: nothing else, nothing twice, nothing left out."""
+def test_subscription_expects_exactly_its_events_from_its_start(cluster: Cluster) -> None:
     own = Following(LOG, messages.EXECUTIONS, 1)
     own.begin(0)
     hear(cluster, own, event(2, 1, 1), event(3, 1, 2))
@@ -91,16 +90,14 @@ def test_a_stream_is_owed_from_where_it_began(cluster: Cluster) -> None:
     ],
     ids=["begins late", "twice", "a gap", "altered", "of nowhere", "of another stream"],
 )
-def test_a_feed_that_is_not_the_log_is_seen(cluster: Cluster, frames: list[bytes]) -> None:
-    """Also what looks gapless to the subscriber."""
+def test_feed_that_differs_from_the_log_is_detected(cluster: Cluster, frames: list[bytes]) -> None:
     following = Following(LOG, messages.EXECUTIONS, 1)
     following.begin(0)
     with pytest.raises(ViolationError, match="feeds are exact"):
         hear(cluster, following, *frames)
 
 
-def test_an_answer_that_knows_too_little_is_seen(cluster: Cluster) -> None:
-    """As of an index before one that was told to anybody, or of none; and one that is not so."""
+def test_stale_or_wrong_answer_is_detected(cluster: Cluster) -> None:
     reads = ReadsAreLinearizable(cluster)
     reads.answered(Answered(messages.STATUS, 0, True, 3, 3, bytes(32)))
     with pytest.raises(ViolationError, match="as of 3 was asked when 4"):
@@ -111,25 +108,23 @@ def test_an_answer_that_knows_too_little_is_seen(cluster: Cluster) -> None:
         reads.answered(Answered(messages.STATUS, 0, True, 3, 3, b"x" * 32))
 
 
-def test_an_answer_that_no_order_explains_is_seen(cluster: Cluster) -> None:
-    """Whatever indexes say: a deposit that ended before the question is in the answer."""
+def test_answer_that_is_not_linearizable_is_detected(cluster: Cluster) -> None:
     frames = CommandFrames(1)
     frames.deposit(1, 5, 1)
     cluster.clients[0].history.append(Operation(0, 1, 1, frames.take(), 1, 2, Outcome.OK))
 
-    def told(cursor: int) -> ReadsAreLinearizable:
+    def read_with(cursor: int) -> ReadsAreLinearizable:
         reads = ReadsAreLinearizable(cluster)
         treasury = bytes(TREASURY_DEPOSIT_CURSOR) + cursor.to_bytes(8, "little")
         reads.answered(Answered(messages.TREASURY, 0, True, 0, 4, treasury, asked_ns=3))
         return reads
 
-    told(1).ended()
+    read_with(1).ended()
     with pytest.raises(ViolationError, match="no order explains 2 calls"):
-        told(0).ended()
+        read_with(0).ended()
 
 
-def test_a_market_that_is_not_as_shown_is_seen(cluster: Cluster) -> None:
-    """A ticker with another price, and a queue in another order, as of an index of the log."""
+def test_ticker_or_book_that_differs_from_the_log_is_detected(cluster: Cluster) -> None:
     markets = MarketsAreAsShown(cluster)
     ticker = Ticker(3, 7, 1, 2, 9, 4_000, 0, 5, 0, 0, 0, 0, 0, 0, 0, 0, 0)
     markets.tickers[3] = struct.pack("<iiqiiqqiiqqqiiq", *ticker[2:])
@@ -149,8 +144,7 @@ def test_a_market_that_is_not_as_shown_is_seen(cluster: Cluster) -> None:
         markets.shown(queues)
 
 
-def test_readers_are_served_through_failovers(cluster: Cluster) -> None:
-    """In a run with faults questions are answered and events are compared."""
+def test_readers_are_served_during_failovers(cluster: Cluster) -> None:
     del cluster  # It keeps the logs quiet.
     result = run_case(Case(12))
 
@@ -159,15 +153,15 @@ def test_readers_are_served_through_failovers(cluster: Cluster) -> None:
     assert result.checks[FeedsAreExact.name] > 5
 
 
-def test_some_readers_hang_on_nodes_that_are_sent_a_snapshot(cluster: Cluster) -> None:
-    """Or else no run shows what becomes of their feeds: questions lead away from such nodes."""
+def test_some_seeds_keep_a_reader_on_a_node_that_installs_a_snapshot(cluster: Cluster) -> None:
+    """Otherwise no run would test what happens to that reader's feeds."""
     del cluster  # It keeps the logs quiet.
 
-    def was_told(seed: int) -> bool:
+    def was_notified(seed: int) -> bool:
         seen: list[Cluster] = []
         result = run_case(Case(seed, seconds=1.4, kinds=("isolate",)), on_cluster=seen.append)
         assert result.held, result.what
         nodes = [host.node for host in seen[0].hosts.values()]
         return any(node and node.gateway.counters.refusals[STATE_REPLACED] for node in nodes)
 
-    assert any(was_told(seed) for seed in range(7, 30))
+    assert any(was_notified(seed) for seed in range(7, 30))

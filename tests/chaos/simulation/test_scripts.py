@@ -1,4 +1,4 @@
-"""Scripts: known schedules, played with whole nodes. `test_mutants` shows what they see."""
+"""Scripted schedules with whole nodes. `test_mutants` shows which bugs they catch."""
 
 from collections.abc import Iterator
 
@@ -25,8 +25,7 @@ def quiet() -> Iterator[None]:
 
 
 @pytest.mark.parametrize("name", SCRIPTS)
-def test_a_script_is_played_to_its_end(name: str) -> None:
-    """Whatever the seed draws; then all agree, clients are served, and every invariant holds."""
+def test_every_script_finishes_without_a_violation(name: str) -> None:
     for seed in range(8):
         result = run_case(Case(seed, SCRIPTS[name].nodes, script=name))
 
@@ -34,8 +33,7 @@ def test_a_script_is_played_to_its_end(name: str) -> None:
         assert result.acknowledged
 
 
-def test_an_old_term_is_not_committed_by_counting() -> None:
-    """With the entry on a majority nobody applies it: it may be replaced, and is."""
+def test_entry_of_an_old_term_is_not_committed_by_counting_replicas() -> None:
     cluster = Cluster(8, 5, INVARIANTS, record=False, timing=PATIENT)
     script = Figure8(cluster)
     try:
@@ -51,8 +49,7 @@ def test_an_old_term_is_not_committed_by_counting() -> None:
     }
 
 
-def test_a_script_says_how_many_nodes_it_needs() -> None:
-    """Five are not three, and the command that shows a run again names the script."""
+def test_script_requires_its_number_of_nodes() -> None:
     for more in (["--seeds", "0"], ["--nodes", "5", "--faults", "kill"]):
         assert CliRunner().invoke(command, ["--script", "figure-8", *more]).exit_code == 2
     refused = CliRunner().invoke(command, ["--script", "figure-8", "--seeds", "0"])

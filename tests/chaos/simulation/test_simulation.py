@@ -1,4 +1,4 @@
-"""The simulation: one seed is one run, what is broken is found, shrunk and told."""
+"""The simulator is deterministic, and finds, shrinks and reports violations."""
 
 import os
 import subprocess
@@ -27,7 +27,7 @@ grow, a seed comes to be another run."""
 
 @pytest.fixture(autouse=True)
 def silent() -> Iterator[None]:
-    """Keep the logs of simulated nodes out of the way, and nobody else's."""
+    """Discard the logs of simulated nodes during the test."""
     quiet_logs.silence()
     yield
     structlog.reset_defaults()
@@ -35,8 +35,7 @@ def silent() -> Iterator[None]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("nodes", [3, 5])
-def test_every_invariant_holds(nodes: int) -> None:
-    """Whatever breaks, nothing acknowledged is lost, and all replicas agree to the byte."""
+def test_every_invariant_holds_under_random_faults(nodes: int) -> None:
     acknowledged = 0
     kinds: set[str] = set()
     looked: set[str] = set()
@@ -52,8 +51,7 @@ def test_every_invariant_holds(nodes: int) -> None:
 
 
 @pytest.mark.parametrize("seed", VIOLATED_ONCE)
-def test_what_was_violated_once_holds(seed: int) -> None:
-    """The seeds of repaired faults, again."""
+def test_seeds_of_fixed_bugs_pass(seed: int) -> None:
     result = run_case(Case(seed))
     assert result.held, f"{result.case.command()}: {result.invariant}: {result.what}"
 
@@ -78,8 +76,8 @@ def trace_in_process(seed: int, **environment: str) -> str:
 
 @pytest.mark.slow
 @pytest.mark.integration
-def test_one_seed_is_one_run() -> None:
-    """To the last byte and nanosecond: whatever the hash seed, compiled or pure, twice in a row."""
+def test_same_seed_gives_the_same_trace() -> None:
+    """Also with another hash seed, and both compiled and interpreted."""
     here = run_case(Case(12)).trace_hash
 
     assert run_case(Case(12)).trace_hash == here
@@ -88,8 +86,7 @@ def test_one_seed_is_one_run() -> None:
     assert trace_in_process(12, PYTHONHASHSEED="4711", QUORUMBOOK_PURE="1") == here
 
 
-def test_a_plan_without_faults_is_calm() -> None:
-    """With no fault nothing fails over, and every client is served."""
+def test_run_without_faults_has_no_failover() -> None:
     result = run_case(Case(3, kinds=()))
 
     assert result.held
@@ -109,10 +106,9 @@ def broken_run(case: Case) -> SeedResult:
     return run_case(case, on_cluster=plant)
 
 
-def test_a_mistake_is_found_shrunk_and_can_be_run_again(
+def test_planted_bug_is_found_shrunk_and_reproduced(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    """A violation names its invariant; fewer faults and a shorter run still show the same one."""
     failed = next(result for seed in range(20) if not (result := broken_run(Case(seed))).held)
     assert failed.invariant == "durable on a quorum"
     monkeypatch.setattr("quorumbook.chaos.simulation.shrink.run_case", broken_run)
@@ -127,20 +123,18 @@ def test_a_mistake_is_found_shrunk_and_can_be_run_again(
     assert (again.invariant, again.what) == (smallest.invariant, smallest.what)
 
 
-def test_a_timeline_can_be_followed() -> None:
-    """Starts, leaders, faults and the end of all faults are lines with a time and a place."""
+def test_timeline_lists_starts_leaders_and_faults() -> None:
     case = Case(12)
-    told = "\n".join(lines(run_recorded(case).timeline))
+    text = "\n".join(lines(run_recorded(case).timeline))
 
-    assert "node 1" in told
-    assert "leads term" in told
-    assert "all faults end" in told
+    assert "node 1" in text
+    assert "leads term" in text
+    assert "all faults end" in text
     assert run_recorded(case).trace_hash == run_case(case).trace_hash
 
 
 @pytest.mark.integration
-def test_the_command_reports_and_refuses() -> None:
-    """A run ends with 0 and a table; a fault or a range that does not exist is usage, 2."""
+def test_sim_command_prints_a_report_and_refuses_invalid_options() -> None:
     done = CliRunner().invoke(
         command, ["--seeds", "0:2", "--processes", "1"], standalone_mode=False
     )

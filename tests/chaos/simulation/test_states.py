@@ -1,4 +1,4 @@
-"""States of simulated nodes: at the end all are one, whatever their events have shown of them."""
+"""The states of all simulated nodes are compared at the end of a run."""
 
 from collections.abc import Iterator
 
@@ -14,12 +14,12 @@ from quorumbook.chaos.simulation.world import ViolationError
 
 @pytest.fixture
 def cluster() -> Iterator[Cluster]:
-    """Three nodes that have served clients and come to rest."""
+    """Three nodes that have served clients and are idle."""
     quiet_logs.silence()
     made = Cluster(4, 3, INVARIANTS, record=False)
     made.run(1.0)
     made.stop_clients()
-    made.come_to_rest(12.0)
+    made.run_until_idle(12.0)
     assert made.converged
     yield made
     for loop in made.network.loops:
@@ -27,8 +27,7 @@ def cluster() -> Iterator[Cluster]:
     structlog.reset_defaults()
 
 
-def test_a_difference_that_no_event_has_shown_is_seen(cluster: Cluster) -> None:
-    """One number of one account, on one node, at the end of a run."""
+def test_state_divergence_without_an_event_is_detected(cluster: Cluster) -> None:
     SnapshotsRestore(cluster).ended()
     node = cluster.hosts[2].node
     assert node is not None

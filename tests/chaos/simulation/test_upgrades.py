@@ -12,8 +12,7 @@ UPGRADED = 6
 """A seed in which nodes are upgraded while clients trade."""
 
 
-def test_a_cluster_is_upgraded_node_by_node_and_switches_once() -> None:
-    """The leader refuses new rules until every node supports them; then the log names them."""
+def test_rolling_upgrade_switches_rules_once_all_nodes_support_them() -> None:
     quiet_logs.silence()
     seen: list[Cluster] = []
     result = run_case(Case(UPGRADED), record=True, on_cluster=seen.append)

@@ -23,7 +23,7 @@ def busy_run(groups: int = 40, *, seed: int = 1, width_ns: int = 0) -> tuple[His
     """Return a busy venue's log and the history of its one session.
 
     Each command is asked for up to `width_ns` before its group commits and answered up to
-    `width_ns` behind it: the wider, the more overlap.
+    `width_ns` after it: the wider, the more overlap.
     """
     log = [
         (index, payload[1:])

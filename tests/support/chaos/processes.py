@@ -1,4 +1,4 @@
-"""Other processes: who runs, and waiting for them."""
+"""Finding and waiting for other processes."""
 
 import subprocess
 import time
@@ -19,7 +19,9 @@ def await_true(condition: Callable[[], bool], seconds: float = 30.0) -> bool:
 def nodes_in(folder: Path) -> list[str]:
     """Return the command lines of the nodes that run on files in `folder`."""
     listing = ["ps", "-ww", "-eo", "args"]  # Without a terminal, ps cuts lines at 80 characters.
-    said = subprocess.run(listing, capture_output=True, text=True, check=True).stdout
+    output = subprocess.run(listing, capture_output=True, text=True, check=True).stdout
     return [
-        line for line in said.splitlines() if str(folder) in line and "-m quorumbook.node " in line
+        line
+        for line in output.splitlines()
+        if str(folder) in line and "-m quorumbook.node " in line
     ]

@@ -21,7 +21,7 @@ from msgspec import structs
 from quorumbook.chaos.mutants.mutant import Mutant
 from quorumbook.chaos.mutants.planting import planted
 from quorumbook.chaos.real import wrong_clock
-from quorumbook.chaos.real.clients import pest_process
+from quorumbook.chaos.real.clients import misbehaving_client
 from quorumbook.chaos.real.volume import Volume
 from quorumbook.client import Client, SyncClient
 from quorumbook.cluster.local.certificates import AUTHORITY_FOLDER, Signer, make_peer
@@ -189,7 +189,7 @@ def crowd(watched: Watched) -> Iterator[None]:
     deployment = watched.cluster.deployment
     member, key = deployment.member(3), deployment.key_file("alice")
     place = (member.host, str(member.client_port), str(key))
-    words = [sys.executable, "-m", pest_process.__name__, pest_process.CROWD, *place]
+    words = [sys.executable, "-m", misbehaving_client.__name__, misbehaving_client.CROWD, *place]
     with subprocess.Popen(words, stdout=subprocess.DEVNULL) as clients:
         try:
             yield

@@ -1,4 +1,4 @@
-"""What the simulated operator says of the lives of markets: times, pauses, and what they come to.
+"""Workloads for the lifecycle of markets: schedules, pauses and resolutions.
 
 Behind the markets that trade there is a side stage: an event whose outcomes never open, and markets
 that are closed from the start, so that what needs those has some in every run.
@@ -19,7 +19,7 @@ _OUTCOME_NAMES: Final = ("Other", "named", "")
 """Of the event of the side stage; the last one has no name yet."""
 OUTCOMES: Final = len(_OUTCOME_NAMES)
 CLOSED: Final = 2
-"""How many markets are closed, behind those."""
+"""How many markets are closed, after those."""
 OUTCOMES_EVENT: Final = 2
 RESOLVERS = tuple(SigningKey(b"resolver".ljust(31, b".") + bytes([n])) for n in range(2))
 

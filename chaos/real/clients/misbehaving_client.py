@@ -1,4 +1,4 @@
-"""A client that does harm, as a process: `pest_process KIND HOST PORT KEYFILE`.
+"""A misbehaving client, as a process: `misbehaving_client KIND HOST PORT KEYFILE`.
 
 It goes on until it is killed, and prints how many of its connections were made at first.
 """
@@ -35,10 +35,10 @@ _PAUSE_SECONDS: Final = 0.1
 _SECONDS: Final = 1.0
 
 
-class Pest(Protocol):
-    """One connection of a pest."""
+class BadClient(Protocol):
+    """One connection of a misbehaving client."""
 
-    def annoy(self) -> bool:
+    def misbehave(self) -> bool:
         """Go on; return whether the node still bears it."""
 
 
@@ -52,7 +52,7 @@ class Silent:
             self._socket.send(_HALF_A_FRAME)
         self._socket.settimeout(0.0)
 
-    def annoy(self) -> bool:
+    def misbehave(self) -> bool:
         """Do nothing; return whether the node has closed the connection."""
         try:
             while self._socket.recv(_RECEIVE_BYTES):
@@ -91,7 +91,7 @@ class Member:
         self._socket.settimeout(0.0)
         self._beats_at = time.monotonic() + _BEAT_SECONDS
 
-    def annoy(self) -> bool:
+    def misbehave(self) -> bool:
         """Beat when it is time; return whether the node has closed the connection."""
         if time.monotonic() > self._beats_at:
             self._beats_at += _BEAT_SECONDS
@@ -113,7 +113,7 @@ class SlowReader:
             self._socket.send(encode_subscribe(feed, feed, 0, 0, 0, 0))
         self._socket.settimeout(0.0)
 
-    def annoy(self) -> bool:
+    def misbehave(self) -> bool:
         """Send more queries; return whether the node has closed the connection."""
         queries = b"".join(
             encode_query(number, messages.MARKETS, 0, 0, 0, 0, 0)
@@ -129,36 +129,36 @@ class SlowReader:
         return True
 
 
-def _pester(make: Callable[[int], Pest], count: int) -> None:
+def _keep_connected(make: Callable[[int], BadClient], count: int) -> None:
     """Keep `count` such clients running; one that the node disconnects is replaced."""
-    pests: list[Pest] = []
-    is_told = False
+    clients: list[BadClient] = []
+    is_reported = False
     while True:
-        pests = [pest for pest in pests if pest.annoy()]
-        while len(pests) < count:
+        clients = [client for client in clients if client.misbehave()]
+        while len(clients) < count:
             try:
-                pests.append(make(len(pests)))
+                clients.append(make(len(clients)))
             except OSError:
                 break
-        if not is_told:
-            sys.stdout.write(f"{len(pests)}\n")
+        if not is_reported:
+            sys.stdout.write(f"{len(clients)}\n")
             sys.stdout.flush()
-            is_told = True
+            is_reported = True
         time.sleep(_PAUSE_SECONDS)
 
 
 def main() -> None:
-    """Be the pest that the arguments describe."""
+    """Be the client that the arguments describe."""
     kind, host, port, key_file = sys.argv[1:]
     address = (host, int(port))
     if kind == SILENT:
-        _pester(lambda number: Silent(address, number), _CONNECTIONS)
+        _keep_connected(lambda number: Silent(address, number), _CONNECTIONS)
         return
     key = read_key(Path(key_file))
     if kind == CROWD:
-        _pester(lambda _number: Member(address, key), CROWD_SIZE)
+        _keep_connected(lambda _number: Member(address, key), CROWD_SIZE)
     else:
-        _pester(lambda _number: SlowReader(address, key), _READERS)
+        _keep_connected(lambda _number: SlowReader(address, key), _READERS)
 
 
 if __name__ == "__main__":

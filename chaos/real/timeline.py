@@ -1,4 +1,4 @@
-"""What happened in a run, as it happens: faults by kind, moments of the timeline, violations."""
+"""Collects the faults, timeline and violations of a run for its report."""
 
 from collections import Counter
 from time import monotonic_ns
@@ -9,7 +9,7 @@ from quorumbook.chaos.report.run_report import Moment, Violation
 _MOMENTS_MOST: Final = 20_000
 
 
-class Diary:
+class Timeline:
     """Notes for the report. Times are ms since the run began."""
 
     def __init__(self, reproduce: str, seed: int) -> None:

@@ -1,4 +1,4 @@
-"""A fresh cluster's folders: made like any deployment's, with the addresses of the site."""
+"""Creates the folders of a fresh cluster, with the addresses of the site."""
 
 from dataclasses import replace
 from pathlib import Path

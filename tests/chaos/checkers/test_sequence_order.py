@@ -1,4 +1,4 @@
-"""Sequence-order linearizability: known good histories pass, each known bad one is told."""
+"""Linearizability by log position: correct histories pass, and each known error is detected."""
 
 import random
 from collections.abc import Callable
@@ -64,8 +64,7 @@ def forged(replies: bytes, position: int, **fields: int) -> bytes:
 
 
 @pytest.mark.parametrize("width_ns", [0, 500, 5_000, 1_000_000])
-def test_a_true_history_is_accepted_however_much_its_requests_overlap(width_ns: int) -> None:
-    """What clients of a sound venue record has no finding, and all of it was looked at."""
+def test_correct_history_is_accepted_with_any_overlap(width_ns: int) -> None:
     history, log = busy_run(width_ns=width_ns)
     random.Random(3).shuffle(history)
 
@@ -77,8 +76,7 @@ def test_a_true_history_is_accepted_however_much_its_requests_overlap(width_ns: 
     assert findings.counts["rejected"] > 0
 
 
-def test_an_acknowledgement_that_the_log_does_not_hold_is_lost() -> None:
-    """A log that ends too early has lost what was acknowledged behind its end."""
+def test_acknowledgement_missing_from_the_log_counts_as_lost() -> None:
     history, log = busy_run()
 
     findings = judged(history, log[:-3])
@@ -88,14 +86,13 @@ def test_an_acknowledgement_that_the_log_does_not_hold_is_lost() -> None:
 
 
 @pytest.mark.parametrize("field", ["filled", "result", "log_index", "code"])
-def test_an_acknowledgement_altered_in_one_field_is_told(field: str) -> None:
-    """The reply must be what the replay comes to in every field, not in its code alone."""
+def test_acknowledgement_altered_in_any_field_is_detected(field: str) -> None:
     log = trading_log([order(8, intent=3)], [order(9, intent=1)], [order(10, lots=2)])
     history = history_of(log)
-    told = next(operation for operation in history if operation.sequence == 9)
-    assert told.filled == 5
+    original = next(operation for operation in history if operation.sequence == 9)
+    assert original.filled == 5
 
-    other: dict[str, Any] = {field: getattr(told, field) + 1}
+    other: dict[str, Any] = {field: getattr(original, field) + 1}
     if field == "code":
         other["outcome"] = Outcome.REJECTED
     findings = judged(replaced(history, 9, **other), log)
@@ -104,16 +101,14 @@ def test_an_acknowledgement_altered_in_one_field_is_told(field: str) -> None:
     assert "session 1 sequence 9" in findings.examples[0].what
 
 
-def test_another_command_at_the_acknowledged_place_is_told() -> None:
-    """A log that executes a command that the client never sent is altered, replies or no."""
+def test_different_command_at_an_acknowledged_position_is_detected() -> None:
     log = trading_log([order(8, lots=5)])
     history = history_of(trading_log([order(8, lots=6)]))
 
     assert judged(history, log).found == {ALTERED: 1}
 
 
-def test_a_stale_read_that_is_fine_in_log_order_breaks_real_time() -> None:
-    """A read as of an index that exists is stale if a later one was acknowledged before it."""
+def test_stale_read_violates_real_time_order() -> None:
     history, log = busy_run()
     last = history[-1]
     stale = read_at(last.log_index - 1, last.returned_ns + 1, last.returned_ns + 2)
@@ -127,8 +122,7 @@ def test_a_stale_read_that_is_fine_in_log_order_breaks_real_time() -> None:
     assert "the read of client 9" in findings.examples[0].what
 
 
-def test_reads_never_go_back_behind_each_other() -> None:
-    """A read that follows another read sees at least what that one saw."""
+def test_later_read_may_not_see_an_older_state() -> None:
     log = trading_log([order(8)], [order(9)], [order(10)])
     history = [changed(op, invoked_ns=1, returned_ns=10**6) for op in history_of(log)]
 
@@ -137,8 +131,7 @@ def test_reads_never_go_back_behind_each_other() -> None:
     assert findings.found == {REAL_TIME: 1}
 
 
-def test_a_read_from_before_a_command_that_was_asked_for_later_is_told() -> None:
-    """What a read saw cannot have been asked for after the read was answered."""
+def test_read_that_sees_a_command_sent_after_it_is_detected() -> None:
     log = trading_log([order(8)], [order(9)])
     history = history_of(log)
     asked_ns = next(op.invoked_ns for op in history if op.sequence == 9)
@@ -147,8 +140,7 @@ def test_a_read_from_before_a_command_that_was_asked_for_later_is_told() -> None
     assert judged([*history, read_at(5, 5, asked_ns - 1)], log).found == {REAL_TIME: 1}
 
 
-def test_commands_whose_order_in_the_log_contradicts_real_time_are_told() -> None:
-    """Replay alone accepts any order: what returned first must be first in the log as well."""
+def test_log_order_that_contradicts_real_time_is_detected() -> None:
     log = trading_log([order(8)], [record(1, c.Checkpoint(), session=2), order(9)])
     history = history_of(log)
     moved = replaced(history, 9, invoked_ns=4 * GAP_NS - 900, returned_ns=4 * GAP_NS - 500)
@@ -157,8 +149,7 @@ def test_commands_whose_order_in_the_log_contradicts_real_time_are_told() -> Non
     assert judged(moved, log).found == {REAL_TIME: 1}
 
 
-def test_the_order_inside_a_group_counts() -> None:
-    """Of two commands in one group the later one cannot have returned before the other was sent."""
+def test_real_time_order_is_checked_within_a_log_entry() -> None:
     log = trading_log([order(8), order(9)])
     history = history_of(log)
     at = 4 * GAP_NS
@@ -170,8 +161,7 @@ def test_the_order_inside_a_group_counts() -> None:
     assert judged(swapped, log).found == {REAL_TIME: 1}
 
 
-def test_a_retry_answered_from_the_window_is_one_command() -> None:
-    """Asked for twice, logged twice, executed once: the first answer counts for real time."""
+def test_retry_answered_from_the_reply_window_counts_as_one_command() -> None:
     log = trading_log([order(8)], [order(9)], [order(8), order(10)])
     history = history_of(log)
     again = [operation for operation in history if operation.sequence == 8]
@@ -183,8 +173,7 @@ def test_a_retry_answered_from_the_window_is_one_command() -> None:
     assert findings.counts["retries in the log"] == findings.counts["retries blanked"] == 1
 
 
-def test_a_retry_that_gets_another_answer_is_told() -> None:
-    """Two acknowledgements of one command must be the same."""
+def test_retry_with_a_different_reply_is_detected() -> None:
     log = trading_log([order(8)], [order(9)], [order(8)])
     history = history_of(log)
     history[-1] = changed(history[-1], filled=1)
@@ -193,7 +182,7 @@ def test_a_retry_that_gets_another_answer_is_told() -> None:
 
 
 def fed(log: list[tuple[int, bytes]], forge: Callable[[int, bytes], bytes]) -> ExecutionTable:
-    """Return the table of a log whose replies go through `forge`."""
+    """Return the execution table of a log whose replies are changed by `forge`."""
     replay = LogReplay(GENESIS)
     table = ExecutionTable()
     for index, group in log:
@@ -201,8 +190,7 @@ def fed(log: list[tuple[int, bytes]], forge: Callable[[int, bytes], bytes]) -> E
     return table
 
 
-def test_a_retry_executed_under_its_own_index_is_executed_twice() -> None:
-    """A venue without deduplication answers a retry as of the retry's index, else alike."""
+def test_retry_executed_at_its_own_index_counts_as_a_duplicate() -> None:
     log = trading_log([order(8)], [order(9)], [order(8)])
 
     table = fed(log, lambda index, got: forged(got, 0, log_index=6) if index == 6 else got)
@@ -211,8 +199,7 @@ def test_a_retry_executed_under_its_own_index_is_executed_twice() -> None:
     assert "executed at index 4 and at 6" in table.findings.examples[0].what
 
 
-def test_a_retry_answered_otherwise_by_the_log_is_told_without_any_history() -> None:
-    """The log itself shows that a window gave another answer than the first."""
+def test_different_reply_to_a_retry_is_detected_from_the_log_alone() -> None:
     log = trading_log([order(8)], [order(8)])
 
     table = fed(log, lambda index, got: forged(got, 0, filled=3) if index == 5 else got)
@@ -220,8 +207,7 @@ def test_a_retry_answered_otherwise_by_the_log_is_told_without_any_history() -> 
     assert table.findings.found == {ALTERED: 1}
 
 
-def test_a_session_that_skips_a_sequence_is_told() -> None:
-    """A venue that executes a session's command out of turn breaks the session's order."""
+def test_session_that_skips_a_sequence_number_is_detected() -> None:
     log = trading_log([order(8)])
     replay = LogReplay(GENESIS)
     table = ExecutionTable()
@@ -235,8 +221,7 @@ def test_a_session_that_skips_a_sequence_is_told() -> None:
     assert table.findings.found == {SESSION_ORDER: 1}
 
 
-def test_a_retry_that_takes_effect_behind_an_equal_reply_is_told() -> None:
-    """A venue that executes a retry and repeats the old reply deceives whoever compares replies."""
+def test_retry_that_executes_again_is_detected_despite_an_equal_reply() -> None:
     retried = trading_log([order(8)], [order(8)])
     executed = trading_log([order(8)], [order(9)])
     honest, lying = LogReplay(GENESIS), LogReplay(GENESIS)
@@ -253,8 +238,7 @@ def test_a_retry_that_takes_effect_behind_an_equal_reply_is_told() -> None:
     assert effect.findings.counts["retries blanked"] == 1
 
 
-def test_an_unknown_outcome_may_have_happened_or_not() -> None:
-    """Without a reply, both are fine; what happened is counted."""
+def test_command_with_unknown_outcome_may_or_may_not_be_executed() -> None:
     log = trading_log([order(8)])
     history = replaced(history_of(log), 8, outcome=Outcome.UNKNOWN, log_index=0, returned_ns=0)
     never = changed(history[-1], sequence=9)
@@ -266,8 +250,7 @@ def test_an_unknown_outcome_may_have_happened_or_not() -> None:
     assert findings.counts["unknown that took effect"] == 1
 
 
-def test_an_unknown_outcome_cannot_happen_before_it_was_asked_for() -> None:
-    """It took effect before something that had returned when it was invoked: impossible."""
+def test_command_with_unknown_outcome_may_not_execute_before_it_was_sent() -> None:
     log = trading_log([order(8)], [order(9)])
     late_ns = 5 * GAP_NS + 10
     history = replaced(
@@ -277,8 +260,7 @@ def test_an_unknown_outcome_cannot_happen_before_it_was_asked_for() -> None:
     assert judged(history, log).found == {REAL_TIME: 1}
 
 
-def test_an_unknown_outcome_that_took_effect_twice_is_told() -> None:
-    """At most once: sent again after no reply, and executed both times."""
+def test_command_with_unknown_outcome_executed_twice_is_detected() -> None:
     log = trading_log([order(8)], [order(8)])
     table = fed(log, lambda index, got: forged(got, 0, log_index=5) if index == 5 else got)
     check = AcknowledgementCheck(table)
@@ -288,8 +270,7 @@ def test_an_unknown_outcome_that_took_effect_twice_is_told() -> None:
     assert check.findings.counts["unknown that took effect"] == 2  # Both times it was asked for.
 
 
-def test_a_refusal_at_the_door_leaves_nothing_in_the_log() -> None:
-    """Refused and executed all the same is a wrong answer; refused, then sent again, is not."""
+def test_command_refused_by_the_gateway_may_not_be_in_the_log() -> None:
     log = trading_log([order(8)])
     history = history_of(log)
     refused = changed(history[-1], outcome=Outcome.REJECTED, log_index=0)
@@ -302,8 +283,7 @@ def test_a_refusal_at_the_door_leaves_nothing_in_the_log() -> None:
     assert judged([*history[:-1], refused, unsettled], log).ok
 
 
-def test_a_refused_sequence_is_free_for_another_command() -> None:
-    """What the log executes under a refused sequence may be what was sent instead."""
+def test_refused_sequence_number_may_be_reused() -> None:
     log = trading_log([order(8, lots=6)])
     refused = Operation(1, 1, 8, order(8, lots=5)[8:], 10, 20, Outcome.REJECTED)
 
@@ -320,16 +300,14 @@ def test_a_refused_sequence_is_free_for_another_command() -> None:
     ],
     ids=["returned before invoked", "never returned", "ok with a code", "ok at no index"],
 )
-def test_a_history_that_contradicts_itself_is_told(fields: dict[str, int]) -> None:
-    """A wrong recording is a finding of its own: it must not hide what it should show."""
+def test_inconsistent_history_is_a_finding(fields: dict[str, int]) -> None:
     log = trading_log([order(8)])
     history = replaced(history_of(log), 8, **fields)
 
     assert judged(history, log).found == {SOUND: 1}
 
 
-def test_nothing_to_look_at_is_a_finding() -> None:
-    """A checker without input is told from one that found nothing."""
+def test_checking_no_operations_is_a_finding() -> None:
     history, log = busy_run(5)
 
     assert judged([], log).found == {LOOKED: 1}
@@ -337,8 +315,7 @@ def test_nothing_to_look_at_is_a_finding() -> None:
     assert judged([], []).found == {LOOKED: 2}
 
 
-def test_replies_that_do_not_fit_the_group_are_told() -> None:
-    """One reply a record, or the replay is not to be trusted."""
+def test_replies_that_do_not_match_the_log_entry_are_detected() -> None:
     log = trading_log([order(8), order(9)])
 
     short = fed(log, lambda index, got: got[:48] if index == 4 else got)
@@ -347,8 +324,7 @@ def test_replies_that_do_not_fit_the_group_are_told() -> None:
     assert short.findings.found == long.findings.found == {SOUND: 1}
 
 
-def test_behind_a_snapshot_windows_still_answer_for_what_came_before() -> None:
-    """What was acknowledged before the log starts is asked for again, as a client would."""
+def test_replies_from_before_a_snapshot_are_checked_against_reply_windows() -> None:
     log = trading_log(*([order(sequence, lots=1)] for sequence in range(8, 40)))
     history = history_of(log)
     start = LogReplay(GENESIS)
@@ -357,18 +333,18 @@ def test_behind_a_snapshot_windows_still_answer_for_what_came_before() -> None:
     start.audit.digests()
     pages = start.audit.canonical_pages()
 
-    def told(history: list[Operation]) -> Findings:
+    def check(history: list[Operation]) -> Findings:
         return check_sequence_order(history, log[-5:], GENESIS, pages)
 
-    findings = told(history)
+    findings = check(history)
     assert findings.examples == []
     assert findings.counts["before the log"] == len(history) - 5
     assert findings.counts["before the log, in a window"] == 16
     assert findings.counts["before the log, forgotten"] == len(history) - 5 - 16
-    assert told(replaced(history, 33, filled=1)).found == {ALTERED: 1}
-    assert told(replaced(history, 38, filled=1)).found == {ALTERED: 1}
+    assert check(replaced(history, 33, filled=1)).found == {ALTERED: 1}
+    assert check(replaced(history, 38, filled=1)).found == {ALTERED: 1}
     early = history[9].log_index
-    assert told([changed(history[-1], log_index=early)]).found == {LOST: 1}
+    assert check([changed(history[-1], log_index=early)]).found == {LOST: 1}
 
 
 class Counting(int):
@@ -393,8 +369,8 @@ def comparisons_and_steps(count: int) -> tuple[int, int]:
     return Counting.compared, findings.counts["steps"]
 
 
-def test_the_cost_is_n_log_n_comparisons_and_two_steps_an_operation() -> None:
-    """Counted, not timed: sixteen times the operations cost little more than sixteen times."""
+def test_order_check_needs_n_log_n_comparisons() -> None:
+    """Comparisons are counted, not timed."""
     for count in (1_000, 4_000, 16_000):
         compared, steps = comparisons_and_steps(count)
 
@@ -402,8 +378,8 @@ def test_the_cost_is_n_log_n_comparisons_and_two_steps_an_operation() -> None:
         assert compared <= 2 * count * count.bit_length() + 2 * count
 
 
-def test_the_log_and_the_history_are_gone_through_once() -> None:
-    """Both may be streams: nothing is asked for twice."""
+def test_checker_reads_log_and_history_only_once() -> None:
+    """Both may be streams."""
     history, log = busy_run()
 
     findings = check_sequence_order(iter(history), iter(log), GENESIS)

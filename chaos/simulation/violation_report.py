@@ -1,4 +1,4 @@
-"""What is told of a violation: the smallest case that shows it, line by line."""
+"""Reports a violation with the smallest case that shows it, and its timeline."""
 
 from collections.abc import Callable
 from typing import Final
@@ -11,7 +11,7 @@ from quorumbook.chaos.simulation.timeline import lines, run_recorded
 _SHRINK_RUNS: Final = 200
 
 
-class Telling:
+class ViolationReporter:
     """Completes the violations of one report, in the order in which they are found."""
 
     def __init__(
@@ -28,7 +28,7 @@ class Telling:
         self._shrink = shrink
         self._wanted = wanted
 
-    def tell(self, found: SeedResult, violation: Violation) -> SeedResult:
+    def report(self, found: SeedResult, violation: Violation) -> SeedResult:
         """Run `found` again, complete `violation`, and return the run that shows it best."""
         self._say(f"\nseed {found.case.seed}: {found.invariant}: {found.what}")
         result = run_recorded(found.case)

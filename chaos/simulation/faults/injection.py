@@ -1,4 +1,4 @@
-"""A fault at work: the cluster it strikes, and its own dice."""
+"""One injection of a fault: its cluster and its own random generator."""
 
 from collections.abc import Callable
 from random import Random
@@ -11,7 +11,7 @@ if TYPE_CHECKING:
     from quorumbook.chaos.simulation.reader_host import ReaderHost
 
 
-class Strike:
+class Injection:
     """The context in which a fault chooses its targets.
 
     Each fault has a random generator of its own, so that leaving out another one changes none of
@@ -28,7 +28,7 @@ class Strike:
         self._count = count
         self._counted = False
 
-    def felt(self) -> None:
+    def note_effect(self) -> None:
         """Record that it took effect: a node ended, a message was delayed, a sync took longer.
 
         Only that is counted, and once: a fault without a target, or of a machine that is down all

@@ -1,21 +1,21 @@
-"""The watch for nodes that end by themselves: no process ends unless a fault has declared it."""
+"""Detects nodes that exit although no fault expects it."""
 
 import asyncio
 from typing import Final
 
 from quorumbook.chaos.real.cluster_nodes import ClusterNodes
-from quorumbook.chaos.real.diary import Diary
+from quorumbook.chaos.real.timeline import Timeline
 
 _LOOK_SECONDS: Final = 0.1
 
 
-class CasualtyWatch:
-    """Looks at the nodes' processes as long as `watch` runs."""
+class ExitWatch:
+    """Polls the nodes' processes while `watch` runs."""
 
-    def __init__(self, cluster: ClusterNodes, diary: Diary) -> None:
+    def __init__(self, cluster: ClusterNodes, timeline: Timeline) -> None:
         """Watch the nodes of `cluster`."""
         self._cluster = cluster
-        self._diary = diary
+        self._timeline = timeline
 
     async def watch(self) -> None:
         """Check until cancelled, and once more then."""
@@ -30,4 +30,6 @@ class CasualtyWatch:
         """Write down every end that no fault had declared."""
         self._cluster.look_for_ends()
         while self._cluster.unclaimed_ends:
-            self._diary.violate("no node ends without a cause", self._cluster.unclaimed_ends.pop(0))
+            self._timeline.violate(
+                "no node ends without a cause", self._cluster.unclaimed_ends.pop(0)
+            )

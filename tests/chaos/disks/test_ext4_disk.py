@@ -1,4 +1,4 @@
-"""The ext4 whose power can be cut: synced is durable, unsynced is really lost, nothing is left."""
+"""The ext4 image with simulated power loss."""
 
 import os
 from collections.abc import Iterator
@@ -41,8 +41,7 @@ def loops_on(image: Path) -> list[str]:
     return found
 
 
-def test_what_is_synced_survives_and_what_is_not_can_be_lost(disk: Ext4Disk) -> None:
-    """Over several losses every durable file is whole, and unsynced bytes are missing."""
+def test_power_loss_keeps_synced_data_and_can_lose_unsynced_data(disk: Ext4Disk) -> None:
     lost = 0
     for number in range(8):
         durable.write_whole(disk.path / f"kept-{number}", b"kept" * 3_000)
@@ -59,8 +58,7 @@ def test_what_is_synced_survives_and_what_is_not_can_be_lost(disk: Ext4Disk) -> 
     assert lost == 8
 
 
-def test_a_journal_keeps_what_it_said_was_durable(disk: Ext4Disk) -> None:
-    """Over several losses in the middle of its writes, the journal never forgets a sync."""
+def test_journal_keeps_durable_entries_across_power_losses(disk: Ext4Disk) -> None:
     index = 0
     for _ in range(8):
         journal = Journal(disk.path / "journal", segment_bytes=4_000)
@@ -78,8 +76,8 @@ def test_a_journal_keeps_what_it_said_was_durable(disk: Ext4Disk) -> None:
         disk.restore_power()
 
 
-def test_a_disk_that_fills_up_meanwhile_is_full() -> None:
-    """A node may take the space between the look and the filling: that is no error of the run."""
+def test_filling_a_disk_tolerates_concurrent_writes() -> None:
+    """A node may use the free space between measuring and filling it."""
     with workplace() as folder, Volume(folder / "d", folder / "i", image_bytes=64 << 20) as disk:
         disk.fill(leave_bytes=-(1 << 20))  # More than there is.
 
@@ -89,8 +87,7 @@ def test_a_disk_that_fills_up_meanwhile_is_full() -> None:
         (disk.path / "file").write_bytes(bytes(1 << 20))
 
 
-def test_nothing_is_left_of_it(tmp_path: Path) -> None:
-    """Mount, loop device and image go with the context, though a file is open."""
+def test_closing_the_disk_removes_mount_loop_device_and_image(tmp_path: Path) -> None:
     with Ext4Disk(tmp_path / "disk", tmp_path / "image", image_bytes=64 << 20) as disk:
         file = (disk.path / "log").open("wb")
         assert len(loops_on(tmp_path / "image")) == 1

@@ -1,4 +1,4 @@
-"""What the simulation stands on: virtual time, sockets as TCP has them, disks that forget."""
+"""The simulator's virtual time, TCP connections and disks."""
 
 import asyncio
 import errno
@@ -8,7 +8,7 @@ from random import Random
 import pytest
 
 from quorumbook.chaos.simulation.disk import SimulatedDisk
-from quorumbook.chaos.simulation.link import CUT, Trouble
+from quorumbook.chaos.simulation.link import CUT, LinkFault
 from quorumbook.chaos.simulation.network import Network
 from quorumbook.chaos.simulation.scheduler import Scheduler
 from quorumbook.chaos.simulation.virtual_loop import VirtualLoop, new_loop
@@ -36,8 +36,8 @@ class World:
         self.scheduler.run_until(self.scheduler.now_ns + round(seconds * 1e9))
 
 
-class Talker(asyncio.Protocol):
-    """Keeps what it hears."""
+class Recorder(asyncio.Protocol):
+    """A protocol that stores what it receives."""
 
     def __init__(self) -> None:
         self.heard = b""
@@ -54,19 +54,19 @@ class Talker(asyncio.Protocol):
         self.lost.append(exc)
 
 
-def connected(world: World) -> tuple[Talker, Talker]:
+def connected(world: World) -> tuple[Recorder, Recorder]:
     """Connect the first machine to the second."""
-    ends: list[Talker] = []
+    ends: list[Recorder] = []
 
-    def accept() -> Talker:
-        ends.append(Talker())
+    def accept() -> Recorder:
+        ends.append(Recorder())
         return ends[-1]
 
     async def listen() -> None:
         await world.loops[1].create_server(accept, OTHER, PORT)
 
     async def dial() -> None:
-        _stream, talker = await world.loops[0].create_connection(Talker, OTHER, PORT)
+        _stream, talker = await world.loops[0].create_connection(Recorder, OTHER, PORT)
         ends.append(talker)
 
     world.loops[1].create_task(listen())
@@ -78,15 +78,14 @@ def connected(world: World) -> tuple[Talker, Talker]:
 
 
 @pytest.mark.parametrize("seed", range(8))
-def test_bytes_arrive_in_order_whatever_the_link_does(seed: int) -> None:
-    """Delays, losses and cuts change when bytes arrive, never which or in what order."""
+def test_virtual_tcp_delivers_in_order_despite_link_faults(seed: int) -> None:
     world = World(seed)
     client, server = connected(world)
     link = world.network.link(ONE, OTHER)
     sent = b""
     for number in range(200):
         end = link.suffer(
-            Trouble(
+            LinkFault(
                 cut=number % 50 > 40,
                 slow_ns=(number % 7) * 1_000_000,
                 loss=0.2 if number % 3 else 0.0,
@@ -104,8 +103,7 @@ def test_bytes_arrive_in_order_whatever_the_link_does(seed: int) -> None:
     assert not world.errors
 
 
-def test_a_cut_is_silence_and_a_kill_is_a_reset() -> None:
-    """Behind a cut nobody hears of the end; an end that can be told is told at once."""
+def test_peer_sees_a_kill_as_a_reset_unless_the_link_is_cut() -> None:
     world = World()
     client, server = connected(world)
     world.network.link(ONE, OTHER).suffer(CUT)
@@ -123,8 +121,7 @@ def test_a_cut_is_silence_and_a_kill_is_a_reset() -> None:
     assert client.lost == []
 
 
-def test_a_connection_is_lost_in_the_middle_of_what_is_said() -> None:
-    """One end has read a part of it; all ends of faults end that one, too."""
+def test_torn_connection_delivers_only_part_of_a_write() -> None:
     world = World()
     client, server = connected(world)
     torn: list[bool] = []
@@ -137,19 +134,18 @@ def test_a_connection_is_lost_in_the_middle_of_what_is_said() -> None:
     world.network.tear(OTHER, ONE, lambda: torn.append(True))
     client.stream.write(b"the other way")
     world.run(0.1)
-    said = b"half of it at most, and no more"
-    server.stream.write(said)
+    payload = b"half of it at most, and no more"
+    server.stream.write(payload)
     world.run(0.1)
 
     heard = client.heard.removeprefix(b"all of it ")
-    assert 0 < len(heard) <= len(said) // 2 + 1
-    assert said.startswith(heard)
+    assert 0 < len(heard) <= len(payload) // 2 + 1
+    assert payload.startswith(heard)
     assert server.heard == b"the other way"
     assert (torn, len(client.lost), len(server.lost)) == ([True], 1, 1)
 
 
-def test_a_machine_without_power_is_missed_only_by_who_speaks_to_it() -> None:
-    """It answers nothing; once it is up again it resets what belongs to nobody."""
+def test_powered_off_host_is_silent_and_resets_connections_after_restart() -> None:
     world = World()
     client, server = connected(world)
     world.loops[1].kill()
@@ -165,17 +161,16 @@ def test_a_machine_without_power_is_missed_only_by_who_speaks_to_it() -> None:
     assert server.heard == b""
 
 
-def test_nobody_there_refuses_and_no_power_keeps_silent() -> None:
-    """A port without a listener is a ConnectionRefusedError; a dark host is a timeout."""
+def test_closed_port_refuses_and_powered_off_host_times_out() -> None:
     world = World()
-    told: list[str] = []
+    errors: list[str] = []
 
     async def dial() -> None:
         try:
             async with asyncio.timeout(0.5):
-                await world.loops[0].create_connection(Talker, OTHER, PORT)
+                await world.loops[0].create_connection(Recorder, OTHER, PORT)
         except (ConnectionRefusedError, TimeoutError) as error:
-            told.append(type(error).__name__)
+            errors.append(type(error).__name__)
 
     world.loops[0].create_task(dial())
     world.run(1.0)
@@ -183,11 +178,10 @@ def test_nobody_there_refuses_and_no_power_keeps_silent() -> None:
     world.loops[0].create_task(dial())
     world.run(1.0)
 
-    assert told == ["ConnectionRefusedError", "TimeoutError"]
+    assert errors == ["ConnectionRefusedError", "TimeoutError"]
 
 
-def test_a_slow_reader_pauses_its_writer() -> None:
-    """What the other end has not read counts against the writer until it is read."""
+def test_slow_reader_pauses_the_writer() -> None:
     world = World()
     client, server = connected(world)
     paused: list[str] = []
@@ -206,8 +200,7 @@ def test_a_slow_reader_pauses_its_writer() -> None:
     assert len(server.heard) == 2_000
 
 
-def test_a_paused_process_does_later_what_was_due() -> None:
-    """Nothing runs while it is stopped, everything afterwards, in order."""
+def test_paused_process_runs_its_due_callbacks_after_resuming() -> None:
     world = World()
     done: list[object] = []
     loop = world.loops[0]
@@ -221,8 +214,7 @@ def test_a_paused_process_does_later_what_was_due() -> None:
     assert done == [1, 2]
 
 
-def test_a_killed_process_never_runs_again() -> None:
-    """Not its timers, not its threads, not the `finally` of what it was doing."""
+def test_killed_process_runs_no_more_code() -> None:
     world = World()
     done: list[object] = []
     loop = world.loops[0]
@@ -243,8 +235,7 @@ def test_a_killed_process_never_runs_again() -> None:
     loop.bury()
 
 
-def test_a_disk_keeps_what_was_synced_and_perhaps_more() -> None:
-    """Synced bytes under a synced name survive; others may, in part, and never change places."""
+def test_simulated_power_loss_keeps_synced_data_and_may_keep_more() -> None:
     survived = set()
     for seed in range(60):
         disk = SimulatedDisk(Random(seed))
@@ -261,8 +252,7 @@ def test_a_disk_keeps_what_was_synced_and_perhaps_more() -> None:
     assert min(survived) < 150 < max(survived)
 
 
-def test_a_name_lasts_only_once_its_directory_was_synced() -> None:
-    """Without that, a power loss may take the whole file, and sometimes does."""
+def test_new_file_is_durable_only_after_its_directory_is_synced() -> None:
     kept = 0
     for seed in range(40):
         disk = SimulatedDisk(Random(seed))
@@ -274,8 +264,7 @@ def test_a_name_lasts_only_once_its_directory_was_synced() -> None:
     assert 0 < kept < 40
 
 
-def test_a_disk_fails_as_it_is_told_to() -> None:
-    """Syncs fail with their errno, writes to a full disk with ENOSPC, until it is repaired."""
+def test_simulated_disk_raises_the_injected_errors_until_repaired() -> None:
     disk = SimulatedDisk(Random(1))
     descriptor = disk.create(FILE)
     disk.sync_error = errno.EIO
@@ -290,13 +279,12 @@ def test_a_disk_fails_as_it_is_told_to() -> None:
     assert disk.read(FILE) == b"more"
 
 
-def test_a_disk_that_keeps_no_names_still_keeps_what_is_in_files() -> None:
-    """Cutting a file and syncing a directory fail, and that is told; writes and syncs go on."""
+def test_failing_metadata_operations_do_not_affect_writes_and_syncs() -> None:
     disk = SimulatedDisk(Random(1))
     place = Path("/journal/segment-1")
-    felt: list[int] = []
+    effects: list[int] = []
     descriptor = disk.create(place)
-    disk.fail_names(errno.EIO, lambda: felt.append(1))
+    disk.fail_names(errno.EIO, lambda: effects.append(1))
     disk.write(descriptor, [b"abc"])
     disk.sync_data(descriptor)
     with pytest.raises(OSError, match="keep a name"):
@@ -304,14 +292,13 @@ def test_a_disk_that_keeps_no_names_still_keeps_what_is_in_files() -> None:
     with pytest.raises(OSError, match="keep a name"):
         disk.truncate(place, 1)
 
-    assert (disk.read(place), disk.is_durable(place), len(felt)) == (b"abc", False, 2)
+    assert (disk.read(place), disk.is_durable(place), len(effects)) == (b"abc", False, 2)
     disk.repair()
     disk.sync_directory(place.parent)
     assert disk.is_durable(place)
 
 
-def test_a_full_disk_takes_no_new_file() -> None:
-    """As little as it takes another byte of an old one."""
+def test_full_disk_refuses_new_files() -> None:
     disk = SimulatedDisk(Random(1))
     disk.fill_up(lambda: None)
     with pytest.raises(OSError, match="no space"):

@@ -1,4 +1,4 @@
-"""What a run makes and must remove again: processes, namespaces, disks.
+"""The processes, namespaces and disks that a run must remove at its end.
 
 Everything is registered before it is made and removed in reverse order.
 """
@@ -14,7 +14,7 @@ _NOWHERE: Final = subprocess.DEVNULL
 _END_SECONDS: Final = 20.0
 
 
-class Belongings:
+class Resources:
     """The things to remove, newest first.
 
     Each `undo` must also work if its thing was never created.

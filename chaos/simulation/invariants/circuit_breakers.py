@@ -1,9 +1,9 @@
-"""An invariant of guarded markets, from the events alone."""
+"""An invariant of markets with a circuit breaker, from the events alone."""
 
 from typing import TYPE_CHECKING, NamedTuple
 
 from quorumbook.chaos.checkers.log_event import LogEvent
-from quorumbook.chaos.simulation.invariants.invariant import Invariant, sees
+from quorumbook.chaos.simulation.invariants.invariant import Invariant, on_event
 from quorumbook.node.domain import events as layout
 from quorumbook.node.domain.terms import CALLED, MAKER, OPEN
 
@@ -11,14 +11,14 @@ if TYPE_CHECKING:
     from quorumbook.chaos.simulation.cluster import Cluster
 
 
-class Guard(NamedTuple):
+class CircuitBreaker(NamedTuple):
     """The largest move of a market's price, and the time for which it is certain."""
 
     move: int
     span_ns: int
 
 
-class PricesPause(Invariant):
+class CircuitBreakersHold(Invariant):
     """Fills of a market within seven eighths of a window are not further apart than is allowed.
 
     That is the allowed move under rules 1. Since rules 2 a price may also be that far from the
@@ -33,7 +33,7 @@ class PricesPause(Invariant):
     def __init__(self, cluster: "Cluster") -> None:
         """Start with no market guarded."""
         super().__init__(cluster)
-        self._guards: dict[int, Guard] = {}
+        self._guards: dict[int, CircuitBreaker] = {}
         self._fills: dict[int, list[tuple[int, int]]] = {}
         """For each guarded market: the time and price of its fills."""
         self._rules = cluster.setting.genesis.rules_version
@@ -43,38 +43,38 @@ class PricesPause(Invariant):
         """Market and YES price of the newest fill, and then the owner of its maker."""
         self._maker = 0
 
-    @sees(layout.RULES_CHANGED)
+    @on_event(layout.RULES_CHANGED)
     def switched(self, event: LogEvent) -> None:
         """Store the version of the rules."""
         self._rules = event.i32(layout.RULES_CHANGED_VERSION)
 
-    @sees(layout.SUBACCOUNT_OPENED)
+    @on_event(layout.SUBACCOUNT_OPENED)
     def opened(self, event: LogEvent) -> None:
         """Store who owns a subaccount."""
         account = event.i32(layout.SUBACCOUNT_OPENED_ACCOUNT)
         self._owners[account] = event.i32(layout.SUBACCOUNT_OPENED_OWNER)
 
-    @sees(layout.GUARDS_CHANGED)
+    @on_event(layout.GUARDS_CHANGED)
     def guarded(self, event: LogEvent) -> None:
         """Store a market's circuit breaker."""
         market = event.stream
         window_ns = event.i64(layout.GUARDS_CHANGED_WINDOW)
-        guard = Guard(event.i32(layout.GUARDS_CHANGED_MOVE), window_ns // 8 * 7)
+        guard = CircuitBreaker(event.i32(layout.GUARDS_CHANGED_MOVE), window_ns // 8 * 7)
         self._guards[market] = guard
         self._fills[market] = []
 
-    @sees(layout.MARKET_STATE)
+    @on_event(layout.MARKET_STATE)
     def moved(self, event: LogEvent) -> None:
         """Clear the fills of a market that opens."""
         if event.i32(layout.MARKET_STATE_STATE) == OPEN:
             self._fills[event.stream] = []
 
-    @sees(layout.FILL)
+    @on_event(layout.FILL)
     def filled(self, event: LogEvent) -> None:
         """Store a fill. The next events name the owners of its maker and its taker."""
         self._fill = event.stream, event.i32(layout.FILL_PRICE)
 
-    @sees(layout.ORDER_FILLED)
+    @on_event(layout.ORDER_FILLED)
     def filled_order(self, event: LogEvent) -> None:
         """Check a fill once both owners are known."""
         liquidity = event.i32(layout.FILLED_LIQUIDITY)

@@ -1,4 +1,4 @@
-"""What the operator of a simulated venue says first: accounts, money, a vault perhaps, markets."""
+"""The operator's first commands: accounts, deposits, markets, and sometimes a vault."""
 
 from collections.abc import Sequence
 from random import Random
@@ -6,7 +6,7 @@ from random import Random
 from nacl.signing import SigningKey
 
 from quorumbook.chaos.simulation.setting import trader_key
-from quorumbook.chaos.workloads.lives import write_side_stage
+from quorumbook.chaos.workloads.lifecycle import write_side_stage
 from quorumbook.chaos.workloads.vaults import address_of, let_replicas_in
 from quorumbook.node.domain import commands, terms
 from quorumbook.node.protocol.command_frames import CommandFrames

@@ -1,4 +1,4 @@
-"""What this machine can do, tried once: each ability that is missing has a reason."""
+"""Probes what this machine can do, and gives a reason for each missing capability."""
 
 import os
 import shutil
@@ -24,21 +24,21 @@ _TOOLS: Final = {
 _TUN: Final = Path("/dev/net/tun")
 
 
-class Abilities:
-    """The abilities of this machine and user, by name."""
+class Capabilities:
+    """The capabilities of this machine and user, by name."""
 
     def __init__(self, *, rootless: bool = False) -> None:
         """Test what this machine can do. `rootless` skips everything that needs root."""
         self.missing: Final[dict[str, str]] = {}
-        """Why an ability is not there, by name."""
+        """Why a capability is missing, by name."""
         self.rootless: Final = rootless or os.geteuid() != 0
         if self.rootless:
             why = "asked to run without root" if os.geteuid() == 0 else "needs root"
             self.missing.update(dict.fromkeys(_NEEDS_ROOT, why))
-        for ability, tools in _TOOLS.items():
+        for capability, tools in _TOOLS.items():
             absent = [tool for tool in tools if shutil.which(tool) is None]
             if absent:
-                self.missing.setdefault(ability, f"{', '.join(absent)} is not installed")
+                self.missing.setdefault(capability, f"{', '.join(absent)} is not installed")
         if NETWORK not in self.missing:
             self._try_namespaces()
         if VOLUMES not in self.missing:

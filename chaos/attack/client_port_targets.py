@@ -1,4 +1,4 @@
-"""Decoders at the client's port, on both ends of it: frames, the node's stream, replies, events."""
+"""Fuzz targets for both ends of the client port: frames, the node's stream, replies, events."""
 
 from collections.abc import Sequence
 from itertools import product
@@ -110,7 +110,7 @@ def judge_frames(inputs: Sequence[bytes]) -> None:
         scanner.open(SESSION, 1, WINDOW)
         cut = cut_of(data)
         scanner.feed(data[:cut])
-        records, count, said = scanner.records, scanner.count, scanner.messages
+        records, count, frames_seen = scanner.records, scanner.count, scanner.messages
         scanner.feed(data[cut:])
         count += scanner.count
         size = len(records) + len(scanner.records)
@@ -118,15 +118,15 @@ def judge_frames(inputs: Sequence[bytes]) -> None:
             raise BrokenPromiseError(f"{count} records of {size} bytes out of {len(data)} bytes")
         if cut & 7 == 0:
             _compare_scans(
-                data, scanner.expected, records + scanner.records, said + scanner.messages
+                data, scanner.expected, records + scanner.records, frames_seen + scanner.messages
             )
 
 
-def _compare_scans(data: bytes, expected: int, records: bytes, said: list[bytes]) -> None:
+def _compare_scans(data: bytes, expected: int, records: bytes, frames_seen: list[bytes]) -> None:
     whole = FrameScanner(messages.MAX_CLIENT_FRAME)
     whole.open(SESSION, 1, WINDOW)
     whole.feed(data)
-    if (whole.records, whole.messages, whole.expected) != (records, said, expected):
+    if (whole.records, whole.messages, whole.expected) != (records, frames_seen, expected):
         raise BrokenPromiseError("in two pieces the same bytes are scanned otherwise")
 
 
@@ -134,13 +134,13 @@ def frame_verdict(forms: Forms, data: bytes) -> Any:  # noqa: ANN401 - compared,
     """Return all that a scanner says about `data` in two pieces."""
     scanner = forms.framing.FrameScanner(messages.MAX_CLIENT_FRAME)
     scanner.open(SESSION, 1, WINDOW)
-    said = []
+    states = []
     cut = cut_of(data)
     for chunk in (data[:cut], data[cut:]):
         scanner.feed(chunk)
-        said.append((scanner.records, scanner.count, scanner.messages, scanner.refusal))
-        said.append((scanner.detail, scanner.resend_from, scanner.expected, scanner.skipped))
-    return said
+        states.append((scanner.records, scanner.count, scanner.messages, scanner.refusal))
+        states.append((scanner.detail, scanner.resend_from, scanner.expected, scanner.skipped))
+    return states
 
 
 # What a node sends.
@@ -152,17 +152,17 @@ def judge_stream(inputs: Sequence[bytes]) -> None:
         stream = NodeStream()
         cut = cut_of(data)
         stream.feed(data[:cut])
-        replies, events, said = stream.replies, stream.events, stream.messages
+        replies, events, frames_seen = stream.replies, stream.events, stream.messages
         stream.feed(data[cut:])
         replies += stream.replies
         events += stream.events
-        said += stream.messages
-        if len(replies) + len(events) + sum(map(len, said)) > len(data):
+        frames_seen += stream.messages
+        if len(replies) + len(events) + sum(map(len, frames_seen)) > len(data):
             raise BrokenPromiseError("more came out than went in")
         whole = NodeStream()
         whole.feed(data)
         found = (whole.replies, whole.events, whole.messages, whole.failed)
-        if found != (replies, events, said, stream.failed):
+        if found != (replies, events, frames_seen, stream.failed):
             raise BrokenPromiseError("in two pieces the same bytes are sorted otherwise")
 
 
@@ -269,7 +269,7 @@ def command_verdict(forms: Forms, data: bytes) -> Any:  # noqa: ANN401 - compare
     return records, tuple(forms.framing.records_that_fit(records, len(records) // 2))
 
 
-def door_targets() -> list[Target]:
+def client_port_targets() -> list[Target]:
     """Return the decoders of the client protocol."""
     framing = ("quorumbook.node.protocol.framing",)
     stream = ("quorumbook.node.protocol.stream",)

@@ -1,4 +1,4 @@
-"""The end of a command that is asked to end: the first signal counts, and cleaning up goes on."""
+"""Shutdown on a signal: the first signal ends the run, and later ones do not interrupt cleanup."""
 
 import signal
 from collections.abc import Callable, Iterator
@@ -12,7 +12,7 @@ from quorumbook.cluster.local.processes import unwind
 _SIGNALS: Final = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 
 
-class AskedToEndError(KeyboardInterrupt):
+class ShutdownRequestedError(KeyboardInterrupt):
     """Ctrl-C, SIGTERM or a closed terminal has asked this process to end."""
 
     def __init__(self, code: int) -> None:
@@ -29,7 +29,7 @@ class Ending:
 
 
 @contextmanager
-def until_asked_to_end(report: RunReport) -> Iterator[Ending]:
+def until_shutdown(report: RunReport) -> Iterator[Ending]:
     """Leave the block when a signal arrives, and note that in `report`.
 
     The report has the results so far. What the block created is removed on the way out, and further
@@ -37,18 +37,18 @@ def until_asked_to_end(report: RunReport) -> Iterator[Ending]:
     """
     ending = Ending()
     try:
-        unwind_once()
+        exit_on_first_signal()
         yield ending
-    except AskedToEndError as asked:
+    except ShutdownRequestedError as asked:
         report.interrupted, ending.code = True, asked.code
 
 
-def unwind_once() -> None:
+def exit_on_first_signal() -> None:
     """Make Ctrl-C, SIGTERM and a closed terminal end this process like an exception.
 
     Only the first signal counts, so further ones do not interrupt the removal of nodes and files.
     """
-    at_first_signal(lambda code: unwind(AskedToEndError(code)))
+    at_first_signal(lambda code: unwind(ShutdownRequestedError(code)))
 
 
 def at_first_signal(act: Callable[[int], object]) -> None:

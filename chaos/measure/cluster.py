@@ -1,4 +1,4 @@
-"""A cluster to measure: made for one measurement, gone afterwards whatever happened."""
+"""A temporary cluster for one measurement."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -22,7 +22,7 @@ class UnusableError(Exception):
 
 
 @contextmanager
-def arena(
+def temporary_cluster(
     *, nodes: int = 3, settings: str = KEEP_JOURNAL, started: bool = True
 ) -> Iterator[Deployment]:
     """Run a cluster on loopback; `settings` is TOML that is added to every node's file.

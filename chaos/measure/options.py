@@ -1,4 +1,4 @@
-"""How much one measurement is to do, where it writes what it finds, and to whom it talks."""
+"""The options, report and clock of one measurement."""
 
 import time
 from collections.abc import Callable
@@ -8,8 +8,8 @@ from quorumbook.chaos.report.run_report import Figure, Moment, RunReport, Violat
 
 
 @dataclass(slots=True)
-class Effort:
-    """One measurement under way: its size, its report, and its clock."""
+class Measurement:
+    """One running measurement: its size, its report, and its clock."""
 
     report: RunReport
     command: str

@@ -1,16 +1,16 @@
-"""What faults work on: one round's nodes, network, clients and folders."""
+"""The nodes, network, clients and folders of a round, as faults receive them."""
 
 import asyncio
 from dataclasses import dataclass, field
 from time import monotonic_ns
 
-from quorumbook.chaos.real.abilities import Abilities
-from quorumbook.chaos.real.belongings import Belongings
+from quorumbook.chaos.real.capabilities import Capabilities
 from quorumbook.chaos.real.clients.trading import Trading
 from quorumbook.chaos.real.cluster_nodes import ClusterNodes
 from quorumbook.chaos.real.network.namespace_site import NamespaceSite
 from quorumbook.chaos.real.network.site import Site
 from quorumbook.chaos.real.network.wire import Wire
+from quorumbook.chaos.real.resources import Resources
 from quorumbook.chaos.real.tool import run_tool
 from quorumbook.chaos.real.volume import Volume
 
@@ -25,16 +25,16 @@ class PromiseBrokenError(Exception):
 
 
 @dataclass(frozen=True)
-class Scene:
+class Context:
     """The parts of one round that a fault may touch."""
 
     cluster: ClusterNodes
     trading: Trading
     site: Site
-    abilities: Abilities
-    belongings: Belongings
+    capabilities: Capabilities
+    resources: Resources
     volumes: dict[int, Volume]
-    """The disk of each node; empty without the ability."""
+    """The disk of each node; empty without the capability."""
     at_work: set[int] = field(default_factory=set)
     """The numbers of the faults that work just now."""
     leader_kills_ns: list[tuple[int, bool]] = field(default_factory=list)

@@ -1,4 +1,4 @@
-"""One round: a fresh cluster, faults for some minutes, convergence, and the verdict."""
+"""One round: a fresh cluster, faults for some minutes, convergence, and the checks."""
 
 import asyncio
 import shutil
@@ -10,22 +10,22 @@ from time import monotonic_ns
 from typing import Final
 
 from quorumbook.chaos.disks.ext4_disk import sync_tree
-from quorumbook.chaos.real.abilities import NETWORK, VOLUMES, Abilities
-from quorumbook.chaos.real.belongings import Belongings
-from quorumbook.chaos.real.casualties import CasualtyWatch
+from quorumbook.chaos.real.capabilities import NETWORK, VOLUMES, Capabilities
 from quorumbook.chaos.real.catalogue import Kind
 from quorumbook.chaos.real.clients.trading import Trading
 from quorumbook.chaos.real.cluster_nodes import ClusterNodes
-from quorumbook.chaos.real.diary import Diary
-from quorumbook.chaos.real.founding import make_deployment
+from quorumbook.chaos.real.cluster_setup import make_deployment
+from quorumbook.chaos.real.context import Context
+from quorumbook.chaos.real.exit_watch import ExitWatch
 from quorumbook.chaos.real.injection import inject, inject_one_by_one
 from quorumbook.chaos.real.liveness import BOUND_SECONDS, LivenessWatch
 from quorumbook.chaos.real.network.namespace_site import NamespaceSite
 from quorumbook.chaos.real.network.site import LoopbackSite, Site
 from quorumbook.chaos.real.node_process import NODE_MODULE, NodeFailedError, NodeProcess
 from quorumbook.chaos.real.phases import Phase
-from quorumbook.chaos.real.scene import Scene
+from quorumbook.chaos.real.resources import Resources
 from quorumbook.chaos.real.schedule import Schedule
+from quorumbook.chaos.real.timeline import Timeline
 from quorumbook.chaos.real.volume import Volume
 
 _LEADER_SECONDS: Final = 30.0
@@ -35,7 +35,7 @@ _QUIET_SECONDS: Final = 1.0
 
 
 class RoundFailedError(Exception):
-    """A round could not be played: the machine failed the tool, no invariant was broken."""
+    """A round could not run because of the machine. No invariant was violated."""
 
 
 class Round:
@@ -47,34 +47,36 @@ class Round:
         seed: str,
         nodes: int,
         rate: int,
-        abilities: Abilities,
-        belongings: Belongings,
-        diary: Diary,
+        capabilities: Capabilities,
+        resources: Resources,
+        timeline: Timeline,
         module: str = NODE_MODULE,
     ) -> None:
         """Create the cluster's folders and hosts; nothing runs yet. Nodes run `module`."""
         folder.mkdir()
         self.folder: Final = folder
         self._seed = seed
-        self._diary = diary
+        self._timeline = timeline
         self._site: Site = (
-            LoopbackSite() if abilities.lack((NETWORK,)) else NamespaceSite(nodes, seed, belongings)
+            LoopbackSite()
+            if capabilities.lack((NETWORK,))
+            else NamespaceSite(nodes, seed, resources)
         )
         self.deployment: Final = make_deployment(folder / "cluster", self._site, nodes)
-        volumes = {} if abilities.lack((VOLUMES,)) else self._move_to_volumes(belongings)
+        volumes = {} if capabilities.lack((VOLUMES,)) else self._move_to_volumes(resources)
         self.cluster: Final = ClusterNodes(
-            NodeProcess(self.deployment, member.number, self._site, belongings, module)
+            NodeProcess(self.deployment, member.number, self._site, resources, module)
             for member in self.deployment.members
         )
-        self.trading: Final = Trading(self.deployment, self._site, belongings, folder, seed, rate)
-        self.scene: Final = Scene(
-            self.cluster, self.trading, self._site, abilities, belongings, volumes
+        self.trading: Final = Trading(self.deployment, self._site, resources, folder, seed, rate)
+        self.context: Final = Context(
+            self.cluster, self.trading, self._site, capabilities, resources, volumes
         )
-        self.looks = 0
+        self.list_checks = 0
         self.phases: list[Phase] = []
         """The phases to measure, if one fault was injected at a time."""
 
-    def _move_to_volumes(self, belongings: Belongings) -> dict[int, Volume]:
+    def _move_to_volumes(self, resources: Resources) -> dict[int, Volume]:
         """Give each node a disk of its own, with a link from its original folder."""
         volumes = {}
         for member in self.deployment.members:
@@ -82,7 +84,7 @@ class Round:
             place = self.folder / f"disk-{member.number}"
             chance = Random(f"{self._seed} disk {member.number}").getrandbits(32)
             volume = Volume(place, place.with_suffix(".img"), seed=chance)
-            belongings.add(f"disk of node {member.number}", volume.close)
+            resources.add(f"disk of node {member.number}", volume.close)
             volume.make()
             shutil.copytree(folder, volume.path / folder.name)
             shutil.rmtree(folder)
@@ -93,7 +95,7 @@ class Round:
 
     def unpack(self) -> None:
         """Copy the data from the nodes' own disks to normal folders, to keep it."""
-        for number, volume in self.scene.volumes.items():
+        for number, volume in self.context.volumes.items():
             folder = self.deployment.folder(number)
             if folder.is_symlink():
                 folder.unlink()
@@ -110,20 +112,20 @@ class Round:
         With `one_by_one`, inject one fault at a time, of the kinds that it names. Raises
         RoundFailedError if the cluster does not start, or TradingFailedError if the clients do not.
         """
-        began_ms = self._diary.now_ms()
+        began_ms = self._timeline.now_ms()
         await self._begin()
-        self._diary.note("cluster", "round", f"seed {self._seed}", began_ms)
-        watch = LivenessWatch(self.cluster, self.trading, self._diary)
-        casualties = CasualtyWatch(self.cluster, self._diary)
-        watching = [asyncio.create_task(one.watch()) for one in (watch, casualties)]
+        self._timeline.note("cluster", "round", f"seed {self._seed}", began_ms)
+        watch = LivenessWatch(self.cluster, self.trading, self._timeline)
+        exit_watch = ExitWatch(self.cluster, self._timeline)
+        watching = [asyncio.create_task(one.watch()) for one in (watch, exit_watch)]
         try:
             await asyncio.sleep(_QUIET_SECONDS)
             schedule = Schedule(self._seed, kinds)
             if one_by_one is None:
-                await inject(self.scene, schedule, self._diary, seconds)
+                await inject(self.context, schedule, self._timeline, seconds)
             else:
                 self.phases = await inject_one_by_one(
-                    self.scene, schedule, self._diary, seconds, one_by_one
+                    self.context, schedule, self._timeline, seconds, one_by_one
                 )
             await self._heal()
         finally:
@@ -132,7 +134,7 @@ class Round:
             for task in watching:
                 with suppress(asyncio.CancelledError):
                     await task
-        self.looks = watch.looks
+        self.list_checks = watch.list_checks
         await self._end()
 
     async def _begin(self) -> None:
@@ -152,11 +154,11 @@ class Round:
             try:
                 await self.cluster.revive(number)
             except NodeFailedError as error:
-                self._diary.violate("a healed node runs", str(error))
+                self._timeline.violate("a healed node runs", str(error))
         healed_ns = monotonic_ns()
         while self.trading.progress().last_ns < healed_ns:
             if monotonic_ns() - healed_ns > BOUND_SECONDS * 1e9:
-                self._diary.violate(
+                self._timeline.violate(
                     "progress within 10 s of the end of all faults",
                     f"no acknowledgement; leader: node {await self.cluster.leader_number()}",
                 )
@@ -166,16 +168,16 @@ class Round:
 
     async def _end(self) -> None:
         for wrong in await self.trading.stop():
-            self._diary.violate("clients end well", wrong)
+            self._timeline.violate("clients end well", wrong)
         differs = await self.cluster.await_agreement(_AGREEMENT_SECONDS)
         if differs:
-            self._diary.violate("all nodes converge", differs)
+            self._timeline.violate("all nodes converge", differs)
         codes = await asyncio.gather(*(node.stop() for node in self.cluster.nodes.values()))
         for node, code in zip(self.cluster.nodes.values(), codes, strict=True):
             if code != 0:
-                said = "had to be killed" if code is None else f"ended with code {code}"
-                self._diary.violate(
-                    "nodes stop when asked", f"node {node.number} {said}: {node.last_words()}"
+                outcome = "had to be killed" if code is None else f"ended with code {code}"
+                self._timeline.violate(
+                    "nodes stop when asked", f"node {node.number} {outcome}: {node.last_output()}"
                 )
 
     @property

@@ -1,4 +1,4 @@
-"""The invariant of log time: a jump ahead is always seen, as is time that does not catch up."""
+"""The invariant of log time detects jumps, and time that does not catch up."""
 
 from types import SimpleNamespace
 from typing import Any
@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from quorumbook.chaos.simulation.committed_log import Applied
-from quorumbook.chaos.simulation.invariants.consensus import MOST_SKEW_NS, TimeGoesOn
+from quorumbook.chaos.simulation.invariants.consensus import MOST_SKEW_NS, LogTimeAdvances
 from quorumbook.chaos.simulation.world import ViolationError
 from quorumbook.node.consensus.log_group import build_group
 
@@ -28,7 +28,7 @@ class Watched:
             healed_at_ns=0,
             wall_ns=lambda: EPOCH + self.scheduler.now_ns,
         )
-        self.invariant = TimeGoesOn(cluster)
+        self.invariant = LogTimeAdvances(cluster)
         self._applied = 0
 
     def stamp(self, ahead_ns: int, *, leader: int = 1, term: int = 1) -> None:
@@ -59,8 +59,7 @@ class Watched:
 
 
 @pytest.mark.parametrize("jump_ns", [24 * HOUR, HOUR, 3 * SECOND, -HOUR])
-def test_a_leader_does_not_follow_a_jump_of_its_clock(jump_ns: int) -> None:
-    """Neither forward nor back, in the middle of its term."""
+def test_log_time_that_follows_a_clock_jump_is_a_violation(jump_ns: int) -> None:
     watched = Watched()
     watched.stamp(0)
     watched.wait(SECOND // 10)
@@ -69,8 +68,7 @@ def test_a_leader_does_not_follow_a_jump_of_its_clock(jump_ns: int) -> None:
 
 
 @pytest.mark.parametrize("jump_ns", [24 * HOUR, HOUR, 3 * SECOND])
-def test_a_new_leader_does_not_bring_its_own_time(jump_ns: int) -> None:
-    """It is looked at when it stamps, however late the group is committed."""
+def test_time_jump_at_a_leader_change_is_a_violation(jump_ns: int) -> None:
     watched = Watched()
     watched.stamp(0)
     watched.wait(SECOND // 10)
@@ -78,8 +76,7 @@ def test_a_new_leader_does_not_bring_its_own_time(jump_ns: int) -> None:
         watched.stamp(jump_ns, leader=2, term=2)
 
 
-def test_time_does_not_stand_still() -> None:
-    """A leader whose log is ahead of its clock goes on from there."""
+def test_log_time_that_stands_still_is_a_violation() -> None:
     watched = Watched()
     watched.stamp(0)
     watched.wait(SECOND)
@@ -87,8 +84,7 @@ def test_time_does_not_stand_still() -> None:
         watched.stamp(-SECOND)
 
 
-def test_corrections_lag_and_small_skews_are_no_news() -> None:
-    """Half speed, steps up to the true time, commits that come late, leaders seconds apart."""
+def test_gradual_corrections_and_small_clock_skews_are_accepted() -> None:
     watched = Watched()
     watched.stamp(2 * SECOND)
     watched.wait(4 * SECOND)
@@ -103,8 +99,7 @@ def test_corrections_lag_and_small_skews_are_no_news() -> None:
     watched.stamp(0, leader=3, term=3)
 
 
-def test_time_that_does_not_catch_up_is_seen_at_the_end() -> None:
-    """Once all nodes have had time to hear each other."""
+def test_log_time_that_never_catches_up_is_detected_at_the_end() -> None:
     watched = Watched()
     watched.end(-MOST_SKEW_NS)
     with pytest.raises(ViolationError, match="behind the true time"):
@@ -113,8 +108,7 @@ def test_time_that_does_not_catch_up_is_seen_at_the_end() -> None:
     watched.end(-HOUR)
 
 
-def test_the_log_never_goes_back_and_takes_no_time_from_the_future() -> None:
-    """Whoever stamped it."""
+def test_log_time_may_not_go_back_or_lie_in_the_future() -> None:
     watched = Watched()
     watched.apply(EPOCH + SECOND)
     with pytest.raises(ViolationError, match="back in time"):

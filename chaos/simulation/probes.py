@@ -1,4 +1,4 @@
-"""Taps on a simulated node: what only its own parts see is told to the cluster's invariants."""
+"""Probes that report a simulated node's internal events to the invariants."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 _PROMISES: Final = (Appended, Vote)
 
 
-def tap(world: World, host: Host, node: Assembly) -> None:
+def attach_probes(world: World, host: Host, node: Assembly) -> None:
     """Report a starting node's roles, promises, applied groups, refusals and timestamps.
 
     The node supports the rules of its host's program only.
