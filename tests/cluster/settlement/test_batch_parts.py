@@ -46,7 +46,7 @@ from tests.cluster.settlement.test_undo import GUARDIAN, cash, take_back
 from tests.cluster.settlement.test_vault_version_2 import signed
 from tests.support.engine.venue_driver import address_of
 from tests.support.example_counts import FEWER
-from tests.support.reference_model.settlement import NaiveExchange, NaiveVenue
+from tests.support.reference_model.settlement import ModelExchange, ModelVenue
 from tests.support.settlement.development_chain import Development
 
 pytestmark = pytest.mark.integration
@@ -130,12 +130,12 @@ def test_a_withdrawal_must_wait_for_the_account_s_cash() -> None:
 ALICE, BOB = 4, 5
 
 
-async def seal(development: Development) -> NaiveVenue:
+async def seal(development: Development) -> ModelVenue:
     """Have a venue consume the vault's inbox and seal a batch."""
     chain = Web3Chain(development.settings())
     try:
-        venue = NaiveVenue(3, await chain.terms())
-        exchanges = [NaiveExchange(venue, number) for number in range(2)]
+        venue = ModelVenue(3, await chain.terms())
+        exchanges = [ModelExchange(venue, number) for number in range(2)]
         for entry in await next_entries(chain, venue.ledger, 2):
             seen = (entry.kind, entry.account, entry.owner, entry.value, entry.hash)
             for exchange in exchanges:
@@ -146,25 +146,25 @@ async def seal(development: Development) -> NaiveVenue:
         await chain.close()
 
 
-def prepare(development: Development, venue: NaiveVenue, file: Path) -> splitting.Split:
+def prepare(development: Development, venue: ModelVenue, file: Path) -> splitting.Split:
     """Write the smallest parts of the batch to a file."""
 
     async def work(chain: Web3Chain) -> splitting.Split:
-        return await splitting.prepare(chain, NaiveExchange(venue, 0), 0)
+        return await splitting.prepare(chain, ModelExchange(venue, 0), 0)
 
     split = development.run(work)
     write_message(file, split)
     return split
 
 
-async def finish(development: Development, venue: NaiveVenue) -> None:
+async def finish(development: Development, venue: ModelVenue) -> None:
     """Have two settlers sign and send what the venue has sealed, until it is final."""
     async with AsyncExitStack() as ending, asyncio.timeout(DEADLINE_S):
         tasks, chains, settlers = [], [], list[Settler]()
         for number in range(2):
             chains.append(Web3Chain(development.settings(), development_keys()[number]))
             ending.push_async_callback(chains[-1].close)
-            exchange, signer = NaiveExchange(venue, number), development.signers[number]
+            exchange, signer = ModelExchange(venue, number), development.signers[number]
             settlers.append(Settler(chains[-1], exchange, [signer], pace=PACE))
             tasks.append(asyncio.create_task(settlers[-1].run()))
         await until(lambda: venue.settled() == (1, 1, 1))
@@ -175,11 +175,11 @@ async def finish(development: Development, venue: NaiveVenue) -> None:
         await asyncio.gather(*tasks, return_exceptions=True)
 
 
-def alarm_of(development: Development, venue: NaiveVenue) -> Alarm | None:
+def alarm_of(development: Development, venue: ModelVenue) -> Alarm | None:
     """Return the alarm of a settler that starts now."""
 
     async def work(chain: Web3Chain) -> Alarm | None:
-        settler = Settler(chain, NaiveExchange(venue, 0), development.signers[:1])
+        settler = Settler(chain, ModelExchange(venue, 0), development.signers[:1])
         await settler.signer.step(withheld=True)
         try:
             await settler.watcher.step()
@@ -204,7 +204,7 @@ def settle_part(development: Development, batch: bytes, part: Payload, *, is_las
 
 
 @pytest.fixture
-def sealed(chain_url: str) -> tuple[Development, NaiveVenue]:
+def sealed(chain_url: str) -> tuple[Development, ModelVenue]:
     """Return a vault of version 2 with two owners, and a venue that has sealed a batch for it."""
     development = Development(chain_url, version=2)
     for owner in (ALICE, BOB):
@@ -214,7 +214,7 @@ def sealed(chain_url: str) -> tuple[Development, NaiveVenue]:
 
 
 def test_settlers_go_on_after_a_batch_that_settled_in_parts(
-    sealed: tuple[Development, NaiveVenue], tmp_path: Path
+    sealed: tuple[Development, ModelVenue], tmp_path: Path
 ) -> None:
     """Operators prepare, sign and send the parts; settlers send the batch, and all is the same."""
     development, venue = sealed
@@ -243,7 +243,7 @@ def test_settlers_go_on_after_a_batch_that_settled_in_parts(
 
 @pytest.mark.parametrize("is_finished", [False, True])
 def test_a_theft_in_parts_is_noticed_and_taken_back(
-    sealed: tuple[Development, NaiveVenue], tmp_path: Path, *, is_finished: bool
+    sealed: tuple[Development, ModelVenue], tmp_path: Path, *, is_finished: bool
 ) -> None:
     """Also when the exchange's own batch has settled behind it, so that all digests are right."""
     development, venue = sealed
@@ -274,7 +274,7 @@ def test_a_theft_in_parts_is_noticed_and_taken_back(
 
 @pytest.mark.parametrize("reason", ["do not add up", "name another batch", "follow another batch"])
 def test_parts_must_be_those_of_the_sealed_batch(
-    sealed: tuple[Development, NaiveVenue], reason: str
+    sealed: tuple[Development, ModelVenue], reason: str
 ) -> None:
     """A last part also replaces the digest of a foreign batch before it."""
     development, venue = sealed

@@ -18,7 +18,7 @@ from quorumbook.cluster.settlement.signers.key_signers import KeySigner, make_ke
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.cluster.settlement.test_exits import Owner
 from tests.cluster.settlement.test_settlers_on_chain import DEADLINE_S, PACE, until
-from tests.support.reference_model.settlement import NaiveExchange, NaiveVenue
+from tests.support.reference_model.settlement import ModelExchange, ModelVenue
 from tests.support.settlement.development_chain import Development
 from tests.support.terminal import running_cluster
 
@@ -101,11 +101,11 @@ def test_batches_settle_before_while_and_after_all_keys_change(
             for number in range(2):
                 chains.append(Web3Chain(development.settings(), development_keys()[number]))
                 ending.push_async_callback(chains[-1].close)
-            venue = NaiveVenue(3, await chains[0].terms())
+            venue = ModelVenue(3, await chains[0].terms())
             settlers = [
                 Settler(
                     chains[number],
-                    NaiveExchange(venue, number),
+                    ModelExchange(venue, number),
                     [development.signers[number], operators.signers[number]],
                     pace=PACE,
                     announcements=tmp_path / "announced-keys.txt",

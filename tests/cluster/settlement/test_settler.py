@@ -171,7 +171,7 @@ def test_nobody_is_credited_what_another_vault_holds() -> None:
     world.deposit(1, 1_000_000)
     world.run(20)
 
-    assert world.venue.said == {0: {}, 1: {}, 2: {}}
+    assert world.venue.reported == {0: {}, 1: {}, 2: {}}
     assert world.alarms() == {"wrong_vault"}
 
 
@@ -182,7 +182,7 @@ def test_nobody_is_credited_where_the_vault_has_another_owner_of_fees() -> None:
     world.deposit(1, 1_000_000)
     world.run(20)
 
-    assert world.venue.said == {0: {}, 1: {}, 2: {}}
+    assert world.venue.reported == {0: {}, 1: {}, 2: {}}
     assert world.alarms() == {"wrong_owner"}
 
 
@@ -274,7 +274,7 @@ def test_a_missing_micro_is_found_in_either_ledger(world: SettlementWorld) -> No
     assert asyncio.run(reconcile_venue(node, exchange)) == []
 
     wrong = books.holders[1]._replace(cash=books.holders[1].cash - 1)
-    exchange.told = VenueBooks([wrong], [])
+    exchange.false_books = VenueBooks([wrong], [])
     found = asyncio.run(reconcile_venue(node, exchange))
     assert (found[0].account, found[0].by_batches - found[0].found) == (2, 1)
     assert len(found) == 2  # and accounts are missing

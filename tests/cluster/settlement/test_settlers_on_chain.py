@@ -11,7 +11,7 @@ from quorumbook.cluster.settlement.reconciling import reconcile_vault, reconcile
 from quorumbook.cluster.settlement.settler.settler import PollIntervals, Settler
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.cluster.settlement.test_rpc_nodes import FaultyNode, chain_behind
-from tests.support.reference_model.settlement import NaiveExchange, NaiveVenue
+from tests.support.reference_model.settlement import ModelExchange, ModelVenue
 from tests.support.settlement.development_chain import Development
 
 pytestmark = pytest.mark.integration
@@ -33,8 +33,8 @@ async def settle(development: Development) -> None:
         for number in range(2):
             chains.append(Web3Chain(development.settings(), development_keys()[number]))
             ending.push_async_callback(chains[-1].close)
-        venue = NaiveVenue(3, await chains[0].terms())
-        exchanges = [NaiveExchange(venue, number) for number in range(2)]
+        venue = ModelVenue(3, await chains[0].terms())
+        exchanges = [ModelExchange(venue, number) for number in range(2)]
         settlers = [
             Settler(chain, exchange, [signer], pace=PACE)
             for chain, exchange, signer in zip(
@@ -80,8 +80,8 @@ def test_a_quiet_settler_asks_little(chain_url: str) -> None:
             chain_behind(development, node.address) as chain,
             asyncio.timeout(DEADLINE_S),
         ):
-            venue = NaiveVenue(1, await chain.terms())
-            settler = Settler(chain, NaiveExchange(venue, 0), development.signers[:1])
+            venue = ModelVenue(1, await chain.terms())
+            settler = Settler(chain, ModelExchange(venue, 0), development.signers[:1])
             await settler._watch()
             await settler._sign()
             node.asked.clear()

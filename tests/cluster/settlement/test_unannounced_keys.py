@@ -15,7 +15,7 @@ from quorumbook.config import load_settler
 from tests.cluster.settlement.test_exits import Owner, settle
 from tests.cluster.settlement.test_key_rotation import GUARDIAN, Operators
 from tests.cluster.settlement.test_settlers_on_chain import DEADLINE_S, PACE, until
-from tests.support.reference_model.settlement import NaiveExchange, NaiveVenue
+from tests.support.reference_model.settlement import ModelExchange, ModelVenue
 from tests.support.settlement.development_chain import Development
 
 pytestmark = pytest.mark.integration
@@ -41,7 +41,7 @@ def test_proposal_raises_an_alarm_beside_others_until_it_is_vetoed(
     guardian = Owner(development, GUARDIAN, tmp_path)
 
     async def watch(chain: Web3Chain) -> None:
-        exchange = NaiveExchange(NaiveVenue(3, await chain.terms()), 0)
+        exchange = ModelExchange(ModelVenue(3, await chain.terms()), 0)
         settler = Settler(chain, exchange, development.signers[:1], pace=PACE)
 
         def alarms() -> set[str]:

@@ -70,7 +70,7 @@ def test_largest_orders_are_exact_at_every_price_and_fee(price: int, bps: int) -
             pair.try_execute(c.CancelAll(1), first)
             pair.try_execute(c.CancelAll(2), second)
     pair.check()
-    assert pair.naive.fills_made > 0
+    assert pair.model.fills_made > 0
 
 
 def test_fees_of_many_large_fills_add_up_exactly() -> None:
@@ -111,7 +111,7 @@ def test_flat_fees_caps_and_rebates_are_exact_at_their_limits(
             pair.check()
         pair.execute(r.FeeAccountName(2))
     pair.check()
-    assert pair.naive.fills_made == 5
+    assert pair.model.fills_made == 5
 
 
 @pytest.mark.parametrize("wild", [I64_MAX, -I64_MAX - 1, MAX_SUPPLY + 1, -1])

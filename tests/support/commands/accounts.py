@@ -1,4 +1,4 @@
-"""Commands about accounts and what they may do, as values: see `tests.support.commands.basic`."""
+"""Commands about accounts and their permissions. See `tests.support.commands.basic`."""
 
 import struct
 from dataclasses import dataclass
@@ -16,13 +16,13 @@ class SubaccountOpen(Command):
     mode: int = AccountMode.NET
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack("<ii", self.account, self.mode)
 
 
 @dataclass(frozen=True)
 class Transfer(Command):
-    """Move free cash to another account of the owner; `number` grows from one to the next."""
+    """Move free cash to another account of the owner. `number` must increase with each transfer."""
 
     kind = 17
     account: int
@@ -31,38 +31,38 @@ class Transfer(Command):
     number: int
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack("<iiqq", self.account, self.to, self.amount, self.number)
 
 
 @dataclass(frozen=True)
 class WithdrawRequest(Command):
-    """Set free cash aside to leave the venue."""
+    """Request a withdrawal of free cash."""
 
     kind = 18
     account: int
     amount: int
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack("<iiq", self.account, 0, self.amount)
 
 
 @dataclass(frozen=True)
 class WithdrawConfirm(Command):
-    """Say that a withdrawal was paid."""
+    """Confirm that a withdrawal was paid."""
 
     kind = 57
     withdrawal: int
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack("<q", self.withdrawal)
 
 
 @dataclass(frozen=True)
 class WithdrawReject(WithdrawConfirm):
-    """Say that a withdrawal will not be paid."""
+    """Reject a withdrawal."""
 
     kind = 58
 
@@ -84,7 +84,7 @@ class AgentSet(Command):
     allowed: tuple[int, ...] = ()
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         entries = (*self.allowed, *(0,) * 8)[:8]
         amounts = (self.order_value, self.spend, self.window_ns, self.exposure, self.expiry_ns)
         head = struct.pack("<ii32s", self.account, 0, self.public_key)
@@ -94,20 +94,20 @@ class AgentSet(Command):
 
 @dataclass(frozen=True)
 class AgentRevoke(Command):
-    """End an agent's key."""
+    """Revoke an agent's key."""
 
     kind = 20
     account: int
     public_key: bytes
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack("<ii32s", self.account, 0, self.public_key)
 
 
 @dataclass(frozen=True)
 class Stop(Command):
-    """Stop a key (scope 1), an account (2), a market (3) or the venue (4)."""
+    """Set the kill switch of a key (scope 1), an account (2), a market (3) or the venue (4)."""
 
     kind = 21
     account: int
@@ -117,41 +117,41 @@ class Stop(Command):
     reference: int = 0
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         what = (self.account, self.scope, self.subject, self.reason)
         return struct.pack("<iiiiq", *what, self.reference)
 
 
 @dataclass(frozen=True)
 class StopLift(Stop):
-    """Let what was stopped go on."""
+    """Lift a kill switch."""
 
     kind = 22
 
 
 @dataclass(frozen=True)
 class DeadlineSet(Command):
-    """Close all orders of the account at a time, unless set anew; 0 for never."""
+    """Set the dead man's switch: the time at which the account's orders are cancelled, or 0."""
 
     kind = 23
     account: int
     deadline_ns: int
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack("<iiq", self.account, 0, self.deadline_ns)
 
 
 @dataclass(frozen=True)
 class OnDisconnect(Command):
-    """Say whose orders go when this session's client does."""
+    """Set which orders are cancelled when this session's client disconnects."""
 
     kind = 28
     account: int
     scope: int
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack("<ii", self.account, self.scope)
 
 
@@ -170,7 +170,7 @@ class BoundsSet(Command):
     position_lots: int = 0
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         counts = (self.reduce_only, self.open_orders, self.positions)
         sizes = (self.order_lots, self.order_value, self.position_lots)
         return struct.pack("<iiiii4xqqq", self.scope, self.subject, *counts, *sizes)
@@ -178,31 +178,31 @@ class BoundsSet(Command):
 
 @dataclass(frozen=True)
 class SessionGone(Command):
-    """Say that a session's client is gone; said by the leader, in session 0."""
+    """Report that a session's client disconnected. The leader logs this in session 0."""
 
     kind = 65
     session: int
     next_sequence: int
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack("<iiq", self.session, 0, self.next_sequence)
 
 
 @dataclass(frozen=True)
 class Resume(Command):
-    """Say that a leader has begun to lead; said by itself, in session 0."""
+    """Report that a new leader took over. The leader logs this in session 0."""
 
     kind = 66
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return b""
 
 
 @dataclass(frozen=True)
 class KeyRegister(Command):
-    """Say what an owner's wallet has signed about a key; said by the leader, in session 0."""
+    """A key registration signed by an owner's wallet. The leader logs this in session 0."""
 
     kind = 67
     owner: bytes
@@ -217,7 +217,7 @@ class KeyRegister(Command):
     signature: bytes = bytes(65)
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack(
             "<20si32sqqiiq20si16s65s7x",
             self.owner,

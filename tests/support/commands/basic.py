@@ -1,7 +1,7 @@
-"""Commands as values, each with its frame: the layouts stated again, apart from the node's.
+"""Commands as values, each with its frame, encoded independently of the node.
 
-Every number is written out here again, on purpose: an offset changed by mistake in `node.domain`
-breaks these tests.
+Every layout is repeated here on purpose, so that an offset changed by mistake in `node.domain`
+fails the tests.
 """
 
 import struct
@@ -16,12 +16,12 @@ RULES_VERSION = 1
 
 @dataclass(frozen=True)
 class Command:
-    """What one frame says; `kind` is its type on the wire."""
+    """The content of one frame. `kind` is its type on the wire."""
 
     kind: ClassVar[int]
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         raise NotImplementedError
 
     def frame(self, sequence: int) -> bytes:
@@ -32,7 +32,7 @@ class Command:
 
 @dataclass(frozen=True)
 class Place(Command):
-    """A limit order; `price` is in the intent's own terms."""
+    """A limit order. `price` is the price of the share (YES or NO) that the intent trades."""
 
     kind = 1
     account: int
@@ -44,7 +44,7 @@ class Place(Command):
     time_in_force: int = TimeInForce.GTC
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack(
             "<iiqihhq",
             self.account,
@@ -59,7 +59,7 @@ class Place(Command):
 
 @dataclass(frozen=True)
 class PlaceWithTerms(Place):
-    """An order with more to say than a plain one."""
+    """An order with optional terms, such as an expiry time or an order group."""
 
     kind = 8
     expiry_ns: int = 0
@@ -70,20 +70,20 @@ class PlaceWithTerms(Place):
     self_trade: int = 0
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         times = (self.expiry_ns, self.accept_by_ns, self.spend)
         rest = struct.pack("<qqqiih6x", *times, self.flags, self.group, self.self_trade)
         return super().body() + rest
 
     def plain(self) -> Place:
-        """Return the order without what only terms can say."""
+        """Return the order without its optional terms."""
         who = (self.account, self.market, self.intent, self.price, self.lots)
         return Place(*who, self.client_order_id, self.time_in_force)
 
 
 @dataclass(frozen=True)
 class Cancel(Command):
-    """Take an order out, named by its id or, with id 0, by its client order id."""
+    """Cancel an order by its id or, with id 0, by its client order id."""
 
     kind = 2
     account: int
@@ -92,13 +92,13 @@ class Cancel(Command):
     client_order_id: int = 0
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack("<iiqq", self.account, self.market, self.order_id, self.client_order_id)
 
 
 @dataclass(frozen=True)
 class Reduce(Command):
-    """Make an order smaller by `lots`; it keeps its place."""
+    """Reduce an order by `lots`. It keeps its queue position."""
 
     kind = 3
     account: int
@@ -108,14 +108,14 @@ class Reduce(Command):
     client_order_id: int = 0
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         ids = (self.order_id, self.client_order_id)
         return struct.pack("<iiqqq", self.account, self.market, *ids, self.lots)
 
 
 @dataclass(frozen=True)
 class CancelAll(Command):
-    """Take orders of an account out: in a market, an event or everywhere; on a side or both."""
+    """Cancel an account's orders in a market, an event or everywhere, on one side or both."""
 
     kind = 4
     account: int
@@ -124,7 +124,7 @@ class CancelAll(Command):
     side: int = 0
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack("<iiii", self.account, self.market, self.event, self.side)
 
 
@@ -138,7 +138,7 @@ class Split(Command):
     lots: int
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack("<iiq", self.account, self.market, self.lots)
 
 
@@ -151,14 +151,14 @@ class Merge(Split):
 
 @dataclass(frozen=True)
 class Redeem(Command):
-    """Take the payout of a resolved market now, before its sweep comes by."""
+    """Claim the payout of a resolved market without waiting for the background job."""
 
     kind = 7
     account: int
     market: int
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack("<ii", self.account, self.market)
 
 
@@ -172,13 +172,13 @@ class AccountOpen(Command):
     mode: int = AccountMode.NET
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack("<ii20s4x32s", self.mode, 0, self.address, self.public_key)
 
 
 @dataclass(frozen=True)
 class Deposit(Command):
-    """Credit what arrived from outside."""
+    """Credit a deposit."""
 
     kind = 33
     account: int
@@ -186,20 +186,20 @@ class Deposit(Command):
     cursor: int
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack("<iiqq", self.account, 0, self.amount, self.cursor)
 
 
 @dataclass(frozen=True)
 class EventCreate(Command):
-    """Create a group of markets."""
+    """Create an event, which groups markets."""
 
     kind = 34
     name: bytes = b"an event"
     exclusive: int = 0
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack("<ii64s", self.exclusive, 0, self.name)
 
 
@@ -215,54 +215,54 @@ class MarketCreate(Command):
     name: bytes = b"a market"
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         numbers = (self.event, self.tick, self.taker_fee_bps, self.maker_fee_bps)
         return struct.pack("<iiii64s", *numbers, self.name)
 
 
 @dataclass(frozen=True)
 class Lifecycle(Command):
-    """Move a market along its life."""
+    """Change the state of a market."""
 
     market: int
     price: int = 0
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack("<ii", self.market, self.price)
 
 
 @dataclass(frozen=True)
 class MarketOpen(Lifecycle):
-    """Let orders in, for the first time or again."""
+    """Open or reopen a market."""
 
     kind = 36
 
 
 @dataclass(frozen=True)
 class MarketHalt(Lifecycle):
-    """Let no orders in for now."""
+    """Halt trading in a market."""
 
     kind = 37
 
 
 @dataclass(frozen=True)
 class MarketClose(Lifecycle):
-    """Let no orders in for good and cancel those that rest."""
+    """Close a market permanently and cancel its resting orders."""
 
     kind = 38
 
 
 @dataclass(frozen=True)
 class MarketResolve(Lifecycle):
-    """Pay `price` a lot of YES and the rest of a set's worth a lot of NO."""
+    """Resolve a market: a lot of YES pays `price`, and a lot of NO pays the rest."""
 
     kind = 39
 
 
 @dataclass(frozen=True)
 class MarketVoid(Lifecycle):
-    """Pay YES and NO alike."""
+    """Void a market: YES and NO pay the same."""
 
     kind = 40
 
@@ -277,13 +277,13 @@ class KeyGrant(Command):
     account: int = 0
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack("<ii32s", self.role, self.account, self.public_key)
 
 
 @dataclass(frozen=True)
 class KeyRevoke(KeyGrant):
-    """Take a key's rights away."""
+    """Revoke a key."""
 
     kind = 42
 
@@ -297,7 +297,7 @@ class Configure(Command):
     value: int
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack("<iiq", self.limit, 0, self.value)
 
 
@@ -308,13 +308,13 @@ class Checkpoint(Command):
     kind = 44
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return b""
 
 
 @dataclass(frozen=True)
 class SessionOpen(Command):
-    """Open a session for a key; said by the leader, in session 0 with sequence 0."""
+    """Open a session for a key. The leader logs this in session 0 with sequence 0."""
 
     kind = 64
     public_key: bytes
@@ -323,7 +323,7 @@ class SessionOpen(Command):
     signature: bytes = bytes(64)
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack(
             "<32sii32s64s", self.public_key, self.window, 0, self.nonce, self.signature
         )
@@ -331,7 +331,7 @@ class SessionOpen(Command):
 
 @dataclass(frozen=True)
 class Raw(Command):
-    """Bytes that are no command."""
+    """Arbitrary bytes in place of a command."""
 
     raw: bytes
 
@@ -342,7 +342,7 @@ class Raw(Command):
 
 @dataclass(frozen=True)
 class Shaped(Command):
-    """A frame of any type and length, with an account where most have one and zeros behind it."""
+    """A frame of any type and length, with an account at the usual offset and then zeros."""
 
     type_number: int
     size: int
@@ -355,7 +355,7 @@ class Shaped(Command):
 
 
 def record(session: int, frame: bytes) -> bytes:
-    """Return a frame as the log holds it."""
+    """Return the log record of a frame."""
     return struct.pack("<ii", session, 0) + frame
 
 
@@ -367,7 +367,7 @@ def group(
     trailer: bytes = b"",
     rules_version: int = RULES_VERSION,
 ) -> bytes:
-    """Return a log entry with these records under one stamp."""
+    """Return a log entry with these records and one timestamp."""
     parts = list(records)
     body = b"".join(parts)
     header = struct.pack(

@@ -1,4 +1,4 @@
-"""Frames that stand back to back, one by one: as they are, and as the log has them."""
+"""Splits concatenated frames into single frames or log records."""
 
 
 def split_frames(data: bytes) -> list[bytes]:

@@ -1,4 +1,4 @@
-"""Commands about the lives of markets and events, as values: layouts stated again."""
+"""Commands about the lifecycle of markets and events. See `tests.support.commands.basic`."""
 
 import struct
 from dataclasses import dataclass
@@ -8,20 +8,20 @@ from tests.support.commands.basic import Command
 
 @dataclass(frozen=True)
 class AuctionCall(Command):
-    """Begin the call phase of a market: now at 0, never at a negative time."""
+    """Schedule a market's call auction. Time 0 starts it now, and a negative time cancels it."""
 
     kind = 50
     market: int
     begins_at_ns: int = 0
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack("<i4xq", self.market, self.begins_at_ns)
 
 
 @dataclass(frozen=True)
 class MarketTimes(Command):
-    """Say when a market opens and closes by itself, and when its game starts."""
+    """Set a market's opening time, closing time and game start."""
 
     kind = 51
     market: int
@@ -30,14 +30,14 @@ class MarketTimes(Command):
     starts_at_ns: int = 0
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         times = (self.opens_at_ns, self.closes_at_ns, self.starts_at_ns)
         return struct.pack("<i4xqqq", self.market, *times)
 
 
 @dataclass(frozen=True)
 class Pause(Command):
-    """Set how strictly the venue, an event, a market or an account takes commands."""
+    """Set the pause level of the venue, an event, a market or an account."""
 
     kind = 52
     scope: int
@@ -45,20 +45,20 @@ class Pause(Command):
     level: int = 0
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack("<iiii", self.scope, self.subject, self.level, 0)
 
 
 @dataclass(frozen=True)
 class EventResolve(Command):
-    """Say which market of an exclusive event has won."""
+    """Resolve an exclusive event by naming the winning market."""
 
     kind = 53
     event: int
     winner: int
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack("<ii", self.event, self.winner)
 
 
@@ -71,7 +71,7 @@ class OutcomeName(Command):
     name: bytes
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack("<ii64s", self.market, 0, self.name)
 
 
@@ -86,7 +86,7 @@ class Convert(Command):
     ordinals: tuple[int, ...]
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         bits = sum(1 << ordinal for ordinal in set(self.ordinals))
         return struct.pack("<iiq", self.account, self.event, self.lots) + bits.to_bytes(
             128, "little"
@@ -103,13 +103,13 @@ class MergeOutcomes(Command):
     lots: int
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack("<iiq", self.account, self.event, self.lots)
 
 
 @dataclass(frozen=True)
 class Propose(Command):
-    """Propose what a closed market comes to."""
+    """Propose the resolution price of a closed market."""
 
     kind = 55
     market: int
@@ -117,7 +117,7 @@ class Propose(Command):
     evidence: bytes = bytes(32)
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack("<ii32s", self.market, self.price, self.evidence)
 
 
@@ -130,20 +130,20 @@ class Decide(Propose):
 
 @dataclass(frozen=True)
 class Dispute(Command):
-    """Dispute what is proposed."""
+    """Dispute a proposal."""
 
     kind = 26
     market: int
     evidence: bytes = bytes(32)
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack("<ii32s", self.market, 0, self.evidence)
 
 
 @dataclass(frozen=True)
 class Attest(Command):
-    """A resolver's word; the engine does not look at the signature."""
+    """A resolver's attestation. The engine does not check the signature."""
 
     kind = 27
     market: int
@@ -153,6 +153,6 @@ class Attest(Command):
     evidence: bytes = bytes(32)
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         head = struct.pack("<iiii", self.market, self.turn, self.price, 0)
         return head + self.evidence + self.public_key + bytes(64)

@@ -1,4 +1,4 @@
-"""Commands about orders that are there, each with its frame; see `tests.support.commands.basic`."""
+"""Commands for amendments, quotes and order groups. See `tests.support.commands.basic`."""
 
 import struct
 from dataclasses import dataclass
@@ -8,7 +8,7 @@ from tests.support.commands.basic import Command
 
 @dataclass(frozen=True)
 class Amend(Command):
-    """Give a resting order another price and total size, 0 to leave either."""
+    """Change a resting order's price and total size. 0 leaves a field unchanged."""
 
     kind = 9
     account: int
@@ -20,33 +20,33 @@ class Amend(Command):
     accept_by_ns: int = 0
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         ids = (self.account, self.market, self.order_id, self.client_order_id)
         return struct.pack("<iiqqiiqq", *ids, self.price, 0, self.lots, self.accept_by_ns)
 
 
 @dataclass(frozen=True)
 class AmendWithExpiry(Amend):
-    """The same, and another expiry; 0 leaves that."""
+    """An amendment that also changes the expiry time. 0 leaves it unchanged."""
 
     kind = 12
     expiry_ns: int = 0
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return super().body() + struct.pack("<q", self.expiry_ns)
 
 
 @dataclass(frozen=True)
 class Replace(Amend):
-    """Put another order in the stead of a resting one."""
+    """Replace a resting order with a new one."""
 
     kind = 10
     new_client_order_id: int = 0
     expiry_ns: int = 0
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return super().body() + struct.pack("<qq", self.new_client_order_id, self.expiry_ns)
 
 
@@ -80,7 +80,7 @@ class Leg:
 
 @dataclass(frozen=True)
 class Quote(Command):
-    """Enter several orders that only rest, or none; `count` is how many it says there are."""
+    """Place several post-only orders atomically."""
 
     kind = 11
     account: int
@@ -90,11 +90,11 @@ class Quote(Command):
 
     @property
     def count(self) -> int:
-        """How many legs the command says that it has."""
+        """The number of legs that the command declares."""
         return len(self.legs) if self.claimed is None else self.claimed
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         legs = b"".join(leg.encoded() for leg in self.legs)
         head, tail = (
             struct.pack("<ii", self.account, self.count),
@@ -113,25 +113,25 @@ class OrderGroupSet(Command):
     lots: int
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack("<iiq", self.account, self.group, self.lots)
 
 
 @dataclass(frozen=True)
 class OrderGroupReset(Command):
-    """Let a group fill up to its limit anew."""
+    """Reset an order group, so that it can fill up to its limit again."""
 
     kind = 14
     account: int
     group: int
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack("<ii", self.account, self.group)
 
 
 @dataclass(frozen=True)
 class OrderGroupTrigger(OrderGroupReset):
-    """Do what reaching the limit does."""
+    """Trigger an order group, as if it had reached its limit."""
 
     kind = 15

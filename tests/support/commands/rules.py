@@ -9,7 +9,7 @@ from tests.support.commands.basic import Command
 
 @dataclass(frozen=True)
 class ScheduleCreate(Command):
-    """Make a fee schedule, or find it."""
+    """Create a fee schedule, or return an existing one with the same terms."""
 
     kind = 45
     taker_bps: int = 0
@@ -19,7 +19,7 @@ class ScheduleCreate(Command):
     cap: int = 0
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         rates = (self.rebate_bps, self.taker_bps, self.maker_bps)
         return struct.pack("<iiiiq", self.shape, *rates, self.cap)
 
@@ -33,19 +33,19 @@ class ScheduleAssign(Command):
     schedule: int
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack("<ii", self.market, self.schedule)
 
 
 @dataclass(frozen=True)
 class FeeAccountName(Command):
-    """Have fees go to an account."""
+    """Set the account that receives fees."""
 
     kind = 47
     account: int
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack("<i4x", self.account)
 
 
@@ -57,7 +57,7 @@ class RulesSet(Command):
     version: int
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack("<i4x", self.version)
 
 
@@ -74,14 +74,14 @@ class GridSet(Command):
     min_value: int = 0
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         grid = (self.market, self.tick, self.edge, self.edge_tick)
         return struct.pack("<iiiiqq", *grid, self.min_lots, self.min_value)
 
 
 @dataclass(frozen=True)
 class GuardsSet(Command):
-    """Set how far a market's prices may go."""
+    """Set a market's price band and circuit breaker."""
 
     kind = 49
     market: int
@@ -92,6 +92,6 @@ class GuardsSet(Command):
     pause_ns: int = 0
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         prices = (self.market, self.reference, self.band, self.move)
         return struct.pack("<iiiiqq", *prices, self.window_ns, self.pause_ns)

@@ -8,7 +8,7 @@ from tests.support.commands.basic import Command
 
 @dataclass(frozen=True)
 class VaultBind(Command):
-    """Have money come and go by a vault alone."""
+    """Bind a vault. From then on, all deposits and withdrawals go through it."""
 
     kind = 60
     chain_id: int = 412_346
@@ -16,13 +16,13 @@ class VaultBind(Command):
     fee_owner: bytes = b"house".ljust(20, b".")
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack("<q20s4x20s4x", self.chain_id, self.vault, self.fee_owner)
 
 
 @dataclass(frozen=True)
 class InboxSeen(Command):
-    """What a replica has seen as an entry of the inbox."""
+    """A replica's report of an inbox entry."""
 
     kind = 61
     index: int
@@ -33,7 +33,7 @@ class InboxSeen(Command):
     hash: bytes
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         who = (self.index, self.entry, self.holder, self.owner)
         return struct.pack("<qii20s4x32s32s", *who, self.value, self.hash)
 
@@ -49,14 +49,14 @@ class BatchSign(Command):
     vault_version: int = 0
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         signed = (self.sequence, self.digest, self.signature)
         return struct.pack("<q32s65s3xi", *signed, self.vault_version)
 
 
 @dataclass(frozen=True)
 class VaultSeen(Command):
-    """How far the vault has come, as a replica has seen it."""
+    """A replica's report of how many batches the vault has settled."""
 
     kind = 63
     posted: int
@@ -64,5 +64,5 @@ class VaultSeen(Command):
     final: int
 
     def body(self) -> bytes:
-        """Return what follows the sequence."""
+        """Return the frame's bytes after the sequence number."""
         return struct.pack("<qqq", self.posted, self.safe, self.final)

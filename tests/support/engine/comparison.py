@@ -1,4 +1,4 @@
-"""The engine and the naive venue side by side: every command goes to both, and both must agree."""
+"""Sends every command to the engine and the reference model, and checks that they agree."""
 
 from dataclasses import astuple
 from itertools import compress
@@ -18,9 +18,9 @@ from tests.support.engine.venue_driver import (
     genesis,
     key_of,
 )
-from tests.support.reference_model.book import WHOLE, NaiveSchedule
-from tests.support.reference_model.keys import NaiveKeys
-from tests.support.reference_model.records import SETTLED, Fact, Fill, NaivePosition, Outcome
+from tests.support.reference_model.book import WHOLE, ModelSchedule
+from tests.support.reference_model.keys import ModelKeys
+from tests.support.reference_model.records import SETTLED, Fact, Fill, ModelPosition, Outcome
 
 MASS_REASONS = (
     CloseReason.CANCEL_ALL,
@@ -48,7 +48,7 @@ class Sender(NamedTuple):
 
 
 class VenuePair:
-    """A venue driver and a naive venue that execute the same commands, one a group."""
+    """The engine and the reference model, executing the same commands, one per log entry."""
 
     driver: type[VenueDriver] = VenueDriver
 
@@ -56,31 +56,31 @@ class VenuePair:
         """Start both from one genesis."""
         self.start = start or genesis()
         self.engine = self.driver(self.start)
-        self.naive = NaiveKeys(self.start.limits, self.start.shard, OPERATOR_KEY)
-        self.naive.rules = self.naive.next_rules = self.start.rules_version
+        self.model = ModelKeys(self.start.limits, self.start.shard, OPERATOR_KEY)
+        self.model.rules = self.model.next_rules = self.start.rules_version
         self.operator = Sender(self.engine.operator, Role.OPERATOR)
         self.last = Applied([], [])
 
     def open_account(self, mode: AccountMode, cash: int) -> Sender:
         """Open and fund the next account; return the sender that trades for it."""
-        number = len(self.naive.accounts) + 1
+        number = len(self.model.accounts) + 1
         self.execute(c.AccountOpen(address_of(number), key_of(number), mode))
         if cash:
-            self.execute(c.Deposit(number, cash, self.naive.deposit_cursor + 1))
+            self.execute(c.Deposit(number, cash, self.model.deposit_cursor + 1))
         return self.sender(key_of(number), number)
 
     def sender(self, public_key: bytes, account: int) -> Sender:
-        """Open a session for a trader's key; return who speaks in it."""
+        """Open a session for a trader's key and return its sender."""
         key: Any = self.engine.venue.key_by_public(public_key)
         session = self.engine.open_session(public_key)
         return Sender(session, Role.TRADER, account, key.number)
 
     def grant_resolver(self, public_key: bytes) -> None:
-        """Register a resolver's key at both."""
+        """Register a resolver's key in the engine and the model."""
         _, applied = self.engine.try_execute(c.KeyGrant(public_key, Role.RESOLVER))
         assert applied.replies[0].code == Code.OK
-        self.naive.resolvers.append(public_key)
-        self.naive.add_key(public_key)
+        self.model.resolvers.append(public_key)
+        self.model.add_key(public_key)
 
     def open_market(
         self, event: int, tick: int = 1, taker_fee_bps: int = 0, maker_fee_bps: int = 0
@@ -99,26 +99,26 @@ class VenuePair:
     def try_execute(self, command: c.Command, sender: Sender | None = None) -> Reply:
         """Execute a command in both venues and compare the results."""
         sender = sender or self.operator
-        expired = self.naive.begin_group(self.engine.venue.stamp_ns + self.engine.step_ns)
-        fills = self.naive.fills
-        self.naive.log_index = self.engine.venue.log_index + 1
-        expected = self.naive.apply(command, *sender[1:])
-        facts, fills = expired + self.naive.facts, fills + self.naive.fills
-        self.naive.end_group()
-        facts, fills = facts + self.naive.facts, fills + self.naive.fills
+        expired = self.model.begin_group(self.engine.venue.stamp_ns + self.engine.step_ns)
+        fills = self.model.fills
+        self.model.log_index = self.engine.venue.log_index + 1
+        expected = self.model.apply(command, *sender[1:])
+        facts, fills = expired + self.model.facts, fills + self.model.fills
+        self.model.end_group()
+        facts, fills = facts + self.model.facts, fills + self.model.fills
         reply, applied = self.engine.try_execute(command, sender.session)
         self.compare(command, reply, applied, expected, facts, fills)
         return reply
 
     def apply_leader_command(self, command: c.Command, key: int) -> None:
         """Log a command of the leader itself, about a key if it names one; compare the results."""
-        facts = self.naive.begin_group(self.engine.venue.stamp_ns + self.engine.step_ns)
-        code = self.naive.apply_leader_command(command, key)
-        facts = facts + self.naive.facts
-        self.naive.end_group()
+        facts = self.model.begin_group(self.engine.venue.stamp_ns + self.engine.step_ns)
+        code = self.model.apply_leader_command(command, key)
+        facts = facts + self.model.facts
+        self.model.end_group()
         applied = self.engine.apply_records([c.record(0, command.frame(0))])
         assert applied.replies[0].code == code, command
-        assert in_order(applied.facts) == in_order(facts + self.naive.facts), command
+        assert in_order(applied.facts) == in_order(facts + self.model.facts), command
 
     def compare(
         self,
@@ -129,12 +129,12 @@ class VenuePair:
         facts: list[Fact],
         fills: list[Fill],
     ) -> None:
-        """Compare what both have answered, and all that they have told."""
+        """Compare the replies and events of the engine and the model."""
         self.last = applied
         if isinstance(command, c.CancelAll):
-            # How many of its orders go at once and how many with the sweep is the engine's choice.
+            # The model does not predict how many orders are left to the background job.
             assert reply.filled <= min(
-                expected.filled, self.naive.limits[Limit.CANCELS_PER_COMMAND]
+                expected.filled, self.model.limits[Limit.CANCELS_PER_COMMAND]
             )
             expected = expected._replace(filled=reply.filled)
         assert (reply.code, reply.result, reply.filled) == expected, command
@@ -142,44 +142,44 @@ class VenuePair:
         assert in_order(applied.facts) == in_order(facts), command
 
     def pass_time(self, span_ns: int) -> None:
-        """Let time pass without a command; what happens by itself must be the same."""
+        """Advance time without a command, and compare the resulting events."""
         step_ns, self.engine.step_ns = self.engine.step_ns, span_ns
-        facts = self.naive.begin_group(self.engine.venue.stamp_ns + span_ns)
-        self.naive.end_group()
+        facts = self.model.begin_group(self.engine.venue.stamp_ns + span_ns)
+        self.model.end_group()
         applied = self.engine.apply_records([])
-        assert in_order(applied.facts) == in_order(facts + self.naive.facts)
+        assert in_order(applied.facts) == in_order(facts + self.model.facts)
         self.engine.step_ns = step_ns
 
     def check(self) -> None:
-        """Compare all state, and check what must hold whatever happens."""
+        """Compare all state and check the invariants."""
         self.check_equal()
         check_conserved(self.engine)
         check_keys(self.engine)
-        check_groups(self.engine, self.naive)
-        for market in self.naive.markets:
+        check_groups(self.engine, self.model)
+        for market in self.model.markets:
             check_book(self.engine, market)
 
     def check_equal(self) -> None:
         """Compare every balance, position, order and depth."""
         engine = self.engine
         treasury = engine.venue.state.treasury
-        assert (treasury.deposits, treasury.fees) == (self.naive.deposits, self.naive.fees)
-        pending = sum(amount for _, amount in self.naive.withdrawals.values())
-        assert (treasury.withdrawn, treasury.pending) == (self.naive.withdrawn, pending)
+        assert (treasury.deposits, treasury.fees) == (self.model.deposits, self.model.fees)
+        pending = sum(amount for _, amount in self.model.withdrawals.values())
+        assert (treasury.withdrawn, treasury.pending) == (self.model.withdrawn, pending)
         counters = (treasury.orders, treasury.fills, treasury.deposit_cursor)
-        naive = self.naive
-        assert counters == (naive.orders_made, naive.fills_made, naive.deposit_cursor)
-        for number, account in self.naive.accounts.items():
+        model = self.model
+        assert counters == (model.orders_made, model.fills_made, model.deposit_cursor)
+        for number, account in self.model.accounts.items():
             assert engine.cash(number) == (account.cash_free, account.cash_locked), number
-            for market in self.naive.markets:
-                position = account.positions.get(market, NaivePosition())
+            for market in self.model.markets:
+                position = account.positions.get(market, ModelPosition())
                 assert engine.shares(number, market) == astuple(position), (number, market)
-        for number, record in self.naive.markets.items():
+        for number, record in self.model.markets.items():
             assert engine.state_of(number) == record.state, number
             depth = record.book.depth()
             assert engine.depth(number) == depth, number
             assert engine.feed.levels(number) == depth, number
-            owned = [one.positions.get(number) for one in self.naive.accounts.values()]
+            owned = [one.positions.get(number) for one in self.model.accounts.values()]
             interest = sum(position.yes for position in owned if position is not None)
             assert engine.ticker(number) == (*engine.feed.ticker(number), interest), number
             assert engine.resting_orders(number) == engine.public.queue(number), number
@@ -195,18 +195,18 @@ def flat(levels: dict[int, list[Any]]) -> list[Any]:
 
 
 def in_order(facts: list[Fact]) -> list[Fact]:
-    """Return facts, sorted where nobody promises an order: mass cancels and payouts."""
+    """Return the facts, sorting mass cancels and payouts, whose order is unspecified."""
     mass = [fact for fact in facts if is_mass(fact)]
     return [fact for fact in facts if not is_mass(fact)] + sorted(mass)
 
 
 def is_mass(fact: Fact) -> bool:
-    """Whether the fact may be a sweep's."""
+    """Return whether a background job may have produced the fact."""
     return fact.kind == "redeemed" or (fact.kind == "closed" and fact.detail in MASS_REASONS)
 
 
 def check_conserved(engine: VenueDriver) -> None:
-    """Check invariant 7: all that came and did not leave is somewhere; locks = cost of orders."""
+    """Check invariant 7: money is conserved, and locked cash equals the cost of open orders."""
     state: Any = engine.venue.state
     accounts = state.accounts[1:]
     cash = sum(account.cash_free + account.cash_locked for account in accounts)
@@ -235,7 +235,7 @@ def resting(account: Any) -> list[Any]:
 
 
 def check_shares(event: Any) -> None:
-    """Check that what stands behind an event's shares is what they are worth, whoever wins."""
+    """Check that an event's collateral equals the value of its shares for every outcome."""
     owed, left, open_markets = 0, WHOLE, []
     for market in event.markets:
         yes = sum(position.yes_free + position.yes_locked for position in market.positions)
@@ -257,7 +257,7 @@ def check_shares(event: Any) -> None:
 
 
 def check_keys(engine: VenueDriver) -> None:
-    """Check that each key knows its orders, oldest first, and what they have locked."""
+    """Check each key's list of orders (oldest first) and their locked total."""
     state: Any = engine.venue.state
     keys = [key for key in state.keys if key is not None]
     of_key: dict[int, list[Any]] = {key.number: [] for key in keys}
@@ -277,24 +277,24 @@ def check_keys(engine: VenueDriver) -> None:
             assert key.agent.offered == sum(compress(dearer, sales))
 
 
-def check_groups(engine: VenueDriver, naive: NaiveKeys) -> None:
+def check_groups(engine: VenueDriver, model: ModelKeys) -> None:
     """Check that each group has its limit, its fills and its orders, oldest first."""
     state: Any = engine.venue.state
     pages = [page for part in state.registers.order_groups.table.parts for page in part.values()]
     groups = [group for page in pages for group in page.records if group is not None]
     known = {(group.account.number, group.number): group for group in groups}
-    assert known.keys() == naive.groups.keys()
+    assert known.keys() == model.groups.keys()
     for named, group in known.items():
-        expected = naive.groups[named]
+        expected = model.groups[named]
         filled = group.fills.total(state.stamp_ns)
         assert (group.limit, group.state) == (expected.limit, 1 + expected.triggered), named
-        assert filled == expected.filled(naive.now_ns), named
+        assert filled == expected.filled(model.now_ns), named
         assert group.state != 1 or filled < group.limit
         orders, member = [], group.first
         while member is not None:
             orders.append(member.order)
             member = member.newer
-        mine = [one for one in naive.accounts[named[0]].orders.values() if one.group == named[1]]
+        mine = [one for one in model.accounts[named[0]].orders.values() if one.group == named[1]]
         assert [one.id for one in orders] == sorted(one.order_id for one in mine)
         assert all(one.membership.group is group for one in orders)
     for market in state.markets[1:]:
@@ -302,12 +302,12 @@ def check_groups(engine: VenueDriver, naive: NaiveKeys) -> None:
         while member is not None:
             ids.append(member.order.id)
             member = member.below
-        mine = [one for one in naive.orders.values() if one.group and one.market == market.number]
+        mine = [one for one in model.orders.values() if one.group and one.market == market.number]
         assert ids == sorted((one.order_id for one in mine), reverse=True)
 
 
 def check_position(position: Any) -> None:
-    """Check that nothing is negative, locks are what sales hold, and NET pairs are gone."""
+    """Check that nothing is negative, locks match sell orders, and NET accounts hold no pairs."""
     free = (position.yes_free, position.no_free)
     assert min(*free, position.yes_locked, position.no_locked) >= 0
     locked = {2: 0, 4: 0}
@@ -334,16 +334,17 @@ def lock_of(order: Any) -> int:
         return 0
     agreed = order.schedule
     rates = (agreed.taker_bps, agreed.maker_bps, agreed.shape, agreed.rebate_bps, agreed.cap)
-    schedule = NaiveSchedule(*rates)
+    schedule = ModelSchedule(*rates)
     so_far = order.fee_whole * 10**8 + order.fee_rest
     most = so_far + schedule.worst(order.price) * order.leaves
     return int(order.price * order.leaves + schedule.due(most) - schedule.due(so_far))
 
 
 def check_book(engine: VenueDriver, market: int) -> None:
-    """Check invariant 8: never crossed or locked, first in first out, leaves within the order.
+    """Check invariant 8: the book is not crossed or locked, is FIFO, and has valid leaves.
 
-    What a call has gathered crosses until it has traded, or until its market's end has swept it.
+    A book may stay crossed after an auction starts, until it has uncrossed or its orders are
+    cancelled.
     """
     record: Any = engine.venue.market(market)
     called = (MarketState.AUCTION, MarketState.UNCROSSING, MarketState.CLOSED)

@@ -1,7 +1,7 @@
-"""Watches that every page is touched before it changes, as a checkpoint at work needs it to be.
+"""Checks that every page is touched before it changes, as a running checkpoint requires.
 
-A record that changes first puts what comes later into a snapshot. Nobody sees that unless a
-checkpoint is still being encoded at that very command, so here one is, in effect, at each.
+A page that changes first leaks later state into the snapshot. That shows only if a checkpoint is
+running during that command, so this module simulates one for every command.
 """
 
 from collections.abc import Iterator
@@ -41,9 +41,9 @@ def pages_of(state: Any) -> list[Page]:
 
 @contextmanager
 def touched_before_changed(state: Any) -> Iterator[None]:
-    """Fail when what runs inside changes a page of `state` that it has not touched before.
+    """Fail if the block changes a page of `state` without touching it first.
 
-    The pages are as dirty, clean and frozen afterwards as they would be without this.
+    The check does not affect which pages are dirty, clean or frozen afterwards.
     """
     pages = pages_of(state)
     if len(pages) > MOST_PAGES:

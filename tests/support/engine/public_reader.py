@@ -1,4 +1,4 @@
-"""What a reader makes of a market's public events, to be compared with what the venue says."""
+"""Rebuilds market data from public events, for comparison with the venue's own."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 @dataclass
 class Traded:
-    """All fills of a market so far, as its statistics tell them."""
+    """The trade statistics of a market."""
 
     price: int = 0
     side: int = 0
@@ -49,14 +49,14 @@ def ticker_of(depth: dict[tuple[Side, int], int], traded: Traded) -> tuple[int, 
 
 @dataclass
 class Feed:
-    """What a subscriber knows who follows every stream: sequences without gaps, and the depth."""
+    """A subscriber of all streams. It checks sequence numbers and rebuilds the depth."""
 
     sequences: dict[tuple[str, int], int] = field(default_factory=lambda: defaultdict(int))
     depth: dict[int, dict[tuple[Side, int], int]] = field(default_factory=lambda: defaultdict(dict))
     traded: dict[int, Traded] = field(default_factory=lambda: defaultdict(Traded))
 
     def follow(self, events: Iterable[Event]) -> None:
-        """Read events as they come; a stream that skips or repeats a number is an error."""
+        """Read events in order. A stream that skips or repeats a number is an error."""
         for event in events:
             family = "venue" if event.kind >= 224 else "market" if event.kind >= 192 else "account"
             stream = (family, event.stream)
@@ -74,7 +74,7 @@ class Feed:
         return {level: lots for level, lots in self.depth[market].items() if lots}
 
     def ticker(self, market: int) -> tuple[int, ...]:
-        """Return what a ticker of the market must say, from its best bid on."""
+        """Return the expected ticker fields of a market, from the best bid on."""
         return ticker_of(self.levels(market), self.traded[market])
 
 
@@ -83,16 +83,16 @@ Resting = tuple[int, int, Side, int]
 
 
 class PublicOrders:
-    """All orders of all books, from what is told to the public of each group."""
+    """All resting orders, rebuilt from the public events of each log entry."""
 
     def __init__(self) -> None:
-        """Know no market."""
+        """Start without markets."""
         self._scan = BookOrders()
         self._orders: dict[int, dict[int, Resting]] = {}
         self._sequences: dict[int, int] = {}
 
     def follow(self, events: bytes) -> None:
-        """Read what a group has changed; a market that it has created is followed from then on."""
+        """Apply the events of one log entry. New markets are tracked from their creation."""
         for changes in self._scan.changes(events):
             for frame in split_frames(changes.frames):
                 self._take(frame)

@@ -1,7 +1,7 @@
-"""The engine and the naive venue side by side, with a vault bound: trading must be the same.
+"""Compares the engine with the reference model when a vault is bound.
 
-The naive venue has no batches. It is told when one was cut, because then requests to withdraw are
-answered, oldest first; and it knows what only a vault may do.
+The model has no batches. When the engine seals one, the model pays its pending withdrawals, oldest
+first. It also rejects what only a vault may do.
 """
 
 from typing import Any
@@ -21,14 +21,14 @@ MOST_WITHDRAWALS = 64
 
 
 def is_paid(fact: Fact | None) -> bool:
-    """Whether a request was answered by a batch."""
+    """Return whether the fact is a withdrawal paid by a batch."""
     if fact is None or fact.kind != "withdrawal":
         return False
     return fact.detail == WithdrawalState.CONFIRMED
 
 
 def is_answer(event: Event) -> bool:
-    """Whether an event says that a request was answered by a batch."""
+    """Return whether the event is a withdrawal paid by a batch."""
     return is_paid(fact_of(event))
 
 
@@ -45,19 +45,19 @@ class BoundPair(VenuePair):
         self.execute(c.Configure(Limit.BATCH_GAS, gas))
 
     def open_account(self, mode: AccountMode, cash: int) -> Sender:
-        """Open the next account and fund it by the vault; the first binds that."""
-        number = len(self.naive.accounts) + 1
+        """Open the next account and fund it through the vault. The first call binds the vault."""
+        number = len(self.model.accounts) + 1
         self.execute(c.AccountOpen(address_of(number), key_of(number), mode))
         if number == 1:
             assert self.engine.bind(address_of(1)) == 1
-            self.naive.is_bound, self.naive.fee_account = True, 1
+            self.model.is_bound, self.model.fee_account = True, 1
             for key in REPLICAS:  # Like resolvers, they have no account.
-                self.naive.resolvers.append(key)
-                self.naive.add_key(key)
+                self.model.resolvers.append(key)
+                self.model.add_key(key)
         self.engine.deposit(address_of(number), cash)
-        self.naive.deposit_cursor += 1
-        self.naive.deposits += cash
-        self.naive.accounts[number].cash_free += cash
+        self.model.deposit_cursor += 1
+        self.model.deposits += cash
+        self.model.accounts[number].cash_free += cash
         return self.sender(key_of(number), number)
 
     def try_execute(self, command: c.Command, sender: Sender | None = None) -> Reply:
@@ -70,35 +70,35 @@ class BoundPair(VenuePair):
         reply, applied = self.engine.try_execute(command, sender.session)
         paid = [fact.order_id for fact in applied.facts if is_paid(fact)]
         cuts = sum(event.kind == EventType.BATCH_CUT for event in applied.events)
-        told = self.naive.begin_group(now_ns)
+        facts = self.model.begin_group(now_ns)
         if is_due and cuts:
             self.pay_oldest(paid)
             cuts -= 1
-        fills = self.naive.fills
-        self.naive.log_index = self.engine.venue.log_index
-        expected = self.naive.apply(command, *sender[1:])
-        told, fills = told + self.naive.facts, fills + self.naive.fills
-        self.naive.end_group()
-        told, fills = told + self.naive.facts, fills + self.naive.fills
+        fills = self.model.fills
+        self.model.log_index = self.engine.venue.log_index
+        expected = self.model.apply(command, *sender[1:])
+        facts, fills = facts + self.model.facts, fills + self.model.fills
+        self.model.end_group()
+        facts, fills = facts + self.model.facts, fills + self.model.fills
         for _ in range(cuts):
-            self.naive.facts = []
+            self.model.facts = []
             self.pay_oldest(paid)
-            told = told + self.naive.facts
+            facts = facts + self.model.facts
         assert not paid
-        said = Applied(applied.replies, [one for one in applied.events if not is_answer(one)])
-        self.compare(command, reply, said, expected, told, fills)
+        compared = Applied(applied.replies, [one for one in applied.events if not is_answer(one)])
+        self.compare(command, reply, compared, expected, facts, fills)
         return reply
 
     def pay_oldest(self, paid: list[int]) -> None:
-        """Let money leave that waits at the naive venue; the engine must have paid the same.
+        """Pay the model's oldest pending withdrawals, and check that the engine paid the same.
 
-        What an operator has stopped keeps its own.
+        Accounts that an operator has stopped are not paid.
         """
-        for number in sorted(self.naive.withdrawals)[:MOST_WITHDRAWALS]:
-            account, amount = self.naive.withdrawals[number]
-            if self.naive.keeps_money(account):
-                self.naive.give_back(number)
+        for number in sorted(self.model.withdrawals)[:MOST_WITHDRAWALS]:
+            account, amount = self.model.withdrawals[number]
+            if self.model.keeps_money(account):
+                self.model.give_back(number)
                 continue
             assert paid.pop(0) == number
-            del self.naive.withdrawals[number]
-            self.naive.withdrawn += amount
+            del self.model.withdrawals[number]
+            self.model.withdrawn += amount

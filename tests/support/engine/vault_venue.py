@@ -1,7 +1,6 @@
-"""A venue whose money is a vault's: replicas that tell it of the chain, and the vault beside it.
+"""A venue driver with a model of the vault, and replicas that report the chain to the venue.
 
-Every batch that the venue cuts is settled by the model at once, and the two ledgers are compared
-after every group.
+The model settles every sealed batch at once. The two ledgers are compared after every log entry.
 """
 
 from typing import Any
@@ -30,7 +29,7 @@ class BoundVenue(VenueDriver):
         super().__init__(start, window, step_ns)
 
     def bind(self, fee_owner: bytes = VaultBind().fee_owner, version: int = 1) -> int:
-        """Bind a new vault and let three replicas in; return the fee owner's account."""
+        """Bind a new vault and grant three replica keys. Return the fee owner's account."""
         account = self.execute(VaultBind(fee_owner=fee_owner)).result
         self.vault = VaultModel(version=version)
         assert self.vault.open(fee_owner) == 1
@@ -40,7 +39,7 @@ class BoundVenue(VenueDriver):
         return account
 
     def apply_group(self, group: bytes) -> Applied:
-        """Apply a group, settle the batches that it has cut, and compare the ledgers."""
+        """Apply a log entry, settle the batches that it sealed, and compare the ledgers."""
         applied = super().apply_group(group)
         if self.vault is not None:
             for event in applied.events:
@@ -67,12 +66,12 @@ class BoundVenue(VenueDriver):
         return applied
 
     def deposit(self, owner: bytes, amount: int) -> Applied:
-        """Deposit on the chain, and have most replicas see it."""
+        """Deposit on the chain, and let a majority of replicas report it."""
         assert self.vault is not None
         return self.report_entry(self.vault.deposit(owner, amount))
 
     def report(self, posted: int | None = None) -> None:
-        """Let most replicas sign the last batch and say that all up to one are final."""
+        """Let a majority of replicas sign the last batch and report batches as final."""
         assert self.vault is not None
         last = self.vault.sequence if posted is None else posted
         for session in self.replicas[:2]:
@@ -80,7 +79,7 @@ class BoundVenue(VenueDriver):
             self.execute(VaultSeen(last, last, last), session)
 
     def flush(self) -> None:
-        """Let time pass until the vault has been told everything."""
+        """Advance time until the vault has received every change."""
         state: Any = self.venue.state
         for _ in range(200):
             self.report()
@@ -108,10 +107,10 @@ def settled_value(market: Any, yes: int, no: int) -> int:
 
 
 def check_ledgers(state: Any, vault: VaultModel) -> None:
-    """Check that the vault has what the venue says, and that lanes explain all the rest.
+    """Check that the vault's ledger plus the unsealed changes equals the venue's.
 
-    Cash to the vault is free and locked cash, open withdrawals and complete sets; a settled
-    position is worth its price on both sides, whoever of them has paid already.
+    For the vault, cash is free and locked cash, open withdrawals and complete sets. A position in a
+    settled market counts at its final price on both sides, whether or not it has been paid.
     """
     bound = state.vault
     assert [holder.owner for holder in bound.accounts[1:]] == vault.owners[

@@ -39,7 +39,7 @@ class Reply(NamedTuple):
 
 
 class Event(NamedTuple):
-    """One event frame: its header and the bytes behind it."""
+    """One event frame: its header fields and its body."""
 
     kind: EventType
     log_index: int
@@ -52,19 +52,19 @@ class Event(NamedTuple):
 
 @dataclass
 class Applied:
-    """What one group came to."""
+    """The replies and events of one log entry."""
 
     replies: list[Reply]
     events: list[Event]
 
     @property
     def facts(self) -> list[Fact]:
-        """The private events, as the naive venue tells them."""
+        """The private events, in the reference model's form."""
         return [fact for event in self.events if (fact := fact_of(event))]
 
     @property
     def fills(self) -> list[Fill]:
-        """The public fills, as the naive venue tells them."""
+        """The public fills, in the reference model's form."""
         return [fill_of(event) for event in self.events if event.kind == EventType.FILL]
 
 
@@ -160,14 +160,14 @@ def fact_of_outcomes(event: Event) -> Fact | None:
 
 
 def fill_of(event: Event) -> Fill:
-    """Return a public FILL as the naive venue tells it."""
+    """Return a public FILL in the reference model's form."""
     fields = struct.unpack("<qiiqiiqq", event.body)
     fill_id, price, kind, lots, side, _, maker, taker = fields
     return Fill(event.stream, fill_id, price, MatchKind(kind), lots, Side(side), maker, taker)
 
 
 def genesis(shard: int = 0, rules_version: int = RULES_VERSION, **limits: int) -> Genesis:
-    """Return a genesis with the default limits but for those named, in lower case."""
+    """Return a genesis with default limits, except those given by their lower-case names."""
     values = list(default_limits())
     for name, value in limits.items():
         values[Limit[name.upper()]] = value
@@ -190,9 +190,9 @@ class VenueDriver:
     def __init__(
         self, start: Genesis | None = None, window: int = 1024, step_ns: int = SECOND_NS
     ) -> None:
-        """Make the venue and open the operator's session, whose number is `operator`.
+        """Create the venue and open the operator's session, whose number is `operator`.
 
-        Every group is `step_ns` later than the last.
+        Each log entry is `step_ns` later than the previous one.
         """
         self.genesis = start or genesis()
         self.step_ns = step_ns
@@ -205,7 +205,7 @@ class VenueDriver:
         self.operator = self.open_session(OPERATOR_KEY, window)
 
     def apply_group(self, group: bytes) -> Applied:
-        """Apply the bytes of one group at the next index."""
+        """Apply the bytes of one log entry at the next index."""
         index = self.venue.log_index + 1
         self.log.append((index, group))
         with touched_before_changed(self.venue.state):
@@ -219,7 +219,7 @@ class VenueDriver:
         return applied
 
     def apply_records(self, records: Sequence[bytes]) -> Applied:
-        """Apply logged records as one group, a step after the last."""
+        """Apply records as one log entry, `step_ns` after the previous one."""
         return self.apply_group(
             c.group(records, self.venue.stamp_ns + self.step_ns, shard=self.venue.genesis.shard)
         )
@@ -253,13 +253,13 @@ class VenueDriver:
         return c.record(number, command.frame(sequence))
 
     def try_execute(self, command: c.Command, session: int | None = None) -> tuple[Reply, Applied]:
-        """Apply one command as a group; return its reply, and all replies and events."""
+        """Apply one command as a log entry. Return its reply, and all replies and events."""
         applied = self.apply_records([self.record(command, session)])
         (reply,) = applied.replies
         return reply, applied
 
     def apply_commands(self, commands: Iterable[c.Command], session: int | None = None) -> Applied:
-        """Apply several commands as one group."""
+        """Apply several commands as one log entry."""
         return self.apply_records([self.record(command, session) for command in commands])
 
     def execute(self, command: c.Command, session: int | None = None) -> Reply:
@@ -283,14 +283,14 @@ class VenueDriver:
         return (*yes, position.no_free, position.no_locked)
 
     def depth(self, market: int) -> dict[tuple[Side, int], int]:
-        """Return the depth of a market as the venue reads it out."""
+        """Return the depth of a market as the venue reports it."""
         record = self.venue.market(market)
         assert record is not None
         levels = struct.iter_unpack("<iiq", depth_bytes(record, 20_000))
         return {(Side(side), price): lots for price, side, lots in levels}
 
     def ticker(self, market: int) -> tuple[int, ...]:
-        """Return what the venue says in a ticker of a market, from its best bid on."""
+        """Return the venue's ticker fields for a market, from the best bid on."""
         record = self.venue.market(market)
         assert record is not None
         number, state, sequence, *rest = struct.unpack("<iiqiiqqiiqqqiiq", ticker_bytes(record))
@@ -354,7 +354,7 @@ class VenueDriver:
         return self.twin(venue, {})
 
     def twin(self, venue: Venue, saved: dict[bytes, bytes]) -> "VenueDriver":
-        """Return a driver that speaks to another venue in the sessions of this one."""
+        """Return a driver for another venue, with this driver's sessions."""
         twin: VenueDriver = object.__new__(VenueDriver)
         twin.genesis, twin.operator = self.genesis, self.operator
         twin.venue, twin.saved = venue, dict(saved)

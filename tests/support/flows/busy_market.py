@@ -34,7 +34,7 @@ def dense_step(random: Random, number: int) -> Step:
 
 
 def dense_order(random: Random, account: int, market: int, number: int) -> c.Place:
-    """Return an order of a busy market, every third of a group."""
+    """Return an order of a busy market. One in three is in an order group."""
     intent = random.choice((1, 1, 3, 3, 2, 4))
     price = 5_000 + 100 * random.randint(-2, 2)
     size = random.choice((1, 2, 3, 5, 8, 20))
@@ -46,7 +46,7 @@ def dense_order(random: Random, account: int, market: int, number: int) -> c.Pla
 
 
 def dense_change(random: Random, market: int, number: int) -> Step:
-    """Return a step that changes an order of a busy market, or puts another in its stead."""
+    """Return a step that amends or replaces an order of a busy market."""
     change = (5_000 + 100 * random.randint(-2, 2), random.choice((0, 1, 3, 8, 20)))
     named = (random.randint(0, 9), random.random() < 0.5)
     if random.random() < 0.5:
@@ -73,7 +73,7 @@ def rare_command(random: Random, account: int, market: int, kind: float) -> c.Co
 
 
 def quote_of(random: Random, account: int, market: int, number: int) -> o.Quote:
-    """Return a quote of a few legs around the middle; some of them take others' places."""
+    """Return a quote of a few legs near the mid price. Some legs replace existing orders."""
     legs = []
     for place in range(random.randint(1, 4)):
         intent = random.choice((1, 1, 3, 3, 2, 4))

@@ -1,4 +1,4 @@
-"""Steps of flows that are about keys and clients, and what a new leader says."""
+"""Flow steps for keys, disconnects and leader changes."""
 
 from dataclasses import dataclass
 
@@ -18,13 +18,13 @@ SPARE = tuple(b"spare" + number.to_bytes(27, "big") for number in range(3))
 
 @dataclass(frozen=True)
 class Leave(c.Command):
-    """Have the client of an account's key go: a flow makes a SESSION_GONE of it."""
+    """Disconnect the client of an account's key. A flow turns this into a SESSION_GONE."""
 
     kind = a.SessionGone.kind
     account: int
 
     def body(self) -> bytes:
-        """Never: it is in no log."""
+        """Not supported: this step is never logged."""
         raise NotImplementedError
 
 

@@ -1,4 +1,4 @@
-"""Commands about the lives of markets and events, for flows."""
+"""Flow steps for the lifecycle of markets and events."""
 
 from hypothesis import strategies as st
 

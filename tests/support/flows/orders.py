@@ -1,4 +1,4 @@
-"""Steps of flows about orders for money, groups of orders, quotes, and orders that change."""
+"""Flow steps for orders by amount, order groups, quotes and amendments."""
 
 from hypothesis import strategies as st
 

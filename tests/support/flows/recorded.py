@@ -1,8 +1,7 @@
-"""Recorded order flow, where there is any, as commands.
+"""Reads recorded order flow as commands.
 
-Rows are `t_ms,market,action,ref,side,price,lots`.
-
-The files are no part of the project. QUORUMBOOK_FLOW_DIR names their folder.
+Rows are `t_ms,market,action,ref,side,price,lots`. The files are not part of the project.
+QUORUMBOOK_FLOW_DIR names their folder.
 """
 
 import csv
@@ -21,7 +20,7 @@ TAKER = 1_001
 
 
 def recorded_files() -> list[Path]:
-    """Return the recorded files that are at hand, in order of name."""
+    """Return the available recorded files, sorted by name."""
     folder = os.environ.get("QUORUMBOOK_FLOW_DIR")
     folders = [Path(folder)] if folder else [ROOT.parent / "shared" / "data"]
     return sorted(path for folder in folders for path in folder.glob("*.csv.gz"))

@@ -1,4 +1,4 @@
-"""Commands that set what trading is bound to, for the flows of properties."""
+"""Flow steps that set fees, tick sizes and price bands."""
 
 from hypothesis import strategies as st
 

@@ -1,6 +1,6 @@
-"""Flows of commands for properties.
+"""Hypothesis strategies for flows: sequences of commands for property tests.
 
-A small venue, small numbers, and every kind of trouble between them.
+The venue and the numbers are small, so that commands interact often.
 """
 
 from collections.abc import Iterator
@@ -96,7 +96,8 @@ class Setting:
     def start(self, bound: VenuePair | None = None) -> "Flow":
         """Return the venue before the first command, with accounts 1 and 2 NET, 3 and 4 HOLD.
 
-        In `bound`, if that is given, the money is a vault's, and fees go to account 1.
+        If `bound` is given, that pair is used. Its vault holds the money, and account 1 gets the
+        fees.
         """
         pair = bound or VenuePair(self.genesis())
         modes = (AccountMode.NET, AccountMode.NET, AccountMode.HOLD, AccountMode.HOLD)
@@ -126,7 +127,7 @@ class Setting:
         return Flow(pair, senders, bots)
 
     def make_markets(self, pair: VenuePair) -> None:
-        """Create an event and open or call its markets; one that has no name yet stays shut."""
+        """Create an event, and open its markets or start their auctions. Unnamed ones stay shut."""
         event = pair.execute(c.EventCreate(exclusive=self.outcomes)).result
         rules = [c.MarketCreate(event, self.tick, *fees) for fees in self.fees]
         unnamed = self.outcomes == EventKind.AUGMENTED
@@ -138,15 +139,15 @@ class Setting:
             pair.execute((AuctionCall if market <= self.called else c.MarketOpen)(market))
 
     def make_groups(self, pair: VenuePair) -> None:
-        """Give all accounts but the last a group of orders, if there are to be any."""
+        """Give every account but the last an order group, if the setting has them."""
         for account in range(1, ACCOUNTS) if self.group_lots else ():
             pair.execute(o.OrderGroupSet(account, 1, self.group_lots))
 
 
 class Step(NamedTuple):
-    """One command of a flow; `back` and `by_client` say how it names an order, if it names one.
+    """One command of a flow. `back` and `by_client` select the order that it refers to.
 
-    A bot's is said by another key of its account: an agent's, or account 2's laptop.
+    A bot's step is sent with another key of its account: an agent's, or account 2's laptop key.
     """
 
     command: c.Command
@@ -157,7 +158,7 @@ class Step(NamedTuple):
 
 
 class Flow(NamedTuple):
-    """A pair of venues and who speaks to it."""
+    """A venue pair and the senders of its commands."""
 
     pair: VenuePair
     senders: list[Sender]
@@ -165,44 +166,44 @@ class Flow(NamedTuple):
 
     def command_of(self, step: Step) -> c.Command:
         """Return the step's command with the order that it names filled in."""
-        command, naive = step.command, self.pair.naive
+        command, model = step.command, self.pair.model
         if isinstance(command, key_flows.Leave):
             session = self.sender_of(step, command).session
             return SessionGone(session, self.pair.engine.next_sequence[session])
         if isinstance(command, c.Place) and command.account == 2 and command.client_order_id % 2:
-            # Every other order of account 2 is of account 5, if that is a subaccount.
-            sibling = naive.accounts.get(5)
+            # Every second order of account 2 goes to account 5, if that is a subaccount.
+            sibling = model.accounts.get(5)
             return replace(command, account=5) if sibling and sibling.owner else command
         if not isinstance(command, NAMING):
             return command
-        live = list(naive.orders.values())[::-1]
-        if step.back >= len(live):  # Name one that is gone, or never was.
-            gone = naive.first_id + 1 + (step.back * 7) % (naive.orders_made + 1)
+        live = list(model.orders.values())[::-1]
+        if step.back >= len(live):  # Refer to a closed or unknown order.
+            gone = model.first_id + 1 + (step.back * 7) % (model.orders_made + 1)
             ids = (0, step.back + 1) if step.by_client else (gone, 0)
         else:
             order = live[step.back]
             ids = (0, order.client_order_id) if step.by_client else (order.order_id, 0)
             if command.account == 0:  # The owner's own.
                 command = replace(command, account=order.account)
-            if command.market and step.back % 8:  # Rarely in a market where it is not.
+            if command.market and step.back % 8:  # Rarely, name the wrong market.
                 command = replace(command, market=order.market)
         if command.account == 0:
             command = replace(command, account=1)
         return replace(command, order_id=ids[0], client_order_id=ids[1])
 
     def sender_of(self, step: Step, command: c.Command) -> Sender:
-        """Return who says the command: its account's own session, or the operator."""
+        """Return the sender of the command: its account's session, or the operator."""
         account = getattr(command, "account", 0)
         if step.as_bot and account in self.bots:
             return self.bots[account]
-        if account in self.pair.naive.accounts:  # A subaccount's owner speaks for it.
-            account = self.pair.naive.accounts[account].owner or account
+        if account in self.pair.model.accounts:  # The owner sends for its subaccount.
+            account = self.pair.model.accounts[account].owner or account
         if step.as_operator or command.kind >= 32 or not 1 <= account <= len(self.senders):
             return self.pair.operator
         return self.senders[account - 1]
 
     def run(self, steps: list[Step]) -> Iterator[tuple[c.Command, Sender]]:
-        """Say every step to both venues, yielding after each what was said and by whom."""
+        """Run every step on the engine and the model. Yield each command and its sender."""
         for step in steps:
             if step.command is PAUSE:
                 continue
@@ -349,7 +350,7 @@ def mixed(weights: list[tuple[int, st.SearchStrategy[Step]]]) -> st.SearchStrate
     return st.integers(0, len(table) - 1).flatmap(lambda number: table[number])
 
 
-# A pause says nothing: a flow cannot be short, but most of a failing one shrinks to pauses.
+# A PAUSE step sends nothing. A flow has a minimum length, so a failing one shrinks to PAUSE steps.
 pauses = st.just(Step(PAUSE))
 trading_steps = mixed(
     [

@@ -1,4 +1,4 @@
-"""What commands of flows name: few accounts and markets, small sizes, and what is none of them."""
+"""Field values for flows: a few accounts and markets, small sizes, and invalid values."""
 
 from hypothesis import strategies as st
 

@@ -1,4 +1,4 @@
-"""The naive rules of agents: keys that trade for an account within a budget."""
+"""Model of agents: keys that trade for an account within a budget."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
@@ -11,14 +11,14 @@ from quorumbook.node.domain.units import MAX_SUPPLY
 from tests.support.commands import accounts as a
 from tests.support.commands import basic as c
 from tests.support.engine.venue_driver import SECOND_NS
-from tests.support.reference_model.book import WHOLE, NaiveOrder
-from tests.support.reference_model.records import NaiveMarket, Outcome, require
-from tests.support.reference_model.venue import NaiveVenue
+from tests.support.reference_model.book import WHOLE, ModelOrder
+from tests.support.reference_model.records import ModelMarket, Outcome, require
+from tests.support.reference_model.venue import ModelVenue
 
 
 @dataclass
-class NaiveAgent:
-    """A budget, and every payment: when (in parts of the window) and how much."""
+class ModelAgent:
+    """An agent's budget and its payments, each with its 15th of the window and its amount."""
 
     terms: a.AgentSet
     spends: list[tuple[int, int]] = field(default_factory=list)
@@ -31,12 +31,12 @@ class NaiveAgent:
         return now_ns // -(-self.terms.window_ns // 15)
 
     def spent(self, now_ns: int) -> int:
-        """Return what counts: the part that runs and the 15 before it."""
+        """Return the amount spent in the current part of the window and the 15 before it."""
         return sum(amount for part, amount in self.spends if part > self.part(now_ns) - 16)
 
 
-class NaiveAgents(NaiveVenue):
-    """Who speaks, and what an owner lets other keys do."""
+class ModelAgents(ModelVenue):
+    """Tracks the sending key, and what owners allow their agents to do."""
 
     def __init__(self, limits: Sequence[int], shard: int, operator_key: bytes) -> None:
         """Start with nothing but limits and the operator's key."""
@@ -46,7 +46,7 @@ class NaiveAgents(NaiveVenue):
         self.keys_made = 1
         self.accounts_of_keys: dict[int, int] = {}
         """Which account a key trades for that is no agent's."""
-        self.agents: dict[int, NaiveAgent] = {}
+        self.agents: dict[int, ModelAgent] = {}
 
     def _accountopen(self, command: c.AccountOpen) -> Outcome:
         outcome = super()._accountopen(command)
@@ -63,7 +63,7 @@ class NaiveAgents(NaiveVenue):
         return self.sender_key not in self.agents
 
     def _is_over(self, number: int) -> bool:
-        """Whether an agent may not speak any more, and nothing refers to its key."""
+        """Return whether an agent is revoked or expired, and nothing refers to its key."""
         agent = self.agents[number]
         over = agent.revoked or agent.terms.expiry_ns <= self.now_ns
         return over and all(order.key != number for order in self.orders.values())
@@ -78,13 +78,13 @@ class NaiveAgents(NaiveVenue):
             and owners[self.agents[number].terms.account] == owners.get(account)
         }
 
-    def _require_listed(self, terms: a.AgentSet, market: NaiveMarket) -> None:
+    def _require_listed(self, terms: a.AgentSet, market: ModelMarket) -> None:
         event = next(number for number, one in self.events.items() if one is market.event)
         listed = [entry for entry in terms.allowed if entry]
         allowed = not listed or market.number in listed or event | EVENT_ENTRY in listed
         require(allowed, Code.AGENT_MARKET_NOT_ALLOWED)
 
-    def _check_agent(self, agent: NaiveAgent, order: NaiveOrder, old: NaiveOrder | None) -> None:
+    def _check_agent(self, agent: ModelAgent, order: ModelOrder, old: ModelOrder | None) -> None:
         terms = agent.terms
         market = self.markets[order.market]
         self._require_listed(terms, market)
@@ -114,12 +114,12 @@ class NaiveAgents(NaiveVenue):
         if agent and amount:
             agent.spends.append((agent.part(self.now_ns), amount))
 
-    def _stake(self, order: NaiveOrder) -> int:
-        """Return what an open order counts for as if it had been spent."""
+    def _stake(self, order: ModelOrder) -> int:
+        """Return how much an open order counts against the budget."""
         return self._collateral(order) if order.buys else dearer_side(order) * order.leaves
 
     def _settle(
-        self, order: NaiveOrder, yes_price: int, lots: int, bps: int, fill_id: int, side: Liquidity
+        self, order: ModelOrder, yes_price: int, lots: int, bps: int, fill_id: int, side: Liquidity
     ) -> int:
         fee = super()._settle(order, yes_price, lots, bps, fill_id, side)
         agent = self.agents.get(order.key)
@@ -162,7 +162,7 @@ class NaiveAgents(NaiveVenue):
                 self._pay_for_exchange(command.account)
                 del self.keys[agents[min(over)]]
             number = self.add_key(command.public_key)
-            self.agents[number] = NaiveAgent(command, granter=granter)
+            self.agents[number] = ModelAgent(command, granter=granter)
             return Outcome(Code.OK, number)
         known.granter = granter
         if known.terms.window_ns != command.window_ns:
@@ -201,6 +201,6 @@ class NaiveAgents(NaiveVenue):
         return Outcome(Code.OK, number)
 
 
-def dearer_side(order: NaiveOrder) -> int:
-    """Return what a share may be worth that a sale gives away: its price, or the rest."""
+def dearer_side(order: ModelOrder) -> int:
+    """Return the value of a share that is sold: its price or the complement, if larger."""
     return max(order.price, WHOLE - order.price)

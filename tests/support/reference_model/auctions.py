@@ -1,16 +1,16 @@
-"""The naive rules of call auctions: try every price, then let the first of both sides trade."""
+"""Model of call auctions: try every price, then match both sides in priority order."""
 
 from quorumbook.node.domain.terms import CloseReason, MarketState, Side, TimeInForce
-from tests.support.reference_model.book import WHOLE, NaiveOrder
-from tests.support.reference_model.quotes import NaiveQuotes
-from tests.support.reference_model.records import NaiveMarket
+from tests.support.reference_model.book import WHOLE, ModelOrder
+from tests.support.reference_model.quotes import ModelQuotes
+from tests.support.reference_model.records import ModelMarket
 
 
-class NaiveAuctions(NaiveQuotes):
-    """What becomes of what a call has gathered."""
+class ModelAuctions(ModelQuotes):
+    """Uncrosses the orders that an auction has collected."""
 
-    def _uncross(self, market: NaiveMarket) -> None:
-        """Trade at one price; what still crosses then trades at another."""
+    def _uncross(self, market: ModelMarket) -> None:
+        """Trade at one price. If the book is still crossed, repeat at a new price."""
         last = 0
         while price := self._clearing_price(market):
             while pair := self._first_of_both(market, price):
@@ -23,10 +23,10 @@ class NaiveAuctions(NaiveQuotes):
         if last:
             self._note_price(market, last)
 
-    def _clearing_price(self, market: NaiveMarket) -> int:
-        """Return the price with most volume, then least surplus, then where the surplus points.
+    def _clearing_price(self, market: ModelMarket) -> int:
+        """Return the price with the most volume, then the least imbalance, then by its direction.
 
-        Since rules 2, the one closest to the reference, and within the band.
+        Since rules 2, return the one closest to the reference price, within the band.
         """
         bids, asks = market.book.levels[Side.BID], market.book.levels[Side.ASK]
         if not bids or not asks or max(bids) < min(asks):
@@ -63,8 +63,8 @@ class NaiveAuctions(NaiveQuotes):
         return max(best[0], on_grid[-1])
 
     def _first_of_both(
-        self, market: NaiveMarket, price: int
-    ) -> tuple[NaiveOrder, NaiveOrder] | None:
+        self, market: ModelMarket, price: int
+    ) -> tuple[ModelOrder, ModelOrder] | None:
         """Return the bid and the ask that are next to trade at a price, the older one first."""
         bids, asks = market.book.levels[Side.BID], market.book.levels[Side.ASK]
         if not bids or not asks or not max(bids) >= price >= min(asks):
@@ -73,9 +73,9 @@ class NaiveAuctions(NaiveQuotes):
         return (bid, ask) if bid.place < ask.place else (ask, bid)
 
     def _meet_at(
-        self, price: int, market: NaiveMarket, older: NaiveOrder, newer: NaiveOrder
+        self, price: int, market: ModelMarket, older: ModelOrder, newer: ModelOrder
     ) -> bool:
-        """Let two orders trade, or one that is over go; return whether they have traded."""
+        """Match two orders, or close one that is no longer active. Return whether they traded."""
         for order in sorted((older, newer), key=lambda one: one.side):
             if reason := self._death_of(order):
                 self._close(order, reason)
@@ -85,13 +85,13 @@ class NaiveAuctions(NaiveQuotes):
         self._fill(older, newer, market, lots, price)
         return True
 
-    def _death_of(self, order: NaiveOrder) -> CloseReason | None:
-        """Return why an order that is still in the book is over."""
+    def _death_of(self, order: ModelOrder) -> CloseReason | None:
+        """Return why an order that is still in the book is no longer active."""
         if order.is_late:
             return CloseReason.DEADLINE_PASSED
         return CloseReason.ORDER_GROUP if order.is_over else None
 
 
-def lots_of(levels: dict[int, list[NaiveOrder]], price: int) -> int:
-    """Return how many lots stand at a price."""
+def lots_of(levels: dict[int, list[ModelOrder]], price: int) -> int:
+    """Return how many lots rest at a price."""
     return sum(order.leaves for order in levels[price])

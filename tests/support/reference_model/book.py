@@ -1,4 +1,4 @@
-"""The naive book: one list of orders, searched from end to end for whatever is asked."""
+"""Model of the order book: plain lists of orders and linear searches."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -15,8 +15,8 @@ def whole(rate_sum: int) -> int:
 
 
 @dataclass(frozen=True)
-class NaiveSchedule:
-    """What an order costs; fees are exact sums times 1e8 until they are due."""
+class ModelSchedule:
+    """A fee schedule. Fees are summed exactly, scaled by 1e8, until they are charged."""
 
     taker_bps: int
     maker_bps: int
@@ -25,29 +25,29 @@ class NaiveSchedule:
     cap: int = 0
 
     def rate(self, bps: int, own_price: int) -> int:
-        """Return what a lot adds to the sum, at a price in the owner's terms."""
+        """Return the scaled fee of one lot, at the price of the share that the order trades."""
         return bps * own_price * (WHOLE if self.shape == FeeShape.FLAT else WHOLE - own_price)
 
     def due(self, rate_sum: int) -> int:
-        """Return what an order with this sum has to have paid in micro-USDC, rounded up."""
+        """Return the total fee for this scaled sum in micro-USDC, rounded up."""
         total = whole(rate_sum)
         return min(total, self.cap) if self.cap else total
 
     def keep(self, before: int, after: int) -> int:
-        """Return the sum that stays when it has grown: what a cap takes off is never owed."""
+        """Return the new scaled sum after the cap. Fees above the cap are never charged."""
         if self.due(after) == whole(after):
             return after
         return max(whole(before), self.cap) * WHOLE * WHOLE
 
     def worst(self, limit: int) -> int:
-        """Return the most that a lot bought at this limit or better can add to the sum."""
+        """Return the largest scaled fee of a lot bought at this limit or better."""
         bps = max(self.taker_bps, self.maker_bps)
         return max(self.rate(bps, price) for price in (limit, min(limit, WHOLE // 2)))
 
 
 @dataclass(eq=False)
-class NaiveOrder:
-    """An order; `price` is in its owner's terms, `rate_sum` is the exact fee so far times 1e8."""
+class ModelOrder:
+    """An order. `price` is that of the share it trades. `rate_sum` is its fee scaled by 1e8."""
 
     order_id: int
     client_order_id: int
@@ -58,7 +58,7 @@ class NaiveOrder:
     price: int
     lots: int
     leaves: int
-    schedule: NaiveSchedule
+    schedule: ModelSchedule
     rate_sum: int = 0
     expiry_ns: int = 0
     self_trade: int = 0
@@ -88,7 +88,7 @@ class NaiveOrder:
 
     @cached_property
     def side(self) -> Side:
-        """The side of the YES book: who wants YES dearer, or NO cheaper, bids."""
+        """The side in the YES book. Buying YES and selling NO are bids."""
         return Side.BID if self.intent in (Intent.BUY_YES, Intent.SELL_NO) else Side.ASK
 
     @property
@@ -102,41 +102,41 @@ class NaiveOrder:
         return self.in_own_terms(self.price)
 
     def worth(self, lots: int) -> int:
-        """Return the most that these lots may come to; a sale counts at its dearer side."""
+        """Return the largest value of these lots. A sale counts at the higher of YES and NO."""
         if self.buys:
             return min(self.price * lots, self.budget)
         return max(self.price, WHOLE - self.price) * lots
 
     def in_own_terms(self, yes_price: int) -> int:
-        """Return what a lot costs the owner when YES costs `yes_price`, and the reverse."""
+        """Convert between the YES price and the price of the share that the order trades."""
         return yes_price if self.intent in (Intent.BUY_YES, Intent.SELL_YES) else WHOLE - yes_price
 
     def crosses(self, yes_price: int) -> bool:
-        """Whether a resting order on the other side at `yes_price` is good enough."""
+        """Return whether this order crosses an opposite order at `yes_price`."""
         if self.side is Side.BID:
             return yes_price <= self.yes_price
         return yes_price >= self.yes_price
 
 
-class NaiveBook:
+class ModelBook:
     """The resting orders of one market: levels by price, each a list from oldest to newest."""
 
     def __init__(self) -> None:
         """Start empty."""
-        self.levels: dict[Side, dict[int, list[NaiveOrder]]] = {Side.BID: {}, Side.ASK: {}}
+        self.levels: dict[Side, dict[int, list[ModelOrder]]] = {Side.BID: {}, Side.ASK: {}}
 
-    def rest(self, order: NaiveOrder) -> None:
-        """Put an order behind all others at its price."""
+    def rest(self, order: ModelOrder) -> None:
+        """Add an order at the end of its price level."""
         self.levels[order.side].setdefault(order.yes_price, []).append(order)
 
-    def remove(self, order: NaiveOrder) -> None:
-        """Take an order out, wherever it stands."""
+    def remove(self, order: ModelOrder) -> None:
+        """Remove an order."""
         level = self.levels[order.side][order.yes_price]
         level.remove(order)
         if not level:
             del self.levels[order.side][order.yes_price]
 
-    def makers_for(self, taker: NaiveOrder) -> Iterator[NaiveOrder]:
+    def makers_for(self, taker: ModelOrder) -> Iterator[ModelOrder]:
         """Yield, best first, every resting order that `taker` crosses."""
         side = Side.ASK if taker.side is Side.BID else Side.BID
         levels = self.levels[side]
@@ -145,8 +145,8 @@ class NaiveBook:
                 return
             yield from levels[price]
 
-    def best_for(self, taker: NaiveOrder) -> NaiveOrder | None:
-        """Return the order that `taker` meets first, if any."""
+    def best_for(self, taker: ModelOrder) -> ModelOrder | None:
+        """Return the first order that `taker` would match, if any."""
         return next(self.makers_for(taker), None)
 
     def depth(self) -> dict[tuple[Side, int], int]:

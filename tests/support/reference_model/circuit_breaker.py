@@ -1,4 +1,4 @@
-"""The naive rules of bands and pauses."""
+"""Model of price bands and circuit breakers."""
 
 from math import ceil
 
@@ -6,15 +6,15 @@ from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import MarketState
 from tests.support.commands import rules as r
 from tests.support.engine.venue_driver import SECOND_NS
-from tests.support.reference_model.book import WHOLE, NaiveOrder
-from tests.support.reference_model.records import NaiveMarket, Outcome, require
-from tests.support.reference_model.rules import NaiveRules
+from tests.support.reference_model.book import WHOLE, ModelOrder
+from tests.support.reference_model.records import ModelMarket, Outcome, require
+from tests.support.reference_model.rules import ModelRules
 
 LONGEST_NS = 30 * 86_400 * 10**9
 
 
-class NaiveGuards(NaiveRules):
-    """Which prices are too far from those before them, and what comes of it."""
+class ModelCircuitBreaker(ModelRules):
+    """Rejects prices outside the band, and halts a market whose price moves too far."""
 
     def _guardsset(self, command: r.GuardsSet) -> Outcome:
         require(command.market in self.markets, Code.UNKNOWN_MARKET)
@@ -36,9 +36,9 @@ class NaiveGuards(NaiveRules):
         return Outcome(Code.OK, market.number)
 
     def _fill_in_peace(
-        self, taker: NaiveOrder, makers: list[tuple[NaiveOrder, int]], market: NaiveMarket
+        self, taker: ModelOrder, makers: list[tuple[ModelOrder, int]], market: ModelMarket
     ) -> bool:
-        """Whether makers that fill so many lots fill an order before the price moves too far."""
+        """Return whether these makers fill an order before the circuit breaker trips."""
         needed, prices = taker.lots, []
         for maker, can in makers:
             if not can:
@@ -52,8 +52,8 @@ class NaiveGuards(NaiveRules):
                 return True
         return False
 
-    def _moves_too_far(self, market: NaiveMarket, prices: list[int]) -> bool:
-        """Whether the last of these fills, all now, would move the market too far."""
+    def _moves_too_far(self, market: ModelMarket, prices: list[int]) -> bool:
+        """Return whether the last of these simultaneous fills would trip the circuit breaker."""
         if not market.move:
             return False
         now = self.now_ns // (market.window_ns // 8)
@@ -63,12 +63,12 @@ class NaiveGuards(NaiveRules):
             return not near and max(seen) - min(seen) > market.move
         return max(seen) - min(seen) > market.move
 
-    def _counts(self, one: NaiveOrder, other: NaiveOrder) -> bool:
-        """Whether a trade of these two says anything about the price."""
+    def _counts(self, one: ModelOrder, other: ModelOrder) -> bool:
+        """Return whether a trade of these two orders affects the reference price."""
         return self.rules < 2 or not self._have_one_owner(one, other)
 
-    def _note_trade(self, market: NaiveMarket, price: int) -> None:
-        """Let a trade move the reference price, at once or as far as rules 2 let it."""
+    def _note_trade(self, market: ModelMarket, price: int) -> None:
+        """Move the reference price after a trade. Rules 2 limit how far."""
         if self.rules < 2:
             self._note_price(market, price)
         elif market.move or market.band:
@@ -84,18 +84,18 @@ class NaiveGuards(NaiveRules):
                 market.next_reference = market.reference + change
             market.prices.append((now, price))
 
-    def _end_order(self, market: NaiveMarket) -> None:
-        """Let the reference price be what an order has made of it."""
+    def _end_order(self, market: ModelMarket) -> None:
+        """Update the reference price after an order has finished matching."""
         market.reference = market.next_reference or market.reference
         market.next_reference = 0
 
-    def _note_price(self, market: NaiveMarket, price: int) -> None:
+    def _note_price(self, market: ModelMarket, price: int) -> None:
         if market.move:
             market.prices.append((self.now_ns // (market.window_ns // 8), price))
         if market.move or market.band:
             market.reference = price
 
-    def _pause_by_itself(self, market: NaiveMarket, price: int) -> None:
+    def _pause_by_itself(self, market: ModelMarket, price: int) -> None:
         market.state, market.reopens_ns = MarketState.HALTED, self.now_ns + market.pause_ns
         if self.rules >= 2:
             self._end_order(market)

@@ -1,17 +1,17 @@
-"""The naive rules of fees: schedules, where fees go, and what makers get of them."""
+"""Model of fees: schedules, the fee account and maker rebates."""
 
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import FeeShape
 from quorumbook.node.domain.units import MAX_SUPPLY
 from tests.support.commands import rules as r
-from tests.support.reference_model.book import WHOLE, NaiveOrder, NaiveSchedule
-from tests.support.reference_model.ledger import NaiveLedger
+from tests.support.reference_model.book import WHOLE, ModelOrder, ModelSchedule
+from tests.support.reference_model.ledger import ModelLedger
 from tests.support.reference_model.records import Outcome, require
 
 
-class NaiveFees(NaiveLedger):
-    """Commands about fees, and the sharing out of what a fill has charged."""
+class ModelFees(ModelLedger):
+    """Fee commands, and the distribution of the fees of a fill."""
 
     def _schedulecreate(self, command: r.ScheduleCreate) -> Outcome:
         most = self.limits[Limit.FEE_BPS]
@@ -21,10 +21,10 @@ class NaiveFees(NaiveLedger):
         require(0 <= command.rebate_bps <= WHOLE, Code.REBATE_OUT_OF_RANGE)
         require(0 <= command.cap <= MAX_SUPPLY, Code.FEE_CAP_OUT_OF_RANGE)
         rates = (command.taker_bps, command.maker_bps, command.shape)
-        return Outcome(Code.OK, self._enter(NaiveSchedule(*rates, command.rebate_bps, command.cap)))
+        return Outcome(Code.OK, self._enter(ModelSchedule(*rates, command.rebate_bps, command.cap)))
 
-    def _enter(self, schedule: NaiveSchedule) -> int:
-        """Return the number of a schedule, the next one if none like it is known."""
+    def _enter(self, schedule: ModelSchedule) -> int:
+        """Return the number of a schedule. A new schedule gets the next number."""
         if schedule not in self.schedules:
             require(len(self.schedules) < self.limits[Limit.SCHEDULES], Code.TOO_MANY_SCHEDULES)
             self.schedules.append(schedule)
@@ -45,8 +45,8 @@ class NaiveFees(NaiveLedger):
         self.fees = 0
         return Outcome(Code.OK, command.account)
 
-    def _share_out(self, maker: NaiveOrder, maker_fee: int, taker_fee: int, fill_id: int) -> None:
-        """Give the maker its share of all it has met, less what it got; keep the rest."""
+    def _share_out(self, maker: ModelOrder, maker_fee: int, taker_fee: int, fill_id: int) -> None:
+        """Pay the maker the rebate that it has earned and not yet received. Keep the rest."""
         share, met = maker.schedule.rebate_bps, maker.fees_met
         maker.fees_met += taker_fee
         given = share * maker.fees_met // WHOLE - share * met // WHOLE

@@ -1,4 +1,4 @@
-"""The naive rules of keys, granted and revoked by whom, and of clients that are gone."""
+"""Model of granting and revoking keys, and of client disconnects."""
 
 from collections.abc import Sequence
 from functools import partial
@@ -16,11 +16,11 @@ from tests.support.commands import rules as r
 from tests.support.engine.venue_driver import SECOND_NS
 from tests.support.reference_model.lifecycle import Due
 from tests.support.reference_model.records import Outcome, RejectedError, require
-from tests.support.reference_model.risk import NaiveRisk
+from tests.support.reference_model.risk import ModelRisk
 
 
-class NaiveKeys(NaiveRisk):
-    """Who may speak, until when, and what goes with whom."""
+class ModelKeys(ModelRisk):
+    """Keys, their expiry, and what is revoked or cancelled with them."""
 
     def __init__(self, limits: Sequence[int], shard: int, operator_key: bytes) -> None:
         """Start with nothing but limits and the operator's key."""
@@ -38,7 +38,7 @@ class NaiveKeys(NaiveRisk):
     def apply(
         self, command: c.Command, role: int = Role.OPERATOR, own_account: int = 0, key: int = 1
     ) -> Outcome:
-        """Execute one command; an order that comes too early is told how long to wait."""
+        """Execute one command. A rejection during a timed halt includes the remaining time."""
         outcome = super().apply(command, role, own_account, key)
         if not isinstance(command, c.Place):
             return outcome
@@ -104,7 +104,7 @@ class NaiveKeys(NaiveRisk):
         return number in self.revoked or (number in self.agents and self.agents[number].revoked)
 
     def _revoke(self, number: int) -> None:
-        """Take a key's rights away, and those of the agents that it has granted."""
+        """Revoke a key and the agents that it has granted."""
         self.revoked.add(number)
         self.registered.pop(number, None)
         for key, agent in self.agents.items():
@@ -116,7 +116,7 @@ class NaiveKeys(NaiveRisk):
         owner = owners[0].number if owners else 0
         account = command.account or owner
         left = [order for order in self.orders.values() if order.key == number]
-        # What an owner, and no operator, has stopped goes on with the wallet's last word.
+        # A revoked key can be revoked again if it has orders, or a kill switch set by its owner.
         stopped = self.stops.get((Scope.KEY, number), 1) != 1
         again = command.rights == rights.REVOKED and (len(left) > 0 or stopped)
         require(not number or not self._is_revoked(number) or again, Code.KEY_REVOKED)

@@ -1,4 +1,4 @@
-"""The naive rules of stops, and of clients that have not said in time that they are there."""
+"""Model of kill switches and dead man's switches."""
 
 from collections.abc import Sequence
 from functools import partial
@@ -7,13 +7,13 @@ from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import CloseReason, PauseLevel, Scope, StopReason
 from tests.support.commands import accounts as a
-from tests.support.reference_model.agents import NaiveAgents
+from tests.support.reference_model.agents import ModelAgents
 from tests.support.reference_model.lifecycle import Due
-from tests.support.reference_model.records import NaiveAccount, NaiveMarket, Outcome, require
+from tests.support.reference_model.records import ModelAccount, ModelMarket, Outcome, require
 
 
-class NaiveStops(NaiveAgents):
-    """What is stopped, by whom, and what goes with it."""
+class ModelKillSwitch(ModelAgents):
+    """Tracks which kill switches are set and by whom, and cancels the affected orders."""
 
     def __init__(self, limits: Sequence[int], shard: int, operator_key: bytes) -> None:
         """Start with nothing stopped."""
@@ -26,7 +26,7 @@ class NaiveStops(NaiveAgents):
         return super()._is_over(number) and (Scope.KEY, number) not in self.stops
 
     def _granter_of(self, key: int) -> int:
-        """Return the key with which an agent's stops, 0 for none."""
+        """Return the key that granted an agent, or 0."""
         return self.agents[key].granter if key in self.agents else 0
 
     def _check_stop(self, command: a.Stop) -> None:
@@ -86,7 +86,7 @@ class NaiveStops(NaiveAgents):
         return Outcome(Code.OK, len(self.stops))
 
     def _require_trusted(self) -> None:
-        """Reject the word of a key that somebody else has stopped."""
+        """Reject a command of a key that somebody else has stopped."""
         by = self.stops.get((Scope.KEY, self.sender_key), self.sender_key)
         require(by == self.sender_key, Code.KEY_STOPPED)
 
@@ -99,7 +99,7 @@ class NaiveStops(NaiveAgents):
         own = self.stops.get((Scope.ACCOUNT, number), 0)
         return self.stops.get((Scope.ACCOUNT, owner)) == 1 or (own == 1 if by_operator else own > 0)
 
-    def _require_leaving(self, account: NaiveAccount) -> None:
+    def _require_leaving(self, account: ModelAccount) -> None:
         kept = self._is_stopped(account.number, by_operator=True)
         require(not kept, Code.ACCOUNT_STOPPED)
         self._require_level(account, None, PauseLevel.CANCEL_ONLY)
@@ -128,7 +128,7 @@ class NaiveStops(NaiveAgents):
         return super()._due() + [(at, 20, one, late(one)) for one, at in self.deadlines.items()]
 
     def _be_late(self, number: int) -> None:
-        """End all orders of an account whose client has not said in time that it is there."""
+        """Cancel all orders of an account whose dead man's switch is due."""
         self.deadlines[number] = 0
         for order in self.accounts[number].orders.values():
             order.is_late = True
@@ -138,7 +138,7 @@ class NaiveStops(NaiveAgents):
         for order in [one for one in self.accounts[number].orders.values() if one.is_late]:
             self._close(order, CloseReason.DEADLINE_PASSED)
 
-    def _require_trading(self, market: NaiveMarket) -> None:
+    def _require_trading(self, market: ModelMarket) -> None:
         require((Scope.VENUE, 0) not in self.stops, Code.VENUE_STOPPED)
         require((Scope.MARKET, market.number) not in self.stops, Code.MARKET_STOPPED)
         super()._require_trading(market)

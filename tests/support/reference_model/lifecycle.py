@@ -1,4 +1,4 @@
-"""The naive lives of markets: opening, halting, closing, times, and pauses of every scope."""
+"""Model of the market lifecycle: opening, halting, closing, timers and pauses."""
 
 from collections.abc import Callable, Iterable
 from functools import partial
@@ -7,13 +7,13 @@ from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import CloseReason, MarketState, OrderFlag, PauseLevel, PauseScope
 from tests.support.commands import basic as c
 from tests.support.commands import lifecycle as life
-from tests.support.reference_model.book import NaiveOrder
-from tests.support.reference_model.ledger import NaiveLedger
+from tests.support.reference_model.book import ModelOrder
+from tests.support.reference_model.ledger import ModelLedger
 from tests.support.reference_model.records import (
-    NaiveAccount,
-    NaiveEvent,
-    NaiveMarket,
-    NaiveResolution,
+    ModelAccount,
+    ModelEvent,
+    ModelMarket,
+    ModelResolution,
     Outcome,
     RejectedError,
     require,
@@ -33,14 +33,14 @@ Due = tuple[int, int, int, Callable[[], None]]
 """When, its rank, of what number, and what happens."""
 
 
-class NaiveLives(NaiveLedger):
-    """What an operator, or time, does to markets."""
+class ModelLifecycle(ModelLedger):
+    """Market state changes caused by operators and timers."""
 
     def __init__(self, limits: Iterable[int], shard: int = 0) -> None:
         """Start with nothing but limits."""
         super().__init__(list(limits), shard)
         self.pauses: dict[tuple[int, int], int] = {}
-        self.resolutions: dict[int, NaiveResolution] = {}
+        self.resolutions: dict[int, ModelResolution] = {}
         self.resolvers: list[bytes] = []
         self.begun: list[Callable[[], None]] = []
         """What is to be worked off, in order."""
@@ -53,20 +53,20 @@ class NaiveLives(NaiveLedger):
         market.opens_at_ns = market.waits_since_ns = 0
         return Outcome(Code.OK)
 
-    def _open(self, market: NaiveMarket) -> None:
-        """Open a market; one that is called is uncrossed first."""
+    def _open(self, market: ModelMarket) -> None:
+        """Open a market. A market in an auction is uncrossed first."""
         if market.state == MarketState.AUCTION:
             self._require_trading(market)
             self._move(market, MarketState.UNCROSSING)
-            # Behind all that begins with it: what is over has no say in the price.
+            # Finish pending cancels first, so that they do not affect the price.
             self.begun.append(lambda: self.begun.append(lambda: self._uncross(market)))
         else:
             self._move(market, MarketState.OPEN)
 
-    def _uncross(self, market: NaiveMarket) -> None:
+    def _uncross(self, market: ModelMarket) -> None:
         raise NotImplementedError
 
-    def _require_trading(self, market: NaiveMarket) -> None:
+    def _require_trading(self, market: ModelMarket) -> None:
         """Reject when a pause keeps all orders of a market from trading."""
         scopes = [(PauseScope.VENUE, 0), (PauseScope.EVENT, market.event.number)]
         scopes.append((PauseScope.MARKET, market.number))
@@ -99,11 +99,11 @@ class NaiveLives(NaiveLedger):
         resting = [order for order in self.orders.values() if order.market == command.market]
         return Outcome(Code.OK, 0, len(resting))
 
-    def _move(self, market: NaiveMarket, state: MarketState) -> None:
+    def _move(self, market: ModelMarket, state: MarketState) -> None:
         market.state, market.reopens_ns, market.calls_at_ns = state, 0, 0
         market.prices = []
 
-    def _close_market(self, market: NaiveMarket) -> None:
+    def _close_market(self, market: ModelMarket) -> None:
         self._move(market, MarketState.CLOSED)
         market.sweeping = True
         market.opens_at_ns = market.closes_at_ns = market.starts_at_ns = 0
@@ -125,7 +125,7 @@ class NaiveLives(NaiveLedger):
         return Outcome(Code.OK)
 
     def _let_time_act(self) -> None:
-        """Let what is due happen, earliest first, and work off what that has begun."""
+        """Run the due timers, earliest first, and finish the jobs that they start."""
         while come := [one for one in self._due() if 0 < one[0] <= self.now_ns]:
             min(come, key=lambda one: one[:3])[3]()
         self._work_off()
@@ -136,7 +136,7 @@ class NaiveLives(NaiveLedger):
         self.begun = []
 
     def _due(self) -> list[Due]:
-        """Return what happens by itself, and when; of two at once the lower rank comes first."""
+        """Return all timers with their times. At equal times, the lower rank runs first."""
         due: list[Due] = []
         for number, market in self.markets.items():
             due += [
@@ -148,8 +148,8 @@ class NaiveLives(NaiveLedger):
             ]
         return due
 
-    def _close_on_time(self, market: NaiveMarket) -> None:
-        """Close a market and its orders: before the group's commands, as all that time begins."""
+    def _close_on_time(self, market: ModelMarket) -> None:
+        """Close a market and its orders. Like every timer, this runs before the commands."""
         self._close_market(market)
         self.begun.append(partial(self._close_resting, market.number))
 
@@ -158,13 +158,13 @@ class NaiveLives(NaiveLedger):
             if order.market == number:
                 self._close(order, order.pending_cancel or CloseReason.MARKET_CLOSED)
 
-    def _call_on_time(self, market: NaiveMarket) -> None:
+    def _call_on_time(self, market: ModelMarket) -> None:
         market.calls_at_ns = 0
         if market.state in BEFORE_OPEN and market.is_named and not market.event.is_decided:
             self._call(market)
 
-    def _call(self, market: NaiveMarket) -> None:
-        """Begin a call, in which no order of a group takes part."""
+    def _call(self, market: ModelMarket) -> None:
+        """Start an auction. Orders in order groups do not take part."""
         self._move(market, MarketState.AUCTION)
         self.begun.append(partial(self._close_grouped, market.number))
 
@@ -173,7 +173,7 @@ class NaiveLives(NaiveLedger):
             if order.market == number and order.group:
                 self._close(order, CloseReason.ORDER_GROUP)
 
-    def _start_game(self, market: NaiveMarket) -> None:
+    def _start_game(self, market: ModelMarket) -> None:
         market.starts_at_ns = 0
         for order in self.orders.values():
             if order.market == market.number:
@@ -185,12 +185,12 @@ class NaiveLives(NaiveLedger):
             if order.market == number and order.pending_cancel == CloseReason.GAME_STARTED:
                 self._close(order, order.pending_cancel)
 
-    def _open_on_time(self, market: NaiveMarket) -> None:
+    def _open_on_time(self, market: ModelMarket) -> None:
         due, market.opens_at_ns = market.opens_at_ns, 0
         if market.state in NOT_OPEN and market.is_named and not market.event.is_decided:
             try:
                 self._open(market)
-            except RejectedError:  # Its call goes on as long as nothing may trade.
+            except RejectedError:  # The auction continues while trading is blocked.
                 market.opens_at_ns = self.now_ns + 10**9
                 market.waits_since_ns = market.waits_since_ns or due
                 return
@@ -215,13 +215,13 @@ class NaiveLives(NaiveLedger):
         return Outcome(Code.OK)
 
     def _doom(self, scope: int, subject: int) -> None:
-        """Doom the orders in a scope that asked for it."""
+        """Mark the cancel-on-pause orders in a scope as pending cancel."""
         for order in self.orders.values():
             covers = self._scopes_of(order.account, self.markets[order.market])
             if order.flags & OrderFlag.CANCEL_ON_PAUSE and (scope, subject) in covers:
                 order.pending_cancel = order.pending_cancel or CloseReason.PAUSED
 
-    def _scopes_of(self, account: int, market: NaiveMarket | None) -> list[tuple[int, int]]:
+    def _scopes_of(self, account: int, market: ModelMarket | None) -> list[tuple[int, int]]:
         """Return the scopes that cover an account, in a market or everywhere."""
         owner = self.accounts[account].owner
         everywhere = [(PauseScope.VENUE, 0), (PauseScope.ACCOUNT, account)]
@@ -232,7 +232,7 @@ class NaiveLives(NaiveLedger):
         return [(int(scope), subject) for scope, subject in everywhere + here]
 
     def _require_level(
-        self, account: NaiveAccount, market: NaiveMarket | None, most: PauseLevel
+        self, account: ModelAccount, market: ModelMarket | None, most: PauseLevel
     ) -> None:
         """Reject unless every pause that covers an account in a market is at most `most`."""
         scopes = self._scopes_of(account.number, market)
@@ -241,21 +241,21 @@ class NaiveLives(NaiveLedger):
             raise RejectedError(STOPS[level])
 
     def _require_level_of_event(
-        self, account: NaiveAccount, event: NaiveEvent, most: PauseLevel
+        self, account: ModelAccount, event: ModelEvent, most: PauseLevel
     ) -> None:
-        """The same for a whole event: a pause of any of its markets counts."""
+        """Like `_require_level`, for an event. A pause of any of its markets counts."""
         scopes = [(PauseScope.EVENT, event.number), *self._scopes_of(account.number, None)]
         scopes += [(PauseScope.MARKET, market.number) for market in event.markets]
         level = PauseLevel(max(self.pauses.get((int(one), other), 0) for one, other in scopes))
         if level > most:
             raise RejectedError(STOPS[level])
 
-    def _require_level_of(self, order: NaiveOrder) -> None:
+    def _require_level_of(self, order: ModelOrder) -> None:
         """Reject when an order cannot even be cancelled."""
         account, market = self.accounts[order.account], self.markets[order.market]
         self._require_level(account, market, PauseLevel.CANCEL_ONLY)
 
-    def _in_state(self, number: int, states: Iterable[MarketState]) -> NaiveMarket:
+    def _in_state(self, number: int, states: Iterable[MarketState]) -> ModelMarket:
         """Return a market that must be in one of these states."""
         require(number in self.markets, Code.UNKNOWN_MARKET)
         require(self.markets[number].state in states, Code.MARKET_STATE_INVALID)

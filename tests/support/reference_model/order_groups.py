@@ -1,4 +1,4 @@
-"""The naive rules of order groups: so many lots in any fifteen seconds, and no more."""
+"""Model of order groups: a limit on the lots filled in any fifteen seconds."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -8,33 +8,33 @@ from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import CloseReason, OrderGroupState
 from quorumbook.node.domain.units import MAX_LOTS
 from tests.support.commands import orders as o
-from tests.support.reference_model.book import NaiveOrder
-from tests.support.reference_model.circuit_breaker import NaiveGuards
+from tests.support.reference_model.book import ModelOrder
+from tests.support.reference_model.circuit_breaker import ModelCircuitBreaker
 from tests.support.reference_model.records import Outcome, require
 
 UNBOUND = 10**30
 
 
 @dataclass
-class NaiveGroup:
-    """A limit, and every fill that counts: in which second, and how many lots."""
+class ModelGroup:
+    """An order group's limit and its fills, each with its second and its lots."""
 
     limit: int = 0
     triggered: bool = False
     fills: list[tuple[int, int]] = field(default_factory=list)
 
     def filled(self, now_ns: int) -> int:
-        """Return what counts: the second that runs and the 15 before it."""
+        """Return the lots filled in the current second and the 15 before it."""
         return sum(lots for second, lots in self.fills if second > now_ns // 10**9 - 16)
 
 
-class NaiveGroups(NaiveGuards):
-    """What groups let their orders fill, and what becomes of a group that has filled it all."""
+class ModelGroups(ModelCircuitBreaker):
+    """Limits the fills of order groups, and triggers a group that reaches its limit."""
 
     def __init__(self, limits: Sequence[int], shard: int = 0) -> None:
         """Start without groups."""
         super().__init__(limits, shard)
-        self.groups: dict[tuple[int, int], NaiveGroup] = {}
+        self.groups: dict[tuple[int, int], ModelGroup] = {}
         """By account and number."""
 
     def _ordergroupset(self, command: o.OrderGroupSet) -> Outcome:
@@ -48,7 +48,7 @@ class NaiveGroups(NaiveGuards):
         require(command.lots > 0 or named in self.groups, Code.UNKNOWN_ORDER_GROUP)
         looser = named in self.groups and not 0 < command.lots <= self.groups[named].limit
         require(not looser or self._may_loosen(), Code.AGENT_MAY_ONLY_TIGHTEN)
-        group = self.groups.setdefault(named, NaiveGroup())
+        group = self.groups.setdefault(named, ModelGroup())
         group.limit = command.lots
         if command.lots == 0:
             self._end_group_of_orders(named, OrderGroupState.DELETED)
@@ -76,28 +76,28 @@ class NaiveGroups(NaiveGuards):
         return Outcome(Code.OK, command.group)
 
     def _require_no_halt(self, account: int) -> None:
-        """Reject when not even a cancel of everything is heard."""
+        """Reject during a halt, when even a cancel-all is not accepted."""
         raise NotImplementedError
 
     def _may_loosen(self) -> bool:
-        """Tell whether who speaks may let a group fill more."""
+        """Return whether the sender may raise or reset a group's limit."""
         return True
 
-    def _check_group(self, order: NaiveOrder) -> None:
+    def _check_group(self, order: ModelOrder) -> None:
         if order.group:
             named = (order.account, order.group)
             require(named in self.groups, Code.UNKNOWN_ORDER_GROUP)
             require(not self.groups[named].triggered, Code.ORDER_GROUP_TRIGGERED)
 
-    def _room(self, order: NaiveOrder) -> int:
+    def _room(self, order: ModelOrder) -> int:
         """Return how many lots its group lets an order fill now."""
         if not order.group:
             return UNBOUND
         group = self.groups[order.account, order.group]
         return group.limit - group.filled(self.now_ns)
 
-    def _lots_in_turn(self, makers: list[NaiveOrder]) -> list[int]:
-        """Return what each of these makers could fill if all before it had filled what they can."""
+    def _lots_in_turn(self, makers: list[ModelOrder]) -> list[int]:
+        """Return how much each maker could fill after all earlier ones have filled."""
         filled: dict[tuple[int, int], int] = {}
         lots = []
         for maker in makers:
@@ -107,7 +107,7 @@ class NaiveGroups(NaiveGuards):
             lots.append(can)
         return lots
 
-    def _count_in_group(self, order: NaiveOrder, lots: int) -> bool:
+    def _count_in_group(self, order: ModelOrder, lots: int) -> bool:
         """Count a fill in the order's group; return whether that has triggered it."""
         if not order.group:
             return False
@@ -120,7 +120,7 @@ class NaiveGroups(NaiveGuards):
         return True
 
     def _end_group_of_orders(self, named: tuple[int, int], state: OrderGroupState) -> None:
-        """Let all orders of a group be over; they leave the book when the venue gets to it."""
+        """Mark all orders of a group as pending cancel. They leave the book later."""
         self.groups[named].triggered = True
         for order in self.orders.values():
             order.is_over = order.is_over or (order.account, order.group) == named

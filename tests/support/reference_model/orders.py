@@ -1,4 +1,4 @@
-"""The naive rules of orders that change: amendments and replacements."""
+"""Model of amending and replacing orders."""
 
 from dataclasses import replace
 
@@ -6,13 +6,13 @@ from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import CloseReason, TimeInForce
 from tests.support.commands import orders as o
-from tests.support.reference_model.book import NaiveOrder, whole
-from tests.support.reference_model.records import FEE_SCALE, NaivePosition, Outcome, require
-from tests.support.reference_model.trading import NaiveTrading
+from tests.support.reference_model.book import ModelOrder, whole
+from tests.support.reference_model.records import FEE_SCALE, ModelPosition, Outcome, require
+from tests.support.reference_model.trading import ModelTrading
 
 
-class NaiveOrders(NaiveTrading):
-    """What an account does with orders that it already has."""
+class ModelOrders(ModelTrading):
+    """Amends and replaces resting orders."""
 
     def _amend(self, command: o.Amend) -> Outcome:
         order = self._find(command)
@@ -22,7 +22,7 @@ class NaiveOrders(NaiveTrading):
             changed.expiry_ns = command.expiry_ns or order.expiry_ns
         keeps_place = changed.price == order.price and changed.lots <= order.lots
         if keeps_place:
-            changed.group = 0  # It joins none: it is where it is.
+            changed.group = 0  # It does not join a group again.
         self._check_terms(changed, market)
         self._check_expiry(changed)
         self._check_in_time(command.accept_by_ns)
@@ -38,7 +38,7 @@ class NaiveOrders(NaiveTrading):
             self._tell_amended(order, keeps_place=True)
             return Outcome(Code.OK, order.order_id)
         if changed.schedule != market.schedule or changed.lots > order.lots:
-            # It enters anew, so it agrees anew.
+            # It re-enters the book, so the current fee schedule applies.
             changed.rate_sum = paid_before(order, changed)
             changed.schedule, changed.fees_met = market.schedule, 0
         self._check_change(order, changed)
@@ -47,7 +47,7 @@ class NaiveOrders(NaiveTrading):
         order.expiry_ns = changed.expiry_ns
         order.schedule, order.rate_sum = changed.schedule, changed.rate_sum
         order.fees_met = changed.fees_met
-        self.orders_made += 1  # Its new place is a number like an order's.
+        self.orders_made += 1  # Its new queue position uses an order number.
         order.price, order.lots, order.leaves = changed.price, changed.lots, changed.leaves
         order.place = self.first_id + self.orders_made
         order.key = changed.key
@@ -92,13 +92,13 @@ class NaiveOrders(NaiveTrading):
         self._match(new, market)
         return Outcome(Code.OK, new.order_id, sum(fill.lots for fill in self.fills))
 
-    def _changed(self, order: NaiveOrder, command: o.Amend) -> NaiveOrder:
-        """Return a copy of the order as the command would have it."""
+    def _changed(self, order: ModelOrder, command: o.Amend) -> ModelOrder:
+        """Return a copy of the order with the command's changes."""
         lots = command.lots or order.lots
         leaves = lots - (order.lots - order.leaves)
         return replace(order, price=command.price or order.price, lots=lots, leaves=leaves)
 
-    def _check_change(self, old: NaiveOrder, new: NaiveOrder) -> None:
+    def _check_change(self, old: ModelOrder, new: ModelOrder) -> None:
         """Check that `new` may enter the book when `old` has left it."""
         if new.time_in_force == TimeInForce.POST_ONLY:
             require(self.markets[new.market].met_by(new) is None, Code.WOULD_CROSS)
@@ -108,11 +108,11 @@ class NaiveOrders(NaiveTrading):
             has = account.cash_free + self._collateral(old)
             require(has >= self._collateral(new), Code.INSUFFICIENT_FUNDS)
         else:
-            position = account.positions.get(new.market, NaivePosition())
+            position = account.positions.get(new.market, ModelPosition())
             has = position.free_of(new) + old.leaves
             require(has >= new.leaves, Code.INSUFFICIENT_SHARES)
 
-    def _unlock(self, order: NaiveOrder) -> None:
+    def _unlock(self, order: ModelOrder) -> None:
         account = self.accounts[order.account]
         if order.buys:
             account.cash_free += self._collateral(order)
@@ -120,12 +120,12 @@ class NaiveOrders(NaiveTrading):
         else:
             account.positions[order.market].lock(order, -order.leaves)
 
-    def _tell_amended(self, order: NaiveOrder, *, keeps_place: bool) -> None:
+    def _tell_amended(self, order: ModelOrder, *, keeps_place: bool) -> None:
         sizes = (order.lots, order.leaves)
         ids = (order.account, "amended", order.order_id, order.price)
         self._fact(*ids, *sizes, detail=int(keeps_place))
 
 
-def paid_before(old: NaiveOrder, new: NaiveOrder) -> int:
-    """Return the sum of fees that an order begins with: none if it is larger than the old one."""
+def paid_before(old: ModelOrder, new: ModelOrder) -> int:
+    """Return the fee sum that a changed order starts with: 0 if it is larger than the old one."""
     return 0 if new.lots > old.lots else whole(old.rate_sum) * FEE_SCALE

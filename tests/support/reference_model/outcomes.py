@@ -1,24 +1,24 @@
-"""The naive rules of exclusive events: conversions, placeholders, winners."""
+"""Model of exclusive events: conversions, placeholders and winners."""
 
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import EventKind, MarketState, PauseLevel, ResolutionStage
 from tests.support.commands import lifecycle as life
 from tests.support.reference_model.book import WHOLE
-from tests.support.reference_model.lifecycle import UNDER_WAY, NaiveLives
+from tests.support.reference_model.lifecycle import UNDER_WAY, ModelLifecycle
 from tests.support.reference_model.records import (
     SETTLED,
-    NaiveAccount,
-    NaiveEvent,
-    NaiveMarket,
-    NaivePosition,
+    ModelAccount,
+    ModelEvent,
+    ModelMarket,
+    ModelPosition,
     Outcome,
     require,
 )
 
 
-class NaiveOutcomes(NaiveLives):
-    """What can be done with the outcomes of an exclusive event together."""
+class ModelOutcomes(ModelLifecycle):
+    """Commands that act on several outcomes of an exclusive event."""
 
     def _convert(self, command: life.Convert) -> Outcome:
         account, event = self._pool(
@@ -36,14 +36,14 @@ class NaiveOutcomes(NaiveLives):
         self._check_cost(fee)
         self._require_room(account, gets)
         for market in gives:
-            held = account.positions.get(market.number, NaivePosition())
+            held = account.positions.get(market.number, ModelPosition())
             require(held.no_free >= command.lots, Code.INSUFFICIENT_SHARES)
         cash = (len(gives) - 1) * WHOLE * command.lots
         require(account.cash_free + cash >= fee, Code.INSUFFICIENT_FUNDS)
         for market in gives:
             account.positions[market.number].no_free -= command.lots
         for market in gets:
-            account.positions.setdefault(market.number, NaivePosition()).yes_free += command.lots
+            account.positions.setdefault(market.number, ModelPosition()).yes_free += command.lots
             self._net(account, market)
         cash -= fee
         account.cash_free += cash
@@ -56,7 +56,7 @@ class NaiveOutcomes(NaiveLives):
         account, event = self._pool(command.account, command.event, PauseLevel.CANCEL_ONLY)
         require(1 <= command.lots <= self.limits[Limit.LOTS_PER_ORDER], Code.SIZE_OUT_OF_RANGE)
         for market in event.markets:
-            held = account.positions.get(market.number, NaivePosition())
+            held = account.positions.get(market.number, ModelPosition())
             require(held.yes_free >= command.lots, Code.INSUFFICIENT_SHARES)
             self._check_loss(account, market, command.lots)
         for market in event.markets:
@@ -66,19 +66,19 @@ class NaiveOutcomes(NaiveLives):
         return Outcome(Code.OK)
 
     def _check_cost(self, amount: int) -> None:
-        """Reject when who speaks may not spend so much."""
+        """Reject if the sender may not spend this amount."""
 
     def _spend(self, amount: int) -> None:
-        """Count what who speaks has spent without an order."""
+        """Record an amount that the sender spent without an order."""
 
     def _keep_fees(self, fill_id: int, amount: int) -> None:
         raise NotImplementedError
 
-    def _check_gain(self, account: NaiveAccount, market: NaiveMarket, lots: int) -> None:
-        """Reject when an account may not be so many lots longer."""
+    def _check_gain(self, account: ModelAccount, market: ModelMarket, lots: int) -> None:
+        """Reject if the account may not increase its position by `lots`."""
 
-    def _check_loss(self, account: NaiveAccount, market: NaiveMarket, lots: int) -> None:
-        """Reject when an account may not be so many lots shorter."""
+    def _check_loss(self, account: ModelAccount, market: ModelMarket, lots: int) -> None:
+        """Reject if the account may not decrease its position by `lots`."""
 
     def _pool(
         self,
@@ -86,8 +86,8 @@ class NaiveOutcomes(NaiveLives):
         event_number: int,
         most: PauseLevel,
         stopping: MarketState | None = None,
-    ) -> tuple[NaiveAccount, NaiveEvent]:
-        """Return an account and an exclusive event that nothing of is paused or settled."""
+    ) -> tuple[ModelAccount, ModelEvent]:
+        """Return an account and an exclusive event with no paused or settled market."""
         require(number in self.accounts, Code.UNKNOWN_ACCOUNT)
         require(event_number in self.events, Code.UNKNOWN_EVENT)
         account, event = self.accounts[number], self.events[event_number]
@@ -99,7 +99,7 @@ class NaiveOutcomes(NaiveLives):
         require(not settled, Code.EVENT_SETTLED)
         return account, event
 
-    def _require_room(self, account: NaiveAccount, gets: list[NaiveMarket]) -> None:
+    def _require_room(self, account: ModelAccount, gets: list[ModelMarket]) -> None:
         held = account.markets_held()
         new = [market for market in gets if market.number not in held]
         room = len(held) + len(new) <= self.limits[Limit.POSITIONS_PER_ACCOUNT]
@@ -125,7 +125,7 @@ class NaiveOutcomes(NaiveLives):
         self._settle_event(event, command.winner)
         return Outcome(Code.OK)
 
-    def _require_winner(self, event: NaiveEvent, winner: int) -> None:
+    def _require_winner(self, event: ModelEvent, winner: int) -> None:
         """Reject unless the event can be settled with this winner now."""
         states = [market.state for market in event.markets]
         require(not any(state in UNDER_WAY for state in states), Code.MARKET_STATE_INVALID)
@@ -138,19 +138,21 @@ class NaiveOutcomes(NaiveLives):
         require(len(winners) == 1, Code.WINNER_INVALID)
         require(winners[0].is_named, Code.OUTCOME_UNNAMED)
         for market in left:
-            said = self.resolutions.get(market.number)
-            if said and market.number != winner:
-                lost = said.stage == ResolutionStage.PROPOSED and said.price == 0
-                require(lost or said.stage == ResolutionStage.ATTESTING, Code.RESOLUTION_PENDING)
+            resolution = self.resolutions.get(market.number)
+            if resolution and market.number != winner:
+                lost = resolution.stage == ResolutionStage.PROPOSED and resolution.price == 0
+                require(
+                    lost or resolution.stage == ResolutionStage.ATTESTING, Code.RESOLUTION_PENDING
+                )
 
-    def _require_no_rival(self, market: NaiveMarket, price: int) -> None:
-        """Reject a price that decides what others are worth while these trade."""
+    def _require_no_rival(self, market: ModelMarket, price: int) -> None:
+        """Reject a price that determines the value of other outcomes that still trade."""
         others = [other.state for other in market.event.markets if other is not market]
         trades = bool(market.event.exclusive) and any(state in UNDER_WAY for state in others)
         one_left = len([state for state in others if state not in SETTLED]) == 1
         require(not trades or not (price or one_left), Code.MARKET_STATE_INVALID)
 
-    def _settle_event(self, event: NaiveEvent, winner: int) -> None:
+    def _settle_event(self, event: ModelEvent, winner: int) -> None:
         for market in event.markets:
             if market.state not in SETTLED:
                 market.opens_at_ns = market.closes_at_ns = market.starts_at_ns = 0
@@ -158,8 +160,8 @@ class NaiveOutcomes(NaiveLives):
                 market.price = WHOLE if market.number == winner else 0
                 self.resolutions.pop(market.number, None)
 
-    def _require_nothing_pending(self, market: NaiveMarket) -> None:
-        """Reject an operator's word where something is proposed, or has to be."""
+    def _require_nothing_pending(self, market: ModelMarket) -> None:
+        """Reject a direct resolution if a proposal exists or is required."""
         known = self.resolutions.get(market.number)
         waits = known is not None and known.stage != ResolutionStage.ATTESTING
         needs = self.limits[Limit.CHALLENGE_SECONDS] > 0

@@ -1,4 +1,4 @@
-"""The naive venue's owners: subaccounts, transfers among them, and withdrawals."""
+"""Model of owners: subaccounts, transfers between them, and withdrawals."""
 
 from blake3 import blake3
 
@@ -11,15 +11,15 @@ from tests.support.commands import basic as c
 from tests.support.commands import lifecycle as life
 from tests.support.commands import rules as r
 from tests.support.engine.venue_driver import SECOND_NS
-from tests.support.reference_model.ledger import NaiveLedger
-from tests.support.reference_model.records import NaiveAccount, Outcome, RejectedError, require
+from tests.support.reference_model.ledger import ModelLedger
+from tests.support.reference_model.records import ModelAccount, Outcome, RejectedError, require
 
 OF_VAULTS = (c.Deposit, a.WithdrawConfirm, r.FeeAccountName)
 """Once a vault is bound, only it can do that."""
 
 
-class NaiveOwners(NaiveLedger):
-    """Who may speak for whom, and money that moves without a trade."""
+class ModelOwners(ModelLedger):
+    """Which key may act for which account, and money that moves without a trade."""
 
     def _permit(self, command: c.Command, role: int, own_account: int) -> None:
         if role == Role.OPERATOR:
@@ -39,15 +39,15 @@ class NaiveOwners(NaiveLedger):
             mine = number == own_account or (account is not None and account.owner == own_account)
             require(mine, Code.NOT_PERMITTED)
 
-    def _holder(self, number: int) -> NaiveAccount:
+    def _holder(self, number: int) -> ModelAccount:
         require(number in self.accounts, Code.UNKNOWN_ACCOUNT)
         return self.accounts[number]
 
-    def _require_leaving(self, account: NaiveAccount) -> None:
-        """Reject when an account's money must stay where it is."""
+    def _require_leaving(self, account: ModelAccount) -> None:
+        """Reject if money may not leave the account."""
 
     def keeps_money(self, number: int) -> bool:
-        """Tell whether an account's money must stay where it is."""
+        """Return whether money may not leave the account."""
         try:
             self._require_leaving(self.accounts[number])
         except RejectedError:
@@ -69,7 +69,7 @@ class NaiveOwners(NaiveLedger):
         addresses = [account.address for account in self.accounts.values()]
         require(address not in addresses, Code.ACCOUNT_EXISTS)
         number = len(self.accounts) + 1
-        self.accounts[number] = NaiveAccount(number, command.mode, address, owner=owner.number)
+        self.accounts[number] = ModelAccount(number, command.mode, address, owner=owner.number)
         return Outcome(Code.OK, number)
 
     def _transfer(self, command: a.Transfer) -> Outcome:
@@ -118,7 +118,7 @@ class NaiveOwners(NaiveLedger):
         return self.give_back(command.withdrawal)
 
     def give_back(self, number: int) -> Outcome:
-        """Answer a request with no."""
+        """Reject a withdrawal request."""
         account, amount = self.withdrawals.pop(number)
         self.accounts[account].cash_free += amount
         return self._tell_withdrawal(number, account, amount, WithdrawalState.REJECTED)

@@ -1,4 +1,4 @@
-"""The naive rule of quotes: try all legs on a copy of the venue, and only then for good."""
+"""Model of quotes: try all legs on a copy of the venue, then apply them."""
 
 from copy import deepcopy
 
@@ -7,11 +7,11 @@ from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import CloseReason, TimeInForce
 from tests.support.commands import basic as c
 from tests.support.commands import orders as o
-from tests.support.reference_model.book import NaiveOrder
-from tests.support.reference_model.orders import NaiveOrders, paid_before
+from tests.support.reference_model.book import ModelOrder
+from tests.support.reference_model.orders import ModelOrders, paid_before
 from tests.support.reference_model.records import (
-    NaiveAccount,
-    NaiveMarket,
+    ModelAccount,
+    ModelMarket,
     Outcome,
     RejectedError,
     require,
@@ -20,11 +20,11 @@ from tests.support.reference_model.records import (
 MOST_LEGS = 8
 
 
-class NaiveQuotes(NaiveOrders):
-    """Several orders that only rest, all or none."""
+class ModelQuotes(ModelOrders):
+    """Places several post-only orders atomically."""
 
     leg = 0
-    entered: tuple[NaiveOrder, ...] = ()
+    entered: tuple[ModelOrder, ...] = ()
 
     def _quote(self, command: o.Quote) -> Outcome:
         self._account(command.account)
@@ -37,7 +37,7 @@ class NaiveQuotes(NaiveOrders):
         return Outcome(Code.OK, self._enter_legs(command))
 
     def _enter_legs(self, command: o.Quote) -> int:
-        """Let the old orders go and enter the legs; return the first one's id."""
+        """Cancel the old orders and place the legs. Return the first leg's id."""
         account = self.accounts[command.account]
         names = set(account.orders)
         leaving = self._leaving(command, account)
@@ -57,12 +57,12 @@ class NaiveQuotes(NaiveOrders):
         self.entered = ()
         return first
 
-    def _meet_own_in_call(self, taker: NaiveOrder, market: NaiveMarket) -> CloseReason | None:
-        """Let a leg in: whom it meets was looked at before any leg entered."""
+    def _meet_own_in_call(self, taker: ModelOrder, market: ModelMarket) -> CloseReason | None:
+        """Accept a leg. Self-trades were checked before any leg was placed."""
         return None if taker in self.entered else super()._meet_own_in_call(taker, market)
 
-    def _leaving(self, command: o.Quote, account: NaiveAccount) -> list[NaiveOrder]:
-        """Return the orders that leave, which must be there, and each named once."""
+    def _leaving(self, command: o.Quote, account: ModelAccount) -> list[ModelOrder]:
+        """Return the orders to cancel. Each must exist and be named once."""
         names: list[int] = []
         for number, leg in enumerate(command.legs, 1):
             name = leg.old_client_order_id
@@ -74,18 +74,18 @@ class NaiveQuotes(NaiveOrders):
                 names.append(name)
         return [account.orders[name] for name in names]
 
-    def _require_own(self, order: NaiveOrder) -> None:
-        """Reject when an order is not the speaker's to take out."""
+    def _require_own(self, order: ModelOrder) -> None:
+        """Reject if the sender may not cancel the order."""
 
     def _enter_leg(
         self,
         leg: o.Leg,
-        account: NaiveAccount,
+        account: ModelAccount,
         names: set[int],
-        old: NaiveOrder | None,
+        old: ModelOrder | None,
         accept_by_ns: int,
     ) -> None:
-        """Enter one order where those before it rest already; a name that leaves is not free."""
+        """Place one leg after the earlier ones. Ids of replaced orders cannot be reused."""
         place = c.PlaceWithTerms(
             account.number,
             leg.market,
@@ -124,8 +124,8 @@ class NaiveQuotes(NaiveOrders):
         self._lock(account, order, order.leaves)
         self._match(order, market)
 
-    def _require_no_own_crossing(self, order: NaiveOrder, market: NaiveMarket) -> None:
-        """Reject a leg that would meet its account's own in a call, if anybody could tell."""
+    def _require_no_own_crossing(self, order: ModelOrder, market: ModelMarket) -> None:
+        """Reject a leg that crosses an own order in an auction, or if the search hits its limit."""
         own = [one for one in self._own_others(order, market) if one not in self.entered]
         countable = len(own) <= self.limits[Limit.FILLS_PER_ORDER]
         crosses = any(order.crosses(one.yes_price) for one in own)

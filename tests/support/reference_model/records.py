@@ -1,4 +1,4 @@
-"""What the naive venue keeps and tells: accounts, positions, events, markets, facts and fills."""
+"""The reference model's records: accounts, positions, events, markets, facts and fills."""
 
 from dataclasses import dataclass, field
 from typing import NamedTuple
@@ -12,14 +12,14 @@ from quorumbook.node.domain.terms import (
     ResolutionStage,
     Side,
 )
-from tests.support.reference_model.book import WHOLE, NaiveBook, NaiveOrder, NaiveSchedule
+from tests.support.reference_model.book import WHOLE, ModelBook, ModelOrder, ModelSchedule
 
 FEE_SCALE = 10_000 * 10_000
 SETTLED = (MarketState.RESOLVED, MarketState.VOIDED)
 
 
 class RejectedError(Exception):
-    """A rule says no; nothing has changed."""
+    """A command was rejected and changed nothing."""
 
     def __init__(self, code: Code) -> None:
         """Hold the code."""
@@ -28,7 +28,7 @@ class RejectedError(Exception):
 
 
 class Outcome(NamedTuple):
-    """What a reply says."""
+    """The fields of a reply."""
 
     code: Code
     result: int = 0
@@ -63,7 +63,7 @@ class Fill(NamedTuple):
 
 
 @dataclass
-class NaivePosition:
+class ModelPosition:
     """Shares of one account in one market."""
 
     yes_free: int = 0
@@ -81,18 +81,18 @@ class NaivePosition:
         """All NO."""
         return self.no_free + self.no_locked
 
-    def give(self, order: NaiveOrder, lots: int) -> None:
+    def give(self, order: ModelOrder, lots: int) -> None:
         """Add free shares of the kind that `order` trades."""
         if order.intent in (Intent.BUY_YES, Intent.SELL_YES):
             self.yes_free += lots
         else:
             self.no_free += lots
 
-    def free_of(self, order: NaiveOrder) -> int:
+    def free_of(self, order: ModelOrder) -> int:
         """Return the free shares of the kind that `order` trades."""
         return self.yes_free if order.intent == Intent.SELL_YES else self.no_free
 
-    def lock(self, order: NaiveOrder, lots: int) -> None:
+    def lock(self, order: ModelOrder, lots: int) -> None:
         """Set shares aside for a sell order; a negative number gives them back."""
         if order.intent == Intent.SELL_YES:
             self.yes_free -= lots
@@ -103,7 +103,7 @@ class NaivePosition:
 
 
 @dataclass
-class NaiveAccount:
+class ModelAccount:
     """One account."""
 
     number: int
@@ -111,8 +111,8 @@ class NaiveAccount:
     address: bytes
     cash_free: int = 0
     cash_locked: int = 0
-    positions: dict[int, NaivePosition] = field(default_factory=dict)
-    orders: dict[int, NaiveOrder] = field(default_factory=dict)
+    positions: dict[int, ModelPosition] = field(default_factory=dict)
+    orders: dict[int, ModelOrder] = field(default_factory=dict)
     """Live orders by client order id."""
     closed_ids: list[int] = field(default_factory=list)
     """Client order ids of all that are over."""
@@ -120,7 +120,7 @@ class NaiveAccount:
     """The account whose subaccount this is."""
 
     def has_used(self, client_order_id: int, recent: int) -> bool:
-        """Return whether an order has this client order id, or one of the `recent` last had it."""
+        """Return whether an open order, or one of the last `recent`, has this client order id."""
         return client_order_id in [*self.orders, *self.closed_ids[::-1][:recent]]
 
     def markets_held(self) -> set[int]:
@@ -130,31 +130,31 @@ class NaiveAccount:
 
 
 @dataclass
-class NaiveEvent:
+class ModelEvent:
     """A group of markets; of an exclusive one exactly one wins."""
 
     number: int
     exclusive: EventKind
-    markets: list["NaiveMarket"] = field(default_factory=list)
+    markets: list["ModelMarket"] = field(default_factory=list)
 
     @property
     def is_decided(self) -> bool:
-        """Whether it is known what the outcomes that are left are worth together."""
+        """Whether the combined value of the remaining outcomes is known."""
         prices = [market.price for market in self.markets if market.state in SETTLED]
         one_left = len(prices) + 1 >= len(self.markets)
         return bool(self.exclusive and prices) and (sum(prices) > 0 or one_left)
 
 
 @dataclass
-class NaiveMarket:
+class ModelMarket:
     """One binary market."""
 
     number: int
-    event: NaiveEvent
+    event: ModelEvent
     tick: int
-    schedule: NaiveSchedule
+    schedule: ModelSchedule
     state: MarketState = MarketState.CREATED
-    book: NaiveBook = field(default_factory=NaiveBook)
+    book: ModelBook = field(default_factory=ModelBook)
     sets: int = 0
     price: int = 0
     sweeping: bool = False
@@ -193,17 +193,17 @@ class NaiveMarket:
 
     @property
     def is_before_close(self) -> bool:
-        """Whether it may still trade some day."""
+        """Whether the market has not closed yet."""
         return self.is_alive and self.state != MarketState.CLOSED
 
-    def met_by(self, taker: NaiveOrder) -> NaiveOrder | None:
-        """Return the order that an arriving one meets first: nobody's in a call."""
+    def met_by(self, taker: ModelOrder) -> ModelOrder | None:
+        """Return the first order that `taker` would match, or None in an auction."""
         return None if self.state == MarketState.AUCTION else self.book.best_for(taker)
 
 
 @dataclass
-class NaiveResolution:
-    """What is said of one closed market."""
+class ModelResolution:
+    """The proposal, dispute and attestations of one closed market."""
 
     stage: ResolutionStage = ResolutionStage.ATTESTING
     turn: int = 0

@@ -1,4 +1,4 @@
-"""The naive rules of resolutions: proposals, windows, disputes, attestations."""
+"""Model of resolutions: proposals, challenge windows, disputes and attestations."""
 
 from functools import partial
 
@@ -9,32 +9,32 @@ from tests.support.commands import lifecycle as life
 from tests.support.engine.venue_driver import SECOND_NS
 from tests.support.reference_model.book import WHOLE
 from tests.support.reference_model.lifecycle import Due
-from tests.support.reference_model.outcomes import NaiveOutcomes
+from tests.support.reference_model.outcomes import ModelOutcomes
 from tests.support.reference_model.records import (
     SETTLED,
-    NaiveMarket,
-    NaiveResolution,
+    ModelMarket,
+    ModelResolution,
     Outcome,
     RejectedError,
     require,
 )
 
 
-class NaiveResolutions(NaiveOutcomes):
-    """What a closed market comes to, and when."""
+class ModelResolutions(ModelOutcomes):
+    """Decides the final price of a closed market, and when it becomes final."""
 
-    def _resolution(self, number: int) -> NaiveResolution:
-        return self.resolutions.setdefault(number, NaiveResolution())
+    def _resolution(self, number: int) -> ModelResolution:
+        return self.resolutions.setdefault(number, ModelResolution())
 
     def _propose(self, command: life.Propose) -> Outcome:
         market = self._proposable(command.market, command.price)
-        known = self.resolutions.get(market.number, NaiveResolution())
+        known = self.resolutions.get(market.number, ModelResolution())
         require(known.turn == 0, Code.RESOLUTION_DISPUTED)
         require(not self._has_ended(known), Code.RESOLUTION_PENDING)
         self._begin_window(market, command.price, command.evidence)
         return Outcome(Code.OK)
 
-    def _proposable(self, number: int, price: int) -> NaiveMarket:
+    def _proposable(self, number: int, price: int) -> ModelMarket:
         require(number in self.markets, Code.UNKNOWN_MARKET)
         market = self.markets[number]
         require(market.state == MarketState.CLOSED, Code.MARKET_STATE_INVALID)
@@ -45,38 +45,38 @@ class NaiveResolutions(NaiveOutcomes):
         require(market.is_named or price == 0, Code.OUTCOME_UNNAMED)
         return market
 
-    def _has_ended(self, known: NaiveResolution) -> bool:
-        """Whether the time to object is over, though orders still being cleared hold it up."""
+    def _has_ended(self, known: ModelResolution) -> bool:
+        """Return whether the challenge window is over, even if settlement is still delayed."""
         return known.stage == ResolutionStage.PROPOSED and known.final_at_ns <= self.now_ns
 
-    def _prices(self, market: NaiveMarket) -> int:
+    def _prices(self, market: ModelMarket) -> int:
         return sum(other.price for other in market.event.markets if other.state in SETTLED)
 
-    def _begin_window(self, market: NaiveMarket, price: int, evidence: bytes) -> None:
+    def _begin_window(self, market: ModelMarket, price: int, evidence: bytes) -> None:
         known, window = self._resolution(market.number), self.limits[Limit.CHALLENGE_SECONDS]
         known.final_at_ns = max(known.final_at_ns, self.now_ns + window * SECOND_NS)
         self._set_proposal(market, price, evidence)
 
-    def _set_proposal(self, market: NaiveMarket, price: int, evidence: bytes) -> None:
+    def _set_proposal(self, market: ModelMarket, price: int, evidence: bytes) -> None:
         known = self._resolution(market.number)
         known.stage, known.price, known.evidence = ResolutionStage.PROPOSED, price, evidence
         known.due_ns = known.final_at_ns
 
     def _dispute(self, command: life.Dispute) -> Outcome:
         require(command.market in self.markets, Code.UNKNOWN_MARKET)
-        known = self.resolutions.get(command.market, NaiveResolution())
+        known = self.resolutions.get(command.market, ModelResolution())
         require(known.stage != ResolutionStage.ATTESTING, Code.RESOLUTION_NOT_PROPOSED)
         require(known.stage != ResolutionStage.DISPUTED, Code.RESOLUTION_DISPUTED)
         require(not self._has_ended(known), Code.RESOLUTION_NOT_PROPOSED)
         self._set_disputed(known)
         return Outcome(Code.OK)
 
-    def _set_disputed(self, known: NaiveResolution) -> None:
+    def _set_disputed(self, known: ModelResolution) -> None:
         known.stage, known.words, known.due_ns = ResolutionStage.DISPUTED, {}, 0
         known.turn += 1
 
-    def _settle_dispute(self, market: NaiveMarket, price: int, evidence: bytes) -> None:
-        """Decide: final when everybody has had the window's time."""
+    def _settle_dispute(self, market: ModelMarket, price: int, evidence: bytes) -> None:
+        """Decide a dispute. The price is final once the challenge window has passed."""
         if self.resolutions[market.number].final_at_ns <= self.now_ns:
             self._make_final(market, price)
         else:
@@ -86,7 +86,7 @@ class NaiveResolutions(NaiveOutcomes):
         require(command.market in self.markets, Code.UNKNOWN_MARKET)
         market = self.markets[command.market]
         self._require_final(market, command.price)
-        known = self.resolutions.get(command.market, NaiveResolution())
+        known = self.resolutions.get(command.market, ModelResolution())
         require(known.stage == ResolutionStage.DISPUTED, Code.RESOLUTION_NOT_DISPUTED)
         self._settle_dispute(market, command.price, command.evidence)
         return Outcome(Code.OK)
@@ -94,30 +94,32 @@ class NaiveResolutions(NaiveOutcomes):
     def _attest(self, command: life.Attest) -> Outcome:
         market = self._proposable(command.market, command.price)
         require(command.public_key in self.resolvers, Code.RESOLVER_UNKNOWN)
-        known = self.resolutions.get(command.market, NaiveResolution())
+        known = self.resolutions.get(command.market, ModelResolution())
         require(command.turn == known.turn, Code.ROUND_INVALID)
         word = (command.price, command.evidence)
         require(command.public_key not in known.words, Code.ALREADY_ATTESTED)
         require(len(known.words) < 16, Code.TOO_MANY_ATTESTATIONS)
         require(not self._has_ended(known), Code.RESOLUTION_PENDING)
-        said = {**known.words, command.public_key: word}
-        agreeing = [key for key in said if said[key] == word and key in self.resolvers]
+        attestations = {**known.words, command.public_key: word}
+        agreeing = [
+            key for key in attestations if attestations[key] == word and key in self.resolvers
+        ]
         enough = len(agreeing) >= self.limits[Limit.RESOLVER_QUORUM]
         if enough and known.stage == ResolutionStage.DISPUTED:
             self._require_final(market, command.price)
-            known.words = said
+            known.words = attestations
             self._settle_dispute(market, command.price, command.evidence)
             return Outcome(Code.OK)
-        self._resolution(command.market).words = said
+        self._resolution(command.market).words = attestations
         proposed = known.stage == ResolutionStage.PROPOSED
         if enough and not known.turn and not (proposed and (known.price, known.evidence) == word):
             self._begin_window(market, *word)
         return Outcome(Code.OK)
 
-    def _names_winner(self, market: NaiveMarket, price: int) -> bool:
+    def _names_winner(self, market: ModelMarket, price: int) -> bool:
         return bool(market.event.exclusive) and price == WHOLE
 
-    def _require_final(self, market: NaiveMarket, price: int) -> None:
+    def _require_final(self, market: ModelMarket, price: int) -> None:
         """Reject unless a market can be settled at a price now."""
         require(market.state == MarketState.CLOSED, Code.MARKET_STATE_INVALID)
         require(0 <= price <= WHOLE, Code.RESOLUTION_PRICE_OUT_OF_RANGE)
@@ -127,10 +129,10 @@ class NaiveResolutions(NaiveOutcomes):
         self._require_settlement(market, price)
         require(market.is_named or price == 0, Code.OUTCOME_UNNAMED)
 
-    def _is_agreed(self, market: NaiveMarket, price: int) -> bool:
-        """Whether what is said of an exclusive event's other outcomes leaves just this price."""
+    def _is_agreed(self, market: ModelMarket, price: int) -> bool:
+        """Return whether the event's other proposals and prices leave exactly this price."""
         others = [
-            self.resolutions.get(other.number, NaiveResolution())
+            self.resolutions.get(other.number, ModelResolution())
             for other in market.event.markets
             if other is not market and other.state not in SETTLED
         ]
@@ -140,8 +142,8 @@ class NaiveResolutions(NaiveOutcomes):
         fits = total == WHOLE or (total < WHOLE and ResolutionStage.ATTESTING in stages)
         return not market.event.exclusive or (fits and ResolutionStage.DISPUTED not in stages)
 
-    def _require_settlement(self, market: NaiveMarket, price: int) -> None:
-        """Reject a price that an exclusive event has no room for, or while orders are cleared."""
+    def _require_settlement(self, market: ModelMarket, price: int) -> None:
+        """Reject a price that an exclusive event cannot pay, or while orders are cancelled."""
         self._require_no_rival(market, price)
         if market.event.exclusive:
             others = [other for other in market.event.markets if other is not market]
@@ -151,7 +153,7 @@ class NaiveResolutions(NaiveOutcomes):
             require(fits, Code.RESOLUTION_SUM_INVALID)
         require(not market.sweeping, Code.MARKET_SWEEPING)
 
-    def _make_final(self, market: NaiveMarket, price: int) -> None:
+    def _make_final(self, market: ModelMarket, price: int) -> None:
         if self._names_winner(market, price):
             self._settle_event(market.event, market.number)
         else:
@@ -168,7 +170,7 @@ class NaiveResolutions(NaiveOutcomes):
         return super()._due() + proposed
 
     def _be_final(self, number: int) -> None:
-        """Settle what nobody has disputed in time."""
+        """Settle a market whose proposal was not disputed in time."""
         known, market = self.resolutions[number], self.markets[number]
         try:
             self._require_final(market, known.price)

@@ -1,4 +1,4 @@
-"""The naive rules of risk: who is heard, how fast, and within which bounds."""
+"""Model of risk checks: kill switches, rate limits and trading limits."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -22,12 +22,12 @@ from tests.support.commands import basic as c
 from tests.support.commands import lifecycle as life
 from tests.support.commands import orders as o
 from tests.support.engine.venue_driver import SECOND_NS
-from tests.support.reference_model.book import NaiveOrder
-from tests.support.reference_model.kill_switch import NaiveStops
+from tests.support.reference_model.book import ModelOrder
+from tests.support.reference_model.kill_switch import ModelKillSwitch
 from tests.support.reference_model.records import (
-    NaiveAccount,
-    NaiveMarket,
-    NaivePosition,
+    ModelAccount,
+    ModelMarket,
+    ModelPosition,
     Outcome,
     require,
 )
@@ -57,16 +57,16 @@ OWNERS = (
 )
 
 
-class NaivePace(NamedTuple):
-    """Tokens that are paid back, may be owed by most commands, and by the dearest."""
+class ModelRateLimit(NamedTuple):
+    """A token bucket: refill rate, usual burst, and the burst for the costliest commands."""
 
     per_second: int
     burst: int
     most: int
 
 
-class NaiveRisk(NaiveStops):
-    """What a command may not do although its account could pay for it."""
+class ModelRisk(ModelKillSwitch):
+    """Rejects commands that the account could pay for but is not allowed to send."""
 
     def __init__(self, limits: Sequence[int], shard: int, operator_key: bytes) -> None:
         """Start with nothing but limits and the operator's key."""
@@ -95,7 +95,7 @@ class NaiveRisk(NaiveStops):
             require(type(command) not in OWNERS, Code.AGENT_ACTION_NOT_ALLOWED)
             if type(command) not in FREE_FOR_AGENTS:
                 rate = agent.terms.rate
-                pace = NaivePace(rate, rate, max(rate, 8))
+                pace = ModelRateLimit(rate, rate, max(rate, 8))
                 cost = self._items(command)
                 self._take((Scope.KEY, self.sender_key), pace, cost, Code.AGENT_RATE_EXCEEDED)
         self._require_office(command, role)
@@ -111,9 +111,9 @@ class NaiveRisk(NaiveStops):
             burst = self.limits[Limit.RATE_BURST]
             costs = [self.limits[one] for one in (Limit.RATE_COST_AMEND, Limit.RATE_COST_CANCEL)]
             dearest = max(8 * self.limits[Limit.RATE_COST_PLACE], *costs)
-            pace = NaivePace(refill, burst, max(burst, dearest))
+            pace = ModelRateLimit(refill, burst, max(burst, dearest))
             who = (Scope.ACCOUNT, number)
-            if type(command) in NEVER_WAIT:  # They take what is left, and are never told to wait.
+            if type(command) in NEVER_WAIT:  # They use the remaining tokens and are never rejected.
                 owed = self._owed(who, pace)
                 room = max(max(burst, cost) - owed, Fraction(0))
                 self.owed[who] = owed + min(Fraction(cost), room), self.now_ns
@@ -131,11 +131,11 @@ class NaiveRisk(NaiveStops):
                 require(not stopped, Code.ACCOUNT_STOPPED)
 
     def _is_lost(self, key: int) -> bool:
-        """Whether a key is stopped, or the one that made it an agent."""
+        """Return whether a key, or the key that granted it, is stopped."""
         return any((Scope.KEY, one) in self.stops for one in (key, self._granter_of(key)))
 
     def _require_office(self, command: c.Command, role: int) -> None:
-        """Reject an operator whose key is stopped, where only operators are heard."""
+        """Reject an operator command from a stopped key."""
         judges = isinstance(command, life.Attest | life.Dispute)
         if role == Role.OPERATOR and (judges or command.kind >= c.AccountOpen.kind):
             require((Scope.KEY, self.sender_key) not in self.stops, Code.KEY_STOPPED)
@@ -148,28 +148,28 @@ class NaiveRisk(NaiveStops):
         """Return how many orders a command counts as."""
         return min(max(command.count, 1), 8) if isinstance(command, o.Quote) else 1
 
-    def _require_own(self, order: NaiveOrder) -> None:
+    def _require_own(self, order: ModelOrder) -> None:
         mine = self.sender_key not in self.agents or order.key == self.sender_key
         require(mine, Code.AGENT_NOT_ITS_ORDER)
 
-    def _take(self, who: tuple[int, int], pace: NaivePace, cost: int, code: Code) -> None:
-        """Have somebody owe so many tokens more, the burst at most, or tell how long to wait."""
+    def _take(self, who: tuple[int, int], pace: ModelRateLimit, cost: int, code: Code) -> None:
+        """Take tokens, at most the burst, or reject with the time to wait."""
         owed = self._owed(who, pace) + cost
         over = owed - max(pace.burst, cost)
         self.waits = max(ceil(over * SECOND_NS / pace.per_second), 0)
         require(self.waits == 0, code)
         self.owed[who] = owed, self.now_ns
 
-    def _owed(self, who: tuple[int, int], pace: NaivePace) -> Fraction:
+    def _owed(self, who: tuple[int, int], pace: ModelRateLimit) -> Fraction:
         owed, since_ns = self.owed.get(who, (Fraction(0), 0))
         paid = Fraction(pace.per_second * (self.now_ns - since_ns), SECOND_NS)
         return max(min(owed, Fraction(pace.most)) - paid, Fraction(0))
 
     def _pay_for_exchange(self, account: int) -> None:
-        """An owner exchanges 16 keys at once, then one a second."""
+        """Rate limit an owner's new keys: a burst of 16, then one per second."""
         if self.sender_key != 1:
             who = (0, self.accounts[account].owner or account)
-            self._take(who, NaivePace(1, 16, 16), 1, Code.RATE_EXCEEDED)
+            self._take(who, ModelRateLimit(1, 16, 16), 1, Code.RATE_EXCEEDED)
 
     def _cost(self, command: c.Command) -> int:
         if type(command) in NEVER_WAIT:
@@ -180,10 +180,10 @@ class NaiveRisk(NaiveStops):
 
     # What an order may do.
 
-    def _order_of(self, command: c.Place) -> NaiveOrder:
+    def _order_of(self, command: c.Place) -> ModelOrder:
         return replace(super()._order_of(command), key=self.sender_key)
 
-    def _room_in_bounds(self, order: NaiveOrder, most: int) -> int:
+    def _room_in_bounds(self, order: ModelOrder, most: int) -> int:
         held = self._net_lots(order, None)
         own = self._binding(order.account)
         for bounds in (own, self.bounds.get((Scope.MARKET, order.market), NOTHING)):
@@ -192,8 +192,8 @@ class NaiveRisk(NaiveStops):
             )
         return max(1, min(most, -held) if own.reduce_only else most)
 
-    def _bounded(self, account: NaiveAccount) -> list[int]:
-        """Return the limits that bind this account."""
+    def _bounded(self, account: ModelAccount) -> list[int]:
+        """Return the trading limits that apply to this account."""
         bounds = self._binding(account.number)
         limits = list(self.limits)
         for limit, own in (
@@ -203,7 +203,7 @@ class NaiveRisk(NaiveStops):
             limits[limit] = min(limits[limit], own or limits[limit])
         return limits
 
-    def _check_account(self, order: NaiveOrder, account: NaiveAccount, market: NaiveMarket) -> None:
+    def _check_account(self, order: ModelOrder, account: ModelAccount, market: ModelMarket) -> None:
         kept, self.limits = self.limits, self._bounded(account)
         try:
             super()._check_account(order, account, market)
@@ -211,7 +211,7 @@ class NaiveRisk(NaiveStops):
             self.limits = kept
         self._check_risk(order, None)
 
-    def _check_change(self, old: NaiveOrder, new: NaiveOrder) -> None:
+    def _check_change(self, old: ModelOrder, new: ModelOrder) -> None:
         mine = self.sender_key not in self.agents or old.key == self.sender_key
         stopped = (Scope.MARKET, new.market) in self.stops
         require(not stopped, Code.MARKET_STOPPED)
@@ -220,7 +220,7 @@ class NaiveRisk(NaiveStops):
         new.key = self.sender_key
         super()._check_change(old, new)
 
-    def _check_risk(self, order: NaiveOrder, old: NaiveOrder | None) -> None:
+    def _check_risk(self, order: ModelOrder, old: ModelOrder | None) -> None:
         require((Scope.MARKET, order.market) not in self.stops, Code.MARKET_STOPPED)
         both = [
             self._binding(order.account),
@@ -238,19 +238,19 @@ class NaiveRisk(NaiveStops):
         if self.sender_key in self.agents:
             self._check_agent(self.agents[self.sender_key], order, old)
 
-    def _net_lots(self, order: NaiveOrder, old: NaiveOrder | None) -> int:
-        """Return how far the account may get on the order's side without it."""
+    def _net_lots(self, order: ModelOrder, old: ModelOrder | None) -> int:
+        """Return the account's possible position on the order's side, without the order."""
         market = self.markets[order.market]
         return self._net_of(self.accounts[order.account], market, order.side, old)
 
     def _net_of(
         self,
-        account: NaiveAccount,
-        market: NaiveMarket,
+        account: ModelAccount,
+        market: ModelMarket,
         side: Side,
-        old: NaiveOrder | None = None,
+        old: ModelOrder | None = None,
     ) -> int:
-        held = account.positions.get(market.number, NaivePosition())
+        held = account.positions.get(market.number, ModelPosition())
         net = held.yes - held.no
         working = sum(
             other.leaves
@@ -259,7 +259,7 @@ class NaiveRisk(NaiveStops):
         )
         return (net if side is Side.BID else -net) + working
 
-    def _check_gain(self, account: NaiveAccount, market: NaiveMarket, lots: int) -> None:
+    def _check_gain(self, account: ModelAccount, market: ModelMarket, lots: int) -> None:
         require((Scope.MARKET, market.number) not in self.stops, Code.MARKET_STOPPED)
         if self.sender_key in self.agents:
             self._require_listed(self.agents[self.sender_key].terms, market)
@@ -270,11 +270,11 @@ class NaiveRisk(NaiveStops):
             fits = not bounds.position_lots or reached <= bounds.position_lots
             require(fits, Code.POSITION_LIMIT_EXCEEDED)
 
-    def _check_merge(self, market: NaiveMarket) -> None:
+    def _check_merge(self, market: ModelMarket) -> None:
         if self.sender_key in self.agents:
             self._require_listed(self.agents[self.sender_key].terms, market)
 
-    def _check_loss(self, account: NaiveAccount, market: NaiveMarket, lots: int) -> None:
+    def _check_loss(self, account: ModelAccount, market: ModelMarket, lots: int) -> None:
         self._check_merge(market)
         own = self._binding(account.number)
         reached = self._net_of(account, market, Side.ASK) + lots
@@ -294,14 +294,14 @@ class NaiveRisk(NaiveStops):
         finally:
             self.limits, self.splitting = kept, 0
 
-    def _require_position(self, account: NaiveAccount, market: NaiveMarket) -> None:
+    def _require_position(self, account: ModelAccount, market: ModelMarket) -> None:
         super()._require_position(account, market)
         if self.splitting:
             require((Scope.MARKET, market.number) not in self.stops, Code.MARKET_STOPPED)
             bounds = self._binding(account.number)
             require(not bounds.reduce_only, Code.REDUCE_ONLY)
 
-    def _require_room(self, account: NaiveAccount, gets: list[NaiveMarket]) -> None:
+    def _require_room(self, account: ModelAccount, gets: list[ModelMarket]) -> None:
         kept, self.limits = self.limits, self._bounded(account)
         try:
             super()._require_room(account, gets)
@@ -341,7 +341,7 @@ class NaiveRisk(NaiveStops):
         return Outcome(Code.OK, command.subject)
 
     def _binding(self, number: int) -> a.BoundsSet:
-        """Return what binds an account: its own limits, and its owner's."""
+        """Return the stricter of an account's limits and its owner's."""
         own = self.bounds.get((Scope.ACCOUNT, number), NOTHING)
         owner = self.accounts[number].owner
         return stricter(own, self.bounds.get((Scope.ACCOUNT, owner), NOTHING))

@@ -1,15 +1,15 @@
-"""The naive rules of what an order may look like: grids, minimums, and meeting oneself."""
+"""Model of order validation: tick grids, minimum sizes and self-trade modes."""
 
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import CloseReason, MarketState, TimeInForce
 from quorumbook.node.domain.units import MAX_LOTS, MAX_SUPPLY
 from tests.support.commands import rules as r
-from tests.support.reference_model.book import WHOLE, NaiveOrder
-from tests.support.reference_model.fees import NaiveFees
-from tests.support.reference_model.records import NaiveMarket, Outcome, require
+from tests.support.reference_model.book import WHOLE, ModelOrder
+from tests.support.reference_model.fees import ModelFees
+from tests.support.reference_model.records import ModelMarket, Outcome, require
 
 
-class NaiveRules(NaiveFees):
+class ModelRules(ModelFees):
     """Commands about grids and minimums, and the checks that follow from them."""
 
     def _gridset(self, command: r.GridSet) -> Outcome:
@@ -28,7 +28,7 @@ class NaiveRules(NaiveFees):
         return Outcome(Code.OK, tick)
 
     def _sweep_grids(self) -> None:
-        """Cancel what rests off its market's grid, but no market orders, or what is behind them."""
+        """Cancel resting orders that are off the grid, except market orders and later ones."""
         prices = {(order.market, order.price) for order in self.orders.values()}
         off_grid = {place for place in prices if not self.markets[place[0]].has_price(place[1])}
         for number in sorted({number for number, _ in off_grid}):
@@ -40,7 +40,7 @@ class NaiveRules(NaiveFees):
                             break
                         self._close(order, CloseReason.OFF_GRID)
 
-    def _check_bounds(self, order: NaiveOrder, market: NaiveMarket) -> None:
+    def _check_bounds(self, order: ModelOrder, market: ModelMarket) -> None:
         """Check what a market's rules say of an order's own terms."""
         require(order.reduces or order.lots >= market.min_lots, Code.SIZE_BELOW_MINIMUM)
         at_any_price = (
@@ -50,8 +50,8 @@ class NaiveRules(NaiveFees):
             near = abs(order.yes_price - market.reference) <= market.band
             require(near, Code.PRICE_OUTSIDE_BAND)
 
-    def _check_value(self, taker: NaiveOrder, market: NaiveMarket) -> None:
-        """Check that an order that crosses is worth the trouble."""
+    def _check_value(self, taker: ModelOrder, market: ModelMarket) -> None:
+        """Check that a crossing order has the minimum value."""
         crosses = market.met_by(taker) is not None
         enough = taker.takes_rest or taker.worth(taker.leaves) >= market.min_value
         require(enough or not crosses, Code.VALUE_BELOW_MINIMUM)

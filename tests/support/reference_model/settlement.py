@@ -1,4 +1,4 @@
-"""The venue's side of settlement in the simplest form, and settlers around it in virtual time."""
+"""A minimal model of the venue's side of settlement, with real settlers in virtual time."""
 
 from collections import Counter
 from random import Random
@@ -35,28 +35,34 @@ FEE_OWNER: Final = b"f" * 20
 EMPTY: Final = Header(0, 0, 0, bytes(32), bytes(32), bytes(32), bytes(32))
 
 
-class NaiveVenue:
-    """What a majority says of entries is taken; batches move cash from one account to the next."""
+class ModelVenue:
+    """Accepts inbox entries by majority. Each batch moves cash from one account to the next."""
 
     def __init__(self, replicas: int, terms: VaultSettings) -> None:
         self.majority = replicas // 2 + 1
         self.ledger = Ledger(terms.chain_id, terms.vault, terms.fee_owner)
         self.bound = terms.chain_id, terms.vault
-        self.said: dict[int, dict[int, ReportedEntryRecord]] = {key: {} for key in range(replicas)}
+        self.reported: dict[int, dict[int, ReportedEntryRecord]] = {
+            key: {} for key in range(replicas)
+        }
         self.progress = dict.fromkeys(range(replicas), (0, 0, 0))
         self.batches: dict[int, WholeBatch] = {}
         self.disputes = 0
 
     def see_entry(self, key: int, *seen: Any) -> None:
-        """Take what a majority says of the next entry, as often as it goes on."""
-        said = ReportedEntryRecord(seen[0], key, *seen[1:])
+        """Record a report, and accept every following entry that has a majority."""
+        report = ReportedEntryRecord(seen[0], key, *seen[1:])
         self.disputes += any(
-            other[said.entry][2:] != said[2:] for other in self.said.values() if said.entry in other
+            other[report.entry][2:] != report[2:]
+            for other in self.reported.values()
+            if report.entry in other
         )
-        self.said[key][said.entry] = said
+        self.reported[key][report.entry] = report
         while True:
             index = self.ledger.inbox_count + 1
-            votes = Counter(said[index][2:] for said in self.said.values() if index in said)
+            votes = Counter(
+                entries[index][2:] for entries in self.reported.values() if index in entries
+            )
             found = votes.most_common(1)
             if not found or found[0][1] < self.majority:
                 return
@@ -108,21 +114,21 @@ class NaiveVenue:
 
 
 def sequence_digest(sequence: int) -> bytes:
-    """Return something that stands for the state at a cut."""
+    """Return a stand-in for the state digest of a batch."""
     return sequence.to_bytes(32, "big")
 
 
-class NaiveExchange:
-    """Implements `VenueClient` for one replica; it may be away, or have come to something else."""
+class ModelExchange:
+    """Implements `VenueClient` for one replica, which can be unreachable or diverged."""
 
-    def __init__(self, venue: NaiveVenue, number: int) -> None:
+    def __init__(self, venue: ModelVenue, number: int) -> None:
         self.number = number
         self.away = False
         self.diverged = False
-        self.told: VenueBooks | None = None  # instead of what is so
+        self.false_books: VenueBooks | None = None  # Overrides the true books.
         self._venue = venue
 
-    def _answer(self) -> NaiveVenue:
+    def _answer(self) -> ModelVenue:
         if self.away:
             raise NotConnectedError("nobody answers")
         return self._venue
@@ -151,13 +157,13 @@ class NaiveExchange:
         return batch
 
     async def reported_entries(self) -> list[ReportedEntryRecord]:
-        return list(self._answer().said[self.number].values())
+        return list(self._answer().reported[self.number].values())
 
     async def replicas(self) -> list[ReplicaRecord]:
         return [ReplicaRecord(key, *seen) for key, seen in self._answer().progress.items()]
 
     async def books(self) -> VenueBooks:
-        return self.told or self._answer().books()
+        return self.false_books or self._answer().books()
 
     async def report_inbox_entry(
         self, index: int, kind: int, holder: int, owner: bytes, value: bytes, entry_hash: bytes
@@ -178,7 +184,7 @@ class NaiveExchange:
 
 
 class SettlementWorld:
-    """A chain, a naive venue and settlers, each on a machine of its own, in virtual time."""
+    """A chain, a model venue and settlers on separate machines, in virtual time."""
 
     def __init__(self, replicas: int = 3, seed: int = 1) -> None:
         self.random = Random(seed)
@@ -190,8 +196,8 @@ class SettlementWorld:
         signers = tuple(one.address for one in self.signers)
         terms = VaultSettings(CHAIN_ID, VAULT, FEE_OWNER, replicas // 2 + 1, signers, 1)
         self.chain = SimulatedChain(terms, self.random, lambda: self.scheduler.now_ns / 1e9)
-        self.venue = NaiveVenue(replicas, terms)
-        self.exchanges = [NaiveExchange(self.venue, number) for number in range(replicas)]
+        self.venue = ModelVenue(replicas, terms)
+        self.exchanges = [ModelExchange(self.venue, number) for number in range(replicas)]
         self.nodes = [SimulatedChainNode(self.chain, self.random) for _ in range(replicas)]
         self.settlers: list[Settler] = []
         self.loops: list[VirtualLoop] = []
@@ -199,7 +205,7 @@ class SettlementWorld:
             self.start(number)
 
     def start(self, number: int) -> None:
-        """Start a settler, which knows nothing; one that runs at this place is killed."""
+        """Start a settler without state, killing the one that runs under this number."""
         pair = self.nodes[number], self.exchanges[number]
         settler = Settler(*pair, [self.signers[number]], pace=PollIntervals(0.4, 1.5))
         network = Network(self.scheduler, self.random, lambda *_: None)
@@ -218,11 +224,11 @@ class SettlementWorld:
         assert self.errors == []
 
     def deposit(self, owner: int, amount: int) -> None:
-        """Have an owner bring money."""
+        """Deposit for an owner."""
         self.chain.send(lambda vault: vault.deposit(bytes([owner]) * 20, amount))
 
     def steal(self) -> None:
-        """Have the vault settle a batch that the venue knows nothing of."""
+        """Have the vault settle a batch that the venue never sealed."""
         ledger = self.chain.vault.ledger
         header = msgspec.structs.replace(
             EMPTY,
@@ -239,7 +245,7 @@ class SettlementWorld:
         self.chain.send(settle)
 
     def alarms(self) -> set[str]:
-        """Return the names of all alarms that are up."""
+        """Return the names of all active alarms."""
         return {alarm.name for settler in self.settlers for alarm in settler.alarms.values()}
 
     def is_consistent(self) -> bool:
@@ -249,7 +255,7 @@ class SettlementWorld:
 
 
 def begun_world() -> SettlementWorld:
-    """Return three settlers, two owners with money, and one batch that was cut."""
+    """Return three settlers, two funded owners and one sealed batch."""
     world = SettlementWorld()
     world.deposit(1, 1_000_000)
     world.deposit(2, 500_000)

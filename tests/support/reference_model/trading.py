@@ -1,4 +1,4 @@
-"""The naive trading rules: placing, cancelling and matching over the naive ledger."""
+"""Model of trading: placing, cancelling and matching orders."""
 
 from dataclasses import replace
 
@@ -22,14 +22,14 @@ from quorumbook.node.domain.terms import (
 from quorumbook.node.domain.units import MAX_SUPPLY
 from tests.support.commands import basic as c
 from tests.support.commands import orders as o
-from tests.support.reference_model.book import WHOLE, NaiveOrder
-from tests.support.reference_model.lifecycle import NaiveLives
-from tests.support.reference_model.order_groups import NaiveGroups
+from tests.support.reference_model.book import WHOLE, ModelOrder
+from tests.support.reference_model.lifecycle import ModelLifecycle
+from tests.support.reference_model.order_groups import ModelGroups
 from tests.support.reference_model.records import (
     Fill,
-    NaiveAccount,
-    NaiveMarket,
-    NaivePosition,
+    ModelAccount,
+    ModelMarket,
+    ModelPosition,
     Outcome,
     RejectedError,
     require,
@@ -38,8 +38,8 @@ from tests.support.reference_model.records import (
 AT_ONCE = (TimeInForce.IOC, TimeInForce.FOK)
 
 
-class NaiveTrading(NaiveGroups, NaiveLives):
-    """Orders one at a time: each rule in the fewest words that are right."""
+class ModelTrading(ModelGroups, ModelLifecycle):
+    """Processes orders one at a time, with each rule in its simplest form."""
 
     def _place(self, command: c.Place) -> Outcome:
         account, market = self._account(command.account), self._market(command.market)
@@ -101,8 +101,8 @@ class NaiveTrading(NaiveGroups, NaiveLives):
             self._close(order, CloseReason.CANCEL_ALL)
         return Outcome(Code.OK, 0, len(closed))
 
-    def _is_meant(self, order: NaiveOrder, command: c.CancelAll) -> bool:
-        """Tell whether a mass cancel is about an order: one that buys YES or sells NO is a bid."""
+    def _is_meant(self, order: ModelOrder, command: c.CancelAll) -> bool:
+        """Return whether a mass cancel applies to an order. Buying YES or selling NO is a bid."""
         side = Side.BID if order.intent in (Intent.BUY_YES, Intent.SELL_NO) else Side.ASK
         event = self.markets[order.market].event.number
         return (
@@ -111,15 +111,15 @@ class NaiveTrading(NaiveGroups, NaiveLives):
             and command.side in (0, side)
         )
 
-    def _account(self, number: int) -> NaiveAccount:
+    def _account(self, number: int) -> ModelAccount:
         require(number in self.accounts, Code.UNKNOWN_ACCOUNT)
         return self.accounts[number]
 
-    def _market(self, number: int) -> NaiveMarket:
+    def _market(self, number: int) -> ModelMarket:
         require(number in self.markets, Code.UNKNOWN_MARKET)
         return self.markets[number]
 
-    def _find(self, command: c.Cancel | c.Reduce | o.Amend) -> NaiveOrder:
+    def _find(self, command: c.Cancel | c.Reduce | o.Amend) -> ModelOrder:
         """Return the order that is named by its id or by its client's, in one market or any."""
         account = self.accounts.get(command.account)
         if command.order_id:
@@ -131,9 +131,9 @@ class NaiveTrading(NaiveGroups, NaiveLives):
         require(command.market in (0, order.market), Code.UNKNOWN_ORDER)
         return order
 
-    def _order_of(self, command: c.Place) -> NaiveOrder:
+    def _order_of(self, command: c.Place) -> ModelOrder:
         lots, spend = command.lots, int(getattr(command, "spend", 0))
-        order = NaiveOrder(
+        order = ModelOrder(
             self.first_id + self.orders_made + 1,
             command.client_order_id,
             command.account,
@@ -159,22 +159,22 @@ class NaiveTrading(NaiveGroups, NaiveLives):
             order.is_cut = order.lots < most
         return order
 
-    def _room_in_bounds(self, _order: NaiveOrder, most: int) -> int:
-        """Return how many of so many lots an order may have."""
+    def _room_in_bounds(self, _order: ModelOrder, most: int) -> int:
+        """Return how many of `most` lots the trading limits allow."""
         return most
 
-    def _size_of(self, order: NaiveOrder) -> int:
+    def _size_of(self, order: ModelOrder) -> int:
         """Return how large an order is: lots that its money cannot buy do not count."""
         has_budget = order.budget <= MAX_SUPPLY
         return min(order.lots, self._most_to_buy(order, order.budget) if has_budget else order.lots)
 
-    def _most_to_buy(self, order: NaiveOrder, spend: int) -> int:
+    def _most_to_buy(self, order: ModelOrder, spend: int) -> int:
         """Return how many lots an amount can buy at the best price that there is."""
         maker = self.markets[order.market].met_by(order)
         price = order.in_own_terms(maker.yes_price) if maker else order.price
         return max(1, spend // max(1, price))
 
-    def _check_terms(self, order: NaiveOrder, market: NaiveMarket) -> None:
+    def _check_terms(self, order: ModelOrder, market: ModelMarket) -> None:
         called = market.state == MarketState.AUCTION
         worst = 9_999 if order.buys else 1
         at_any_price = called and self.rules >= 2 and order.time_in_force == TimeInForce.IOC
@@ -209,7 +209,7 @@ class NaiveTrading(NaiveGroups, NaiveLives):
         ways = [way for way in SelfTrade if way < SAME_ACCOUNT or self.rules >= 2]
         require(command.self_trade in ways, Code.SELF_TRADE_INVALID)
 
-    def _check_expiry(self, order: NaiveOrder | c.PlaceWithTerms) -> None:
+    def _check_expiry(self, order: ModelOrder | c.PlaceWithTerms) -> None:
         if order.expiry_ns:
             may_expire = order.time_in_force in (TimeInForce.GTD, TimeInForce.POST_ONLY)
             require(may_expire and order.expiry_ns > self.now_ns, Code.EXPIRY_INVALID)
@@ -217,7 +217,7 @@ class NaiveTrading(NaiveGroups, NaiveLives):
     def _check_in_time(self, accept_by_ns: int) -> None:
         require(not accept_by_ns or self.now_ns <= accept_by_ns, Code.ACCEPT_BY_PASSED)
 
-    def _check_account(self, order: NaiveOrder, account: NaiveAccount, market: NaiveMarket) -> None:
+    def _check_account(self, order: ModelOrder, account: ModelAccount, market: ModelMarket) -> None:
         require(order.client_order_id >= 1, Code.CLIENT_ORDER_ID_INVALID)
         recent = self.limits[Limit.RECENT_IDS_PER_ACCOUNT]
         used = account.has_used(order.client_order_id, recent)
@@ -231,14 +231,14 @@ class NaiveTrading(NaiveGroups, NaiveLives):
             self._cut_down(order, account)
         self._check_group(order)
 
-    def _check_means(self, order: NaiveOrder, account: NaiveAccount) -> None:
+    def _check_means(self, order: ModelOrder, account: ModelAccount) -> None:
         if order.buys:
             require(account.cash_free >= self._collateral(order), Code.INSUFFICIENT_FUNDS)
         else:
-            position = account.positions.get(order.market, NaivePosition())
+            position = account.positions.get(order.market, ModelPosition())
             require(position.free_of(order) >= order.lots, Code.INSUFFICIENT_SHARES)
 
-    def _check_crossing(self, taker: NaiveOrder, market: NaiveMarket) -> None:
+    def _check_crossing(self, taker: ModelOrder, market: ModelMarket) -> None:
         if taker.time_in_force == TimeInForce.POST_ONLY:
             require(market.met_by(taker) is None, Code.WOULD_CROSS)
         elif taker.time_in_force == TimeInForce.FOK and taker.budget <= MAX_SUPPLY:
@@ -253,12 +253,12 @@ class NaiveTrading(NaiveGroups, NaiveLives):
             can = self._room(taker) >= taker.lots and self._fill_in_peace(taker, able, market)
             require(can, Code.CANNOT_FILL)
 
-    def _require_position(self, account: NaiveAccount, market: NaiveMarket) -> None:
+    def _require_position(self, account: ModelAccount, market: ModelMarket) -> None:
         held = account.markets_held()
         room = len(held) < self.limits[Limit.POSITIONS_PER_ACCOUNT]
         require(market.number in held or room, Code.TOO_MANY_POSITIONS)
 
-    def _match(self, taker: NaiveOrder, market: NaiveMarket) -> None:
+    def _match(self, taker: ModelOrder, market: ModelMarket) -> None:
         touched, why = 0, self._meet_own_in_call(taker, market)
         while taker.leaves and not why and (maker := market.met_by(taker)):
             if touched == self.limits[Limit.FILLS_PER_ORDER]:
@@ -284,8 +284,8 @@ class NaiveTrading(NaiveGroups, NaiveLives):
         market.book.rest(taker)
         self._fact(taker.account, "rested", taker.order_id, taker.price, leaves=taker.leaves)
 
-    def _meet_own_in_call(self, taker: NaiveOrder, market: NaiveMarket) -> CloseReason | None:
-        """Let an order cross none of its account's others where nothing trades yet."""
+    def _meet_own_in_call(self, taker: ModelOrder, market: ModelMarket) -> CloseReason | None:
+        """Prevent an order from crossing the account's other orders in an auction."""
         for number, own in enumerate(self._own_others(taker, market)):
             if number == self.limits[Limit.FILLS_PER_ORDER]:
                 return CloseReason.FILL_LIMIT
@@ -293,8 +293,8 @@ class NaiveTrading(NaiveGroups, NaiveLives):
                 return why
         return None
 
-    def _own_others(self, taker: NaiveOrder, market: NaiveMarket) -> list[NaiveOrder]:
-        """Return the orders that one must not meet on the other side of a market in its call.
+    def _own_others(self, taker: ModelOrder, market: ModelMarket) -> list[ModelOrder]:
+        """Return the opposite orders that `taker` must not cross in an auction.
 
         The account's own come first, then those of its owner's other accounts.
         """
@@ -306,22 +306,22 @@ class NaiveTrading(NaiveGroups, NaiveLives):
             others, key=lambda one: (one.account != taker.account, one.account, one.order_id)
         )
 
-    def _is_own(self, maker: NaiveOrder, taker: NaiveOrder) -> bool:
+    def _is_own(self, maker: ModelOrder, taker: ModelOrder) -> bool:
         """Whether two orders must not trade: of one account, or since rules 2 of one owner."""
         by_owner = self.rules >= 2 and taker.self_trade < SAME_ACCOUNT
         return maker.account == taker.account or (by_owner and self._have_one_owner(maker, taker))
 
-    def _meet_own(self, maker: NaiveOrder, taker: NaiveOrder) -> CloseReason | None:
-        """Prevent a trade with oneself; return why the taker goes no further, if so."""
+    def _meet_own(self, maker: ModelOrder, taker: ModelOrder) -> CloseReason | None:
+        """Prevent a self-trade. Return the reason if the taker stops matching."""
         way = taker.self_trade % 4
         if way != SelfTrade.CANCEL_TAKER:
             self._close(maker, CloseReason.SELF_TRADE)
         return None if way == SelfTrade.CANCEL_RESTING else CloseReason.SELF_TRADE
 
     def _meet(
-        self, maker: NaiveOrder, taker: NaiveOrder, market: NaiveMarket
+        self, maker: ModelOrder, taker: ModelOrder, market: ModelMarket
     ) -> CloseReason | None:
-        """Trade what can be paid, unless the price is too far; return why no more, if so."""
+        """Match as much as is affordable and allowed. Return the reason if the taker stops."""
         most = min(maker.leaves, taker.leaves, self._room(maker), self._room(taker))
         lots = self._lots_to_pay(maker, taker, most)
         why = CloseReason.SPENT if lots < most else None
@@ -340,13 +340,13 @@ class NaiveTrading(NaiveGroups, NaiveLives):
                 why = CloseReason.ORDER_GROUP
         return why
 
-    def _lots_to_pay(self, maker: NaiveOrder, taker: NaiveOrder, lots: int) -> int:
+    def _lots_to_pay(self, maker: ModelOrder, taker: ModelOrder, lots: int) -> int:
         """Return how many of these lots the taker can pay."""
         while lots and self._cost_of_lots(taker, maker.yes_price, lots) > taker.budget:
             lots -= 1
         return lots
 
-    def _cost_of_lots(self, taker: NaiveOrder, yes_price: int, lots: int) -> int:
+    def _cost_of_lots(self, taker: ModelOrder, yes_price: int, lots: int) -> int:
         """Return what lots at a price cost a taker, with the fee that they add."""
         if not taker.buys:
             return 0
@@ -354,8 +354,8 @@ class NaiveTrading(NaiveGroups, NaiveLives):
         more = schedule.rate(schedule.taker_bps, price) * lots
         return price * lots + schedule.due(taker.rate_sum + more) - schedule.due(taker.rate_sum)
 
-    def _check_spending(self, taker: NaiveOrder, market: NaiveMarket) -> None:
-        """Require that a budget can be spent at once, to less than one more lot, or all bought."""
+    def _check_spending(self, taker: ModelOrder, market: ModelMarket) -> None:
+        """Require that an order by amount can spend all but less than one lot, or fill fully."""
         wanted, stands_at, prices = taker.lots, taker.yes_price, list[int]()
         room, makers = self._room(taker), list(market.book.makers_for(taker))
         fills_all = self.rules >= 2 and taker.is_sized
@@ -394,9 +394,9 @@ class NaiveTrading(NaiveGroups, NaiveLives):
         one_more = self._cost_of_lots(taker, stands_at, 1) <= taker.budget
         require(taker.leaves < wanted and not one_more, Code.CANNOT_FILL)
 
-    def _cut_down(self, taker: NaiveOrder, account: NaiveAccount) -> None:
-        """Make an order no larger than what it can reduce."""
-        position = account.positions.get(taker.market, NaivePosition())
+    def _cut_down(self, taker: ModelOrder, account: ModelAccount) -> None:
+        """Limit a reduce-only order to the position that it can reduce."""
+        position = account.positions.get(taker.market, ModelPosition())
         most = position.free_of(taker)
         if taker.buys:
             pairs_with = {
@@ -415,9 +415,9 @@ class NaiveTrading(NaiveGroups, NaiveLives):
         require(enough, Code.SIZE_BELOW_MINIMUM)
 
     def _fill(
-        self, maker: NaiveOrder, taker: NaiveOrder, market: NaiveMarket, lots: int, called: int = 0
+        self, maker: ModelOrder, taker: ModelOrder, market: ModelMarket, lots: int, called: int = 0
     ) -> None:
-        """Trade at the maker's price, or at that of a call: then both are makers."""
+        """Trade at the maker's price, or at the auction price, where both count as makers."""
         price = market.last_price = called or maker.yes_price
         kind = MatchKind.TRANSFER
         if maker.buys and taker.buys:

@@ -1,4 +1,4 @@
-"""The naive rule of limits that an owner and its subaccounts have."""
+"""Model of how an owner's trading limits apply to its subaccounts."""
 
 from dataclasses import replace
 
@@ -16,7 +16,7 @@ LIMITS = (
 
 
 def stricter(own: a.BoundsSet, owners: a.BoundsSet) -> a.BoundsSet:
-    """Return what binds a subaccount: where both have a limit, the smaller."""
+    """Return a subaccount's effective limits: the smaller one where both are set."""
     limits = {}
     for name in LIMITS:
         both = [limit for one in (own, owners) if (limit := getattr(one, name))]

@@ -1,6 +1,6 @@
-"""The vault once more, as its contracts state it: what it refuses, no batch may hold.
+"""Model of the vault contract. The engine must never seal a batch that this model refuses.
 
-Only `contracts/src` was read to write this, never the engine: dicts of lanes, and every check.
+It was written from `contracts/src` alone, independently of the engine, and has every check.
 """
 
 from collections import defaultdict
@@ -56,7 +56,7 @@ class Reader:
 def require_ascending(last: int, number: int) -> int:
     """Return `number`. Raises RefusedError unless it is above `last`."""
     if number <= last:
-        raise RefusedError(f"{number} behind {last}")
+        raise RefusedError(f"{number} is not above {last}")
     return number
 
 
@@ -109,18 +109,18 @@ class VaultModel:
         return self.append_entry(DEPOSITED, account, amount.to_bytes(32, "big"))
 
     def bind_key(self, owner: bytes, key: bytes) -> Entry:
-        """Name the key that trades."""
+        """Bind an owner's trading key."""
         return self.append_entry(KEY_BOUND, self.owners.index(owner) + 1, key)
 
     def request_exit(self, owner: bytes) -> Entry:
-        """Ask for everything."""
+        """Request an owner's exit."""
         account = self.owners.index(owner) + 1
         assert account not in self.exits, "an exit is pending"
         self.exits.append(account)
         return self.append_entry(EXIT_REQUESTED, account, bytes(32))
 
     def return_withdrawal(self, place: int) -> Entry:
-        """Put what is queued back into its owner's cash."""
+        """Return a queued withdrawal to its owner's cash."""
         account, amount = self.queued.pop(place)
         self.pending -= amount
         self.balances[0][account] += amount

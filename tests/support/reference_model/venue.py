@@ -1,8 +1,7 @@
-"""The naive venue: the rules of the exchange once more, with nothing but lists and dicts.
+"""The reference model: the rules of the exchange, written with plain lists and dicts.
 
-It is what the engine must agree with, command by command. It has no sessions, pages, events or
-bounded sweeps: what the engine sweeps, it does at once when a group ends. A rule is stated here in
-the fewest words that are right.
+The engine must agree with it on every command. It has no sessions, pages or events. It finishes at
+the end of a log entry what the engine does in background jobs.
 """
 
 from quorumbook.node.domain.codes import Code
@@ -18,33 +17,30 @@ from quorumbook.node.domain.terms import (
 )
 from quorumbook.node.domain.units import MAX_SUPPLY
 from tests.support.commands import basic as c
-from tests.support.reference_model.auctions import NaiveAuctions
-from tests.support.reference_model.book import WHOLE, NaiveSchedule
-from tests.support.reference_model.owners import NaiveOwners
+from tests.support.reference_model.auctions import ModelAuctions
+from tests.support.reference_model.book import WHOLE, ModelSchedule
+from tests.support.reference_model.owners import ModelOwners
 from tests.support.reference_model.records import (
     SETTLED,
     Fact,
-    NaiveAccount,
-    NaiveEvent,
-    NaiveMarket,
-    NaivePosition,
+    ModelAccount,
+    ModelEvent,
+    ModelMarket,
+    ModelPosition,
     Outcome,
     RejectedError,
     require,
 )
-from tests.support.reference_model.resolutions import NaiveResolutions
+from tests.support.reference_model.resolutions import ModelResolutions
 
 
-class NaiveVenue(NaiveAuctions, NaiveOwners, NaiveResolutions):
-    """The rules: commands, checks and matching over the naive ledger."""
+class ModelVenue(ModelAuctions, ModelOwners, ModelResolutions):
+    """The rules: commands, checks and matching over the model ledger."""
 
     # ----------------------------------------------------------------------------------------------
 
     def apply(self, command: c.Command, role: int = Role.OPERATOR, own_account: int = 0) -> Outcome:
-        """Execute one command for a key of this role.
-
-        Facts and fills of it replace the previous ones.
-        """
+        """Execute one command for a key of this role. Its facts and fills replace the last."""
         self.facts, self.fills = [], []
         try:
             self._permit(command, role, own_account)
@@ -64,10 +60,10 @@ class NaiveVenue(NaiveAuctions, NaiveOwners, NaiveResolutions):
         return self.facts
 
     def end_group(self) -> None:
-        """Do what the engine sweeps.
+        """Do the work of the engine's background jobs.
 
-        Cancel the orders of closed markets, and those that go with a pause or a game; pay the
-        positions of resolved ones.
+        Cancel the orders of closed markets and those that a pause or game start cancels. Pay the
+        positions of resolved markets.
         """
         self.facts, self.fills = [], []
         self._work_off()
@@ -94,7 +90,7 @@ class NaiveVenue(NaiveAuctions, NaiveOwners, NaiveResolutions):
         require(len(self.accounts) < self.limits[Limit.ACCOUNTS], Code.TOO_MANY_ACCOUNTS)
         require(command.mode in (AccountMode.NET, AccountMode.HOLD), Code.MODE_INVALID)
         number = len(self.accounts) + 1
-        self.accounts[number] = NaiveAccount(number, command.mode, command.address)
+        self.accounts[number] = ModelAccount(number, command.mode, command.address)
         return Outcome(Code.OK, number)
 
     def _deposit(self, command: c.Deposit) -> Outcome:
@@ -114,7 +110,7 @@ class NaiveVenue(NaiveAuctions, NaiveOwners, NaiveResolutions):
         require(len(self.events) < self.limits[Limit.EVENTS], Code.TOO_MANY_EVENTS)
         require(command.name[:1] not in (b"", b"\0"), Code.NAME_INVALID)
         number = len(self.events) + 1
-        self.events[number] = NaiveEvent(number, kind_of(command.exclusive))
+        self.events[number] = ModelEvent(number, kind_of(command.exclusive))
         return Outcome(Code.OK, number)
 
     def _marketcreate(self, command: c.MarketCreate) -> Outcome:
@@ -130,10 +126,10 @@ class NaiveVenue(NaiveAuctions, NaiveOwners, NaiveResolutions):
         require(command.tick in [n for n in range(1, 5_001) if 5_000 % n == 0], Code.TICK_INVALID)
         for bps in (command.taker_fee_bps, command.maker_fee_bps):
             require(0 <= bps <= self.limits[Limit.FEE_BPS], Code.FEE_OUT_OF_RANGE)
-        schedule = NaiveSchedule(command.taker_fee_bps, command.maker_fee_bps)
+        schedule = ModelSchedule(command.taker_fee_bps, command.maker_fee_bps)
         self._enter(schedule)
         number = len(self.markets) + 1
-        self.markets[number] = NaiveMarket(number, event, command.tick, schedule)
+        self.markets[number] = ModelMarket(number, event, command.tick, schedule)
         self.markets[number].is_named = is_named
         event.markets.append(self.markets[number])
         return Outcome(Code.OK, number)
@@ -157,8 +153,8 @@ class NaiveVenue(NaiveAuctions, NaiveOwners, NaiveResolutions):
             price = (WHOLE - sum(settled)) // (len(market.event.markets) - len(settled))
         self._require_settlement(market, price)
         known = self.resolutions.get(market.number)
-        heard = known is not None and known.final_at_ns <= self.now_ns
-        if not (heard and known is not None and known.stage == ResolutionStage.DISPUTED):
+        window_over = known is not None and known.final_at_ns <= self.now_ns
+        if not (window_over and known is not None and known.stage == ResolutionStage.DISPUTED):
             self._require_nothing_pending(market)
         self.resolutions.pop(market.number, None)
         market.state, market.price, market.sweeping = MarketState.VOIDED, price, True
@@ -191,26 +187,26 @@ class NaiveVenue(NaiveAuctions, NaiveOwners, NaiveResolutions):
         require(market.state not in SETTLED, Code.MARKET_STATE_INVALID)
         self._require_level(account, market, PauseLevel.CANCEL_ONLY)
         require(1 <= command.lots <= self.limits[Limit.LOTS_PER_ORDER], Code.SIZE_OUT_OF_RANGE)
-        position = account.positions.get(market.number, NaivePosition())
+        position = account.positions.get(market.number, ModelPosition())
         pairs = min(position.yes_free, position.no_free)
         require(pairs >= command.lots, Code.INSUFFICIENT_SHARES)
         self._change_sets(account, market, -command.lots)
         self._fact(account.number, "sets", lots=-command.lots, detail=market.number)
         return Outcome(Code.OK)
 
-    def _check_merge(self, market: NaiveMarket) -> None:
-        """Reject when who speaks may not turn shares of this market into cash."""
+    def _check_merge(self, market: ModelMarket) -> None:
+        """Reject if the sender may not merge shares of this market."""
 
     def _redeem(self, command: c.Redeem) -> Outcome:
         account, market = self._account(command.account), self._market(command.market)
         require(market.state in SETTLED, Code.MARKET_NOT_RESOLVED)
         self._require_level(account, market, PauseLevel.CANCEL_ONLY)
-        position = account.positions.get(market.number, NaivePosition())
+        position = account.positions.get(market.number, ModelPosition())
         require(position.yes + position.no > 0, Code.NOTHING_TO_REDEEM)
         return Outcome(Code.OK, self._pay(account, market))
 
 
 def kind_of(exclusive: int) -> EventKind:
-    """Return what a field of EVENT_CREATE means; a number that none is counts as exclusive."""
+    """Return the event kind of an EVENT_CREATE field. An unknown number means exclusive."""
     known = exclusive in list(EventKind)
     return EventKind(exclusive) if known else EventKind.EXCLUSIVE

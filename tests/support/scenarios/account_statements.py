@@ -1,4 +1,4 @@
-"""Sentences about accounts, their money and what they may do."""
+"""Scenario statements about accounts, their money and their permissions."""
 
 import re
 

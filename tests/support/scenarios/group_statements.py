@@ -1,4 +1,4 @@
-"""The sentences about groups of orders."""
+"""Scenario statements about order groups."""
 
 import re
 

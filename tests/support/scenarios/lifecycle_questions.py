@@ -1,4 +1,4 @@
-"""Questions about the lives of markets and events, and their answers."""
+"""Scenario questions about the lifecycle of markets and events."""
 
 from __future__ import annotations
 
@@ -16,18 +16,18 @@ if TYPE_CHECKING:
 
 
 def times_of(transcript: Transcript, market: str) -> str:
-    """Say when a market opens and closes by itself."""
+    """Describe a market's scheduled times."""
     record: Any = transcript.driver.venue.market(transcript.names.market(market))
     if record.times is None:
         return "none"
     times = {"opens at": record.times.opens_at, "closes at": record.times.closes_at}
     times["game starts at"] = record.times.starts_at
-    said = [f"{word} {show(time, TIME_DIGITS)}" for word, time in times.items() if time]
-    return ", ".join(said) or "none"
+    parts = [f"{word} {show(time, TIME_DIGITS)}" for word, time in times.items() if time]
+    return ", ".join(parts) or "none"
 
 
 def clearing_of(transcript: Transcript, market: str) -> str:
-    """Say where a market would clear if it opened now."""
+    """Describe a market's indicative auction price."""
     record: Any = transcript.driver.venue.market(transcript.names.market(market))
     found = clearing_bytes(record, transcript.driver.venue.rules_version)
     if not found:
@@ -39,7 +39,7 @@ def clearing_of(transcript: Transcript, market: str) -> str:
 
 
 def pause_of(transcript: Transcript, what: str, name: str | None) -> str:
-    """Say how strictly one scope takes commands."""
+    """Describe the pause level of one scope."""
     scope = scope_of(what)
     number = scope << 32 | subject_of(transcript.names, scope, name)
     pause = transcript.driver.venue.state.life_pages.pauses_by_number.get(number)
@@ -47,13 +47,13 @@ def pause_of(transcript: Transcript, what: str, name: str | None) -> str:
 
 
 def resolution_of(transcript: Transcript, market: str) -> str:
-    """Say how far a closed market is from its price."""
+    """Describe the resolution stage of a closed market."""
     record: Any = transcript.driver.venue.market(transcript.names.market(market))
     known = record.resolution
     if known is None:
         return "none"
     if known.stage == ResolutionStage.PROPOSED:
-        # In whole seconds: the groups of a scenario are a nanosecond apart.
+        # In whole seconds, because a scenario's log entries are a nanosecond apart.
         return f"{price(known.price)} is final at {known.final_at // SECOND_NS}"
     word = ResolutionStage(known.stage).name.lower()
     return f"{word} in round {known.round}, attested by {len(known.attestations)}"

@@ -1,4 +1,4 @@
-"""Sentences about the lives of markets and events: times, pauses."""
+"""Scenario statements about the lifecycle of markets and events, such as times and pauses."""
 
 import re
 
@@ -45,12 +45,12 @@ def _pause(names: Names, _: str, match: re.Match[str]) -> Meaning:
 
 
 def scope_of(word: str) -> int:
-    """Return the scope that a word names; 9 is none."""
+    """Return the scope that a word names, or the invalid scope 9."""
     return PauseScope.__members__.get(word.upper(), 9)
 
 
 def subject_of(names: Names, scope: int, name: str | None) -> int:
-    """Return the number of a paused thing, 0 when none is named."""
+    """Return the number of a pause's subject, or 0 if none is named."""
     known = {
         PauseScope.EVENT: names.events,
         PauseScope.MARKET: names.markets,

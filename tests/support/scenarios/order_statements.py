@@ -1,4 +1,4 @@
-"""The sentences about orders that change."""
+"""Scenario statements that change resting orders."""
 
 import re
 
@@ -10,7 +10,7 @@ ACCEPT_BY = r"(?: accept by (?P<deadline>\S+))?"
 
 
 def accept_by(match: re.Match[str]) -> int:
-    """Return until when a sentence may be executed, 0 if it does not say so."""
+    """Return a statement's accept-by time, or 0 if it has none."""
     return parse(match["deadline"] or "0", TIME_DIGITS)
 
 

@@ -1,4 +1,4 @@
-"""What happened, in the words of a transcript."""
+"""Formats replies and events as the text of a transcript."""
 
 from collections.abc import Mapping
 
@@ -22,18 +22,18 @@ VERBS = {
 }
 
 
-class Telling:
-    """Turns the events of one group into phrases, as seen by the account that spoke."""
+class OutcomeText:
+    """Turns the events of one log entry into phrases, as seen by the sending account."""
 
     def __init__(self, names: Mapping[int, str], speaker: int, applied: Applied) -> None:
-        """Tell `applied` to account `speaker`, 0 for nobody in particular."""
+        """Describe `applied` for account `speaker`, or for no account if that is 0."""
         self.names = names
         self.speaker = speaker
         self.facts = applied.facts
         self.fills = {fill.fill_id: fill for fill in applied.fills}
 
     def outcome(self, reply: Reply) -> str:
-        """Return what one command alone came to."""
+        """Return the outcome of a single command."""
         if reply.code != Code.OK:
             code = reply.code.name
             if reply.result > QUOTE_LEGS:
@@ -44,7 +44,7 @@ class Telling:
         return ", ".join(self.phrases()) or "ok"
 
     def phrases(self) -> list[str]:
-        """Return a phrase for each fact; a maker's fill is told with its taker's."""
+        """Return a phrase for each fact. A maker's fill is part of its taker's phrase."""
         return [phrase for fact in self.facts if (phrase := self.phrase(fact))]
 
     def phrase(self, fact: Fact) -> str:
@@ -61,7 +61,7 @@ class Telling:
         return "" if fact.account == self.speaker else self.names[fact.account] + " "
 
     def filled(self, fact: Fact, fill: Fill) -> str:
-        """Tell a fill and its fees, from the taker's side, at the taker's price."""
+        """Describe a fill and its fees, from the taker's side, at the taker's price."""
         maker = next(
             other
             for other in self.facts
@@ -78,65 +78,65 @@ class Telling:
         return text
 
     def rested(self, fact: Fact) -> str:
-        """Tell what joined the book; how much, if that is not all."""
+        """Describe a resting order, with its size if only a part rests."""
         filled = any(fact.order_id == fill.taker_order_id for fill in self.fills.values())
         return f"rested {shares(fact.leaves)}" if filled else "rested"
 
     def reduced(self, fact: Fact) -> str:
-        """Tell what is left of an order."""
+        """Describe what is left of an order."""
         return f"reduced to {shares(fact.leaves)}"
 
     def amended(self, fact: Fact) -> str:
-        """Tell an order's new price and whole size, and whether it has given up its place."""
+        """Describe an order's new price and size, and whether it lost its queue position."""
         place = "in its place" if fact.detail else "as the newest"
         return f"amended to {shares(fact.lots)} @ {price(fact.price)} {place}"
 
     def closed(self, fact: Fact) -> str:
-        """Tell why an order is over, and with how much unfilled."""
+        """Describe why an order closed, and its unfilled size."""
         return f"cancelled {shares(fact.leaves)} {CloseReason(fact.detail).name}"
 
     def deposited(self, fact: Fact) -> str:
-        """Tell a credit."""
+        """Describe a credit."""
         return f"credited {usdc(fact.lots)}"
 
     def sets(self, fact: Fact) -> str:
-        """Tell a split or a merge on request."""
+        """Describe a split or a merge on request."""
         return f"split {shares(fact.lots)}" if fact.lots > 0 else f"merged {shares(-fact.lots)}"
 
     def received(self, fact: Fact) -> str:
-        """Tell a maker's share of its taker's fee, or what the fee account is given."""
+        """Describe a maker rebate or a credit to the fee account."""
         return f"{'rebate' if fact.order_id else 'fees'} {usdc(fact.fee)}"
 
     def converted(self, fact: Fact) -> str:
-        """Tell a conversion, and the cash that came."""
+        """Describe a conversion and the cash that it paid."""
         return f"converted {shares(fact.lots)} for {usdc(fact.fee)}"
 
     def outcomes(self, fact: Fact) -> str:
-        """Tell a merge of all outcomes."""
+        """Describe a merge of all outcomes."""
         return f"merged {shares(fact.lots)} of every outcome"
 
     def redeemed(self, fact: Fact) -> str:
-        """Tell a payout."""
+        """Describe a payout."""
         return f"redeemed {usdc(fact.fee)}"
 
     def group(self, fact: Fact) -> str:
-        """Tell what a group of orders is now, and how much of its limit is filled."""
+        """Describe an order group's state, and how much of its limit is filled."""
         state = OrderGroupState(fact.detail).name.lower()
         return f"group {fact.order_id} {state} {shares(fact.leaves)} of {shares(fact.lots)}"
 
     def transferred(self, fact: Fact) -> str:
-        """Tell one end of a transfer."""
+        """Describe one side of a transfer."""
         word = "to" if fact.lots < 0 else "from"
         return f"transferred {usdc(fact.lots)} {word} {self.names[fact.order_id]}"
 
     def moved(self, fact: Fact) -> str:
-        """Tell one end of shares that are gathered in their owner's account."""
+        """Describe one side of a move of shares to the parent account."""
         word = "to" if fact.lots + fact.leaves < 0 else "from"
         what = f"{shares(fact.lots)} YES {shares(fact.leaves)} NO"
         return f"moved {what} {word} {self.names[fact.order_id]}"
 
     def withdrawal(self, fact: Fact) -> str:
-        """Tell what became of a request to withdraw."""
+        """Describe the state of a withdrawal request."""
         if fact.detail == WithdrawalState.REQUESTED:
             return f"asked to withdraw {usdc(fact.lots)} as {fact.order_id}"
         verb = "withdrew" if fact.detail == WithdrawalState.CONFIRMED else "did not withdraw"

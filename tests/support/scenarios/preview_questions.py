@@ -1,4 +1,4 @@
-"""What an order would come to if it were the next command."""
+"""Scenario questions that preview an order."""
 
 from __future__ import annotations
 
@@ -15,11 +15,11 @@ if TYPE_CHECKING:
 
 
 def preview_of(transcript: Transcript, speaker: str, words: str) -> str:
-    """Say what an order would fill, cost and leave; a question changes nothing."""
+    """Describe what an order would fill, cost and leave resting."""
     command = meaning(transcript.names, speaker, words).command
     assert isinstance(command, c.Place)
-    said = {field.name: getattr(command, field.name) for field in fields(command)}
-    frame = c.PlaceWithTerms(**said).frame(0)
+    terms = {field.name: getattr(command, field.name) for field in fields(command)}
+    frame = c.PlaceWithTerms(**terms).frame(0)
     key = transcript.key_number(transcript.names.key(speaker))
     seen = transcript.driver.venue.preview(frame, 0, key)
     if seen.code != Code.OK:

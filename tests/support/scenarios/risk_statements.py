@@ -1,4 +1,4 @@
-"""Sentences about agents, bounds, stops and presence."""
+"""Scenario statements about agents, trading limits, kill switches and disconnects."""
 
 import re
 
@@ -44,7 +44,7 @@ def _agent(names: Names, speaker: str, match: re.Match[str]) -> Meaning:
 
 
 def entry_of(names: Names, word: str) -> int:
-    """Return the entry of a market, or of all markets of an event."""
+    """Return the allow-list entry for a market, or for all markets of an event."""
     kind, _, name = word.partition(":")
     if kind == "event":
         return names.events.get(name, NOBODY) | EVENT_ENTRY

@@ -1,4 +1,4 @@
-"""The sentences with which an operator sets what trading is bound to."""
+"""Scenario statements that set fees, tick sizes and price bands."""
 
 import re
 

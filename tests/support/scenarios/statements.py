@@ -60,7 +60,7 @@ LIFECYCLE: dict[str, type[c.Lifecycle]] = {
 
 @dataclass
 class Names:
-    """Who and what a transcript calls by name; a name that nobody has is number 999."""
+    """Maps a transcript's names to numbers. An unknown name is number 999."""
 
     accounts: dict[str, int] = field(default_factory=dict)
     events: dict[str, int] = field(default_factory=dict)
@@ -91,7 +91,7 @@ class Names:
 
 @dataclass
 class Meaning:
-    """A command, and what to call the thing that it makes."""
+    """A command, and the name for the object that it creates."""
 
     command: c.Command
     register: dict[str, int] | None = None
@@ -103,7 +103,7 @@ SENTENCES: list[tuple[re.Pattern[str], Handler]] = []
 
 
 def sentence(pattern: str) -> Callable[[Handler], Handler]:
-    """Make a handler the meaning of what `pattern` matches behind the speaker's name."""
+    """Register a handler for statements that match `pattern` after the speaker's name."""
 
     def register(handler: Handler) -> Handler:
         SENTENCES.append((re.compile(pattern), handler))
@@ -113,7 +113,7 @@ def sentence(pattern: str) -> Callable[[Handler], Handler]:
 
 
 def meaning(names: Names, speaker: str, text: str) -> Meaning:
-    """Return what `speaker` says with `text`."""
+    """Parse a statement of `speaker`."""
     for pattern, handler in SENTENCES:
         if match := pattern.fullmatch(text):
             return handler(names, speaker, match)

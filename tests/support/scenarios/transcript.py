@@ -1,6 +1,6 @@
-"""Transcripts: rules as conversations with a venue, one line a command, `->` and what it came to.
+"""Runs a transcript: each line has a command, `->` and the expected result.
 
-The lines are described in the README beside this file.
+The syntax is described in tests/node/engine/scenarios/README.md.
 """
 
 import re
@@ -29,7 +29,7 @@ from tests.support.scenarios.lifecycle_questions import (
     resolution_of,
     times_of,
 )
-from tests.support.scenarios.outcome_text import Telling
+from tests.support.scenarios.outcome_text import OutcomeText
 from tests.support.scenarios.preview_questions import preview_of
 from tests.support.scenarios.statements import NOBODY, Meaning, Names, meaning
 from tests.support.scenarios.vault_questions import (
@@ -53,12 +53,12 @@ class Transcript:
     """One scenario while it is played."""
 
     def __init__(self) -> None:
-        """Start before the first line; the venue is made by the first that needs it."""
+        """Start before the first line. The venue is created on first use."""
         self.names = Names()
         self.limits: dict[str, int] = {}
         self._driver: BoundVenue | None = None
         self.sessions: dict[str, int] = {}
-        self.said: dict[tuple[int, int], tuple[bytes, Reply]] = {}
+        self.sent: dict[tuple[int, int], tuple[bytes, Reply]] = {}
         self.waiting: list[tuple[str, Meaning]] | None = None
         self.records: list[bytes] = []
         self.last = Applied([], [])
@@ -73,7 +73,7 @@ class Transcript:
         return self._driver
 
     def play(self, text: str) -> str:
-        """Play one statement and return its outcome; whatever it was, nothing may be lost by it."""
+        """Run one statement, check that money is conserved, and return its outcome."""
         outcome = self._play(text)
         if self._driver is not None:
             check_conserved(self._driver)
@@ -93,9 +93,9 @@ class Transcript:
         return self.speak(text)
 
     def finish(self) -> None:
-        """Check that checkpoints after every line saved all that one at the end would save.
+        """Check that the checkpoints after every line add up to one taken at the end.
 
-        A venue made of them holds what this one holds.
+        A venue restored from them must have the same state.
         """
         assert self.waiting is None, "a group has no end"
         assert self.driver.checkpoint() == self.driver.replayed().checkpoint()
@@ -104,7 +104,7 @@ class Transcript:
         check_keys(restored)
 
     def speak(self, text: str) -> str:
-        """Say a command, plain or with prefixes that bend its session, sequence or rules."""
+        """Send a command. Prefixes can override its session, sequence or rules version."""
         session, sequence, rules = 0, None, c.RULES_VERSION
         while match := PREFIX.fullmatch(text):
             kind, number, text = match[1], int(match[2]), match[3]
@@ -115,14 +115,14 @@ class Transcript:
             else:
                 rules = number
         speaker, _, rest = text.partition(" ")
-        said = meaning(self.names, speaker, rest)
+        parsed = meaning(self.names, speaker, rest)
         session = session or self.session_of(speaker)
         if sequence is None and session in self.driver.next_sequence:
-            record = self.driver.record(said.command, session)
+            record = self.driver.record(parsed.command, session)
         else:
-            record = c.record(session, said.command.frame(sequence or 1))
+            record = c.record(session, parsed.command.frame(sequence or 1))
         if self.waiting is not None:
-            self.waiting.append((speaker, said))
+            self.waiting.append((speaker, parsed))
             self.records.append(record)
             return "waits"
         group = c.group(
@@ -133,32 +133,32 @@ class Transcript:
         )
         applied = self.driver.apply_group(group)
         (reply,) = applied.replies
-        if applied.events or (session, reply.sequence) not in self.said:
-            self.said[session, reply.sequence] = (record, reply)
-        return self.tell(speaker, said, reply, applied)
+        if applied.events or (session, reply.sequence) not in self.sent:
+            self.sent[session, reply.sequence] = (record, reply)
+        return self.describe(speaker, parsed, reply, applied)
 
-    def tell(self, speaker: str, said: Meaning, reply: Reply, applied: Applied) -> str:
-        """Return the outcome of a command and give what it made its name."""
-        if reply.code == Code.OK and said.register is not None:
-            said.register[said.name] = reply.result
+    def describe(self, speaker: str, parsed: Meaning, reply: Reply, applied: Applied) -> str:
+        """Return the outcome of a command, and register the name of what it created."""
+        if reply.code == Code.OK and parsed.register is not None:
+            parsed.register[parsed.name] = reply.result
         numbers = {number: name for name, number in self.names.accounts.items()}
-        account = getattr(said.command, "account", 0) if speaker != "operator" else 0
-        return Telling(numbers, account, applied).outcome(reply)
+        account = getattr(parsed.command, "account", 0) if speaker != "operator" else 0
+        return OutcomeText(numbers, account, applied).outcome(reply)
 
     def session_of(self, speaker: str) -> int:
-        """Return the session in which somebody speaks, opened at the first word."""
+        """Return a speaker's session, opening it on first use."""
         driver = self.driver
         if speaker not in self.sessions:
             self.sessions[speaker] = driver.open_session(self.names.key(speaker), window=16)
         return self.sessions[speaker]
 
     def key_number(self, public_key: bytes) -> int:
-        """Return the number of a key, one that nobody has when it is unknown."""
+        """Return the number of a key, or an unused number if the key is unknown."""
         key = self.driver.venue.key_by_public(public_key)
         return key.number if key is not None else NOBODY
 
     def lose(self, name: str, before: str | None) -> str:
-        """Say as the leader that somebody's client is gone; `before` it spoke again, perhaps."""
+        """Log a client's disconnect. With `before`, it predates the client's last command."""
         session = self.session_of(name)
         waits_for = self.driver.next_sequence[session] - bool(before)
         frame = a.SessionGone(session, waits_for).frame(0)
@@ -166,13 +166,13 @@ class Transcript:
         if applied.replies[0].code != Code.OK:
             return f"refused {applied.replies[0].code.name}"
         numbers = {number: name for name, number in self.names.accounts.items()}
-        return ", ".join(Telling(numbers, 0, applied).phrases()) or "nothing"
+        return ", ".join(OutcomeText(numbers, 0, applied).phrases()) or "nothing"
 
     def change_leader(self) -> str:
-        """Say as a leader that it has begun to lead."""
+        """Log a leader change."""
         applied = self.driver.apply_records([c.record(0, a.Resume().frame(0))])
         numbers = {number: name for name, number in self.names.accounts.items()}
-        return ", ".join(Telling(numbers, 0, applied).phrases()) or "nothing"
+        return ", ".join(OutcomeText(numbers, 0, applied).phrases()) or "nothing"
 
     def set_limits(self, text: str) -> str:
         """Set limits of the genesis."""
@@ -198,24 +198,24 @@ class Transcript:
         return outcome
 
     def begin_group(self) -> str:
-        """Hold what follows back until the end of the group."""
+        """Start collecting commands for one log entry."""
         self.waiting, self.records = [], []
         return "ok"
 
     def end_group(self) -> str:
-        """Apply the group and return its replies, then all that happened."""
+        """Apply the collected commands. Return their replies, then all events."""
         assert self.waiting is not None
         self.last = self.driver.apply_records(self.records)
         words = []
-        for (speaker, said), reply in zip(self.waiting, self.last.replies, strict=True):
-            words.append(self.tell(speaker, said, reply, Applied([], [])))
+        for (speaker, parsed), reply in zip(self.waiting, self.last.replies, strict=True):
+            words.append(self.describe(speaker, parsed, reply, Applied([], [])))
         self.waiting = None
         numbers = {number: name for name, number in self.names.accounts.items()}
-        return ", ".join(words + Telling(numbers, 0, self.last).phrases())
+        return ", ".join(words + OutcomeText(numbers, 0, self.last).phrases())
 
     def again(self, name: str, sequence: str) -> str:
-        """Say an old record again; the answer must be the first one."""
-        record, first = self.said[self.session_of(name), int(sequence)]
+        """Resend an old record. It must get its original reply."""
+        record, first = self.sent[self.session_of(name), int(sequence)]
         applied = self.driver.apply_records([record])
         assert not applied.events
         if applied.replies == [first]:
@@ -223,7 +223,7 @@ class Transcript:
         return f"rejected {applied.replies[0].code.name}"
 
     def log_in(self, name: str, window: str | None) -> str:
-        """Open another session and speak in it from now on."""
+        """Open a new session for the speaker, and use it from now on."""
         key = OPERATOR_KEY if name == "operator" else self.names.key(name)
         code, number = self.driver.try_session(key, int(window or 16))
         if code != Code.OK:
@@ -232,7 +232,7 @@ class Transcript:
         return f"session {number}"
 
     def holdings(self, name: str, market: str | None) -> str:
-        """Say what an account has: cash, and shares of one market."""
+        """Describe what an account has: cash, and shares of one market."""
         account = self.names.account(name)
         free, locked = self.driver.cash(account)
         parts = [f"{usdc(free)} USDC"] + ([f"{usdc(locked)} locked"] if locked else [])
@@ -242,7 +242,7 @@ class Transcript:
         return ", ".join(parts)
 
     def depth(self, market: str | None) -> str:
-        """Say the depth, bids from the best down, then asks from the best up."""
+        """Describe the depth, bids from the best down, then asks from the best up."""
         levels = self.driver.depth(self.names.market(market))
         words = [
             f"{Side(side).name.lower()} {price(at)} x {shares(lots)}"
@@ -251,48 +251,48 @@ class Transcript:
         return ", ".join(words) or "empty"
 
     def fees(self) -> str:
-        """Say all fees so far."""
+        """Describe all fees so far."""
         return usdc(self.driver.venue.state.treasury.fees)
 
     def count_schedules(self) -> str:
-        """Say how many fee schedules there are."""
+        """Describe how many fee schedules there are."""
         return str(self.driver.venue.state.treasury.schedules)
 
     def sets(self, market: str | None) -> str:
-        """Say how many complete sets a market, or its exclusive event, has outstanding."""
+        """Describe how many complete sets a market, or its exclusive event, has outstanding."""
         record: Any = self.driver.venue.market(self.names.market(market))
         collateral = record.event.collateral if record.event.is_exclusive else record.collateral
         assert collateral % 10_000 == 0
         return shares(collateral // 10_000)
 
     def state_of(self, market: str) -> str:
-        """Say a market's state, and its price once it has one."""
+        """Describe a market's state, and its price once it has one."""
         record: Any = self.driver.venue.market(self.names.market(market))
         name = MarketState(record.state).name
         return f"{name} at {price(record.price)}" if record.is_settled else name
 
     def pass_time(self) -> str:
-        """Apply a group without commands; say what sweeps did."""
+        """Apply an empty log entry. Describe what background jobs did."""
         applied = self.driver.apply_records([])
         numbers = {number: name for name, number in self.names.accounts.items()}
-        return ", ".join(Telling(numbers, 0, applied).phrases()) or "nothing"
+        return ", ".join(OutcomeText(numbers, 0, applied).phrases()) or "nothing"
 
     def set_clock(self, seconds: str) -> str:
-        """Let the log's time be so many seconds; say what happened by itself."""
+        """Set the log's time in seconds. Describe what timers did."""
         stamp_ns = parse(seconds, TIME_DIGITS)
         assert stamp_ns >= self.driver.venue.stamp_ns, "time does not go back"
         applied = self.driver.apply_group(
             c.group([], stamp_ns, shard=self.driver.venue.genesis.shard)
         )
         numbers = {number: name for name, number in self.names.accounts.items()}
-        return ", ".join(Telling(numbers, 0, applied).phrases()) or "nothing"
+        return ", ".join(OutcomeText(numbers, 0, applied).phrases()) or "nothing"
 
     def pending(self) -> str:
-        """Say whether sweeps wait."""
+        """Describe whether background jobs are pending."""
         return "yes" if self.driver.venue.work_pending else "no"
 
     def revoked(self, name: str) -> str:
-        """Say whether somebody's key is revoked."""
+        """Describe whether somebody's key is revoked."""
         key = self.driver.venue.key_by_public(self.names.key(name))
         if key is None:
             return "unknown"

@@ -1,6 +1,6 @@
-"""What happens on the chain, and questions about batches, for transcripts.
+"""Scenario statements about the chain, and questions about batches.
 
-Two of three replicas, r1 and r2, tell the venue of whatever happens there; r3 is silent.
+Two of three replicas, r1 and r2, report the chain to the venue. r3 reports nothing.
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 from tests.support.engine.venue_driver import Applied, key_of
 from tests.support.reference_model.vault_contract import Reader
 from tests.support.scenarios.amounts import MICRO_DIGITS, parse, price, shares, usdc
-from tests.support.scenarios.outcome_text import Telling
+from tests.support.scenarios.outcome_text import OutcomeText
 
 if TYPE_CHECKING:
     from tests.support.scenarios.transcript import Transcript
@@ -26,15 +26,15 @@ def bind_vault(transcript: Transcript) -> str:
 
 
 def owner_of(transcript: Transcript, name: str) -> bytes:
-    """Return somebody's address: that of an account, or one that the name alone makes."""
+    """Return the address of the named account, or one derived from the name."""
     account = transcript.driver.venue.account(transcript.names.account(name))
     return name.encode().ljust(20, b".") if account is None else account.address
 
 
-def tell(transcript: Transcript, applied: Applied) -> str:
-    """Say what a group came to."""
+def describe(transcript: Transcript, applied: Applied) -> str:
+    """Describe the events of a log entry."""
     numbers = {number: name for name, number in transcript.names.accounts.items()}
-    return ", ".join(Telling(numbers, 0, applied).phrases()) or "nothing"
+    return ", ".join(OutcomeText(numbers, 0, applied).phrases()) or "nothing"
 
 
 def deposit_on_chain(transcript: Transcript, name: str, amount: str) -> str:
@@ -44,29 +44,29 @@ def deposit_on_chain(transcript: Transcript, name: str, amount: str) -> str:
     account = transcript.driver.venue.state.accounts_by_address.get(owner)
     assert account is not None
     transcript.names.accounts[name] = account.number
-    return tell(transcript, applied)
+    return describe(transcript, applied)
 
 
 def bind_key(transcript: Transcript, name: str, key: str | None) -> str:
-    """Name the key that trades for an owner, by default one of its own."""
+    """Bind an owner's trading key, by default the account's standard test key."""
     public_key = transcript.names.key(key) if key else key_of(transcript.names.account(name))
     vault = transcript.driver.vault
     assert vault is not None
     entry = vault.bind_key(owner_of(transcript, name), public_key)
-    return tell(transcript, transcript.driver.report_entry(entry))
+    return describe(transcript, transcript.driver.report_entry(entry))
 
 
 def leave(transcript: Transcript, name: str) -> str:
-    """Ask the vault for everything."""
+    """Request an exit from the vault."""
     vault = transcript.driver.vault
     assert vault is not None
-    return tell(
+    return describe(
         transcript, transcript.driver.report_entry(vault.request_exit(owner_of(transcript, name)))
     )
 
 
 def has_left(transcript: Transcript, name: str) -> str:
-    """Say whether the vault has served who asked to leave."""
+    """Describe whether the vault has completed an owner's exit."""
     vault = transcript.driver.vault
     assert vault is not None
     return "no" if vault.owners.index(owner_of(transcript, name)) + 1 in vault.exits else "yes"
@@ -76,11 +76,13 @@ def give_back(transcript: Transcript, place: str) -> str:
     """Let the vault's guardian put a queued withdrawal back."""
     vault = transcript.driver.vault
     assert vault is not None
-    return tell(transcript, transcript.driver.report_entry(vault.return_withdrawal(int(place) - 1)))
+    return describe(
+        transcript, transcript.driver.report_entry(vault.return_withdrawal(int(place) - 1))
+    )
 
 
 def vault_of(transcript: Transcript) -> str:
-    """Say how far both sides have come."""
+    """Describe the settlement progress of the venue and the vault."""
     vault = transcript.driver.venue.state.vault
     assert vault is not None
     parts = [f"entry {vault.inbox_cursor}", f"batch {vault.sequence}"]
@@ -89,7 +91,7 @@ def vault_of(transcript: Transcript) -> str:
 
 
 def batch_of(transcript: Transcript, sequence: str) -> str:
-    """Say what a batch carries, section by section."""
+    """Describe what a batch carries, section by section."""
     vault = transcript.driver.venue.state.vault
     assert vault is not None
     batch = vault.batches.get(int(sequence))

@@ -1,4 +1,4 @@
-"""Sentences about the vault: an operator's, and those of replicas, who may lie."""
+"""Scenario statements about the vault, by operators and by replicas, whose reports may be false."""
 
 import re
 

@@ -1,4 +1,4 @@
-"""What owners' wallets sign about keys, for transcripts. Who signed is for the door to see."""
+"""Scenario statements for key registrations. Only the gateway checks their signatures."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def let_key(
     number: str,
     elsewhere: str | None,
 ) -> str:
-    """Give a key of an owner's rights, or take them; the answer must say the same as the reply."""
+    """Grant or revoke an owner's key. The preview must agree with the reply."""
     vault = transcript.driver.venue.state.vault
     chain_id, address = (0, bytes(20)) if vault is None else (vault.chain_id, vault.address)
     command = a.KeyRegister(
@@ -49,7 +49,7 @@ def let_key(
     found, code = struct.unpack_from("<ii", answer.body)
     assert answer.body[8:] == command.body()[:80]
     assert applied.replies[0].code == code
-    assert code in (foreseen, Code.RATE_EXCEEDED)  # How fast an owner may go is the log's to say.
+    assert code in (foreseen, Code.RATE_EXCEEDED)  # The preview has no rate limit.
     assert (answer.kind == EventType.KEY_REGISTERED) == (code == Code.OK) == (found != 0)
     assert transcript.driver.venue.is_registered(command.frame(0)) or code != Code.OK
     return "ok" if code == Code.OK else f"refused {Code(code).name}"

@@ -44,7 +44,7 @@ def prepared(markets: int, exclusive: int) -> VenuePair:
 @pytest.mark.parametrize("path", RECORDED)
 def test_engine_agrees_with_the_reference_model_on_recorded_flow(path: Path) -> None:
     pair = prepared(market_count(path), exclusive=1)
-    engine, naive = pair.engine, pair.naive
+    engine, model = pair.engine, pair.model
     commands = islice(commands_of(path), COMMANDS)
     codes: Counter[tuple[str, Code]] = Counter()
     while group := list(islice(commands, GROUP)):
@@ -52,15 +52,15 @@ def test_engine_agrees_with_the_reference_model_on_recorded_flow(path: Path) -> 
         facts: list[Fact] = []
         fills: list[Fill] = []
         for command, reply in zip(group, applied.replies, strict=True):
-            expected = naive.apply(command)
+            expected = model.apply(command)
             assert (reply.code, reply.result, reply.filled) == expected, command
             codes[type(command).__name__, reply.code] += 1
-            facts += naive.facts
-            fills += naive.fills
+            facts += model.facts
+            fills += model.fills
         assert applied.facts == facts
         assert applied.fills == fills
         check_conserved(engine)
-        for market in naive.markets:
+        for market in model.markets:
             check_book(engine, market)
     pair.check()
     # The only expected rejection is the reduction of an order that was already filled.
@@ -77,15 +77,15 @@ def test_resolving_a_recorded_event_turns_all_collateral_into_cash(path: Path) -
         )
     driver = pair.engine
     driver.execute(c.Configure(0, 16))
-    for market in pair.naive.markets:
+    for market in pair.model.markets:
         driver.execute(c.MarketClose(market))
     while driver.venue.work_pending:
         driver.apply_records([])
-    assert all(driver.depth(market) == {} for market in pair.naive.markets)
+    assert all(driver.depth(market) == {} for market in pair.model.markets)
     driver.execute(c.MarketResolve(1, 10_000))
     check_conserved(driver)
     while driver.venue.work_pending:
         driver.apply_records([])
         check_conserved(driver)
     assert driver.venue.state.treasury.collateral == 0
-    assert sum(driver.cash(number)[0] for number in pair.naive.accounts) == CASH * ACCOUNTS
+    assert sum(driver.cash(number)[0] for number in pair.model.accounts) == CASH * ACCOUNTS

@@ -51,10 +51,10 @@ def test_no_collateral_remains_after_all_markets_are_settled(
         pass
     pair = flow.pair
     end_windows(pair)
-    for number in pair.naive.markets:
-        if pair.naive.markets[number].is_before_close:
+    for number in pair.model.markets:
+        if pair.model.markets[number].is_before_close:
             pair.execute(c.MarketClose(number))
-    for number in data.draw(st.permutations(list(pair.naive.markets))):
+    for number in data.draw(st.permutations(list(pair.model.markets))):
         settle(pair, number)
     pair.check()
     assert pair.engine.venue.state.treasury.collateral == 0
@@ -75,10 +75,10 @@ def settle(pair: VenuePair, number: int) -> None:
 
     In an exclusive event, the first market settled gets the remaining value.
     """
-    market = pair.naive.markets[number]
+    market = pair.model.markets[number]
     if market.state in SETTLED:
         return
-    known = pair.naive.resolutions.get(number)
+    known = pair.model.resolutions.get(number)
     disputed = known is not None and known.stage == ResolutionStage.DISPUTED
     if market.event.exclusive:
         spent = sum(other.price for other in market.event.markets if other.state in SETTLED)
