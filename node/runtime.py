@@ -104,13 +104,13 @@ class Runtime:
         note_started(self.directory)
         own = config.own
         self._expiry = ExpiryWatch(credentials, self._assembly.surroundings.wall_ns)
-        self._portrait = self._draw()
-        self._portrait.certificates = self._expiry.ends_at
-        self._portrait.diverged_peers = self._assembly.divergence.peers
-        self._portrait.disk_free_bytes = lambda: shutil.disk_usage(config.data).free
+        self._status = self._build_status()
+        self._status.certificates = self._expiry.ends_at
+        self._status.diverged_peers = self._assembly.divergence.peers
+        self._status.disk_free_bytes = lambda: shutil.disk_usage(config.data).free
         if self._traces is not None:
-            self._portrait.traces_dropped = self._traces.dropped
-        self._page = OperatorPage(own.host, own.http_port, self._portrait.readings)
+            self._status.traces_dropped = self._traces.dropped
+        self._page = OperatorPage(own.host, own.http_port, self._status.readings)
 
     @property
     def machine(self) -> Machine:
@@ -169,7 +169,7 @@ class Runtime:
             log.warning("traces_not_sent", reason=str(error))
             return None
 
-    def _draw(self) -> NodeStatus:
+    def _build_status(self) -> NodeStatus:
         parts = self._assembly
         return NodeStatus(
             self._build,

@@ -1,7 +1,7 @@
 """What runs beside a cluster's nodes on this machine: a chain, and a settler for each node.
 
-A companion has a folder of its own in the cluster's. Its process holds the lock there from before
-its first instruction until its end, however that comes.
+A side process has a folder of its own in the cluster's. It holds the lock there from before its
+first instruction until it ends, for whatever reason.
 """
 
 import fcntl
@@ -37,7 +37,7 @@ Its parent may be killed before it could.
 """
 SETTLEMENT: Final = ("chain", "settler-*")
 OTHERS: Final = ("web-*", "history")
-"""The folders of companions, in the cluster's."""
+"""The folders of side processes, in the cluster's."""
 _children: "Final[list[subprocess.Popen[bytes]]]" = []
 """Processes started by this one. They keep running when it ends."""
 
@@ -55,42 +55,42 @@ class SideProcess(NamedTuple):
 
 
 def running(folder: Path) -> int | None:
-    """Return the process id of the companion in a folder, or None."""
+    """Return the process id of the side process in a folder, or None."""
     return lock_holder(folder / _LOCK)
 
 
 def lock_file(root: Path, name: str) -> Path:
-    """Return the file that the companion of that name has locked while it runs."""
+    """Return the file that the side process of that name has locked while it runs."""
     return root / name / _LOCK
 
 
-def start(companion: SideProcess) -> bool:
-    """Start a companion, detached from this terminal; return False if it runs already."""
-    return _start(companion, Program.own(), None, {})
+def start(side: SideProcess) -> bool:
+    """Start a side process, detached from this terminal; return False if it runs already."""
+    return _start(side, Program.own(), None, {})
 
 
 def start_again(folder: Path, before: Running, program: Program) -> bool:
-    """Start a companion as it was started before, perhaps with another program."""
+    """Start a side process as it was started before, perhaps with another program."""
     words = before.words[before.words.index("-c") + 2 :]
     return _start(SideProcess(folder, words), program, before.folder, before.variables)
 
 
 def _start(
-    companion: SideProcess, program: Program, place: str | None, variables: Mapping[str, str]
+    side: SideProcess, program: Program, place: str | None, variables: Mapping[str, str]
 ) -> bool:
-    make_folder(companion.folder)
-    lock = os.open(companion.folder / _LOCK, os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o600)
+    make_folder(side.folder)
+    lock = os.open(side.folder / _LOCK, os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o600)
     try:
         if not _take(lock):
             return False
         os.ftruncate(lock, 0)
-        with open(companion.log, "ab", opener=_private) as log, _user(companion.folder) as owner:
+        with open(side.log, "ab", opener=_private) as log, _user(side.folder) as owner:
             child = subprocess.Popen(
                 [
                     program.python,
                     "-c",
                     _PROGRAM.format(lock=lock, app=program.module("cluster.app")),
-                    *companion.words,
+                    *side.words,
                 ],
                 stdin=subprocess.DEVNULL,
                 stdout=log,
@@ -139,12 +139,12 @@ def _take(lock: int) -> bool:
     return False
 
 
-def require(companion: SideProcess) -> None:
+def require(side: SideProcess) -> None:
     """Raise DeploymentError with its last error if a side process has ended."""
-    if running(companion.folder) is None:
-        lines = companion.log.read_text(errors="replace").strip().splitlines()
+    if running(side.folder) is None:
+        lines = side.log.read_text(errors="replace").strip().splitlines()
         said = lines[-1] if lines else "it said nothing"
-        raise DeploymentError(f"{companion.folder.name} has ended: {said}")
+        raise DeploymentError(f"{side.folder.name} has ended: {said}")
 
 
 def found(root: Path, patterns: Iterable[str] = SETTLEMENT) -> dict[str, int | None]:

@@ -1,6 +1,6 @@
 """The attestations in a log, verified: each must be signed by the key that it names.
 
-The door looks at the same with code of its own: an audit must not share its mistakes.
+The gateway checks the same with code of its own: an audit must not share its mistakes.
 """
 
 from collections.abc import Iterable

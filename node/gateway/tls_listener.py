@@ -1,4 +1,4 @@
-"""The door of a client port that speaks TLS.
+"""The listener of a client port with TLS.
 
 A connection counts from its first packet, and has one deadline for handshake and login together.
 """

@@ -1,6 +1,6 @@
-"""The two books of a node's audit: who came to its doors, and what was done to the venue.
+"""A node's two audit logs: `logins` (connections) and `acts` (admin commands).
 
-Apart, so that no crowd at a door can push the acts of operators out of their bound.
+They are separate, so that a flood of logins cannot push admin commands out of the size limit.
 """
 
 from __future__ import annotations

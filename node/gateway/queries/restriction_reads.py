@@ -59,18 +59,18 @@ def stops_after(state: State, cursor: int, most: int) -> tuple[list[Record], int
     return _step(subjects, most)
 
 
-def concerns(state: State, restraint: Record, account: int) -> bool:
+def concerns(state: State, restriction: Record, account: int) -> bool:
     """Return whether a pause or kill switch concerns an account.
 
     It does if it covers the account, its owner, their keys, or no account in particular.
     """
-    assert isinstance(restraint, Pause | KillSwitch)
-    scope, subject = scope_of(restraint.number), subject_of(restraint.number)
+    assert isinstance(restriction, Pause | KillSwitch)
+    scope, subject = scope_of(restriction.number), subject_of(restriction.number)
     owner = state.owner(account)
     family = {account} if owner is None else {account, owner.number}
-    if scope == (PauseScope.ACCOUNT if isinstance(restraint, Pause) else Scope.ACCOUNT):
+    if scope == (PauseScope.ACCOUNT if isinstance(restriction, Pause) else Scope.ACCOUNT):
         return subject in family
-    if isinstance(restraint, KillSwitch) and scope == Scope.KEY:
+    if isinstance(restriction, KillSwitch) and scope == Scope.KEY:
         key = state.key(subject)
         return key is not None and key.account in family
     return True
@@ -100,7 +100,7 @@ def _stop_of(subject: _Stopped) -> Record | None:
 def _walk(
     scope: int,
     listed: Sequence[_Subject | None],
-    restraint: Callable[[_Subject], Record | None],
+    restriction: Callable[[_Subject], Record | None],
     cursor: int,
 ) -> Iterator[tuple[int, Record | None]]:
     """Yield the number and the restriction of each subject of a scope after `cursor`."""
@@ -111,7 +111,7 @@ def _walk(
     for number in range(first, len(listed)):
         subject = listed[number]
         if subject is not None:
-            yield base | number, restraint(subject)
+            yield base | number, restriction(subject)
 
 
 def _step(subjects: Iterator[tuple[int, Record | None]], most: int) -> tuple[list[Record], int]:

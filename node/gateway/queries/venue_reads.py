@@ -208,7 +208,7 @@ class VenueReads:
         if subject == messages.ORDER_GROUPS:
             return self._order_groups(number, cursor, most_bytes)
         if subject in {messages.PAUSES, messages.STOPS}:
-            return self._restraints(subject, number, cursor, most_bytes)
+            return self._restrictions(subject, number, cursor, most_bytes)
         return self._numbered(subject, number, cursor, most_bytes)
 
     def preview_registration(self, frame: bytes) -> Code:
@@ -361,7 +361,9 @@ class VenueReads:
             chosen[-1].number if most < len(listed) else 0,
         )
 
-    def _restraints(self, subject: int, account: int, cursor: int, most_bytes: int) -> QueryResult:
+    def _restrictions(
+        self, subject: int, account: int, cursor: int, most_bytes: int
+    ) -> QueryResult:
         """Return active pauses or kill switches with numbers above `cursor`.
 
         Either all of them, or those that concern an account.
