@@ -85,11 +85,11 @@ class AttackedVenue:
                 raise BrokenPromiseError("what was executed is not, without what was not")
         stamp_ns = self.venue.stamp_ns
         for one in (self, witness):
-            one.let_pass(stamp_ns)
+            one.advance_time(stamp_ns)
         if witness.ledger_digest() != self.ledger_digest():
             raise BrokenPromiseError("commands that were not executed changed the ledger")
 
-    def let_pass(self, stamp_ns: int) -> None:
+    def advance_time(self, stamp_ns: int) -> None:
         """Run everything that is due by then, and the background jobs."""
         self.apply(build_group([], 1, stamp_ns))
         while self.venue.work_pending:

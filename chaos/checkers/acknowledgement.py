@@ -36,7 +36,7 @@ class AcknowledgementCheck:
         self.highest_index = 0
         """The highest index that was acknowledged."""
         for kind in ("acknowledged", "rejected", "unknown", "reads", "before the log"):
-            self.findings.saw(kind, 0)
+            self.findings.add_checked(kind, 0)
 
     def take(self, operations: Iterable[Operation]) -> None:
         """Check `operations`, in any order."""
@@ -52,10 +52,10 @@ class AcknowledgementCheck:
                 self._unknown(operation)
 
     def _read(self, operation: Operation) -> None:
-        self.findings.saw("reads")
+        self.findings.add_checked("reads")
         if operation.outcome != Outcome.OK or not operation.log_index:
             return
-        self.findings.saw("reads with an index")
+        self.findings.add_checked("reads with an index")
         self.highest_index = max(self.highest_index, operation.log_index)
         self.reads.append(
             Read(
@@ -67,7 +67,7 @@ class AcknowledgementCheck:
         )
 
     def _acknowledged(self, operation: Operation) -> None:
-        self.findings.saw("acknowledged" if operation.outcome == Outcome.OK else "rejected")
+        self.findings.add_checked("acknowledged" if operation.outcome == Outcome.OK else "rejected")
         self.highest_index = max(self.highest_index, operation.log_index)
         if operation.log_index <= self._table.start_index:
             self._before_the_log(operation)
@@ -87,7 +87,7 @@ class AcknowledgementCheck:
     def _before_the_log(self, operation: Operation) -> None:
         earlier = self.before.setdefault((operation.session, operation.sequence), operation)
         if earlier is operation:
-            self.findings.saw("before the log")
+            self.findings.add_checked("before the log")
         elif _reply_of(earlier) != _reply_of(operation):
             self.findings.add(
                 ALTERED, f"{_name(operation)}, and before that as {_reply_of(earlier)}"
@@ -96,7 +96,7 @@ class AcknowledgementCheck:
     def _unknown(self, operation: Operation) -> None:
         # Refusals by the window do not reveal the command's earlier result.
         refused = operation.outcome == Outcome.REJECTED and operation.code not in UNSTORED
-        self.findings.saw("refused at the door" if refused else "unknown")
+        self.findings.add_checked("refused at the door" if refused else "unknown")
         found = self._table.find(operation.session, operation.sequence)
         if found is None:
             return
@@ -111,7 +111,7 @@ class AcknowledgementCheck:
             self._refused[operation.session, operation.sequence] = operation
         else:
             self._unsettled.add((operation.session, operation.sequence))
-            self.findings.saw("unknown that took effect")
+            self.findings.add_checked("unknown that took effect")
         _note_times(rows, row, operation.invoked_ns, NEVER)
 
     def finish(self) -> None:

@@ -20,14 +20,14 @@ class AnswerCheck:
     def __init__(self, operations: Iterable[Operation], start_index: int) -> None:
         """Look for reads among `operations`; the replay starts as of `start_index`."""
         self.findings: Final = Findings()
-        self.findings.saw("answers compared", 0)
+        self.findings.add_checked("answers compared", 0)
         reads = [one for one in operations if _is_comparable(one)]
         self._owed = sorted(
             (one for one in reads if one.log_index >= start_index),
             key=lambda one: one.log_index,
             reverse=True,
         )
-        self.findings.saw("answers before the log", len(reads) - len(self._owed))
+        self.findings.add_checked("answers before the log", len(reads) - len(self._owed))
 
     def before(self, index: int, replay: LogReplay) -> None:
         """Compare the answers with indexes below `index`, which `replay` has reached."""
@@ -35,7 +35,7 @@ class AnswerCheck:
             self._compare(self._owed.pop(), replay)
 
     def _compare(self, read: Operation, replay: LogReplay) -> None:
-        self.findings.saw("answers compared")
+        self.findings.add_checked("answers compared")
         subject = field_i16(read.frame, QUERY_SUBJECT)
         number = field_i32(read.frame, QUERY_NUMBER)
         owed = answer_of(replay.audit.venue, subject, number)

@@ -16,8 +16,8 @@ def check_state(pages: Pages, where: str, findings: Findings) -> None:
     except CanonicalStateError as error:
         findings.add(CONSERVED, f"{where}: {error}")
         return
-    findings.saw("states conserved")
-    findings.saw("orders in them", len(state.orders))
-    findings.saw("accounts in them", len(state.accounts))
+    findings.add_checked("states conserved")
+    findings.add_checked("orders in them", len(state.orders))
+    findings.add_checked("accounts in them", len(state.accounts))
     for what in check_conservation(state).findings:
         findings.add(CONSERVED, f"{where}: {what}")

@@ -113,10 +113,10 @@ class ExecutionTable:
                 self.findings.add(
                     SOUND, f"index {index}: the reply to record {position} is {reply}"
                 )
-        self.findings.saw("groups")
-        self.findings.saw("records", len(records))
-        self.findings.saw("executed", self._executed - executed)
-        self.findings.saw("retries in the log", self.retries - retries)
+        self.findings.add_checked("groups")
+        self.findings.add_checked("records", len(records))
+        self.findings.add_checked("executed", self._executed - executed)
+        self.findings.add_checked("retries in the log", self.retries - retries)
 
     def _take(self, index: int, position: int, record: LogRecord, reply: LogReply) -> None:
         if record.session == 0 or reply.code in UNSTORED:

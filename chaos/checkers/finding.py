@@ -57,13 +57,13 @@ class Findings:
         if count <= _MOST_EXAMPLES:
             self.examples.append(Finding(invariant, what))
 
-    def saw(self, kind: str, times: int = 1) -> None:
+    def add_checked(self, kind: str, times: int = 1) -> None:
         """Count checked things; 0 makes the count appear."""
         self.counts[kind] = self.counts.get(kind, 0) + times
 
     def expect(self, kind: str) -> None:
         """Add a finding if nothing of `kind` was checked."""
-        self.saw(kind, 0)
+        self.add_checked(kind, 0)
         if not self.counts[kind]:
             self.add(LOOKED, f"no {kind} to look at")
 
@@ -73,4 +73,4 @@ class Findings:
             self.found[invariant] = self.found.get(invariant, 0) + count
         self.examples += other.examples
         for kind, count in other.counts.items():
-            self.saw(kind, count)
+            self.add_checked(kind, count)

@@ -12,14 +12,14 @@ class StreamCheck:
         self._from_start = from_start
         self._next: dict[tuple[int, int], int] = {}
         self.findings = Findings()
-        self.findings.saw("events followed", 0)
+        self.findings.add_checked("events followed", 0)
 
     def take(self, event: LogEvent) -> None:
         """Check the next event of the log."""
         stream = event.feed, event.stream
         wanted = self._next.get(stream, 1 if self._from_start else event.sequence)
         self._next[stream] = event.sequence + 1
-        self.findings.saw("events followed")
+        self.findings.add_checked("events followed")
         if event.sequence != wanted:
             self.findings.add(
                 GAPLESS,

@@ -31,7 +31,7 @@ from quorumbook.chaos.checkers.gaplessness import StreamCheck
 from quorumbook.chaos.checkers.log_event import events_of
 from quorumbook.chaos.checkers.log_record import records_of, replies_of
 from quorumbook.chaos.checkers.log_replay import LogReplay
-from quorumbook.chaos.checkers.node_log import NodeLog, agreed_index, opened, survey
+from quorumbook.chaos.checkers.node_log import NodeLog, agreed_index, opened, read_node_logs
 from quorumbook.chaos.checkers.retry_effect import RetryEffect
 from quorumbook.chaos.checkers.sequence_order import conclude
 from quorumbook.chaos.checkers.window import ask_again
@@ -114,7 +114,7 @@ def judge(
     history.
     """
     findings = Findings()
-    logs = survey(node_directories, findings)
+    logs = read_node_logs(node_directories, findings)
     findings.expect("nodes")
     if genesis is not None and any(log.genesis != genesis.encode() for log in logs):
         findings.add(SOUND, "the nodes have another genesis than the run")
@@ -218,7 +218,7 @@ class _Trial:
             unrecorded = rows.invoked_ns.count(NEVER)
             if unrecorded == len(rows.invoked_ns):
                 continue
-            self._findings.saw("executed, in no history", unrecorded)
+            self._findings.add_checked("executed, in no history", unrecorded)
             if complete and unrecorded:
                 sequence = rows.first + rows.invoked_ns.index(NEVER)
                 self._findings.add(
@@ -260,9 +260,9 @@ class _Trial:
     def _compare(self, log: NodeLog, index: int, mine: StateDigests, what: str) -> None:
         reached = self._at_stop.get(index)
         if reached is None:
-            self._findings.saw("snapshots older than the log")
+            self._findings.add_checked("snapshots older than the log")
             return
-        self._findings.saw("digests compared")
+        self._findings.add_checked("digests compared")
         if reached != mine:
             self._findings.add(
                 AGREEMENT,

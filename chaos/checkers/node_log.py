@@ -45,7 +45,7 @@ def opened(root: Path) -> Iterator[NodeData]:
         yield open_node(root, Path(scratch))
 
 
-def survey(roots: Sequence[Path], findings: Findings) -> list[NodeLog]:
+def read_node_logs(roots: Sequence[Path], findings: Findings) -> list[NodeLog]:
     """Return the logs of all nodes that can be read; one that cannot is a finding."""
     logs = []
     for root in roots:
@@ -54,8 +54,8 @@ def survey(roots: Sequence[Path], findings: Findings) -> list[NodeLog]:
                 logs.append(_reduce(node))
         except UNREADABLE as error:
             findings.add(SOUND, f"{root}: {error}")
-    findings.saw("nodes", len(logs))
-    findings.saw("log entries", sum(len(log.hashes) for log in logs))
+    findings.add_checked("nodes", len(logs))
+    findings.add_checked("log entries", sum(len(log.hashes) for log in logs))
     if len({log.genesis for log in logs}) > 1:
         findings.add(SOUND, "the nodes are of different clusters: their genesis differs")
         return []
@@ -84,7 +84,7 @@ def agreed_index(one: NodeLog, other: NodeLog, committed: int, findings: Finding
                     f"{committed} is committed",
                 )
             return index - 1
-        findings.saw("log entries compared")
+        findings.add_checked("log entries compared")
     return last
 
 

@@ -59,8 +59,8 @@ def check_places(
                 REAL_TIME,
                 f"{name(row)} was invoked {late} ns after {name(furthest)} had returned",
             )
-    findings.saw("ordered in real time", len(asked))
-    findings.saw("steps", len(asked) + passed)
+    findings.add_checked("ordered in real time", len(asked))
+    findings.add_checked("steps", len(asked) + passed)
 
 
 def check_real_time(table: ExecutionTable, reads: Iterable[Read], findings: Findings) -> None:

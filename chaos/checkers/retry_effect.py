@@ -50,7 +50,7 @@ class RetryEffect:
                 blank[at : at + len(_NOBODY)] = _NOBODY
             group = bytes(blank)
         blank_replies, blank_events = self._blanked.apply(index, group)
-        self.findings.saw("retries blanked", len(retries))
+        self.findings.add_checked("retries blanked", len(retries))
         if blank_events != events:
             self._differs = True
             self.findings.add(

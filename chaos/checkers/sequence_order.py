@@ -66,7 +66,9 @@ def conclude(
                 f"{last_index}",
             )
     counts = findings.counts
-    findings.saw("operations", sum(counts[kind] for kind in ("acknowledged", "rejected", "reads")))
+    findings.add_checked(
+        "operations", sum(counts[kind] for kind in ("acknowledged", "rejected", "reads"))
+    )
     findings.expect("groups")
     findings.expect("operations")
     return findings

@@ -42,8 +42,8 @@ def check_calls(
     """Add a finding if `calls` have no valid order, or if the search gave up."""
     listed = list(calls)
     outcome = search(listed, model, most_states)
-    findings.saw("calls searched", len(listed))
-    findings.saw("states searched", outcome.states)
+    findings.add_checked("calls searched", len(listed))
+    findings.add_checked("states searched", outcome.states)
     if outcome.answer is Answer.GAVE_UP:
         findings.add(LINEARIZABLE, f"gave up after {outcome.states} states: nothing is proven")
     elif outcome.answer is Answer.NO:

@@ -54,7 +54,7 @@ def _compare(operation: Operation, reply: LogReply, start_index: int, findings: 
     name = f"session {operation.session} sequence {operation.sequence}"
     acknowledged = (operation.log_index, operation.code, operation.result, operation.filled)
     if reply.code in (Code.REPLY_FORGOTTEN, Code.UNKNOWN_SESSION):
-        findings.saw("before the log, forgotten")
+        findings.add_checked("before the log, forgotten")
     elif reply.code == Code.SEQUENCE_GAP or reply.log_index > start_index:
         findings.add(
             LOST,
@@ -65,4 +65,4 @@ def _compare(operation: Operation, reply: LogReply, start_index: int, findings: 
     elif acknowledged != (reply.log_index, reply.code, reply.result, reply.filled):
         findings.add(ALTERED, f"{name} was acknowledged as {acknowledged}, its window says {reply}")
     else:
-        findings.saw("before the log, in a window")
+        findings.add_checked("before the log, in a window")

@@ -93,7 +93,7 @@ def _recovery(*, quick: bool, times: int | None, seed: int) -> tuple[RunReport, 
     words = ["--quick"] if quick else []
     words += ["--times", str(times)] if times is not None else []
     measurement = Measurement(
-        report, invocation("measure", RECOVERY, *words), _say, quick, times, seed
+        report, invocation("measure", RECOVERY, *words), _print_progress, quick, times, seed
     )
     with until_shutdown(report) as ending:
         known = (UnusableError, FlowSetupError, ClientError, DeploymentError)
@@ -103,5 +103,5 @@ def _recovery(*, quick: bool, times: int | None, seed: int) -> tuple[RunReport, 
     return report, ending.code
 
 
-def _say(text: str) -> None:
+def _print_progress(text: str) -> None:
     click.echo(f"{time.strftime('%H:%M:%S')} {text}", file=sys.stderr)

@@ -127,7 +127,7 @@ def _kept(mutant: Mutant, trials: Trials, folder: Path) -> Verdict:
     """Try one bug in a copy that is kept, and print the command that shows it there."""
     plant(mutant, folder)
     verdict = trials.run_in(folder, mutant)
-    _say(verdict)
+    _print_progress(verdict)
     click.echo(f"the sources with {mutant.name} ({mutant.file}) stay in {folder}")
     if verdict.caught:
         there = quote(str(folder.absolute()))
@@ -148,7 +148,7 @@ def _moment(verdict: Verdict, from_seconds: float, until_seconds: float) -> Mome
     )
 
 
-def _say(verdict: Verdict) -> None:
+def _print_progress(verdict: Verdict) -> None:
     assert verdict.mutant is not None
     click.echo(f"{verdict.mutant.name:38} {_finding(verdict)}")
 
@@ -177,7 +177,7 @@ def _try_all(
     def attempt(mutant: Mutant) -> None:
         from_seconds = time.monotonic() - began
         verdicts[mutant.name] = verdict = trials.run(mutant)
-        _say(verdict)
+        _print_progress(verdict)
         timeline.append(_moment(verdict, from_seconds, time.monotonic() - began))
 
     _at_once(attempt, chosen, trials, processes)

@@ -139,29 +139,29 @@ def run_faults(options: RunOptions, *, only_possible: bool = False) -> tuple[Run
         options.times,
         "quorumbook.chaos.disks.without_fdatasync" if options.without_fdatasync else NODE_MODULE,
     )
-    course = RunState(
+    run_state = RunState(
         campaign, kinds, capabilities, Resources(), Timeline(again, drawn), click.echo
     )
     for what in remove_leftovers():
         click.echo(f"removed what an earlier run left behind: {what}")
     click.echo(f"{again}  ({len(kinds)} kinds of faults)")
     started, began = datetime.now(UTC), monotonic()
-    run_rounds(course)
+    run_rounds(run_state)
     drawn_seed = () if options.seed is not None else ("--seed", str(drawn))
-    report = report_of(course, invocation_given(*drawn_seed), started, monotonic() - began)
-    if course.interrupted:
+    report = report_of(run_state, invocation_given(*drawn_seed), started, monotonic() - began)
+    if run_state.interrupted:
         click.echo("interrupted: what was running is not judged", err=True)
-    return report, course.asked_code
+    return report, run_state.asked_code
 
 
 def _print_catalogue(capabilities: Capabilities) -> None:
     from quorumbook.chaos.real import faults as _  # noqa: F401 - fills the catalogue
 
     for name, kind in sorted(CATALOGUE.items(), key=lambda item: (item[1].lane, item[0])):
-        lacking = capabilities.lack(kind.needs)
+        lacking = capabilities.missing_reason(kind.needs)
         note = f"  (left out here: {lacking})" if lacking else ""
         click.echo(f"{kind.lane:8} {name:22} {kind.promise}{note}")
-    able = sum(not capabilities.lack(kind.needs) for kind in CATALOGUE.values())
+    able = sum(not capabilities.missing_reason(kind.needs) for kind in CATALOGUE.values())
     click.echo(f"{len(CATALOGUE)} kinds, {able} of which work here")
 
 
@@ -174,12 +174,14 @@ def _chosen(
     does not work here.
     """
     if faults is None:
-        return tuple(kind for kind in CATALOGUE.values() if not capabilities.lack(kind.needs))
+        return tuple(
+            kind for kind in CATALOGUE.values() if not capabilities.missing_reason(kind.needs)
+        )
     chosen = []
     for name in dict.fromkeys(part.strip() for part in faults.split(",") if part.strip()):
         if name not in CATALOGUE:
             raise click.UsageError(f"there is no fault {name!r}; --list-faults shows all")
-        lacking = capabilities.lack(CATALOGUE[name].needs)
+        lacking = capabilities.missing_reason(CATALOGUE[name].needs)
         if lacking and only_possible:
             continue
         if lacking:

@@ -47,7 +47,7 @@ def command(
     started, began = datetime.now(UTC).isoformat("T", "seconds"), time.monotonic()
     report = RunReport("settlement", invocation_given(), source_commit(), started)
     again = invocation("settlement", "--kills", str(kills), "--chain", chain, "--seed", str(seed))
-    measurement = Measurement(report, again, _say, seed=seed)
+    measurement = Measurement(report, again, _print_progress, seed=seed)
     flow = generate_flow(round(RATE * EACH_SECONDS * (kills + 1)), runners=2, seed=seed)
     known = (UnusableError, FlowSetupError, ClientError, DeploymentError)
     with until_shutdown(report) as ending, report_failures(measurement.violation, *known):
@@ -56,5 +56,5 @@ def command(
     return publish(report, json_file, html_file, ending.code)
 
 
-def _say(text: str) -> None:
+def _print_progress(text: str) -> None:
     click.echo(f"{time.strftime('%H:%M:%S')} {text}", file=sys.stderr)

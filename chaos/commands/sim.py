@@ -13,7 +13,7 @@ from quorumbook.chaos.commands.end_request import ShutdownRequest, interruptible
 from quorumbook.chaos.commands.finite import FiniteRange
 from quorumbook.chaos.commands.seeds import seeds_of
 from quorumbook.chaos.invocation import invocation_given
-from quorumbook.chaos.report.listener import listener_may_leave
+from quorumbook.chaos.report.listener import tolerate_closed_pipe
 from quorumbook.chaos.report.publish import publish
 from quorumbook.chaos.report.run_report import Figure, RunReport
 from quorumbook.chaos.report.source_commit import source_commit
@@ -116,7 +116,7 @@ def command(
     with interruptible() as interruption:
         wanted = _wanted(report, interruption, 60 * minutes, first=first)
         reporter = ViolationReporter(
-            report, _say, shrink=shrink, wanted=lambda: not interruption.asked
+            report, _print_progress, shrink=shrink, wanted=lambda: not interruption.asked
         )
         died = ""
         if timeline:
@@ -136,7 +136,7 @@ def command(
 
 
 def _list_faults() -> None:
-    planned = {name: (kind.injection.__doc__ or "").split("\n")[0] for name, kind in FAULTS.items()}
+    planned = {name: (kind.inject.__doc__ or "").split("\n")[0] for name, kind in FAULTS.items()}
     click.echo("\n".join(f"{name:22} {what}" for name, what in planned.items()))
     click.echo("\nof their own accord, in every fourth seed:")
     unplanned = {**UPGRADES, **FAULTS_OF_CHAINS}
@@ -214,7 +214,9 @@ def _run(
             violation = tally.add(result)
             if violation is not None:
                 shown = reporter.report(result, violation)
-                _say("\n".join([f"  {violation.reproduce}", *lines(shown.timeline)[-_LINES:]]))
+                _print_progress(
+                    "\n".join([f"  {violation.reproduce}", *lines(shown.timeline)[-_LINES:]])
+                )
     except WorkerDiedError as error:
         died = str(error)
     return died
@@ -227,11 +229,11 @@ def _show(case: Case, tally: Tally, reporter: ViolationReporter) -> None:
     if violation is not None:
         result = reporter.report(result, violation)
     tally.report.timeline = result.timeline
-    _say("\n".join([*lines(result.timeline), f"trace {result.trace_hash}"]))
+    _print_progress("\n".join([*lines(result.timeline), f"trace {result.trace_hash}"]))
 
 
-def _say(text: str) -> None:
-    with listener_may_leave():
+def _print_progress(text: str) -> None:
+    with tolerate_closed_pipe():
         click.echo(text)
 
 

@@ -1,11 +1,11 @@
 """Damages the files of a stopped node, and states the reaction that is expected.
 
     damage = damage_node(folder, Random(seed))        # one thing, chosen by the seed
-    damage = damage_node(folder, random, part=Part.JOURNAL, owed=Duty.REFUSE)
-    print(damage.description, damage.duty, damage.why)
+    damage = damage_node(folder, random, part=Part.JOURNAL, owed=Reaction.REFUSE)
+    print(damage.description, damage.reaction, damage.why)
     damage.undo()                                     # the bytes are as they were
 
-`duty` is what the product owes after exactly this damage. It follows from the layout of the files
+`reaction` is what the product must do after this damage. It follows from the layout of the files
 and not from asking the product.
 """
 
@@ -72,7 +72,7 @@ class Damage:
     """The first byte that changed; a truncated file ends here."""
     length: int
     """How many bytes it spans."""
-    duty: Reaction
+    reaction: Reaction
     why: str
     before: bytes = field(repr=False)
     """All bytes of the file as they were."""
@@ -123,11 +123,11 @@ def damage_node(
         after, begin, end = damage_aimed(before, drawn_kind, random)
         if after == before:
             continue  # A page that was zero, a file without a byte to lose.
-        duty, why = _duty(folder, segments, file, begin, end, after)
-        if owed not in {None, duty}:
+        reaction, why = _duty(folder, segments, file, begin, end, after)
+        if owed not in {None, reaction}:
             continue
         rewrite(file, after)
-        return Damage(drawn_kind, drawn_part, file, begin, end - begin, duty, why, before)
+        return Damage(drawn_kind, drawn_part, file, begin, end - begin, reaction, why, before)
     raise NothingToDamageError(
         f"{folder} has nothing for {kind or 'damage'} in its {part or 'files'}"
     )
@@ -191,8 +191,8 @@ def _duty(
     if after is None:
         return _removed_segment_duty(folder, segments, segment)
     if len(after) < end:
-        return _cut_duty(segments, segment, begin)
-    return _overwrite_duty(segments, segment, begin, end)
+        return _cut_reaction(segments, segment, begin)
+    return _overwrite_reaction(segments, segment, begin, end)
 
 
 def _snapshot_duty(folder: Path, *, removed: bool) -> tuple[Reaction, str]:
@@ -223,7 +223,7 @@ def _removed_segment_duty(
     return Reaction.CATCH_UP, "no other segment needs what was in it"
 
 
-def _cut_duty(
+def _cut_reaction(
     segments: list[PlacedSegment], damaged: PlacedSegment, offset: int
 ) -> tuple[Reaction, str]:
     last = damaged is segments[-1]
@@ -240,7 +240,7 @@ def _cut_duty(
     return Reaction.REFUSE, "a record is cut before the last segment"
 
 
-def _overwrite_duty(
+def _overwrite_reaction(
     segments: list[PlacedSegment], damaged: PlacedSegment, begin: int, end: int
 ) -> tuple[Reaction, str]:
     if damaged is not segments[-1]:

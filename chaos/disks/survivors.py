@@ -35,7 +35,7 @@ class _Journal:
         """Return the index of the first entry."""
         return self.entries[0].index if self.entries else 1 << 62
 
-    def take_beginning(self, other: "_Journal") -> None:
+    def add_prefix_from(self, other: "_Journal") -> None:
         """Add the entries that were truncated after a snapshot, from `other`."""
         first = self.oldest
         self.entries = [one for one in other.entries if one.index < first] + list(self.entries)
@@ -87,7 +87,7 @@ def inspect_survivors(
         return found
     # The node that Raft would elect has everything that was committed.
     winner = max(journals, key=lambda journal: journal.newest)
-    winner.take_beginning(min(journals, key=lambda journal: journal.oldest))
+    winner.add_prefix_from(min(journals, key=lambda journal: journal.oldest))
     _check_replay(winner, genesis, acknowledgements, found)
     highest = max((one.log_index for one in acknowledgements), default=0)
     held = sum(journal.agrees(winner, highest) for journal in journals)

@@ -20,7 +20,7 @@ from quorumbook.chaos.real.node_process import NODE_MODULE
 from quorumbook.chaos.real.phases import Phase, measure_latencies
 from quorumbook.chaos.real.resources import Resources
 from quorumbook.chaos.real.round import Round, RoundFailedError
-from quorumbook.chaos.real.threads import to_their_end
+from quorumbook.chaos.real.threads import run_in_threads
 from quorumbook.chaos.real.timeline import Timeline
 from quorumbook.chaos.real.tool import ToolFailedError
 from quorumbook.chaos.real.verdict import failovers_ms, judge_round
@@ -101,26 +101,26 @@ class RunState:
         self.timeline.violate(invariant, what)
 
 
-def run_rounds(course: RunState) -> None:
+def run_rounds(run_state: RunState) -> None:
     """Run rounds until the time is over or a signal arrives, then remove everything.
 
-    An error ends the run and counts as a violation: the course has all results from before.
+    An error ends the run and counts as a violation: the run state keeps all results from before.
     """
     try:
-        with report_failures(course.fail, *_KNOWN):
-            asyncio.run(_until_signalled(course))
+        with report_failures(run_state.fail, *_KNOWN):
+            asyncio.run(_until_signalled(run_state))
     finally:
         at_first_signal(lambda _code: None)  # Further signals do not interrupt the removal.
-        for failure in course.resources.remove_all():
-            course.timeline.violate("everything that a run makes is removed", failure)
+        for failure in run_state.resources.remove_all():
+            run_state.timeline.violate("everything that a run makes is removed", failure)
 
 
-async def _until_signalled(course: RunState) -> None:
-    playing = asyncio.create_task(_play(course))
+async def _until_signalled(run_state: RunState) -> None:
+    playing = asyncio.create_task(_play(run_state))
     loop = asyncio.get_running_loop()
 
     def end(code: int) -> None:
-        course.asked_code = code
+        run_state.asked_code = code
         loop.call_soon_threadsafe(playing.cancel)
 
     at_first_signal(end)
@@ -128,86 +128,89 @@ async def _until_signalled(course: RunState) -> None:
         await playing
 
 
-async def _play(course: RunState) -> None:
-    deadline = asyncio.get_running_loop().time() + course.campaign.minutes * 60
+async def _play(run_state: RunState) -> None:
+    deadline = asyncio.get_running_loop().time() + run_state.campaign.minutes * 60
     with workplace() as home:
-        while course.rounds == 0 or not course.failed:
+        while run_state.rounds == 0 or not run_state.failed:
             left = deadline - asyncio.get_running_loop().time()
-            if course.rounds and left <= _LEAST_SECONDS:
+            if run_state.rounds and left <= _LEAST_SECONDS:
                 return
-            if course.rounds and course.campaign.times and not course.wanted:
+            if run_state.rounds and run_state.campaign.times and not run_state.wanted:
                 return
-            await _play_round(course, home, min(ROUND_SECONDS, max(1.0, left)))
+            await _play_round(run_state, home, min(ROUND_SECONDS, max(1.0, left)))
 
 
-async def _play_round(course: RunState, home: Path, seconds: float) -> None:
-    campaign = course.campaign
-    course.rounds += 1
-    ticket = course.resources.newest
+async def _play_round(run_state: RunState, home: Path, seconds: float) -> None:
+    campaign = run_state.campaign
+    run_state.rounds += 1
+    ticket = run_state.resources.newest
     round_ = Round(
-        home / f"round-{course.rounds}",
-        f"{campaign.seed}/{course.rounds}",
+        home / f"round-{run_state.rounds}",
+        f"{campaign.seed}/{run_state.rounds}",
         campaign.nodes,
         campaign.rate,
-        course.capabilities,
-        course.resources,
-        course.timeline,
+        run_state.capabilities,
+        run_state.resources,
+        run_state.timeline,
         campaign.module,
     )
-    before = len(course.timeline.violations)
+    before = len(run_state.timeline.violations)
     try:
-        with report_failures(course.fail, *_KNOWN):
-            wanted = (lambda: course.wanted) if campaign.times else None
-            await round_.play(course.kinds, seconds, wanted)
-            await to_their_end(partial(_judge, course, round_))
+        with report_failures(run_state.fail, *_KNOWN):
+            wanted = (lambda: run_state.wanted) if campaign.times else None
+            await round_.play(run_state.kinds, seconds, wanted)
+            await run_in_threads(partial(_judge, run_state, round_))
     finally:
-        _tidy(course, round_, ticket, violated=len(course.timeline.violations) > before)
+        _tidy(run_state, round_, ticket, violated=len(run_state.timeline.violations) > before)
 
 
-def _judge(course: RunState, round_: Round) -> None:
+def _judge(run_state: RunState, round_: Round) -> None:
     recorded = round_.trading.recordings
-    began_ms = course.timeline.now_ms()
+    began_ms = run_state.timeline.now_ms()
     lost = round_.trading.lost
-    judgement = judge_round(round_.folders, recorded, round_.folder, course.timeline, lost)
-    course.timeline.note("verdict", "verdict", "", began_ms, course.timeline.now_ms())
+    judgement = judge_round(round_.folders, recorded, round_.folder, run_state.timeline, lost)
+    run_state.timeline.note("verdict", "verdict", "", began_ms, run_state.timeline.now_ms())
     found = judgement.operations
-    course.operations.add(found)
+    run_state.operations.add(found)
     kills = round_.context.leader_kills_ns
-    course.failovers_ms += failovers_ms(recorded, [at for at, alone in kills if alone])
-    course.troubled_failovers_ms += failovers_ms(recorded, [at for at, alone in kills if not alone])
-    course.recoveries_ms += round_.cluster.recoveries_ms
+    run_state.failovers_ms += failovers_ms(recorded, [at for at, alone in kills if alone])
+    run_state.troubled_failovers_ms += failovers_ms(
+        recorded, [at for at, alone in kills if not alone]
+    )
+    run_state.recoveries_ms += round_.cluster.recoveries_ms
     if round_.phases:
         measure_latencies(round_.phases, recorded)
-        course.phases += round_.phases
-    add_counts(course.checks, judgement.checks)
-    course.list_checks += round_.list_checks
-    course.judged += 1
-    course.say(
-        f"round {course.rounds}: {found.acknowledged + found.rejected:,} acknowledged, "
+        run_state.phases += round_.phases
+    add_counts(run_state.checks, judgement.checks)
+    run_state.list_checks += round_.list_checks
+    run_state.judged += 1
+    run_state.say(
+        f"round {run_state.rounds}: {found.acknowledged + found.rejected:,} acknowledged, "
         f"{found.unknown:,} unknown, lost {found.lost}, duplicated {found.duplicated}, "
         f"altered {found.altered}, diverged {found.diverged}; so far "
-        f"{sum(course.timeline.faults.values())} faults of {len(course.timeline.faults)} kinds, "
-        f"{len(course.timeline.violations)} violations"
+        f"{sum(run_state.timeline.faults.values())} faults "
+        f"of {len(run_state.timeline.faults)} kinds, "
+        f"{len(run_state.timeline.violations)} violations"
     )
 
 
-def _tidy(course: RunState, round_: Round, ticket: int, *, violated: bool) -> None:
+def _tidy(run_state: RunState, round_: Round, ticket: int, *, violated: bool) -> None:
     """Remove what the round created.
 
     Keep its folder if requested, or if it has evidence of a violation.
     """
-    keep = course.campaign.keep
+    keep = run_state.campaign.keep
     if keep is None and violated:
-        keep = Path(tempfile.mkdtemp(prefix=f"quorumbook-chaos-seed-{course.campaign.seed}-"))
+        keep = Path(tempfile.mkdtemp(prefix=f"quorumbook-chaos-seed-{run_state.campaign.seed}-"))
     if keep is not None:
         round_.unpack()
-    for failure in course.resources.remove_all(down_to=ticket):
-        course.timeline.violate("everything that a run makes is removed", failure)
+    for failure in run_state.resources.remove_all(down_to=ticket):
+        run_state.timeline.violate("everything that a run makes is removed", failure)
     if keep is not None:
         keep.mkdir(parents=True, exist_ok=True)
         target = new_folder(keep, round_.folder.name)
         shutil.move(round_.folder, target)
-        course.say(f"kept {target}")
+        run_state.say(f"kept {target}")
     else:
         shutil.rmtree(round_.folder)
 

@@ -64,7 +64,7 @@ class Capabilities:
             except (DiskUnavailableError, OSError) as error:
                 self.missing[VOLUMES] = str(error)
 
-    def lack(self, needs: tuple[str, ...]) -> str:
+    def missing_reason(self, needs: tuple[str, ...]) -> str:
         """Return why something with these needs cannot be done; "" when it can."""
         return "; ".join(
             dict.fromkeys(self.missing[need] for need in needs if need in self.missing)

@@ -104,7 +104,7 @@ class ClusterNodes:
         With `ends` their processes may end, with one of these exit codes; with none otherwise.
         Raises UnsuitableError unless all of them run and are free.
         """
-        self.look_for_ends()  # Nodes that ended before do not count for this fault.
+        self.poll_exits()  # Nodes that ended before do not count for this fault.
         unfit = set(numbers) - self.free
         if unfit:
             raise UnsuitableError(f"nodes {sorted(unfit)} are broken already, or do not run")
@@ -114,15 +114,15 @@ class ClusterNodes:
             with self.degraded(*numbers):
                 yield
         finally:
-            self.look_for_ends()
+            self.poll_exits()
             self._claimed -= set(numbers)
             for number in numbers:
                 del self._may_end[number]
 
-    def look_for_ends(self) -> None:
+    def poll_exits(self) -> None:
         """Note every process that has ended without a fault that declared it."""
         for number, node in self.nodes.items():
-            for end in node.take_ends():
+            for end in node.take_exits():
                 if end.code in self._may_end.get(number, ()):
                     continue
                 self.failed = True
@@ -171,7 +171,7 @@ class ClusterNodes:
 
     # Coming back.
 
-    async def revive(self, number: int, *, recover: bool = False) -> None:
+    async def restart_node(self, number: int, *, recover: bool = False) -> None:
         """Start a node again and wait until it has caught up, within a time limit.
 
         Raises NodeFailedError if it does not start.

@@ -28,7 +28,7 @@ class ExitWatch:
 
     def look(self) -> None:
         """Write down every end that no fault had declared."""
-        self._cluster.look_for_ends()
+        self._cluster.poll_exits()
         while self._cluster.unclaimed_ends:
             self._timeline.violate(
                 "no node ends without a cause", self._cluster.unclaimed_ends.pop(0)

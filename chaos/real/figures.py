@@ -23,17 +23,17 @@ _LEAST_MS: Final = 400
 """A shorter phase reveals nothing about the clients' latency."""
 
 
-def figures_of(course: RunState) -> list[Figure]:
+def figures_of(run_state: RunState) -> list[Figure]:
     """Return the measured figures."""
-    if not course.campaign.times:
+    if not run_state.campaign.times:
         return []
-    command = course.timeline.reproduce
+    command = run_state.timeline.reproduce
     return [
         Figure(name, f"{value}; load {load()}", goal, met, command)
         for name, value, goal, met in (
-            *_failover(course.failovers_ms),
-            *_pauses([phase for phase in course.phases if phase.kind.startswith("pause-")]),
-            *_limping(course.phases),
+            *_failover(run_state.failovers_ms),
+            *_pauses([phase for phase in run_state.phases if phase.kind.startswith("pause-")]),
+            *_limping(run_state.phases),
         )
     ]
 

@@ -163,7 +163,7 @@ class NodeProcess:
             await self.kill()
         return code
 
-    def take_ends(self) -> list[End]:
+    def take_exits(self) -> list[End]:
         """Return how its processes have ended since the last call, each once."""
         self._note_end()
         ends, self._ends = self._ends, []
@@ -183,7 +183,7 @@ class NodeProcess:
         member = self.deployment.member(self.number)
         return await self._site.ask(self.number, lambda: fetch_status(self.deployment, member))
 
-    def forget_peak(self) -> None:
+    def reset_peak(self) -> None:
         """Let `peak_bytes` begin anew with the memory that the process has now."""
         with suppress(OSError):  # It has ended.
             Path(f"/proc/{self.pid}/clear_refs").write_text(_RESET_PEAK)

@@ -20,58 +20,58 @@ _SHORT_MINUTES: Final = 2.0
 
 
 def report_of(
-    course: RunState, command: str, started: datetime, elapsed_seconds: float
+    run_state: RunState, command: str, started: datetime, elapsed_seconds: float
 ) -> RunReport:
     """Return the report of a finished run; `command` is its complete command line."""
-    timeline = course.timeline
+    timeline = run_state.timeline
     report = RunReport(
-        _title(course),
+        _title(run_state),
         command,
         source_commit(),
         started.isoformat(timespec="seconds"),
         elapsed_seconds,
-        operations=course.operations,
+        operations=run_state.operations,
         faults=dict(sorted(timeline.faults.items())),
         unfelt=dict(sorted(timeline.unfelt.items())),
-        left_out=left_out(course),
-        failovers_ms=course.failovers_ms,
-        recoveries_ms=course.recoveries_ms,
+        left_out=left_out(run_state),
+        failovers_ms=run_state.failovers_ms,
+        recoveries_ms=run_state.recoveries_ms,
         checks={
-            "progress of a connected majority": course.list_checks,
-            **course.checks,
+            "progress of a connected majority": run_state.list_checks,
+            **run_state.checks,
             **timeline.checks,
-            "rounds that converged and were judged": course.judged,
+            "rounds that converged and were judged": run_state.judged,
         },
         violations=timeline.violations,
         timeline=timeline.moments,
-        interrupted=course.interrupted,
+        interrupted=run_state.interrupted,
         core=build_form(),
     )
-    report.figures = _figures(course, timeline.reproduce) + figures_of(course)
+    report.figures = _figures(run_state, timeline.reproduce) + figures_of(run_state)
     return report
 
 
-def _title(course: RunState) -> str:
+def _title(run_state: RunState) -> str:
     """Return a title with the extent of the run, so that a short one is recognised."""
-    site = "on loopback, without root" if course.capabilities.rootless else "in namespaces"
+    site = "on loopback, without root" if run_state.capabilities.rootless else "in namespaces"
     name = "real"
-    if course.interrupted or course.failed:
-        name += ", interrupted" if course.interrupted else ", ended by an error"
-    rounds = f"{course.judged} round{'' if course.judged == 1 else 's'} judged"
-    kinds = f"{len(course.timeline.faults)} of {len(course.kinds)} kinds of faults"
-    return f"{name}: {course.campaign.nodes} nodes {site}, {rounds}, {kinds}"
+    if run_state.interrupted or run_state.failed:
+        name += ", interrupted" if run_state.interrupted else ", ended by an error"
+    rounds = f"{run_state.judged} round{'' if run_state.judged == 1 else 's'} judged"
+    kinds = f"{len(run_state.timeline.faults)} of {len(run_state.kinds)} kinds of faults"
+    return f"{name}: {run_state.campaign.nodes} nodes {site}, {rounds}, {kinds}"
 
 
-def left_out(course: RunState) -> dict[str, str]:
+def left_out(run_state: RunState) -> dict[str, str]:
     """Return the kinds that never took effect, and why."""
-    chosen = {kind.name for kind in course.kinds}
+    chosen = {kind.name for kind in run_state.kinds}
     reasons = {}
     for name, kind in sorted(CATALOGUE.items()):
-        lacking = course.capabilities.lack(kind.needs)
+        lacking = run_state.capabilities.missing_reason(kind.needs)
         if lacking:
             reasons[name] = lacking
-        elif name in chosen and name not in course.timeline.faults:
-            reasons[name] = _why_not(course.timeline, name)
+        elif name in chosen and name not in run_state.timeline.faults:
+            reasons[name] = _why_not(run_state.timeline, name)
     return reasons
 
 
@@ -83,18 +83,18 @@ def _why_not(timeline: Timeline, name: str) -> str:
     return "its turn did not come before the time was over"
 
 
-def _figures(course: RunState, command: str) -> list[Figure]:
+def _figures(run_state: RunState, command: str) -> list[Figure]:
     """Return the goals; for an interrupted run, only those that must always hold."""
-    if not course.judged:
+    if not run_state.judged:
         return []
-    found = course.operations
+    found = run_state.operations
     acknowledged = found.acknowledged + found.rejected
-    kinds = len(course.timeline.faults)
+    kinds = len(run_state.timeline.faults)
     wrong = found.lost + found.duplicated + found.altered + found.diverged
-    counted = course.campaign.times > 0
+    counted = run_state.campaign.times > 0
     long = (
-        course.campaign.minutes >= _LONG_MINUTES
-        and not course.capabilities.rootless
+        run_state.campaign.minutes >= _LONG_MINUTES
+        and not run_state.capabilities.rootless
         and not counted
     )
     broken = [
@@ -106,7 +106,7 @@ def _figures(course: RunState, command: str) -> list[Figure]:
             command,
         )
     ]
-    if course.interrupted or course.failed:
+    if run_state.interrupted or run_state.failed:
         return broken
     figures = [
         *broken,
@@ -118,14 +118,14 @@ def _figures(course: RunState, command: str) -> list[Figure]:
             command,
         ),
     ]
-    if course.kinds:  # A run that breaks nothing proves nothing.
+    if run_state.kinds:  # A run that breaks nothing proves nothing.
         goal = 1
         if (
             not counted
-            and course.campaign.minutes >= _SHORT_MINUTES
-            and len(course.kinds) >= _SHORT_KINDS_GOAL
+            and run_state.campaign.minutes >= _SHORT_MINUTES
+            and len(run_state.kinds) >= _SHORT_KINDS_GOAL
         ):
-            goal = min(_KINDS_GOAL if long else _SHORT_KINDS_GOAL, len(course.kinds))
+            goal = min(_KINDS_GOAL if long else _SHORT_KINDS_GOAL, len(run_state.kinds))
         figures.append(
             Figure("kinds of faults injected", f"{kinds}", f"{goal}", kinds >= goal, command)
         )

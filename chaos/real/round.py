@@ -59,11 +59,13 @@ class Round:
         self._timeline = timeline
         self._site: Site = (
             LoopbackSite()
-            if capabilities.lack((NETWORK,))
+            if capabilities.missing_reason((NETWORK,))
             else NamespaceSite(nodes, seed, resources)
         )
         self.deployment: Final = make_deployment(folder / "cluster", self._site, nodes)
-        volumes = {} if capabilities.lack((VOLUMES,)) else self._move_to_volumes(resources)
+        volumes = (
+            {} if capabilities.missing_reason((VOLUMES,)) else self._move_to_volumes(resources)
+        )
         self.cluster: Final = ClusterNodes(
             NodeProcess(self.deployment, member.number, self._site, resources, module)
             for member in self.deployment.members
@@ -152,7 +154,7 @@ class Round:
             if node.pid:
                 continue
             try:
-                await self.cluster.revive(number)
+                await self.cluster.restart_node(number)
             except NodeFailedError as error:
                 self._timeline.violate("a healed node runs", str(error))
         healed_ns = monotonic_ns()

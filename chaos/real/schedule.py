@@ -17,7 +17,7 @@ Always for damage: a node cannot detect all of it on its own disk, and then need
 """
 _ALONE_SHARE_ELSE: Final = 0.1
 _COPIES: Final = {"kill-leader": 3}
-"""In the deck, where it is not one: failovers are counted and timed."""
+"""In the cycle, where it is not one: failovers are counted and timed."""
 
 
 class Drawn(NamedTuple):
@@ -37,13 +37,13 @@ class Drawn(NamedTuple):
     """Whether it was dealt before and was unsuitable then."""
 
 
-class _Card(NamedTuple):
+class _Draw(NamedTuple):
     kind: Kind
     again: bool
 
 
 class Schedule:
-    """Draws the kinds of faults like cards: each comes once before any comes twice.
+    """Draws the kinds of faults in shuffled cycles: each comes once before any comes twice.
 
     Each fault has a random generator of its own, so its choices do not depend on the progress of
     others. Its target depends on the current leader: only the selection of faults is deterministic,
@@ -56,19 +56,19 @@ class Schedule:
         self._seed = seed
         self._kinds = sorted(kinds, key=lambda kind: kind.name)
         self._random = Random(f"{seed} schedule")
-        self._deck: list[_Card] = []
+        self._cycle: list[_Draw] = []
         """The next kind is the last one."""
         self._number = 0
 
     def draw(self, busy: frozenset[str] = frozenset()) -> Drawn | None:
         """Return the next fault whose kind is not in `busy`; None if all are."""
-        if not self._deck:
+        if not self._cycle:
             dealt = [kind for kind in self._kinds for _ in range(_COPIES.get(kind.name, 1))]
             shuffled = self._random.sample(dealt, len(dealt))
-            self._deck = [_Card(kind, again=False) for kind in shuffled]
-        for place in range(len(self._deck) - 1, -1, -1):
-            if self._deck[place].kind.name not in busy:
-                chosen, again = self._deck.pop(place)
+            self._cycle = [_Draw(kind, again=False) for kind in shuffled]
+        for place in range(len(self._cycle) - 1, -1, -1):
+            if self._cycle[place].kind.name not in busy:
+                chosen, again = self._cycle.pop(place)
                 break
         else:
             return None
@@ -84,10 +84,10 @@ class Schedule:
         )
 
     def put_back(self, drawn: Drawn) -> None:
-        """Return a fault that was not possible: its kind comes again, as the last of this deck.
+        """Return a fault that was not possible: its kind comes again, as the last of this cycle.
 
-        If it is not possible then either, it waits for the next deck, so no kind is drawn for ever
+        If it is not possible then either, it waits for the next cycle, so no kind is drawn for ever
         while others wait.
         """
         if not drawn.again:
-            self._deck.insert(0, _Card(drawn.kind, again=True))
+            self._cycle.insert(0, _Draw(drawn.kind, again=True))

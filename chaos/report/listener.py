@@ -7,7 +7,7 @@ from contextlib import contextmanager
 
 
 @contextmanager
-def listener_may_leave() -> Iterator[None]:
+def tolerate_closed_pipe() -> Iterator[None]:
     """Print in this block: if the reader closes the pipe, the run continues without output."""
     try:
         yield

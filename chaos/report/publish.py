@@ -5,7 +5,7 @@ from typing import Final
 
 import click
 
-from quorumbook.chaos.report.listener import listener_may_leave
+from quorumbook.chaos.report.listener import tolerate_closed_pipe
 from quorumbook.chaos.report.run_report import RunReport, to_json
 from quorumbook.chaos.report.table import page_of, print_report
 
@@ -30,7 +30,7 @@ def publish(
                 wrote.append(f"wrote {path} ({path.write_bytes(content(report)):,} bytes)")
             except OSError as error:
                 failed.append(f"{path} cannot be written: {error}")
-    with listener_may_leave():
+    with tolerate_closed_pipe():
         print_report(report)
         click.echo("".join(f"{line}\n" for line in wrote), nl=False)
     if failed:

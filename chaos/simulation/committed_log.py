@@ -42,7 +42,7 @@ class CommittedLog:
         """Return all groups by index."""
         return [self.by_index[index] for index in sorted(self.by_index)]
 
-    def carried_out(self) -> dict[str, int]:
+    def count_accepted(self) -> dict[str, int]:
         """Return how many commands of each type were not rejected."""
         found: Counter[str] = Counter()
         for applied in self.by_index.values():

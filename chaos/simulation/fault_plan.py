@@ -19,7 +19,7 @@ class PlannedFault(NamedTuple):
     number: int
     at_ms: float
     kind: str
-    dice: int
+    fault_seed: int
 
 
 def draw_plan(

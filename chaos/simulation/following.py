@@ -31,7 +31,7 @@ class Following:
         self._index = index
 
     @property
-    def owes(self) -> bool:
+    def has_missing_events(self) -> bool:
         """Return whether the log has an event that did not arrive yet."""
         while not self._owed and self._index < self._log.last_index:
             self._index += 1
@@ -44,7 +44,7 @@ class Following:
 
     def take(self) -> bytes | None:
         """Return the next expected event; None if there is none."""
-        return self._owed.popleft() if self.owes else None
+        return self._owed.popleft() if self.has_missing_events else None
 
     def _has(self, event: LogEvent) -> bool:
         return event.feed == self.feed and self.stream in {0, event.stream}

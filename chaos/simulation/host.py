@@ -89,7 +89,7 @@ class VirtualDiskThread:
             flush.run()
         except OSError as error:
             self._failed(error)  # Which ends the process.
-        self._host.look_at_journal()
+        self._host.check_flush()
         self._host.durable_log.take(flush._records)  # noqa: SLF001 - what is on the disk now
         self._loop.call_soon(self._done, flush, took_ns)
 
@@ -255,7 +255,7 @@ class Host:
         self.node = None
         self.durable_log.forget()
 
-    def look_at_journal(self) -> None:
+    def check_flush(self) -> None:
         """Compare a flush that is about to count as durable with the disk."""
         for path in self.disk.paths(JOURNAL):
             if not self.disk.is_durable(path):

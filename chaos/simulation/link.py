@@ -11,7 +11,7 @@ _LEAST_NS = 50_000
 _SPREAD_NS = 450_000
 
 
-def _unnoticed() -> None:
+def _ignore_effect() -> None:
     """Ignore that a fault took effect."""
 
 
@@ -23,7 +23,7 @@ class LinkFault(NamedTuple):
     """Added to the time of everything."""
     loss: float = 0.0
     """The chance that a packet must be sent again, 200 ms later."""
-    note_effect: Callable[[], None] = _unnoticed
+    note_effect: Callable[[], None] = _ignore_effect
     """Called whenever it has delayed or dropped something."""
 
 
@@ -43,7 +43,7 @@ class Link:
         self._scheduler = scheduler
         self._random = random
         self._held: deque[Action] = deque()
-        self._troubles: dict[int, LinkFault] = {}
+        self._faults: dict[int, LinkFault] = {}
         self._suffered = 0
         self.cut = False
         """Whether a fault interrupts it now."""
@@ -52,20 +52,20 @@ class Link:
         """Draw when something sent now arrives."""
         random = self._random.random
         delay = _LEAST_NS + int(random() * _SPREAD_NS)
-        if self._troubles:
+        if self._faults:
             delay += self._trouble_ns(random())
         return self._scheduler.now_ns + delay
 
     def _trouble_ns(self, luck: float) -> int:
         """Return the delay that the faults add to a message sent now."""
         slow_ns = lost_ns = 0
-        for trouble in self._troubles.values():
-            slow_ns += trouble.slow_ns
-            lost = luck < trouble.loss
+        for fault in self._faults.values():
+            slow_ns += fault.slow_ns
+            lost = luck < fault.loss
             if lost:
                 lost_ns = 200_000_000
-            if lost or trouble.slow_ns:
-                trouble.note_effect()
+            if lost or fault.slow_ns:
+                fault.note_effect()
         return slow_ns + lost_ns
 
     def carry(self, action: Action, not_before_ns: int = 0) -> int:
@@ -80,30 +80,30 @@ class Link:
             action()
             return
         self._held.append(action)
-        for trouble in self._troubles.values():
-            if trouble.cut:
-                trouble.note_effect()
+        for fault in self._faults.values():
+            if fault.cut:
+                fault.note_effect()
 
-    def suffer(self, trouble: LinkFault) -> Action:
-        """Apply `trouble` until the returned action is called. Other faults are not affected."""
+    def add_fault(self, fault: LinkFault) -> Action:
+        """Apply `fault` until the returned action is called. Other faults are not affected."""
         self._suffered = number = self._suffered + 1
-        self._troubles[number] = trouble
-        self.cut |= trouble.cut
+        self._faults[number] = fault
+        self.cut |= fault.cut
 
         def end() -> None:
-            if self._troubles.pop(number, None) is not None:
+            if self._faults.pop(number, None) is not None:
                 self._let_go()
 
         return end
 
     def heal(self) -> None:
         """End all faults: deliver again, at full speed, what was held first."""
-        self._troubles.clear()
+        self._faults.clear()
         self._let_go()
 
     def _let_go(self) -> None:
         """Unless a fault still interrupts the link, deliver what was held, in order."""
-        self.cut = any(trouble.cut for trouble in self._troubles.values())
+        self.cut = any(fault.cut for fault in self._faults.values())
         if self.cut:
             return
         held, self._held = self._held, deque()

@@ -16,7 +16,7 @@ def silence() -> None:
     )
 
 
-def hand_lines_to(take: Callable[[str, dict[str, Any]], None]) -> None:
+def redirect(take: Callable[[str, dict[str, Any]], None]) -> None:
     """Hand every line that a node of this process logs to `take(event, facts)`."""
 
     def tell(_logger: object, level: str, line: Any) -> Any:

@@ -77,7 +77,7 @@ class ReaderHost:
         self._reader = make()
         self._listener = make() if self._listens_apart else self._reader
         if self._stream[0] == messages.MARKET_DATA:
-            self._watcher = MarketWatcher(self._listener, self._world.shown)
+            self._watcher = MarketWatcher(self._listener, self._world.received_market_data)
 
     def _report_gap(self, gap: StreamGap) -> None:
         """Report a gap: nodes lose nothing on a connection that stays open."""
@@ -96,7 +96,7 @@ class ReaderHost:
     @property
     def is_idle(self) -> bool:
         """Return whether no query is open, and everything in the log has arrived."""
-        if self._asking or self.following is None or self.following.owes:
+        if self._asking or self.following is None or self.following.has_missing_events:
             return False
         market = self._world.replay.venue.market(MARKET)
         if self._watcher is None or market is None:
@@ -161,7 +161,7 @@ class ReaderHost:
             if not following.begun:  # The first events came with the confirmation.
                 following.begin(min(confirmed_index, next(events_of(frames)).log_index - 1))
                 self.following = following
-            self._world.heard(following, frames)
+            self._world.received_events(following, frames)
 
 
 def _has_frames(subscription: Subscription) -> bool:

@@ -154,7 +154,7 @@ def _bury(cluster: Cluster) -> None:
     for loop in cluster.network.loops:
         loop.kill()
     for loop in cluster.network.loops:
-        loop.bury()
+        loop.release_pending()
 
 
 def _schedule(cluster: Cluster, plan: list[PlannedFault]) -> dict[str, int]:
@@ -166,7 +166,7 @@ def _schedule(cluster: Cluster, plan: list[PlannedFault]) -> dict[str, int]:
             cluster.leaders_ended_at_ns.append(cluster.scheduler.now_ns)
 
     def injection(planned: PlannedFault) -> None:
-        FAULTS[planned.kind].injection(Injection(cluster, planned.kind, planned.dice, count))
+        FAULTS[planned.kind].inject(Injection(cluster, planned.kind, planned.fault_seed, count))
 
     for planned in plan:
         at_ns = START_NS + round(planned.at_ms * 1e6)
@@ -184,7 +184,7 @@ def _result(case: Case, cluster: Cluster, faults: dict[str, int]) -> SeedResult:
         cluster.now_ms / 1e3,
         work=cluster.work,
         faults=faults,
-        commands=cluster.log.carried_out(),
+        commands=cluster.log.count_accepted(),
         checks={one.name: one.checked for one in cluster.invariants},
         timeline=cluster.timeline,
     )
@@ -200,12 +200,12 @@ def _result(case: Case, cluster: Cluster, faults: dict[str, int]) -> SeedResult:
 
 def _failovers_ms(cluster: Cluster) -> list[float]:
     """Return how long clients got no replies around each end of a leader, in virtual ms."""
-    heard = cluster.acknowledged_at_ns
+    replied_at_ns = cluster.acknowledged_at_ns
     gaps = []
     for ended_ns in cluster.leaders_ended_at_ns:
-        at = bisect(heard, ended_ns)
-        if 0 < at < len(heard):
-            gaps.append((heard[at] - heard[at - 1]) / 1e6)
+        at = bisect(replied_at_ns, ended_ns)
+        if 0 < at < len(replied_at_ns):
+            gaps.append((replied_at_ns[at] - replied_at_ns[at - 1]) / 1e6)
     return gaps
 
 

@@ -111,7 +111,7 @@ class Settlement:
             self._count("settler-kill")
             settler.start(hasty=random.random() < 0.5)
         elif action < 26:
-            random.choice(self.settlers).chain.weather = self._weather()
+            random.choice(self.settlers).chain.weather = self._draw_faults()
 
     def _forget(self, lost: float) -> None:
         orphans = self.chain.reorganise(lost)
@@ -134,7 +134,7 @@ class Settlement:
         for settler in self.settlers:
             settler.chain.weather = ChainNodeFaults(delay_s=0.002, dropped=dropped, stuck_s=stuck_s)
 
-    def _weather(self) -> ChainNodeFaults:
+    def _draw_faults(self) -> ChainNodeFaults:
         random = self._random
         others_lie = any(
             one.chain.weather.lies or one.chain.weather.drops_and_lies for one in self.settlers

@@ -21,7 +21,7 @@ def run_recorded(case: Case) -> SeedResult:
         text = " ".join(f"{key}={_short(value)}" for key, value in facts.items())
         running[0].note("log", level, f"{event} {text}")
 
-    quiet_logs.hand_lines_to(take)
+    quiet_logs.redirect(take)
     try:
         return run_case(case, record=True, on_cluster=running.append)
     finally:

@@ -7,7 +7,7 @@ from nacl.signing import SigningKey
 
 from quorumbook.chaos.simulation.setting import trader_key
 from quorumbook.chaos.workloads.lifecycle import write_side_stage
-from quorumbook.chaos.workloads.vaults import address_of, let_replicas_in
+from quorumbook.chaos.workloads.vaults import address_of, bind_vault
 from quorumbook.node.domain import commands, terms
 from quorumbook.node.protocol.command_frames import CommandFrames
 
@@ -27,7 +27,7 @@ def write_accounts(
         mode = random.choice((terms.NET, terms.NET, terms.HOLD))
         frames.account_open(mode, address_of(number), bytes(trader_key(number).verify_key))
         if number == 1 and replicas:
-            let_replicas_in(frames, [bytes(key.verify_key) for key in replicas])
+            bind_vault(frames, [bytes(key.verify_key) for key in replicas])
         frames.deposit(number, random.choice((2_000_000, 60_000_000, 60_000_000)), number)
         frames.order_group_set(number, 1, 6)
 

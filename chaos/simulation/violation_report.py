@@ -24,13 +24,13 @@ class ViolationReporter:
     ) -> None:
         """Fill `report`; with `shrink`, make each case small first, for as long as `wanted()`."""
         self._report = report
-        self._say = say
+        self._print_progress = say
         self._shrink = shrink
         self._wanted = wanted
 
     def report(self, found: SeedResult, violation: Violation) -> SeedResult:
         """Run `found` again, complete `violation`, and return the run that shows it best."""
-        self._say(f"\nseed {found.case.seed}: {found.invariant}: {found.what}")
+        self._print_progress(f"\nseed {found.case.seed}: {found.invariant}: {found.what}")
         result = run_recorded(found.case)
         if (result.trace_hash, result.invariant) != (found.trace_hash, found.invariant):
             what = f"run again, it ends with {result.invariant or 'no violation'!r}: {result.what}"
@@ -41,7 +41,7 @@ class ViolationReporter:
         elif self._shrink:
             shrinker = Shrinker(result, _SHRINK_RUNS, self._wanted)
             smallest = shrinker.shrink().case
-            self._say(f"shrunk in {shrinker.runs} runs to {len(smallest.plan())} faults")
+            self._print_progress(f"shrunk in {shrinker.runs} runs to {len(smallest.plan())} faults")
             result = run_recorded(smallest)
             violation.what = result.what
         violation.reproduce = result.case.command()

@@ -133,7 +133,7 @@ class VirtualLoop(asyncio.AbstractEventLoop):
         self.alive = False
         self._stalled = []
 
-    def bury(self) -> None:
+    def release_pending(self) -> None:
         """Release everything that is still waiting, after the end of the run."""
         self.kill()
         for task in self._tasks:

@@ -62,11 +62,11 @@ class WalletHost:
             await asyncio.sleep(_PACE_SECONDS * self._random.random())
             self._saying = True
             try:
-                await self._say(self._draw())
+                await self._register(self._draw())
             finally:
                 self._saying = False
 
-    async def _say(self, registration: Registration) -> None:
+    async def _register(self, registration: Registration) -> None:
         self.last = registration
         try:
             await self._registry.register(registration, self._wallet.sign(registration))

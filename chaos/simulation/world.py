@@ -108,15 +108,15 @@ class World:
         if answer.linearizable:
             self.newest_seen = max(self.newest_seen, answer.log_index)
 
-    def heard(self, following: Following, frames: bytes) -> None:
+    def received_events(self, following: Following, frames: bytes) -> None:
         """Process events that a subscriber received."""
         self.trace(9, following.feed, following.stream, len(frames))
-        self.watch("heard", following, frames)
+        self.watch("received_events", following, frames)
 
-    def shown(self, seen: Ticker | OrderQueues) -> None:
+    def received_market_data(self, seen: Ticker | OrderQueues) -> None:
         """Process the market data that a reader received."""
         self.trace(10, seen.log_index, seen.sequence)
-        self.watch("shown", seen)
+        self.watch("received_market_data", seen)
 
     # Events of the hosts.
 

@@ -63,10 +63,10 @@ def entry_at(number: int, traders: int) -> Entry:
 def bind(frames: CommandFrames, random: Random, known: Knowledge) -> None:
     """Bind the vault."""
     del random, known
-    let_replicas_in(frames, [])
+    bind_vault(frames, [])
 
 
-def let_replicas_in(frames: CommandFrames, keys: list[bytes]) -> None:
+def bind_vault(frames: CommandFrames, keys: list[bytes]) -> None:
     """Bind a vault: the operator's deposits are rejected from now on."""
     frames.vault_bind(CHAIN, VAULT, FEE_OWNER)
     for key in keys:

@@ -47,13 +47,13 @@ def phase(kind: str, ms: float, node: int = 1, **facts: float) -> Phase:
 
 def figures(*phases: Phase, failovers_ms: tuple[float, ...] = ()) -> dict[str, Figure]:
     """Return the figures of a run with these phases, by name."""
-    course = SimpleNamespace(
+    run_state = SimpleNamespace(
         campaign=SimpleNamespace(times=1),
         timeline=SimpleNamespace(reproduce="again"),
         failovers_ms=failovers_ms,
         phases=phases,
     )
-    return {figure.name: figure for figure in figures_of(cast("RunState", course))}
+    return {figure.name: figure for figure in figures_of(cast("RunState", run_state))}
 
 
 def test_percentile_is_a_measured_value() -> None:
@@ -128,7 +128,7 @@ def test_targeted_damage_changes_the_bytes_that_it_names(
     assert after != before
     if after is not None:
         assert after[: damage.offset] == before[: damage.offset]
-    assert damage.duty is (Reaction.START if name == IDENTITY_SEAL else Reaction.REFUSE)
+    assert damage.reaction is (Reaction.START if name == IDENTITY_SEAL else Reaction.REFUSE)
 
 
 def test_journal_truncated_between_records_is_still_readable(tmp_path: Path) -> None:

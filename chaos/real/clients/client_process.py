@@ -56,8 +56,8 @@ class ClientSettings(msgspec.Struct):
     """Commands a second of all its traders together."""
     recordings: str
     progress: str
-    stage: str
-    """The file of the stage: written by the client that founds it, read by the others."""
+    setup: str
+    """The file of the setup: written by the client that creates it, read by the others."""
     broker_key: str
     operator_key: str = ""
     """For the founder only."""
@@ -90,15 +90,15 @@ class TradingClient:
         settings = self._settings
         tasks: list[asyncio.Task[None]] = []
         if settings.operator_key:
-            stage = await self._found(tasks)
+            setup = await self._found(tasks)
         else:
-            stage = _read_stage(Path(settings.stage))
+            setup = _read_setup(Path(settings.setup))
         broker = read_key(Path(settings.broker_key))
         tasks += [
-            asyncio.create_task(self._trade(broker, stage, f"broker-{number}", settings.rate))
+            asyncio.create_task(self._trade(broker, setup, f"broker-{number}", settings.rate))
             for number in range(settings.traders)
         ]
-        tasks.append(asyncio.create_task(self._read(broker, stage)))
+        tasks.append(asyncio.create_task(self._read(broker, setup)))
         await self._stopping.wait()
         await asyncio.gather(*tasks)
 
@@ -135,25 +135,25 @@ class TradingClient:
         brokers = [read_key(Path(file)) for file in settings.broker_keys]
         session = await self._open(read_key(Path(settings.operator_key)), "operator")
         operator = Operator(session, Random(self._random.random()), settings.seed)
-        stage = await operator.found(brokers, trader, settings.checkpoint_bytes)
-        path = Path(settings.stage)
+        setup = await operator.found(brokers, trader, settings.checkpoint_bytes)
+        path = Path(settings.setup)
         draft = path.with_suffix(".draft")
-        draft.write_bytes(msgspec.json.encode(stage))
+        draft.write_bytes(msgspec.json.encode(setup))
         draft.rename(path)
-        tasks.append(asyncio.create_task(self._operate(operator, session, stage)))
-        tasks.append(asyncio.create_task(self._trade(trader, stage, "trader", settings.rate)))
-        return stage
+        tasks.append(asyncio.create_task(self._operate(operator, session, setup)))
+        tasks.append(asyncio.create_task(self._trade(trader, setup, "trader", settings.rate)))
+        return setup
 
     async def _operate(
-        self, operator: Operator, session: RecordedSession, stage: VenueSetup
+        self, operator: Operator, session: RecordedSession, setup: VenueSetup
     ) -> None:
         try:
-            await operator.run(stage, self._stopping)
+            await operator.run(setup, self._stopping)
         except (OutcomeUnknownError, SessionOverError) as error:
             sys.stderr.write(f"the operator's session ended: {error}\n")
         await self._end(session)
 
-    async def _trade(self, key: SigningKey, stage: VenueSetup, name: str, rate: int) -> None:
+    async def _trade(self, key: SigningKey, setup: VenueSetup, name: str, rate: int) -> None:
         flooder = name == "broker-0"
         with suppress(NotConnectedError):
             session = await self._open(key, name, _FLOOD_WINDOW if flooder else _WINDOW)
@@ -162,10 +162,10 @@ class TradingClient:
             random = Random(self._random.random())
             mix: TradeMix | RegisteredMix
             if account:
-                mix = RegisteredMix(random, account, len(stage.accounts), len(stage.markets))
+                mix = RegisteredMix(random, account, len(setup.accounts), len(setup.markets))
                 session.listener = mix.take_replies
             else:
-                mix = TradeMix(random, stage, client)
+                mix = TradeMix(random, setup, client)
             share = rate / (self._settings.traders + bool(self._settings.operator_key))
             await self._pace(session, mix, share, flooder=flooder)
             await self._end(session)
@@ -201,7 +201,7 @@ class TradingClient:
                 await session.drained()
         await session.close()
 
-    async def _read(self, key: SigningKey, stage: VenueSetup) -> None:
+    async def _read(self, key: SigningKey, setup: VenueSetup) -> None:
         """Send linearizable queries one after the other, and record the answers."""
         recorder = self._open_recorder("reader")
         reader = Reader(self._addresses, key, timing=TIMING, random=Random(self._random.random()))
@@ -210,8 +210,8 @@ class TradingClient:
             await asyncio.sleep(_READ_SECONDS)
             subject = random.choice(_SUBJECTS)
             number = {
-                messages.ACCOUNT: random.choice(stage.accounts),
-                messages.MARKET: random.choice(stage.markets),
+                messages.ACCOUNT: random.choice(setup.accounts),
+                messages.MARKET: random.choice(setup.markets),
             }.get(subject, 0)
             query = encode_query(0, subject, number, 0, messages.LINEARIZABLE, 0, 0)
             asked_ns = monotonic_ns()
@@ -231,7 +231,7 @@ class TradingClient:
         recorder.close()
 
 
-def _read_stage(path: Path) -> VenueSetup:
+def _read_setup(path: Path) -> VenueSetup:
     return msgspec.json.decode(path.read_bytes(), type=VenueSetup)
 
 

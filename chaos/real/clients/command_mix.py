@@ -51,11 +51,11 @@ class _Placed(NamedTuple):
 class TradeMix:
     """Orders, cancels, reductions, splits, merges and redemptions of one session."""
 
-    def __init__(self, random: Random, stage: VenueSetup, client: int) -> None:
-        """Trade on `stage`, for any account."""
+    def __init__(self, random: Random, setup: VenueSetup, client: int) -> None:
+        """Trade on `setup`, for any account."""
         self._random = random
-        self._stage = stage
-        self._accounts = stage.accounts
+        self._setup = setup
+        self._accounts = setup.accounts
         self._placed: deque[_Placed] = deque(maxlen=_REMEMBERED)
         self._name = client << 40
 
@@ -128,7 +128,7 @@ class TradeMix:
     def _market(self) -> int:
         if self._random.random() < _STRANGE_SHARE:
             return 1 + int(self._random.random() * _STRANGE_MARKETS)
-        return self._stage.markets[int(self._random.random() * len(self._stage.markets))]
+        return self._setup.markets[int(self._random.random() * len(self._setup.markets))]
 
 
 CONFIGURED: Final = (

@@ -74,7 +74,7 @@ class Operator:
         self._revocable: list[bytes] = []
         self._known = Knowledge(0, ACCOUNTS, MARKETS)
 
-    # The stage.
+    # The setup.
 
     async def found(
         self, brokers: Sequence[SigningKey], trader: SigningKey, checkpoint_bytes: int
@@ -118,7 +118,7 @@ class Operator:
         replies = await self._session.ask_all(write)
         rejected = [Code(reply.code).name for reply in replies if reply.code != Code.OK]
         if rejected:
-            raise SetupFailedError(f"the venue rejected what the stage needs: {rejected}")
+            raise SetupFailedError(f"the venue rejected a command of the setup: {rejected}")
         return replies
 
     def _account(self, out: CommandFrames, public_key: bytes = b"") -> None:
@@ -129,14 +129,14 @@ class Operator:
 
     # Life.
 
-    async def run(self, stage: VenueSetup, stopping: asyncio.Event) -> None:
+    async def run(self, setup: VenueSetup, stopping: asyncio.Event) -> None:
         """Open, halt, close and settle markets, and send other operator commands."""
         while not stopping.is_set():
             draw = self._random.random()
             if draw < 0.25:
                 await self._live_on()
             elif draw < 0.45:
-                await self._deposit(stage)
+                await self._deposit(setup)
             elif draw < 0.60:
                 await self._keys()
             elif draw < 0.75:
@@ -153,9 +153,9 @@ class Operator:
                 await self._session.ask(lambda out: out.checkpoint())
             await asyncio.sleep(_PAUSE_SECONDS)
 
-    async def _deposit(self, stage: VenueSetup) -> None:
+    async def _deposit(self, setup: VenueSetup) -> None:
         """Credit an account; sometimes with a deposit that was credited before."""
-        account = self._random.choice(stage.accounts)
+        account = self._random.choice(setup.accounts)
         repeated = self._random.random() < 0.1
         cursor = self._cursor if repeated else self._cursor + 1
         reply = await self._session.ask(lambda out: out.deposit(account, 1_000_000, cursor))

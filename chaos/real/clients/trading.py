@@ -74,14 +74,14 @@ class Trading:
         founder = self._start(founds=True)
         loop = asyncio.get_running_loop()
         deadline = loop.time() + _FOUND_SECONDS
-        while not self._stage.exists():
+        while not self._setup.exists():
             if founder.process.poll() is not None or loop.time() > deadline:
-                raise TradingFailedError(f"the stage was not made: {_output_of(founder)}")
+                raise TradingFailedError(f"the setup failed: {_output_of(founder)}")
             await asyncio.sleep(_POLL_SECONDS)
         self._start(founds=False)
 
     @property
-    def _stage(self) -> Path:
+    def _setup(self) -> Path:
         return self._folder / "stage.json"
 
     def _make_keys(self) -> None:
@@ -119,7 +119,7 @@ class Trading:
             self._rate // 2,
             str(self.recordings),
             str(self._folder / f"client-{number}.progress"),
-            str(self._stage),
+            str(self._setup),
             str(self._brokers[number % BROKERS]),
         )
         if founds:
@@ -140,7 +140,7 @@ class Trading:
             sum(one.reconnections for one in totals),
         )
 
-    async def kill_mortal(self) -> None:
+    async def kill_victim(self) -> None:
         """Kill that client with all its commands in flight.
 
         Raises UnsuitableError if it has ended by itself.
@@ -151,8 +151,8 @@ class Trading:
         process.kill()
         await asyncio.to_thread(process.wait)
 
-    def start_mortal(self) -> None:
-        """Start another mortal client, with sessions of its own."""
+    def start_victim(self) -> None:
+        """Start another client that may be killed, with sessions of its own."""
         self._start(founds=False)
 
     def flood(self, *, on: bool) -> None:

@@ -15,9 +15,9 @@ from quorumbook.config import NodeConfig
 async def client_killed(context: Context, random: Random) -> AsyncIterator[str]:
     """Kill a client with commands in flight; another one replaces it."""
     del random
-    await context.trading.kill_mortal()
+    await context.trading.kill_victim()
     yield "the mortal client"
-    context.trading.start_mortal()
+    context.trading.start_victim()
 
 
 @kind("client-flood", CLIENTS, (1.0, 3.0))
@@ -64,7 +64,7 @@ async def crowd(context: Context, random: Random) -> AsyncIterator[str]:
     del random
     leader = await context.cluster.leader()
     process = leader.pid
-    leader.forget_peak()  # Otherwise an earlier crowd hides this one.
+    leader.reset_peak()  # Otherwise an earlier crowd hides this one.
     before = leader.peak_bytes()
     ticket = await context.trading.start_bad_client(CROWD, leader.number, CROWD_SIZE)
     context.trading.flood(on=True)

@@ -20,7 +20,7 @@ from quorumbook.chaos.disks.damage import (
 from quorumbook.chaos.real.catalogue import DISK, kind
 from quorumbook.chaos.real.cluster_nodes import UnsuitableError
 from quorumbook.chaos.real.context import Context
-from quorumbook.chaos.real.faults.processes import stop_well
+from quorumbook.chaos.real.faults.processes import stop_cleanly
 from quorumbook.chaos.real.node_process import FAIL_STOPPED, STOPPED, NodeFailedError
 from quorumbook.node.audit.directory import read_journal
 from quorumbook.node.audit.verify import UNREADABLE
@@ -51,11 +51,11 @@ async def _damaged(
     node = cluster.nodes[number]
     ends = (STOPPED, FAIL_STOPPED)
     with cluster.unavailable(number, ends=ends), cluster.damaging(number):
-        await stop_well(context, number)
+        await stop_cleanly(context, number)
         try:
             what = await asyncio.to_thread(damage, node.folder, random)
         except NothingToDamageError as error:
-            await cluster.revive(number)
+            await cluster.restart_node(number)
             raise UnsuitableError(str(error)) from error
         yield f"node {number}: {what}"
         refusal = await node.start_or_refuse()
@@ -66,7 +66,7 @@ async def _damaged(
                 f"node {number} does not say what is wrong ({what}), but ended with code "
                 f"{refusal.code}: {refusal.words}"
             )
-        await cluster.revive(number, recover=True)
+        await cluster.restart_node(number, recover=True)
         await cluster.rebuilt(number)
 
 
@@ -94,7 +94,7 @@ async def any_damage(context: Context, random: Random) -> AsyncIterator[str]:
     number = random.choice(numbers)
     node = cluster.nodes[number]
     with cluster.unavailable(number, ends=(STOPPED, FAIL_STOPPED)), cluster.damaging(number):
-        await stop_well(context, number)
+        await stop_cleanly(context, number)
         before = await asyncio.to_thread(_promised, node.folder)
         damage = await asyncio.to_thread(damage_anything, node.folder, random)
         after = await asyncio.to_thread(_promised, node.folder)
@@ -105,8 +105,8 @@ async def any_damage(context: Context, random: Random) -> AsyncIterator[str]:
         refusal = await node.start_or_refuse()
         if refusal is None:
             is_reported = any(event in log.read_bytes()[logged:] for event in _DAMAGE_EVENTS)
-            silent = damage.duty is Reaction.TELL and before != after and not is_reported
-            if damage.duty is Reaction.REFUSE or silent:
+            silent = damage.reaction is Reaction.TELL and before != after and not is_reported
+            if damage.reaction is Reaction.REFUSE or silent:
                 raise NodeFailedError(
                     f"node {number} runs and says nothing: {damage.description}, {damage.why}"
                 )
@@ -114,7 +114,7 @@ async def any_damage(context: Context, random: Random) -> AsyncIterator[str]:
             await cluster.catch_up(number, began_ns)
             return
         typed = refusal.code == FAIL_STOPPED and _TYPED.match(refusal.words)
-        if damage.duty is Reaction.START or not typed:
+        if damage.reaction is Reaction.START or not typed:
             raise NodeFailedError(
                 f"node {number} ended with code {refusal.code} ({refusal.words}): "
                 f"{damage.description}, "
@@ -122,9 +122,9 @@ async def any_damage(context: Context, random: Random) -> AsyncIterator[str]:
             )
         if damage.file.name in {GENESIS, CLUSTER_KEY}:  # To be put back from another node.
             damage.undo()
-            await cluster.revive(number)
+            await cluster.restart_node(number)
         else:
-            await cluster.revive(number, recover=True)
+            await cluster.restart_node(number, recover=True)
             await cluster.rebuilt(number)
 
 

@@ -25,7 +25,7 @@ from quorumbook.chaos.real.node_process import (
     NodeFailedError,
     NodeProcess,
 )
-from quorumbook.chaos.real.threads import to_their_end
+from quorumbook.chaos.real.threads import run_in_threads
 from quorumbook.chaos.real.tracer import tampering
 from quorumbook.cluster.local.deployment import genesis_limits
 from quorumbook.node.domain.genesis import Genesis
@@ -50,14 +50,14 @@ def free_node(context: Context, random: Random) -> NodeProcess:
     return context.cluster.nodes[random.choice(numbers)]
 
 
-async def outlasted(context: Context, node: NodeProcess) -> bool:
+async def restart_if_stopped(context: Context, node: NodeProcess) -> bool:
     """Start a node again if a past fault has ended it; return whether it had survived.
 
     Raises NodeFailedError.
     """
     if await node.ended(_AFTERMATH_SECONDS) is None:
         return True
-    await context.cluster.revive(node.number)
+    await context.cluster.restart_node(node.number)
     return False
 
 
@@ -73,7 +73,7 @@ async def kill_at_fsync(context: Context, random: Random) -> AsyncIterator[str]:
         if await node.ended(_AFTERMATH_SECONDS) is None:
             raise NoEffectError(f"node {node.number} at call {count}, which did not come")
         yield f"node {node.number} at call {count}"
-        await context.cluster.revive(node.number)
+        await context.cluster.restart_node(node.number)
 
 
 @kind("fsync-error", DISK, (0.0, 0.5), STRACE)
@@ -86,7 +86,7 @@ async def fsync_error(context: Context, random: Random) -> AsyncIterator[str]:
         async with tampering(node.pid, injection, node.folder / "log", context.resources) as tracer:
             injected = await tracer.await_injection(_INJECTION_SECONDS)
             code = await node.ended(_FAIL_STOP_SECONDS if injected else 0.0)
-        if not injected and await outlasted(context, node):
+        if not injected and await restart_if_stopped(context, node):
             raise NoEffectError(f"node {node.number} at call {count}, which did not come")
         if injected and code != FAIL_STOPPED:
             raise NodeFailedError(
@@ -95,7 +95,7 @@ async def fsync_error(context: Context, random: Random) -> AsyncIterator[str]:
             )
         yield f"node {node.number} at call {count}"
         if injected:
-            await context.cluster.revive(node.number)
+            await context.cluster.restart_node(node.number)
 
 
 @kind("slow-disk", DISK, (0.5, 4.0), STRACE)
@@ -124,7 +124,7 @@ async def file_limit(context: Context, random: Random) -> AsyncIterator[str]:
         yield f"node {node.number}: {size} bytes"
         with suppress(ProcessLookupError):  # It has ended, and may be a moment from it.
             prlimit(pid, RLIMIT_FSIZE, (RLIM_INFINITY, RLIM_INFINITY))
-        if await outlasted(context, node):
+        if await restart_if_stopped(context, node):
             raise NoEffectError(f"node {node.number}: no file reached {size} bytes")
 
 
@@ -136,11 +136,11 @@ async def disk_full(context: Context, random: Random) -> AsyncIterator[str]:
     leave = random.randrange(300_000)
     with context.cluster.unavailable(node.number, ends=(FAIL_STOPPED,)):
         try:
-            await to_their_end(partial(volume.fill, leave))
+            await run_in_threads(partial(volume.fill, leave))
             yield f"node {node.number}: {leave} bytes left"
         finally:
             volume.free()
-        if await outlasted(context, node):
+        if await restart_if_stopped(context, node):
             raise NoEffectError(f"node {node.number} did not need the {leave} bytes left")
 
 
@@ -151,7 +151,7 @@ async def power_cut(context: Context, random: Random) -> AsyncIterator[str]:
     with context.cluster.unavailable(node.number, ends=ANY_END):
         await _cut_power(context, [node])
         yield f"node {node.number}"
-        await context.cluster.revive(node.number)
+        await context.cluster.restart_node(node.number)
 
 
 @kind("power-cut-all", DISK, (0.0, 1.0), VOLUMES)
@@ -171,12 +171,12 @@ async def power_cut_all(context: Context, random: Random) -> AsyncIterator[str]:
             found = await _survivors(context)
         yield f"all nodes, {found.acknowledged:,} acknowledged commands looked for"
         random.shuffle(numbers)
-        await asyncio.gather(*(cluster.revive(number) for number in numbers))
+        await asyncio.gather(*(cluster.restart_node(number) for number in numbers))
 
 
 async def _survivors(context: Context) -> Survivors:
     """Look at the disks before any node starts. Raises PromiseBrokenError."""
-    (found,) = await to_their_end(partial(_inspect, context))
+    (found,) = await run_in_threads(partial(_inspect, context))
     if found.findings:
         raise PromiseBrokenError(
             DURABLE,
@@ -200,6 +200,6 @@ async def _cut_power(context: Context, nodes: list[NodeProcess]) -> None:
     volumes = [context.volumes[node.number] for node in nodes]
     for node in nodes:
         node.signal(signal.SIGSTOP)  # See `Ext4Disk.lose_power`.
-    await to_their_end(*(volume.lose_power for volume in volumes))
+    await run_in_threads(*(volume.lose_power for volume in volumes))
     await asyncio.gather(*(node.kill() for node in nodes))
-    await to_their_end(*(volume.restore_power for volume in volumes))
+    await run_in_threads(*(volume.restore_power for volume in volumes))

@@ -13,8 +13,8 @@ from quorumbook.chaos.real.catalogue import NODES, kind
 from quorumbook.chaos.real.clients.misbehaving_client import SILENT
 from quorumbook.chaos.real.cluster_nodes import NoEffectError
 from quorumbook.chaos.real.context import Context
-from quorumbook.chaos.real.faults.disks import free_node, outlasted
-from quorumbook.chaos.real.faults.processes import stop_well
+from quorumbook.chaos.real.faults.disks import free_node, restart_if_stopped
+from quorumbook.chaos.real.faults.processes import stop_cleanly
 from quorumbook.chaos.real.node_process import FAIL_STOPPED, STOPPED
 
 _WRONG_CLOCK: Final = str(Path(wrong_clock.__file__).parent)
@@ -42,7 +42,7 @@ async def descriptor_limit(context: Context, random: Random) -> AsyncIterator[st
         finally:
             with suppress(ProcessLookupError):
                 prlimit(pid, RLIMIT_NOFILE, before)
-        if await outlasted(context, node) and not met:
+        if await restart_if_stopped(context, node) and not met:
             raise NoEffectError(f"node {node.number} never held all {limit} descriptors")
 
 
@@ -61,19 +61,19 @@ async def clock_jump(context: Context, random: Random) -> AsyncIterator[str]:
     clock_file = node.folder / "log" / "clock"
     first, second = (random.randint(-_JUMP_SECONDS_MOST, _JUMP_SECONDS_MOST) for _ in range(2))
     with context.cluster.unavailable(node.number, ends=(STOPPED,)):
-        await stop_well(context, node.number)
+        await stop_cleanly(context, node.number)
         clock_file.write_text(f"{first:+d}\n")
         node.environment = {
             "PYTHONPATH": os.pathsep.join([_WRONG_CLOCK, os.environ.get("PYTHONPATH", "")]),
             "QUORUMBOOK_CHAOS_CLOCK": str(clock_file),
         }
         try:
-            await context.cluster.revive(node.number)
+            await context.cluster.restart_node(node.number)
         finally:
             node.environment = {}
     # It leads and follows like any other: only its clock is wrong.
     clock_file.write_text(f"{second:+d}\n")
     yield f"node {node.number}: {first:+d} s, then {second:+d} s"
     with context.cluster.unavailable(node.number, ends=(STOPPED,)):
-        await stop_well(context, node.number)
-        await context.cluster.revive(node.number)
+        await stop_cleanly(context, node.number)
+        await context.cluster.restart_node(node.number)

@@ -24,7 +24,7 @@ async def kill_leader(context: Context, random: Random) -> AsyncIterator[str]:
         context.note_leader_kill()
         await leader.kill()
         yield f"node {leader.number}"
-        await context.cluster.revive(leader.number)
+        await context.cluster.restart_node(leader.number)
 
 
 @kind("kill-follower", NODES, (0.1, 3.0))
@@ -34,7 +34,7 @@ async def kill_follower(context: Context, random: Random) -> AsyncIterator[str]:
     with context.cluster.unavailable(follower.number, ends=(KILLED,)):
         await follower.kill()
         yield f"node {follower.number}"
-        await context.cluster.revive(follower.number)
+        await context.cluster.restart_node(follower.number)
 
 
 @kind("kill-all", NODES, (0.0, 1.0))
@@ -48,7 +48,7 @@ async def kill_all(context: Context, random: Random) -> AsyncIterator[str]:
         await asyncio.gather(*(cluster.nodes[number].kill() for number in numbers))
         yield "all nodes"
         random.shuffle(numbers)
-        await asyncio.gather(*(cluster.revive(number) for number in numbers))
+        await asyncio.gather(*(cluster.restart_node(number) for number in numbers))
 
 
 @kind("crash-loop", NODES, (0.0, 0.1))
@@ -63,7 +63,7 @@ async def crash_loop(context: Context, random: Random) -> AsyncIterator[str]:
             await asyncio.sleep(random.uniform(0.2, 1.5))
             await node.kill()
         yield f"node {number}"
-        await context.cluster.revive(number)
+        await context.cluster.restart_node(number)
 
 
 @kind("restart", NODES, (0.0, 0.5))
@@ -71,9 +71,9 @@ async def restart(context: Context, random: Random) -> AsyncIterator[str]:
     """Stop a node with SIGTERM, as an operator would, and start it again."""
     number = random.choice(sorted(context.cluster.free) or _nobody())
     with context.cluster.unavailable(number, ends=(STOPPED,)):
-        await stop_well(context, number)
+        await stop_cleanly(context, number)
         yield f"node {number}"
-        await context.cluster.revive(number)
+        await context.cluster.restart_node(number)
 
 
 @kind("transfer", NODES, (0.0, 0.5))
@@ -82,12 +82,12 @@ async def transfer(context: Context, random: Random) -> AsyncIterator[str]:
     del random
     leader = await context.cluster.leader()
     with context.cluster.unavailable(leader.number, ends=(STOPPED,)):
-        await stop_well(context, leader.number)
+        await stop_cleanly(context, leader.number)
         yield f"node {leader.number}"
-        await context.cluster.revive(leader.number)
+        await context.cluster.restart_node(leader.number)
 
 
-async def stop_well(context: Context, number: int) -> None:
+async def stop_cleanly(context: Context, number: int) -> None:
     """Stop a node. Raises NodeFailedError unless it ends as it should."""
     code = await context.cluster.nodes[number].stop()
     if code != STOPPED:

@@ -41,7 +41,7 @@ class ChainNodeFaults(msgspec.Struct):
     """The kinds of faults that have affected its settler so far."""
 
 
-def _unnoticed(_kind: str) -> None:
+def _ignore_effect(_kind: str) -> None:
     """Ignore that a fault took effect."""
 
 
@@ -49,7 +49,7 @@ class SimulatedChainNode:
     """Implements `Chain` for one settler."""
 
     def __init__(
-        self, chain: SimulatedChain, random: Random, count: Callable[[str], None] = _unnoticed
+        self, chain: SimulatedChain, random: Random, count: Callable[[str], None] = _ignore_effect
     ) -> None:
         """Answer about `chain`.
 

@@ -9,9 +9,9 @@ from quorumbook.chaos.simulation.link import Link, LinkFault
 from quorumbook.chaos.simulation.stream import Forgery
 
 
-def _trouble(links: list[Link], trouble: LinkFault) -> Callable[[], None]:
+def _add_link_fault(links: list[Link], fault: LinkFault) -> Callable[[], None]:
     """Disturb links until the returned action is called; other faults of them continue."""
-    ends = [link.suffer(trouble) for link in links]
+    ends = [link.add_fault(fault) for link in links]
 
     def end() -> None:
         for end_one in ends:
@@ -24,7 +24,7 @@ def _cut(injection: Injection, ways: list[tuple[str, str]], seconds: float) -> f
     """Interrupt links in one direction each, and restore them later."""
     links = [injection.cluster.network.link(*way) for way in ways]
     return injection.later(
-        seconds, _trouble(links, LinkFault(cut=True, note_effect=injection.note_effect))
+        seconds, _add_link_fault(links, LinkFault(cut=True, note_effect=injection.note_effect))
     )
 
 
@@ -114,7 +114,7 @@ def flap(injection: Injection) -> None:
         network.link(other.address, one.address),
     ]
     slow_ns = injection.random.choice((2, 10, 30)) * 1_000_000
-    end = _trouble(links, LinkFault(slow_ns=slow_ns))
+    end = _add_link_fault(links, LinkFault(slow_ns=slow_ns))
 
     def again(left: int) -> None:
         if network.reset(one.address, other.address):
@@ -180,7 +180,7 @@ def delay(injection: Injection) -> None:
     one, other = injection.pair()
     link = injection.cluster.network.link(one.address, other.address)
     slow_ms = injection.random.choice((10, 50, 200))
-    end = _trouble(
+    end = _add_link_fault(
         [link], LinkFault(slow_ns=slow_ms * 1_000_000, note_effect=injection.note_effect)
     )
     until = injection.later(_duration(injection), end)
@@ -192,6 +192,6 @@ def loss(injection: Injection) -> None:
     """Lose packets everywhere: each lost one arrives 200 ms later, and all after it wait."""
     links = injection.cluster.network.links()
     rate = injection.random.choice((0.01, 0.05, 0.2))
-    end = _trouble(links, LinkFault(loss=rate, note_effect=injection.note_effect))
+    end = _add_link_fault(links, LinkFault(loss=rate, note_effect=injection.note_effect))
     until = injection.later(_duration(injection), end)
     injection.note("network", f"loses {rate:.0%} of all packets", until)

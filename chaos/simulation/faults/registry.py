@@ -11,7 +11,7 @@ class FaultKind(NamedTuple):
     """A fault and how often it is drawn among the others."""
 
     weight: int
-    injection: Callable[[Injection], None]
+    inject: Callable[[Injection], None]
 
 
 FAULTS: Final[dict[str, FaultKind]] = {

@@ -40,7 +40,7 @@ class AuctionsClear(Invariant):
         self._depth[event.stream] = ({}, {})
 
     @on_event(layout.GRID_CHANGED)
-    def regridded(self, event: LogEvent) -> None:
+    def grid_changed(self, event: LogEvent) -> None:
         """Note a market's new grid."""
         self._grids[event.stream] = grid(
             event.i32(layout.GRID_CHANGED_TICK),
@@ -49,7 +49,7 @@ class AuctionsClear(Invariant):
         )
 
     @on_event(layout.DEPTH)
-    def deepened(self, event: LogEvent) -> None:
+    def depth_changed(self, event: LogEvent) -> None:
         """Note the lots at a price."""
         side = self._depth[event.stream][event.i32(layout.DEPTH_SIDE) != BID]
         price, lots = event.i32(layout.DEPTH_PRICE), event.i64(layout.DEPTH_LOTS)

@@ -23,8 +23,8 @@ OCCASIONS: Final = (
     "stamped",
     "applied",
     "answered",
-    "heard",
-    "shown",
+    "received_events",
+    "received_market_data",
     "ended",
 )
 """When an invariant can look: its methods of these names."""
@@ -92,10 +92,10 @@ class Invariant:
     def answered(self, answer: "Answered") -> None:
         """Check an answer to a reader."""
 
-    def heard(self, following: "Following", frames: bytes) -> None:
+    def received_events(self, following: "Following", frames: bytes) -> None:
         """Look at events that a subscriber has just got."""
 
-    def shown(self, seen: "Ticker | OrderQueues") -> None:
+    def received_market_data(self, seen: "Ticker | OrderQueues") -> None:
         """Check the market data that a reader received."""
 
     def ended(self) -> None:

@@ -42,7 +42,7 @@ class MarketsAreAsShown(Invariant):
             self.tickers[applied.index] = ticker_bytes(market)
             self.queues[applied.index] = queue_bytes(market)
 
-    def shown(self, seen: Ticker | OrderQueues) -> None:
+    def received_market_data(self, seen: Ticker | OrderQueues) -> None:
         """Compare what a reader received with a replay of the log."""
         if isinstance(seen, Ticker):
             truth = self.tickers.get(seen.log_index)

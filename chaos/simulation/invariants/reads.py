@@ -125,7 +125,7 @@ class FeedsAreExact(Invariant):
 
     name = "feeds are exact"
 
-    def heard(self, following: Following, frames: bytes) -> None:
+    def received_events(self, following: Following, frames: bytes) -> None:
         """Compare the received events with the next expected ones."""
         for event in events_of(frames):
             owed = following.take()
@@ -144,4 +144,6 @@ class FeedsAreExact(Invariant):
         for reader in self.cluster.readers:
             following = reader.following
             if following is not None:
-                self.require(not following.owes, f"{following} did not come to the log's end")
+                self.require(
+                    not following.has_missing_events, f"{following} did not come to the log's end"
+                )

@@ -27,7 +27,7 @@ class DeposedLeader(OperatorScript):
         self.say("node 2 leads, and node 1 does not hear of it")
         operator, first = self.cluster.clients[0].address, self.hosts[1].address
         self.connect_only((2, 3))
-        self.cluster.network.link(operator, first).suffer(CUT)
+        self.cluster.network.link(operator, first).add_fault(CUT)
         self.cluster.network.reset(operator, first)
         self.elect(2)
         self.tell(lambda frames: frames.checkpoint())
@@ -39,7 +39,7 @@ class DeposedLeader(OperatorScript):
         chance = Random(cluster.random.random())
         reader = ReaderHost(cluster, _READER, cluster.setting.operator, TRADERS, chance)
         for number in (2, 3):
-            cluster.network.link(reader.address, self.hosts[number].address).suffer(CUT)
+            cluster.network.link(reader.address, self.hosts[number].address).add_fault(CUT)
         cluster.readers.append(reader)
         cluster.closing = False  # Readers ask for as long as others may write.
         reader.open()

@@ -54,7 +54,7 @@ class Script:
         for host in self.hosts.values():
             host.sync_ns = lambda: 200_000  # type: ignore[method-assign]
             for client in cluster.clients:
-                cluster.network.link(client.address, host.address).suffer(CUT)
+                cluster.network.link(client.address, host.address).add_fault(CUT)
 
     def play(self) -> None:
         """Run the script. Raises ViolationError as soon as an invariant is violated."""
@@ -114,23 +114,23 @@ class Script:
                     continue
                 link = network.link(host.address, peer.address)
                 if (one, other) not in open_ways:
-                    link.suffer(CUT)
+                    link.add_fault(CUT)
                     network.reset(host.address, peer.address)
                 elif link.cut:
                     link.heal()
 
     def hold(self, sender: int, receiver: int) -> None:
         """Hold everything that one node sends to another from now on."""
-        self._link(sender, receiver).suffer(CUT)
+        self._link(sender, receiver).add_fault(CUT)
 
-    def let_go(self, sender: int, receiver: int) -> None:
+    def release(self, sender: int, receiver: int) -> None:
         """Deliver what was held."""
         self._link(sender, receiver).heal()
 
     def _link(self, sender: int, receiver: int) -> Link:
         return self.cluster.network.link(self.hosts[sender].address, self.hosts[receiver].address)
 
-    def stand(self, number: int) -> None:
+    def start_election(self, number: int) -> None:
         """Let a node start an election in the next term."""
         replica = self.replica(number)
         self.hosts[number].loop.run_inside(replica.guard.election._campaign)
@@ -140,7 +140,7 @@ class Script:
         """Let a node start elections until it wins, and stop at that moment."""
         replica = self.replica(number)
         for _ in range(5):
-            self.stand(number)
+            self.start_election(number)
             for _ in range(1_000):
                 self.wait(MOMENT)
                 if replica.is_leader:

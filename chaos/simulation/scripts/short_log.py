@@ -22,5 +22,5 @@ class ShortLog(Script):
         self.connect_only((2, 3))
         self.wait_connected(3, 2)
         for _ in range(3):  # Its term is behind at first.
-            self.stand(3)
+            self.start_election(3)
             self.wait()

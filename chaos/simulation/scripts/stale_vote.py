@@ -19,16 +19,16 @@ class StaleVote(Script):
         for peer in (2, 3):
             self.hold(peer, 1)
         self.hold(1, 3)
-        self.stand(1)
+        self.start_election(1)
         self.wait()
         term = self.replica(1).term
         assert self.replica(2).journal.vote == 1
         self.say("node 1 stands again, a term later, and nobody hears of it")
         self.hold(1, 2)
-        self.stand(1)
+        self.start_election(1)
         self.say("node 3 wins that term with the vote of node 2")
         self.elect(3)
         assert self.replica(1).term == self.replica(3).term == term + 1, self.cluster.describe()
         self.say("the old vote arrives")
-        self.let_go(2, 1)
+        self.release(2, 1)
         self.wait()

@@ -64,15 +64,15 @@ def verdict(folder: Path) -> tuple[bool, bool, int]:
     return False, summary.torn_tail, summary.last_index
 
 
-def check_duty(damage: Damage, folder: Path, whole: int) -> None:
+def check_reaction(damage: Damage, folder: Path, whole: int) -> None:
     """Assert that the product reacts as `damage` expects."""
     refused, dropped, reached = verdict(folder)
-    message = f"{damage.description}: {damage.duty} since {damage.why}"
-    if damage.duty is Reaction.REFUSE:
+    message = f"{damage.description}: {damage.reaction} since {damage.why}"
+    if damage.reaction is Reaction.REFUSE:
         assert refused, message
-    elif damage.duty is Reaction.TELL:
+    elif damage.reaction is Reaction.TELL:
         assert (refused, dropped) == (False, True), message
-    elif damage.duty is Reaction.START:
+    elif damage.reaction is Reaction.START:
         assert (refused, reached) == (False, whole), message
 
 
@@ -91,13 +91,13 @@ def test_journal_reacts_to_each_kind_of_damage_as_expected(folder: Path) -> None
     seen = set()
     for seed in range(SEEDS):
         damage = damage_node(folder, Random(seed), part=Part.JOURNAL)
-        seen.add((damage.kind, damage.duty))
+        seen.add((damage.kind, damage.reaction))
 
-        check_duty(damage, folder, whole)
+        check_reaction(damage, folder, whole)
         damage.undo()
 
     assert {kind for kind, _ in seen} == set(DamageKind)
-    assert {duty for _, duty in seen} >= {Reaction.REFUSE, Reaction.TELL, Reaction.START}
+    assert {reaction for _, reaction in seen} >= {Reaction.REFUSE, Reaction.TELL, Reaction.START}
 
 
 @pytest.mark.integration
@@ -107,13 +107,13 @@ def test_sealed_snapshot_with_any_damage_is_refused(folder: Path, kind: DamageKi
         damage = damage_node(folder, Random(seed), part=Part.SNAPSHOT, kind=kind)
         if damage.file.name == "state.lmdb":
             # Without any snapshot, the node replays this journal, which begins at the genesis.
-            assert damage.duty is (
+            assert damage.reaction is (
                 Reaction.START if kind is DamageKind.REMOVED else Reaction.REFUSE
             )
             with pytest.raises((SnapshotDamagedError, FileNotFoundError)):
                 probe_file(damage.file)
         else:
-            assert damage.duty is Reaction.START
+            assert damage.reaction is Reaction.START
             assert probe_file(folder / "state.lmdb").sealed is False
         damage.undo()
 

@@ -136,7 +136,7 @@ def test_power_loss_check_takes_a_compacted_prefix_from_another_node(
 @pytest.mark.slow
 @pytest.mark.integration
 def test_power_loss_run_detects_a_missing_fdatasync(tmp_path: Path) -> None:
-    lacking = Capabilities().lack((VOLUMES,))
+    lacking = Capabilities().missing_reason((VOLUMES,))
     if lacking:
         pytest.skip(f"no disk that can lose its power: {lacking}")
     file = tmp_path / "r.json"

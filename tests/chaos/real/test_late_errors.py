@@ -58,9 +58,9 @@ def test_real_run_reports_the_rounds_before_an_error(
 ) -> None:
     tidied = []
 
-    def judge(course: RunState, _: object) -> None:
-        course.judged += 1
-        course.operations.acknowledged += 7
+    def judge(run_state: RunState, _: object) -> None:
+        run_state.judged += 1
+        run_state.operations.acknowledged += 7
 
     def tidy(*_: object, violated: bool) -> None:
         tidied.append(violated)

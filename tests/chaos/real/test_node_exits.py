@@ -291,7 +291,7 @@ async def test_file_size_limit_that_stops_the_node_counts_as_injected(rig: Rig) 
 async def test_kill_at_fsync_has_no_effect_on_a_node_that_never_syncs(
     rig: Rig, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    lacking = Capabilities().lack((STRACE,))
+    lacking = Capabilities().missing_reason((STRACE,))
     if lacking:
         pytest.skip(f"no system call can be tampered with: {lacking}")
     monkeypatch.setattr(disks, "_INJECTION_SECONDS", 0.1)

@@ -16,10 +16,12 @@ pytestmark = pytest.mark.integration
 
 
 @pytest.fixture
-def course() -> RunState:
+def run_state() -> RunState:
     """Return a minute without root, of which one round was judged."""
     capabilities = Capabilities(rootless=True)
-    kinds = tuple(kind for kind in CATALOGUE.values() if not capabilities.lack(kind.needs))
+    kinds = tuple(
+        kind for kind in CATALOGUE.values() if not capabilities.missing_reason(kind.needs)
+    )
     made = RunState(
         Campaign(1.0, 3, 7, 400, None),
         kinds,
@@ -33,32 +35,32 @@ def course() -> RunState:
     return made
 
 
-def test_fault_kind_that_was_never_drawn_is_reported_as_out_of_time(course: RunState) -> None:
-    drawn, never = course.kinds[0].name, course.kinds[1].name
-    course.timeline.unsuitable[drawn] = 2
+def test_fault_kind_that_was_never_drawn_is_reported_as_out_of_time(run_state: RunState) -> None:
+    drawn, never = run_state.kinds[0].name, run_state.kinds[1].name
+    run_state.timeline.unsuitable[drawn] = 2
 
-    reasons = left_out(course)
+    reasons = left_out(run_state)
 
     assert reasons[drawn] == "drawn, but the cluster was never in a state for it: 2"
     assert reasons[never] == "its turn did not come before the time was over"
 
 
-def test_fault_kind_without_effect_is_listed_separately(course: RunState) -> None:
-    course.timeline.unfelt[course.kinds[0].name] = 2
+def test_fault_kind_without_effect_is_listed_separately(run_state: RunState) -> None:
+    run_state.timeline.unfelt[run_state.kinds[0].name] = 2
 
-    report = report_of(course, "the whole command", datetime.now(UTC), 60.0)
+    report = report_of(run_state, "the whole command", datetime.now(UTC), 60.0)
 
-    assert report.unfelt == {course.kinds[0].name: 2}
+    assert report.unfelt == {run_state.kinds[0].name: 2}
     assert report.faults == {}
-    assert report.left_out[course.kinds[0].name] == "tried, but without effect: 2"
+    assert report.left_out[run_state.kinds[0].name] == "tried, but without effect: 2"
 
 
-def test_report_title_states_how_much_was_tested(course: RunState) -> None:
-    course.timeline.faults[course.kinds[0].name] = 3
+def test_report_title_states_how_much_was_tested(run_state: RunState) -> None:
+    run_state.timeline.faults[run_state.kinds[0].name] = 3
 
-    report = report_of(course, "the whole command", datetime.now(UTC), 60.0)
+    report = report_of(run_state, "the whole command", datetime.now(UTC), 60.0)
 
-    assert f"1 round judged, 1 of {len(course.kinds)} kinds of faults" in report.title
+    assert f"1 round judged, 1 of {len(run_state.kinds)} kinds of faults" in report.title
     assert report.command == "the whole command"
     assert {figure.command for figure in report.figures} == {"again"}
     assert not report.interrupted
@@ -66,13 +68,13 @@ def test_report_title_states_how_much_was_tested(course: RunState) -> None:
 
 @pytest.mark.parametrize("judged", [0, 2])
 def test_interrupted_run_is_marked_and_counts_only_checked_rounds(
-    course: RunState, judged: int
+    run_state: RunState, judged: int
 ) -> None:
-    course.asked_code = 130
-    course.rounds, course.judged = judged + 1, judged
-    course.operations.acknowledged = 0
+    run_state.asked_code = 130
+    run_state.rounds, run_state.judged = judged + 1, judged
+    run_state.operations.acknowledged = 0
 
-    report = report_of(course, "the whole command", datetime.now(UTC), 60.0)
+    report = report_of(run_state, "the whole command", datetime.now(UTC), 60.0)
 
     assert report.interrupted
     assert "interrupted" in report.title

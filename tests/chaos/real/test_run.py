@@ -167,7 +167,7 @@ def test_kept_rounds_of_several_runs_get_separate_folders(tmp_path: Path) -> Non
 
 
 def test_run_in_network_namespaces_passes(tmp_path: Path) -> None:
-    lacking = Capabilities().lack((NETWORK, VOLUMES))
+    lacking = Capabilities().missing_reason((NETWORK, VOLUMES))
     if lacking:
         pytest.skip(f"no namespaces or disks: {lacking}")
     done, report = play(tmp_path / "report.json", "--faults", "leader-isolated,loss,power-cut")

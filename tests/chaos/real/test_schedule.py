@@ -15,7 +15,7 @@ from quorumbook.chaos.real.schedule import Drawn, Schedule
 
 KINDS = tuple(CATALOGUE.values())
 ONCE = tuple(kind for kind in KINDS if kind.name != "kill-leader")
-"""Those of which a deck has one card."""
+"""Those of which a cycle has one draw."""
 
 
 def drawn(seed: str, count: int) -> list[tuple[str, float, float, bool, float]]:
@@ -45,7 +45,7 @@ def test_catalogue_has_many_described_faults_in_every_category() -> None:
 
 def test_faults_that_need_root_are_skipped_with_a_reason() -> None:
     capabilities = Capabilities(rootless=True)
-    lacking = {kind.name: capabilities.lack(kind.needs) for kind in KINDS}
+    lacking = {kind.name: capabilities.missing_reason(kind.needs) for kind in KINDS}
 
     assert sum(not why for why in lacking.values()) >= 20
     assert lacking["partition-minority"].startswith(("asked to run without root", "needs root"))
@@ -54,9 +54,9 @@ def test_faults_that_need_root_are_skipped_with_a_reason() -> None:
 
 def test_schedule_draws_every_fault_kind_before_repeating() -> None:
     schedule = Schedule("7", KINDS)
-    deck = [schedule.draw() for _ in range(len(KINDS) + 2)]
+    cycle = [schedule.draw() for _ in range(len(KINDS) + 2)]
 
-    counted = Counter(one.kind.name for one in deck if one is not None)
+    counted = Counter(one.kind.name for one in cycle if one is not None)
     assert set(counted) == set(CATALOGUE)
     assert counted.pop("kill-leader") == 3
     assert set(counted.values()) == {1}
@@ -79,12 +79,12 @@ def test_active_fault_kind_is_postponed() -> None:
 
 def test_unsuitable_fault_is_retried_after_all_others() -> None:
     schedule = Schedule("5", ONCE[:5])
-    deck = [next_of(schedule) for _ in range(5)]
+    cycle = [next_of(schedule) for _ in range(5)]
     schedule = Schedule("5", ONCE[:5])
     schedule.put_back(next_of(schedule))
 
     names = [next_of(schedule).kind.name for _ in range(5)]
-    assert names == [*(one.kind.name for one in deck[1:]), deck[0].kind.name]
+    assert names == [*(one.kind.name for one in cycle[1:]), cycle[0].kind.name]
 
 
 def test_unsuitable_fault_is_retried_only_once_per_cycle() -> None:

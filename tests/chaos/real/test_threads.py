@@ -12,7 +12,7 @@ from click.testing import CliRunner
 from quorumbook.chaos.commands import real
 from quorumbook.chaos.real import campaign
 from quorumbook.chaos.real.campaign import RunState
-from quorumbook.chaos.real.threads import to_their_end
+from quorumbook.chaos.real.threads import run_in_threads
 from quorumbook.chaos.report.run_report import from_json
 
 
@@ -29,7 +29,7 @@ def test_cancelled_task_waits_for_its_threads() -> None:
         raise OSError("busy")
 
     async def cancelled() -> list[str]:
-        working = asyncio.create_task(to_their_end(mount, fail, mount))
+        working = asyncio.create_task(run_in_threads(mount, fail, mount))
         await asyncio.to_thread(began.wait)
         working.cancel()
         with pytest.raises(asyncio.CancelledError):
@@ -43,9 +43,9 @@ def test_exception_in_a_thread_is_propagated() -> None:
     def fail() -> int:
         raise OSError("busy")
 
-    assert asyncio.run(to_their_end(lambda: 1, lambda: 2)) == [1, 2]
+    assert asyncio.run(run_in_threads(lambda: 1, lambda: 2)) == [1, 2]
     with pytest.raises(OSError, match="busy"):
-        asyncio.run(to_their_end(lambda: 1, fail))
+        asyncio.run(run_in_threads(lambda: 1, fail))
 
 
 class QuietRound:
@@ -67,13 +67,13 @@ def test_round_is_checked_completely_before_its_files_are_removed(
     signals: list[Callable[[int], None]] = []
     judged_when_tidied = []
 
-    def judge(course: RunState, _: object) -> None:
+    def judge(run_state: RunState, _: object) -> None:
         signals[0](143)
         time.sleep(0.1)
-        course.judged += 1
+        run_state.judged += 1
 
-    def tidy(course: RunState, *_: object, violated: bool) -> None:
-        judged_when_tidied.append((course.judged, violated))
+    def tidy(run_state: RunState, *_: object, violated: bool) -> None:
+        judged_when_tidied.append((run_state.judged, violated))
 
     monkeypatch.setattr(campaign, "Round", QuietRound)
     monkeypatch.setattr(campaign, "_judge", judge)

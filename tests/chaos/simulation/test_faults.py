@@ -33,16 +33,16 @@ def cluster() -> Iterator[Cluster]:
     assert made.log.by_index
     yield made
     for loop in made.network.loops:
-        loop.bury()
+        loop.release_pending()
     structlog.reset_defaults()
 
 
 class Counted:
     """An injection and the fault kinds that were counted for it."""
 
-    def __init__(self, cluster: Cluster, kind: str, dice: int = 1) -> None:
+    def __init__(self, cluster: Cluster, kind: str, fault_seed: int = 1) -> None:
         self.kinds: list[str] = []
-        self.injection = Injection(cluster, kind, dice, self.kinds.append)
+        self.injection = Injection(cluster, kind, fault_seed, self.kinds.append)
 
 
 def link_at_rest() -> tuple[Scheduler, Link, list[int]]:
@@ -53,8 +53,8 @@ def link_at_rest() -> tuple[Scheduler, Link, list[int]]:
 
 def test_link_stays_cut_until_the_last_overlapping_cut_ends() -> None:
     scheduler, link, carried = link_at_rest()
-    end_first = link.suffer(CUT)
-    end_second = link.suffer(CUT)
+    end_first = link.add_fault(CUT)
+    end_second = link.add_fault(CUT)
     for number in range(3):
         link.carry(lambda number=number: carried.append(number))  # type: ignore[misc]
         scheduler.run_until(scheduler.now_ns + SLOW_NS)
@@ -73,9 +73,9 @@ def test_link_stays_cut_until_the_last_overlapping_cut_ends() -> None:
 
 def test_ending_a_cut_does_not_end_a_delay() -> None:
     scheduler, link, _carried = link_at_rest()
-    end_cut = link.suffer(CUT)
-    end_slow = link.suffer(LinkFault(slow_ns=SLOW_NS))
-    end_slower = link.suffer(LinkFault(slow_ns=2 * SLOW_NS))
+    end_cut = link.add_fault(CUT)
+    end_slow = link.add_fault(LinkFault(slow_ns=SLOW_NS))
+    end_slower = link.add_fault(LinkFault(slow_ns=2 * SLOW_NS))
     end_cut()
     assert 3 * SLOW_NS <= link.arrival_ns() < 4 * SLOW_NS
     end_slow()
@@ -87,10 +87,10 @@ def test_ending_a_cut_does_not_end_a_delay() -> None:
 
 def test_late_end_of_a_healed_fault_does_not_end_a_newer_fault() -> None:
     _scheduler, link, _carried = link_at_rest()
-    end_old = link.suffer(CUT)
+    end_old = link.add_fault(CUT)
     link.heal()
     assert not link.cut
-    link.suffer(CUT)
+    link.add_fault(CUT)
     end_old()
     assert link.cut
 
@@ -170,9 +170,9 @@ def test_faults_on_a_stopped_host_are_not_counted(cluster: Cluster) -> None:
 
 def test_clock_skew_changes_the_time_that_a_node_reads(cluster: Cluster) -> None:
     far = set()
-    for dice in range(60):
+    for fault_seed in range(60):
         before = {number: host.skew_ns for number, host in cluster.hosts.items()}
-        counted = Counted(cluster, "clock-skew", dice)
+        counted = Counted(cluster, "clock-skew", fault_seed)
         processes.skew(counted.injection)
         (changed,) = [
             host for host in cluster.hosts.values() if host.skew_ns != before[host.number]
@@ -188,8 +188,8 @@ def test_clock_skew_changes_the_time_that_a_node_reads(cluster: Cluster) -> None
 
 def test_corrupted_peer_frame_only_causes_a_reconnect(cluster: Cluster) -> None:
     nodes = [host.node for host in cluster.hosts.values() if host.node is not None]
-    for dice in range(30):
-        counted = Counted(cluster, "forgery", dice)
+    for fault_seed in range(30):
+        counted = Counted(cluster, "forgery", fault_seed)
         links.forge(counted.injection)
         cluster.run(0.3)
         assert counted.kinds == ["forgery"]

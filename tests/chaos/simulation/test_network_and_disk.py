@@ -40,7 +40,7 @@ class Recorder(asyncio.Protocol):
     """A protocol that stores what it receives."""
 
     def __init__(self) -> None:
-        self.heard = b""
+        self.received = b""
         self.lost: list[Exception | None] = []
         self.stream: asyncio.Transport
 
@@ -48,7 +48,7 @@ class Recorder(asyncio.Protocol):
         self.stream = transport  # type: ignore[assignment]
 
     def data_received(self, data: bytes) -> None:
-        self.heard += data
+        self.received += data
 
     def connection_lost(self, exc: Exception | None) -> None:
         self.lost.append(exc)
@@ -84,7 +84,7 @@ def test_virtual_tcp_delivers_in_order_despite_link_faults(seed: int) -> None:
     link = world.network.link(ONE, OTHER)
     sent = b""
     for number in range(200):
-        end = link.suffer(
+        end = link.add_fault(
             LinkFault(
                 cut=number % 50 > 40,
                 slow_ns=(number % 7) * 1_000_000,
@@ -99,17 +99,17 @@ def test_virtual_tcp_delivers_in_order_despite_link_faults(seed: int) -> None:
     link.heal()
     world.run(2.0)
 
-    assert server.heard == sent
+    assert server.received == sent
     assert not world.errors
 
 
 def test_peer_sees_a_kill_as_a_reset_unless_the_link_is_cut() -> None:
     world = World()
     client, server = connected(world)
-    world.network.link(ONE, OTHER).suffer(CUT)
+    world.network.link(ONE, OTHER).add_fault(CUT)
     client.stream.write(b"lost in the cable")
     world.run(1.0)
-    assert (server.heard, server.lost) == (b"", [])
+    assert (server.received, server.lost) == (b"", [])
 
     world.network.end_process(world.loops[0], silent=False)
     world.loops[0].kill()
@@ -129,7 +129,7 @@ def test_torn_connection_delivers_only_part_of_a_write() -> None:
     world.network.heal()
     server.stream.write(b"all of it ")
     world.run(0.1)
-    assert (client.heard, torn) == (b"all of it ", [])
+    assert (client.received, torn) == (b"all of it ", [])
 
     world.network.tear(OTHER, ONE, lambda: torn.append(True))
     client.stream.write(b"the other way")
@@ -138,10 +138,10 @@ def test_torn_connection_delivers_only_part_of_a_write() -> None:
     server.stream.write(payload)
     world.run(0.1)
 
-    heard = client.heard.removeprefix(b"all of it ")
-    assert 0 < len(heard) <= len(payload) // 2 + 1
-    assert payload.startswith(heard)
-    assert server.heard == b"the other way"
+    received = client.received.removeprefix(b"all of it ")
+    assert 0 < len(received) <= len(payload) // 2 + 1
+    assert payload.startswith(received)
+    assert server.received == b"the other way"
     assert (torn, len(client.lost), len(server.lost)) == ([True], 1, 1)
 
 
@@ -158,7 +158,7 @@ def test_powered_off_host_is_silent_and_resets_connections_after_restart() -> No
     client.stream.write(b"and now?")
     world.run(1.0)
     assert len(client.lost) == 1
-    assert server.heard == b""
+    assert server.received == b""
 
 
 def test_closed_port_refuses_and_powered_off_host_times_out() -> None:
@@ -197,7 +197,7 @@ def test_slow_reader_pauses_the_writer() -> None:
     server.stream.resume_reading()
     world.run(1.0)
     assert paused == ["pause", "resume"]
-    assert len(server.heard) == 2_000
+    assert len(server.received) == 2_000
 
 
 def test_paused_process_runs_its_due_callbacks_after_resuming() -> None:
@@ -232,7 +232,7 @@ def test_killed_process_runs_no_more_code() -> None:
     world.run(3.0)
 
     assert done == []
-    loop.bury()
+    loop.release_pending()
 
 
 def test_simulated_power_loss_keeps_synced_data_and_may_keep_more() -> None:

@@ -55,27 +55,27 @@ def _cluster() -> Iterator[Cluster]:
     cluster.log = LOG
     yield cluster
     for loop in cluster.network.loops:
-        loop.bury()
+        loop.release_pending()
     structlog.reset_defaults()
 
 
 def hear(cluster: Cluster, following: Following, *frames: bytes) -> None:
     """Pass frames to the invariant, as a subscriber would."""
-    FeedsAreExact(cluster).heard(following, b"".join(frames))
+    FeedsAreExact(cluster).received_events(following, b"".join(frames))
 
 
 def test_subscription_expects_exactly_its_events_from_its_start(cluster: Cluster) -> None:
     own = Following(LOG, messages.EXECUTIONS, 1)
     own.begin(0)
     hear(cluster, own, event(2, 1, 1), event(3, 1, 2))
-    assert own.owes
+    assert own.has_missing_events
     hear(cluster, own, event(5, 1, 3))
-    assert not own.owes
+    assert not own.has_missing_events
 
     everybody = Following(LOG, messages.EXECUTIONS, 0)
     everybody.begin(2)
     hear(cluster, everybody, event(3, 1, 2), event(5, 2, 2), event(5, 1, 3))
-    assert not everybody.owes
+    assert not everybody.has_missing_events
 
 
 @pytest.mark.parametrize(
@@ -128,20 +128,20 @@ def test_ticker_or_book_that_differs_from_the_log_is_detected(cluster: Cluster) 
     markets = MarketsAreAsShown(cluster)
     ticker = Ticker(3, 7, 1, 2, 9, 4_000, 0, 5, 0, 0, 0, 0, 0, 0, 0, 0, 0)
     markets.tickers[3] = struct.pack("<iiqiiqqiiqqqiiq", *ticker[2:])
-    markets.shown(ticker)
-    markets.shown(ticker._replace(log_index=4))  # Nobody knows what was then.
+    markets.received_market_data(ticker)
+    markets.received_market_data(ticker._replace(log_index=4))  # Nobody knows what was then.
     with pytest.raises(ViolationError, match="the ticker as of 3"):
-        markets.shown(ticker._replace(bid=4_001))
+        markets.received_market_data(ticker._replace(bid=4_001))
 
     orders = [struct.pack("<qihhq", order, 4_000, 1, 1, 5) for order in (1, 2)]
     queues = OrderQueues(1)
     queues.log_index = 3
     queues.apply(b"".join(orders))
     markets.queues[3] = b"".join(orders)
-    markets.shown(queues)
+    markets.received_market_data(queues)
     markets.queues[3] = b"".join(reversed(orders))
     with pytest.raises(ViolationError, match="the orders as of 3"):
-        markets.shown(queues)
+        markets.received_market_data(queues)
 
 
 def test_readers_are_served_during_failovers(cluster: Cluster) -> None:

@@ -40,7 +40,7 @@ def test_entry_of_an_old_term_is_not_committed_by_counting_replicas() -> None:
         script.play()
     finally:
         for loop in cluster.network.loops:
-            loop.bury()
+            loop.release_pending()
 
     assert script.contested not in cluster.log.by_index
     assert cluster.log.last_index == script.contested + 1  # Node 5's, of its first lead.

@@ -23,7 +23,7 @@ def cluster() -> Iterator[Cluster]:
     assert made.converged
     yield made
     for loop in made.network.loops:
-        loop.bury()
+        loop.release_pending()
     structlog.reset_defaults()
 
 
