@@ -39,7 +39,7 @@ def prepared(**limits: int) -> VenueDriver:
 
 
 @pytest.mark.parametrize(
-    "all_over",
+    "mass_cancel",
     [
         [c.CancelAll(1)],
         [c.CancelAll(1, 1)],

@@ -114,7 +114,7 @@ def test_flat_fees_caps_and_rebates_are_exact_at_their_limits(
     assert pair.model.fills_made == 5
 
 
-@pytest.mark.parametrize("wild", [I64_MAX, -I64_MAX - 1, MAX_SUPPLY + 1, -1])
+@pytest.mark.parametrize("extreme", [I64_MAX, -I64_MAX - 1, MAX_SUPPLY + 1, -1])
 def test_extreme_fee_schedule_values_are_rejected(extreme: int) -> None:
     pair, _, _ = rich_pair(0, 0)
     assert pair.try_execute(r.ScheduleCreate(cap=extreme)).code == Code.FEE_CAP_OUT_OF_RANGE
@@ -173,7 +173,7 @@ def test_deposit_beyond_the_maximum_supply_is_rejected() -> None:
     assert pair.engine.cash(1) == (MAX_SUPPLY, 0)
 
 
-@pytest.mark.parametrize("wild", [I64_MAX, -I64_MAX - 1, 2**32, 2**32 + 1, -(2**32), 2**48, -1])
+@pytest.mark.parametrize("extreme", [I64_MAX, -I64_MAX - 1, 2**32, 2**32 + 1, -(2**32), 2**48, -1])
 def test_extreme_64_bit_fields_are_rejected(extreme: int) -> None:
     """Some of the values would look valid if they were truncated to 32 bits."""
     pair, first, _ = rich_pair(0, 0)
@@ -197,7 +197,7 @@ def test_extreme_64_bit_fields_are_rejected(extreme: int) -> None:
     pair.check()
 
 
-@pytest.mark.parametrize("wild", [I32_MAX, -I32_MAX - 1, -1, 2**16 + 1])
+@pytest.mark.parametrize("extreme", [I32_MAX, -I32_MAX - 1, -1, 2**16 + 1])
 def test_extreme_32_bit_fields_are_rejected(extreme: int) -> None:
     """One of the values would look valid if it were truncated to 16 bits."""
     pair, _, _ = rich_pair(0, 0)
@@ -241,7 +241,7 @@ def test_agent_allow_list_with_a_negative_entry_is_rejected() -> None:
         assert pair.try_execute(terms).code == Code.AGENT_TERMS_INVALID
 
 
-@pytest.mark.parametrize("wild", [0, 6, -1, 2**15 - 1, -(2**15), 256 + 1])
+@pytest.mark.parametrize("extreme", [0, 6, -1, 2**15 - 1, -(2**15), 256 + 1])
 def test_invalid_intent_and_time_in_force_are_rejected(extreme: int) -> None:
     """One of the values would look valid if it were truncated to 8 bits."""
     pair, first, _ = rich_pair(0, 0)

@@ -137,7 +137,7 @@ def test_price_band_can_be_changed_and_removed_twice() -> None:
     assert driver.restored().checkpoint() == driver.checkpoint()
 
 
-@pytest.mark.parametrize("wild", [I64_MAX, -I64_MAX - 1, 2**32, -1])
+@pytest.mark.parametrize("extreme", [I64_MAX, -I64_MAX - 1, 2**32, -1])
 def test_extreme_tick_grid_and_circuit_breaker_values_are_rejected(extreme: int) -> None:
     pair = VenuePair(genesis(lots_per_order=MAX_LOTS))
     pair.execute(c.EventCreate())
