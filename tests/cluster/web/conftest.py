@@ -15,7 +15,7 @@ from tests.support.terminal import Terminal, settle
 from tests.support.web.browser import Browser, Wallet
 
 WALLETS: Final = 30
-"""Deposits in one block: it takes as long as one alone."""
+"""All deposit in one block, which takes no longer than one deposit."""
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
@@ -26,10 +26,10 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 
 
 class Venue:
-    """A running exchange with one open market, and accounts whose wallets we have."""
+    """A running exchange with one open market, and funded accounts with their wallets."""
 
     def __init__(self, data: Path) -> None:
-        """Start it."""
+        """Start the cluster."""
         self.terminal = Terminal(data)
         self._wallets: list[Wallet] = []
         self.terminal(
@@ -44,7 +44,7 @@ class Venue:
         """For tests that change nothing."""
 
     def open_market(self, name: str) -> int:
-        """Return a new market, once the server knows it."""
+        """Open a market, wait until the web process lists it, and return its ID."""
         with SyncClient(lambda: Client.local(self.terminal.data)) as operator:
             market: int = operator.admin.create_market(self.event, name).result
             operator.admin.open_market(market)
@@ -53,7 +53,7 @@ class Venue:
         return market
 
     def account(self, name: str) -> Path:
-        """Return the file with the private key of a named account, which is opened if need be."""
+        """Return the private key file of a named account, opening the account if needed."""
         key = self.terminal.data / "chain" / f"{name}.key"
         if not key.exists():
             self.terminal("account", "create", name, "--deposit", "1000")
@@ -68,7 +68,7 @@ class Venue:
         return self._wallets.pop()
 
     def trader(self) -> Browser:
-        """Return the browser of somebody with an account, logged in."""
+        """Return a logged-in browser for a new account."""
         browser = Browser(self.url)
         browser.log_in(self.wallet())
         return browser
@@ -76,7 +76,7 @@ class Venue:
 
 @pytest.fixture(scope="session")
 def venue(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Venue]:
-    """Start a cluster with a web process; nothing of it is left afterwards."""
+    """Start a cluster with a web process, and remove it afterwards."""
     data = tmp_path_factory.mktemp("web") / "cluster"
     try:
         yield Venue(data)

@@ -1,4 +1,4 @@
-"""Decimal text and integers mean the same, exactly."""
+"""Amounts convert exactly between decimal text and integers."""
 
 import pytest
 from hypothesis import given
@@ -8,15 +8,13 @@ from quorumbook.cluster.web.views.amounts import AmountError, read_amount, write
 
 
 @given(st.integers(0, 10**18), st.sampled_from([2, 4, 6]))
-def test_every_amount_survives(units: int, places: int) -> None:
-    """Written and read again it is the same."""
+def test_amount_round_trips_through_decimal_text(units: int, places: int) -> None:
     assert read_amount(write_amount(units, places), places) == units
 
 
 @pytest.mark.parametrize(
     "text", ["", ".", ".5", "1.2.3", "-1", "+1", " 1", "1 ", "1e3", "1.001", "\u0661"]
 )
-def test_what_is_no_amount_is_refused(text: str) -> None:
-    """Nothing is guessed."""
+def test_malformed_amount_is_refused(text: str) -> None:
     with pytest.raises(AmountError):
         read_amount(text, 2)

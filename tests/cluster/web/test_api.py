@@ -1,4 +1,4 @@
-"""The REST API: orders run once, mistakes are named, and nobody does more than they may."""
+"""The REST API: orders, idempotency, validation, logins and permissions."""
 
 import os
 import socket
@@ -31,9 +31,11 @@ def another_process(
     folder = venue.terminal.data / "web-1"
     listen = f"127.0.0.1:{free_base_port()}"
     lines = (folder / "web.toml").read_text().splitlines()
-    said = [f'listen = "{listen}"' if line.startswith("listen") else line for line in lines]
+    changed_lines = [
+        f'listen = "{listen}"' if line.startswith("listen") else line for line in lines
+    ]
     file = folder / "second.toml"
-    file.write_text("\n".join([*settings, *said]))
+    file.write_text("\n".join([*settings, *changed_lines]))
     words = [sys.executable, "-m", "quorumbook.cluster", "web", "run", "--config", str(file)]
     with subprocess.Popen([*prefix, *words], stdout=subprocess.DEVNULL) as process:
         try:
@@ -45,15 +47,14 @@ def another_process(
 
 
 def answers(browser: Browser) -> bool:
-    """Return whether a process takes orders."""
+    """Return whether the web process accepts orders."""
     try:
         return bool(browser("GET", "/v1/status").json["accepts_orders"])
     except ConnectionError:
         return False
 
 
-def test_an_order_from_its_preview_to_its_fill(venue: Venue) -> None:
-    """Every number is exact, and NO is the other side of the same book."""
+def test_order_is_previewed_placed_filled_amended_and_cancelled(venue: Venue) -> None:
     alice, bob, market = venue.trader(), venue.trader(), venue.open_market("Traded")
     order = {**ORDER, "market": market}
     # The node that answers may not have opened the market yet.
@@ -79,8 +80,7 @@ def test_an_order_from_its_preview_to_its_fill(venue: Venue) -> None:
     assert [one["yes"] for one in alice("GET", "/v1/positions").json["data"]] == ["5.5"]
 
 
-def test_a_market_order_buys_for_an_amount(venue: Venue) -> None:
-    """It costs no more than was said."""
+def test_market_order_spends_at_most_the_given_amount(venue: Venue) -> None:
     alice, bob, market = venue.trader(), venue.trader(), venue.open_market("Spent")
     bob("POST", "/v1/orders", {**ORDER, "outcome": "no", "price": "0.5", "market": market})
     spent = {"side": "buy", "outcome": "yes", "price": "0.6", "spend": "3", "market": market}
@@ -88,8 +88,7 @@ def test_a_market_order_buys_for_an_amount(venue: Venue) -> None:
     assert (bought["filled"], bought["total"]) == ("6", "3")
 
 
-def test_a_repeated_order_runs_once_also_when_a_process_is_killed(venue: Venue) -> None:
-    """The second answer is the first one, whichever process gives it."""
+def test_retried_order_runs_once_after_web_process_is_killed(venue: Venue) -> None:
     alice, market = venue.trader(), venue.open_market("Repeated")
     order = {**ORDER, "market": market}
     with another_process(venue) as (url, process):
@@ -104,8 +103,7 @@ def test_a_repeated_order_runs_once_also_when_a_process_is_killed(venue: Venue) 
     assert changed.json["code"] == "idempotency_key_reused"
 
 
-def test_connections_too_many_are_refused_at_once(venue: Venue) -> None:
-    """With a reason, while those that are open go on."""
+def test_connections_over_the_limit_get_503_and_open_ones_keep_working(venue: Venue) -> None:
     with another_process(venue, "connections = 10") as (url, _), ExitStack() as ending:
         host, _, port = url.rpartition("/")[2].partition(":")
         idle = [
@@ -119,8 +117,7 @@ def test_connections_too_many_are_refused_at_once(venue: Venue) -> None:
         assert idle[0].recv(1_000).startswith(b"HTTP/1.1 200 ")
 
 
-def test_batches_answer_for_each_order(venue: Venue) -> None:
-    """One that is rejected stops none of the others."""
+def test_batch_returns_an_independent_result_for_each_order(venue: Venue) -> None:
     alice, market = venue.trader(), venue.open_market("Many")
     orders = [{**ORDER, "market": market, "price": price} for price in ("0.1", "0.2", "0.3")]
     orders[1]["shares"] = "100000"
@@ -146,8 +143,9 @@ def test_batches_answer_for_each_order(venue: Venue) -> None:
         ({"client_order_id": "0"}, "client_order_id"),
     ],
 )
-def test_a_mistake_is_named(venue: Venue, body: dict[str, Any], field: str) -> None:
-    """Nothing is guessed or rounded."""
+def test_invalid_order_field_is_named_in_the_error(
+    venue: Venue, body: dict[str, Any], field: str
+) -> None:
     answer = venue.reader("POST", "/v1/orders", {**ORDER, "market": venue.market, **body})
     assert (answer.status, answer.json["field"]) == (422, field)
 
@@ -156,14 +154,15 @@ def test_a_mistake_is_named(venue: Venue, body: dict[str, Any], field: str) -> N
     ("query", "field"),
     [("market=", "market"), ("limit=0", "limit"), ("market=1&market=2", "market")],
 )
-def test_a_mistake_in_the_address_is_named(venue: Venue, query: str, field: str) -> None:
-    """A parameter without a value is not taken for one that is missing."""
+def test_invalid_query_parameter_is_named_in_the_error(
+    venue: Venue, query: str, field: str
+) -> None:
+    """An empty parameter is an error, not a missing parameter."""
     answer = venue.reader("GET", f"/v1/orders?{query}")
     assert (answer.json["status"], answer.json["field"]) == ("rejected", field)
 
 
-def test_what_is_no_request_is_refused_quickly(venue: Venue) -> None:
-    """Wrong types, wrong JSON, long bodies, wrong methods."""
+def test_malformed_request_gets_the_matching_http_error(venue: Venue) -> None:
     alice, path = venue.reader, "/v1/orders"
     login = {"Cookie": alice.cookie, "X-CSRF-Token": alice.token}
     json_type = {"Content-Type": "application/json"}
@@ -181,8 +180,7 @@ def test_what_is_no_request_is_refused_quickly(venue: Venue) -> None:
     assert alice("GET", "/v1/events?limit=many").json["field"] == "limit"
 
 
-def test_a_login_belongs_to_its_wallet_and_page(venue: Venue) -> None:
-    """A signature works once, for the page that asked; writes need the page's token."""
+def test_login_checks_signature_origin_replay_and_csrf_token(venue: Venue) -> None:
     wallet = venue.wallet()
     other, browser = Wallet(b"\x07" * 32), Browser(venue.url)
     text = browser("POST", "/v1/login/challenge", {"address": wallet.address}).json["message"]
@@ -207,8 +205,7 @@ def test_a_login_belongs_to_its_wallet_and_page(venue: Venue) -> None:
     assert browser("GET", "/v1/balances").json["code"] == "login_required"
 
 
-def test_an_api_key_does_what_it_may(venue: Venue) -> None:
-    """Its secret signs each request, and its end counts at once."""
+def test_api_key_is_limited_by_scope_network_and_revocation(venue: Venue) -> None:
     alice, program = venue.trader(), Browser(venue.url)
     assert program("GET", "/v1/balances").status == 401
     made = alice("POST", "/v1/api-keys", {"scopes": ["read"], "networks": ["127.0.0.0/8"]}).json
@@ -226,8 +223,7 @@ def test_an_api_key_does_what_it_may(venue: Venue) -> None:
     assert program("GET", "/v1/balances").json["code"] == "key_invalid"
 
 
-def test_names_are_text_everywhere(venue: Venue) -> None:
-    """Whatever an operator typed."""
+def test_market_name_with_markup_is_served_as_plain_json(venue: Venue) -> None:
     name = "<script>alert(1)</script> *b* ${x}"
     market = venue.open_market(name)
     settle(lambda: venue.reader("GET", f"/v1/markets/{market}").status == 200)
@@ -237,8 +233,7 @@ def test_names_are_text_everywhere(venue: Venue) -> None:
     assert answer.headers["x-content-type-options"] == "nosniff"
 
 
-def test_the_documentation_s_first_order_is_accepted(venue: Venue) -> None:
-    """The block in docs/web.md, as it stands there."""
+def test_first_order_in_the_web_docs_is_accepted(venue: Venue) -> None:
     page = (ROOT / "docs" / "web.md").read_text()
     block = page.partition("```bash\n")[2].partition("```")[0]
     venue.account("alice")
@@ -254,8 +249,7 @@ def test_the_documentation_s_first_order_is_accepted(venue: Venue) -> None:
     assert '"status":"accepted"' in done.stdout, done
 
 
-def test_the_catalogue_is_what_people_read(venue: Venue) -> None:
-    """Texts as they were written, a slug that leads there, and a picture from this server."""
+def test_catalogue_serves_event_texts_slug_and_picture(venue: Venue) -> None:
     picture = venue.terminal.data / "rain.png"
     picture.write_bytes(b"\x89PNG\r\n\x1a\n<svg onload=alert(1)>")
     words = ("--slug", "weather", "--category", "Weather", "--rules", "<b>Rain</b> counts")
@@ -271,8 +265,7 @@ def test_the_catalogue_is_what_people_read(venue: Venue) -> None:
     assert "a picture is" in venue.terminal(*described, "--picture", str(picture), code=1)
 
 
-def test_the_operator_edits_the_catalogue(venue: Venue) -> None:
-    """After a login that the command line prints, and that works once."""
+def test_operator_edits_the_catalogue_after_a_single_use_login(venue: Venue) -> None:
     operator, url = Browser(venue.url), venue.terminal("web", "login")["url"]
     token = {"token": url.partition("#")[2]}
     entered = operator("POST", "/v1/operator/login", token)
@@ -280,23 +273,21 @@ def test_the_operator_edits_the_catalogue(venue: Venue) -> None:
     assert operator("POST", "/v1/operator/login", token).json["code"] == "challenge_used"
     operator.cookie = entered.headers["set-cookie"].partition(";")[0]
     operator.token = entered.json["csrf_token"]
-    path, said = f"/v1/operator/catalogue/market/{venue.market}", {"source": "<i>Airport</i>"}
-    assert operator("PUT", path, said).json["source"] == "<i>Airport</i>"
+    path, entry = f"/v1/operator/catalogue/market/{venue.market}", {"source": "<i>Airport</i>"}
+    assert operator("PUT", path, entry).json["source"] == "<i>Airport</i>"
     assert operator("GET", f"/v1/markets/{venue.market}").json["source"] == "<i>Airport</i>"
     for wrong in ({"slug": "Not One"}, {"rules": "a\0b"}):
         assert operator("PUT", path, wrong).json["code"] == "entry_invalid"
     assert operator("GET", "/v1/balances").json["code"] == "account_missing"
-    assert venue.reader("PUT", path, said).json["code"] == "scope_missing"
+    assert venue.reader("PUT", path, entry).json["code"] == "scope_missing"
 
 
-def test_visitors_see_what_an_order_would_do(venue: Venue) -> None:
-    """From the book alone."""
+def test_order_preview_needs_no_login(venue: Venue) -> None:
     alice, market = venue.trader(), venue.open_market("Visited")
     alice("POST", "/v1/orders", {**ORDER, "outcome": "no", "price": "0.4", "market": market})
     seen = Browser(venue.url)("POST", "/v1/orders/preview", {**ORDER, "market": market}).json
     assert (seen["filled"], seen["total"], seen["cash"]) == ("10", "6", None)
 
 
-def test_the_time_is_the_one_that_signed_requests_need(venue: Venue) -> None:
-    """In milliseconds."""
+def test_time_endpoint_returns_unix_milliseconds(venue: Venue) -> None:
     assert abs(venue.reader("GET", "/v1/time").json["time"] / 1_000 - time.time()) < 60

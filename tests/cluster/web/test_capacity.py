@@ -24,11 +24,11 @@ class Feed:
     listeners: dict[object, Any] = field(default_factory=dict)
 
     def close(self) -> None:
-        """End."""
+        """Close the feed."""
         self.ended = True
 
 
-def test_only_an_unused_feed_makes_room_for_a_new_one() -> None:
+def test_only_an_unused_feed_is_evicted_for_a_new_one() -> None:
     """A feed that was just returned counts as used."""
     now = [0.0]
 
@@ -50,17 +50,17 @@ def test_only_an_unused_feed_makes_room_for_a_new_one() -> None:
 
 @pytest.mark.integration
 def test_accounts_and_books_beyond_the_limits_are_refused(venue: Venue) -> None:
-    """Those within the limits go on, and cancels work for everybody."""
+    """Subscriptions within the limits keep working, and every account can still cancel."""
     market = venue.open_market("Followed first")
     with another_process(venue, "accounts = 1", "books = 1") as (url, _):
         alice, bob = through(url, venue.trader()), through(url, venue.trader())
         with stream(alice) as first, stream(bob) as second:
             for request in ({"channel": "account"}, {"channel": "book", "market": market}):
-                first.say(op="subscribe", **request)
+                first.send(op="subscribe", **request)
                 assert first.next()["type"] == "snapshot"
-            second.say(op="subscribe", channel="account")
+            second.send(op="subscribe", channel="account")
             assert second.next()["code"] == "too_many_accounts"
-            second.say(op="subscribe", channel="book", market=venue.market)
+            second.send(op="subscribe", channel="book", market=venue.market)
             assert second.next()["code"] == "too_many_books"
             assert bob("GET", f"/v1/markets/{venue.market}/book").status == 503
             assert bob("DELETE", "/v1/orders").status == 200
@@ -69,26 +69,26 @@ def test_accounts_and_books_beyond_the_limits_are_refused(venue: Venue) -> None:
 
 
 @pytest.mark.integration
-def test_a_connection_may_send_all_its_subscriptions_at_once(venue: Venue) -> None:
-    """The rate limit allows that, and the last request about a channel counts."""
+def test_connection_may_send_all_its_subscriptions_at_once(venue: Venue) -> None:
+    """The rate limit allows the burst, and the last request for a channel wins."""
     market = venue.open_market("Left at once")
     with stream(venue.reader) as public:
         for _ in range(CHANNELS_MAX // 2):
-            public.say(op="subscribe", channel="book", market=market)
-            public.say(op="unsubscribe", channel="book", market=market)
-        public.say(op="ping")
+            public.send(op="subscribe", channel="book", market=market)
+            public.send(op="unsubscribe", channel="book", market=market)
+        public.send(op="ping")
         while (message := public.next())["type"] != "pong":
             assert message["type"] == "snapshot"
         venue.trader()("POST", "/v1/orders", order(market, "buy", "yes", "0.4", "1"))
-        public.say(op="ping")
+        public.send(op="ping")
         assert public.next() == {"type": "pong"}
 
 
 @pytest.mark.integration
-def test_an_account_that_resumes_after_an_unknown_sequence_gets_a_snapshot(venue: Venue) -> None:
-    """That happens after a restore. It would otherwise miss the next events."""
+def test_resume_from_an_unknown_sequence_gets_a_snapshot(venue: Venue) -> None:
+    """This happens after a restore. Without a snapshot the client would miss events."""
     with stream(venue.reader) as own:
-        own.say(op="subscribe", channel="account", after=10**9)
+        own.send(op="subscribe", channel="account", after=10**9)
         assert own.next()["type"] == "snapshot"
 
 
@@ -100,6 +100,8 @@ def test_an_account_that_resumes_after_an_unknown_sequence_gets_a_snapshot(venue
     ],
 )
 @pytest.mark.integration
-def test_every_subscriber_gets_its_updates_also_after_a_failover(accounts: int, books: int) -> None:
-    """There are more of them than one connection to a node can follow."""
+def test_every_subscriber_gets_updates_before_and_after_a_failover(
+    accounts: int, books: int
+) -> None:
+    """There are more subscriptions than one connection to a node can hold."""
     assert measure(accounts, books)["accounts"] == accounts

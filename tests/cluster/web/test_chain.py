@@ -1,4 +1,4 @@
-"""The node of the vault's chain, which may be slow."""
+"""The web process's client for the chain's RPC node, which may be slow or failing."""
 
 import asyncio
 
@@ -12,11 +12,11 @@ from quorumbook.cluster.web.venue.chain import Chain, ChainError
 pytestmark = pytest.mark.integration
 
 QUESTIONS = 40
-"""More than the threads that everybody shares."""
+"""More requests than the shared thread pool has threads."""
 
 
-def test_a_silent_node_holds_up_nobody_else() -> None:
-    """API keys are read in threads, too."""
+def test_hanging_rpc_node_does_not_block_the_shared_thread_pool() -> None:
+    """API key lookups need that pool."""
 
     async def ask() -> None:
         is_over = asyncio.Event()
@@ -29,7 +29,7 @@ def test_a_silent_node_holds_up_nobody_else() -> None:
             url = f"http://127.0.0.1:{server.sockets[0].getsockname()[1]}"
             chain = Chain(ChainSettings(url, is_development=True))
             asked = [asyncio.create_task(chain.ask("eth_chainId")) for _ in range(QUESTIONS)]
-            await asyncio.sleep(0)  # They begin.
+            await asyncio.sleep(0)  # Let the requests start.
             assert await asyncio.to_thread(lambda: True)
             assert not any(one.done() for one in asked)
             is_over.set()
@@ -49,7 +49,9 @@ def test_a_silent_node_holds_up_nobody_else() -> None:
         (200, '{"id": 1, "result": "0x"}'),
     ],
 )
-def test_failing_node_is_an_outage_and_no_wrong_signature(status: int, body: str) -> None:
+def test_rpc_failure_is_reported_as_an_outage_not_as_a_bad_signature(
+    status: int, body: str
+) -> None:
     agents: list[str] = []
 
     async def answer(request: web.BaseRequest) -> web.Response:
@@ -81,7 +83,7 @@ def test_failing_node_is_an_outage_and_no_wrong_signature(status: int, body: str
         (ChainSettings("https://a.example", public_url="https://b.example"), "https://b.example"),
     ],
 )
-def test_wallets_get_no_address_that_can_hold_a_key(
+def test_rpc_url_that_may_contain_a_secret_is_not_given_to_wallets(
     settings: ChainSettings, shown: str | None
 ) -> None:
     assert settings.url_for_wallets == shown

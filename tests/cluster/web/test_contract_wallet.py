@@ -23,7 +23,7 @@ pytestmark = pytest.mark.integration
 DEPLOYER = 9
 """The development account that pays for the contract: no part of an exchange uses it."""
 _COPY = "60{size:02x}80600b6000396000f3"
-"""Creates a contract with the code behind it."""
+"""Creates a contract whose code follows this prefix."""
 _CODE = (
     "600435600052"  # the digest
     "60a43560001a602052"  # v
@@ -33,7 +33,7 @@ _CODE = (
     "5afa50"
     "600051"
     "73{owner}14"
-    "631626ba7e60e01b02"  # what ERC-1271 wants to hear, or 0
+    "631626ba7e60e01b02"  # the ERC-1271 magic value, or 0
     "60005260206000f3"
 )
 """`isValidSignature(bytes32,bytes)` of a wallet that one key controls."""
@@ -83,8 +83,7 @@ class Node:
         return self("eth_getTransactionReceipt", sent)
 
 
-def test_a_contract_s_owner_logs_in_and_trades(venue: Venue) -> None:
-    """The contract decides whose signature is its own."""
+def test_contract_wallet_owner_logs_in_and_trades(venue: Venue) -> None:
     owner, stranger = Wallet(b"\7" * 32), Wallet(b"\x08" * 32)
     contract = Node(venue).deploy(_CODE.format(owner=owner.address[2:].lower()))
     deposit(venue.terminal.data, [contract], 1_000_000_000)
@@ -110,7 +109,7 @@ def test_a_contract_s_owner_logs_in_and_trades(venue: Venue) -> None:
 
 
 def try_login(venue: Venue, address: bytes, sign: Callable[[str], str]) -> Answer:
-    """Return the answer to a login with whatever `sign` makes of the text."""
+    """Log in with the signature that `sign` returns for the challenge; return the response."""
     browser = Browser(venue.url)
     text = browser("POST", "/v1/login/challenge", {"address": checksummed(address)}).json["message"]
     return browser("POST", "/v1/login", {"message": text, "signature": sign(text)})
@@ -153,6 +152,6 @@ def test_precompiles_cannot_log_in(venue: Venue, signature: str) -> None:
 
 
 @pytest.mark.parametrize("behaviour", _NO_WALLETS)
-def test_contract_that_is_no_wallet_cannot_log_in(venue: Venue, behaviour: str) -> None:
+def test_contract_that_is_not_a_wallet_cannot_log_in(venue: Venue, behaviour: str) -> None:
     contract = Node(venue).deploy(_NO_WALLETS[behaviour])
     assert try_login(venue, contract, lambda _: "0x00").json["code"] == "signature_invalid"

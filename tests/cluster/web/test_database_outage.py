@@ -1,4 +1,4 @@
-"""Trading goes on while PostgreSQL is down, frozen or slow, and a restored dump revives nothing."""
+"""Trading continues while PostgreSQL is down, frozen or slow; restores undo no revocation."""
 
 import os
 import secrets
@@ -42,7 +42,7 @@ class Site(NamedTuple):
     url: str
 
     def trader(self) -> Browser:
-        """Return somebody with a new account, logged in."""
+        """Return a logged-in browser for a new account."""
         return new_trader(self.terminal, self.url)
 
 
@@ -77,7 +77,7 @@ def assert_trades(browser: Browser) -> None:
     assert browser("GET", "/v1/orders").json["data"] == []
 
 
-def test_trading_goes_on_without_the_database_also_after_a_restart(
+def test_trading_continues_without_the_database_even_after_a_restart(
     site: Site, tmp_path: Path
 ) -> None:
     alice = site.trader()
@@ -85,7 +85,7 @@ def test_trading_goes_on_without_the_database_also_after_a_restart(
     settle(lambda: b"If it rains." in alice("GET", "/v1/markets/1").content)
     other = OtherWeb(site.terminal.data, tmp_path)
     with other.running():
-        pass  # It has seen neither the keys nor the login in a request.
+        pass  # This process has not yet served a request with these keys or this login.
     site.server.kill()
     try:
         settle(lambda: not checks_of(site.url)["database"])
@@ -105,7 +105,7 @@ def test_trading_goes_on_without_the_database_also_after_a_restart(
         settle(lambda: status_of(at(other.url, stolen)) == 401)
 
 
-def test_after_a_long_outage_keys_only_cancel(site: Site, tmp_path: Path) -> None:
+def test_api_keys_can_only_cancel_after_a_long_database_outage(site: Site, tmp_path: Path) -> None:
     other = OtherWeb(site.terminal.data, tmp_path, database_outage_seconds=1)
     bot = at(other.url, new_program(site.trader()))
     with other.running(), account_stream(bot) as stream:
@@ -122,7 +122,7 @@ def test_after_a_long_outage_keys_only_cancel(site: Site, tmp_path: Path) -> Non
         settle(lambda: status_of(bot) == 200)
 
 
-def test_trading_goes_on_while_every_query_hangs(site: Site) -> None:
+def test_trading_continues_while_every_query_hangs(site: Site) -> None:
     alice = site.trader()
     bot = new_program(alice)
     database = open_database(site.server.address("past"))
@@ -154,7 +154,7 @@ def frozen(server: PostgresqlServer) -> Iterator[None]:
                 os.kill(process, signal.SIGCONT)
 
 
-def test_trading_goes_on_while_the_server_is_frozen(site: Site) -> None:
+def test_trading_continues_while_the_database_is_frozen(site: Site) -> None:
     alice = site.trader()
     bot = new_program(alice)
     with frozen(site.server):
@@ -186,7 +186,9 @@ def test_slow_history_queries_of_one_user_block_nobody_else(site: Site) -> None:
     database.close()
 
 
-def test_restored_dump_revives_no_key_and_no_login(site: Site, tmp_path: Path) -> None:
+def test_restored_dump_does_not_reactivate_revoked_keys_or_logins(
+    site: Site, tmp_path: Path
+) -> None:
     programs = find_programs()
     assert programs is not None
     alice, bob = site.trader(), site.trader()
@@ -211,8 +213,8 @@ def test_restored_dump_revives_no_key_and_no_login(site: Site, tmp_path: Path) -
             assert len(at(web.url, alice)("GET", "/v1/api-keys").json["data"]) == 1
 
 
-def test_dump_can_be_restored_under_a_running_process(site: Site, tmp_path: Path) -> None:
-    """The process creates no tables meanwhile, and goes on trading."""
+def test_dump_can_be_restored_while_the_web_process_runs(site: Site, tmp_path: Path) -> None:
+    """The process creates no tables during the restore, and keeps trading."""
     programs = find_programs()
     assert programs is not None
     web = OtherWeb(site.terminal.data, tmp_path, database=site.server.create_database("alone"))

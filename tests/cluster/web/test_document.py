@@ -1,4 +1,4 @@
-"""The OpenAPI document and the server say the same: Schemathesis sends what the one allows."""
+"""The server conforms to its OpenAPI document."""
 
 import os
 import re
@@ -36,8 +36,7 @@ const repeated = (placed: components["schemas"]["Placed"]): boolean => placed.re
 """
 
 
-def test_the_reference_has_every_operation(venue: Venue) -> None:
-    """As text, without scripts."""
+def test_api_reference_page_lists_every_operation_without_scripts(venue: Venue) -> None:
     document = venue.reader("GET", "/v1/openapi.json").json
     page = venue.reader("GET", "/docs")
     assert page.content.decode() == make_page(document)
@@ -49,8 +48,8 @@ def test_the_reference_has_every_operation(venue: Venue) -> None:
 
 @pytest.mark.skipif(not SECONDS, reason="SCHEMATHESIS_SECONDS is not set; `make soak` sets it")
 @pytest.mark.skipif(find_spec("schemathesis") is None, reason="schemathesis is not installed")
-def test_the_server_keeps_to_its_document(venue: Venue) -> None:
-    """No request that it allows, and none that it forbids, ends in a mistake of the server."""
+def test_server_conforms_to_its_openapi_document(venue: Venue) -> None:
+    """Schemathesis sends valid and invalid requests. None may cause a server error."""
     alice = venue.trader()
     words = [
         *(sys.executable, "-m", "schemathesis.cli", "run", f"{venue.url}/v1/openapi.json"),
@@ -62,8 +61,8 @@ def test_the_server_keeps_to_its_document(venue: Venue) -> None:
     assert done.returncode == 0, done.stdout[-10_000:]
 
 
-def test_a_field_that_can_be_missing_has_no_default(venue: Venue) -> None:
-    """Generators of clients make a field with a default required."""
+def test_optional_openapi_field_has_no_default(venue: Venue) -> None:
+    """Client generators treat a field with a default as required."""
     schemas = venue.reader("GET", "/v1/openapi.json").json["components"]["schemas"]
     bodies = [one.body.__name__ for one in OPERATIONS if one.body]
     for name in (*bodies, "ProblemAnswer"):
@@ -75,10 +74,10 @@ def test_a_field_that_can_be_missing_has_no_default(venue: Venue) -> None:
 
 @needs_clients
 @pytest.mark.skipif(shutil.which("npm") is None, reason="npm is not installed")
-def test_the_documented_order_compiles_with_openapi_typescript(
+def test_documented_order_compiles_with_openapi_typescript(
     venue: Venue, request: pytest.FixtureRequest
 ) -> None:
-    """An order without a price does not."""
+    """An order without a price must fail to compile."""
     assert request.config.cache is not None
     folder = request.config.cache.mkdir("openapi-typescript")
     tools = folder / "node_modules" / ".bin"

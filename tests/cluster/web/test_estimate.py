@@ -1,4 +1,4 @@
-"""What visitors are told is what the exchange would do."""
+"""Order previews computed from the public book, for visitors without a login."""
 
 import pytest
 
@@ -23,17 +23,15 @@ FEE = ScheduleRecord(1, FeeShape.SHAPED, 200, 0, 0, 0)
         (Intent.BUY_YES, 6_100, 100, "0", "0"),
     ],
 )
-def test_orders_meet_the_best_prices_first(
+def test_estimate_fills_at_the_best_prices_first(
     intent: Intent, price: int, lots: int, filled: str, total: str
 ) -> None:
-    """On either side of the one book."""
     order = NewOrder(market=1, intent=intent, price=price, lots=lots)
     found = estimate(order, BIDS, ASKS, FEE)
     assert (found.filled, float(found.total)) == (filled, float(total))
 
 
-def test_an_amount_is_never_exceeded() -> None:
-    """With the fee."""
+def test_estimate_with_fees_never_exceeds_the_amount_to_spend() -> None:
     order = NewOrder(
         market=1,
         intent=Intent.BUY_YES,

@@ -1,4 +1,4 @@
-"""Orders that wallets sign for exchanges of conditional tokens."""
+"""EIP-712 orders in the format of conditional token exchanges."""
 
 from eth_account import Account
 
@@ -25,14 +25,14 @@ _TYPES = {
 }
 
 
-def test_the_signer_of_an_order_is_found() -> None:
-    """As a wallet signs it; with another field or for another exchange, it is somebody else."""
+def test_order_signature_recovers_the_signing_wallet() -> None:
+    """A changed field or another exchange's domain recovers a different address."""
     wallet, contract = Account.create(), b"\x11" * 20
     owner = bytes.fromhex(wallet.address[2:])
     order = ExchangeOrder(2**53 - 1, owner, owner, bytes(20), 2**255, 5, 6, 7, 8, 9, 1, 3)
     message = dict(zip([one["name"] for one in _TYPES["Order"]], order, strict=True))
-    said = {"name": "Any", "version": "1", "chainId": 137, "verifyingContract": contract}
-    signature = bytes(wallet.sign_typed_data(said, _TYPES, message).signature)
+    domain_data = {"name": "Any", "version": "1", "chainId": 137, "verifyingContract": contract}
+    signature = bytes(wallet.sign_typed_data(domain_data, _TYPES, message).signature)
     domain = OrderDomain("Any", 137, contract)
     assert signer_of(order.digest(domain), signature) == owner
     assert signer_of(order._replace(side=0).digest(domain), signature) != owner

@@ -1,4 +1,4 @@
-"""The API for Forkast's client: only what the wallet has signed happens, and it happens once."""
+"""The Forkast-compatible API: only orders signed by the wallet run, and each runs once."""
 
 import time
 from typing import Any
@@ -76,8 +76,9 @@ def program(venue: Venue) -> Program:
     return Program(venue)
 
 
-def test_a_signed_order_runs_once(venue: Venue, program: Program) -> None:
-    """However often it comes, and also once it is cancelled."""
+def test_resent_signed_order_runs_once_even_after_it_is_cancelled(
+    venue: Venue, program: Program
+) -> None:
     market = venue.open_market("Signed")
     order = program.order(market)
     first = program("POST", "order/place/v2", order).json["data"]
@@ -93,8 +94,9 @@ def test_a_signed_order_runs_once(venue: Venue, program: Program) -> None:
     assert program("GET", f"order?outcomeId={2 * market + 1}").json["data"]["data"] == []
 
 
-def test_nothing_happens_that_the_wallet_has_not_signed(venue: Venue, program: Program) -> None:
-    """Each mistake is named."""
+def test_order_that_differs_from_its_signed_terms_is_rejected(
+    venue: Venue, program: Program
+) -> None:
     order, stranger = program.order(venue.market), Wallet(b"\1" * 32)
     own = order["order"]
     for body, field in (
@@ -118,7 +120,7 @@ def test_nothing_happens_that_the_wallet_has_not_signed(venue: Venue, program: P
         assert (answer.status, answer.json["field"]) == (422, field), answer
 
 
-def test_no_cancel_or_query_loses_its_filter(venue: Venue, program: Program) -> None:
+def test_unsupported_filter_in_a_cancel_or_query_is_refused(venue: Venue, program: Program) -> None:
     market = venue.open_market("Filtered")
     order = program.order(market)
     assert program("POST", "order/place/v2", {**order, "postOnly": True}).status == 422
@@ -158,8 +160,7 @@ def test_positions_are_sorted_by_their_value(venue: Venue) -> None:
     settle(lambda: (amounts("DESC"), amounts("ASC")) == ("321", "123"))
 
 
-def test_a_login_is_for_this_server(program: Program) -> None:
-    """A text that the wallet has signed for another one opens nothing, and neither does a guess."""
+def test_login_for_another_server_and_forged_tokens_are_refused(program: Program) -> None:
     greeting = "Welcome to Forkast!"
     signed = {**program.login, "message": greeting, "signature": program.wallet.sign(greeting)}
     assert program("POST", "auth", signed).json["code"] == "message_invalid"
@@ -171,8 +172,8 @@ def test_a_login_is_for_this_server(program: Program) -> None:
     assert program("GET", "balance").json["balanceCGPC"] == "1000"
 
 
-def test_a_public_server_has_its_own_name() -> None:
-    """Every machine has a port 7500: a login for it would be one for all exchanges."""
+def test_public_server_drops_localhost_from_its_login_origins() -> None:
+    """A login signed for localhost would be valid at every exchange."""
     settings = WebSettings(("127.0.0.1:7001",), "broker.key", "server.key", "history.db")
     assert "http://127.0.0.1:7500" in settings.public_origins
     public = msgspec.structs.replace(settings, urls=("https://Trade.example/",))

@@ -22,7 +22,7 @@ pytestmark = [pytest.mark.integration, needs_clients]
 
 @pytest.fixture(scope="module")
 def client(request: pytest.FixtureRequest) -> Environment:
-    """Return an environment with the client, made once for all runs."""
+    """Return a virtual environment with the client, cached between runs."""
     interpreter = find_interpreter("3.12", "3.13")
     if interpreter is None:
         pytest.skip("Forkast's client needs Python 3.12 or newer, and there is none")
@@ -32,7 +32,7 @@ def client(request: pytest.FixtureRequest) -> Environment:
 
 @pytest.fixture
 def key_of(venue: Venue) -> Callable[[str], str]:
-    """Return the private key of an account, which is opened as users do it."""
+    """Return a function that opens an account and returns its private key."""
 
     def found(name: str) -> str:
         return "0x" + venue.account(name).read_text().strip()
@@ -40,14 +40,16 @@ def key_of(venue: Venue) -> Callable[[str], str]:
     return found
 
 
-def test_a_program_trades(venue: Venue, client: Environment, key_of: Callable[[str], str]) -> None:
-    """From the login to the last cancel, with an answer that is lost on its way."""
+def test_forkast_client_logs_in_trades_and_cancels(
+    venue: Venue, client: Environment, key_of: Callable[[str], str]
+) -> None:
+    """One response is lost on the way."""
     market = venue.open_market("Traded with Forkast's client")
-    said = json.loads(client.run(PROGRAM, venue.url, market, key_of("frances"), key_of("fred")))
-    text = said.pop("Forkast's greeting")
+    output = json.loads(client.run(PROGRAM, venue.url, market, key_of("frances"), key_of("fred")))
+    text = output.pop("Forkast's greeting")
     assert f"Log in to {venue.url}" in text
-    assert "cannot_fill" in said.pop("all or nothing")
-    assert said == {
+    assert "cannot_fill" in output.pop("all or nothing")
+    assert output == {
         "Forkast's contract": False,
         "ready": [True, True],
         "events": ["Weather"],
@@ -71,12 +73,11 @@ def test_a_program_trades(venue: Venue, client: Environment, key_of: Callable[[s
     }
 
 
-def test_the_documentation_s_first_order(
+def test_first_order_in_the_forkast_docs_is_accepted(
     venue: Venue, client: Environment, key_of: Callable[[str], str], tmp_path: Path
 ) -> None:
-    """The block in docs/forkast.md, as it stands there."""
     block = PAGE.read_text().partition("```python\n")[2].partition("```")[0]
     key_of("alice")
     (tmp_path / ".quorumbook").symlink_to(venue.terminal.data)
-    said = client.run(block.replace("http://127.0.0.1:7500", venue.url), folder=tmp_path)
-    assert "success=True" in said
+    output = client.run(block.replace("http://127.0.0.1:7500", venue.url), folder=tmp_path)
+    assert "success=True" in output

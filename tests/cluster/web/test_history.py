@@ -1,4 +1,4 @@
-"""What the web API knows of the past, from the recorder that `up --web` starts."""
+"""The web API's history endpoints, fed by the recorder that `up --web` starts."""
 
 import pytest
 
@@ -9,8 +9,7 @@ from tests.support.web.browser import Browser
 pytestmark = pytest.mark.integration
 
 
-def test_the_past_of_a_market_and_an_account(venue: Venue) -> None:
-    """Fills, statement, candles and profit say the same as the book did."""
+def test_fills_activity_positions_and_candles_match_the_trades(venue: Venue) -> None:
     alice, bob, market = venue.trader(), venue.trader(), venue.open_market("Recorded")
     order = {"market": market, "side": "buy", "outcome": "yes", "price": "0.6", "shares": "10"}
     alice("POST", "/v1/orders", order)

@@ -26,7 +26,7 @@ PROGRAMS = ROOT / "tests/support/web/public_clients"
 
 
 class Connection:
-    """A socket on which requests are written by hand."""
+    """A socket for sending raw HTTP requests."""
 
     def __init__(self, opened: socket.socket) -> None:
         """Use a connected socket."""
@@ -34,12 +34,12 @@ class Connection:
         self.input = opened.makefile("rb")
 
     def head(self) -> tuple[int, dict[str, str]]:
-        """Read the status and the headers of the next answer."""
+        """Read the status and headers of the next response."""
         status = int(self.input.readline().split()[1])
         return status, {name.lower(): value for name, value in parse_headers(self.input).items()}
 
     def answer(self, request: bytes = b"") -> tuple[int, Any]:
-        """Send something, and read the status and the JSON of the next answer."""
+        """Send `request`, and read the status and JSON body of the next response."""
         if request:
             self.socket.sendall(request)
         status, headers = self.head()
@@ -63,8 +63,8 @@ def order_of(venue: Venue) -> bytes:
 
 
 @pytest.mark.parametrize("offer", [b"", H2C, b"Connection: upgrade\r\nUpgrade: TLS/1.3\r\n"])
-def test_bodies_are_read_whatever_protocol_is_offered(venue: Venue, offer: bytes) -> None:
-    """With a length, in chunks, after `100 Continue` and in a pipeline, on one connection."""
+def test_request_bodies_are_read_despite_an_upgrade_offer(venue: Venue, offer: bytes) -> None:
+    """Covers Content-Length, chunks, `100 Continue` and pipelining on one connection."""
     body = order_of(venue)
     sized = PREVIEW + offer + b"Content-Length: %d\r\n" % len(body)
     chunks = b"5;note=1\r\n%b\r\n%x\r\n%b\r\n0\r\n" % (body[:5], len(body) - 5, body[5:])
@@ -81,7 +81,7 @@ def test_bodies_are_read_whatever_protocol_is_offered(venue: Venue, offer: bytes
         assert connection.answer(TIME[:-2] + offer + b"\r\n")[0] == 200
 
 
-def test_head_absolute_addresses_and_half_closed_connections_are_answered(venue: Venue) -> None:
+def test_head_requests_absolute_urls_and_half_closed_connections_are_served(venue: Venue) -> None:
     """Monitors, proxies and netcat use these."""
     with connected(venue.url) as connection:
         connection.socket.sendall(TIME.replace(b"GET", b"HEAD"))
@@ -112,10 +112,10 @@ def test_head_absolute_addresses_and_half_closed_connections_are_answered(venue:
     ],
     ids=lambda value: str(value)[-20:],
 )
-def test_requests_beyond_the_protocol_or_its_limits_get_a_reason(
+def test_malformed_or_oversized_request_gets_an_error_response(
     venue: Venue, request_bytes: bytes, status: int
 ) -> None:
-    """The answer arrives although the client is still sending. Each request has its own limit."""
+    """The response arrives while the client is still sending. Limits apply per request."""
     with connected(venue.url) as connection:
         assert connection.answer(TIME)[0] == 200
         found, answer = connection.answer(request_bytes)
@@ -123,8 +123,8 @@ def test_requests_beyond_the_protocol_or_its_limits_get_a_reason(
     assert status == 200 or answer["status"] == "rejected"
 
 
-def test_a_request_whose_body_breaks_off_does_not_run(venue: Venue) -> None:
-    """What has arrived is valid by itself."""
+def test_request_with_a_truncated_body_does_not_run(venue: Venue) -> None:
+    """The part that arrived is valid by itself."""
     alice, body = venue.trader(), order_of(venue)
     login = f"Cookie: {alice.cookie}\r\nX-CSRF-Token: {alice.token}\r\n".encode()
     head = PREVIEW.replace(b"/preview", b"") + login + b"Expect: 100-continue\r\n"
@@ -140,8 +140,8 @@ def test_a_request_whose_body_breaks_off_does_not_run(venue: Venue) -> None:
 
 
 @pytest.mark.slow
-def test_a_later_request_that_never_ends_is_refused(venue: Venue) -> None:
-    """It would keep its connection forever."""
+def test_unfinished_request_on_a_reused_connection_is_refused(venue: Venue) -> None:
+    """It would otherwise hold the connection forever."""
     with connected(venue.url) as connection:
         assert connection.answer(TIME)[0] == 200
         status, answer = connection.answer(TIME[:-2])
@@ -149,8 +149,8 @@ def test_a_later_request_that_never_ends_is_refused(venue: Venue) -> None:
 
 
 @pytest.mark.skipif(shutil.which("prlimit") is None, reason="prlimit is not installed")
-def test_the_limit_of_open_files_is_raised_and_never_reached(venue: Venue) -> None:
-    """Connections beyond it are refused with a reason, and the others go on."""
+def test_open_file_limit_is_raised_and_never_reached(venue: Venue) -> None:
+    """Excess connections are refused with a reason, and the others keep working."""
     room = 100
     prefix = ("prlimit", f"--nofile={room // 2}:{RESERVED + room}")
     with another_process(venue, prefix=prefix) as (url, _), ExitStack() as stack:
@@ -169,9 +169,7 @@ def test_the_limit_of_open_files_is_raised_and_never_reached(venue: Venue) -> No
     [("java", "OwnApiClient.java"), ("node", "--experimental-websocket", "own_api_client.mjs")],
     ids=["java", "node"],
 )
-def test_standard_clients_of_other_languages_trade_and_stream(
-    venue: Venue, command: tuple[str, ...]
-) -> None:
+def test_java_and_node_clients_trade_and_stream(venue: Venue, command: tuple[str, ...]) -> None:
     """Java offers HTTP/2 and sends fragments. Node sends its body in chunks."""
     if shutil.which("javac" if command[0] == "java" else command[0]) is None:
         pytest.skip(f"{command[0]} is not installed")

@@ -1,4 +1,4 @@
-"""A request runs once however it is repeated, and two requests never count as one."""
+"""A repeated request runs once, and different requests are never taken for repeats."""
 
 import asyncio
 import json
@@ -20,7 +20,7 @@ from tests.support.web.browser import Browser
 
 ORDER = {"side": "buy", "outcome": "no", "price": "0.4", "shares": "10"}
 CLOSED_ORDERS = 300
-"""More than the exchange remembers."""
+"""More closed orders than the exchange keeps client order IDs for."""
 
 
 @pytest.fixture(scope="module")
@@ -41,17 +41,17 @@ def program(venue: Venue) -> Browser:
 
 
 def through(url: str, client: Browser) -> Browser:
-    """Return the same client at another process."""
+    """Return a client with the same credentials for another web process."""
     other = Browser(url)
     other.cookie, other.token, other.key = client.cookie, client.token, client.key
     return other
 
 
 class SignedOrder:
-    """A request that is signed once, and can be sent often."""
+    """An order request that is signed once and can be sent repeatedly."""
 
     def __init__(self, client: Browser, order: dict[str, object]) -> None:
-        """Sign it."""
+        """Sign the request."""
         self._body = json.dumps(order).encode()
         self.headers = client.signature("POST", "/v1/orders", self._body)
 
@@ -62,7 +62,7 @@ class SignedOrder:
 
 
 def is_stored(venue: Venue, signature: str) -> bool:
-    """Return whether other processes can know a signature. It is written in the background."""
+    """Return whether the background writer has stored a signature in the shared database."""
     database = open_database(history_address(venue.terminal.data))
     with closing(database), database.transaction(read_only=True) as transaction:
         return bool(
@@ -76,7 +76,7 @@ def open_orders(client: Browser) -> int:
 
 
 def close_many_orders(client: Browser, market: int) -> None:
-    """Have the exchange forget the ids of the account's closed orders."""
+    """Close enough orders to evict the account's older client order IDs from the exchange."""
     order = {**ORDER, "market": market, "price": "0.01", "time_in_force": "ioc"}
     for part in range(CLOSED_ORDERS // 100):
         batch = {"orders": [order] * 100}
@@ -86,10 +86,10 @@ def close_many_orders(client: Browser, market: int) -> None:
 
 @pytest.mark.parametrize("first_headers", [{}, {"Idempotency-Key": "original"}])
 @pytest.mark.integration
-def test_a_copy_of_a_signed_order_does_not_run(
+def test_replayed_signed_order_does_not_run_again(
     venue: Venue, second_url: str, first_headers: dict[str, str]
 ) -> None:
-    """Unsigned headers change nothing, in either process, and the answer says `repeated`."""
+    """This holds in either process, and when unsigned headers are changed."""
     client = program(venue)
     signed = SignedOrder(client, {**ORDER, "market": venue.market, "price": "0.01"})
     first = signed.send(venue.url, first_headers)
@@ -104,8 +104,8 @@ def test_a_copy_of_a_signed_order_does_not_run(
 
 
 @pytest.mark.integration
-def test_equal_orders_with_their_own_signatures_all_run(venue: Venue, second_url: str) -> None:
-    """Also if they were signed before the first one was sent."""
+def test_identical_orders_with_different_signatures_all_run(venue: Venue, second_url: str) -> None:
+    """This holds even if all were signed before the first was sent."""
     client = program(venue)
     signed: dict[str, SignedOrder] = {}
     while len(signed) < 4:
@@ -119,8 +119,7 @@ def test_equal_orders_with_their_own_signatures_all_run(venue: Venue, second_url
 
 
 @pytest.mark.integration
-def test_a_copy_of_a_rejected_order_does_not_run_later(venue: Venue) -> None:
-    """The account has the money by then."""
+def test_replayed_rejected_order_does_not_run_once_it_is_affordable(venue: Venue) -> None:
     client, market = program(venue), venue.open_market("Too dear")
     order = {**ORDER, "market": market, "shares": "2000"}
     assert client("POST", "/v1/orders", order).status == 200
@@ -132,10 +131,10 @@ def test_a_copy_of_a_rejected_order_does_not_run_later(venue: Venue) -> None:
 
 @pytest.mark.parametrize("has_seen_the_account", [False, True])
 @pytest.mark.integration
-def test_a_retry_through_another_process_is_recognised_after_many_orders(
+def test_retry_through_another_process_is_recognised_after_many_orders(
     venue: Venue, second_url: str, has_seen_the_account: bool
 ) -> None:
-    """Orders that filled, were cancelled or did nothing, alone and in a batch."""
+    """Covers filled, cancelled and unmatched orders, alone and in a batch."""
     alice, market = venue.trader(), venue.open_market(f"Retried {has_seen_the_account}")
     elsewhere, order = through(second_url, alice), {**ORDER, "market": market}
     if has_seen_the_account:
@@ -161,10 +160,10 @@ def test_a_retry_through_another_process_is_recognised_after_many_orders(
 
 
 @pytest.mark.integration
-def test_an_order_signed_by_a_wallet_runs_once_after_many_orders(
+def test_wallet_signed_order_runs_once_after_many_other_orders(
     venue: Venue, second_url: str
 ) -> None:
-    """The imitated APIs place orders in the same way."""
+    """The Polymarket and Forkast APIs place orders this way."""
     forkast, market = Program(venue), venue.open_market("Signed by a wallet")
     owner, order = Browser(venue.url), forkast.order(market)
     owner.log_in(forkast.wallet)
@@ -177,10 +176,10 @@ def test_an_order_signed_by_a_wallet_runs_once_after_many_orders(
 
 
 @pytest.mark.integration
-def test_a_retry_gets_its_first_answer_after_the_market_has_closed(
+def test_retry_gets_the_original_response_after_the_market_closes(
     venue: Venue, second_url: str
 ) -> None:
-    """`rejected` would mean that nothing has happened."""
+    """`rejected` would wrongly mean that the order never ran."""
     alice, market = venue.trader(), venue.open_market("Closing")
     order = {**ORDER, "market": market}
     first = alice("POST", "/v1/orders", order, Idempotency_Key="one").json
@@ -191,7 +190,7 @@ def test_a_retry_gets_its_first_answer_after_the_market_has_closed(
 
 
 @pytest.mark.integration
-def test_different_requests_with_one_key_or_id_do_not_count_as_one(
+def test_different_requests_with_the_same_key_or_id_are_not_repeats(
     venue: Venue, second_url: str
 ) -> None:
     """They differ in the query, the price or the size."""
@@ -221,8 +220,8 @@ def test_random_client_order_ids_are_exact_in_javascript(venue: Venue) -> None:
     assert max(int(one["client_order_id"]) for one in results) < 1 << 53
 
 
-def test_answers_are_kept_for_the_window_unless_a_part_is_not_final() -> None:
-    """However many requests come in between."""
+def test_responses_are_cached_for_the_whole_window_unless_a_status_is_unknown() -> None:
+    """Other requests do not evict them."""
     now, runs = [0.0], []
 
     async def send(idempotency: Idempotency, key: str, answer: bytes = b"{}") -> None:

@@ -1,4 +1,4 @@
-"""Money by the web: a wallet deposits and withdraws, and the server could do neither alone."""
+"""Deposits and withdrawals through the web API. Both need the wallet's signature."""
 
 import json
 import secrets
@@ -20,7 +20,7 @@ class TestWallet:
     __test__ = False
 
     def __init__(self, browser: Browser) -> None:
-        """Make one, with its gifts, and log in."""
+        """Create a funded test wallet and log in."""
         self._browser = browser
         self._name = secrets.token_hex(16)
         (self.address,) = self("eth_requestAccounts")
@@ -31,22 +31,21 @@ class TestWallet:
         browser.token = entered.json["csrf_token"]
 
     def __call__(self, method: str, *params: object) -> Any:
-        """Ask as a page asks a browser's wallet."""
+        """Call a wallet method, as a page does."""
         asked = {"wallet": self._name, "method": method, "params": params}
         answer = self._browser("POST", "/v1/test-wallet", asked)
         assert answer.status == 200, answer
         return answer.json["result"]
 
     def send(self, transactions: list[dict[str, str]]) -> None:
-        """Send transactions, each when the one before is in a block."""
+        """Send transactions one by one, waiting for each to be mined."""
         for one in transactions:
             sent = self("eth_sendTransaction", {"to": one["to"], "data": one["data"]})
             settle(lambda sent=sent: self("eth_getTransactionReceipt", sent) is not None)  # type: ignore[misc]
             assert self("eth_getTransactionReceipt", sent)["status"] == "0x1", one["what"]
 
 
-def test_somebody_new_deposits_trades_and_withdraws(venue: Venue) -> None:
-    """With nothing but a browser. A withdrawal needs a key that the wallet has registered."""
+def test_new_wallet_deposits_and_withdraws_with_a_registered_key(venue: Venue) -> None:
     alice = Browser(venue.url)
     wallet = TestWallet(alice)
     assert alice("GET", "/v1/balances").json["code"] == "account_missing"
@@ -60,8 +59,8 @@ def test_somebody_new_deposits_trades_and_withdraws(venue: Venue) -> None:
     assert sign_withdrawal(alice, key, wanted).json["code"] == "signature_invalid"
     prepared = alice("POST", "/v1/withdrawal-keys/prepare", {"public_key": public}).json
     signed = wallet("eth_signTypedData_v4", wallet.address, json.dumps(prepared["typed_data"]))
-    said = {"registration": prepared["registration"], "signature": signed}
-    assert alice("POST", "/v1/withdrawal-keys", said).json["status"] == "accepted"
+    body = {"registration": prepared["registration"], "signature": signed}
+    assert alice("POST", "/v1/withdrawal-keys", body).json["status"] == "accepted"
     assert alice("GET", "/v1/withdrawal-keys").json["data"][0]["public_key"] == public
     assert sign_withdrawal(alice, SigningKey.generate(), wanted).status == 401
     assert sign_withdrawal(alice, key, wanted).json["status"] == "accepted"
@@ -84,8 +83,7 @@ def sign_withdrawal(browser: Browser, key: SigningKey, wanted: dict[str, str]) -
     return browser("POST", "/v1/withdrawals", {"id": prepared["id"], "signature": signature})
 
 
-def test_only_a_development_chain_has_a_test_wallet(venue: Venue) -> None:
-    """And it does not do everything."""
+def test_test_wallet_refuses_unknown_methods_and_invalid_parameters(venue: Venue) -> None:
     assert venue.reader("GET", "/v1/status").json["test_wallet"]
     for method, code in (
         ("evm_mine", "method_unknown"),

@@ -24,8 +24,10 @@ def type_in(terminal: Terminal, *words: str) -> Any:
         return pool.submit(terminal, *words).result()
 
 
-def test_the_operator_sees_what_needs_a_decision(chromium: Chromium, venue: Venue) -> None:
-    """The page changes nothing: it shows the commands that do, and they work."""
+def test_operator_page_lists_pending_decisions_with_working_commands(
+    chromium: Chromium, venue: Venue
+) -> None:
+    """The page is read-only: it shows the commands to run."""
     visitor = Visitor(chromium, venue, venue.wallet(), bypass_csp=True)
     page = visitor.page
     market = venue.open_market("Storm on Friday")
@@ -68,8 +70,10 @@ def test_the_operator_sees_what_needs_a_decision(chromium: Chromium, venue: Venu
     visitor.leave()
 
 
-def test_a_source_links_to_its_own_address(chromium: Chromium, venue: Venue) -> None:
-    """Not to that of the event, which may be somebody else's."""
+def test_market_source_is_not_linked_to_the_url_of_its_event(
+    chromium: Chromium, venue: Venue
+) -> None:
+    """The event's URL may belong to a different site."""
     event = str(type_in(venue.terminal, "event", "create", "Tides", "--independent")["event"])
     market = str(
         type_in(venue.terminal, "market", "create", event, "High tide", "--open")["market"]

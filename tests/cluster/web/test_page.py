@@ -24,7 +24,7 @@ ANNOUNCE = """
   const announce = () => dispatchEvent(new CustomEvent('eip6963:announceProvider', { detail }));
   addEventListener('eip6963:requestProvider', announce);
 """
-"""How a browser's wallet tells a page that it is there (EIP-6963)."""
+"""How a browser wallet announces itself to a page (EIP-6963)."""
 
 
 @pytest.fixture(scope="module")
@@ -89,14 +89,13 @@ def visitor(chromium: Chromium, venue: Venue) -> Iterator[Visitor]:
 
 
 def offer(trader: Browser, market: int, outcome: str, price: str, shares: str = "500") -> None:
-    """Have somebody else place an order."""
+    """Place a buy order for another trader."""
     order = {"market": market, "side": "buy", "outcome": outcome, "price": price, "shares": shares}
     answer = trader("POST", "/v1/orders", order)
     assert answer.status == 200, answer
 
 
-def test_a_new_user_buys_yes_and_sees_it_without_reloading(visitor: Visitor) -> None:
-    """From opening the page to a filled order, with play money; then others move the price."""
+def test_new_user_buys_yes_and_sees_updates_without_reloading(visitor: Visitor) -> None:
     venue, page = visitor.venue, visitor.page
     market, maker = venue.open_market("Snow on Sunday"), venue.trader()
     offer(maker, market, "no", "0.4")
@@ -117,8 +116,7 @@ def test_a_new_user_buys_yes_and_sees_it_without_reloading(visitor: Visitor) -> 
     expect(page.get_by_role("button", name="Buy NO of Snow on Sunday")).to_have_text("NO 43¢")
 
 
-def test_an_order_whose_answer_is_lost_runs_once(visitor: Visitor) -> None:
-    """The page says that it does not know, asks again by itself, and then tells what happened."""
+def test_page_retries_an_order_whose_response_is_lost_and_it_runs_once(visitor: Visitor) -> None:
     venue, page = visitor.venue, visitor.page
     market = venue.open_market("Hail on Monday")
     offer(venue.trader(), market, "no", "0.5")
@@ -136,8 +134,7 @@ def test_an_order_whose_answer_is_lost_runs_once(visitor: Visitor) -> None:
     expect(page.get_by_text("You hold 200 YES")).to_be_visible()
 
 
-def test_a_limit_order_waits_and_can_be_cancelled(visitor: Visitor) -> None:
-    """What it may cost is set aside until then."""
+def test_limit_order_rests_and_can_be_cancelled_on_the_page(visitor: Visitor) -> None:
     venue, page = visitor.venue, visitor.page
     market = venue.open_market("Fog on Tuesday")
     page.goto(f"/events/{venue.event}?market={market}")
@@ -155,7 +152,7 @@ def test_a_limit_order_waits_and_can_be_cancelled(visitor: Visitor) -> None:
     expect(page.get_by_role("link", name="Cash $1,000.00")).to_be_visible()
 
 
-def test_an_amount_that_is_no_clear_number_is_refused(visitor: Visitor) -> None:
+def test_ambiguous_amount_disables_the_order_button(visitor: Visitor) -> None:
     """Read as 105, "10,5" would be an expensive order."""
     page = visitor.page
     page.goto(f"/events/{visitor.venue.event}?market={visitor.venue.market}")
@@ -167,8 +164,8 @@ def test_an_amount_that_is_no_clear_number_is_refused(visitor: Visitor) -> None:
         expect(page.get_by_role("button", name="Write the amount like")).to_be_disabled()
 
 
-def test_money_is_withdrawn_and_deposited(visitor: Visitor) -> None:
-    """The browser's own key signs the withdrawal, which the server could not."""
+def test_user_withdraws_and_deposits_on_the_page(visitor: Visitor) -> None:
+    """A key held by the browser signs the withdrawal; the server cannot."""
     page = visitor.page
     page.goto("/portfolio")
     page.get_by_role("button", name="Connect wallet").first.click()
@@ -187,8 +184,8 @@ def test_money_is_withdrawn_and_deposited(visitor: Visitor) -> None:
     expect(page.get_by_role("link", name="Cash $750.00")).to_be_visible()
 
 
-def test_names_are_shown_as_plain_text(visitor: Visitor) -> None:
-    """Markup has no effect, and characters that reverse what follows are visible."""
+def test_market_names_are_shown_as_plain_text(visitor: Visitor) -> None:
+    """Markup has no effect, and right-to-left overrides are shown escaped."""
     venue, page = visitor.venue, visitor.page
     name = "<img src=x onerror=alert(1)> **b** \u202ereversed"
     market = venue.open_market(name)
@@ -199,8 +196,9 @@ def test_names_are_shown_as_plain_text(visitor: Visitor) -> None:
 
 
 @pytest.mark.parametrize(("theme", "width"), [("light", 390), ("dark", 1440)])
-def test_there_are_no_barriers(chromium: Chromium, venue: Venue, theme: str, width: int) -> None:
-    """Axe finds no violation on any page, and nothing is wider than the screen."""
+def test_pages_pass_accessibility_checks_and_fit_the_screen(
+    chromium: Chromium, venue: Venue, theme: str, width: int
+) -> None:
     visitor = Visitor(chromium, venue, venue.wallet(), color_scheme=theme, bypass_csp=True)
     offer(venue.trader(), venue.market, "no", "0.4")
     page = visitor.page

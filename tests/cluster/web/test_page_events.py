@@ -59,7 +59,7 @@ class Match:
     """An exclusive event with three open markets. Home offers YES at 60 cents, Draw at 30."""
 
     def __init__(self, venue: Venue, name: str) -> None:
-        """Create it."""
+        """Create the event."""
         self.venue = venue
 
         def create(admin: Any) -> list[int]:
@@ -89,7 +89,7 @@ def buy(page: Page, answer: str) -> None:
     page.get_by_role("button", name="Close").click()
 
 
-def test_new_market_has_a_line_in_every_range(visitor: Visitor) -> None:
+def test_new_market_has_a_chart_line_in_every_time_range(visitor: Visitor) -> None:
     venue, page = visitor.venue, visitor.page
     match = Match(venue, "Bergen v Oslo")
     offer(venue.trader(), match.home, "yes", "0.6", "10")

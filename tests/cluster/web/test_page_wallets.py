@@ -47,7 +47,7 @@ def test_network_is_added_and_switched_before_the_wallet_signs(visitor: Visitor)
     expect(page.get_by_text("holds 9,805")).to_be_visible()
 
 
-def test_refusals_and_another_account_are_explained(visitor: Visitor) -> None:
+def test_wallet_refusals_and_account_changes_are_explained(visitor: Visitor) -> None:
     wallet, page = connect(visitor), visitor.page
     wallet.is_phone = True
     deposit = page.get_by_role("button", name="Deposit $200.00")
@@ -72,7 +72,7 @@ class SmartWallet(StrictWallet):
     """Looks like a contract wallet: it has code, and its signatures hold on one network."""
 
     def forward(self, method: str, params: list[Any]) -> Any:
-        """Return what such a wallet answers."""
+        """Answer as a contract wallet does."""
         if method == "personal_sign" and self.chain == MAINNET:
             return "0x" + "11" * 100
         return "0x6000" if method == "eth_getCode" else super().forward(method, params)

@@ -1,4 +1,4 @@
-"""API keys and logins end everywhere: in all processes, and for streams that are open."""
+"""Revoking an API key or login takes effect in all processes and on open streams."""
 
 import json
 import time
@@ -39,13 +39,13 @@ PUBLIC = "https://trade.example"
 
 @pytest.fixture(scope="module")
 def other(venue: Venue, tmp_path_factory: pytest.TempPathFactory) -> Iterator[OtherWeb]:
-    """Return a second process, which people open under a public address."""
+    """Return a second web process that has a public URL."""
     web = OtherWeb(venue.terminal.data, tmp_path_factory.mktemp("other"), urls=[PUBLIC])
     with web.running():
         yield web
 
 
-def test_streams_end_with_their_key_or_login_in_every_process(
+def test_streams_close_in_every_process_when_their_key_or_login_is_revoked(
     venue: Venue, other: OtherWeb
 ) -> None:
     alice, bob = venue.trader(), venue.trader()
@@ -73,7 +73,7 @@ def test_streams_end_with_their_key_or_login_in_every_process(
     assert statuses == [401, 401, 401, 200]
 
 
-def test_operator_ends_all_keys_logins_and_streams_of_an_account(venue: Venue) -> None:
+def test_operator_revokes_all_keys_logins_and_streams_of_an_account(venue: Venue) -> None:
     alice = venue.trader()
     bot = new_program(alice, label="bot")
     assert bot.key is not None
@@ -95,7 +95,7 @@ def test_operator_ends_all_keys_logins_and_streams_of_an_account(venue: Venue) -
     assert venue.terminal("web", "keys", account)["keys"] == []
 
 
-def test_commands_refuse_what_does_not_exist(venue: Venue) -> None:
+def test_web_commands_refuse_unknown_keys_accounts_and_events(venue: Venue) -> None:
     assert "there is no API key 00" in venue.terminal("web", "revoke", "00", code=1)
     assert "give one of" in venue.terminal("web", "revoke", code=2)
     assert "there is no account 99999" in venue.terminal("web", "key", "99999", code=1)
@@ -114,7 +114,7 @@ def test_read_only_key_revokes_itself_but_no_other(venue: Venue) -> None:
     assert [status_of(reader), status_of(trader)] == [401, 200]
 
 
-def test_login_text_for_localhost_is_refused_when_urls_is_set(
+def test_login_challenge_for_localhost_is_refused_when_public_urls_are_set(
     venue: Venue, other: OtherWeb
 ) -> None:
     wallet, browser = venue.wallet(), Browser(other.url)
@@ -132,7 +132,7 @@ def test_login_text_for_localhost_is_refused_when_urls_is_set(
     assert log_in(public, PUBLIC) == 200
 
 
-def test_login_text_does_not_work_again_after_a_logout(venue: Venue) -> None:
+def test_login_challenge_cannot_be_replayed_after_a_logout(venue: Venue) -> None:
     wallet, browser = venue.wallet(), Browser(venue.url)
     text = browser("POST", "/v1/login/challenge", {"address": wallet.address}).json["message"]
     body = {"message": text, "signature": wallet.sign(text)}
@@ -166,7 +166,7 @@ def test_key_login_and_token_of_another_cluster_are_refused(venue: Venue) -> Non
     assert statuses == [{200}, {401}]
 
 
-def test_health_pages_say_that_everything_works(venue: Venue) -> None:
+def test_health_endpoints_report_a_healthy_process(venue: Venue) -> None:
     browser = Browser(venue.url)
     settle(lambda: browser("GET", "/healthz").json["status"] == "ok")
 
@@ -186,7 +186,7 @@ def test_metrics_are_documented_and_not_served_through_a_proxy(venue: Venue) -> 
     assert browser("GET", "/metrics", X_Forwarded_For="203.0.113.7").status == 403
 
 
-def test_only_the_paths_of_the_page_answer_200(venue: Venue) -> None:
+def test_only_known_page_paths_return_200(venue: Venue) -> None:
     browser = Browser(venue.url)
     if status_of(browser, "/") == 404:
         pytest.skip("the page is not built: make page")

@@ -63,8 +63,7 @@ def read(fields: dict[str, Any]) -> SignedOrder:
 
 
 @pytest.mark.parametrize("fields", [FIRST, SECOND])
-def test_an_order_belongs_to_its_wallet(fields: dict[str, Any]) -> None:
-    """And to nobody once a signed field is another one."""
+def test_order_signature_is_valid_until_a_signed_field_changes(fields: dict[str, Any]) -> None:
     assert check_order(read(fields)).owner.hex() == WALLET[2:].lower()
     for name in ("salt", "tokenId", "makerAmount", "takerAmount"):
         with pytest.raises(Problem, match="has not signed this order"):
@@ -83,14 +82,13 @@ def test_an_order_belongs_to_its_wallet(fields: dict[str, Any]) -> None:
         ({**FIRST, "signer": WALLET + "0"}, "not an address"),
     ],
 )
-def test_a_wrong_signature_is_explained(fields: dict[str, Any], why: str) -> None:
-    """In one sentence that says what to change."""
+def test_invalid_signature_error_explains_what_to_change(fields: dict[str, Any], why: str) -> None:
     with pytest.raises(Problem, match=why):
         check_order(read(fields))
 
 
-def test_amounts_become_a_price_and_a_size() -> None:
-    """To buy at once is to spend an amount of money."""
+def test_maker_and_taker_amounts_convert_to_price_and_size() -> None:
+    """An immediate buy order is sized by the money to spend."""
     order, digest, yes = read(FIRST), bytes(32), Token(7, is_yes=True)
     limit = read_terms(order, digest, yes, 100, "GTC", post_only=False)
     assert (limit.market, limit.intent, limit.price, limit.lots) == (
@@ -120,23 +118,23 @@ def test_amounts_become_a_price_and_a_size() -> None:
         ({"timestamp": "1797828592358"}, "GTC", "sign it again"),
     ],
 )
-def test_wrong_amounts_are_explained(changes: dict[str, str], kind: OrderType, why: str) -> None:
-    """Nothing is rounded to what the user did not sign."""
+def test_invalid_amounts_are_rejected_with_a_reason(
+    changes: dict[str, str], kind: OrderType, why: str
+) -> None:
+    """They are never rounded to terms that the user did not sign."""
     order = read({**FIRST, **changes})
     with pytest.raises(Problem, match=why):
         read_terms(order, bytes(32), Token(7, is_yes=True), 100, kind, post_only=False)
 
 
 @pytest.mark.parametrize("number", ["", "x", "1e3", "9" * 78, -1, 1 << 300])
-def test_numbers_fit_into_what_is_signed(number: object) -> None:
-    """All others are refused before anybody computes with them."""
+def test_number_outside_its_signed_type_is_refused(number: object) -> None:
     for name in ("salt", "tokenId", "makerAmount", "expiration"):
         with pytest.raises(msgspec.ValidationError):
             read({**FIRST, name: number})
 
 
-def test_tokens_belong_to_one_exchange() -> None:
-    """Another one knows none of them."""
+def test_token_ids_are_unknown_to_another_exchange() -> None:
     key, other = ServerKey(bytes(32)), ServerKey(bytes([1]) * 32)
     for token in (Token(1, is_yes=True), Token(1, is_yes=False), Token((1 << 31) - 1, is_yes=True)):
         text = token_text(key, token)
@@ -145,8 +143,7 @@ def test_tokens_belong_to_one_exchange() -> None:
             read_token(other, text)
 
 
-def test_orders_are_named_by_number_or_by_what_was_signed() -> None:
-    """Nothing else names one."""
+def test_order_is_identified_only_by_its_number_or_signed_hash() -> None:
     assert read_order(order_text(7)) == (7, 0)
     named = read_order("0x" + "f" * 64)
     assert named is not None

@@ -121,14 +121,13 @@ def channel(venue: Venue, name: str, **request: object) -> Iterator[ClientConnec
 
 
 def tokens(program: Program, market: int) -> list[str]:
-    """Return the tokens of a market, once the server knows it."""
+    """Wait until the web process lists a market, and return its token IDs."""
     path = f"/markets/{condition_text(market)}"
     settle(lambda: program("GET", path).status == 200)
     return [one["token_id"] for one in program("GET", path).json["tokens"]]
 
 
-def test_a_repeated_order_fills_once_whichever_process_answers(venue: Venue) -> None:
-    """The client repeats its bytes because the first process was killed."""
+def test_resent_order_runs_once_after_web_process_is_killed(venue: Venue) -> None:
     alice, market = Program(venue), venue.open_market("Lost")
     order = alice.order(tokens(alice, market)[0], 62, 10)
     with another_process(venue) as (url, process):
@@ -142,8 +141,8 @@ def test_a_repeated_order_fills_once_whichever_process_answers(venue: Venue) -> 
     assert [one["id"] for one in alice("GET", "/data/orders").json["data"]] == [first["orderID"]]
 
 
-def test_a_halt_hides_no_order(venue: Venue) -> None:
-    """An order in the book is neither rejected when it comes again nor said to be gone."""
+def test_resting_order_is_still_reported_during_a_halt(venue: Venue) -> None:
+    """A resend returns the original response, and a cancel fails with the halt as its reason."""
     alice, market = Program(venue), venue.open_market("Halted")
     order = alice.order(tokens(alice, market)[0], 62, 10)
     with another_process(venue) as (url, _):
@@ -162,8 +161,8 @@ def test_a_halt_hides_no_order(venue: Venue) -> None:
     assert canceled == {"canceled": [first["orderID"]], "not_canceled": {}}
 
 
-def test_both_channels_tell_of_an_order_and_its_fill(venue: Venue) -> None:
-    """In terms of the token that was asked for."""
+def test_market_and_user_channels_report_an_order_and_its_fill(venue: Venue) -> None:
+    """Prices and sides refer to the subscribed token."""
     alice, bob, market = Program(venue), Program(venue), venue.open_market("Heard")
     yes, no = tokens(alice, market)
     with (
@@ -174,13 +173,13 @@ def test_both_channels_tell_of_an_order_and_its_fill(venue: Venue) -> None:
         placed = alice("POST", "/order", alice.order(yes, 62, 10)).json["orderID"]
         changes: dict[str, Any] = {}
         while "0.38" not in changes:
-            said = json.loads(public.recv(timeout=30))["price_changes"]
-            changes |= {one["price"]: one for one in said}
+            batch = json.loads(public.recv(timeout=30))["price_changes"]
+            changes |= {one["price"]: one for one in batch}
         change = changes["0.38"]
         assert (change["side"], change["size"], change["best_ask"]) == ("SELL", "10", "0.38")
         bob("POST", "/order", bob.order(no, 38, 4))
-        heard = [json.loads(public.recv(timeout=30)) for _ in range(2)]
-        trade = next(one for one in heard if one["event_type"] == "last_trade_price")
+        messages = [json.loads(public.recv(timeout=30)) for _ in range(2)]
+        trade = next(one for one in messages if one["event_type"] == "last_trade_price")
         assert (trade["price"], trade["size"], trade["side"]) == ("0.38", "4", "BUY")
         alice("DELETE", "/cancel-all")
         while (event := json.loads(private.recv(timeout=30))).get("id") != placed:
@@ -196,18 +195,16 @@ def test_both_channels_tell_of_an_order_and_its_fill(venue: Venue) -> None:
         assert (events[-1]["original_size"], events[-1]["size_matched"]) == ("10", "4")
 
 
-def test_one_message_can_name_hundreds_of_tokens(venue: Venue) -> None:
-    """Those that do not exist stop none of the others."""
+def test_unknown_tokens_in_a_large_subscription_do_not_block_valid_ones(venue: Venue) -> None:
     token = tokens(Program(venue), venue.market)[0]
     unknown = [str(int(token) - number) for number in range(10_000, 10_400)]
     with channel(venue, "market", assets_ids=[*unknown, token]) as public:
-        heard = [json.loads(public.recv(timeout=30)) for _ in range(401)]
-    assert sum(one.get("code") == "not_found" for one in heard) == 400
-    assert [one["asset_id"] for one in heard if "event_type" in one] == [token]
+        messages = [json.loads(public.recv(timeout=30)) for _ in range(401)]
+    assert sum(one.get("code") == "not_found" for one in messages) == 400
+    assert [one["asset_id"] for one in messages if "event_type" in one] == [token]
 
 
-def test_only_the_wallet_places_orders(venue: Venue) -> None:
-    """What is wrong with a request is said, and nothing happens."""
+def test_forged_orders_and_invalid_credentials_are_refused(venue: Venue) -> None:
     alice, bob = Program(venue), Program(venue)
     yes = tokens(alice, venue.market)[0]
     forged = alice.order(yes, 62, 10)
@@ -228,7 +225,7 @@ def test_only_the_wallet_places_orders(venue: Venue) -> None:
         assert alice.browser.send("GET", path, b"", holder).status == status
 
 
-def test_its_keys_only_read_in_the_server_s_own_api(venue: Venue) -> None:
+def test_polymarket_credentials_are_read_only_in_the_native_api(venue: Venue) -> None:
     """Another exchange could have forwarded the login, but not signed an order."""
     alice = Program(venue)
     alice.browser.key = alice.credentials["apiKey"], alice.credentials["secret"]
@@ -250,8 +247,9 @@ def test_its_keys_only_read_in_the_server_s_own_api(venue: Venue) -> None:
         (f"/data/order/{order_text(1)}", 401),
     ],
 )
-def test_a_wrong_request_is_explained(venue: Venue, path: str, status: int) -> None:
-    """In the field that clients show."""
+def test_invalid_request_gets_its_reason_in_the_error_field(
+    venue: Venue, path: str, status: int
+) -> None:
     answer = Browser(venue.url)("GET", f"/polymarket{path}")
     assert answer.status == status
     assert answer.json["error"]

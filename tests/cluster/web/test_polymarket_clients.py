@@ -1,4 +1,4 @@
-"""Public clients of Polymarket trade here as they are, with the packages from PyPI and npm."""
+"""Unmodified Polymarket clients from PyPI and npm trade on this exchange."""
 
 import json
 import shutil
@@ -31,7 +31,7 @@ pytestmark = needs_clients
 
 
 def examples(language: str) -> list[tuple[str, str]]:
-    """Return the programs on the page for these clients, each with its heading."""
+    """Return the example programs in the Polymarket docs, each with its heading."""
     found = []
     for section in PAGE.read_text().split("\n## ")[1:]:
         heading, _, text = section.partition("\n")
@@ -43,7 +43,7 @@ def examples(language: str) -> list[tuple[str, str]]:
 
 @pytest.fixture(scope="module")
 def clients(request: pytest.FixtureRequest) -> Environment:
-    """Return the environment, made once for all runs."""
+    """Return a virtual environment with the clients, cached between runs."""
     assert request.config.cache is not None
     return Environment(request.config.cache.mkdir("polymarket-clients"), PACKAGES)
 
@@ -51,8 +51,8 @@ def clients(request: pytest.FixtureRequest) -> Environment:
 @pytest.mark.parametrize(
     "name", ["unified_client", "first_clob_client", "second_clob_client", "ccxt_client"]
 )
-def test_a_client(venue: Venue, clients: Environment, name: str) -> None:
-    """Credentials, orders, cancels, books, balances, trades, and the channels that it has."""
+def test_public_polymarket_client_trades(venue: Venue, clients: Environment, name: str) -> None:
+    """Covers credentials, orders, cancels, books, balances, trades and channels."""
     run_program(venue, clients, name)
 
 
@@ -83,17 +83,15 @@ def folder(venue: Venue, tmp_path: Path) -> Path:
 
 
 @pytest.mark.parametrize("example", examples("python"), ids=lambda one: one[0])
-def test_an_example_of_the_documentation(
+def test_python_example_in_the_polymarket_docs_runs(
     venue: Venue, clients: Environment, folder: Path, example: tuple[str, str]
 ) -> None:
-    """It runs as it stands there, at the address of this server."""
     assert clients.run(at_server(venue, example[1]), folder=folder)
 
 
-def test_the_example_in_javascript(
+def test_javascript_example_in_the_polymarket_docs_runs(
     venue: Venue, folder: Path, request: pytest.FixtureRequest
 ) -> None:
-    """It runs as it stands there, too."""
     if shutil.which("npm") is None:
         pytest.skip("npm is not installed")
     assert request.config.cache is not None
@@ -112,13 +110,13 @@ def test_the_example_in_javascript(
 
 
 def at_server(venue: Venue, program: str) -> str:
-    """Return a program of the documentation for the address of this server."""
+    """Return an example program with its URL replaced by this server's."""
     assert "127.0.0.1:7500" in program
     return program.replace("127.0.0.1:7500", venue.url.partition("://")[2])
 
 
-def test_prices_are_those_that_a_client_means(clients: Environment) -> None:
-    """Its floating-point numbers are off by up to one unit of what it rounds to."""
+def test_amounts_rounded_by_the_client_convert_to_the_intended_price(clients: Environment) -> None:
+    """The client's floating-point arithmetic is off by up to one rounding unit."""
     for line in clients.run(PROGRAMS / "first_clob_amounts.py").splitlines():
         tick, price, size, side, limit, market = json.loads(line)
         wanted, units = round(price * 10_000), round(float(tick) * 10_000)

@@ -1,4 +1,4 @@
-"""Each parameter of Polymarket's API is obeyed or refused: no cancel or query loses its filter."""
+"""Every parameter of Polymarket's API is applied or refused, never ignored."""
 
 import time
 from base64 import b64encode
@@ -18,7 +18,7 @@ YEAR_2100_NS = 4_102_444_800 * 10**9
 
 
 class Market(NamedTuple):
-    """A market by its names."""
+    """The identifiers of a market."""
 
     number: int
     condition: str
@@ -39,7 +39,7 @@ class Example(NamedTuple):
     began: int
 
     def get(self, path: str) -> Any:
-        """Return the answer to alice, with her key as clients send it from the address."""
+        """Send a GET as alice, with her API key, and return the response."""
         keys = self.alice.credentials
         login = b64encode(f"{keys['apiKey']}:{keys['passphrase']}".encode()).decode()
         names = {**self._asdict(), "user": self.alice.wallet.address}
@@ -144,7 +144,7 @@ def test_a_cursor_continues_in_the_same_order(example: Example) -> None:
     assert (names, second.get("next_cursor")) == (["Big", "Small", "Unopened"], None)
 
 
-def test_a_search_obeys_its_options(example: Example) -> None:
+def test_search_applies_its_options(example: Example) -> None:
     found = example.get("/gamma/public-search?q=odd&search_tags=true&keep_closed_markets=0")
     assert [one["question"] for one in found["events"][0]["markets"]] == [
         "Big",
@@ -185,7 +185,7 @@ def test_positions_and_trades_are_filtered(example: Example, path: str, sizes: l
     assert [one["size"] for one in example.get(f"/data-api/{path}")] == sizes
 
 
-def test_version_2_pages_positions_and_trades(example: Example) -> None:
+def test_version_2_paginates_positions_and_trades(example: Example) -> None:
     first = example.get("/data-api/v2/positions?user={user}&limit=1")
     (position,) = first["data"]
     assert (position["token_id"], position["total_cost_usdc"]) == (example.big.yes, 13)
@@ -290,6 +290,6 @@ def test_an_order_with_an_unknown_condition_is_rejected(example: Example) -> Non
         ("/data-api/holders?market=1", 404),
     ],
 )
-def test_what_cannot_be_obeyed_is_refused(example: Example, path: str, status: int) -> None:
+def test_unsupported_parameter_is_refused(example: Example, path: str, status: int) -> None:
     answer = example.alice("GET", path)
     assert (answer.status, bool(answer.json["error"])) == (status, True)

@@ -61,7 +61,9 @@ def change(socket: ClientConnection, **request: object) -> list[Json]:
     return [json.loads(one) for one in iter(lambda: socket.recv(timeout=30), "PONG")]
 
 
-def test_a_trade_shows_the_takers_side_to_both_sides(venue: Venue, traders: Traders) -> None:
+def test_trade_message_shows_the_takers_side_to_both_parties(
+    venue: Venue, traders: Traders
+) -> None:
     """In the stream and in the list, for a mint, a transfer and a merge."""
     (alice, bob), market = traders, venue.open_market("Sides")
     yes, no = tokens(alice, market)
@@ -97,8 +99,8 @@ def terms_of(order: Json, size: str) -> tuple[str, int, int, str]:
     return order["asset_id"], round(float(order["price"]) * 100), int(order[size]), order["side"]
 
 
-def test_a_long_sweep_names_the_taker_in_every_trade(venue: Venue, traders: Traders) -> None:
-    """It has more fills than the web process keeps of a market."""
+def test_large_sweep_names_the_taker_in_every_trade(venue: Venue, traders: Traders) -> None:
+    """The order has more fills than the web process keeps for a market."""
     (alice, bob), market = traders, venue.open_market("Sweep")
     yes, no = tokens(alice, market)
     for _ in range(2):
@@ -187,7 +189,7 @@ def test_the_user_channel_adds_and_removes_markets(venue: Venue, traders: Trader
         ("user", {"assets_ids": ["1"]}),
     ],
 )
-def test_a_message_that_is_not_understood_is_refused(
+def test_invalid_channel_message_is_refused(
     venue: Venue, traders: Traders, name: str, message: Json
 ) -> None:
     with channel(venue, name, auth=traders.alice.credentials) as socket:
@@ -195,10 +197,10 @@ def test_a_message_that_is_not_understood_is_refused(
         assert json.loads(socket.recv(timeout=30))["code"] == "request_invalid"
 
 
-def test_the_market_channel_sends_all_documented_events(
+def test_market_channel_sends_all_documented_events(
     venue: Venue, traders: Traders, operator: SyncClient
 ) -> None:
-    """Three of them come only with `custom_feature_enabled`."""
+    """Three of them are sent only with `custom_feature_enabled`."""
     (alice, bob), market = traders, venue.open_market("Events")
     yes, no = tokens(alice, market)
     with (
@@ -229,7 +231,9 @@ def test_the_market_channel_sends_all_documented_events(
         assert (result["winning_asset_id"], result["winning_outcome"]) == (no, "No")
 
 
-def test_the_market_channel_obeys_messages_in_their_order(venue: Venue, traders: Traders) -> None:
+def test_market_channel_applies_subscription_changes_in_order(
+    venue: Venue, traders: Traders
+) -> None:
     """A token that is added and removed at once stays removed. `initial_dump` omits the book."""
     alice, market = traders.alice, venue.open_market("Order")
     yes, no = tokens(alice, market)

@@ -18,7 +18,7 @@ DEEP = b"[" * 20_000 + b"]" * 20_000
 
 
 @pytest.mark.integration
-def test_a_cancel_with_a_misplaced_filter_cancels_nothing(venue: Venue) -> None:
+def test_cancel_with_a_misplaced_filter_cancels_nothing(venue: Venue) -> None:
     """An empty object counts as no body."""
     alice, market = venue.trader(), venue.market
     order = {"market": market, "side": "buy", "outcome": "yes", "price": "0.01", "shares": "5"}
@@ -50,8 +50,8 @@ def test_every_write_rejects_unknown_parameters_and_fields(venue: Venue) -> None
 
 
 @pytest.mark.integration
-def test_deep_json_is_rejected_by_all_three_apis(venue: Venue) -> None:
-    """Also within a field that takes any value, or one that is skipped."""
+def test_deeply_nested_json_is_rejected_by_all_three_apis(venue: Venue) -> None:
+    """This includes fields that accept any value, and fields that are skipped."""
     login = {"Cookie": venue.reader.cookie, "X-CSRF-Token": venue.reader.token}
     headers = {**login, "Content-Type": "application/json"}
     for path in ("/v1/orders", "/v1/test-wallet", "/polymarket/books", "/forkast/rpc"):
@@ -60,8 +60,7 @@ def test_deep_json_is_rejected_by_all_three_apis(venue: Venue) -> None:
             assert (answer.status, answer.json["code"]) == (400, "json_invalid"), path
 
 
-def test_only_brackets_outside_of_strings_count_as_depth() -> None:
-    """Long flat lists are fine too."""
+def test_json_depth_ignores_brackets_in_strings_and_long_flat_lists() -> None:
     decoder = JsonDecoder(list[object])
     for value in (['\\"[' * 100, "\\", "{" * 100], [[1]] * 100):
         assert decoder.decode(json.dumps(value)) == value
@@ -72,8 +71,8 @@ def test_only_brackets_outside_of_strings_count_as_depth() -> None:
 
 
 @pytest.mark.integration
-def test_a_number_with_thousands_of_digits_is_not_found(venue: Venue) -> None:
-    """Python refuses to convert it."""
+def test_id_with_thousands_of_digits_is_not_found(venue: Venue) -> None:
+    """Python refuses to convert such a number."""
     for path in ("orders/", "orders/by-client-id/", "markets/", "events/"):
         assert venue.reader("GET", f"/v1/{path}{'9' * 5_000}").status == 404
 
@@ -98,8 +97,10 @@ def test_a_number_with_thousands_of_digits_is_not_found(venue: Venue) -> None:
         (["nonsense, 203.0.113.7"], "203.0.113.7"),
     ],
 )
-def test_the_client_is_the_last_hop_that_is_no_trusted_proxy(lines: list[str], client: str) -> None:
-    """What others send as X-Forwarded-For does not count."""
+def test_client_address_is_the_last_hop_that_is_not_a_trusted_proxy(
+    lines: list[str], client: str
+) -> None:
+    """X-Forwarded-For entries from untrusted senders are ignored."""
     proxies = Proxies(["127.0.0.1/32", "192.0.2.0/24"])
     headers = combine([(b"x-forwarded-for", one.encode()) for one in lines])
     assert proxies.client_address(headers, "127.0.0.1") == client

@@ -1,4 +1,4 @@
-"""A restored cluster gives lost numbers to others, who inherit no key, login, text or history."""
+"""A restored cluster reuses lost IDs. Their new owners inherit no key, login, text or history."""
 
 import os
 import shutil
@@ -44,7 +44,7 @@ class Restored(NamedTuple):
 
     terminal: Terminal
     urls: list[str]
-    """Of a process that was restarted, one that ran on, and one that was frozen meanwhile."""
+    """Three web processes: restarted, kept running, and frozen during the restore."""
     alice: Browser
     alices_bot: Browser
     bob: Browser
@@ -140,10 +140,10 @@ def test_history_of_the_lost_log_is_not_shown_even_without_a_recorder(restored: 
 
 
 @pytest.mark.parametrize("has_history", [True, False])
-def test_rows_of_12dd9f1_are_adopted_only_by_their_own_account_or_market(
+def test_rows_of_release_12dd9f1_are_adopted_only_by_their_own_account_or_market(
     restored: Restored, tmp_path: Path, *, has_history: bool
 ) -> None:
-    """Those rows have only numbers. The evidence is in the history, or in the nodes' events."""
+    """Those rows hold only numeric IDs. The history or the nodes' events identify the owner."""
     data, file = restored.terminal.data, tmp_path / "released.db"
     with closing(open_database(file)) as old, closing(open_database(history_address(data))) as new:
         old.migrate(SCHEMA, MIGRATIONS[:2])
@@ -181,7 +181,7 @@ def test_texts_of_a_lost_market_are_not_shown_for_its_successor(restored: Restor
         assert_texts_are_right(url)
 
 
-def test_new_entry_inherits_nothing_and_may_take_a_lost_slug(restored: Restored) -> None:
+def test_new_catalogue_entry_inherits_nothing_and_may_reuse_a_lost_slug(restored: Restored) -> None:
     restored.terminal("market", "create", "2", "Sleet")
     assert restored.terminal("web", "describe", "market", "3", "--slug", "snow")["slug"] == "snow"
     entry = restored.terminal("web", "describe", "market", "2", "--source", "The airport")

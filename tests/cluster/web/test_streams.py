@@ -1,4 +1,4 @@
-"""Streams: the whole state first, then every change, also after a break."""
+"""WebSocket streams send a snapshot and then every update, also after a reconnect."""
 
 import json
 from collections.abc import Iterator
@@ -16,13 +16,13 @@ pytestmark = pytest.mark.integration
 
 
 class Stream:
-    """A connection that leaves heartbeats out."""
+    """A WebSocket connection that skips heartbeats."""
 
     def __init__(self, socket: ClientConnection) -> None:
         """Read from a socket."""
         self.socket = socket
 
-    def say(self, **request: object) -> None:
+    def send(self, **request: object) -> None:
         """Send a request."""
         self.socket.send(json.dumps(request))
 
@@ -55,12 +55,11 @@ def order(market: int, side: str, outcome: str, price: str, shares: str) -> dict
     return {"market": market, "side": side, "outcome": outcome, "price": price, "shares": shares}
 
 
-def test_a_book_is_the_whole_state_and_then_each_change(venue: Venue) -> None:
-    """Nobody has to log in, and sequences show that nothing is missing."""
+def test_book_stream_sends_a_snapshot_and_then_consecutive_updates(venue: Venue) -> None:
     alice, market = venue.trader(), venue.open_market("Followed")
     alice("POST", "/v1/orders", order(market, "buy", "yes", "0.4", "10"))
     with stream(Browser(venue.url)) as public:
-        public.say(op="subscribe", channel="book", market=market)
+        public.send(op="subscribe", channel="book", market=market)
         first = public.next()
         assert (first["type"], first["bids"], first["asks"]) == ("snapshot", [["0.4", "10"]], [])
         alice("POST", "/v1/orders", order(market, "buy", "no", "0.5", "3"))
@@ -69,11 +68,11 @@ def test_a_book_is_the_whole_state_and_then_each_change(venue: Venue) -> None:
         assert second["previous"] == first["sequence"] < second["sequence"]
 
 
-def test_trades_and_tickers_tell_of_a_fill(venue: Venue) -> None:
-    """Who comes later gets the trades before."""
+def test_trade_and_ticker_streams_report_a_fill(venue: Venue) -> None:
+    """A later subscriber gets the earlier trades."""
     alice, bob, market = venue.trader(), venue.trader(), venue.open_market("Traded")
     with stream(alice) as public:
-        public.say(op="subscribe", channel="trades", market=market)
+        public.send(op="subscribe", channel="trades", market=market)
         assert public.next()["data"] == []
         alice("POST", "/v1/orders", order(market, "buy", "yes", "0.4", "10"))
         bob("POST", "/v1/orders", order(market, "buy", "no", "0.6", "4"))
@@ -82,20 +81,19 @@ def test_trades_and_tickers_tell_of_a_fill(venue: Venue) -> None:
             ("0.4", "4", "sell")
         ]
     with stream(alice) as public:
-        public.say(op="subscribe", channel="trades", market=market)
+        public.send(op="subscribe", channel="trades", market=market)
         assert public.next()["data"] == traded
-        public.say(op="subscribe", channel="tickers", market=market)
+        public.send(op="subscribe", channel="tickers", market=market)
         message = public.next()
         while message["data"][0]["last_price"] is None:
             message = public.next()
         assert message["data"][0]["volume"] == "4"
 
 
-def test_an_account_misses_nothing_while_it_is_away(venue: Venue) -> None:
-    """After a break the events behind the last sequence come, and no others."""
+def test_account_stream_resumes_with_exactly_the_missed_events(venue: Venue) -> None:
     alice, bob, market = venue.trader(), venue.trader(), venue.open_market("Private")
     with stream(alice) as own:
-        own.say(op="subscribe", channel="account")
+        own.send(op="subscribe", channel="account")
         state = own.next()
         assert state["type"] == "snapshot"
         assert state["balances"] == {"cash": "1000", "locked": "0", "withdrawing": "0"}
@@ -106,7 +104,7 @@ def test_an_account_misses_nothing_while_it_is_away(venue: Venue) -> None:
     for _ in range(3):
         bob("POST", "/v1/orders", order(market, "buy", "no", "0.5", "2"))
     with stream(alice) as own:
-        own.say(op="subscribe", channel="account", after=opened["sequence"])
+        own.send(op="subscribe", channel="account", after=opened["sequence"])
         missed: list[Any] = []
         update: Any = None
         while len(missed) < 3:
@@ -121,8 +119,8 @@ def test_an_account_misses_nothing_while_it_is_away(venue: Venue) -> None:
     assert update["positions"][0]["yes"] == "6"
 
 
-def test_private_streams_need_a_login_from_our_own_page(venue: Venue) -> None:
-    """Another site's page cannot use the cookie, and mistakes end no connection."""
+def test_private_streams_need_a_login_from_the_same_origin(venue: Venue) -> None:
+    """Another site cannot use the cookie. An invalid request does not close the connection."""
     alice = venue.trader()
     with stream(Browser(venue.url)) as public:
         for request, code in (
@@ -131,9 +129,9 @@ def test_private_streams_need_a_login_from_our_own_page(venue: Venue) -> None:
             ({"op": "dance"}, "request_invalid"),
             ({"op": "subscribe"}, "request_invalid"),
         ):
-            public.say(**request)
+            public.send(**request)
             assert public.next()["code"] == code
-        public.say(op="ping")
+        public.send(op="ping")
         assert public.next() == {"type": "pong"}
     with pytest.raises(InvalidStatus) as refused, stream(alice, origin="https://evil.example"):
         pass

@@ -1,4 +1,4 @@
-"""Public streams: slow readers skip what is old, and then have the newest state."""
+"""Public streams: a slow reader skips old updates and gets the latest state."""
 
 from quorumbook.cluster.web.stream.topics import Topic
 
@@ -7,12 +7,12 @@ class Numbers(Topic):
     """A stream whose state is a number."""
 
     def __init__(self) -> None:
-        """Begin with 0."""
+        """Start at 0."""
         super().__init__()
         self.number = 0
 
     def count(self) -> None:
-        """Go on by one."""
+        """Increment the number."""
         self.number += 1
         self.publish(b"+%d" % self.number)
 
@@ -21,23 +21,23 @@ class Numbers(Topic):
 
 
 class Reader:
-    """Somebody who notes what came."""
+    """A subscriber that records its messages."""
 
     def __init__(self) -> None:
-        """Read fast."""
+        """Start as a fast reader."""
         self.is_slow = False
         self.seen: list[bytes] = []
 
     def send(self, message: bytes) -> None:
-        """Note a message."""
+        """Record a message."""
         self.seen.append(message)
 
     def announce_shutdown(self) -> None:
-        """Stay."""
+        """Ignore the shutdown."""
 
 
-def test_a_slow_reader_gets_the_newest_state_and_goes_on() -> None:
-    """The others get every update, and nobody gets one without the state before it."""
+def test_slow_reader_skips_to_the_latest_state_and_continues() -> None:
+    """Other readers get every update. No reader gets an update without the preceding state."""
     topic, fast, slow = Numbers(), Reader(), Reader()
     topic.add(fast)
     topic.add(slow)
@@ -54,8 +54,7 @@ def test_a_slow_reader_gets_the_newest_state_and_goes_on() -> None:
     assert slow.seen == [b"=0", b"+1", b"=4", b"+5"]
 
 
-def test_a_topic_without_followers_ends() -> None:
-    """So that nothing is written for nobody."""
+def test_topic_without_subscribers_is_closed() -> None:
     topic, reader = Numbers(), Reader()
     topic.add(reader)
     topic.remove(reader)

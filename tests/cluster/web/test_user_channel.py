@@ -18,11 +18,11 @@ pytestmark = pytest.mark.integration
 
 
 async def no_feed(account: int) -> None:
-    """Stand for a cluster that is gone."""
+    """Simulate an unreachable cluster."""
     raise NotConnectedError(f"nobody tells of account {account}")
 
 
-def test_a_client_notices_that_its_events_have_ended() -> None:
+def test_user_channel_closes_when_its_event_feed_ends() -> None:
     """An open connection without events would look like a market without trades."""
 
     async def follow() -> None:

@@ -33,7 +33,7 @@ def frame(opcode: Opcode, data: bytes, *, fin: bool = True) -> bytes:
 
 @contextmanager
 def opened(venue: Venue, path: str) -> Iterator[Connection]:
-    """Open a WebSocket whose frames are written by hand."""
+    """Open a WebSocket for sending raw frames."""
     with connected(venue.url) as connection:
         connection.socket.sendall(HANDSHAKE.format(path=path, cookie="a" * 20_000).encode())
         assert connection.head()[0] == 101
@@ -41,7 +41,7 @@ def opened(venue: Venue, path: str) -> Iterator[Connection]:
 
 
 def next_frame(connection: Connection) -> tuple[int, bytes]:
-    """Return the opcode and the payload of the next short frame that is no heartbeat."""
+    """Return the opcode and payload of the next short frame, skipping heartbeats."""
     while True:
         first, size = connection.input.read(2)
         payload = connection.input.read(
@@ -72,7 +72,9 @@ def test_fragments_are_joined_with_control_frames_between_them(venue: Venue, pat
 
 
 @pytest.mark.parametrize("path", list(PINGS)[:2])
-def test_a_bad_message_gets_one_error_and_the_connection_goes_on(venue: Venue, path: str) -> None:
+def test_invalid_message_gets_one_error_and_the_connection_stays_open(
+    venue: Venue, path: str
+) -> None:
     """Deep JSON, a character that is split between fragments, and binary fragments."""
     ping, pong = PINGS[path]
     with opened(venue, path) as connection:
@@ -87,10 +89,10 @@ def test_a_bad_message_gets_one_error_and_the_connection_goes_on(venue: Venue, p
 
 
 @every_socket
-def test_a_breach_of_the_protocol_closes_the_connection_with_its_code(
+def test_protocol_violation_closes_the_connection_with_the_matching_code(
     venue: Venue, path: str
 ) -> None:
-    """Fragments do not get around the limit of a message's size."""
+    """The message size limit also applies to fragmented messages."""
     begun, half = frame(Opcode.TEXT, b"{", fin=False), b" " * (MESSAGE_BYTES_MAX // 2)
     for frames, code in (
         (frame(Opcode.CONT, b"{}"), 1_002),
@@ -107,8 +109,8 @@ def test_a_breach_of_the_protocol_closes_the_connection_with_its_code(
         assert (opcode, int.from_bytes(payload[:2])) == (Opcode.CLOSE, code)
 
 
-def test_a_handshake_that_is_not_valid_gets_a_reason(venue: Venue) -> None:
-    """The answer to another version names the one that the server has."""
+def test_invalid_handshake_is_refused_with_a_reason(venue: Venue) -> None:
+    """The response to an unsupported version names the supported one."""
     handshake = HANDSHAKE.format(path="/v1/stream", cookie="").encode()
     with connected(venue.url) as connection:
         connection.socket.sendall(handshake.replace(b"Version: 13", b"Version: 99"))

@@ -1,4 +1,4 @@
-"""What a browser or a program does with the web API, over real connections."""
+"""An HTTP client that uses the web API as a browser or a trading program does."""
 
 import hmac
 import json
@@ -15,7 +15,7 @@ from quorumbook.node.wallet.signature import address_of
 
 
 class Answer(NamedTuple):
-    """An HTTP answer."""
+    """An HTTP response."""
 
     status: int
     headers: dict[str, str]
@@ -23,12 +23,12 @@ class Answer(NamedTuple):
 
     @property
     def json(self) -> Any:
-        """Return what the body says."""
+        """Return the body parsed as JSON."""
         return json.loads(self.content)
 
 
 class Wallet:
-    """A key of the chain that signs texts as wallets do."""
+    """An Ethereum key that signs messages as a wallet does."""
 
     def __init__(self, secret: bytes) -> None:
         """Use a private key."""
@@ -49,10 +49,10 @@ class Wallet:
 
 
 class Browser:
-    """Keeps a cookie, and the token that goes with it."""
+    """An HTTP client that keeps a session cookie and its CSRF token."""
 
     def __init__(self, url: str) -> None:
-        """Open the server's page."""
+        """Start without a login."""
         self.url = url
         self.cookie = ""
         self.token = ""

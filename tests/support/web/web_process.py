@@ -1,4 +1,4 @@
-"""Another web process for a cluster, as if on another machine, and a cluster to go with it."""
+"""Runs an additional web process for a cluster, as if on another machine."""
 
 import json
 import secrets
@@ -48,7 +48,7 @@ class OtherWeb:
 
     @contextmanager
     def running(self) -> Iterator["subprocess.Popen[bytes]"]:
-        """Run it, once it accepts orders."""
+        """Start the process and wait until it accepts orders."""
         command = [sys.executable, "-m", "quorumbook.cluster", "web", "run", "--json"]
         log = self.folder / "output.log"
         with (
@@ -66,12 +66,12 @@ class OtherWeb:
 
 
 def is_ready(url: str) -> bool:
-    """Return whether a web process says that it accepts orders."""
+    """Return whether a web process reports that it accepts orders."""
     return status_of(Browser(url), "/readyz") == 200
 
 
 def status_of(browser: Browser, path: str = "/v1/balances") -> int:
-    """Return the status of the answer to a GET; 0 if nobody listens."""
+    """Return the HTTP status of a GET, or 0 if the connection fails."""
     try:
         return browser("GET", path).status
     except OSError:
@@ -98,13 +98,13 @@ def program(url: str, name: str, secret: str) -> Browser:
 
 
 def new_program(owner: Browser, **terms: object) -> Browser:
-    """Return a program with a new API key of somebody who is logged in."""
+    """Return a program with a new API key of a logged-in user."""
     made = owner("POST", "/v1/api-keys", {"scopes": ["read", "trade"], **terms}).json
     return program(owner.url, made["key"]["id"], made["secret"])
 
 
 def revoke_itself(bot: Browser) -> int:
-    """Return the status with which a program's revocation of its own key is answered."""
+    """Revoke a program's own API key, and return the HTTP status."""
     assert bot.key is not None
     return bot("DELETE", f"/v1/api-keys/{bot.key[0]}").status
 
@@ -143,6 +143,6 @@ def account_stream(browser: Browser, *, subscribes: bool = True) -> Iterator[Cli
 def closing_of(socket: ClientConnection) -> tuple[int, str]:
     """Return code and reason with which the server closes a stream."""
     with pytest.raises(ConnectionClosed) as closed:
-        [socket.recv(30) for _ in range(40)]  # A heartbeat comes every second.
+        [socket.recv(30) for _ in range(40)]  # The server sends a heartbeat every second.
     assert closed.value.rcvd is not None
     return closed.value.rcvd.code, closed.value.rcvd.reason
