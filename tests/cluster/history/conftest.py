@@ -30,7 +30,7 @@ def address(request: pytest.FixtureRequest, tmp_path: Path) -> str:
 
 @pytest.fixture(scope="module", params=["sqlite", "postgresql"])
 def shared_address(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> str:
-    """Return the same for all tests of a module."""
+    """Return the address of a database of each kind, shared by all tests of a module."""
     return _address(request, tmp_path_factory.mktemp("shared"))
 
 

@@ -1,7 +1,7 @@
-"""Kills recorder, nodes and database again and again, and compares the history with a replay.
+"""Kill recorder, nodes and database repeatedly, then compare the history with a replay.
 
-`python -m tests.cluster.history.kills [--commands N] [--kills N] [--postgresql]`. Ends with code 1
-if any row is missing, there twice, or different.
+Run `python -m tests.cluster.history.kills [--commands N] [--kills N] [--postgresql]`. It exits with
+1 if any row is missing, duplicated or different.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Balances and shares follow from private events alone, whatever happens on the exchange."""
+"""Balances and positions can be derived from the event feeds alone."""
 
 from typing import Any
 
@@ -17,7 +17,7 @@ from tests.support.flows.strategies import Setting, Step, endings, flows, settin
 from tests.support.history.venue_log import Holdings, feeds_of, holdings_of
 
 FEW = max(1, FEWER // 3)
-"""Each is a log of a hundred entries."""
+"""Few examples, because each is a log of a hundred entries."""
 
 
 class Follower:
@@ -38,7 +38,7 @@ class Follower:
         self.rows.take_private(feeds[1])
 
     def holdings(self) -> dict[int, Holdings]:
-        """Return what accounts have."""
+        """Return the cash and shares of each account."""
         found = {account: Holdings(0, {}) for account in self.rows.modes}
         for account, balance in self.accounting.balances.items():
             found[account] = Holdings(balance.cash, {})
@@ -60,7 +60,7 @@ def check(pair: Any) -> None:
 
 
 def check_entries(accounting: Accounting) -> None:
-    """The amounts of an account's entries add up to its cash; no cost is without its shares."""
+    """Check that statement entries add up to the cash, and that no cost is without shares."""
     cash: dict[int, int] = {}
     for account, *_, amount, after, _yes, _no, _yes_cost, _no_cost, _profit in accounting.entries:
         cash[account] = cash.get(account, 0) + amount
@@ -75,10 +75,9 @@ def check_entries(accounting: Accounting) -> None:
 
 @settings(max_examples=FEW)
 @given(setting=settings_of_flows, steps=flows, ending=endings)
-def test_holdings_follow_from_events(
+def test_holdings_derived_from_events_match_the_engine_after_every_log_entry(
     setting: Setting, steps: list[Step], ending: list[Step]
 ) -> None:
-    """After every log entry each account has what the engine says, to the last micro-USDC."""
     flow = setting.start()
     for _ in flow.run([*steps, *ending]):
         pass
@@ -87,16 +86,16 @@ def test_holdings_follow_from_events(
 
 @settings(max_examples=FEW)
 @given(setting=settings_of_flows, seed=st.integers(0, 2**32), ending=endings)
-def test_holdings_follow_from_events_with_a_vault(
+def test_holdings_derived_from_events_match_the_engine_with_a_vault(
     setting: Setting, seed: int, ending: list[Step]
 ) -> None:
-    """Also where batches pay withdrawals and owners leave."""
+    """Covers withdrawals paid by batches, and exits."""
     flow = setting.start(BoundPair(setting.genesis(), 60, 1_000_000))
     for _ in flow.run([*dense_steps(seed, 100), *ending]):
         pass
     check(flow.pair)
 
 
-def test_every_kind_of_entry_has_a_name() -> None:
-    """Numbers in the database keep their meaning."""
+def test_statement_entry_types_are_numbered_1_to_12() -> None:
+    """These numbers are stored in the database."""
     assert [int(kind) for kind in EntryType] == list(range(1, 13))

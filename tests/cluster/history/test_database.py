@@ -1,4 +1,4 @@
-"""What SQLite and PostgreSQL promise alike."""
+"""The database layer behaves the same on SQLite and PostgreSQL."""
 
 import stat
 from concurrent.futures import ThreadPoolExecutor
@@ -26,7 +26,7 @@ def create_notes(transaction: Transaction) -> None:
 
 
 def add_count(transaction: Transaction) -> None:
-    """Add a column to it."""
+    """Add a column to the table."""
     transaction.execute("ALTER TABLE notes ADD COLUMN count BIGINT NOT NULL DEFAULT 0")
 
 
@@ -36,8 +36,7 @@ def rows_of(database: Database) -> list[tuple[object, ...]]:
         return transaction.rows("SELECT * FROM notes ORDER BY id")
 
 
-def test_values_come_back_as_they_went_in(address: str) -> None:
-    """Integers of 64 bits, any text, and bytes; sums are integers, too."""
+def test_integers_text_and_bytes_round_trip_through_the_database(address: str) -> None:
     database = open_database(address)
     database.migrate("notes", [create_notes])
     wanted = [(1, "100 % 'quoted' ? \N{SNOWMAN}", b"\0\xff"), ((1 << 63) - 1, None, None)]
@@ -54,8 +53,7 @@ def test_values_come_back_as_they_went_in(address: str) -> None:
     database.close()
 
 
-def test_a_transaction_that_fails_changes_nothing(address: str) -> None:
-    """And the database can be used afterwards."""
+def test_failed_transaction_is_rolled_back(address: str) -> None:
     database = open_database(address)
     database.migrate("notes", [create_notes])
     with pytest.raises(ConstraintError), database.transaction() as transaction:  # noqa: PT012
@@ -68,8 +66,7 @@ def test_a_transaction_that_fails_changes_nothing(address: str) -> None:
     database.close()
 
 
-def test_migrations_run_once(address: str) -> None:
-    """Also when several processes start together; a newer database is refused by an older one."""
+def test_concurrent_migrations_run_once_and_a_newer_schema_is_refused(address: str) -> None:
     databases = [open_database(address) for _ in range(4)]
     with ThreadPoolExecutor(4) as threads:
         list(threads.map(lambda one: one.migrate("notes", [create_notes]), databases))
@@ -85,8 +82,7 @@ def test_migrations_run_once(address: str) -> None:
         database.close()
 
 
-def test_writers_wait_for_each_other(address: str) -> None:
-    """Who holds a lock reads what nobody else changes until the end of the transaction."""
+def test_lock_serializes_concurrent_writers(address: str) -> None:
     database = open_database(address)
     database.migrate("notes", [create_notes])
     with database.transaction() as transaction:
@@ -105,8 +101,7 @@ def test_writers_wait_for_each_other(address: str) -> None:
     database.close()
 
 
-def test_a_reader_sees_one_state(address: str) -> None:
-    """And does not stop a writer."""
+def test_reader_sees_one_snapshot_and_does_not_block_a_writer(address: str) -> None:
     database = open_database(address)
     database.migrate("notes", [create_notes])
     with database.transaction(read_only=True) as reader:
@@ -118,8 +113,7 @@ def test_a_reader_sees_one_state(address: str) -> None:
     database.close()
 
 
-def test_a_server_that_restarts_can_be_used_again(postgresql: PostgresqlServer) -> None:
-    """The transaction at that moment fails; the next one connects again."""
+def test_database_reconnects_after_a_server_restart(postgresql: PostgresqlServer) -> None:
     database = open_database(postgresql.create_database("restarted"))
     database.migrate("notes", [create_notes])
     postgresql.kill()
@@ -130,8 +124,7 @@ def test_a_server_that_restarts_can_be_used_again(postgresql: PostgresqlServer) 
     database.close()
 
 
-def test_files_are_private_and_missing_ones_are_named(tmp_path: Path) -> None:
-    """What accounts did is for the owner of the folder."""
+def test_sqlite_files_are_private_and_missing_or_corrupt_ones_are_reported(tmp_path: Path) -> None:
     file = tmp_path / "new" / "history.db"
     with pytest.raises(DatabaseError, match="there is no database"):
         open_database(file, create=False)
@@ -144,8 +137,7 @@ def test_files_are_private_and_missing_ones_are_named(tmp_path: Path) -> None:
         open_database(file).version("notes")
 
 
-def test_no_message_repeats_a_password() -> None:
-    """Addresses can hold one."""
+def test_database_errors_do_not_contain_the_password() -> None:
     pytest.importorskip("psycopg")
     database = open_database("postgresql://user:secret@127.0.0.1:1/name")
     with pytest.raises(DatabaseUnavailableError) as failure:
@@ -156,8 +148,9 @@ def test_no_message_repeats_a_password() -> None:
     assert "secret" not in str(refusal.value)
 
 
-def test_where_the_database_is(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """A file in the cluster's folder, unless the environment or a saved address says otherwise."""
+def test_history_address_comes_from_environment_then_saved_address_then_default(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.delenv("QUORUMBOOK_HISTORY", raising=False)
     assert history_address(tmp_path) == str(tmp_path / "history" / "history.db")
     (tmp_path / "history").mkdir()

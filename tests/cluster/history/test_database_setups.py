@@ -62,7 +62,7 @@ def await_claim(database: Database) -> None:
     claim()
 
 
-def test_statement_ends_at_its_limit(address: str) -> None:
+def test_statement_times_out_at_its_limit(address: str) -> None:
     with notes_in(address) as database:
         with (
             pytest.raises(DatabaseUnavailableError, match="statement timeout"),
@@ -72,7 +72,7 @@ def test_statement_ends_at_its_limit(address: str) -> None:
         assert rows_of(database) == []
 
 
-def test_wait_for_a_lock_ends_at_its_limit(address: str) -> None:
+def test_lock_wait_times_out_at_its_limit(address: str) -> None:
     with notes_in(address) as database, database.transaction() as holder:
         holder.lock("notes")
         with (
@@ -82,7 +82,7 @@ def test_wait_for_a_lock_ends_at_its_limit(address: str) -> None:
             waiter.lock("notes")
 
 
-def test_wait_for_a_frozen_server_ends_at_its_limit(postgresql: PostgresqlServer) -> None:
+def test_wait_for_a_frozen_server_times_out(postgresql: PostgresqlServer) -> None:
     with notes_in(postgresql.create_database("frozen")) as database:
         with database.transaction(read_only=True) as transaction:
             ((process,),) = transaction.rows("SELECT pg_backend_pid()")
@@ -162,7 +162,7 @@ def test_statement_pooler_is_refused(postgresql: PostgresqlServer) -> None:
 @pytest.mark.parametrize(
     ("encoding", "stored"), [("SQL_ASCII", "2 \N{EURO SIGN}"), ("LATIN1", "2 \\u20ac")]
 )
-def test_no_name_stops_a_database_in_use(
+def test_non_ascii_market_name_is_recorded_in_a_non_utf8_database(
     postgresql: PostgresqlServer, tmp_path: Path, encoding: str, stored: str
 ) -> None:
     name = encoding.lower()
@@ -182,7 +182,7 @@ def test_no_name_stops_a_database_in_use(
         assert history.markets()[-1].name == stored
 
 
-def test_each_missing_right_is_named(postgresql: PostgresqlServer, tmp_path: Path) -> None:
+def test_each_missing_privilege_is_named(postgresql: PostgresqlServer, tmp_path: Path) -> None:
     owner = postgresql.create_database("rights")
     database = open_database(postgresql.address("rights", "recorder"))
     with pytest.raises(LoginError, match="does not exist"):
@@ -307,7 +307,7 @@ def test_nothing_is_written_to_a_deleted_sqlite_file(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     "mistake", ["postgresql+psycopg://u:secret@h/n", "mysql://h/n", "host=h password=secret"]
 )
-def test_address_of_another_kind_does_not_become_a_file(mistake: str) -> None:
+def test_unsupported_database_url_is_not_treated_as_a_file_name(mistake: str) -> None:
     with pytest.raises(UnsuitableDatabaseError, match="USER@HOST") as refusal:
         open_database(mistake)
     assert "secret" not in str(refusal.value)

@@ -1,4 +1,4 @@
-"""docs/history.md says what is there."""
+"""docs/history.md matches the product."""
 
 import re
 from contextlib import redirect_stdout
@@ -16,8 +16,9 @@ from tests.support.paths import ROOT
 DOCUMENT = (ROOT / "docs" / "history.md").read_text()
 
 
-def test_the_example_works(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """It prints an account's fills and its profit."""
+def test_history_docs_example_prints_fills_and_profit(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     exchange = Exchange(tmp_path)
     exchange.trade(Intent.BUY_YES, 100, 0.40)
     exchange.trade(Intent.SELL_YES, 100, 0.55)
@@ -34,8 +35,7 @@ def test_the_example_works(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> N
     assert output.getvalue().endswith("\n15000000\n")
 
 
-def test_all_metrics_are_listed() -> None:
-    """With the names that Prometheus shows."""
+def test_history_docs_list_every_metric() -> None:
     collectors = RecorderMetrics(Progress()), PublisherMetrics(PublisherProgress())
     found = [one for collector in collectors for one in collector.collect()]
     families = [one for one in found if one.name.startswith(PREFIX)]

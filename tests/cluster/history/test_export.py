@@ -43,8 +43,9 @@ def rows_of(file: Path, delimiter: str = ",") -> list[dict[str, str]]:
 
 
 @pytest.mark.parametrize("form", ["csv", "parquet"])
-def test_an_interrupted_export_continues(history: History, tmp_path: Path, form: str) -> None:
-    """Wherever it ended, each row is there once, even if half a page was written."""
+def test_interrupted_export_resumes_and_writes_each_row_once(
+    history: History, tmp_path: Path, form: str
+) -> None:
     target = tmp_path / "fills"
 
     def make(state: State) -> Output:
@@ -76,8 +77,9 @@ def test_an_interrupted_export_continues(history: History, tmp_path: Path, form:
         assert table.column("price").to_pylist() == [one.price for one in fills]
 
 
-def test_values_are_what_spreadsheets_read(history: History, tmp_path: Path) -> None:
-    """Numbers with decimals, times without letters, and names of codes."""
+def test_csv_export_uses_spreadsheet_formats_for_numbers_and_times(
+    history: History, tmp_path: Path
+) -> None:
     run = CliRunner().invoke
     words = ["history", "export", "fills", "--account", "1", "--json"]
     with pytest.MonkeyPatch.context() as patch:
@@ -103,15 +105,14 @@ def test_values_are_what_spreadsheets_read(history: History, tmp_path: Path) -> 
 @pytest.mark.parametrize(
     "text", ["=1+1", "+1", "-1", "@SUM(A1)", "\t=1", "\r=1", " =1", "\uff1d1", "|calc", "%0A"]
 )
-def test_text_is_never_a_formula(text: str) -> None:
-    """An apostrophe comes before what would begin one."""
+def test_csv_text_that_looks_like_a_formula_is_escaped(text: str) -> None:
     assert csv_text.safe_text(text) == f"'{text}"
     assert csv_text.safe_text(f"a{text}") == f"a{text}"
     assert csv_text.safe_text("") == ""
 
 
-def test_long_numbers_keep_their_digits() -> None:
-    """Spreadsheets round what has more than 15 digits, unless it is text."""
+def test_csv_ids_longer_than_15_digits_are_written_as_text() -> None:
+    """Spreadsheets would round them."""
     fill = FillRecord(1, 10**18, 1, 0, 1, 10**15 - 1, 2470830511193023799, 1, 1, 1, 1, 1, 1, 1)
     found = dict(
         zip(csv_text.head(FillRecord), csv_text.cells(fill, decimal_comma=False), strict=True)

@@ -129,8 +129,8 @@ def test_publisher_continues_after_retention_deleted_its_messages(
     assert first + history.publish(server) == history.events()
 
 
-def test_publisher_counts_on_from_an_old_bookmark(history: Recorded, server: str) -> None:
-    """It was killed before it saved the newest one, and the messages have expired since."""
+def test_publisher_resumes_from_an_outdated_bookmark(history: Recorded, server: str) -> None:
+    """The publisher was killed before saving its bookmark, and the messages have expired."""
     subject = "quorumbook-bookmarks.markets"
     count = history.publish(server)
     old = administer(server, lambda js: js.get_last_msg("quorumbook-bookmarks", subject))

@@ -1,4 +1,4 @@
-"""Past months can be on other PostgreSQL servers: two real ones here."""
+"""Past months can be moved to other PostgreSQL servers. These tests run two servers."""
 
 from collections.abc import Iterator
 from itertools import count
@@ -71,7 +71,7 @@ def servers(postgresql: PostgresqlServer, other: PostgresqlServer) -> Servers:
 
 
 def everything(history: History, moments: list[int]) -> list[object]:
-    """Return what all questions answer."""
+    """Return the results of all history queries."""
     found = answers(history, moments)
     for account in (ME, MAKER):
         found += [history.fills(account), history.fills(account, until_ns=FEBRUARY_NS, limit=5)]
@@ -96,8 +96,8 @@ def tables(address: str) -> dict[str, int]:
     return found
 
 
-def leave_behind(address: str, table: str) -> None:
-    """Do what a move does before it is killed."""
+def create_leftover(address: str, table: str) -> None:
+    """Create the table that an interrupted move leaves."""
     database = open_database(address)
     with database.transaction() as transaction:
         transaction.execute(f"CREATE TABLE {table} (stamp_ns BIGINT)")
@@ -110,8 +110,10 @@ def plan(database: Database, statement: str) -> str:
         return "\n".join(row for (row,) in transaction.rows(f"EXPLAIN (VERBOSE) {statement}"))
 
 
-def test_past_months_can_be_on_other_servers(servers: Servers, tmp_path: Path) -> None:
-    """All answers stay as they were, recording goes on, and the months can be removed there."""
+def test_moving_past_months_to_other_servers_changes_no_query_result(
+    servers: Servers, tmp_path: Path
+) -> None:
+    """Recording continues, and the moved months can be removed later."""
     exchange = Exchange(tmp_path, markets=2, step_ns=DAY_NS)
     exchange.execute(c.Place(MAKER, 1, Intent.BUY_YES, 1_000, 700, 10**6))  # It rests all the time.
     while exchange.driver.venue.stamp_ns < MARCH_NS + 3 * DAY_NS:
@@ -126,7 +128,7 @@ def test_past_months_can_be_on_other_servers(servers: Servers, tmp_path: Path) -
         list(move_before(database, MARCH_NS, ["nowhere"]))
     with pytest.raises(DeploymentError, match="nothing is recorded after"):
         list(move_before(database, MARCH_NS + 31 * DAY_NS, ["near", "far"]))
-    leave_behind(servers.far, "history_trades_1970_01")
+    create_leftover(servers.far, "history_trades_1970_01")
     assert list(move_before(database, FEBRUARY_NS, ["far"])) == ["1970_01"]
     assert list(move_before(database, MARCH_NS, ["near", "far"])) == ["1970_02"]
     assert list(move_before(database, MARCH_NS, ["near", "far"])) == []
@@ -151,10 +153,9 @@ def test_past_months_can_be_on_other_servers(servers: Servers, tmp_path: Path) -
 @pytest.mark.parametrize(
     ("table", "key"), [("history_entries", "account"), ("history_trades", "market")]
 )
-def test_a_query_with_the_key_goes_to_one_server(
+def test_query_by_account_or_market_scans_only_one_server(
     servers: Servers, tmp_path: Path, table: str, key: str
 ) -> None:
-    """The plan has one part, which runs at the server of that month and account or market."""
     database = open_database(servers.address)
     HistoryWriter(database)
     with database.transaction() as transaction:  # As databases of earlier versions are.

@@ -1,4 +1,4 @@
-"""Profit, calculated by hand for each example: average cost, and first in, first out."""
+"""Realized profit in worked examples, by average cost and by FIFO."""
 
 from pathlib import Path
 
@@ -29,7 +29,7 @@ def gains(history: History) -> list[float]:
     return [one.gain / USDC for one in history.disposals(ME)]
 
 
-def test_a_round_trip(tmp_path: Path) -> None:
+def test_profit_of_a_round_trip_is_proceeds_minus_cost(tmp_path: Path) -> None:
     """100 shares for 40, sold for 55: 15."""
     exchange = Exchange(tmp_path)
     exchange.trade(BUY_YES, 100, 0.40)
@@ -39,11 +39,11 @@ def test_a_round_trip(tmp_path: Path) -> None:
         assert gains(history) == [15]
 
 
-def test_a_partial_sale(tmp_path: Path) -> None:
-    """100 at 0.40 and 100 at 0.60 cost 0.50 on average; 50 sold at 0.70 bring 50 x 0.20 = 10.
+def test_partial_sale_realizes_different_profit_by_average_cost_and_fifo(tmp_path: Path) -> None:
+    """100 at 0.40 and 100 at 0.60 average 0.50, so selling 50 at 0.70 realizes 10.
 
-    First in, first out they are of those at 0.40: 50 x 0.30 = 15. The other 150 have cost 75, and
-    are worth 105 at the last price.
+    By FIFO the 50 cost 0.40, which realizes 15. The other 150 cost 75 on average, and are worth 105
+    at the last price.
     """
     exchange = Exchange(tmp_path)
     exchange.trade(BUY_YES, 100, 0.40)
@@ -57,7 +57,7 @@ def test_a_partial_sale(tmp_path: Path) -> None:
         assert gains(history) == [15]
 
 
-def test_a_sale_of_shares_from_two_purchases(tmp_path: Path) -> None:
+def test_fifo_splits_a_sale_across_two_purchases(tmp_path: Path) -> None:
     """150 sold at 0.70: 100 x 0.30 of the first and 50 x 0.10 of the second purchase."""
     exchange = Exchange(tmp_path)
     exchange.trade(BUY_NO, 100, 0.40)
@@ -68,7 +68,7 @@ def test_a_sale_of_shares_from_two_purchases(tmp_path: Path) -> None:
         assert gains(history) == [30, 5]
 
 
-def test_fees_are_part_of_it(tmp_path: Path) -> None:
+def test_profit_includes_fees(tmp_path: Path) -> None:
     """2% of p(1-p) for each share at 0.50: 0.50 for 100. Bought and sold at 0.50, that is -1."""
     exchange = Exchange(tmp_path, taker_fee_bps=200)
     exchange.trade(BUY_YES, 100, 0.50)
@@ -80,8 +80,8 @@ def test_fees_are_part_of_it(tmp_path: Path) -> None:
         assert standing.fees == usdc(1)
 
 
-def test_pairs_that_merge_by_themselves(tmp_path: Path) -> None:
-    """YES for 0.40 and NO for 0.50 are 1 together: 100 x 0.10. Each half of a pair brings 0.50."""
+def test_automatic_merge_of_yes_and_no_realizes_profit(tmp_path: Path) -> None:
+    """YES at 0.40 and NO at 0.50 merge into 1: 100 x 0.10. Each side is credited with 0.50."""
     exchange = Exchange(tmp_path, mode=AccountMode.NET)
     exchange.trade(BUY_YES, 100, 0.40)
     exchange.trade(BUY_NO, 100, 0.50)
@@ -90,8 +90,8 @@ def test_pairs_that_merge_by_themselves(tmp_path: Path) -> None:
         assert gains(history) == [10, 0]
 
 
-def test_a_split_of_which_one_half_is_sold(tmp_path: Path) -> None:
-    """Each half of a set has cost 0.50. 100 NO sold at 0.45: -5; then YES wins: 100 - 50 = 50."""
+def test_split_gives_each_side_a_cost_of_one_half(tmp_path: Path) -> None:
+    """100 NO sold at 0.45 realize -5. Then YES wins: 100 - 50 = 50."""
     exchange = Exchange(tmp_path)
     exchange.execute(c.Split(ME, 1, 100 * SHARE))
     exchange.trade(SELL_NO, 100, 0.45)
@@ -102,8 +102,8 @@ def test_a_split_of_which_one_half_is_sold(tmp_path: Path) -> None:
         assert gains(history) == [-5, 50]
 
 
-def test_a_merge_on_request(tmp_path: Path) -> None:
-    """100 YES for 30 and 40 NO for 24; 40 pairs bring 40, and have cost 12 and 24: 4."""
+def test_manual_merge_realizes_profit(tmp_path: Path) -> None:
+    """100 YES cost 30 and 40 NO cost 24. Merging 40 pairs pays 40 for a cost of 12 + 24."""
     exchange = Exchange(tmp_path)
     exchange.trade(BUY_YES, 100, 0.30)
     exchange.trade(BUY_NO, 40, 0.60)
@@ -114,7 +114,7 @@ def test_a_merge_on_request(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(("price", "expected"), [(10_000, 60), (0, -40)])
-def test_a_resolution(tmp_path: Path, price: int, expected: int) -> None:
+def test_resolution_realizes_payout_minus_cost(tmp_path: Path, price: int, expected: int) -> None:
     """100 YES for 40 are worth 100 or nothing."""
     exchange = Exchange(tmp_path)
     exchange.trade(BUY_YES, 100, 0.40)
@@ -125,8 +125,8 @@ def test_a_resolution(tmp_path: Path, price: int, expected: int) -> None:
         assert gains(history) == [expected]
 
 
-def test_a_void_market(tmp_path: Path) -> None:
-    """It pays 0.50 for every share: 100 YES for 40 and 50 NO for 35 bring 10 and -10."""
+def test_void_market_realizes_one_half_per_share(tmp_path: Path) -> None:
+    """100 YES bought for 40 realize 10, and 50 NO bought for 35 realize -10."""
     exchange = Exchange(tmp_path)
     exchange.trade(BUY_YES, 100, 0.40)
     exchange.trade(BUY_NO, 50, 0.70)
@@ -137,7 +137,7 @@ def test_a_void_market(tmp_path: Path) -> None:
         assert gains(history) == [10, -10]
 
 
-def test_a_conversion_moves_the_cost(tmp_path: Path) -> None:
+def test_conversion_moves_the_cost_to_the_new_positions(tmp_path: Path) -> None:
     """100 NO of A for 80 become 100 YES of B and of C, which have cost 40 each: no profit yet.
 
     Those of B are sold at 0.30: -10. Those of C at 0.45: 5.
@@ -152,10 +152,10 @@ def test_a_conversion_moves_the_cost(tmp_path: Path) -> None:
         assert gains(history) == [0, -10, 5]
 
 
-def test_a_conversion_that_pays(tmp_path: Path) -> None:
-    """100 NO of A for 45 and of B for 50 bring 100 in cash, and YES of C for nothing: 5.
+def test_conversion_that_pays_cash_realizes_profit(tmp_path: Path) -> None:
+    """100 NO of A for 45 and of B for 50 convert to 100 in cash and YES of C at no cost.
 
-    The fee is 0.01 a share, so it is 4. C wins, and brings 100.
+    The profit is 5, less a fee of 0.01 per share.
     """
     exchange = Exchange(tmp_path, markets=3, conversion_fee_bps=100)
     exchange.trade(BUY_NO, 100, 0.45, market=1)
@@ -168,7 +168,7 @@ def test_a_conversion_that_pays(tmp_path: Path) -> None:
         assert (position.yes, position.yes_cost) == (100 * SHARE, 0)
 
 
-def test_a_merge_of_all_outcomes(tmp_path: Path) -> None:
+def test_merge_of_all_outcomes_realizes_profit(tmp_path: Path) -> None:
     """100 YES of A, B and C for 20, 30 and 40 are 100 together: 10."""
     exchange = Exchange(tmp_path, markets=3)
     for market, price in ((1, 0.20), (2, 0.30), (3, 0.40)):
@@ -179,7 +179,7 @@ def test_a_merge_of_all_outcomes(tmp_path: Path) -> None:
         assert sum(one.gain for one in history.disposals(ME)) == usdc(10)
 
 
-def test_a_dearer_purchase_after_a_sale(tmp_path: Path) -> None:
+def test_sale_keeps_the_average_cost_and_a_later_purchase_changes_it(tmp_path: Path) -> None:
     """A sale leaves the average alone: 200 for 80, 100 sold at 0.50: 10; 100 more for 60.
 
     Then 200 have cost 100. Sold at 0.45 they bring 90: -10.

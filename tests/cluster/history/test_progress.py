@@ -1,4 +1,4 @@
-"""How far a recorder of the history is behind."""
+"""The recorder's lag metric."""
 
 import pytest
 
@@ -13,8 +13,8 @@ def clock(monkeypatch: pytest.MonkeyPatch) -> list[float]:
     return times
 
 
-def test_a_recorder_that_keeps_up_is_not_behind(clock: list[float]) -> None:
-    """While others trade, the exchange is always ahead, and each entry waits for a moment only."""
+def test_recorder_that_keeps_up_has_no_lag(clock: list[float]) -> None:
+    """Under load the exchange is always ahead, but no entry waits long."""
     progress = Progress()
     for second in range(100):
         clock.append(float(second))
@@ -23,8 +23,7 @@ def test_a_recorder_that_keeps_up_is_not_behind(clock: list[float]) -> None:
         assert progress.lag_seconds == 0
 
 
-def test_one_that_does_not_is_behind_since_the_first_missing_entry(clock: list[float]) -> None:
-    """Whether it records too slowly or nothing at all."""
+def test_recorder_lag_is_the_age_of_the_oldest_unrecorded_entry(clock: list[float]) -> None:
     progress = Progress()
     progress.advance(10, 10)
     clock.append(5.0)

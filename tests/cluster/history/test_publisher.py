@@ -28,8 +28,9 @@ def server(tmp_path: Path) -> Iterator[str]:
         yield running.address
 
 
-def test_each_event_is_published_once(server: str, tmp_path: Path) -> None:
-    """A publisher that is ended at any moment, and started again, leaves no gap and no double."""
+def test_each_event_is_published_once_across_publisher_restarts(
+    server: str, tmp_path: Path
+) -> None:
     from quorumbook.cluster.history.nats_broker import NatsBroker  # noqa: PLC0415
 
     exchange = Exchange(tmp_path)

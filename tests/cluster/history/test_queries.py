@@ -1,4 +1,4 @@
-"""Questions about the past have the answers that the exchange gave at that time."""
+"""History queries match the engine's state at the time."""
 
 from collections.abc import Callable, Iterator
 from functools import partial
@@ -26,7 +26,7 @@ MARKETS = (1, 2, 3)
 
 
 class Past:
-    """What the engine said at some log indexes."""
+    """The engine's state at each log index."""
 
     def __init__(self) -> None:
         self.holdings: dict[int, dict[int, Holdings]] = {}
@@ -36,7 +36,7 @@ class Past:
 
 @pytest.fixture(scope="module")
 def past(shared_address: str) -> Iterator[tuple[History, Past]]:
-    """Return a history of a busy exchange, and what the engine said meanwhile."""
+    """Return the history of a busy exchange, and the engine's states to compare with."""
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(history_writer, "BOOKS_EVERY", 50)
         patch.setattr(history_writer, "LOG_ROW_BYTES", 2_000)
@@ -78,8 +78,9 @@ def all_pages(ask: Callable[..., Page[Any]], **options: Any) -> list[Any]:
         assert len(page.items) == 7
 
 
-def test_accounts_at_past_log_indexes(past: tuple[History, Past]) -> None:
-    """Cash and shares are those that the engine had then, also asked by time."""
+def test_past_balances_and_positions_match_the_engine_by_log_index_and_time(
+    past: tuple[History, Past],
+) -> None:
     history, engine = past
     for index in sorted(engine.holdings)[::37]:
         for account, expected in engine.holdings[index].items():
@@ -90,8 +91,7 @@ def test_accounts_at_past_log_indexes(past: tuple[History, Past]) -> None:
                 assert shares == expected.shares
 
 
-def test_books_at_past_log_indexes(past: tuple[History, Past]) -> None:
-    """The depth is that of the engine after the same log entry."""
+def test_past_order_books_match_the_engine(past: tuple[History, Past]) -> None:
     history, engine = past
     for index, market in sorted(engine.depths)[::29]:
         book = history.book(market, index)
@@ -106,8 +106,7 @@ def test_books_at_past_log_indexes(past: tuple[History, Past]) -> None:
         history.book(1, 10**9)
 
 
-def test_pages(past: tuple[History, Past]) -> None:
-    """All pages together have each item once, in order, both ways."""
+def test_pagination_returns_each_item_once_in_both_directions(past: tuple[History, Past]) -> None:
     history, _ = past
     for account in range(1, ACCOUNTS + 1):
         for method in (history.fills, history.entries, history.orders):
@@ -121,8 +120,7 @@ def test_pages(past: tuple[History, Past]) -> None:
         history.fills(1, limit=0)
 
 
-def test_fills_and_orders_agree(past: tuple[History, Past]) -> None:
-    """An order's filled lots, value and fees are the sums of its fills."""
+def test_order_totals_equal_the_sums_of_their_fills(past: tuple[History, Past]) -> None:
     history, _ = past
     for account in range(1, ACCOUNTS + 1):
         sums: dict[int, tuple[int, int, int]] = {}
@@ -136,8 +134,9 @@ def test_fills_and_orders_agree(past: tuple[History, Past]) -> None:
 
 
 @pytest.mark.parametrize("width_s", [7, 60, 180, 3_600])
-def test_candles_are_those_of_the_trades(past: tuple[History, Past], width_s: int) -> None:
-    """Computed here from all trades, one by one; gaps carry the last price."""
+def test_candles_match_the_trades_and_gaps_carry_the_last_price(
+    past: tuple[History, Past], width_s: int
+) -> None:
     history, engine = past
     width, end = width_s * SECOND_NS, max(engine.stamps.values()) + 1
     trades: list[TradeRecord] = all_pages(partial(history.trades, 1), oldest_first=True)
@@ -152,8 +151,9 @@ def test_candles_are_those_of_the_trades(past: tuple[History, Past], width_s: in
     assert history.candles(1, width, since_ns=later[0].start_ns + 1, until_ns=1 << 62) == later
 
 
-def test_markets_and_leaders(past: tuple[History, Past]) -> None:
-    """Volume is that of the trades, open interest that of the accounts; rankings are sorted."""
+def test_market_statistics_match_the_trades_and_leaders_are_sorted(
+    past: tuple[History, Past],
+) -> None:
     history, engine = past
     for one in history.markets():
         trades = all_pages(partial(history.trades, one.market))
@@ -166,8 +166,7 @@ def test_markets_and_leaders(past: tuple[History, Past]) -> None:
         history.leaders(by="luck")
 
 
-def test_an_empty_database_is_named(address: str) -> None:
-    """Whoever asks too early is told how a history begins."""
+def test_empty_database_error_explains_how_to_start_recording(address: str) -> None:
     open_database(address).close()
     with pytest.raises(DatabaseError, match="quorumbook up --history"):
         History.open(address)

@@ -1,4 +1,4 @@
-"""The same history comes from saved logs alone."""
+"""The history can be rebuilt from saved logs alone."""
 
 from pathlib import Path
 
@@ -51,8 +51,8 @@ def contents(database: Database) -> dict[str, list[Row]]:
         return {name: sorted(transaction.rows(f"SELECT * FROM history_{name}")) for name in tables}  # noqa: S608
 
 
-def test_a_history_is_rebuilt_from_an_archive(tmp_path: Path) -> None:
-    """Also behind what a recorder has written before it was off for too long."""
+def test_history_is_rebuilt_from_an_archive(tmp_path: Path) -> None:
+    """A rebuild also continues a history that a recorder has partly written."""
     log = VenueLog(3, 300, ENDING)
     node = LoggedNode(tmp_path, log)
     assert next(committed_entries([node.archive])).index == 1
@@ -74,8 +74,8 @@ def test_a_history_is_rebuilt_from_an_archive(tmp_path: Path) -> None:
         database.close()
 
 
-def test_a_gap_is_named(tmp_path: Path) -> None:
-    """A node alone has only the end of its log."""
+def test_gap_in_the_saved_log_is_reported(tmp_path: Path) -> None:
+    """Without an archive, a node has only the end of its log."""
     node = LoggedNode(tmp_path, VenueLog(3, 300), archived=False)
     with pytest.raises(AuditError, match=r"entries 1 to \d+ are missing"):
         list(committed_entries([node.folder]))

@@ -1,4 +1,4 @@
-"""A recorder of a real node: each event once, whatever fails."""
+"""The recorder against a real node: each event is recorded once, despite failures."""
 
 import asyncio
 from collections.abc import AsyncIterator
@@ -85,8 +85,7 @@ def check(node: SingleNode, address: Path) -> None:
 
 
 @with_single_node(limits=BRISK)
-async def test_everything_is_recorded(node: SingleNode) -> None:
-    """What happened before the recorder began, and what happens while it runs."""
+async def test_recorder_records_past_and_live_events(node: SingleNode) -> None:
     with TemporaryDirectory() as folder:
         file = Path(folder) / "history.db"
         await set_up_market(node)
@@ -99,8 +98,7 @@ async def test_everything_is_recorded(node: SingleNode) -> None:
 
 
 @with_single_node(limits=BRISK)
-async def test_a_recorder_can_be_ended_and_started_twice_at_any_time(node: SingleNode) -> None:
-    """Events are neither lost nor recorded twice."""
+async def test_restarted_and_concurrent_recorders_record_each_event_once(node: SingleNode) -> None:
     random = Random(1)
     with TemporaryDirectory() as folder:
         file = Path(folder) / "history.db"
@@ -119,7 +117,7 @@ async def test_a_recorder_can_be_ended_and_started_twice_at_any_time(node: Singl
 
 
 @with_single_node(limits=BRISK)
-async def test_a_recorder_can_start_while_others_trade(node: SingleNode) -> None:
+async def test_recorder_can_start_while_others_trade(node: SingleNode) -> None:
     """It does not wait for a pause before it records private events."""
     with TemporaryDirectory() as folder:
         file = Path(folder) / "history.db"
@@ -144,8 +142,10 @@ async def test_a_recorder_can_start_while_others_trade(node: SingleNode) -> None
 
 
 @with_single_node(limits=BRISK)
-async def test_a_recorder_that_is_far_behind_catches_up(node: SingleNode) -> None:
-    """Without an interruption, however much waits: it reads no more than it can write."""
+async def test_recorder_catches_up_on_a_large_backlog_without_reconnecting(
+    node: SingleNode,
+) -> None:
+    """It reads no faster than it can write."""
     with TemporaryDirectory() as folder, pytest.MonkeyPatch.context() as patch:
         patch.setattr(event_stream, "WAITING_MOST", 20_000)
         patch.setattr(following, "WRITE_BYTES", 20_000)

@@ -68,7 +68,7 @@ async def test_older_dump_of_the_last_release_is_read_and_continued(node: Single
 
 
 @with_single_node(limits=BRISK)
-async def test_shorter_or_longer_log_with_other_events_is_not_recorded(node: SingleNode) -> None:
+async def test_log_that_diverges_from_the_history_is_not_recorded(node: SingleNode) -> None:
     with TemporaryDirectory() as folder:
         file = Path(folder) / "history.db"
         await set_up_market(node)
@@ -90,7 +90,9 @@ async def test_shorter_or_longer_log_with_other_events_is_not_recorded(node: Sin
 
 
 @with_single_node(limits=BRISK)
-async def test_recorder_of_another_cluster_ends_and_leaves_the_history(node: SingleNode) -> None:
+async def test_recorder_of_another_cluster_exits_without_changing_the_history(
+    node: SingleNode,
+) -> None:
     with TemporaryDirectory() as folder:
         file = Path(folder) / "history.db"
         await set_up_market(node)
@@ -132,7 +134,7 @@ def test_rewind_keeps_a_copy_and_continues_after_an_interruption(
         assert answers(kept) == lost
 
 
-def test_candles_end_now_only_while_a_recorder_keeps_up(tmp_path: Path) -> None:
+def test_candles_extend_to_now_only_while_the_recorder_is_current(tmp_path: Path) -> None:
     exchange, day_ns = Exchange(tmp_path), 86_400 * 10**9
     exchange.trade(Intent.BUY_YES, 1, 0.40)
     with exchange.history() as history, closing(open_database(history.name)) as database:

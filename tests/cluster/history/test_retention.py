@@ -1,4 +1,4 @@
-"""Old events can be removed: what is asked about later moments stays as it was."""
+"""Removing old events does not change the results of queries about later times."""
 
 from pathlib import Path
 
@@ -17,11 +17,11 @@ pytestmark = pytest.mark.integration
 
 DAY_NS = 86_400 * 10**9
 FEBRUARY_NS = 31 * DAY_NS
-"""Of 1970, in which the tests begin."""
+"""February 1970: the tests' clock starts at the epoch."""
 
 
 def answers(history: History, moments: list[int]) -> list[object]:
-    """Return what is asked about some log indexes."""
+    """Return the books, positions and balances at these log indexes."""
     found: list[object] = []
     for index in moments:
         found.append(history.book(1, index))
@@ -41,8 +41,9 @@ def traded_for_two_months(address: str, folder: Path) -> Exchange:
     return exchange
 
 
-def test_orders_that_have_ended_can_go_too(address: str, tmp_path: Path) -> None:
-    """Those that are open stay, whenever they were placed."""
+def test_retention_can_remove_closed_orders_but_keeps_open_ones(
+    address: str, tmp_path: Path
+) -> None:
     traded_for_two_months(address, tmp_path)
     database = open_database(address)
     remove_before(database, FEBRUARY_NS, with_orders=True)
@@ -53,8 +54,9 @@ def test_orders_that_have_ended_can_go_too(address: str, tmp_path: Path) -> None
         assert all(one.opened_ns >= FEBRUARY_NS for one in later)
 
 
-def test_months_can_be_kept_beside_the_history(address: str, tmp_path: Path) -> None:
-    """As tables, which `pg_dump` can save; SQLite has none."""
+def test_old_months_can_be_detached_as_tables_only_in_postgresql(
+    address: str, tmp_path: Path
+) -> None:
     traded_for_two_months(address, tmp_path)
     database = open_database(address)
     if database.kind == "sqlite":
@@ -72,8 +74,9 @@ def test_months_can_be_kept_beside_the_history(address: str, tmp_path: Path) -> 
     database.close()
 
 
-def test_later_answers_stay(address: str, tmp_path: Path) -> None:
-    """Positions, cash and books after the removal are the same; earlier ones are refused."""
+def test_retention_keeps_later_query_results_and_refuses_earlier_queries(
+    address: str, tmp_path: Path
+) -> None:
     exchange = Exchange(tmp_path, step_ns=DAY_NS)
     exchange.execute(c.Place(MAKER, 1, Intent.BUY_YES, 1_000, 700, 10**6))  # It rests all the time.
     exchange.trade(Intent.BUY_YES, 100, 0.40)

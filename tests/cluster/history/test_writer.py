@@ -1,4 +1,4 @@
-"""What is recorded equals what the engine says."""
+"""The recorded history equals the engine's state."""
 
 from random import Random
 
@@ -40,13 +40,10 @@ def recorded_holdings(database: Database) -> dict[int, Holdings]:
 
 
 @pytest.mark.parametrize(("seed", "known_most"), [(0, 1_000), (1, 5)])
-def test_holdings_equal_those_of_the_engine(
+def test_recorded_holdings_match_the_engine(
     address: str, seed: int, known_most: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """For every account, however events are split into transactions, and after restarts.
-
-    Also if there are more accounts and positions than memory may hold.
-    """
+    """This holds for any transaction size, after restarts, and when the cache overflows."""
     monkeypatch.setattr(history_writer, "KNOWN_MOST", known_most)
     database = open_database(address)
     random = Random(seed)
@@ -68,5 +65,5 @@ def test_holdings_equal_those_of_the_engine(
 
 
 def with_money(holdings: dict[int, Holdings]) -> dict[int, Holdings]:
-    """Return the accounts that have ever had something; here all of them."""
+    """Return the accounts that have cash or shares."""
     return {account: one for account, one in holdings.items() if one.cash or one.shares}

@@ -1,7 +1,7 @@
-"""Have the vault settle trading that makes a batch of 33 million gas under rules 1.
+"""Settle a trading scenario that needs a batch of 33 million gas under rules version 1.
 
-`python -m tests.cluster.settlement.heaviest_batch` ends with code 1 if a batch needs more than half
-of what a transaction may have. It takes some minutes.
+`python -m tests.cluster.settlement.heaviest_batch` exits with 1 if a batch needs more than half of
+the transaction gas limit. It takes a few minutes.
 """
 
 import sys
@@ -31,15 +31,15 @@ from tests.support.settlement.gas_meter import GasMeter
 
 SINGLES, OUTCOMES, PAID, ORDERS = 690, 256, 64, 39_000
 OWNERS = range(2, 8 + PAID)
-"""Accounts of the vault; 4 to 6 share a word of its storage."""
+"""Vault accounts. Accounts 4 to 6 share a storage word."""
 DEPOSIT = 10**9
 
 
 class Recorded(BoundVenue):
-    """Keeps the payload of each batch, and compares no ledgers: there are too many markets."""
+    """A venue that records batch payloads. It skips the ledger comparison, which would be slow."""
 
     def __init__(self) -> None:
-        """Start under rules 2, with the limits by default."""
+        """Start under rules version 2, with the default limits."""
         self.payloads: list[bytes] = []
         super().__init__(Genesis(bytes(16), 0, OPERATOR_KEY, genesis().limits, 2), step_ns=10**6)
 

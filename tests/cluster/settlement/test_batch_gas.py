@@ -1,6 +1,6 @@
-"""No trading makes a batch that needs more gas than the engine has counted.
+"""No batch needs more gas than the engine has estimated for it.
 
-Hypothesis searches for the batch that needs most of what was counted for it. Run it longer with
+Hypothesis searches for the batch that comes closest to its estimate. Run it longer with
 HYPOTHESIS_PROFILE=soak.
 """
 
@@ -25,14 +25,14 @@ from tests.support.settlement.gas_meter import GasMeter
 pytestmark = pytest.mark.integration
 
 OWNERS: Final = range(1, 14)
-"""Accounts of the vault: four share a word of its storage."""
+"""Vault accounts. Four accounts share a storage word."""
 OUTCOMES: Final = range(1, 7)
 SINGLES: Final = range(7, 13)
 CASH: Final = 10**9
 
 
 class Meter(Protocol):
-    """Something else that settles batches."""
+    """A second vault that settles the same batches."""
 
     def settle(self, payload: bytes) -> int:
         """Settle a batch; return the gas that it needs."""
@@ -52,7 +52,7 @@ class MeteredVenue(BoundVenue):
         self._meter = meter
         self.names = 0
         self.accounts = [one.account.number for one in self.state.vault.accounts[1:]]
-        # Whoever holds YES and NO apart can convert what the vault has never heard of.
+        # A subaccount in hold mode can convert positions that the vault has never seen.
         self.execute(a.SubaccountOpen(self.accounts[4], AccountMode.HOLD))
         self.holder = len(self.state.accounts) - 1
         self.execute(a.Transfer(self.accounts[4], self.holder, CASH // 2, 1))
@@ -76,7 +76,7 @@ class MeteredVenue(BoundVenue):
             self.needed.append(self._meter.settle(batch.payload.payload))
 
     def trade(self, market: int, buyer: int, seller: int) -> None:
-        """Let one account buy of another."""
+        """Match a YES buyer with a NO buyer."""
         for who, intent in ((buyer, Intent.BUY_YES), (seller, Intent.BUY_NO)):
             self.names += 1
             self.try_execute(
@@ -89,7 +89,7 @@ class MeteredVenue(BoundVenue):
         self.try_execute(life.Convert(self.holder, 1, 1, (market - 1,)))
 
     def resolve(self, market: int) -> None:
-        """Close a market and name its price; for an outcome, that of all."""
+        """Close and resolve a market, or all markets of its exclusive event."""
         family = OUTCOMES if market in OUTCOMES else [market]
         self.apply_commands(c.MarketClose(one) for one in family)
         self.apply_records([])
@@ -97,17 +97,17 @@ class MeteredVenue(BoundVenue):
             self.try_execute(c.MarketResolve(one, 10_000 if one == market else 0))
 
     def postpone(self, market: int) -> None:
-        """Name a later time than ever before."""
+        """Move a market's closing time later."""
         self.names += 1
         later = self.venue.stamp_ns + self.names * 1_000 * SECOND_NS
         self.try_execute(life.MarketTimes(market, closes_at_ns=later))
 
     def withdraw(self, who: int) -> None:
-        """Ask for some money."""
+        """Request a small withdrawal."""
         self.try_execute(a.WithdrawRequest(self.accounts[who], 1_000))
 
     def seal(self) -> float:
-        """Let time seal the next batch; return how much of what was counted for it it needed."""
+        """Advance time to seal a batch; return its gas as a fraction of the estimate."""
         while self.venue.work_pending:
             self.apply_records([])
         counted, before = self.state.vault.gas, len(self.needed)
@@ -149,8 +149,10 @@ def meter() -> GasMeter:
 
 @settings(max_examples=max(5, FEWER // 5), suppress_health_check=list(HealthCheck), deadline=None)
 @given(flow=st.lists(steps, min_size=5, max_size=40))
-def test_no_batch_needs_more_gas_than_was_counted(meter: GasMeter, flow: list[Any]) -> None:
-    """For a batch of any kind: so the engine seals each before it is too heavy."""
+def test_no_batch_needs_more_gas_than_the_engine_estimates(
+    meter: GasMeter, flow: list[Any]
+) -> None:
+    """The engine relies on the estimate to seal a batch before it is too large."""
     with meter.undone():
         venue = MeteredVenue(meter)
         shares = [0.0]

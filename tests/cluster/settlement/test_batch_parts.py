@@ -1,4 +1,4 @@
-"""A batch that no transaction can carry settles in parts, and comes to the same."""
+"""A batch too large for one transaction settles in parts, with the same result."""
 
 import asyncio
 from contextlib import AsyncExitStack
@@ -84,15 +84,15 @@ class DividingVault:
 
 @settings(max_examples=FEWER, suppress_health_check=list(HealthCheck), deadline=None)
 @given(flow=st.lists(steps, min_size=5, max_size=40))
-def test_parts_of_any_batch_come_to_the_same(flow: list[Any]) -> None:
-    """The vault accepts each of them by itself, however small they are."""
+def test_batch_settled_in_parts_gives_the_same_ledger(flow: list[Any]) -> None:
+    """The vault accepts each part by itself, however small the parts are."""
     venue = MeteredVenue(DividingVault())
     for what, *subjects in (*flow, ("seal",)):
         getattr(venue, what)(*subjects)
 
 
-def test_what_a_batch_pays_out_can_be_spent_in_it() -> None:
-    """An owner without cash wins a market, and buys in another one: that part comes later."""
+def test_payout_is_ordered_before_the_part_that_spends_it() -> None:
+    """An owner without cash wins one market and buys in another, in the same batch."""
     poor, rich = 2, 3
     ledger = Ledger(1, bytes(20), address_of(1), version=2)
     for owner in (poor, rich):
@@ -120,8 +120,8 @@ def test_what_a_batch_pays_out_can_be_spent_in_it() -> None:
     assert ledger.totals == Totals(locked=2 * CASH)
 
 
-def test_a_withdrawal_must_wait_for_the_account_s_cash() -> None:
-    """With a borrowed micro-USDC an exit would stay open, and allow a freeze."""
+def test_withdrawal_part_must_follow_all_cash_changes_of_its_account() -> None:
+    """One borrowed micro-USDC would keep an exit open, and allow a freeze."""
     batch = Payload(withdrawals=((2, CASH),))
     with pytest.raises(NotInBatchError, match="before the cash of account 2 is final"):
         remainder(batch, [replace(batch, cash=((2, 1), (3, -1)))])
@@ -213,10 +213,10 @@ def sealed(chain_url: str) -> tuple[Development, ModelVenue]:
     return development, asyncio.run(seal(development))
 
 
-def test_settlers_go_on_after_a_batch_that_settled_in_parts(
+def test_settlers_continue_after_a_batch_settled_in_parts(
     sealed: tuple[Development, ModelVenue], tmp_path: Path
 ) -> None:
-    """Operators prepare, sign and send the parts; settlers send the batch, and all is the same."""
+    """Operators prepare, sign and send the parts. Settlers then send the batch itself."""
     development, venue = sealed
     file = tmp_path / "parts.json"
     operators = Operators(development, tmp_path)
@@ -242,10 +242,10 @@ def test_settlers_go_on_after_a_batch_that_settled_in_parts(
 
 
 @pytest.mark.parametrize("is_finished", [False, True])
-def test_a_theft_in_parts_is_noticed_and_taken_back(
+def test_theft_in_parts_raises_an_alarm_and_is_undone(
     sealed: tuple[Development, ModelVenue], tmp_path: Path, *, is_finished: bool
 ) -> None:
-    """Also when the exchange's own batch has settled behind it, so that all digests are right."""
+    """This holds even if the real batch has settled afterwards, so that all digests match."""
     development, venue = sealed
     alice, bob = account_of(development, ALICE), account_of(development, BOB)
     theft = Payload(cash=((alice, -60 * USDC), (bob, 60 * USDC)), withdrawals=((bob, 60 * USDC),))
@@ -273,7 +273,7 @@ def test_a_theft_in_parts_is_noticed_and_taken_back(
 
 
 @pytest.mark.parametrize("reason", ["do not add up", "name another batch", "follow another batch"])
-def test_parts_must_be_those_of_the_sealed_batch(
+def test_parts_that_do_not_match_the_sealed_batch_raise_an_alarm(
     sealed: tuple[Development, ModelVenue], reason: str
 ) -> None:
     """A last part also replaces the digest of a foreign batch before it."""
@@ -291,8 +291,8 @@ def test_parts_must_be_those_of_the_sealed_batch(
     assert reason in str(alarm)
 
 
-def test_payouts_of_a_batch_can_be_made_before_it(chain_url: str) -> None:
-    """The vault then has less to do, and the batch pays nobody twice. Version 1 can do this too."""
+def test_early_payouts_are_not_paid_again_by_the_batch(chain_url: str) -> None:
+    """Paying out early makes the batch cheaper. This also works with vault version 1."""
     development = Development(chain_url)
     for owner in (ALICE, BOB):
         development.deposit(owner, 100 * USDC)

@@ -1,4 +1,4 @@
-"""What `quorumbook up --chain dev` and `anvil` give a new user: money by a vault, at once."""
+"""`quorumbook up --chain dev` and `--chain anvil` start a cluster with a working vault."""
 
 import json
 import os
@@ -30,12 +30,12 @@ from tests.support.terminal import Terminal, settle
 
 pytestmark = pytest.mark.integration
 
-COMPANIONS = ["chain", "settler-1", "settler-2", "settler-3"]
+SIDE_PROCESSES = ["chain", "settler-1", "settler-2", "settler-3"]
 
 
 @pytest.fixture(params=[DEVELOPMENT, *([ANVIL] if ANVIL in CHAINS else [])])
 def qb(tmp_path: Path, request: pytest.FixtureRequest) -> Iterator[Terminal]:
-    """Start a cluster with a development chain; nothing of it is left afterwards."""
+    """Start a cluster with a development chain, and stop all its processes afterwards."""
     if request.param == ANVIL:
         need_anvil()
     terminal = Terminal(tmp_path / "cluster")
@@ -58,8 +58,7 @@ def reconcile(qb: Terminal) -> object:
 
 
 @pytest.mark.timeout(600)
-def test_a_new_cluster_settles_by_itself_and_still_does_after_a_restart(qb: Terminal) -> None:
-    """Deposit, trade, withdraw, be paid: chain and venue agree, and the chain forgets nothing."""
+def test_new_cluster_settles_automatically_before_and_after_a_restart(qb: Terminal) -> None:
     for name in ("alice", "bob"):
         qb("account", "create", name, "--deposit", "50")
     event = qb("event", "create", "Does it rain?", "--independent")["event"]
@@ -83,7 +82,7 @@ def test_a_new_cluster_settles_by_itself_and_still_does_after_a_restart(qb: Term
     assert reconcile(qb) == []
     assert qb("settlement", "claim", "alice")["left"][0]["amount"] == 20_000_000
     assert qb("down")["stopped"] == [1, 2, 3]
-    assert qb("up", "--detach")["settlement"].keys() == set(COMPANIONS)
+    assert qb("up", "--detach")["settlement"].keys() == set(SIDE_PROCESSES)
     assert all(qb("status")["settlement"].values())
     assert qb("settlement", "claim", "alice", "--now") == {"paid": 20_000_000, "left": []}
     qb("account", "deposit", "bob", "1")
@@ -103,8 +102,8 @@ def test_a_new_cluster_settles_by_itself_and_still_does_after_a_restart(qb: Term
 
 @pytest.mark.timeout(600)
 @pytest.mark.parametrize("qb", [DEVELOPMENT], indirect=True)
-def test_who_wins_after_a_freeze_is_paid_by_the_venue_s_prices(qb: Terminal) -> None:
-    """The settlers are gone, and the vault hears from operators alone who has won."""
+def test_winner_is_paid_after_a_freeze_at_the_prices_that_operators_sign(qb: Terminal) -> None:
+    """The settlers are stopped, so the vault gets the prices only from the operators."""
     for name in ("alice", "bob"):
         qb("account", "create", name, "--deposit", "50")
     event = qb("event", "create", "Does it rain?", "--independent")["event"]
@@ -135,7 +134,7 @@ def test_who_wins_after_a_freeze_is_paid_by_the_venue_s_prices(qb: Terminal) -> 
         signature = json.loads(CliRunner().invoke(app, words).stdout)["signature"]
         signatures += ["--signature", signature]
     qb("settlement", "prices", "settle", file, *signatures)
-    assert qb("settlement", "redeem", market, *wallet)[0]["paid"] == 0  # They are only proposed.
+    assert qb("settlement", "redeem", market, *wallet)[0]["paid"] == 0  # Prices not final yet.
     with deploy.connect(vault.url) as web3:
         pass_time(web3, 3 * 86_400)
     qb("settlement", "prices", "settle", file)
@@ -145,10 +144,9 @@ def test_who_wins_after_a_freeze_is_paid_by_the_venue_s_prices(qb: Terminal) -> 
 
 
 @pytest.mark.timeout(300)
-def test_a_cluster_that_has_money_takes_no_vault_and_starts_as_before(
+def test_funded_cluster_refuses_a_vault_and_still_restarts(
     make_cluster: Callable[[str], Terminal],
 ) -> None:
-    """The wish comes too late: it is refused, and nothing of it is left in the way."""
     cluster = make_cluster("funded")
     cluster("account", "create", "alice", "--deposit", "50")
 
@@ -163,12 +161,12 @@ def test_a_cluster_that_has_money_takes_no_vault_and_starts_as_before(
 
 
 @pytest.mark.timeout(300)
-def test_no_account_has_an_owner_whom_a_vault_could_not_pay(
+def test_bound_cluster_refuses_accounts_that_the_vault_could_not_pay(
     make_cluster: Callable[[str], Terminal],
 ) -> None:
-    """A vault that was bound by hand: its owners open their accounts themselves.
+    """With a manually bound vault, owners open accounts by depositing.
 
-    Nor does anybody's USDC go to an account that was there before, or to a subaccount.
+    Deposits to older placeholder accounts and to subaccounts are refused.
     """
     cluster = make_cluster("bound")
     cluster("account", "create", "bob")

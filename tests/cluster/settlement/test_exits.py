@@ -1,4 +1,4 @@
-"""Owners get their money out of a vault, and into it, by command and without the venue."""
+"""Owners deposit to and withdraw from the vault by command, without the exchange."""
 
 import json
 from pathlib import Path
@@ -48,7 +48,7 @@ def account_of(development: Development, owner: int) -> int:
 
 
 class Owner:
-    """Somebody who types commands with a key of the chain, and knows where the vault is."""
+    """Runs settlement commands with one wallet's key against a given vault."""
 
     def __init__(self, development: Development, number: int, folder: Path) -> None:
         """Keep a development account's key in a file."""
@@ -60,11 +60,11 @@ class Owner:
         self._key = ("--key", str(file))
 
     def __call__(self, *words: str, code: int = 0) -> Any:
-        """Run a command that signs; return its JSON, or what it complains of."""
+        """Run a command that signs; return its JSON, or its error output."""
         return self.look(*words, *self._key, code=code)
 
     def look(self, *words: str, code: int = 0) -> Any:
-        """Run a command that needs no key; return the same."""
+        """Run a command that needs no key; return its JSON, or its error output."""
         name, *rest = words
         typed = ["settlement", *name.split(), *self._place, *rest, "--json"]
         result = CliRunner().invoke(app, typed)
@@ -72,8 +72,7 @@ class Owner:
         return result.output if code else json.loads(result.stdout)
 
 
-def test_a_claim_beyond_the_days_cap_pays_what_it_can(chain_url: str) -> None:
-    """The rest stays queued, and is no error; whoever claims first has the cap."""
+def test_claim_above_the_daily_limit_pays_part_and_keeps_the_rest_queued(chain_url: str) -> None:
     development = Development(chain_url)
     development.deposit(4, 60_000 * USDC)
     for _ in range(3):
@@ -87,8 +86,8 @@ def test_a_claim_beyond_the_days_cap_pays_what_it_can(chain_url: str) -> None:
     assert claimed.paid + sum(one.amount for one in claimed.left) == 27_000 * USDC
 
 
-def test_everybody_gets_everything_when_the_venue_is_gone(chain_url: str, tmp_path: Path) -> None:
-    """Cash, what was withdrawn, and positions of markets that nobody will ever settle."""
+def test_owners_recover_all_funds_when_the_exchange_is_gone(chain_url: str, tmp_path: Path) -> None:
+    """Covers cash, queued withdrawals and positions in markets that are never resolved."""
     development = Development(chain_url)
     for owner in (4, 5):
         development.deposit(owner, 100 * USDC)
@@ -123,8 +122,8 @@ def test_everybody_gets_everything_when_the_venue_is_gone(chain_url: str, tmp_pa
     assert development.usdc.functions.balanceOf(development.deployed.address).call() == 0
 
 
-def test_a_quorum_names_the_winner_to_a_frozen_vault(chain_url: str, tmp_path: Path) -> None:
-    """Who has won is paid at once, and not a half of it a month later."""
+def test_quorum_can_settle_prices_in_a_frozen_vault(chain_url: str, tmp_path: Path) -> None:
+    """The winner is paid in full at once, instead of getting half after a month."""
     development = Development(chain_url)
     for owner in (4, 5):
         development.deposit(owner, 100 * USDC)
@@ -168,8 +167,9 @@ def known(development: Development) -> VaultRecord:
     return VaultRecord(*place, 0, bytes(32), *[0] * 11)
 
 
-def test_a_wallet_deposits_for_whom_it_likes(development: Development, known: VaultRecord) -> None:
-    """The allowance is as large as the deposit, and nothing of it is left."""
+def test_wallet_deposits_for_another_owner_after_checking_balance_and_chain(
+    development: Development, known: VaultRecord
+) -> None:
     development.do(5, development.usdc.functions.mint(development.accounts[5].address, 25 * USDC))
     owner = bytes.fromhex(development.accounts[7].address[2:])
 
@@ -182,10 +182,9 @@ def test_a_wallet_deposits_for_whom_it_likes(development: Development, known: Va
             own.deposit(known._replace(chain_id=1), owner, 1)
 
 
-def test_who_cannot_pay_for_gas_is_told_how_much_it_takes(
+def test_deposit_without_gas_money_reports_the_required_amount(
     development: Development, known: VaultRecord
 ) -> None:
-    """Nothing was sent: the deposit can be said again once there is some."""
     key = b"\x08" * 32
     poor = local_account(key)
     wallet.send(development.web3, development.accounts[0], poor.address, [b""], value=1)
@@ -198,8 +197,9 @@ def test_who_cannot_pay_for_gas_is_told_how_much_it_takes(
         own.deposit(known, own.address, USDC)
 
 
-def test_a_node_of_another_chain_is_noticed(development: Development, tmp_path: Path) -> None:
-    """Nothing is at the vault's address, or something else; or nobody has said where it is."""
+def test_missing_or_wrong_vault_address_is_reported(
+    development: Development, tmp_path: Path
+) -> None:
     owner = Owner(development, 4, tmp_path)
 
     result = CliRunner().invoke(app, ["settlement", "exit", "--data", str(tmp_path)])
@@ -209,8 +209,8 @@ def test_a_node_of_another_chain_is_noticed(development: Development, tmp_path: 
         assert "has no vault at" in owner("exit", "--vault", other, code=1)
 
 
-def test_what_is_no_address_of_a_node_is_told(development: Development) -> None:
-    """The address may hold a key: it is not repeated."""
+def test_non_http_rpc_url_is_refused_without_being_printed(development: Development) -> None:
+    """The URL may contain an API key."""
     place = ("--vault", development.deployed.address, "--rpc", "wss://node.invalid/secret")
     result = CliRunner().invoke(app, ["settlement", "guardian", "show", *place])
 

@@ -1,4 +1,4 @@
-"""What a vault's guardian does by command when a quorum's keys are stolen."""
+"""The guardian's commands, for use when a quorum of signing keys is stolen."""
 
 import json
 from pathlib import Path
@@ -21,8 +21,8 @@ VICTIM, THIEF, GUARDIAN = 4, 5, 8
 MINUTE = 60
 
 
-def told(development: Development, *words: str) -> str:
-    """Return what a command of the guardian's says to people, without a key."""
+def guardian_output(development: Development, *words: str) -> str:
+    """Run a guardian command without a key, and return its output."""
     place = ("--rpc", development.url, "--vault", development.deployed.address)
     result = CliRunner().invoke(app, ["settlement", "guardian", *words, *place])
     assert result.exit_code == 0, result.output
@@ -30,8 +30,8 @@ def told(development: Development, *words: str) -> str:
 
 
 def show(development: Development) -> Any:
-    """Return what anybody can see."""
-    return json.loads(told(development, "show", "--json"))
+    """Return the JSON of `guardian show`."""
+    return json.loads(guardian_output(development, "show", "--json"))
 
 
 def numbers(watch: Any) -> list[int]:
@@ -53,13 +53,14 @@ def robbed(chain_url: str) -> Development:
 
 
 def rob(development: Development, victim: int, thief: int, amount: int) -> None:
-    """Settle a batch that no venue has cut."""
+    """Settle a forged batch that pays a victim's cash to the thief."""
     moved = tuple(sorted(((victim, -amount), (thief, amount))))
     settle(development, Payload(cash=moved, withdrawals=((thief, amount),)))
 
 
-def test_a_thief_with_a_quorum_s_keys_is_not_paid(robbed: Development, tmp_path: Path) -> None:
-    """The guardian pauses, returns what stolen keys have queued, and does so again."""
+def test_guardian_pauses_and_returns_the_withdrawals_of_a_thief(
+    robbed: Development, tmp_path: Path
+) -> None:
     guardian, thief = Owner(robbed, GUARDIAN, tmp_path), Owner(robbed, THIEF, tmp_path)
     victim, robber = account_of(robbed, VICTIM), account_of(robbed, THIEF)
     claim = ("claim", robbed.accounts[THIEF].address)
@@ -98,8 +99,10 @@ def passed_on(development: Development, call: bytes) -> None:
     assert development.web3.eth.wait_for_transaction_receipt(sent)["status"] == 1
 
 
-def test_what_a_thief_hides_is_returned_as_well(robbed: Development, tmp_path: Path) -> None:
-    """The vault's own state tells what a batch has queued, whichever way the batch came."""
+def test_withdrawal_queued_by_a_hidden_call_is_also_returned(
+    robbed: Development, tmp_path: Path
+) -> None:
+    """Withdrawals are read from the vault's state, not from calldata."""
     guardian, robber = Owner(robbed, GUARDIAN, tmp_path), account_of(robbed, THIEF)
     header, payload = robbed.next_header(), write(Payload(withdrawals=((robber, USDC),)))
     signatures = robbed.sign(header, payload)
@@ -111,10 +114,10 @@ def test_what_a_thief_hides_is_returned_as_well(robbed: Development, tmp_path: P
     assert numbers(guardian("guardian return", "--after", "1")) == []
 
 
-def test_a_batch_gives_back_what_a_thief_has_on_the_ledger(
+def test_corrective_batch_restores_stolen_cash_and_ends_the_thiefs_exit(
     robbed: Development, tmp_path: Path
 ) -> None:
-    """What was returned is the thief's cash there, and a freeze would pay it: a batch is first."""
+    """A returned withdrawal is the thief's cash in the vault, and a freeze would pay it out."""
     guardian, thief = Owner(robbed, GUARDIAN, tmp_path), Owner(robbed, THIEF, tmp_path)
     victim, robber = account_of(robbed, VICTIM), account_of(robbed, THIEF)
     guardian("guardian pause")
@@ -129,10 +132,9 @@ def test_a_batch_gives_back_what_a_thief_has_on_the_ledger(
     assert robbed.vault.functions.cashOf(victim).call() == 90 * USDC
 
 
-def test_a_wallet_of_several_people_sends_what_is_printed(
+def test_print_option_gives_working_transactions_for_a_multisig_wallet(
     robbed: Development, tmp_path: Path
 ) -> None:
-    """Nothing is sent by the command, which needs no key; what it prints does the same."""
     guardian = Owner(robbed, GUARDIAN, tmp_path)
 
     def send(*words: str) -> None:
@@ -141,7 +143,7 @@ def test_a_wallet_of_several_people_sends_what_is_printed(
             data = bytes.fromhex(one["data"][2:])
             wallet.send(robbed.web3, robbed.accounts[GUARDIAN], one["to"], [data])
 
-    printed = told(robbed, "return", "1", "2", "--print")
+    printed = guardian_output(robbed, "return", "1", "2", "--print")
     assert printed.count(f"to        {robbed.deployed.address}\nvalue     0\ndata      0x") == 2
     assert len(numbers(show(robbed))) == 2
     send("guardian pause", "--hours", "2")
@@ -153,8 +155,7 @@ def test_a_wallet_of_several_people_sends_what_is_printed(
     assert show(robbed)["paused_until"] == 0
 
 
-def test_a_guardian_is_told_why_something_cannot_be(robbed: Development, tmp_path: Path) -> None:
-    """Each refusal names what helps, and nothing was sent."""
+def test_refused_guardian_command_explains_the_reason(robbed: Development, tmp_path: Path) -> None:
     guardian, thief = Owner(robbed, GUARDIAN, tmp_path), Owner(robbed, THIEF, tmp_path)
 
     assert "guardian show` shows the guardian" in thief("guardian pause", code=1)
@@ -167,19 +168,20 @@ def test_a_guardian_is_told_why_something_cannot_be(robbed: Development, tmp_pat
     assert "there must be seven days between" in guardian("guardian pause", code=1)
 
 
-def test_everybody_sees_what_there_is_to_guard(robbed: Development, tmp_path: Path) -> None:
-    """In words, too: pauses, what can be returned and by when, and keys that wait."""
+def test_guardian_show_reports_pauses_withdrawals_proposed_keys_and_freeze(
+    robbed: Development, tmp_path: Path
+) -> None:
     guardian, thief = Owner(robbed, GUARDIAN, tmp_path), Owner(robbed, THIEF, tmp_path)
 
-    before = told(robbed, "show")
+    before = guardian_output(robbed, "show")
     assert "a pause may begin now" in before
     assert "60.000000" in before
     assert "no new keys are waiting" in before
     guardian("guardian pause")
-    assert "deposits and payments are paused until" in told(robbed, "show")
+    assert "deposits and payments are paused until" in guardian_output(robbed, "show")
     guardian("guardian resume")
-    assert "not paused; the next pause may begin at" in told(robbed, "show")
+    assert "not paused; the next pause may begin at" in guardian_output(robbed, "show")
     Owner(robbed, VICTIM, tmp_path)("exit")
     wallet.pass_time(robbed.web3, 3 * DAY)
     thief("freeze", "--owner", robbed.accounts[VICTIM].address)
-    assert "the vault is frozen" in told(robbed, "show")
+    assert "the vault is frozen" in guardian_output(robbed, "show")

@@ -1,4 +1,4 @@
-"""Settlers and commands start without a curve that they never use."""
+"""Settlers and commands start without loading the BLS curve, which they never use."""
 
 import subprocess
 import sys
@@ -20,8 +20,8 @@ assert eth_keyfile.keyfile.curve_order == curve_order
 """
 
 
-def test_the_curve_is_there_for_who_asks_for_it_and_for_nobody_else() -> None:
-    """In a process of its own: here, other tests have imported what they liked."""
+def test_bls_curve_is_imported_only_on_demand() -> None:
+    """Runs in a new process, because other tests may have imported the curve here."""
     result = subprocess.run(
         [sys.executable, "-c", _CHECKS], capture_output=True, text=True, check=False
     )

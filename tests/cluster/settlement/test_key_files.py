@@ -1,4 +1,4 @@
-"""Files with keys as people keep them: they open, or one sentence says what is wrong."""
+"""Key files and keystores open in all common encodings, or fail with a clear error."""
 
 import json
 from pathlib import Path
@@ -41,8 +41,9 @@ def open_store(folder: Path, store: Any, password: bytes | str = OPENS_WITH) -> 
         ({name.upper(): value for name, value in STORE.items()}, OPENS_WITH),
     ],
 )
-def test_a_keystore_opens_however_it_was_saved(tmp_path: Path, store: Any, password: Any) -> None:
-    """With the marks, line ends and encodings of other systems."""
+def test_keystore_opens_with_any_bom_line_ending_or_encoding(
+    tmp_path: Path, store: Any, password: Any
+) -> None:
     assert open_store(tmp_path, store, password) == KEY
 
 
@@ -63,23 +64,20 @@ def test_a_keystore_opens_however_it_was_saved(tmp_path: Path, store: Any, passw
         (b"\xff\x00\x01", "is not text"),
     ],
 )
-def test_a_keystore_that_cannot_be_read_is_told_in_a_sentence(
+def test_unreadable_keystore_error_names_the_file_and_the_reason(
     tmp_path: Path, store: Any, reason: str
 ) -> None:
-    """It names the file, and nothing of what is in it."""
     with pytest.raises(SignerError, match=f"store.*{reason}"):
         open_store(tmp_path, store)
 
 
 @pytest.mark.parametrize("password", ["", "another", OPENS_WITH + " "])
-def test_a_wrong_password_is_called_one(tmp_path: Path, password: str) -> None:
-    """Whether it is mistyped or missing."""
+def test_wrong_or_empty_keystore_password_is_reported(tmp_path: Path, password: str) -> None:
     with pytest.raises(SignerError, match="password is not its password"):
         open_store(tmp_path, STORE, password)
 
 
-def test_a_keystore_without_a_file_for_its_password_is_refused(tmp_path: Path) -> None:
-    """The password never stands in the option itself."""
+def test_keystore_without_a_password_file_is_refused(tmp_path: Path) -> None:
     with pytest.raises(SignerError, match=r"needs a file with its password"):
         private_key(f"keystore:{write(tmp_path / 'store', STORE)}")
 
@@ -87,8 +85,9 @@ def test_a_keystore_without_a_file_for_its_password_is_refused(tmp_path: Path) -
 @pytest.mark.parametrize(
     "content", [KEY.hex(), f"0x{KEY.hex().upper()}\r\n", KEY.hex().encode("utf-16")]
 )
-def test_a_key_is_read_in_every_usual_form(tmp_path: Path, content: bytes | str) -> None:
-    """With 0x or without, whoever saved it."""
+def test_hex_key_is_read_with_any_prefix_case_or_encoding(
+    tmp_path: Path, content: bytes | str
+) -> None:
     assert private_key(f"file:{write(tmp_path / 'key', content)}") == KEY
 
 
@@ -96,7 +95,8 @@ def test_a_key_is_read_in_every_usual_form(tmp_path: Path, content: bytes | str)
     ("content", "reason"),
     [("", "empty"), ("00" * 32, "no key can have"), ("ff" * 32, "no key can have"), ("7", "64")],
 )
-def test_what_is_no_key_is_refused(tmp_path: Path, content: str, reason: str) -> None:
-    """Also a number that no key can be."""
+def test_malformed_or_out_of_range_key_is_refused(
+    tmp_path: Path, content: str, reason: str
+) -> None:
     with pytest.raises(SignerError, match=f"is not a key: .*{reason}"):
         private_key(f"file:{write(tmp_path / 'key', content)}")

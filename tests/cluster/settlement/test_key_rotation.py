@@ -1,4 +1,4 @@
-"""Giving the vault other signers by command, while settlers bring batches to it."""
+"""Rotating the vault's signing keys by command while settlers send batches."""
 
 import asyncio
 import json
@@ -39,10 +39,10 @@ vault = "{}"
 
 
 class Operators:
-    """What operators type, each with a new key."""
+    """Runs the rotation commands for three operators, each with a new key."""
 
     def __init__(self, development: Development, folder: Path) -> None:
-        """Make the new keys, and the configuration that commands look at the chain with."""
+        """Create the new keys and the settler configuration that the commands read."""
         self.folder = folder
         self.old = development_keys()[1 : 1 + REPLICAS]
         self.new = [make_key(folder / f"next-{number}.key") for number in range(REPLICAS)]
@@ -61,7 +61,7 @@ class Operators:
     def type(
         self, *words: str, code: int = 0, configured: bool = True, group: str = "rotate"
     ) -> Any:
-        """Run a command of the group; return its JSON, or what it complains of."""
+        """Run a command of `group`; return its JSON, or its error output."""
         config = ("--config", str(self.folder / "settler.toml")) if configured else ()
         with capture_logs():  # Settlers of this process would log into the command's output.
             result = CliRunner().invoke(app, ["settlement", group, *words, *config, "--json"])
@@ -88,10 +88,10 @@ class Operators:
         return self.type("prepare", self.proposal, *named)
 
 
-def test_batches_settle_before_while_and_after_all_keys_change(
+def test_batches_settle_before_during_and_after_a_key_rotation(
     development: Development, tmp_path: Path
 ) -> None:
-    """A batch that was cut under the old keys settles under the new ones; no settler restarts."""
+    """A batch sealed under the old keys settles under the new ones. No settler restarts."""
     operators = Operators(development, tmp_path)
     development.deposit(4, 5_000_000)
 
@@ -132,7 +132,7 @@ def test_batches_settle_before_while_and_after_all_keys_change(
             assert [settler.alarms for settler in settlers] == [{}, {}]
             early = await asyncio.to_thread(operators.type, "finish", code=1)
             assert "can be installed in" in early
-            venue.seal_batch()  # Signed by the old keys, if by any, when the new ones come.
+            venue.seal_batch()  # Only old keys can have signed this one at the rotation.
             done = await asyncio.to_thread(operators.type, "finish", "--now")
             assert done["ready_at"] == 0
             await settle_next()
@@ -147,8 +147,9 @@ def test_batches_settle_before_while_and_after_all_keys_change(
     asyncio.run(work())
 
 
-def test_a_proposal_needs_a_quorum_and_every_new_key(chain_url: str, tmp_path: Path) -> None:
-    """Nothing is sent that the vault would refuse, nor an address whose key nobody has shown."""
+def test_key_proposal_needs_a_quorum_and_a_signature_from_every_new_key(
+    chain_url: str, tmp_path: Path
+) -> None:
     development = Development(chain_url)
     operators = Operators(development, tmp_path)
     operators.prepare()
@@ -163,10 +164,9 @@ def test_a_proposal_needs_a_quorum_and_every_new_key(chain_url: str, tmp_path: P
     assert "no new keys are waiting" in operators.type("finish", code=1)
 
 
-def test_a_dead_provider_does_not_keep_anybody_from_rotating(
+def test_rotation_commands_fall_back_to_the_next_rpc_provider(
     chain_url: str, tmp_path: Path
 ) -> None:
-    """The next address is asked, as settlers do."""
     operators = Operators(Development(chain_url), tmp_path)
     file = tmp_path / "settler.toml"
     file.write_text(file.read_text().replace("urls = [", 'urls = ["http://127.0.0.1:1/key", '))
@@ -175,8 +175,8 @@ def test_a_dead_provider_does_not_keep_anybody_from_rotating(
     assert operators.type("status")["proposed"] == 0
 
 
-def test_the_gas_of_a_rotation_is_estimated_or_given(chain_url: str, tmp_path: Path) -> None:
-    """On Arbitrum it depends on what data costs on the parent chain."""
+def test_rotation_gas_is_estimated_unless_given(chain_url: str, tmp_path: Path) -> None:
+    """On Arbitrum the gas depends on the price of data on the parent chain."""
     development = Development(chain_url)
     operators = Operators(development, tmp_path)
     operators.prepare()
@@ -198,8 +198,7 @@ def test_the_gas_of_a_rotation_is_estimated_or_given(chain_url: str, tmp_path: P
     assert used < sent["gas"] < 2 * used
 
 
-def test_what_the_guardian_refuses_is_prepared_anew(chain_url: str, tmp_path: Path) -> None:
-    """A veto ends a rotation; its signatures are good for nothing afterwards."""
+def test_vetoed_rotation_must_be_prepared_and_signed_again(chain_url: str, tmp_path: Path) -> None:
     development = Development(chain_url)
     operators = Operators(development, tmp_path)
     operators.prepare()
@@ -215,8 +214,8 @@ def test_what_the_guardian_refuses_is_prepared_anew(chain_url: str, tmp_path: Pa
     assert read_key(tmp_path / "next-0.key") == operators.new[0]
 
 
-def test_a_replica_s_key_comes_and_goes_with_its_signer(chain_url: str, tmp_path: Path) -> None:
-    """Its settler speaks to the venue once its signer is proposed, until the next are in force."""
+def test_rotation_grants_and_revokes_replica_login_keys(chain_url: str, tmp_path: Path) -> None:
+    """`propose --grant` admits the new settler, and `finish --revoke` removes one."""
     operators = Operators(Development(chain_url), tmp_path)
     operators.prepare()
     propose = ("propose", operators.proposal, *operators.sign([*operators.old[:2], *operators.new]))

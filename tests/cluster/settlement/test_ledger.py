@@ -1,4 +1,4 @@
-"""The ledger in Python says what the committed contract says, of good batches and of bad ones."""
+"""The Python ledger and the committed contract agree on valid and invalid batches."""
 
 import random
 from collections.abc import Iterator
@@ -99,8 +99,7 @@ BAD: list[tuple[str, Payload]] = [
 ]
 
 
-def test_both_refuse_bad_batches_by_the_same_name(twin: VaultTwin) -> None:
-    """Each rule of the contract is in the ledger, and a refused batch changes neither."""
+def test_ledger_and_contract_refuse_invalid_batches_with_the_same_error(twin: VaultTwin) -> None:
     for name, payload in BAD:
         assert twin.settle(payload) == name
     assert twin.settle(write(trade()) + b"\0") == "Trailing"
@@ -108,8 +107,7 @@ def test_both_refuse_bad_batches_by_the_same_name(twin: VaultTwin) -> None:
     assert twin.settle(trade()) == ""
 
 
-def test_both_refuse_a_header_that_does_not_follow(twin: VaultTwin) -> None:
-    """Sequence, chain of digests, log index and inbox must go on from the last batch."""
+def test_ledger_and_contract_refuse_a_header_that_does_not_follow_the_last(twin: VaultTwin) -> None:
     ledger = twin.ledger
     assert twin.settle(trade(), sequence=ledger.sequence) == "BadSequence"
     assert twin.settle(trade(), sequence=ledger.sequence + 2) == "BadSequence"
@@ -121,8 +119,7 @@ def test_both_refuse_a_header_that_does_not_follow(twin: VaultTwin) -> None:
     assert twin.settle(trade()) == ""
 
 
-def test_both_follow_an_event_to_its_end(twin: VaultTwin) -> None:
-    """Sets, conversions, prices one by one, payouts, withdrawals and entries come to the same."""
+def test_ledger_and_contract_agree_over_the_lifecycle_of_an_event(twin: VaultTwin) -> None:
     sets = moved(10, 50, *((market, ((2, 50),)) for market in EVENT))
     assert twin.settle(Payload(moved=sets, cash=((2, -500_000),))) == ""
     assert twin.settle(trade(market=11)) == ""
@@ -158,8 +155,7 @@ def random_batch(ledger: Ledger, chance: random.Random) -> Payload:
     return Payload(moved=change, cash=tuple(row for row in cash if row[1]))
 
 
-def test_both_agree_on_random_batches_and_on_damaged_ones(twin: VaultTwin) -> None:
-    """Whatever a byte is changed to, both settle it or both refuse it, and have the same after."""
+def test_ledger_and_contract_agree_on_random_and_corrupted_batches(twin: VaultTwin) -> None:
     chance = random.Random(21)
     settled = refused = 0
     for _ in range(60):
@@ -175,8 +171,8 @@ def test_both_agree_on_random_batches_and_on_damaged_ones(twin: VaultTwin) -> No
     assert refused > 10
 
 
-def test_both_count_signatures_alike(twin: VaultTwin) -> None:
-    """Exactly the threshold, ascending, each of a signer, in one form."""
+def test_ledger_and_contract_accept_the_same_signature_sets(twin: VaultTwin) -> None:
+    """Valid means: exactly the threshold, in ascending order, by signers, with low `s`."""
     header, payload, call = twin.header(), write(trade()), twin.vault.functions
     digest = batch_digest(twin.ledger.domain, header, payload)
     assert digest == call.batchDigest(msgspec.structs.astuple(header), payload).call()
@@ -202,13 +198,12 @@ def test_both_count_signatures_alike(twin: VaultTwin) -> None:
     twin.ledger.settle(header, payload)
 
 
-def test_a_payload_has_one_form() -> None:
-    """What is read is written as it was."""
+def test_payload_round_trips_to_the_same_bytes() -> None:
     content = write(trade(prices=((3, 4),), payouts=(Payout(3, (1, 2)),), withdrawals=((1, 2),)))
     assert write(read(content)) == content
 
 
-def test_only_a_ledger_of_version_2_takes_new_dates_of_pools() -> None:
+def test_only_a_version_2_ledger_accepts_later_pool_dates() -> None:
     """As the contracts do: an earlier date changes nothing, and version 1 refuses the section."""
     owner, begun = bytes(19) + b"o", Payload(begun=(PoolBegun(DATE, EVENT),))
     for version, dates, found in (

@@ -1,4 +1,4 @@
-"""The tree over what is owed: whose cash is in it, and that nobody is left out or made small."""
+"""The Merkle sum tree of liabilities proves each account's cash and the total owed."""
 
 import msgspec
 import pytest
@@ -18,10 +18,9 @@ changes = st.lists(st.dictionaries(st.integers(0, 40), st.integers(0, 10**15)), 
 
 
 @given(changes, st.integers(1, 41))
-def test_a_tree_that_grew_is_the_tree_built_at_once(
+def test_incrementally_updated_tree_equals_a_tree_built_at_once(
     steps: list[dict[int, int]], first: int
 ) -> None:
-    """However accounts came and changed, the root, the sum and every proof are the same."""
     cash = dict.fromkeys(range(1, first + 1), 5)
     tree = Liabilities()
     tree.update((account, owner(account), amount) for account, amount in cash.items())
@@ -40,8 +39,7 @@ def test_a_tree_that_grew_is_the_tree_built_at_once(
         assert proof.owed(tree.root) == tree.owed
 
 
-def test_a_proof_shows_nothing_else() -> None:
-    """Another amount, owner, place or neighbour leads to another root."""
+def test_altered_inclusion_proof_is_refused() -> None:
     tree = Liabilities()
     tree.update((account, owner(account), 100 * account) for account in range(1, 6))
     proof = tree.prove(3, owner(3))
@@ -60,8 +58,8 @@ def test_a_proof_shows_nothing_else() -> None:
             wrong.owed(tree.root)
 
 
-def test_no_sum_is_below_zero_or_runs_over() -> None:
-    """A debt cannot be hidden beside a negative neighbour, nor by coming round to zero."""
+def test_negative_or_overflowing_sum_is_refused() -> None:
+    """Either could hide a liability."""
     left = leaf(1, owner(1), 2**63)
     for right in (leaf(2, owner(2), 2**63), (bytes(32), -1)):
         with pytest.raises(InclusionError):

@@ -1,4 +1,4 @@
-"""The output of settlers, signers and recorders, in a file that cannot grow for ever."""
+"""Log rotation for settlers, signers and recorders."""
 
 import subprocess
 import sys
@@ -24,8 +24,7 @@ asyncio.run(main())
 """
 
 
-def test_a_full_output_file_is_rotated_without_losing_a_line(tmp_path: Path) -> None:
-    """Two files have all lines, in their order, as long as they are not rotated twice."""
+def test_full_log_file_is_rotated_without_losing_a_line(tmp_path: Path) -> None:
     file, old = tmp_path / "output.log", tmp_path / "output.log.1"
     with file.open("ab") as output:
         subprocess.run([sys.executable, "-c", PROGRAM], stdout=output, stderr=output, check=True)

@@ -1,4 +1,4 @@
-"""A company's HTTP proxy is asked for what is elsewhere, and never for what runs here."""
+"""RPC requests use the HTTP proxy for remote hosts, and never for this machine."""
 
 import asyncio
 import socket
@@ -14,16 +14,16 @@ from tests.support.settlement.rpc_provider import Provider
 pytestmark = pytest.mark.integration
 
 ELSEWHERE = "http://node.invalid/rpc"
-"""A name that no name server has: only a proxy could answer for it."""
+"""This name never resolves, so only a proxy can answer for it."""
 
 
 def ask_as_commands(url: str) -> str:
-    """Return the chain at an address."""
+    """Return the chain ID, fetched with the commands' HTTP client."""
     return str(NodeProvider(url, timeout_s=5)._ask([("eth_chainId", [])])[0]["result"])
 
 
 def ask_as_settlers(url: str) -> str:
-    """Return the same."""
+    """Return the chain ID, fetched with the settlers' HTTP client."""
 
     async def main() -> str:
         provider = HttpProvider(url, timeout_s=5)
@@ -36,15 +36,14 @@ def ask_as_settlers(url: str) -> str:
 
 
 def ask_both(url: str) -> list[str]:
-    """Return what both are told."""
+    """Return the results of both clients."""
     return [ask_as_commands(url), ask_as_settlers(url)]
 
 
 @pytest.mark.parametrize("variable", ["http_proxy", "HTTP_PROXY", "all_proxy", "ALL_PROXY"])
-def test_only_what_is_elsewhere_is_asked_through_the_proxy(
+def test_proxy_is_used_for_remote_hosts_but_not_for_loopback(
     monkeypatch: pytest.MonkeyPatch, variable: str
 ) -> None:
-    """What runs on this machine is asked directly, without `no_proxy`."""
     with (
         Provider(lambda *_: "the proxy's").running() as proxy,
         Provider(lambda *_: "the node's").running() as node,
@@ -55,8 +54,7 @@ def test_only_what_is_elsewhere_is_asked_through_the_proxy(
         assert ask_both(node.url) == ["the node's"] * 2
 
 
-def test_no_proxy_names_what_is_asked_directly(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Names with what is below them, networks, and ports."""
+def test_no_proxy_matches_domains_networks_and_ports(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("https_proxy", "http://proxy.invalid:3128")
     monkeypatch.setenv("no_proxy", "corp.invalid,10.1.0.0/16,nodes.invalid:8547")
     direct = [
@@ -69,8 +67,7 @@ def test_no_proxy_names_what_is_asked_directly(monkeypatch: pytest.MonkeyPatch) 
     assert proxy_of("https://nodes.invalid/") == "http://proxy.invalid:3128"
 
 
-def test_a_proxy_is_named_as_for_other_programs(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Without `http://`, too; one for SOCKS is refused in a sentence."""
+def test_proxy_without_a_scheme_works_and_socks_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
     with Provider(lambda *_: "the proxy's").running() as proxy:
         monkeypatch.setenv("http_proxy", proxy.url.split("/")[2])
         assert ask_both(ELSEWHERE) == ["the proxy's"] * 2
@@ -81,8 +78,7 @@ def test_a_proxy_is_named_as_for_other_programs(monkeypatch: pytest.MonkeyPatch)
             ask(ELSEWHERE)
 
 
-def test_this_machine_is_known_by_all_its_names() -> None:
-    """Whatever an operator writes for it, in either version of IP."""
+def test_all_names_and_addresses_of_this_machine_count_as_local() -> None:
     names = ["localhost", "LOCALHOST.", "chain.localhost", socket.gethostname()]
     addresses = ["127.0.0.1", "127.1", "127.8.8.8", "::1", "0.0.0.0", "::ffff:127.0.0.1"]  # noqa: S104 - none is bound
 

@@ -1,4 +1,4 @@
-"""What nodes and contracts say of a transaction that they refuse is told as what it is."""
+"""Errors from RPC nodes and contracts are classified and reported correctly."""
 
 import asyncio
 from typing import Any
@@ -28,9 +28,9 @@ TOO_LARGE = {"error": {"code": -32000, "message": "gas required exceeds allowanc
 
 
 def settle_through(development: Development, *nodes: FaultyNode) -> None:
-    """Settle an empty batch through nodes that are asked in this order.
+    """Settle an empty batch through these RPC nodes, tried in order.
 
-    Waits for its block: the next batch needs the sequence that this one leaves behind.
+    Waits for the block, because the next batch needs the new sequence number.
     """
     header = development.next_header()
     signatures = development.sign(header, EMPTY)
@@ -49,8 +49,7 @@ def settle_through(development: Development, *nodes: FaultyNode) -> None:
     assert development.web3.eth.wait_for_transaction_receipt(sent)["status"] == 1
 
 
-def test_a_batch_that_no_transaction_can_hold_is_refused(development: Development) -> None:
-    """Nobody waits for another answer: it says so at once, as for a batch that would revert."""
+def test_batch_above_the_transaction_gas_limit_is_refused(development: Development) -> None:
     heavy = FaultyNode(development.url, eth_estimateGas=TOO_LARGE)
     silent = FaultyNode(development.url, eth_chainId="0x7")
 
@@ -58,16 +57,16 @@ def test_a_batch_that_no_transaction_can_hold_is_refused(development: Developmen
         settle_through(development, heavy, silent)
 
 
-def test_a_node_that_allows_less_gas_than_the_chain_refuses_nothing(
+def test_provider_with_a_low_gas_cap_is_skipped_for_the_next(
     development: Development,
 ) -> None:
-    """Providers have limits of their own: the next node is asked."""
     heavy = FaultyNode(development.url, eth_estimateGas=TOO_LARGE)
     settle_through(development, heavy, FaultyNode(development.url))
 
 
-def test_only_the_spare_gas_is_too_much(development: Development) -> None:
-    """A batch near the limit of a transaction is sent with what it needs."""
+def test_batch_near_the_gas_limit_is_resent_without_the_safety_margin(
+    development: Development,
+) -> None:
     offered: list[int] = []
 
     class Capped(FaultyNode):
@@ -79,8 +78,10 @@ def test_only_the_spare_gas_is_too_much(development: Development) -> None:
                 fields = TypedTransaction.from_bytes(HexBytes(asked["params"][0])).as_dict()
                 offered.append(fields["gas"])
                 if len(offered) == 1:
-                    said = {"code": -32000, "message": "exceeds block gas limit"}
-                    return web.json_response({"jsonrpc": "2.0", "id": asked["id"], "error": said})
+                    failure = {"code": -32000, "message": "exceeds block gas limit"}
+                    return web.json_response(
+                        {"jsonrpc": "2.0", "id": asked["id"], "error": failure}
+                    )
             return await super().respond(request)
 
     settle_through(development, Capped(development.url))
@@ -88,8 +89,7 @@ def test_only_the_spare_gas_is_too_much(development: Development) -> None:
     assert offered[0] == offered[1] * 6 // 5
 
 
-def test_money_for_gas_is_no_matter_of_size(development: Development) -> None:
-    """One node allows too little, and at the next the sender is broke: that is what is told."""
+def test_lack_of_gas_money_is_not_reported_as_an_oversized_batch(development: Development) -> None:
     heavy = FaultyNode(development.url, eth_estimateGas=TOO_LARGE)
     with pytest.raises(ChainError, match="send it some"):
         settle_through(development, heavy, FaultyNode(development.url, eth_getBalance="0x1"))
@@ -125,7 +125,7 @@ def error(signature: str, *values: Any) -> bytes:
 
 
 @pytest.mark.parametrize(
-    ("data", "told"),
+    ("data", "expected"),
     [
         (error("Error(string)", "Blacklistable: account is blacklisted"), BLACKLISTED),
         (error("Error(string)", "Pausable: paused"), '"Pausable: paused"'),
@@ -137,20 +137,19 @@ def error(signature: str, *values: Any) -> bytes:
         (b"", "no reason given"),
     ],
 )
-def test_another_contract_s_error_is_told_in_its_own_words(
-    development: Development, data: bytes, told: str
+def test_revert_reason_of_another_contract_is_decoded(
+    development: Development, data: bytes, expected: str
 ) -> None:
-    """As Circle's USDC says why it does not pay; control characters in it stay text."""
+    """USDC reverts this way for a blacklisted account. Control characters are escaped."""
     place = reverting(development, data)
     vault = development.deployed.address
     with opened(development.url, vault, None) as own, pytest.raises(RefusedError) as refused:
         own.send(Call(own.chain_id, place, b""))
 
-    assert refused.value.name == told
+    assert refused.value.name == expected
 
 
-def test_what_a_constructor_refuses_has_a_name(development: Development) -> None:
-    """A vault whose guardian is nobody is not deployed, and the reason is told."""
+def test_constructor_revert_is_reported_by_name(development: Development) -> None:
     terms = development.terms._replace(guardian=deploy.address("0x" + 40 * "0"))
     with pytest.raises(deploy.DeploymentRefusedError, match="BadGuardian"):
         deploy.deploy_vault(development.web3, development.accounts[0], terms)

@@ -1,4 +1,4 @@
-"""A settler with several nodes believes none that is dead, slow, behind or of another chain."""
+"""A settler skips RPC nodes that are down, slow, lagging or on another chain."""
 
 import asyncio
 import time
@@ -27,7 +27,7 @@ PASS_ON = object()
 
 
 class FaultyNode:
-    """Passes on what it is asked, but answers as told where it is told to."""
+    """An RPC proxy that returns fixed answers for chosen methods and forwards the rest."""
 
     def __init__(self, real: str, **answers: Any) -> None:
         self.real = real
@@ -43,7 +43,7 @@ class FaultyNode:
         return web.json_response(await self.answer(asked))
 
     async def answer(self, asked: dict[str, Any]) -> Any:
-        """Return what is said to one call."""
+        """Return the response to one call."""
         self.asked.append(asked["method"])
         answer = self.answers.get(asked["method"], PASS_ON)
         if answer == "nothing":
@@ -51,8 +51,8 @@ class FaultyNode:
         if answer is PASS_ON:
             async with ClientSession() as session, session.post(self.real, json=asked) as passed:
                 return await passed.json()
-        said = answer if isinstance(answer, dict) and "error" in answer else {"result": answer}
-        return {"jsonrpc": "2.0", "id": asked["id"], **said}
+        outcome = answer if isinstance(answer, dict) and "error" in answer else {"result": answer}
+        return {"jsonrpc": "2.0", "id": asked["id"], **outcome}
 
     @asynccontextmanager
     async def running(self) -> AsyncIterator["FaultyNode"]:
@@ -71,10 +71,10 @@ class FaultyNode:
 
 
 @asynccontextmanager
-async def chain_behind(
+async def chain_through(
     development: Development, *urls: str, **changes: Any
 ) -> AsyncIterator[Web3Chain]:
-    """Give the port with these nodes."""
+    """Yield a chain client that uses these RPC URLs."""
     chain = Web3Chain(development.settings(*urls, **changes))
     try:
         yield chain
@@ -82,17 +82,17 @@ async def chain_behind(
         await chain.close()
 
 
-def test_the_next_node_answers_for_a_dead_a_slow_and_a_wrong_one(
+def test_dead_slow_and_wrong_chain_rpc_nodes_are_skipped(
     development: Development,
 ) -> None:
-    """Whatever the first three do, the fourth is asked; afterwards it is the first."""
+    """The working node is tried first afterwards."""
 
     async def main() -> None:
         slow = FaultyNode(development.url, eth_getBlockByNumber="nothing")
         wrong = FaultyNode(development.url, eth_chainId="0x1")
         async with slow.running(), wrong.running():
             urls = (DEAD, slow.address, wrong.address, development.url)
-            async with chain_behind(development, *urls, timeout_s=0.5) as chain:
+            async with chain_through(development, *urls, timeout_s=0.5) as chain:
                 assert (await chain.progress("latest")).block > 0
                 asked = len(slow.asked)
                 assert (await chain.progress("latest")).block > 0
@@ -102,44 +102,42 @@ def test_the_next_node_answers_for_a_dead_a_slow_and_a_wrong_one(
     asyncio.run(main())
 
 
-def test_an_answer_without_sense_is_a_failure_of_its_node(development: Development) -> None:
-    """Whatever it says, the settler lives, and asks another."""
-
+def test_malformed_rpc_response_fails_over_to_the_next_node(development: Development) -> None:
     async def main() -> None:
         answers: tuple[Any, ...] = ({"number": "0x5"}, [], "0x", {"number": [], "hash": 7})
         for nonsense in answers:
             node = FaultyNode(development.url, eth_getBlockByNumber=nonsense)
             async with node.running():
-                async with chain_behind(development, node.address) as chain:
+                async with chain_through(development, node.address) as chain:
                     with pytest.raises(ChainError):
                         await chain.progress("latest")
-                async with chain_behind(development, node.address, development.url) as chain:
+                async with chain_through(development, node.address, development.url) as chain:
                     assert (await chain.progress("latest")).block > 0
 
     asyncio.run(main())
 
 
-def test_a_node_that_calls_a_question_reverted_is_not_believed(development: Development) -> None:
-    """No question to the vault reverts; some nodes say so of blocks whose state they lack."""
+def test_reverted_view_call_fails_over_to_the_next_node(development: Development) -> None:
+    """The vault's views never revert. Some nodes report a revert when they lack a block's state."""
     reverted = {"error": {"code": 3, "message": "execution reverted", "data": "0x"}}
 
     async def main() -> None:
         node = FaultyNode(development.url, eth_call=reverted)
         async with node.running():
-            async with chain_behind(development, node.address) as chain:
+            async with chain_through(development, node.address) as chain:
                 with pytest.raises(ChainError):
                     await chain.progress("latest")
-            async with chain_behind(development, node.address, development.url) as chain:
+            async with chain_through(development, node.address, development.url) as chain:
                 assert (await chain.progress("latest")).block > 0
 
     asyncio.run(main())
 
 
-def test_calls_that_are_given_up_leave_the_next_ones_alone(development: Development) -> None:
-    """Timeouts come at any moment, also while a connection is being made."""
+def test_cancelled_rpc_calls_do_not_affect_later_ones(development: Development) -> None:
+    """A timeout can occur at any moment, including while connecting."""
 
     async def main() -> None:
-        async with chain_behind(development) as chain:
+        async with chain_through(development) as chain:
             for microseconds in range(0, 4_000, 100):
                 with suppress(TimeoutError):
                     await asyncio.wait_for(chain.progress("latest"), microseconds / 1_000_000)
@@ -148,15 +146,13 @@ def test_calls_that_are_given_up_leave_the_next_ones_alone(development: Developm
     asyncio.run(main())
 
 
-def test_a_node_that_is_behind_is_not_believed(development: Development) -> None:
-    """What it says was true once: another node is asked."""
-
+def test_lagging_rpc_node_fails_over_to_the_next(development: Development) -> None:
     async def main() -> None:
         old = development.ask("eth_getBlockByNumber", "0x3", False)
         stuck = FaultyNode(development.url)
         async with stuck.running():
             urls = (stuck.address, development.url)
-            async with chain_behind(development, *urls, behind_max={"latest": 3}) as chain:
+            async with chain_through(development, *urls, behind_max={"latest": 3}) as chain:
                 newest = (await chain.progress("latest")).block
                 stuck.answers["eth_getBlockByNumber"] = old
                 assert (await chain.progress("latest")).block >= newest > 6
@@ -165,10 +161,8 @@ def test_a_node_that_is_behind_is_not_believed(development: Development) -> None
 
 
 @pytest.mark.parametrize("depth", ["latest", "finalized"])
-def test_a_node_that_no_longer_follows_the_chain_is_left_for_another(
-    development: Development, depth: Depth
-) -> None:
-    """It answers at once and was never behind anybody: only the age of its last block tells."""
+def test_stalled_rpc_node_fails_over_to_the_next(development: Development, depth: Depth) -> None:
+    """The node responds normally. Only the age of its last block shows that it has stalled."""
     development.await_final()
 
     async def main() -> None:
@@ -180,25 +174,25 @@ def test_a_node_that_no_longer_follows_the_chain_is_left_for_another(
             await asyncio.sleep(0.01)
         async with stuck.running():
             urls = (stuck.address, development.url)
-            async with chain_behind(development, *urls, behind_max={depth: 3}) as chain:
+            async with chain_through(development, *urls, behind_max={depth: 3}) as chain:
                 blocks = [(await chain.progress(depth)).block for _ in range(4)]
                 assert blocks[0] == number
                 assert min(blocks[1:]) >= number + 5
-            async with chain_behind(development, stuck.address) as chain:
-                # It may be a chain without traffic: nobody else can be asked.
+            async with chain_through(development, stuck.address) as chain:
+                # With one node, this looks the same as a chain without traffic.
                 assert [(await chain.progress(depth)).block for _ in range(2)] == [number] * 2
 
     asyncio.run(main())
 
 
-def test_without_any_node_the_reasons_are_told_and_no_address(development: Development) -> None:
-    """Addresses of nodes hold keys, and errors end in logs."""
+def test_error_after_all_rpc_nodes_fail_has_reasons_but_no_url(development: Development) -> None:
+    """RPC URLs contain API keys, and errors are logged."""
 
     async def main() -> None:
         wrong = FaultyNode(development.url, eth_chainId="0x1")
         async with (
             wrong.running(),
-            chain_behind(development, DEAD, wrong.address) as chain,
+            chain_through(development, DEAD, wrong.address) as chain,
         ):
             await chain.progress("latest")
 
@@ -208,8 +202,9 @@ def test_without_any_node_the_reasons_are_told_and_no_address(development: Devel
     assert PRIVATE_PATH not in str(caught.value)
 
 
-def test_a_node_that_tells_of_another_deposit_is_not_believed(development: Development) -> None:
-    """The hash of an entry is the vault's: a changed amount does not fit it."""
+def test_deposit_log_that_does_not_match_the_inbox_hash_is_refused(
+    development: Development,
+) -> None:
     development.deposit(4, 5_000_000)
     index = development.vault.functions.progress().call()[3]
 
@@ -221,10 +216,10 @@ def test_a_node_that_tells_of_another_deposit_is_not_believed(development: Devel
             one["data"] = one["data"][:-2] + "ff"
         liar = FaultyNode(development.url, eth_getLogs=raw)
         async with liar.running():
-            async with chain_behind(development, liar.address) as chain:
+            async with chain_through(development, liar.address) as chain:
                 with pytest.raises(ChainError, match="other entries"):
                     await chain.entries(index, index)
-            async with chain_behind(development, liar.address, development.url) as chain:
+            async with chain_through(development, liar.address, development.url) as chain:
                 (entry,) = await chain.entries(index, index)
                 assert int.from_bytes(entry.value, "big") == 5_000_000
 
@@ -248,7 +243,7 @@ SENDING = (
 
 
 async def ask_all(chain: Web3Chain, header: Header, *, sends: bool) -> None:
-    """Ask everything that a settler does; only a failure that it knows may come of it."""
+    """Make the calls that a settler makes. Only its expected errors are suppressed."""
     questions: list[Callable[[], Awaitable[object]]] = [
         lambda: chain.progress("latest"),
         chain.terms,
@@ -263,8 +258,7 @@ async def ask_all(chain: Web3Chain, header: Header, *, sends: bool) -> None:
 
 
 @pytest.mark.parametrize("method", [*READING, *SENDING])
-def test_no_answer_ends_a_settler(development: Development, method: str) -> None:
-    """Whatever a node says to whichever question, there is a result or a known failure."""
+def test_no_rpc_response_crashes_a_settler(development: Development, method: str) -> None:
     if development.vault.functions.progress().call()[0] == 0:
         settle(development, Payload())
     header = development.next_header()

@@ -1,4 +1,4 @@
-"""Everything at once: nodes, settlers and a chain, each in processes of their own."""
+"""End to end: nodes, settlers and a chain, each in its own process."""
 
 import json
 import signal
@@ -23,7 +23,7 @@ pytestmark = pytest.mark.integration
 
 QUORUMBOOK = (sys.executable, "-c", "from quorumbook.cluster.app import main; main()")
 MOST_SECONDS = 150.0
-"""Three processes have to load web3 first, on whatever this machine has left."""
+"""Three processes must first import web3, which is slow on a busy machine."""
 SETTLER = """
 node = "node-{number}/node.toml"
 key = "keys/settler-{number}.key"
@@ -68,7 +68,7 @@ def settlers(qb: Terminal, chain: Development) -> Iterator[list[Path]]:
 
 
 def ask(command: str, file: Path, *words: str) -> Any:
-    """Return what a command with a settler's configuration says."""
+    """Run a settlement command with a settler's configuration, and return its JSON."""
     options = ["settlement", command, *words, "--config", str(file), "--json"]
     result = CliRunner().invoke(app, options)
     assert result.exit_code == 0, result.output
@@ -76,10 +76,9 @@ def ask(command: str, file: Path, *words: str) -> Any:
 
 
 @pytest.mark.timeout(600)
-def test_money_comes_by_the_vault_trades_and_settles(
+def test_vault_deposits_are_traded_and_settled_end_to_end(
     make_cluster: Callable[[str], Terminal],
 ) -> None:
-    """Two owners deposit and bind keys on chain, trade here, and the vault has what came of it."""
     qb = make_cluster("cluster")
     with running(DEVCHAIN) as url:
         chain = Development(url)

@@ -1,4 +1,4 @@
-"""Whoever sends a batch chooses its calldata. Readers accept all that the vault accepts."""
+"""The sender of a batch chooses its calldata, so readers accept all that the vault accepts."""
 
 from collections.abc import Callable
 from pathlib import Path
@@ -119,7 +119,7 @@ def test_commands_read_batches_in_any_encoding(
 
 
 def test_vault_refuses_a_header_with_dirty_high_bits(development: Development) -> None:
-    """So readers need not mask them."""
+    """Readers therefore need not mask them."""
     header, payload = development.next_header(), write(Payload())
     signatures = development.sign(header, payload)
     data = calldata(header, payload, signatures, ENCODINGS["no padding"])
@@ -130,7 +130,9 @@ def test_vault_refuses_a_header_with_dirty_high_bits(development: Development) -
     send(development, vault, data)
 
 
-def test_redeem_finds_positions_that_only_parts_show(chain_url: str, tmp_path: Path) -> None:
+def test_redeem_finds_positions_that_appear_only_in_batch_parts(
+    chain_url: str, tmp_path: Path
+) -> None:
     """After its last part, the vault does not read a batch's payload: it can be any bytes."""
     development = Development(chain_url, version=2)
     development.deposit(ALICE, 100 * USDC)

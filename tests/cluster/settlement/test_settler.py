@@ -1,4 +1,4 @@
-"""Settlers between a venue and a chain of which anything may fail: what settles, and who alarms."""
+"""Settlers with a simulated exchange and a faulty chain: what settles, and which alarms fire."""
 
 import asyncio
 from pathlib import Path
@@ -22,8 +22,7 @@ def world() -> SettlementWorld:
     return begun_world()
 
 
-def test_what_owners_bring_is_credited_and_what_was_cut_settles(world: SettlementWorld) -> None:
-    """Entries reach the venue once they are final, batches the chain, and receipts the venue."""
+def test_deposits_are_credited_and_a_sealed_batch_settles_once(world: SettlementWorld) -> None:
     assert world.venue.ledger.inbox_count == 2
     world.run(20)
 
@@ -33,8 +32,7 @@ def test_what_owners_bring_is_credited_and_what_was_cut_settles(world: Settlemen
     assert sum(node.sent for node in world.nodes) == 1
 
 
-def test_a_settler_goes_on_from_nothing(world: SettlementWorld) -> None:
-    """Killed at any time, each makes its ledger anew: old batches from the chain, others not."""
+def test_restarted_settler_rebuilds_its_ledger(world: SettlementWorld) -> None:
     for number in range(12):
         world.venue.seal_batch()
         world.deposit(number % 4 + 1, 10_000)
@@ -48,8 +46,7 @@ def test_a_settler_goes_on_from_nothing(world: SettlementWorld) -> None:
     assert world.alarms() == set()
 
 
-def test_two_of_three_are_enough(world: SettlementWorld) -> None:
-    """With one settler gone the others sign, wait for its turn to pass, and send."""
+def test_two_of_three_settlers_are_enough_to_settle(world: SettlementWorld) -> None:
     world.loops[0].kill()
     for _ in range(3):
         world.run(50)
@@ -57,8 +54,7 @@ def test_two_of_three_are_enough(world: SettlementWorld) -> None:
         world.venue.seal_batch()
 
 
-def test_one_alone_settles_nothing(world: SettlementWorld) -> None:
-    """A single signature moves nothing."""
+def test_one_of_three_settlers_cannot_settle(world: SettlementWorld) -> None:
     world.loops[0].kill()
     world.loops[1].kill()
     world.run(60)
@@ -66,8 +62,7 @@ def test_one_alone_settles_nothing(world: SettlementWorld) -> None:
     assert world.chain.vault.ledger.sequence == 0
 
 
-def test_a_slow_chain_node_delays_and_never_alarms(world: SettlementWorld) -> None:
-    """Silence is no divergence: everything settles once somebody answers."""
+def test_unresponsive_rpc_nodes_delay_settlement_without_an_alarm(world: SettlementWorld) -> None:
     for node in world.nodes:
         node.weather.silent = 0.7
     world.run(600)
@@ -77,10 +72,10 @@ def test_a_slow_chain_node_delays_and_never_alarms(world: SettlementWorld) -> No
     assert all(settler.troubles["watch"] for settler in world.settlers)
 
 
-def test_one_wrong_answer_wakes_nobody(
+def test_single_inconsistent_rpc_response_raises_no_alarm(
     world: SettlementWorld, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """A chain node that writes a block may tell of two at once; the next look shows what is so."""
+    """An RPC node that is writing a block may mix the state of two blocks."""
     world.run(20)
     truth = world.nodes[0].progress
     wrong = [bytes(32)]
@@ -106,10 +101,9 @@ def test_one_wrong_answer_wakes_nobody(
         [DissentAlarm(2, [3]), None],
     ],
 )
-def test_neither_silence_nor_a_batch_that_settles_hides_an_alarm(
+def test_alarm_is_not_hidden_by_an_rpc_failure_or_a_settled_batch(
     world: SettlementWorld, looks: list[Exception | None]
 ) -> None:
-    """A look without an answer counts for nothing, and what replicas have signed is so."""
     settler = world.settlers[0]
     alarm, left = looks[0], list(looks)
 
@@ -123,8 +117,7 @@ def test_neither_silence_nor_a_batch_that_settles_hides_an_alarm(
     assert str(settler.alarms.get("watch")) == str(alarm)
 
 
-def test_a_lying_chain_node_creates_no_money(world: SettlementWorld) -> None:
-    """One settler that sees larger deposits is alone with that, and says so."""
+def test_rpc_node_that_inflates_deposits_creates_no_money(world: SettlementWorld) -> None:
     world.nodes[0].weather.lies = True
     world.deposit(3, 777)
     world.run(15)
@@ -137,8 +130,7 @@ def test_a_lying_chain_node_creates_no_money(world: SettlementWorld) -> None:
     assert "other_history" in world.alarms()
 
 
-def test_a_lie_that_no_ledger_could_hold_ends_no_settler() -> None:
-    """It is another history like any other."""
+def test_overflowing_fake_deposit_raises_an_alarm_instead_of_a_crash() -> None:
     world = SettlementWorld()
     world.nodes[0].weather.lies = True
     world.deposit(1, 2**62)
@@ -150,8 +142,8 @@ def test_a_lie_that_no_ledger_could_hold_ends_no_settler() -> None:
     assert "other_history" in world.alarms()
 
 
-def test_what_was_said_of_an_entry_is_corrected_once_the_chain_says_something_else() -> None:
-    """Else two who saw different things would wait for one another until the next deposit."""
+def test_settler_corrects_its_inbox_report_when_the_chain_data_changes() -> None:
+    """Otherwise two settlers that disagree would block each other until the next deposit."""
     world = SettlementWorld()
     world.loops[2].kill()
     world.nodes[0].weather.lies = True
@@ -164,8 +156,8 @@ def test_what_was_said_of_an_entry_is_corrected_once_the_chain_says_something_el
     assert world.venue.ledger.inbox_count == 1
 
 
-def test_nobody_is_credited_what_another_vault_holds() -> None:
-    """Entries do not name their vault: settlers that watch the wrong one say nothing of it."""
+def test_deposits_to_another_vault_are_not_credited() -> None:
+    """Inbox entries do not name their vault, so the settlers must check it."""
     world = SettlementWorld()
     world.venue.bound = world.venue.bound[0], b"o" * 20
     world.deposit(1, 1_000_000)
@@ -175,8 +167,8 @@ def test_nobody_is_credited_what_another_vault_holds() -> None:
     assert world.alarms() == {"wrong_vault"}
 
 
-def test_nobody_is_credited_where_the_vault_has_another_owner_of_fees() -> None:
-    """Its first deposit could never be taken, nor any entry behind it."""
+def test_deposits_are_not_credited_when_the_fee_owner_differs() -> None:
+    """The fee owner's first deposit would block the inbox for good."""
     world = SettlementWorld()
     world.venue.ledger.owners[0] = b"o" * 20
     world.deposit(1, 1_000_000)
@@ -186,8 +178,10 @@ def test_nobody_is_credited_where_the_vault_has_another_owner_of_fees() -> None:
     assert world.alarms() == {"wrong_owner"}
 
 
-def test_what_the_venue_never_cut_is_told_of_before_it_cuts_again(world: SettlementWorld) -> None:
-    """Whoever has stolen a quorum may wait for a quiet hour, and settle many batches at once."""
+def test_foreign_batches_raise_an_alarm_before_the_next_batch_is_sealed(
+    world: SettlementWorld,
+) -> None:
+    """A thief may wait for a quiet hour and settle many batches at once."""
     world.run(40)
     for _ in range(3):
         world.steal()
@@ -199,10 +193,10 @@ def test_what_the_venue_never_cut_is_told_of_before_it_cuts_again(world: Settlem
     assert world.venue.settled() == (1, 1, 1)
 
 
-def test_a_foreign_batch_stays_one_when_the_venue_cuts_its_own_of_that_number(
+def test_foreign_batch_alarm_stays_when_the_exchange_seals_the_same_number(
     world: SettlementWorld,
 ) -> None:
-    """Within a minute it does: who looks then must not read that a node has diverged."""
+    """The alarm must not change to one that blames a diverged node."""
     world.run(40)
     world.steal()
     world.run(3)
@@ -215,8 +209,7 @@ def test_a_foreign_batch_stays_one_when_the_venue_cuts_its_own_of_that_number(
     assert world.venue.settled() == (1, 1, 1)
 
 
-def test_a_foreign_batch_that_the_chain_forgets_is_none(world: SettlementWorld) -> None:
-    """Nor is one that a chain node has made up: what settles then is the venue's own."""
+def test_foreign_batch_alarm_clears_when_a_reorg_removes_the_batch(world: SettlementWorld) -> None:
     world.run(40)
     world.steal()
     world.run(1)
@@ -229,8 +222,8 @@ def test_a_foreign_batch_that_the_chain_forgets_is_none(world: SettlementWorld) 
     assert world.is_consistent()
 
 
-def test_entries_are_taken_as_fast_as_anybody_can_pay_for_them() -> None:
-    """Owners who ask to leave stand behind them, and may freeze the vault after three days."""
+def test_flood_of_inbox_entries_is_processed_quickly() -> None:
+    """Exit requests queue after those entries, and allow a freeze after three days."""
     world = SettlementWorld()
     for _ in range(4_000):
         world.deposit(1, 1)
@@ -239,8 +232,8 @@ def test_entries_are_taken_as_fast_as_anybody_can_pay_for_them() -> None:
     assert world.venue.ledger.inbox_count == 4_000
 
 
-def test_a_lie_costs_a_settler_nothing_of_what_it_knows() -> None:
-    """It goes on with batches that it has judged, and reads no history again afterwards."""
+def test_settler_keeps_its_ledger_while_its_rpc_node_lies() -> None:
+    """It keeps working on verified batches, and does not reread the history afterwards."""
     world = SettlementWorld()
     world.deposit(1, 1_000_000)
     world.run(6)
@@ -262,8 +255,9 @@ def test_a_lie_costs_a_settler_nothing_of_what_it_knows() -> None:
     assert world.is_consistent()
 
 
-def test_a_missing_micro_is_found_in_either_ledger(world: SettlementWorld) -> None:
-    """Reconciling names the account and both amounts; where nothing is wrong, it names nobody."""
+def test_reconcile_finds_a_one_micro_usdc_difference_in_either_ledger(
+    world: SettlementWorld,
+) -> None:
     world.run(20)
     world.deposit(5, 1_000)
     world.venue.seal_batch()
@@ -283,10 +277,9 @@ def test_a_missing_micro_is_found_in_either_ledger(world: SettlementWorld) -> No
     assert (extra.where, extra.account, extra.found - extra.by_batches) == ("vault", 3, 1)
 
 
-def test_what_settles_while_ledgers_are_compared_is_no_difference(
+def test_batch_that_settles_during_reconcile_is_not_a_difference(
     world: SettlementWorld, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """The vault goes on while its history is read: all is compared again behind the new batch."""
     world.run(40)
     world.venue.seal_batch()
     node = world.nodes[0]
@@ -305,8 +298,8 @@ def test_what_settles_while_ledgers_are_compared_is_no_difference(
 
 
 @pytest.mark.parametrize("seed", range(12))
-def test_everything_at_once_comes_to_the_same(seed: int) -> None:
-    """Reorganisations, kills, silence, old answers: the vault has what the venue has."""
+def test_vault_matches_the_exchange_after_random_faults(seed: int) -> None:
+    """The faults are reorgs, restarts, timeouts, dropped transactions and stale responses."""
     world, chance = SettlementWorld(replicas=(3, 5)[seed % 2], seed=seed), Random(seed)
     world.run(1)
     for _ in range(40):
@@ -332,8 +325,8 @@ def test_everything_at_once_comes_to_the_same(seed: int) -> None:
     assert world.is_consistent()
 
 
-def test_a_saved_ledger_is_believed_only_if_the_chain_has_its_batch(tmp_path: Path) -> None:
-    """It goes on from there; damaged, of another vault or of a lost history, it is made anew."""
+def test_saved_ledger_is_used_only_if_the_chain_has_its_last_batch(tmp_path: Path) -> None:
+    """A ledger that is damaged, or is from another vault or history, is not used."""
     world, file = SettlementWorld(), tmp_path / "ledger"
     world.deposit(1, 10**6)
     world.run(6)
@@ -354,7 +347,7 @@ def test_a_saved_ledger_is_believed_only_if_the_chain_has_its_batch(tmp_path: Pa
         return node.batches_read - before
 
     assert asyncio.run(follow()) == 3
-    assert asyncio.run(follow()) == 1  # Only whether it is there.
+    assert asyncio.run(follow()) == 1  # Reads only the last batch, to check it.
     file.write_bytes(file.read_bytes()[:-1])
     assert asyncio.run(follow()) == 3
     terms = msgspec.structs.replace(world.chain.terms, vault=b"o" * 20)

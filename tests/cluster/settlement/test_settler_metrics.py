@@ -1,4 +1,4 @@
-"""What Prometheus reads of a settler."""
+"""The settler's Prometheus metrics."""
 
 import re
 from http.client import HTTPConnection
@@ -23,8 +23,8 @@ def read(port: int, accept: str) -> tuple[str, str]:
         connection.close()
 
 
-def test_prometheus_is_told_how_far_batches_are_and_which_alarm_is_up() -> None:
-    """Each kind of alarm has a figure from the start, so that a rule can name it."""
+def test_settler_metrics_report_batch_progress_and_alarms() -> None:
+    """Every alarm has a series from the start, so that alert rules can match it."""
     world = begun_world()
     world.run(20)
     registry = CollectorRegistry()
@@ -46,8 +46,8 @@ def test_prometheus_is_told_how_far_batches_are_and_which_alarm_is_up() -> None:
 
 
 @pytest.mark.integration
-def test_every_series_of_a_settler_names_its_cluster_from_the_start() -> None:
-    """Two clusters in one Prometheus are told apart, and a first failure is a rise from 0."""
+def test_settler_series_have_a_cluster_label_and_exist_from_the_start() -> None:
+    """Clusters can share one Prometheus, and the first failure shows as an increase from 0."""
     settler = SettlementWorld().settlers[0]
     metrics = SettlerMetrics(settler, "c1", GasPrice(lambda: 7, 9))
     stop = serve(metrics, "::1", port := free_base_port())
@@ -70,10 +70,9 @@ def test_every_series_of_a_settler_names_its_cluster_from_the_start() -> None:
     assert plain.startswith("text/plain")
 
 
-def test_the_page_on_settlement_lists_every_metric() -> None:
-    """With its labels, and none that there is not."""
+def test_settlement_docs_list_every_settler_metric_with_its_labels() -> None:
     families = SettlerMetrics(SettlementWorld().settlers[0], "c1").collect()
-    told = {
+    exported = {
         (sample.name, ", ".join(sorted(sample.labels.keys() - {"cluster"})) or "-")
         for family in families
         for sample in family.samples
@@ -82,4 +81,4 @@ def test_the_page_on_settlement_lists_every_metric() -> None:
     page = (ROOT / "docs" / "settlement.md").read_text()
     listed = re.findall(rf"^\| `({PREFIX}\w+)` \| \w+ \| ([\w, -]+) \|", page, re.MULTILINE)
 
-    assert sorted(listed) == sorted(told)
+    assert sorted(listed) == sorted(exported)

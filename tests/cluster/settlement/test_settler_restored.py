@@ -15,8 +15,9 @@ def world() -> SettlementWorld:
     return begun_world()
 
 
-def test_a_diverged_replica_is_told_so_and_stops_nobody(world: SettlementWorld) -> None:
-    """Its signature is for something else: it alarms, the others name it, batches settle."""
+def test_diverged_replica_raises_an_alarm_and_does_not_block_settlement(
+    world: SettlementWorld,
+) -> None:
     world.exchanges[1].diverged = True
     world.run(2)
     assert "dissent" in world.alarms()
@@ -31,8 +32,7 @@ def test_a_diverged_replica_is_told_so_and_stops_nobody(world: SettlementWorld) 
     assert world.settlers[1].signer.signed == signed
 
 
-def test_a_replica_that_was_restored_signs_again(world: SettlementWorld) -> None:
-    """Its alarm ends with its cause, and nobody has to start its settler again."""
+def test_restored_replica_signs_again_without_a_settler_restart(world: SettlementWorld) -> None:
     world.exchanges[1].diverged = True
     for _ in range(2):
         world.run(30)
@@ -49,8 +49,8 @@ def test_a_replica_that_was_restored_signs_again(world: SettlementWorld) -> None
     assert world.is_consistent()
 
 
-def test_a_restored_replica_signs_the_batch_that_waits_for_it(world: SettlementWorld) -> None:
-    """It had signed another one of that number, which does not count as done."""
+def test_restored_replica_signs_the_pending_batch(world: SettlementWorld) -> None:
+    """Its earlier signature was for a different batch with the same number."""
     world.run(40)
     world.loops[0].kill()
     world.exchanges[1].diverged = True
@@ -63,8 +63,9 @@ def test_a_restored_replica_signs_the_batch_that_waits_for_it(world: SettlementW
     assert world.is_consistent()
 
 
-def test_a_restored_replica_may_have_seen_less_of_the_inbox(world: SettlementWorld) -> None:
-    """What the vault would have refused had named entries that the batch in its place does not."""
+def test_restored_batch_may_have_a_lower_inbox_cursor_than_the_refused_one(
+    world: SettlementWorld,
+) -> None:
     world.run(40)
     for loop in world.loops[1:]:
         loop.kill()
@@ -91,8 +92,8 @@ def test_a_restored_replica_may_have_seen_less_of_the_inbox(world: SettlementWor
     assert judge.sequence == 2
 
 
-def test_a_replica_that_was_away_while_others_settled_signs_again(world: SettlementWorld) -> None:
-    """What the vault has settled since, and its old ledger refuses, is no batch to alarm of."""
+def test_restored_replica_signs_again_after_missing_several_batches(world: SettlementWorld) -> None:
+    """Its old ledger would refuse those batches. That must not raise an alarm."""
     world.run(40)
     world.exchanges[1].diverged = True
     world.venue.seal_batch()

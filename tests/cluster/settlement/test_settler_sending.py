@@ -1,4 +1,4 @@
-"""Batches get to the chain whatever becomes of transactions, and who watches hears of late ones."""
+"""Batches reach the chain despite lost transactions, and late batches are reported."""
 
 import asyncio
 
@@ -14,8 +14,7 @@ def world() -> SettlementWorld:
     return begun_world()
 
 
-def test_a_transaction_that_is_lost_or_stuck_is_sent_again(world: SettlementWorld) -> None:
-    """Whatever becomes of transactions, each batch settles, once."""
+def test_lost_or_stuck_transaction_is_resent(world: SettlementWorld) -> None:
     for node in world.nodes:
         node.weather.dropped = 0.5
         node.weather.stuck_s = 100
@@ -27,10 +26,10 @@ def test_a_transaction_that_is_lost_or_stuck_is_sent_again(world: SettlementWorl
     assert world.chain.vault.ledger.sequence == 5
 
 
-def test_a_batch_that_gets_to_no_block_is_told_of_after_ten_minutes(
+def test_batch_not_on_chain_after_ten_minutes_is_logged(
     world: SettlementWorld, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    """Whatever keeps it away: lost transactions, or chain nodes that never answer."""
+    """The cause may be lost transactions or RPC nodes that never respond."""
     for node in world.nodes:
         node.weather.dropped = 1.0
     world.run(590)
@@ -54,10 +53,10 @@ def test_a_batch_that_gets_to_no_block_is_told_of_after_ten_minutes(
     assert "batch_not_on_chain" in capsys.readouterr().out
 
 
-def test_an_alarm_about_a_refused_batch_stays_while_others_have_their_turn(
+def test_refused_batch_alarm_stays_on_during_the_turns_of_other_settlers(
     world: SettlementWorld, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Else it would be up a third of the time, and no rule that waits a minute would see it."""
+    """Otherwise it would be on a third of the time, and a one-minute alert rule would miss it."""
 
     async def refuse(*_batch: object) -> bytes:
         raise RefusedError("no transaction can be so large")
@@ -75,8 +74,7 @@ def test_an_alarm_about_a_refused_batch_stays_while_others_have_their_turn(
     assert world.is_consistent()
 
 
-def test_what_the_chain_forgets_is_sent_again_at_once(world: SettlementWorld) -> None:
-    """Turns begin anew with it: nobody believes that their part is done."""
+def test_batches_lost_in_a_reorg_are_resent_at_once(world: SettlementWorld) -> None:
     world.venue.seal_batch()
     world.run(2.5)
     assert world.chain.vault.ledger.sequence == 2

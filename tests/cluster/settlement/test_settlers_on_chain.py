@@ -10,7 +10,7 @@ from quorumbook.cluster.settlement.chain.web3_chain import Web3Chain
 from quorumbook.cluster.settlement.reconciling import reconcile_vault, reconcile_venue
 from quorumbook.cluster.settlement.settler.settler import PollIntervals, Settler
 from quorumbook.contracts.devchain.accounts import development_keys
-from tests.cluster.settlement.test_rpc_nodes import FaultyNode, chain_behind
+from tests.cluster.settlement.test_rpc_nodes import FaultyNode, chain_through
 from tests.support.reference_model.settlement import ModelExchange, ModelVenue
 from tests.support.settlement.development_chain import Development
 
@@ -21,13 +21,13 @@ DEADLINE_S = 60
 
 
 async def until(holds: Callable[[], bool]) -> None:
-    """Wait for something; the caller has a deadline."""
+    """Wait until a condition holds. The caller sets the deadline."""
     while not holds():
         await asyncio.sleep(0.02)
 
 
 async def settle(development: Development) -> None:
-    """Have two of three settlers bring deposits in, and batches out until they are final."""
+    """Run two of three settlers until deposits are credited and three batches are final."""
     async with AsyncExitStack() as ending, asyncio.timeout(DEADLINE_S):
         chains = []
         for number in range(2):
@@ -57,7 +57,6 @@ async def settle(development: Development) -> None:
 
 
 def test_settlers_settle_on_a_real_chain(development: Development) -> None:
-    """What owners deposit is credited, three batches settle, and every lane is as it should be."""
     development.deposit(4, 5_000_000)
     development.deposit(5, 7_000_000)
     asyncio.run(settle(development))
@@ -68,8 +67,8 @@ def test_settlers_settle_on_a_real_chain(development: Development) -> None:
     assert root["liabilitiesRoot"] != bytes(32)
 
 
-def test_a_quiet_settler_asks_little(chain_url: str) -> None:
-    """Four calls a look: plans of providers limit them by the second and by the month."""
+def test_idle_settler_makes_at_most_four_rpc_calls_per_poll(chain_url: str) -> None:
+    """Providers limit calls per second and per month."""
     development = Development(chain_url)
     development.await_final()
 
@@ -77,7 +76,7 @@ def test_a_quiet_settler_asks_little(chain_url: str) -> None:
         node = FaultyNode(development.url)
         async with (
             node.running(),
-            chain_behind(development, node.address) as chain,
+            chain_through(development, node.address) as chain,
             asyncio.timeout(DEADLINE_S),
         ):
             venue = ModelVenue(1, await chain.terms())

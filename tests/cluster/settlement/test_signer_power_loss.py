@@ -1,4 +1,4 @@
-"""What a signer has signed is on its disk before anybody has the signature."""
+"""A signer records a batch on disk before it returns the signature."""
 
 import signal
 from pathlib import Path
@@ -20,8 +20,8 @@ pytestmark = [
 ROUNDS = 4
 
 
-def test_no_second_batch_of_a_number_after_a_power_loss(tmp_path: Path) -> None:
-    """On a real ext4, whose power fails right after each signature."""
+def test_signer_refuses_a_conflicting_batch_after_a_power_loss(tmp_path: Path) -> None:
+    """Uses a real ext4 file system that loses power right after each signature."""
     make_key(tmp_path / "key")
     header = FIRST
     with (

@@ -1,4 +1,4 @@
-"""A key signs what its replica judged, and one history of it."""
+"""Signers: key files, the remote signer, and its protection against double signing."""
 
 import asyncio
 import json
@@ -31,8 +31,7 @@ from tests.support.settlement.signer_process import (
 )
 
 
-def test_a_key_in_a_file_signs(tmp_path: Path) -> None:
-    """The signature is of the file's key; the file is only its owner's."""
+def test_key_file_is_private_and_signs_for_its_address(tmp_path: Path) -> None:
     key = make_key(tmp_path / "key")
     found = asyncio.run(open_signer(f"file:{tmp_path / 'key'}"))
 
@@ -40,8 +39,7 @@ def test_a_key_in_a_file_signs(tmp_path: Path) -> None:
     assert (tmp_path / "key").stat().st_mode & 0o777 == 0o600
 
 
-def test_a_key_that_others_may_read_is_refused(tmp_path: Path) -> None:
-    """Better no start than a key that everybody on the machine has."""
+def test_key_file_readable_by_others_is_refused(tmp_path: Path) -> None:
     make_key(tmp_path / "key")
     (tmp_path / "key").chmod(0o640)
 
@@ -49,8 +47,7 @@ def test_a_key_that_others_may_read_is_refused(tmp_path: Path) -> None:
         asyncio.run(open_signer(f"file:{tmp_path / 'key'}"))
 
 
-def test_a_keystore_opens_with_the_password_in_a_file(tmp_path: Path) -> None:
-    """It is the format of geth; another password opens nothing."""
+def test_geth_keystore_opens_only_with_the_right_password_file(tmp_path: Path) -> None:
     key = make_key(tmp_path / "key")
     names = ("store", "right", "wrong")
     store = json.dumps(create_keyfile_json(key, b"open sesame", iterations=2))
@@ -66,8 +63,8 @@ def test_a_keystore_opens_with_the_password_in_a_file(tmp_path: Path) -> None:
 
 
 @pytest.mark.integration
-def test_a_remote_signer_signs_one_history_even_after_a_crash(tmp_path: Path) -> None:
-    """The same batch as often as asked; never another of its number, nor one that forks off."""
+def test_remote_signer_refuses_conflicting_batches_even_after_a_restart(tmp_path: Path) -> None:
+    """It signs the same batch again, but no other with that number, and no fork."""
     address = KeySigner(make_key(tmp_path / "key")).address
     second = batch_after(FIRST)
     with process(tmp_path) as remote:
@@ -82,8 +79,9 @@ def test_a_remote_signer_signs_one_history_even_after_a_crash(tmp_path: Path) ->
         assert signer(digest(second), sign(remote, second)) == address
 
 
-def test_a_gap_in_the_record_is_filled_by_the_batch_that_fits_both_ends(tmp_path: Path) -> None:
-    """A replica that was away for one batch signs the next; no other may come between them."""
+def test_gap_in_the_signing_record_accepts_only_a_batch_that_links_both_ends(
+    tmp_path: Path,
+) -> None:
     third = msgspec.structs.replace(FIRST, sequence=3, previous=b"2" * 32)
     with closing(SignedBatches(tmp_path / "signed")) as record:
 
@@ -97,8 +95,8 @@ def test_a_gap_in_the_record_is_filled_by_the_batch_that_fits_both_ends(tmp_path
 
 
 @pytest.mark.integration
-def test_a_settler_of_another_user_is_let_in_by_the_group_of_the_folder(tmp_path: Path) -> None:
-    """Nobody else is, and without setgid on the folder only the signer's own user."""
+def test_signer_socket_is_open_to_the_group_only_in_a_setgid_folder(tmp_path: Path) -> None:
+    """This lets a settler run as another user."""
     make_key(tmp_path / "key")
     for folder, mode in ((0o700, 0o600), (0o2750, 0o660)):
         tmp_path.chmod(folder)
@@ -106,8 +104,8 @@ def test_a_settler_of_another_user_is_let_in_by_the_group_of_the_folder(tmp_path
             assert (tmp_path / "signer.sock").stat().st_mode & 0o777 == mode
 
 
-def test_a_signer_refuses_what_is_no_batch(tmp_path: Path) -> None:
-    """A field of another size could make one digest of two batches."""
+def test_signer_refuses_a_malformed_batch_header(tmp_path: Path) -> None:
+    """Fields of the wrong size could give two batches the same digest."""
     with closing(SignedBatches(tmp_path / "signed")) as record:
         server = SignerServer(make_key(tmp_path / "key"), record)
         for header in (
@@ -122,8 +120,8 @@ def test_a_signer_refuses_what_is_no_batch(tmp_path: Path) -> None:
 
 
 @pytest.mark.integration
-def test_two_signers_cannot_have_one_socket(tmp_path: Path) -> None:
-    """The second says so and ends; the first goes on, and what a killed one left is no obstacle."""
+def test_second_signer_on_the_same_socket_exits_with_an_error(tmp_path: Path) -> None:
+    """A stale socket file left by a killed signer does not block the first."""
     make_key(tmp_path / "key")
     with socket.socket(socket.AF_UNIX) as killed:
         killed.bind(str(tmp_path / "signer.sock"))
@@ -135,8 +133,7 @@ def test_two_signers_cannot_have_one_socket(tmp_path: Path) -> None:
 
 
 @pytest.mark.integration
-def test_a_client_that_only_listens_keeps_no_signer_from_ending(tmp_path: Path) -> None:
-    """It ends when it is told to, whoever is connected."""
+def test_idle_client_does_not_block_signer_shutdown(tmp_path: Path) -> None:
     make_key(tmp_path / "key")
     with socket.socket(socket.AF_UNIX) as idle, process(tmp_path):
         idle.connect(str(tmp_path / "signer.sock"))
@@ -144,8 +141,7 @@ def test_a_client_that_only_listens_keeps_no_signer_from_ending(tmp_path: Path) 
 
 
 @pytest.mark.integration
-def test_logrotate_gets_a_signer_to_write_to_a_new_file(tmp_path: Path) -> None:
-    """It renames the log and sends SIGHUP: what is said afterwards is where it is looked for."""
+def test_signer_reopens_its_log_on_sighup(tmp_path: Path) -> None:
     make_key(tmp_path / "key")
     log = tmp_path / "signer.log"
     with log.open("ab") as output:
@@ -164,8 +160,7 @@ def test_logrotate_gets_a_signer_to_write_to_a_new_file(tmp_path: Path) -> None:
     assert "batch_signed" not in (tmp_path / "signer.log.1").read_text()
 
 
-def test_nothing_is_signed_while_the_record_cannot_be_written(tmp_path: Path) -> None:
-    """The reason is told, and signing goes on once the record is back."""
+def test_signer_refuses_to_sign_while_its_record_is_unwritable(tmp_path: Path) -> None:
     file = tmp_path / "signed"
     with closing(SignedBatches(file)) as record:
         server = SignerServer(make_key(tmp_path / "key"), record)
@@ -179,8 +174,8 @@ def test_nothing_is_signed_while_the_record_cannot_be_written(tmp_path: Path) ->
         assert server.answer(request).signature
 
 
-def test_a_file_that_is_no_record_is_refused(tmp_path: Path) -> None:
-    """A signer that began a new history because of a typing error could sign a second one."""
+def test_invalid_signing_record_is_refused(tmp_path: Path) -> None:
+    """A signer that started a new record after a typo in the path could sign twice."""
     (tmp_path / "signed").write_text("this is something else, and longer than a page's head" * 9)
     with pytest.raises(SignerError, match="signed cannot be used: file is not a database"):
         SignedBatches(tmp_path / "signed")
@@ -189,7 +184,6 @@ def test_a_file_that_is_no_record_is_refused(tmp_path: Path) -> None:
 
 
 @pytest.mark.integration
-def test_without_a_signer_there_is_an_error_and_no_wait(tmp_path: Path) -> None:
-    """A settler goes on with its other duties."""
+def test_missing_signer_socket_fails_at_once(tmp_path: Path) -> None:
     with pytest.raises(SignerError, match=r"no answer .*: No such file or directory"):
         asyncio.run(open_signer(f"unix:{tmp_path / 'nobody'}"))

@@ -1,4 +1,4 @@
-"""The commands of the runbook for stolen keys, as the page has them, against an active thief."""
+"""The runbook for stolen keys, run as written against an active thief."""
 
 import json
 import re
@@ -41,7 +41,7 @@ def runbook() -> list[str]:
 
 
 class Thief:
-    """Has the old keys, and proposes a key of his own at every opportunity."""
+    """Holds the old keys, and proposes a new key at every opportunity."""
 
     def __init__(self, development: Development) -> None:
         self._development = development
@@ -57,7 +57,7 @@ class Thief:
 
 
 class Responders:
-    """Operators and guardian. They fill in what the page leaves open."""
+    """The operators and the guardian. They fill in the runbook's placeholders."""
 
     def __init__(self, development: Development, folder: Path) -> None:
         self._operators = Operators(development, folder)

@@ -1,4 +1,4 @@
-"""A thief with a quorum's keys can propose other signers, and settle no batch."""
+"""Settlers raise an alarm for a key proposal that the operators have not announced."""
 
 import asyncio
 from pathlib import Path
@@ -34,7 +34,7 @@ def check(development: Development, operators: Operators) -> None:
     development.run(lambda chain: RotationWatcher(chain, file).step())
 
 
-def test_proposal_raises_an_alarm_beside_others_until_it_is_vetoed(
+def test_unannounced_proposal_raises_its_own_alarm_until_it_is_vetoed(
     chain_url: str, tmp_path: Path
 ) -> None:
     development = Development(chain_url, version=2)
@@ -66,7 +66,7 @@ def test_proposal_raises_an_alarm_beside_others_until_it_is_vetoed(
 def test_announcement_covers_one_proposal_only(
     chain_url: str, tmp_path: Path, version: int
 ) -> None:
-    """A thief who proposes the operators' own keys again would restart the day for ever."""
+    """A thief could otherwise restart the one-day delay by proposing the same keys again."""
     development = Development(chain_url, version=version)
     operators = Operators(development, tmp_path)
     check(development, operators)

@@ -1,4 +1,4 @@
-"""Operators take back what stolen keys have settled, by command."""
+"""`settlement undo` reverses the batches that stolen keys have settled."""
 
 from collections import Counter
 from pathlib import Path
@@ -53,10 +53,9 @@ def cash(development: Development, owner: int) -> int:
 
 
 @pytest.mark.parametrize("version", [1, 2])
-def test_everybody_has_again_what_stolen_keys_took(
+def test_undo_restores_cash_and_positions_and_ends_the_thiefs_exit(
     chain_url: str, tmp_path: Path, version: int
 ) -> None:
-    """Cash, positions and deposits since then; and the thief cannot freeze the vault."""
     development = Development(chain_url, version=version)
     for owner in (ALICE, BOB, THIEF):
         development.deposit(owner, 100 * USDC)
@@ -90,8 +89,9 @@ def test_everybody_has_again_what_stolen_keys_took(
     assert "there is no exit request" in Owner(development, THIEF, tmp_path)("freeze", code=1)
 
 
-def test_what_was_paid_out_is_missing_from_everybody(chain_url: str, tmp_path: Path) -> None:
-    """All owners lose the same part of what they should have. The thief has had its own."""
+def test_undo_shares_a_paid_out_loss_among_owners_in_proportion(
+    chain_url: str, tmp_path: Path
+) -> None:
     development = Development(chain_url)
     for owner, amount in ((ALICE, 300), (BOB, 100), (THIEF, 1)):
         development.deposit(owner, amount * USDC)
@@ -104,8 +104,10 @@ def test_what_was_paid_out_is_missing_from_everybody(chain_url: str, tmp_path: P
     assert [round(amount / USDC, 2) for amount in left] == [270.75, 90.25, 0]
 
 
-def test_a_price_of_stolen_keys_costs_nobody_anything(chain_url: str, tmp_path: Path) -> None:
-    """The vault keeps it, so the winner gets cash instead: at the price that operators name."""
+def test_undo_pays_cash_for_a_market_resolved_by_stolen_keys(
+    chain_url: str, tmp_path: Path
+) -> None:
+    """The vault keeps the false price, so holders get cash at a price that operators give."""
     development = Development(chain_url)
     for owner in (ALICE, BOB, THIEF):
         development.deposit(owner, 100 * USDC)
@@ -122,8 +124,7 @@ def test_a_price_of_stolen_keys_costs_nobody_anything(chain_url: str, tmp_path: 
     assert [cash(development, one) for one in (ALICE, BOB)] == [103 * USDC, 97 * USDC]
 
 
-def test_a_second_undo_pays_nobody_again(chain_url: str, tmp_path: Path) -> None:
-    """An owner who has left with the first one has had the money."""
+def test_second_undo_does_not_pay_an_exited_owner_again(chain_url: str, tmp_path: Path) -> None:
     development = Development(chain_url, version=2)
     for owner in (ALICE, BOB, THIEF):
         development.deposit(owner, 100 * USDC)
@@ -138,8 +139,8 @@ def test_a_second_undo_pays_nobody_again(chain_url: str, tmp_path: Path) -> None
         assert left == [100 * USDC, 0, 100 * USDC]
 
 
-def test_operators_get_the_same_file_while_the_inbox_grows(chain_url: str, tmp_path: Path) -> None:
-    """Anybody can add entries, so they name the last one that counts."""
+def test_undo_file_is_reproducible_while_the_inbox_grows(chain_url: str, tmp_path: Path) -> None:
+    """Anybody can add inbox entries, so operators fix the last one with `--inbox`."""
     development = Development(chain_url, version=2)
     for owner in (ALICE, THIEF):
         development.deposit(owner, 100 * USDC)
@@ -158,8 +159,10 @@ def test_operators_get_the_same_file_while_the_inbox_grows(chain_url: str, tmp_p
     assert [cash(development, one) for one in (ALICE, THIEF)] == [107 * USDC, 100 * USDC]
 
 
-def test_an_event_with_a_stolen_price_becomes_cash(chain_url: str, tmp_path: Path) -> None:
-    """The thief makes complete sets, settles one outcome, and spends what it has redeemed."""
+def test_undo_pays_cash_for_an_event_with_one_falsely_resolved_outcome(
+    chain_url: str, tmp_path: Path
+) -> None:
+    """The thief creates complete sets, resolves one outcome, and spends the payout."""
     development = Development(chain_url, version=2)
     for owner in (ALICE, BOB, THIEF):
         development.deposit(owner, 100 * USDC)
@@ -190,7 +193,7 @@ def test_an_event_with_a_stolen_price_becomes_cash(chain_url: str, tmp_path: Pat
     assert development.vault.functions.positionOf(thief, 8).call() == 0
 
 
-def test_a_loss_above_all_cash_is_taken_from_positions(chain_url: str, tmp_path: Path) -> None:
+def test_loss_above_all_cash_is_taken_from_positions(chain_url: str, tmp_path: Path) -> None:
     """The thief has closed the positions, and was paid from their collateral."""
     development = Development(chain_url)
     for owner, amount in ((ALICE, 50), (BOB, 50), (THIEF, 1)):
@@ -209,7 +212,7 @@ def test_a_loss_above_all_cash_is_taken_from_positions(chain_url: str, tmp_path:
 
 
 @pytest.mark.parametrize("is_thiefs", [False, True])
-def test_a_thief_cannot_make_the_undo_too_large(*, is_thiefs: bool) -> None:
+def test_thief_cannot_make_an_undo_batch_too_large(*, is_thiefs: bool) -> None:
     """An event's complete sets change in one step. If that is too large, the event becomes cash."""
     accounts, markets = range(2, 102), tuple(range(1, 101))
 
@@ -240,7 +243,7 @@ amounts = st.dictionaries(st.integers(2, 6), st.integers(1, 10**9)).map(Counter)
 
 
 @given(available=st.integers(0, 10**10), owed=amounts, received=amounts)
-def test_all_cash_is_shared_and_nobody_gets_too_much(
+def test_undo_distributes_all_cash_and_overpays_nobody(
     available: int, owed: Counter[int], received: Counter[int]
 ) -> None:
     """The fee account gets only what rounding leaves, or what nobody is owed."""

@@ -61,7 +61,7 @@ def locked(market: int, lots: int, payer: int) -> Payload:
     )
 
 
-def test_empty_markets_of_the_thief_cost_nothing() -> None:
+def test_empty_markets_created_by_the_thief_add_nothing_to_the_undo() -> None:
     empty = [
         Payload(begun=(PoolBegun(0, tuple(range(first, first + 1_000))),))
         for first in range(1_000, 6_000, 1_000)
@@ -72,7 +72,7 @@ def test_empty_markets_of_the_thief_cost_nothing() -> None:
 
 @pytest.mark.parametrize("theft", [THEFT, locked(5_000, 10_000, ALICE)], ids=["cash", "market"])
 def test_first_batch_restores_large_amounts_and_ends_the_exit(theft: Payload) -> None:
-    """However many markets hold a little of the money."""
+    """This holds however many markets contain small amounts."""
     later = [*(locked(market, 1, BOB) for market in range(1_000, 1_500)), theft]
     first, *others = undo([], later)
     vault = vault_after([*later, first])
@@ -83,7 +83,7 @@ def test_first_batch_restores_large_amounts_and_ends_the_exit(theft: Payload) ->
     assert THIEF in dict(first.withdrawals)
 
 
-def test_money_hidden_in_another_outcome_comes_back() -> None:
+def test_money_hidden_in_another_outcome_is_recovered() -> None:
     """The thief closes all positions in one outcome, and locks all money in the next one."""
     paid = ((ALICE, -50 * USDC), (BOB, -50 * USDC))
     traded = Payload(
@@ -159,7 +159,7 @@ def settle_robbed_pools(right: Ledger, robbed: Ledger) -> dict[int, int]:
 
 
 @pytest.mark.parametrize("gas", [1, 200_000, undoing.GAS_MAX])
-def test_any_theft_is_undone_whoever_redeems_meanwhile(
+def test_any_theft_is_undone_despite_concurrent_redemptions(
     gas: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The vault accepts every batch, all balances are right, and the thief's exit has ended."""

@@ -1,4 +1,4 @@
-"""A vault's history is found on a chain as long as Arbitrum's, whatever a plan allows."""
+"""A vault's history is found on a chain as long as Arbitrum, under any provider's limits."""
 
 import asyncio
 import time
@@ -18,7 +18,7 @@ from tests.support.settlement.rpc_provider import CannedResponse, Provider, refu
 pytestmark = pytest.mark.integration
 
 NITRO: Final = 22_207_817
-"""Nodes of Arbitrum One know no state that is older."""
+"""Arbitrum One nodes have no state before this block."""
 HEAD: Final = 412_345_678
 CHAIN: Final = 42_161
 OWNER: Final = b"o" * 20
@@ -31,7 +31,7 @@ PLACES: Final = (
 
 
 class LongChain:
-    """Answers as a node of Arbitrum One whose vault has an inbox and nothing else."""
+    """A simulated Arbitrum One node whose vault has only an inbox."""
 
     def __init__(self, logs_range: int, refusal: str, no_state: str) -> None:
         self.logs_range = logs_range
@@ -46,7 +46,7 @@ class LongChain:
             self.entries.append(Entry(index, DEPOSITED, 2, OWNER, value, last))
 
     def answer(self, method: str, parameters: Any) -> Any:
-        """Return what the node says to one call."""
+        """Return the result of one call."""
         self.counts[method] += 1
         if method == "eth_chainId":
             return hex(CHAIN)
@@ -92,7 +92,7 @@ class LongChain:
 
 
 def read_all(node: Provider, **changes: Any) -> list[Entry]:
-    """Return the whole inbox, however often that takes a question, and whatever fails between."""
+    """Return the whole inbox, retrying after errors."""
 
     async def main() -> list[Entry]:
         place = Settings(urls=(node.url,), chain_id=CHAIN, vault=b"v" * 20, **changes)
@@ -122,10 +122,10 @@ def read_all(node: Provider, **changes: Any) -> list[Entry]:
         (5, "eth_getLogs is limited to a 5 range", "execution reverted", 680),
     ],
 )
-def test_old_entries_are_found_under_every_plan(
+def test_old_inbox_entries_are_found_under_every_log_range_limit(
     logs_range: int, refusal: str, no_state: str, calls_most: int
 ) -> None:
-    """Without the block of the vault, and with few questions."""
+    """The search needs few calls, although the vault's deployment block is unknown."""
     chain = LongChain(logs_range, refusal, no_state)
     with Provider(chain.answer).running() as node:
         assert read_all(node) == chain.entries
@@ -133,8 +133,8 @@ def test_old_entries_are_found_under_every_plan(
     assert chain.counts.total() < calls_most
 
 
-def test_a_search_that_fails_halfway_goes_on_from_there() -> None:
-    """A node that breaks off every sixth request would otherwise never tell anything."""
+def test_interrupted_entry_search_resumes_where_it_failed() -> None:
+    """Otherwise it would never finish with a node that fails every sixth request."""
     chain = LongChain(10_000, "", "missing trie node")
     node = Provider(chain.answer)
     node.before = lambda _: CannedResponse("", 502) if len(node.requests) % 6 == 0 else None
@@ -142,8 +142,7 @@ def test_a_search_that_fails_halfway_goes_on_from_there() -> None:
         assert read_all(node) == chain.entries
 
 
-def test_a_node_without_the_state_of_old_blocks_says_so() -> None:
-    """The reason is the node's own: somebody has to name another one."""
+def test_missing_historical_state_is_reported_with_the_nodes_error() -> None:
     chain = LongChain(10_000, "", "missing trie node")
     recent = HEAD - 128
 
@@ -167,8 +166,8 @@ def test_a_node_without_the_state_of_old_blocks_says_so() -> None:
         asyncio.run(main(node.url))
 
 
-def test_a_command_asks_again_by_itself() -> None:
-    """Nobody repeats it as a settler does, and one lost answer in thousands is nothing."""
+def test_chain_client_retries_failed_requests_for_commands() -> None:
+    """Unlike a settler, a command has no loop that would try again."""
     chain = LongChain(10_000, "", "missing trie node")
     node = Provider(chain.answer)
     node.before = lambda _: CannedResponse("", 502) if len(node.requests) % 6 == 0 else None

@@ -53,8 +53,7 @@ def balance(development: Development, owner: int) -> int:
     return found
 
 
-def test_it_is_deployed_and_compared_with_its_extension(development: Development) -> None:
-    """Both parts are the committed ones; version 1 is something else."""
+def test_deployed_vault_and_extension_match_version_2_only(development: Development) -> None:
     assert [one.what for one in compare(development, 2) if not one.holds] == []
     assert "code" in [one.what for one in compare(development, 1) if not one.holds]
 
@@ -65,21 +64,20 @@ def compare(development: Development, version: int) -> list[deploy.Finding]:
     return list(deploy.compare(development.web3, development.deployed, terms))
 
 
-def test_the_settlers_of_version_1_settle(development: Development) -> None:
-    """Deposits are credited, three batches become final, and every balance is the same."""
+def test_settlers_settle_on_a_version_2_vault(development: Development) -> None:
     development.deposit(ALICE, 5_000_000)
     development.deposit(BOB, 7_000_000)
     asyncio.run(test_settlers.settle(development))
 
     assert development.vault.functions.progress().call()[0] == 3
-    # They name the version with their signatures, and the engine keeps what a majority names.
+    # Settlers report the version with their signatures. The engine keeps the majority's.
     assert development.run(lambda chain: chain.terms()).version == 2
 
 
-def test_one_call_takes_back_all_that_a_thief_has_queued(
+def test_one_guardian_call_returns_all_withdrawals_after_a_batch(
     development: Development, tmp_path: Path
 ) -> None:
-    """Whoever was paid by an earlier batch is still paid, and others get their cash back."""
+    """Earlier withdrawals are still paid. Honest later ones go back to their owner's cash."""
     development.deposit(ALICE, 100 * USDC)
     development.deposit(BOB, USDC)
     alice, thief = account_of(development, ALICE), account_of(development, BOB)
@@ -103,10 +101,10 @@ def test_one_call_takes_back_all_that_a_thief_has_queued(
     assert balance(development, BOB) == 0
 
 
-def test_a_claim_waits_for_blocks_as_well(
+def test_claim_refused_as_too_early_stays_queued(
     development: Development, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Arbitrum may have made few of them when ten minutes are over. The owner is told."""
+    """The delay also counts blocks, and Arbitrum may produce few in ten minutes."""
     development.deposit(ALICE, 5 * USDC)
     settle(development, Payload(withdrawals=((account_of(development, ALICE), USDC),)))
     send = VaultWallet.transact
@@ -122,10 +120,9 @@ def test_a_claim_waits_for_blocks_as_well(
     assert (claimed["paid"], len(claimed["left"])) == (0, 1)
 
 
-def test_keys_that_the_guardian_brings_are_installed_a_day_later(
+def test_keys_proposed_by_the_guardian_cannot_be_replaced_and_are_installed(
     development: Development, tmp_path: Path
 ) -> None:
-    """Nobody else can bring them, and a later proposal of others does not take their place."""
     operators = Operators(development, tmp_path)
     guardian = Owner(development, GUARDIAN, tmp_path)
     named = [f"--signer=0x{signer.address.hex()}" for signer in operators.signers]
@@ -167,10 +164,9 @@ def test_prices_after_a_freeze_are_final_three_days_later(
     assert first("escape") == {"paid": 105 * USDC}
 
 
-def test_the_guardian_sees_and_vetoes_proposed_prices(
+def test_guardian_vetoes_proposed_prices_and_operators_propose_again(
     development: Development, tmp_path: Path
 ) -> None:
-    """Operators hear of the veto at once, and can propose again."""
     trade(development)
     first, guardian = (Owner(development, who, tmp_path) for who in (ALICE, 8))
     first("exit")
@@ -202,8 +198,9 @@ def trade(development: Development) -> None:
     settle(development, Payload(begun=(PoolBegun(0, (MARKET,)),), moved=(moved,), cash=cash))
 
 
-def test_an_owner_who_has_left_can_ask_again(development: Development, tmp_path: Path) -> None:
-    """The vault remembers who has left; the command does not take that for an exit that waits."""
+def test_owner_can_request_an_exit_again_after_a_completed_one(
+    development: Development, tmp_path: Path
+) -> None:
     development.deposit(ALICE, 5 * USDC)
     alice = account_of(development, ALICE)
     owner = Owner(development, ALICE, tmp_path)
@@ -215,10 +212,10 @@ def test_an_owner_who_has_left_can_ask_again(development: Development, tmp_path:
     assert owner("exit")["freeze_at"] >= first["freeze_at"] + DAY
 
 
-def test_a_move_takes_all_balances_to_the_next_vault(
+def test_move_transfers_all_balances_to_the_successor_vault(
     development: Development, tmp_path: Path
 ) -> None:
-    """Announced by guardian and quorum, begun two weeks later, finished by anybody."""
+    """Guardian and quorum announce the move. It begins two weeks later; anybody can finish it."""
     trade(development)
     alice, bob = account_of(development, ALICE), account_of(development, BOB)
     successor = deploy.deploy_vault(development.web3, development.accounts[0], development.terms)
@@ -226,9 +223,9 @@ def test_a_move_takes_all_balances_to_the_next_vault(
     file = str(tmp_path / "move.json")
     owner.look("move prepare", file, "--to", successor.address)
     assert "NotGuardian" in owner("move announce", file, *signed(file, "move", tmp_path), code=1)
-    told = guardian("move announce", file, *signed(file, "move", tmp_path))
-    assert (told["successor"], told["cash"]) == (successor.address, 190 * USDC)
-    assert owner.look("move status") == told
+    announced = guardian("move announce", file, *signed(file, "move", tmp_path))
+    assert (announced["successor"], announced["cash"]) == (successor.address, 190 * USDC)
+    assert owner.look("move status") == announced
     assert "frozen" in owner("move finish", code=1).lower()
 
     assert "settle their markets first" in guardian("move begin", code=1)
@@ -246,10 +243,10 @@ def test_a_move_takes_all_balances_to_the_next_vault(
     assert owner.look("move status")["cash"] == 0
 
 
-def test_a_move_asks_for_a_few_accounts_at_a_time(
+def test_vault_reader_splits_many_calls_into_small_requests(
     chain_url: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Providers refuse requests with more questions than their plan allows."""
+    """Providers limit the number of calls in one request."""
     monkeypatch.setattr(vault_reader, "ASKED_AT_ONCE", 2)
     development = Development(chain_url, version=2)
     for owner in (ALICE, BOB):
@@ -260,8 +257,10 @@ def test_a_move_asks_for_a_few_accounts_at_a_time(
         assert found.call_each("cashOf", []) == []
 
 
-def test_version_1_pays_everybody_who_then_deposit_again(chain_url: str, tmp_path: Path) -> None:
-    """It cannot move balances: an operator freezes it, and one command pays all owners."""
+def test_move_from_version_1_pays_all_owners_who_then_deposit_again(
+    chain_url: str, tmp_path: Path
+) -> None:
+    """Version 1 cannot move balances. An operator freezes it, and one command pays all owners."""
     old = Development(chain_url)
     for owner in (ALICE, BOB):
         old.deposit(owner, 100 * USDC)

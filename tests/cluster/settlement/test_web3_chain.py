@@ -1,4 +1,4 @@
-"""The settler's view of a real chain: it reads what is there, and sends a batch once."""
+"""The settler's chain client against a real chain: reading the vault and sending batches."""
 
 import asyncio
 from types import SimpleNamespace
@@ -80,10 +80,9 @@ def permitted(development: Development, account: int, amount: int) -> Any:
     return development.vault.functions.depositWithPermit(owner.address, amount, LATER, *parts)
 
 
-def test_deposits_of_all_kinds_and_what_owners_ask_enter_in_order(
+def test_deposits_key_bindings_and_exits_are_read_from_the_inbox_in_order(
     development: Development,
 ) -> None:
-    """Each is an entry, whatever its block; few blocks a question find them all."""
     first = development.vault.functions.progress().call()[3] + 1
     development.deposit(4, 5_000_000)
     development.give(5, 6_000_000)
@@ -116,31 +115,33 @@ def test_deposits_of_all_kinds_and_what_owners_ask_enter_in_order(
     assert ["0x" + entry.owner.hex() for entry in entries] == [owner.lower() for owner in owners]
 
 
-def test_what_lies_far_apart_is_told_in_parts(development: Development) -> None:
-    """Each call finds a few places, so that none takes long."""
+def test_entries_in_distant_blocks_are_returned_over_several_calls(
+    development: Development,
+) -> None:
+    """This keeps each call short."""
     first = development.vault.functions.progress().call()[3] + 1
     for _ in range(5):
         development.deposit(4, 1_000_000)
 
-    told = development.run(
+    returned = development.run(
         lambda chain: chain.entries(first, first + 4), development.settings(logs_range=1)
     )
 
-    assert 0 < len(told) < 5
-    assert [entry.index for entry in told] == list(range(first, first + len(told)))
+    assert 0 < len(returned) < 5
+    assert [entry.index for entry in returned] == list(range(first, first + len(returned)))
 
 
-def test_no_question_has_more_answers_than_a_node_gives(
+def test_log_queries_stay_within_the_nodes_result_limit(
     development: Development, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Else ten thousand entries, which cost little, would keep all behind them from the venue."""
+    """Otherwise ten thousand cheap entries would block all later ones."""
     monkeypatch.setattr(event_search, "EVENTS_AT_ONCE", 2)
     ask, answers = HttpProvider.ask, list[Any]()
 
     async def counted(provider: HttpProvider, calls: Any) -> Any:
-        told = await ask(provider, calls)
-        answers.extend(one["result"] for one in told if calls[0][0] == "eth_getLogs")
-        return told
+        returned = await ask(provider, calls)
+        answers.extend(one["result"] for one in returned if calls[0][0] == "eth_getLogs")
+        return returned
 
     monkeypatch.setattr(HttpProvider, "ask", counted)
     first = development.vault.functions.progress().call()[3] + 1
@@ -148,17 +149,16 @@ def test_no_question_has_more_answers_than_a_node_gives(
         development.deposit(4, 1_000_000)
 
     async def read(chain: Web3Chain) -> list[int]:
-        told: list[Entry] = []
-        while more := await chain.entries(first + len(told), first + 4):
-            told += more
-        return [entry.index for entry in told]
+        returned: list[Entry] = []
+        while more := await chain.entries(first + len(returned), first + 4):
+            returned += more
+        return [entry.index for entry in returned]
 
     assert development.run(read) == list(range(first, first + 5))
     assert max(len(answer) for answer in answers) == 2
 
 
-def test_a_signed_batch_settles_and_is_read_back(development: Development) -> None:
-    """What a quorum signed is what the chain tells afterwards; a second sender is refused."""
+def test_signed_batch_settles_once_and_is_read_back(development: Development) -> None:
     development.deposit(4, 5_000_000)
     account = development.vault.functions.accountOf(development.accounts[4].address).call()
     cash = development.vault.functions.cashOf(account).call()
@@ -195,8 +195,8 @@ def test_a_signed_batch_settles_and_is_read_back(development: Development) -> No
         development.run(settle, sender=2)
 
 
-def test_a_batch_that_another_contract_passed_on_is_found(development: Development) -> None:
-    """Anybody may send a batch, in a call of any shape: its digest tells it from what is around."""
+def test_batch_embedded_in_another_contracts_calldata_is_found(development: Development) -> None:
+    """Anybody may relay a batch in any call. Its digest identifies it."""
     header = development.next_header()
     vault = Vault(development.web3.eth.chain_id, bytes.fromhex(development.deployed.address[2:]))
     digest = batch_digest(domain_separator(*vault), header, EMPTY)
@@ -212,8 +212,8 @@ def test_a_batch_that_another_contract_passed_on_is_found(development: Developme
         history.batch(other, digest)
 
 
-def test_a_batch_that_another_contract_unpacked_is_found_in_its_calls() -> None:
-    """One stolen key of a replica's settler, or a broker's, gets signed batches to do that with."""
+def test_batch_sent_by_an_internal_call_is_found_in_the_trace() -> None:
+    """A stolen settler or broker key is enough to get signed batches to send this way."""
     place = Web3.to_checksum_address("0x" + "76" * 20)
     header = Header(1, 1, 0, bytes(32), bytes(32), bytes(32), bytes(32))
     digest = batch_digest(domain_separator(1, b"v" * 20), header, EMPTY)
@@ -242,8 +242,7 @@ def test_a_batch_that_another_contract_unpacked_is_found_in_its_calls() -> None:
         asyncio.run(history.traced(view, b"t" * 32, digest))
 
 
-def test_what_the_vault_refuses_is_never_sent(development: Development) -> None:
-    """The error has its name, and the sender's nonce is not used."""
+def test_batch_that_would_revert_is_not_sent(development: Development) -> None:
     header = development.next_header()
     payload = write(Payload(cash=((1, 1),)))
     signatures = development.sign(header, payload)
@@ -257,8 +256,8 @@ def test_what_the_vault_refuses_is_never_sent(development: Development) -> None:
     )
 
 
-def test_a_stuck_transaction_is_replaced_at_a_higher_fee(development: Development) -> None:
-    """It has the same nonce, so that one of the two is executed and never both."""
+def test_stuck_transaction_is_replaced_at_a_higher_fee(development: Development) -> None:
+    """Both have the same nonce, so only one can execute."""
     header = development.next_header()
     signatures = development.sign(header, EMPTY)
     development.ask("evm_setIntervalMining", 0)
@@ -284,10 +283,9 @@ def test_a_stuck_transaction_is_replaced_at_a_higher_fee(development: Developmen
     assert development.vault.functions.progress().call()[0] == header.sequence
 
 
-def test_a_batch_is_sent_as_long_as_gas_costs_no_more_than_allowed(
+def test_batch_is_sent_only_while_the_gas_price_is_within_the_cap(
     development: Development,
 ) -> None:
-    """Twice its price is offered only where that is allowed; what costs more is never sent."""
     header = development.next_header()
     signatures = development.sign(header, EMPTY)
     price = development.web3.eth.get_block("latest")["baseFeePerGas"]
@@ -306,8 +304,10 @@ def test_a_batch_is_sent_as_long_as_gas_costs_no_more_than_allowed(
     assert receipt["status"] == 1
 
 
-def test_another_process_replaces_what_an_earlier_one_left(development: Development) -> None:
-    """It does not know what was offered: it offers more until the node takes it."""
+def test_new_process_replaces_a_pending_transaction_of_an_earlier_one(
+    development: Development,
+) -> None:
+    """It does not know the earlier fee, so it raises its own until the node accepts."""
     header = development.next_header()
     signatures = development.sign(header, EMPTY)
     development.ask("evm_setIntervalMining", 0)
@@ -324,21 +324,21 @@ def test_another_process_replaces_what_an_earlier_one_left(development: Developm
     assert development.ask("eth_getTransactionReceipt", "0x" + replacing.hex())["status"] == "0x1"
 
 
-def test_what_was_lost_at_the_highest_fee_is_sent_again(development: Development) -> None:
-    """A chain that took transactions and forgot them for an hour stops no sender for good."""
+def test_transaction_lost_at_the_highest_fee_is_resent(development: Development) -> None:
+    """A node that drops transactions for an hour must not stop the sender for good."""
     header = development.next_header()
     signatures = development.sign(header, EMPTY)
     development.ask("evm_setIntervalMining", 0)
     try:
 
-        async def settle_until_heard(chain: Web3Chain) -> bytes:
+        async def settle_until_mined(chain: Web3Chain) -> bytes:
             kept = development.ask("evm_snapshot")
             for _ in range(30):
                 await chain.settle(header, EMPTY, signatures)
-            development.ask("evm_revert", kept)  # and with it what waited
+            development.ask("evm_revert", kept)  # This also drops pending transactions.
             return await chain.settle(header, EMPTY, signatures)
 
-        sent = development.run(settle_until_heard, sender=1)
+        sent = development.run(settle_until_mined, sender=1)
         development.ask("evm_mine")
     finally:
         development.ask("evm_setIntervalMining", 1)
@@ -346,8 +346,7 @@ def test_what_was_lost_at_the_highest_fee_is_sent_again(development: Development
     assert development.ask("eth_getTransactionReceipt", "0x" + sent.hex())["status"] == "0x1"
 
 
-def test_entries_of_blocks_that_are_undone_are_gone(development: Development) -> None:
-    """A reorganisation takes back what `latest` said; deeper blocks stand."""
+def test_inbox_entries_removed_by_a_reorg_are_no_longer_returned(development: Development) -> None:
     before = development.run(lambda chain: chain.progress("latest"))
     development.give(4, 3_000_000)
     development.ask("evm_setIntervalMining", 0)
@@ -374,8 +373,7 @@ def test_entries_of_blocks_that_are_undone_are_gone(development: Development) ->
     assert left == []
 
 
-def test_a_sender_without_money_says_so(development: Development) -> None:
-    """The message names who needs some."""
+def test_sender_without_gas_money_gets_a_clear_error(development: Development) -> None:
     header = development.next_header()
     signatures = development.sign(header, EMPTY)
     poor = b"\x07" * 32

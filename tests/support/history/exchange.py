@@ -19,7 +19,7 @@ ME, MAKER = 1, 2
 
 
 class Exchange:
-    """The real engine with two accounts: `ME`, who merges pairs by hand, and a market maker."""
+    """The real engine with two accounts: `ME`, in hold mode by default, and a market maker."""
 
     def __init__(
         self,
@@ -31,7 +31,7 @@ class Exchange:
         conversion_fee_bps: int = 0,
         step_ns: int = SECOND_NS,
     ) -> None:
-        """Open the markets; those of several exclude each other."""
+        """Open the markets. Several markets form an exclusive event."""
         self._folder = folder
         self._names = count(1)
         self.driver = VenueDriver(step_ns=step_ns)
@@ -53,7 +53,7 @@ class Exchange:
     def trade(
         self, intent: Intent, shares: int, price: float, *, market: int = 1, account: int = ME
     ) -> None:
-        """Have an account trade with the market maker, who waits for it with the opposite order."""
+        """Have an account trade against a matching order of the market maker."""
         other = {
             Intent.BUY_YES: Intent.BUY_NO,
             Intent.BUY_NO: Intent.BUY_YES,

@@ -24,7 +24,7 @@ class PostgresqlServer:
     def __init__(self) -> None:
         """Create an empty server, without starting it; skip the test where there is none."""
         self._programs = _programs()
-        # Not in pytest's folder: a server never runs as root, and others cannot go in there.
+        # Not in pytest's folder: the server cannot run as root, and only the owner can enter that.
         self.folder = Path(tempfile.mkdtemp(prefix="quorumbook-pg-", dir="/tmp"))
         self._user = "postgres" if os.geteuid() == 0 else None
         if self._user:
@@ -74,7 +74,7 @@ class PostgresqlServer:
 
     @contextmanager
     def pooled(self, database: str, mode: str = "transaction") -> Iterator[str]:
-        """Run PgBouncer before a database, and yield the address that leads through it."""
+        """Run PgBouncer in front of a database, and yield the pooled address."""
         program = shutil.which("pgbouncer", path=f"{os.environ['PATH']}:/usr/sbin")
         if program is None:
             pytest.skip("apt install pgbouncer")

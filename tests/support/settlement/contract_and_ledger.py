@@ -26,7 +26,7 @@ KEYS: Final = sorted((PrivateKey(bytes([n]) * 32) for n in (1, 2, 3)), key=addre
 
 
 class VaultTwin:
-    """Both vaults; what is done is done to both, and they must say the same."""
+    """The contract and the Python ledger. Every action runs on both, and they must agree."""
 
     def __init__(self) -> None:
         artefact = json.loads(artefacts.committed("Vault").read_text())
@@ -52,7 +52,7 @@ class VaultTwin:
         return self.web3.eth.wait_for_transaction_receipt(sent)["contractAddress"]
 
     def do(self, owner: int, function: str, *arguments: Any) -> None:
-        """Let an owner call the contract, and the ledger consume what that entered."""
+        """Call the contract as an owner, and apply the new inbox entries to the ledger."""
         call = self.vault.functions[function](*arguments)
         sent = call.transact({"from": self.web3.eth.accounts[owner], "gas": GAS})
         receipt = self.web3.eth.wait_for_transaction_receipt(sent)
@@ -88,7 +88,7 @@ class VaultTwin:
         return msgspec.structs.replace(right, **changes)
 
     def settle(self, payload: Payload | bytes, **changes: Any) -> str:
-        """Send a batch to both; return the name with which both refuse it, or an empty one."""
+        """Send a batch to both; return the name of their common error, or an empty string."""
         content = payload if isinstance(payload, bytes) else write(payload)
         header = self.header(**changes)
         digest = batch_digest(self.ledger.domain, header, content)
@@ -100,12 +100,13 @@ class VaultTwin:
             ours = error.name
             assert self.ledger.contents() == before
         theirs = self.send(header, content, b"".join(sign(key, digest) for key in KEYS[:THRESHOLD]))
-        # Ours is read to its end first, so what is cut short may be refused there for more.
+        # The ledger parses the whole payload first, so for a truncated one the contract may report
+        # another error.
         assert ours == theirs or (ours == "Trailing" and theirs)
         return ours
 
     def send(self, header: Header, payload: bytes, signatures: bytes) -> str:
-        """Send a batch to the contract alone; return the name with which it refuses, if any."""
+        """Send a batch to the contract only; return the name of its error, or an empty string."""
         call = self.vault.functions.settle(msgspec.structs.astuple(header), payload, signatures)
         sender = {"from": self.web3.eth.accounts[0], "gas": GAS}
         try:

@@ -29,11 +29,11 @@ Answer = TypeVar("Answer")
 BLOCK_MS: Final = 30
 DEVCHAIN: Final = "py-evm"
 CHAINS: Final = [DEVCHAIN, *(["anvil"] if os.environ.get("QUORUMBOOK_ANVIL") else [])]
-"""What the same tests run against: on anvil they take some minutes more."""
+"""The chains that the tests run against. Anvil adds a few minutes."""
 
 
 def need_anvil() -> None:
-    """Install anvil if there is none, or skip what asks for it where that cannot be."""
+    """Install anvil if it is missing, or skip the test if it cannot be installed."""
     if anvil.find() is None:
         lack = toolchain.missing()
         if lack is not None:
@@ -42,7 +42,7 @@ def need_anvil() -> None:
 
 
 def command(kind: str, port: int) -> list[str]:
-    """Return how a chain is started."""
+    """Return the command that starts a chain."""
     if kind == DEVCHAIN:
         options = ["--port", str(port), "--block-ms", str(BLOCK_MS)]
         return [sys.executable, "-m", "quorumbook.contracts", "devchain", *options]
@@ -52,9 +52,9 @@ def command(kind: str, port: int) -> list[str]:
 
 @contextmanager
 def running(kind: str) -> Iterator[str]:
-    """Run a chain; give the address at which it answers."""
+    """Run a chain and yield its URL."""
     port = free_base_port()
-    # Nobody reads what it says: a pipe would fill, and stop a chain that speaks of each request.
+    # Discard the output: a chain that logs each request would block on a full pipe.
     process = subprocess.Popen(command(kind, port), stdout=subprocess.DEVNULL)
     url = f"http://127.0.0.1:{port}"
     try:
@@ -68,7 +68,7 @@ def running(kind: str) -> Iterator[str]:
 
 
 class Development:
-    """What users, replicas and a test's hand do to a chain."""
+    """A development chain with a deployed vault, funded accounts and three signers."""
 
     def __init__(self, url: str, version: int = 1) -> None:
         """Deploy a vault of a version."""
@@ -134,7 +134,7 @@ class Development:
         self.do(account, self.vault.functions.deposit(self.accounts[account].address, amount))
 
     def settings(self, *urls: str, **changes: Any) -> Settings:
-        """Return how the vault is found, at `urls` or at the chain itself."""
+        """Return the settings for this vault, through `urls` or directly."""
         right = Settings(
             urls=urls or (self.url,),
             chain_id=self.web3.eth.chain_id,
@@ -148,7 +148,7 @@ class Development:
         settings: Settings | None = None,
         sender: int | None = None,
     ) -> Answer:
-        """Return what `work` gets from the port, whose batches an account sends."""
+        """Run `work` with a chain client. Account `sender` sends its transactions."""
         key = None if sender is None else development_keys()[sender]
 
         async def main() -> Answer:

@@ -1,4 +1,4 @@
-"""A vault of version 2 in this process, which says how much gas a batch needs."""
+"""An in-process vault of version 2 that measures the gas of a batch."""
 
 import json
 from collections.abc import Iterator
@@ -47,7 +47,7 @@ class GasMeter:
 
     @contextmanager
     def undone(self) -> Iterator[None]:
-        """Undo in the end what is done meanwhile."""
+        """Revert the chain to its current state on exit."""
         kept = self._blocks.keep()
         try:
             yield
@@ -55,7 +55,7 @@ class GasMeter:
             self._blocks.go_back(kept)
 
     def settle(self, payload: bytes) -> int:
-        """Settle a batch; return the gas without which it would not have settled."""
+        """Settle a batch; return the gas limit that it needs."""
         ((sequence, log_index, _, count),) = self._ask("progress")
         (inbox_hash,) = self._ask("inboxHash", count)
         (previous,) = self._ask("lastBatch")
@@ -65,7 +65,7 @@ class GasMeter:
         digest = batch_digest(self._domain, header, payload)
         signatures = b"".join(sign(key, digest) for key in KEYS[:2])
         data = self._interface.call("settle", astuple(header), payload, signatures)
-        needed = self._try(data)  # A receipt has less: what was given back for cleared storage.
+        needed = self._try(data)  # A receipt shows less, because of storage refunds.
         self._do(self.vault, data)
         return needed.gas_used
 

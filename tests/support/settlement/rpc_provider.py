@@ -1,4 +1,4 @@
-"""A chain's node as providers run it: with plans, limits, and answers of their own."""
+"""A simulated RPC provider with configurable limits and responses."""
 
 import json
 import threading
@@ -19,7 +19,7 @@ class CannedResponse(NamedTuple):
 
 
 class Provider:
-    """Answers each call with `answer`, unless `before` has something else to say to a request."""
+    """Answers each call with `answer`, unless `before` returns a response for the request."""
 
     def __init__(
         self,
@@ -33,19 +33,19 @@ class Provider:
         self.url = ""
 
     def respond(self, content: bytes) -> CannedResponse:
-        """Return what is said to the body of a request."""
+        """Return the response to a request body."""
         asked = json.loads(content)
         calls = asked if isinstance(asked, list) else [asked]
         self.requests.append([call["method"] for call in calls])
-        if said := self.before(calls):
-            return said
+        if response := self.before(calls):
+            return response
         answers = [self._answer(call) for call in calls]
         return CannedResponse(json.dumps(answers if isinstance(asked, list) else answers[0]))
 
     def _answer(self, call: dict[str, Any]) -> dict[str, Any]:
         found = self.answer(call["method"], call["params"])
-        told = found if isinstance(found, dict) and "error" in found else {"result": found}
-        return {"jsonrpc": "2.0", "id": call["id"], **told}
+        outcome = found if isinstance(found, dict) and "error" in found else {"result": found}
+        return {"jsonrpc": "2.0", "id": call["id"], **outcome}
 
     @contextmanager
     def running(self) -> Iterator["Provider"]:
@@ -57,15 +57,22 @@ class Provider:
 
             def do_POST(self) -> None:
                 size = int(self.headers["Content-Length"])
-                said = provider.respond(self.rfile.read(size))
-                content = said.content.encode() if isinstance(said.content, str) else said.content
-                self.send_response_only(said.status)
-                for name, value in {"Content-Length": str(len(content)), **said.headers}.items():
+                response = provider.respond(self.rfile.read(size))
+                content = (
+                    response.content.encode()
+                    if isinstance(response.content, str)
+                    else response.content
+                )
+                self.send_response_only(response.status)
+                for name, value in {
+                    "Content-Length": str(len(content)),
+                    **response.headers,
+                }.items():
                     self.send_header(name, value)
                 self.end_headers()
                 self.wfile.write(content)
-                if said.headers.get("Content-Length"):
-                    self.close_connection = True  # It has promised more.
+                if response.headers.get("Content-Length"):
+                    self.close_connection = True  # The body is shorter than announced.
 
             def log_message(self, *_: object) -> None:
                 pass

@@ -38,7 +38,7 @@ def sign(where: Signer, header: Header = FIRST, payload: bytes = PAYLOAD) -> byt
 
 
 def command(folder: Path, record: Path | None = None) -> list[str]:
-    """Return how a signer is started with the key in `folder`; its record may be elsewhere."""
+    """Return the command that starts a signer with the key in `folder`."""
     options = ["--socket", folder / "signer.sock", "--key", f"file:{folder / 'key'}"]
     options += ["--record", record or folder / "signed"]
     program = [sys.executable, "-c", "from quorumbook.cluster.app import main; main()"]
@@ -47,7 +47,7 @@ def command(folder: Path, record: Path | None = None) -> list[str]:
 
 @contextmanager
 def started(folder: Path, record: Path | None = None) -> "Iterator[subprocess.Popen[str]]":
-    """Give a signer that answers; it is killed at the end if it still runs."""
+    """Start a signer and wait until it is ready. Kill it on exit."""
     with subprocess.Popen(command(folder, record), stdout=subprocess.PIPE, text=True) as running:
         try:
             assert running.stdout is not None
@@ -64,11 +64,11 @@ def connect(folder: Path) -> Signer:
 
 @contextmanager
 def process(folder: Path) -> Iterator[Signer]:
-    """Run a signer; it ends when it is told to, and never says its key."""
+    """Run a signer. Check that it exits on SIGTERM and never prints its key."""
     with started(folder) as running:
         yield connect(folder)
         running.send_signal(signal.SIGTERM)
-        said, _ = running.communicate(timeout=30)
+        output, _ = running.communicate(timeout=30)
         assert running.returncode == 0
-        assert (folder / "key").read_text().strip() not in said
+        assert (folder / "key").read_text().strip() not in output
     assert not (folder / "signer.sock").exists()
