@@ -1,4 +1,4 @@
-"""Documents lead somewhere: a link that is broken is a promise that is not kept."""
+"""The documents have no broken links and match the tree."""
 
 import re
 from pathlib import Path
@@ -12,23 +12,20 @@ DECISIONS = sorted((ROOT / "docs" / "adr").glob("[0-9]*.md"))
 
 
 @pytest.mark.parametrize("document", DOCUMENTS, ids=lambda path: str(path.relative_to(ROOT)))
-def test_links_lead_to_files(document: Path) -> None:
-    """Every relative link in a document names a file that exists."""
+def test_relative_links_point_to_existing_files(document: Path) -> None:
     targets = re.findall(r"\]\(([^)#\s]+)(?:#[^)]*)?\)", document.read_text())
     local = [target for target in targets if "://" not in target]
 
     assert [target for target in local if not (document.parent / target).exists()] == []
 
 
-def test_the_readme_shows_the_example_that_is_tested() -> None:
-    """The README's Python block is docs/examples/quickstart.py, which a test runs."""
+def test_readme_has_exactly_the_tested_python_example() -> None:
     blocks = re.findall(r"```python\n(.*?)```", (ROOT / "README.md").read_text(), re.DOTALL)
 
     assert blocks == [(ROOT / "docs" / "examples" / "quickstart.py").read_text()]
 
 
-def test_decisions_are_numbered_and_listed() -> None:
-    """Decisions have consecutive numbers, and their index names each by its title."""
+def test_decision_records_are_numbered_consecutively_and_indexed() -> None:
     index = (ROOT / "docs" / "adr" / "README.md").read_text()
     rows = re.findall(r"^\| \[(\d{4})\]\((\S+)\) \| (.+) \|$", index, re.MULTILINE)
     titles = [path.read_text().splitlines()[0] for path in DECISIONS]
@@ -40,8 +37,7 @@ def test_decisions_are_numbered_and_listed() -> None:
     ]
 
 
-def test_every_folder_of_a_replica_is_in_the_architecture() -> None:
-    """Whoever adds a folder says in docs/architecture.md what it is."""
+def test_every_node_package_is_described_in_the_architecture_page() -> None:
     architecture = (ROOT / "docs" / "architecture.md").read_text()
     folders = {path.parent.name for path in (ROOT / "node").glob("*/__init__.py")}
 

@@ -1,4 +1,4 @@
-"""Whatever the command line prints may contain text of others, so one place prints it."""
+"""Command line output may contain users' text, so all of it goes through escaping."""
 
 import ast
 from collections.abc import Iterator
@@ -27,15 +27,15 @@ def writes(path: Path) -> Iterator[str]:
                 yield f"{path.relative_to(CLUSTER)}:{node.lineno} {ast.unparse(called)}"
 
 
-def test_one_place_prints() -> None:
+def test_only_modules_that_escape_text_write_to_the_terminal() -> None:
     """Use `print_lines`, `print_table` or `print_json`: they escape control characters."""
     others = [path for path in sorted(CLUSTER.rglob("*.py")) if path.name not in PRINTERS]
 
     assert [found for path in others for found in writes(path)] == []
 
 
-def test_no_library_reads_markup_in_text() -> None:
-    """Of rich, only widths of characters and plain text are used: its tables read markup."""
+def test_markup_features_of_rich_are_not_imported() -> None:
+    """Rich's tables interpret markup, so only its cell widths and plain text are used."""
     imported = {
         name
         for path in CLUSTER.rglob("*.py")

@@ -1,4 +1,4 @@
-"""The core computes the same everywhere: what could differ between two replicas is not written."""
+"""The core uses nothing that could give different results on two replicas."""
 
 import ast
 from collections.abc import Iterator
@@ -10,8 +10,7 @@ from tests.support.paths import ROOT
 
 CORE = tuple(ROOT / "node" / name for name in ("domain", "engine", "protocol"))
 
-# Everything else is forbidden: clocks, randomness, files, sockets, logs, floats and whatever comes
-# next.
+# Every other import is forbidden, such as clocks, randomness, files, sockets and logs.
 ALLOWED_IMPORTS = frozenset(
     {
         "__future__",
@@ -26,7 +25,7 @@ ALLOWED_IMPORTS = frozenset(
         "typing",
     }
 )
-# The handshake signs and checks; the venue must not know how.
+# Only the protocol may sign and verify; the engine may not.
 ALLOWED_IN_PROTOCOL = frozenset(
     {"quorumbook.node.protocol", "nacl", "google_crc32c", "hmac", "hashlib"}
 )
@@ -45,7 +44,7 @@ FORBIDDEN_CALLS = {
     "set": "is iterated in an order that differs by process",
 }
 
-# What may differ by process where nobody can see it.
+# Exceptions: the value differs by process but never reaches the state or the output.
 HIDDEN = {"client_order_ids.py": "`hash` differs by process"}
 
 
@@ -102,8 +101,7 @@ def refused_import(names: list[str], allowed: frozenset[str]) -> str | None:
 
 
 @pytest.mark.parametrize("path", core_files(), ids=lambda path: str(path.relative_to(ROOT)))
-def test_the_core_is_pure(path: Path) -> None:
-    """No float, division, set, hash, wait, clock, chance or I/O: replicas cannot differ."""
+def test_core_uses_no_floats_sets_clocks_randomness_or_io(path: Path) -> None:
     lines = impurities(path.read_text(), allowed_imports(path))
     found = [line.partition(": ")[2] for line in lines]
     assert found == ([HIDDEN[path.name]] if path.name in HIDDEN else [])
@@ -133,6 +131,5 @@ def test_the_core_is_pure(path: Path) -> None:
         "def f():\n    global x",
     ],
 )
-def test_the_check_can_fail(source: str) -> None:
-    """Each forbidden thing is seen, so that silence means something."""
+def test_purity_check_detects_each_forbidden_construct(source: str) -> None:
     assert list(impurities(source, ALLOWED_IMPORTS))

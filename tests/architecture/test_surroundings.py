@@ -1,4 +1,4 @@
-"""Clocks and chance reach a node through `node.environment`: what reads them past it is found."""
+"""A node reads clocks and randomness only through `node.environment`."""
 
 import ast
 from collections.abc import Iterator
@@ -12,7 +12,7 @@ from tests.support.paths import ROOT
 SEAM: Final = "node/environment.py"
 OUTSIDE: Final = frozenset({"datetime", "random", "secrets", "time", "uuid"})
 OF_THE_SYSTEM: Final = frozenset({"getrandom", "times", "urandom"})
-"""Clocks and chance in `os`."""
+"""Clocks and randomness in `os`."""
 
 EXEMPT: Final = {
     "node/audit/verify.py": "an auditor's command, not a node: it says how long it took",
@@ -25,7 +25,7 @@ EXEMPT: Final = {
 
 
 def node_files() -> list[Path]:
-    """Return every source file of a replica but the seam itself."""
+    """Return every source file of the node except `environment.py`."""
     return sorted(path for path in (ROOT / "node").rglob("*.py") if relative(path) != SEAM)
 
 
@@ -35,7 +35,7 @@ def relative(path: Path) -> str:
 
 
 def readings(source: str) -> Iterator[str]:
-    """Yield `line: what` wherever `source` can read a clock or chance by itself."""
+    """Yield `line: what` wherever `source` accesses a clock or randomness directly."""
     for node in ast.walk(ast.parse(source)):
         what = reading(node)
         if what is not None:
@@ -43,13 +43,13 @@ def readings(source: str) -> Iterator[str]:
 
 
 def reading(node: ast.AST) -> str | None:
-    """Return what one node of the tree reads from outside, or None."""
+    """Describe the clock or randomness that an AST node accesses, or return None."""
     match node:
         case ast.Import(names=names):
             outside = [alias.name for alias in names if alias.name.split(".")[0] in OUTSIDE]
             return f"imports {outside[0]}" if outside else None
         case ast.ImportFrom(module="random", names=[ast.alias(name="Random")]):
-            return None  # The type of what `Environment` gives; making one is found below.
+            return None  # Needed as a type. Creating an instance is detected below.
         case ast.ImportFrom(module=str(module)) if module.split(".")[0] in OUTSIDE:
             return f"imports from {module}"
         case ast.ImportFrom(module="os", names=names):
@@ -64,15 +64,14 @@ def reading(node: ast.AST) -> str | None:
 
 
 @pytest.mark.parametrize("path", node_files(), ids=relative)
-def test_clocks_and_chance_come_through_the_surroundings(path: Path) -> None:
-    """Whoever provides `Environment`, as the simulator does, provides all clocks and chance."""
+def test_clocks_and_randomness_are_read_only_through_the_environment(path: Path) -> None:
+    """This lets the simulator control all of them."""
     found = list(readings(path.read_text()))
 
     assert bool(found) == (relative(path) in EXEMPT), found or "no longer needs to be exempt"
 
 
-def test_the_exempt_exist() -> None:
-    """A file that is gone takes its reason with it."""
+def test_every_exempt_file_exists() -> None:
     assert [name for name in EXEMPT if not (ROOT / name).exists()] == []
 
 
@@ -94,6 +93,5 @@ def test_the_exempt_exist() -> None:
         "import uuid",
     ],
 )
-def test_the_check_can_fail(source: str) -> None:
-    """Each way past the seam is seen, so that silence means something."""
+def test_environment_check_detects_each_direct_clock_or_random_access(source: str) -> None:
     assert list(readings(source))

@@ -1,4 +1,4 @@
-"""The tree is the design: its folders, names and sizes."""
+"""Rules for the folders, module names and sizes of the source tree."""
 
 import ast
 import re
@@ -61,15 +61,14 @@ def tracked_files() -> list[str]:
 
 
 @pytest.mark.integration
-def test_the_top_level_is_what_the_architecture_says() -> None:
-    """Nobody adds a top-level folder without saying so here and in docs/architecture.md."""
+def test_top_level_has_only_the_listed_files_and_folders() -> None:
+    """Add a new top-level folder to `TOP_LEVEL` and to docs/architecture.md."""
     found = {name.split("/")[0] for name in tracked_files()}
 
     assert {name for name in found if not name.startswith(".")} <= TOP_LEVEL
 
 
-def test_no_name_is_vague() -> None:
-    """A module is named after what it is about, never after being useful."""
+def test_no_module_or_folder_has_a_vague_name() -> None:
     vague = [relative(path) for path in sources(*PACKAGES, "tests") if path.stem in VAGUE_NAMES]
     vague += [
         relative(path) for path in sources(*PACKAGES, "tests") if path.parent.name in VAGUE_NAMES
@@ -78,42 +77,36 @@ def test_no_name_is_vague() -> None:
     assert vague == []
 
 
-def test_every_folder_is_a_package_that_says_what_it_is() -> None:
-    """Each folder with sources has an `__init__.py` with a docstring.
-
-    Nothing is picked up by accident.
-    """
+def test_every_source_folder_is_a_package_with_a_docstring() -> None:
     folders = {path.parent for path in sources(*PACKAGES, "tests")}
-    silent = [
+    undocumented = [
         relative(folder)
         for folder in sorted(folders)
         if not (folder / "__init__.py").exists()
         or ast.get_docstring(ast.parse((folder / "__init__.py").read_text())) is None
     ]
 
-    assert silent == []
+    assert undocumented == []
 
 
-def test_the_engine_says_what_each_of_its_folders_is_for() -> None:
-    """The docstring of `node/engine` lists all its folders."""
+def test_engine_docstring_lists_all_its_subpackages() -> None:
     folder = ROOT / "node" / "engine"
-    said = ast.get_docstring(ast.parse((folder / "__init__.py").read_text())) or ""
-    listed = re.findall(r"^- ([a-z]+): ", said, re.MULTILINE)
+    docstring = ast.get_docstring(ast.parse((folder / "__init__.py").read_text())) or ""
+    listed = re.findall(r"^- ([a-z]+): ", docstring, re.MULTILINE)
 
     assert sorted(listed) == sorted(path.parent.name for path in folder.glob("*/__init__.py"))
 
 
 @pytest.mark.parametrize("package", PACKAGES)
-def test_a_folder_can_be_read_at_a_glance(package: str) -> None:
-    """No folder has more than 32 modules, except the one with a module for each command."""
+def test_no_folder_has_more_than_32_modules(package: str) -> None:
+    """`cluster/commands` is exempt: it has one module per command."""
     folders = Counter(path.parent for path in sources(package) if path.name != "__init__.py")
     del folders[ROOT / "cluster" / "commands"]
 
     assert {relative(folder): count for folder, count in folders.items() if count > 32} == {}
 
 
-def test_the_console_script_is_called_quorumbook() -> None:
-    """One command, named after the project."""
+def test_console_script_is_called_quorumbook() -> None:
     scripts = {
         entry.name: entry.value
         for entry in distribution("quorumbook").entry_points.select(group="console_scripts")

@@ -23,7 +23,7 @@ RECIPE = re.compile(r"```python\n(.*?)```\n(?:\n```text\n(.*?)```\n)?", re.DOTAL
 
 
 async def prepare(folder: Path, node: SingleNode) -> None:
-    """Do what the page says first: a cluster, alice and bob with 1,000 USDC, and a market."""
+    """Do the page's setup: a cluster, alice and bob with 1,000 USDC each, and a market."""
     deploy(folder, node, OPERATOR)
     keys = folder / ".quorumbook" / "keys"
     keys.mkdir()
@@ -36,17 +36,17 @@ async def prepare(folder: Path, node: SingleNode) -> None:
             (keys / f"{name}.key").chmod(0o600)
             await operator.admin.open_account(public[:20], public)
             await operator.admin.deposit(number, 1_000_000_000, number)
-        told = EVENT.search(COOKBOOK.read_text())
-        assert told is not None
-        await operator.admin.create_event(told[1], exclusive="--independent" not in told[2])
+        event = EVENT.search(COOKBOOK.read_text())
+        assert event is not None
+        await operator.admin.create_event(event[1], exclusive="--independent" not in event[2])
         await operator.admin.create_market(1, "Rain tomorrow")
         await operator.admin.open_market(1)
 
 
-def test_every_recipe_prints_what_the_page_says(
+def test_every_recipe_prints_its_documented_output(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """All blocks, in order, in one session of an interpreter that awaits at its top level."""
+    """All blocks run in order, in one namespace, with top-level await."""
     monkeypatch.chdir(tmp_path)
     recipes = RECIPE.findall(COOKBOOK.read_text())
     assert len(recipes) > 10
@@ -57,10 +57,10 @@ def test_every_recipe_prints_what_the_page_says(
             names: dict[str, object] = {}
             for source, expected in recipes:
                 code = compile(source, str(COOKBOOK), "exec", ast.PyCF_ALLOW_TOP_LEVEL_AWAIT)
-                with redirect_stdout(io.StringIO()) as said:
+                with redirect_stdout(io.StringIO()) as output:
                     waiting = eval(code, names)  # noqa: S307 - our own page
                     if waiting is not None:
                         await waiting
-                assert said.getvalue() == expected, source
+                assert output.getvalue() == expected, source
 
     asyncio.run(run())

@@ -18,9 +18,7 @@ pytestmark = pytest.mark.integration
 MAKER = ROOT / "docs" / "examples" / "maker.py"
 
 
-def test_the_maker_quotes_anew_after_a_fill(tmp_path: Path) -> None:
-    """Its prices follow what it holds, and its orders are gone soon after its end."""
-
+def test_example_maker_requotes_after_a_fill_and_leaves_no_orders_on_exit(tmp_path: Path) -> None:
     async def run() -> None:
         async with single_node() as node:
             await prepare(tmp_path, node)

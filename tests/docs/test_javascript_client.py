@@ -30,16 +30,15 @@ def javascript() -> str:
     return found
 
 
-def test_it_reads_and_writes_every_vector(javascript: str) -> None:
-    """Each field as the file says, and the same bytes again."""
+def test_javascript_client_round_trips_every_protocol_vector(javascript: str) -> None:
     command = [javascript, str(CLIENT), "vectors", str(VECTORS)]
     done = subprocess.run(command, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stdout
 
 
-def test_it_trades(javascript: str, tmp_path: Path) -> None:
-    """It makes a market, trades, loses a connection and gets the original reply in the next."""
-
+def test_javascript_client_trades_and_gets_the_original_reply_after_reconnecting(
+    javascript: str, tmp_path: Path
+) -> None:
     async def run() -> None:
         async with single_node() as node:
             await trade(javascript, tmp_path, node.port)
@@ -47,9 +46,9 @@ def test_it_trades(javascript: str, tmp_path: Path) -> None:
     asyncio.run(run())
 
 
-def test_it_sees_by_heartbeats_that_events_are_missing(javascript: str, tmp_path: Path) -> None:
-    """None comes at all until it connects again, and then it has them all."""
-
+def test_javascript_client_detects_missing_events_from_heartbeats(
+    javascript: str, tmp_path: Path
+) -> None:
     async def run() -> None:
         limits = GatewayLimits(heartbeat_ms=100)
         async with single_node(limits=limits) as node, lossy_relay(node.port) as relay:
@@ -60,8 +59,10 @@ def test_it_sees_by_heartbeats_that_events_are_missing(javascript: str, tmp_path
     asyncio.run(run())
 
 
-def test_it_takes_a_depth_that_comes_again(javascript: str, tmp_path: Path) -> None:
-    """The node finds it too slow for the first change of the book, and sends the whole instead."""
+def test_javascript_client_accepts_a_repeated_depth_snapshot(
+    javascript: str, tmp_path: Path
+) -> None:
+    """The node treats the client as a slow reader, and sends a snapshot instead of the change."""
 
     async def run() -> None:
         async with single_node() as node:
@@ -82,12 +83,12 @@ def test_it_takes_a_depth_that_comes_again(javascript: str, tmp_path: Path) -> N
 
 
 def is_event(frame: bytes) -> bool:
-    """Tell whether a frame from a node is an event."""
+    """Return whether a frame from a node is an event."""
     return FIRST_PRIVATE_EVENT <= int.from_bytes(frame[4:6], "little") < messages.FIRST_MESSAGE
 
 
 async def trade(javascript: str, folder: Path, port: int) -> None:
-    """Have the client trade at a port; it checks itself what comes of it."""
+    """Run the client's `trade` command, which checks its own results."""
     seed = folder / "operator.key"
     seed.write_text(bytes(OPERATOR).hex())
     process = await asyncio.create_subprocess_exec(
@@ -95,6 +96,6 @@ async def trade(javascript: str, folder: Path, port: int) -> None:
         stdout=subprocess.PIPE,
         stderr=subprocess.STDOUT,
     )
-    said, _ = await process.communicate()
-    assert process.returncode == 0, said.decode()
-    assert b"the original one" in said
+    output, _ = await process.communicate()
+    assert process.returncode == 0, output.decode()
+    assert b"the original one" in output

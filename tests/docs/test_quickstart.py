@@ -28,13 +28,11 @@ def deploy(folder: Path, node: SingleNode, key: SigningKey) -> None:
     file.chmod(0o600)
 
 
-def test_the_example_trades(tmp_path: Path) -> None:
-    """It runs from the folder that holds the cluster, twice, and prints its order and the depth."""
-
+def test_quickstart_example_places_an_order_and_prints_the_depth(tmp_path: Path) -> None:
     async def run() -> list[str]:
         async with single_node() as node:
             deploy(tmp_path, node, OPERATOR)
-            said = []
+            outputs = []
             for _ in range(2):
                 process = await asyncio.create_subprocess_exec(
                     sys.executable,
@@ -45,14 +43,13 @@ def test_the_example_trades(tmp_path: Path) -> None:
                 )
                 out, _ = await process.communicate()
                 assert process.returncode == 0
-                said.append(out.decode())
-            return said
+                outputs.append(out.decode())
+            return outputs
 
     first, second = asyncio.run(run())
     assert re.fullmatch(r"order 1 at log index \d+: \[LevelRecord\(price=4000, .*\)\]\n", first)
     assert second.startswith("order 2 ")
 
 
-def test_the_readme_shows_the_example() -> None:
-    """The block in the README is the file that is tested."""
+def test_readme_contains_the_quickstart_example() -> None:
     assert f"```python\n{EXAMPLE.read_text()}```" in (ROOT / "README.md").read_text()

@@ -8,8 +8,7 @@ ROOT = FOLDER.parent
 PAGE = ROOT / "docs/security.md"
 
 
-def test_every_test_that_the_page_names_is_there() -> None:
-    """Renaming a test would otherwise leave a line of the page without proof."""
+def test_every_test_named_in_the_security_page_exists() -> None:
     named = set(re.findall(r"`((?:test|invariant|check)_\w+)`", PAGE.read_text()))
     sources = [*(FOLDER / "test").rglob("*.sol"), *(ROOT / "tests").rglob("test_*.py")]
     written = {

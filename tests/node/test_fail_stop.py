@@ -1,4 +1,4 @@
-"""A node that finds itself broken ends, also when it cannot say so any more."""
+"""A node exits on a fatal error, even if it cannot log the error."""
 
 import subprocess
 import sys
@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 _FULL = Path("/dev/full")
-"""Takes nothing: whatever is written to it fails as on a full disk."""
+"""Every write to it fails as on a full disk."""
 
 _BY_LOG = """
 import sys
@@ -34,8 +34,7 @@ pytestmark = [
 
 
 @pytest.mark.parametrize("script", [_BY_LOG, _BY_PRINT], ids=["by its log", "by its error output"])
-def test_a_node_ends_when_its_log_is_on_the_full_disk(script: str, tmp_path: Path) -> None:
-    """The thread that meets the failure ends the process with 70, though nothing can be said."""
+def test_fatal_error_exits_with_70_when_the_log_disk_is_full(script: str, tmp_path: Path) -> None:
     (tmp_path / "node.jsonl").symlink_to(_FULL)
     with _FULL.open("wb") as full:
         done = subprocess.run(

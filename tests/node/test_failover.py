@@ -1,7 +1,4 @@
-"""Kill -9 for real.
-
-Node processes on loopback ports, a client that never stops, and what is left afterwards.
-"""
+"""Node processes are killed with SIGKILL while a client keeps trading."""
 
 import asyncio
 import os
@@ -48,7 +45,7 @@ def deployment(tmp_path: Path) -> Iterator[Deployment]:
 
 
 class Trader:
-    """Sends the flow over and over, a slice at a time, until told to stop; keeps every reply."""
+    """Sends the order flow repeatedly until `stopping` is set, and keeps every reply."""
 
     def __init__(self, session: BulkSession, stage: FlowSetup) -> None:
         """Trade on `stage` through an operator's session."""
@@ -94,10 +91,7 @@ def kill(deployment: Deployment, numbers: list[int]) -> None:
 
 
 def victims(deployment: Deployment, round_number: int, random: Random) -> list[int]:
-    """Choose whom to kill.
-
-    In turn the leader, anyone, and all of them.
-    """
+    """Choose the nodes to kill: in turn the leader, a random node, and all three."""
     numbers = [member.number for member in deployment.members]
     if round_number % 3 == 0:
         return [await_leader(deployment).node]
@@ -107,7 +101,7 @@ def victims(deployment: Deployment, round_number: int, random: Random) -> list[i
 def kill_and_restart(
     deployment: Deployment, trader: Trader, round_number: int, random: Random
 ) -> str:
-    """Play one round; return who died, once the client goes on with all nodes running."""
+    """Kill and restart nodes. Return their numbers once the client makes progress again."""
     chosen = victims(deployment, round_number, random)
     kill(deployment, chosen)
     for number in random.sample(chosen, len(chosen)):
@@ -121,7 +115,7 @@ def kill_and_restart(
 
 
 async def trade_through_rounds(deployment: Deployment, random: Random) -> tuple[Trader, list[str]]:
-    """Trade while nodes die; return what the trader has and who died."""
+    """Trade while nodes are killed. Return the trader and the killed nodes of each round."""
     async with operator_session(deployment) as operator:
         stage = await prepare_flow(operator, FLOW)
         session = BulkSession(
@@ -142,13 +136,9 @@ async def trade_through_rounds(deployment: Deployment, random: Random) -> tuple[
 
 
 @pytest.mark.timeout(420)
-def test_kill_nine_at_any_time_loses_no_acknowledged_command(
+def test_sigkill_of_any_or_all_nodes_loses_no_acknowledged_command(
     deployment: Deployment, tmp_path: Path
 ) -> None:
-    """Whoever is killed, and even all at once.
-
-    What was acknowledged is in the log, once, and all nodes agree.
-    """
     trader, died = asyncio.run(trade_through_rounds(deployment, Random(20)))
     statuses = await_agreement(deployment)
     replies = tmp_path / "replies.bin"
@@ -172,11 +162,7 @@ def test_kill_nine_at_any_time_loses_no_acknowledged_command(
     assert len({status.chain_digest for status in statuses}) == 1
 
 
-def test_an_order_is_made_once_however_often_its_command_was_sent(deployment: Deployment) -> None:
-    """A client that resends through failovers gets one order a command.
-
-    Ids repeat nowhere, sequences have no gap.
-    """
+def test_commands_resent_during_failovers_create_each_order_once(deployment: Deployment) -> None:
     random = Random(3)
 
     async def rounds() -> Trader:
@@ -211,7 +197,7 @@ def test_an_order_is_made_once_however_often_its_command_was_sent(deployment: De
 
 
 def unstored(trader: Trader) -> int:
-    """Return how many replies acknowledge nothing: there should be none."""
+    """Return the number of replies that do not acknowledge a command."""
     words = memoryview(b"".join(trader.replies)).cast("i")
     nothing = {Code.SEQUENCE_GAP, Code.REPLY_FORGOTTEN, Code.UNKNOWN_SESSION}
     return sum(code in nothing for code in words[3::12].tolist())

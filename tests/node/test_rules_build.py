@@ -1,4 +1,4 @@
-"""Builds of rules that are not released: all nodes must run the same one before they switch."""
+"""All nodes must run the same build of unreleased rules before they switch to them."""
 
 from pathlib import Path
 from types import SimpleNamespace
@@ -8,8 +8,7 @@ from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.rules_build import RELEASED_RULES, rules_build
 
 
-def test_a_build_is_known_by_the_sources_of_its_core(tmp_path: Path) -> None:
-    """Any change counts until the rules are released, and none afterwards."""
+def test_build_id_of_unreleased_rules_depends_only_on_core_sources(tmp_path: Path) -> None:
     source = tmp_path / "engine" / "matching.py"
     source.parent.mkdir()
     source.write_text("one = 1\n", encoding="ascii")
@@ -23,8 +22,8 @@ def test_a_build_is_known_by_the_sources_of_its_core(tmp_path: Path) -> None:
     assert (rules_build() > 0) == (NEWEST_RULES > RELEASED_RULES)
 
 
-def test_a_switch_waits_for_nodes_with_another_build_of_the_rules() -> None:
-    """A peer that supports newer rules than this node has finished those before them."""
+def test_rules_switch_waits_for_peers_with_another_build() -> None:
+    """A peer that supports newer rules has the final build of all earlier ones."""
     peer = SimpleNamespace(connected=True)
     rules = PeerRules({2: peer, 3: peer, 4: peer})
     rules.own, rules.build = 2, 77

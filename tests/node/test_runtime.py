@@ -1,4 +1,4 @@
-"""The parts that meet in the runtime: machine, proposer, checkpoints, answers."""
+"""The runtime's parts together: state machine, proposer, checkpoints and queries."""
 
 import asyncio
 import subprocess
@@ -52,8 +52,8 @@ def opening() -> bytes:
     return build_group([encode_session_open(OPERATOR, 64, bytes(32), bytes(64))], 1, 1)
 
 
-def furnish(out: CommandFrames) -> None:
-    """Make an event with two open markets and two rich accounts; rest three orders."""
+def populate(out: CommandFrames) -> None:
+    """Create an event with two open markets, two funded accounts and three resting orders."""
     out.event_create(True, "race")
     for name in ("one", "two"):
         out.market_create(1, 1, 0, 0, name)
@@ -69,10 +69,10 @@ def furnish(out: CommandFrames) -> None:
 
 @pytest.fixture
 def venue() -> Venue:
-    """A venue that `furnish` has furnished."""
+    """A venue after the commands of `populate`."""
     made = Venue(GENESIS)
     made.apply(1, opening())
-    made.apply(2, group_of(furnish, 1, 2))
+    made.apply(2, group_of(populate, 1, 2))
     assert sum(made.rejections) == 0
     return made
 
@@ -108,8 +108,9 @@ def _describe(checkpoint: Checkpoint) -> SnapshotMeta:
     )
 
 
-def test_a_checkpoint_becomes_durable_while_groups_go_on(venue: Venue, tmp_path: Path) -> None:
-    """The store then holds the state at the checkpoint's index, not later, and restores it."""
+def test_checkpoint_saves_the_state_at_its_index_while_entries_are_applied(
+    venue: Venue, tmp_path: Path
+) -> None:
     store = SnapshotStore(tmp_path, genesis_hash=GENESIS_HASH)
 
     async def run() -> list[SnapshotMeta]:
@@ -131,8 +132,9 @@ def test_a_checkpoint_becomes_durable_while_groups_go_on(venue: Venue, tmp_path:
     assert restored.log_index == 3
 
 
-def test_a_checkpoint_that_is_due_meanwhile_is_owed(venue: Venue, tmp_path: Path) -> None:
-    """While one is being written the next ones wait, and become one of the state as it is then."""
+def test_checkpoints_requested_during_a_write_are_merged_into_one(
+    venue: Venue, tmp_path: Path
+) -> None:
     store = SnapshotStore(tmp_path, genesis_hash=GENESIS_HASH)
 
     async def run() -> list[SnapshotMeta]:
@@ -151,8 +153,7 @@ def test_a_checkpoint_that_is_due_meanwhile_is_owed(venue: Venue, tmp_path: Path
     assert found == (durable[1].state_digest, durable[1].ledger_digest)
 
 
-def test_what_an_installed_snapshot_replaced_is_not_owed(venue: Venue, tmp_path: Path) -> None:
-    """The state that took its place is durable already."""
+def test_snapshot_install_cancels_pending_checkpoints(venue: Venue, tmp_path: Path) -> None:
     store = SnapshotStore(tmp_path, genesis_hash=GENESIS_HASH)
 
     async def run() -> list[SnapshotMeta]:
@@ -170,13 +171,14 @@ def test_what_an_installed_snapshot_replaced_is_not_owed(venue: Venue, tmp_path:
 
 
 @pytest.mark.parametrize("where", ["describe", "commit", "on_durable", "owed"])
-def test_whatever_ends_a_checkpoint_is_told(venue: Venue, tmp_path: Path, where: str) -> None:
-    """No error on the way is left to the loop's own handler, whatever its class."""
+def test_error_at_any_step_of_a_checkpoint_is_reported(
+    venue: Venue, tmp_path: Path, where: str
+) -> None:
     store = SnapshotStore(tmp_path, genesis_hash=GENESIS_HASH)
-    told: list[BaseException] = []
+    errors: list[BaseException] = []
 
     class StrangeError(BaseException):
-        """No Exception."""
+        """An error that `except Exception` does not catch."""
 
     def fail(*_: object) -> NoReturn:
         raise StrangeError
@@ -189,7 +191,7 @@ def test_whatever_ends_a_checkpoint_is_told(venue: Venue, tmp_path: Path, where:
         if where == "describe":
             describe = fail
         on_durable = fail if where == "on_durable" else lambda *_: None
-        checkpointer = Checkpointer(store, on_durable, told.append, monotonic_ns)
+        checkpointer = Checkpointer(store, on_durable, errors.append, monotonic_ns)
         checkpointer.begin(venue.freeze(), describe)
         if where == "owed":
             checkpointer.owe(fail)
@@ -198,11 +200,10 @@ def test_whatever_ends_a_checkpoint_is_told(venue: Venue, tmp_path: Path, where:
 
     asyncio.run(run())
     store.close()
-    assert [type(error) for error in told] == [StrangeError]
+    assert [type(error) for error in errors] == [StrangeError]
 
 
-def test_a_start_tells_what_the_journal_lost() -> None:
-    """Bytes that were cut off and a journal behind its snapshot are a line each; else nothing."""
+def test_dropped_journal_tail_and_outdated_journal_are_logged_at_start() -> None:
     journal = SimpleNamespace(dropped_bytes=7)
     replica = SimpleNamespace(journal=journal, may_have_lost_votes=True, term=4)
     node = SimpleNamespace(replica=replica)
@@ -217,8 +218,7 @@ def test_a_start_tells_what_the_journal_lost() -> None:
     ]
 
 
-def test_digests_are_remembered_by_index(venue: Venue, tmp_path: Path) -> None:
-    """Peers can compare what they came to at an index that both have applied."""
+def test_state_digest_can_be_looked_up_by_log_index(venue: Venue, tmp_path: Path) -> None:
     store = SnapshotStore(tmp_path, genesis_hash=GENESIS_HASH)
     machine, _, _ = machine_of(venue, store)
     machine.apply(3, 1, group_of(lambda out: out.cancel_all(1, 0, 0, 0), 13, 3))
@@ -231,8 +231,9 @@ def test_digests_are_remembered_by_index(venue: Venue, tmp_path: Path) -> None:
     )
 
 
-def test_a_group_is_stamped_and_holds_what_waits(venue: Venue, tmp_path: Path) -> None:
-    """A group has the leader's stamp and what waits; nothing waits, nothing is proposed."""
+def test_proposed_entry_holds_the_timestamp_and_the_queued_commands(
+    venue: Venue, tmp_path: Path
+) -> None:
     store = SnapshotStore(tmp_path, genesis_hash=GENESIS_HASH)
     proposer = Proposer(machine_of(venue, store)[0], monotonic_ns)
     waiting: list[tuple[list[bytes], int]] = [([b"r" * 56, b"r" * 112], 3)]
@@ -251,10 +252,8 @@ def test_a_group_is_stamped_and_holds_what_waits(venue: Venue, tmp_path: Path) -
     assert proposer.take_group(1_000) is None
 
 
-def test_groups_are_smaller_for_a_while_after_one_that_took_long(
-    venue: Venue, tmp_path: Path
-) -> None:
-    """Commands with much to do cannot keep a leader from speaking to its peers again and again."""
+def test_entry_size_is_reduced_temporarily_after_a_slow_entry(venue: Venue, tmp_path: Path) -> None:
+    """Otherwise expensive commands could repeatedly delay the leader's heartbeats."""
     store = SnapshotStore(tmp_path, genesis_hash=GENESIS_HASH)
     machine = machine_of(venue, store)[0]
     now = [1]
@@ -279,8 +278,9 @@ def test_groups_are_smaller_for_a_while_after_one_that_took_long(
     assert asked == [256_000, 19_976, 19_976, 4_072, 256_000]
 
 
-def test_time_itself_is_proposed_while_sweeps_are_pending(venue: Venue, tmp_path: Path) -> None:
-    """A mass effect goes on without orders: one empty group at a time."""
+def test_empty_entries_are_proposed_while_background_jobs_are_pending(
+    venue: Venue, tmp_path: Path
+) -> None:
     store = SnapshotStore(tmp_path, genesis_hash=GENESIS_HASH)
     machine, _, _ = machine_of(venue, store)
     proposer = Proposer(machine, monotonic_ns)
@@ -304,8 +304,7 @@ def test_time_itself_is_proposed_while_sweeps_are_pending(venue: Venue, tmp_path
     assert int.from_bytes(empty[GROUP_COUNT : GROUP_COUNT + 4], "little") == 0
 
 
-def test_the_odd_one_out_stops_and_the_others_do_not() -> None:
-    """One peer that differs is an alarm; a majority against us means that we are wrong."""
+def test_node_stops_only_when_a_majority_has_another_digest() -> None:
     stopped: list[str] = []
     now = 0.0
 
@@ -323,7 +322,7 @@ def test_the_odd_one_out_stops_and_the_others_do_not() -> None:
 
     assert calm == []
     assert stopped == ["digest_in_minority"]
-    assert alarm.peers() == 2  # For the metric: whoever looks later must see it.
+    assert alarm.peers() == 2  # The metric keeps reporting the divergence.
 
 
 def find_all(reads: VenueReads, subject: int, number: int, most_bytes: int) -> list[bytes]:
@@ -342,8 +341,9 @@ def find_all(reads: VenueReads, subject: int, number: int, most_bytes: int) -> l
 
 
 @pytest.mark.parametrize("records_an_answer", [1, 2, 100])
-def test_an_answer_in_parts_is_the_answer(venue: Venue, records_an_answer: int) -> None:
-    """However little fits into one answer, each record comes once, in the same order."""
+def test_paginated_query_returns_each_record_once_in_order(
+    venue: Venue, records_an_answer: int
+) -> None:
     reads = VenueReads(venue)
     sizes = {
         messages.OPEN_ORDERS: (1, records.ORDER_SIZE, 3),
@@ -358,8 +358,7 @@ def test_an_answer_in_parts_is_the_answer(venue: Venue, records_an_answer: int) 
         assert found == find_all(reads, subject, number, 65_000)
 
 
-def test_what_is_not_there_is_none(venue: Venue) -> None:
-    """Unknown numbers and other people's orders have no answer."""
+def test_query_for_an_unknown_id_or_another_accounts_order_returns_none(venue: Venue) -> None:
     reads = VenueReads(venue)
 
     assert reads.find(messages.ACCOUNT, 9, 0, 0, 1_000) is None
@@ -373,16 +372,14 @@ def test_what_is_not_there_is_none(venue: Venue) -> None:
     assert (reads.stream_sequence(messages.EXECUTIONS, 1) or 0) > 0
 
 
-def test_depth_is_cut_to_the_answer(venue: Venue) -> None:
-    """Bids and asks share the room of one answer."""
+def test_depth_query_returns_one_record_per_price_level(venue: Venue) -> None:
     answer = VenueReads(venue).find(messages.DEPTH, 1, 0, 0, 1_000)
 
     assert answer is not None
     assert (answer.record_size, answer.record_count) == (records.LEVEL_SIZE, 1)
 
 
-def test_a_venue_that_contradicts_itself_ends_the_process(tmp_path: Path) -> None:
-    """Fail-stop: nothing is published after an exception in apply, and the exit code says why."""
+def test_exception_in_apply_exits_with_70(tmp_path: Path) -> None:
     program = (
         "from tests.node.test_runtime import *; from pathlib import Path;"
         f"venue = Venue(GENESIS); store = SnapshotStore(Path({str(tmp_path)!r}));"
@@ -400,13 +397,12 @@ def test_a_venue_that_contradicts_itself_ends_the_process(tmp_path: Path) -> Non
 
 
 @pytest.mark.parametrize(
-    ("raised", "code", "said"),
+    ("raised", "code", "logged_event"),
     [("AssertionError('us')", 70, "assertion_failed"), ("OSError('them')", 0, "loop_error")],
 )
-def test_an_assertion_that_nobody_caught_ends_the_process(
-    raised: str, code: int, said: str
+def test_uncaught_assertion_ends_the_process_and_other_errors_are_logged(
+    raised: str, code: int, logged_event: str
 ) -> None:
-    """Wherever on the loop it was raised; a failure of the world is logged, the node goes on."""
     program = (
         "import asyncio; from quorumbook.node.runtime import loop_failed\n"
         f"def fail(): raise {raised}\n"
@@ -421,4 +417,4 @@ def test_an_assertion_that_nobody_caught_ends_the_process(
     )
 
     assert done.returncode == code
-    assert said in done.stdout + done.stderr
+    assert logged_event in done.stdout + done.stderr

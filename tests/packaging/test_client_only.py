@@ -65,9 +65,7 @@ def python(packages: Path, *words: str) -> subprocess.CompletedProcess[str]:
     )
 
 
-def test_it_trades_without_compiled_modules(packages: Path) -> None:
-    """It says what the functions for wallets need, which it has not."""
-
+def test_client_package_trades_without_compiled_modules_or_wallet_extra(packages: Path) -> None:
     async def run(node: SingleNode) -> subprocess.CompletedProcess[str]:
         words = ("-c", PROGRAM, str(node.port), bytes(TRADERS[0]).hex())
         return await asyncio.to_thread(python, packages, *words)
@@ -85,11 +83,11 @@ def test_it_trades_without_compiled_modules(packages: Path) -> None:
     ], done.stderr
 
 
-def test_it_warns_beside_the_whole_package(packages: Path) -> None:
-    """Both have the same files: who removes one breaks the other."""
+def test_client_package_warns_when_the_full_package_is_also_installed(packages: Path) -> None:
+    """They share files, so uninstalling one breaks the other."""
     assert python(packages, "-c", "import quorumbook").stderr == ""
     other = packages / "quorumbook-0.1.0.dist-info"
     other.mkdir()
-    said = python(packages, "-c", "import quorumbook").stderr
+    stderr = python(packages, "-c", "import quorumbook").stderr
     other.rmdir()
-    assert "quorumbook and quorumbook-client are both installed" in said
+    assert "quorumbook and quorumbook-client are both installed" in stderr

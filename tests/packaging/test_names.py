@@ -1,4 +1,4 @@
-"""`from quorumbook import ...` next to a user's own modules, and the import names of the past."""
+"""Imports from `quorumbook` beside a user's own modules, and the old import names."""
 
 import ast
 import subprocess
@@ -60,8 +60,7 @@ def run(site: Path, folder: Path, *words: str) -> str:
     return done.stdout
 
 
-def test_a_bot_has_modules_of_any_name(site: Path, tmp_path: Path) -> None:
-    """Its own files, and PyPI's package `config`, come first for it and last for us."""
+def test_user_modules_named_like_our_packages_do_not_conflict(site: Path, tmp_path: Path) -> None:
     another = site / "config.py"
     another.touch()
     for name in OURS:
@@ -69,15 +68,14 @@ def test_a_bot_has_modules_of_any_name(site: Path, tmp_path: Path) -> None:
             (tmp_path / f"{name}.py").write_text(f"MINE = '{name} of the bot'")
     (tmp_path / "bot.py").write_text(BOT)
 
-    said = run(site, tmp_path, "bot.py")
-    assert said.startswith("client of the bot node of the bot ")
-    assert said.endswith("site-packages/config.py quorumbook.client.client\n")
+    output = run(site, tmp_path, "bot.py")
+    assert output.startswith("client of the bot node of the bot ")
+    assert output.endswith("site-packages/config.py quorumbook.client.client\n")
     assert run(site, tmp_path, "-m", "quorumbook.cluster", "--version")
     another.unlink()
 
 
-def test_renamed_classes_and_methods_have_their_old_names() -> None:
-    """The old class names are in the modules of that time, the old methods in their classes."""
+def test_renamed_classes_and_methods_keep_their_old_names() -> None:
     for module, names in _old_names.RENAMED.items():
         found = import_module(module)
         assert all(hasattr(found, new) for new in names.values())
@@ -88,8 +86,7 @@ def test_renamed_classes_and_methods_have_their_old_names() -> None:
     assert BlockingAccounts.stop is BlockingAccounts.activate_kill_switch
 
 
-def test_old_imports_give_the_same_classes(site: Path, tmp_path: Path) -> None:
-    """Where nothing of the user's has that name."""
+def test_old_import_paths_give_the_same_classes(site: Path, tmp_path: Path) -> None:
     program = """\
 import quorumbook
 from client import Client
@@ -103,15 +100,13 @@ assert Intent is quorumbook.Intent
     run(site, tmp_path, "-c", program)
 
 
-def test_old_modules_have_moved() -> None:
-    """Each leads from a place that is empty to one that is not."""
+def test_moved_modules_exist_only_at_their_new_path() -> None:
     for old, new in _old_names.MOVED.items():
         assert find_spec(f"quorumbook.{new}"), new
         assert not find_spec(f"quorumbook.{old}"), old
 
 
-def test_every_public_name_is_there() -> None:
-    """What type checkers see is what programs get, from where it is defined."""
+def test_public_names_match_between_type_checking_and_runtime() -> None:
     block = next(
         line
         for line in ast.parse(Path(quorumbook.__file__).read_text()).body
@@ -129,8 +124,7 @@ def test_every_public_name_is_there() -> None:
         assert getattr(quorumbook, name) is getattr(import_module(str(module)), name)
 
 
-def test_a_node_starts_without_the_client() -> None:
-    """Importing a node, or the words of the exchange, loads nothing of the client."""
+def test_importing_the_node_does_not_import_the_client() -> None:
     program = """\
 import sys
 import quorumbook.node.runtime

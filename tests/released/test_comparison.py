@@ -1,4 +1,4 @@
-"""What breaks a program of a released version is found, and what is only new is not."""
+"""The comparison with a release finds breaking changes and allows additions."""
 
 from typing import Any
 
@@ -27,8 +27,9 @@ LAYOUT = {
         ({**FUNCTION, "returns": "str"}, "returned int, now str"),
     ],
 )
-def test_a_call_that_no_longer_works_is_found(now: dict[str, Any], finding: str) -> None:
-    """By the name, the order and the defaults of its arguments, and by what it returns."""
+def test_breaking_change_to_a_function_signature_is_detected(
+    now: dict[str, Any], finding: str
+) -> None:
     module = {"place": now} if now else {}
 
     assert any(
@@ -46,15 +47,13 @@ def test_a_call_that_no_longer_works_is_found(now: dict[str, Any], finding: str)
         ([OPTION, {"takes": "text", "argument": "name", "required": True}], "is new and required"),
     ],
 )
-def test_a_command_that_no_longer_works_is_found(
+def test_breaking_change_to_a_cli_command_is_detected(
     now: list[dict[str, Any]] | None, finding: str
 ) -> None:
-    """By its options, their defaults, and what must be given."""
     assert any(finding in found for found in comparison.command([OPTION], now, "quorumbook up"))
 
 
-def test_a_message_whose_bytes_changed_is_found() -> None:
-    """A field may get a new name, and no other type or place."""
+def test_changed_message_layout_is_detected_and_a_renamed_field_is_allowed() -> None:
     moved = {**LAYOUT, "fields": [["0", "i32", "lots"], ["4", "i64", "price"]]}
     renamed = {**LAYOUT, "fields": [["0", "i64", "limit"], ["8", "i32", "lots"]]}
 
@@ -63,8 +62,7 @@ def test_a_message_whose_bytes_changed_is_found() -> None:
     assert list(comparison.layouts({"ORDER": LAYOUT}, {"ORDER": renamed})) == []
 
 
-def test_what_is_only_new_breaks_nothing() -> None:
-    """Functions, arguments with a default, options, and fields of JSON may be added."""
+def test_new_functions_options_and_fields_are_not_breaking_changes() -> None:
     longer = {**FUNCTION, "parameters": [*FUNCTION["parameters"], ["group", "by name", "0"]]}
     option = {"takes": "nothing", "options": ["--quiet"]}
     module = {"place": longer, "cancel": FUNCTION}

@@ -20,13 +20,13 @@ def document(request: dict[str, Any], answer: dict[str, Any], *required: str) ->
     return {"paths": {"/orders": {"post": operation}}, "components": {"schemas": schemas}}
 
 
-def test_additions_break_nothing() -> None:
+def test_openapi_additions_are_not_breaking_changes() -> None:
     old = document({"side": {"enum": ["buy"]}, "price": TEXT}, {"id": {"anyOf": [TEXT, NULL]}})
     request = {"side": {"enum": ["buy", "sell"]}, "price": {"anyOf": [TEXT, NULL]}, "new": TEXT}
     assert list(differences(old, document(request, {"id": TEXT, "new": TEXT}))) == []
 
 
-def test_each_breaking_change_is_named() -> None:
+def test_each_breaking_openapi_change_is_reported() -> None:
     old = document({"side": {"enum": ["buy", "sell"]}}, {"id": TEXT, "fee": TEXT})
     new = document({"side": {"enum": ["buy"]}}, {"id": {"anyOf": [TEXT, NULL]}}, "side")
     assert list(differences(old, new)) == [

@@ -1,4 +1,4 @@
-"""The guard while peers are brought up: lost disks, snapshots, what the journal keeps, digests."""
+"""Follower catch-up: lost disks, snapshot transfer, log retention and digest comparison."""
 
 from quorumbook.node.consensus.peers.peer_messages import (
     TAKING,
@@ -19,8 +19,7 @@ from quorumbook.node.consensus.raft.timing import Timing
 from tests.support.consensus.guard_harness import GROUP, GuardHarness, accepted, append, entries
 
 
-def test_a_voter_that_lost_its_disk_does_not_vote_until_it_caught_up() -> None:
-    """It answers as recovering, asks the leader for a mark, and votes again behind it."""
+def test_node_that_lost_its_disk_does_not_vote_until_caught_up() -> None:
     harness = GuardHarness(recovering=True)
     harness.guard.receive(3, VoteRequest(5, 9, 4))
     harness.sync()
@@ -45,8 +44,8 @@ def test_a_voter_that_lost_its_disk_does_not_vote_until_it_caught_up() -> None:
     assert harness.take_sent(Vote) == [(3, Vote(6))]
 
 
-def test_a_recovering_follower_counts_for_no_quorum() -> None:
-    """It may have promised something else before it lost its disk."""
+def test_recovering_follower_does_not_count_for_a_quorum() -> None:
+    """It may have acknowledged other entries before it lost its disk."""
     harness = GuardHarness()
     harness.win_election()
     harness.sync()
@@ -59,8 +58,7 @@ def test_a_recovering_follower_counts_for_no_quorum() -> None:
     assert harness.core.commit_index < index
 
 
-def test_snapshot_chunks_come_in_order_or_not_at_all() -> None:
-    """A gap ends the transfer, and no chunk ever moves the commit index."""
+def test_gap_between_snapshot_chunks_aborts_the_transfer() -> None:
     harness = GuardHarness()
     harness.guard.receive(2, append(1, 1, 0, entries(2, 1)))
     harness.sync()
@@ -73,8 +71,7 @@ def test_snapshot_chunks_come_in_order_or_not_at_all() -> None:
     assert harness.core.commit_index == 1
 
 
-def test_different_digests_at_one_index_are_reported() -> None:
-    """Each replica compares its digests with its peers', once it is where they were."""
+def test_different_digests_at_the_same_index_are_reported() -> None:
     harness = GuardHarness()
     harness.guard.digest_at = lambda index: bytes([index]) * 32
     found: list[tuple[int, int]] = []
@@ -90,8 +87,7 @@ def test_different_digests_at_one_index_are_reported() -> None:
     assert found == [(3, 2)]
 
 
-def test_the_journal_keeps_a_margin_and_what_a_peer_being_brought_up_needs() -> None:
-    """Entries go behind a snapshot only when nobody is about to ask for them."""
+def test_compaction_keeps_a_margin_and_the_entries_that_a_lagging_peer_needs() -> None:
     harness = GuardHarness(timing=Timing(margin_bytes=3 * len(GROUP), hold_bytes=200))
     harness.guard.receive(2, append(1, 1, 0, entries(2, *[1] * 20), commit=21))
     harness.sync()
@@ -118,8 +114,8 @@ def leader_with_a_snapshot_under_way(timing: Timing) -> GuardHarness:
     return harness
 
 
-def work(harness: GuardHarness, count: int) -> None:
-    """Have groups committed by nodes 1 and 2, and a snapshot taken behind them."""
+def commit_and_compact(harness: GuardHarness, count: int) -> None:
+    """Commit `count` entries on nodes 1 and 2, then compact the log."""
     for _ in range(count):
         harness.core.propose(GROUP)
     harness.sync()
@@ -128,15 +124,14 @@ def work(harness: GuardHarness, count: int) -> None:
     harness.guard.drop_before(harness.core.commit_index)
 
 
-def test_the_log_stays_for_a_peer_that_is_silent_while_it_loads_a_snapshot() -> None:
-    """Its connection breaks; back again, it says where it is and goes on from there."""
+def test_log_is_kept_for_a_peer_that_disconnects_while_loading_a_snapshot() -> None:
     harness = leader_with_a_snapshot_under_way(
         Timing(margin_bytes=0, frame_bytes=5 * (len(GROUP) + 16), window_bytes=1)
     )
-    work(harness, 5)
+    commit_and_compact(harness, 5)
     harness.guard.disconnect(3)
     loaded = harness.journal.last_index
-    work(harness, 20)
+    commit_and_compact(harness, 20)
     assert harness.journal.base_index == 1
 
     harness.guard.connect(3)
@@ -155,40 +150,38 @@ def test_the_log_stays_for_a_peer_that_is_silent_while_it_loads_a_snapshot() -> 
     assert progress.transfer is None
 
     harness.guard.receive(3, accepted(harness, 3, loaded + 5)._replace(recovering=True))
-    work(harness, 1)
+    commit_and_compact(harness, 1)
     assert harness.journal.base_index == loaded + 5, "what it has need not stay"
 
 
-def test_a_peer_that_refuses_the_snapshot_does_not_keep_the_log() -> None:
-    """Its disk is full, and the leader's may be nearly so: the log must go behind a snapshot."""
+def test_log_is_not_kept_for_a_peer_that_refuses_the_snapshot() -> None:
+    """The peer's disk is full. The leader's may be nearly full too, so it must compact."""
     harness = leader_with_a_snapshot_under_way(Timing(margin_bytes=0))
     progress = harness.guard.peers[3]
     transfer = progress.transfer = OutgoingTransfer(7, harness.now)
-    work(harness, 5)
+    commit_and_compact(harness, 5)
     assert harness.journal.base_index == 1, "it may still take the snapshot"
 
     refusal = SnapshotAck(harness.core.term, transfer.number, 1, UNWANTED)
     harness.guard.receive(3, refusal)
-    work(harness, 5)
+    commit_and_compact(harness, 5)
 
     assert harness.journal.base_index == harness.core.commit_index
 
 
-def test_the_log_does_not_wait_for_ever_for_a_peer_that_is_gone() -> None:
-    """Neither beyond a time nor beyond a size."""
+def test_log_retention_for_a_disconnected_peer_is_limited_by_time_and_size() -> None:
     for timing in (Timing(margin_bytes=0), Timing(margin_bytes=0, hold_bytes=10 * len(GROUP))):
         harness = leader_with_a_snapshot_under_way(timing)
         harness.guard.disconnect(3)
-        work(harness, 5)
+        commit_and_compact(harness, 5)
         assert harness.journal.base_index == 1
         if timing.hold_bytes == Timing().hold_bytes:
             harness.now += timing.hold_seconds + 1
-        work(harness, 10)
+        commit_and_compact(harness, 10)
         assert harness.journal.base_index == harness.core.commit_index
 
 
-def test_a_peer_without_progress_is_sent_everything_again() -> None:
-    """Whatever was lost on the way is repaired without a new connection."""
+def test_entries_are_resent_to_a_peer_without_progress() -> None:
     harness = GuardHarness()
     harness.win_election()
     harness.sync()

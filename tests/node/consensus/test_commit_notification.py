@@ -1,11 +1,11 @@
-"""How followers hear of a commit: with the next entries, or soon after in a message of its own."""
+"""Followers get the commit index with the next entries, or in a separate message."""
 
 from quorumbook.node.consensus.peers.peer_messages import Append
 from tests.support.consensus.guard_harness import GROUP, GuardHarness, accepted
 
 
 def leader_with_a_commit() -> GuardHarness:
-    """Return a leader whose newest entry is committed, which nobody has been told."""
+    """Return a leader that has committed its newest entry but not sent the commit index."""
     harness = GuardHarness()
     harness.win_election()
     harness.sync()
@@ -20,8 +20,7 @@ def leader_with_a_commit() -> GuardHarness:
     return harness
 
 
-def test_a_commit_alone_wakes_no_follower_before_the_reply() -> None:
-    """It waits to be told, and is told once."""
+def test_commit_index_without_entries_is_deferred_and_sent_once() -> None:
     harness = leader_with_a_commit()
     index = harness.core.commit_index
     assert not harness.take_sent(Append)
@@ -29,16 +28,15 @@ def test_a_commit_alone_wakes_no_follower_before_the_reply() -> None:
 
     harness.guard.send_commit_index(index)
 
-    told = harness.take_sent(Append)
-    assert [peer for peer, _message in told] == [2, 3]
-    assert all((message.entries, message.commit) == ([], index) for _peer, message in told)
+    sent = harness.take_sent(Append)
+    assert [peer for peer, _message in sent] == [2, 3]
+    assert all((message.entries, message.commit) == ([], index) for _peer, message in sent)
     assert not harness.guard.unsent_commit_index
     harness.guard.send_commit_index(index)
     assert not harness.take_sent(Append)
 
 
-def test_the_next_entries_carry_the_commit() -> None:
-    """Then it needs no message of its own."""
+def test_next_entries_carry_the_commit_index() -> None:
     harness = leader_with_a_commit()
     index = harness.core.commit_index
 
@@ -51,8 +49,7 @@ def test_the_next_entries_carry_the_commit() -> None:
     assert not harness.take_sent(Append)
 
 
-def test_nobody_waits_for_news_that_cannot_be_sent() -> None:
-    """A peer that is gone, or needs a snapshot first, hears of commits later."""
+def test_commit_index_is_not_pending_for_peers_that_cannot_receive_it() -> None:
     harness = leader_with_a_commit()
     harness.guard.disconnect(2)
     harness.guard.peers[3].next_index = harness.journal.base_index
@@ -63,8 +60,7 @@ def test_nobody_waits_for_news_that_cannot_be_sent() -> None:
     assert not harness.take_sent(Append)
 
 
-def test_an_acknowledgement_means_work_only_if_it_commits_or_lets_entries_go() -> None:
-    """Of two followers the first to answer completes the quorum; the second changes nothing."""
+def test_acknowledgement_after_the_quorum_creates_no_work() -> None:
     harness = leader_with_a_commit()
     index = harness.core.commit_index
     harness.guard.receive(3, accepted(harness, 3, index))

@@ -1,4 +1,4 @@
-"""Nodes run the compiled form of the consensus, as long as it is that of their sources."""
+"""Nodes load the compiled consensus library only if it matches the sources."""
 
 import shutil
 import subprocess
@@ -24,14 +24,13 @@ print(type(import_module(f"{CONSENSUS}.replica").Replica.schedule_pass).__name__
 """
 
 
-def test_each_compiled_module_exists() -> None:
-    """Another name would be loaded from its sources, and nobody would notice."""
+def test_every_module_listed_as_compiled_exists() -> None:
+    """With a wrong name in the list, the module would silently run uncompiled."""
     for name in COMPILED:
         assert find_spec(f"{CONSENSUS}.{name}") is not None
 
 
-def test_a_changed_source_has_no_library(tmp_path: Path) -> None:
-    """So a node never runs what its sources no longer say."""
+def test_changed_source_changes_the_library_name(tmp_path: Path) -> None:
     copied = Path(shutil.copytree(SOURCES, tmp_path / "consensus"))
     assert library_name(copied) == library_name(SOURCES)
 
@@ -46,8 +45,8 @@ def test_a_changed_source_has_no_library(tmp_path: Path) -> None:
     find_spec(f"{library_name(SOURCES)}__mypyc") is None,
     reason="the consensus has changed since it was compiled, or there is no C compiler",
 )
-def test_nodes_load_the_library_and_tests_the_sources() -> None:
-    """Methods of compiled classes cannot be replaced, as tests do."""
+def test_nodes_load_the_compiled_library_and_tests_load_the_sources() -> None:
+    """Tests replace methods, which compiled classes do not allow."""
     found = subprocess.run(
         [sys.executable, "-c", PROGRAM], check=True, capture_output=True, text=True
     )

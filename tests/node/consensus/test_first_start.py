@@ -1,4 +1,4 @@
-"""Whether an empty journal may be trusted."""
+"""A node may start with an empty journal only if it is new or recovering."""
 
 from pathlib import Path
 
@@ -20,7 +20,7 @@ from quorumbook.node.storage.first_start import (
 
 @pytest.fixture
 def directory(tmp_path: Path) -> DataDirectory:
-    """Return a data directory that nobody has declared anything about."""
+    """Return a data directory that is marked neither fresh nor recovering."""
     made = DataDirectory(tmp_path / "node-1")
     made.create()
     return made
@@ -31,16 +31,14 @@ def write_journal(directory: DataDirectory) -> None:
     (directory.journal / "segment-00000001.journal").write_bytes(b"votes")
 
 
-def test_an_empty_journal_is_trusted_only_in_a_fresh_directory(directory: DataDirectory) -> None:
-    """A voter that lost its journal does not start as if it were new; a new one does."""
+def test_empty_journal_is_accepted_only_in_a_fresh_directory(directory: DataDirectory) -> None:
     with pytest.raises(JournalLostError, match="--recover"):
         require_votes(directory)
     declare_fresh(directory)
     require_votes(directory)
 
 
-def test_the_first_start_ends_the_trust(directory: DataDirectory) -> None:
-    """Once a journal has existed, losing it is noticed, whatever else is left."""
+def test_journal_lost_after_the_first_start_is_detected(directory: DataDirectory) -> None:
     declare_fresh(directory)
     write_journal(directory)
     note_started(directory)
@@ -51,8 +49,7 @@ def test_the_first_start_ends_the_trust(directory: DataDirectory) -> None:
         require_votes(directory)
 
 
-def test_what_is_set_aside_leaves_a_recovering_node(directory: DataDirectory) -> None:
-    """A crash right after the damaged files were moved leaves a node that will not vote."""
+def test_setting_damaged_files_aside_marks_the_node_as_recovering(directory: DataDirectory) -> None:
     write_journal(directory)
     (directory.root / "state.lmdb").write_bytes(b"damaged")
     aside = set_damaged_aside(directory)
@@ -62,8 +59,7 @@ def test_what_is_set_aside_leaves_a_recovering_node(directory: DataDirectory) ->
     require_votes(directory)
 
 
-def test_without_its_data_a_node_may_have_other_members(directory: DataDirectory) -> None:
-    """One that was started with a wrong list can be brought up again with the right one."""
+def test_member_list_may_change_after_the_data_is_set_aside(directory: DataDirectory) -> None:
     files, wrong, right = FileSystem(), (3, 4, 5), (1, 2, 3)
     write_journal(directory)
     record = MemberRecord(files, directory.root, wrong)
@@ -75,6 +71,6 @@ def test_without_its_data_a_node_may_have_other_members(directory: DataDirectory
     MemberRecord(files, directory.root, right)
 
 
-def test_the_mark_is_the_one_that_consensus_reads(directory: DataDirectory) -> None:
-    """Two layers that cannot import each other name the same file."""
+def test_storage_and_consensus_use_the_same_recovering_marker(directory: DataDirectory) -> None:
+    """The two layers may not import each other, so each defines the file name."""
     assert directory.recovering.name == RECOVERING_MARKER

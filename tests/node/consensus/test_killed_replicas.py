@@ -1,4 +1,4 @@
-"""Three real processes and kill -9: nothing acknowledged is lost, nothing differs."""
+"""Three replica processes under load, with kill -9 and a rebuilt node."""
 
 import asyncio
 import json
@@ -23,7 +23,7 @@ DEADLINE = 30.0
 
 
 class Processes:
-    """The cluster, and what clients were told."""
+    """Three replica processes, and the entries that they have acknowledged."""
 
     def __init__(self, root: Path) -> None:
         """Keep every node under `root`."""
@@ -54,7 +54,7 @@ class Processes:
         process.wait()
 
     async def ask(self, node: int, **words: Any) -> dict[str, Any]:
-        """Ask on a connection of its own; OSError or TimeoutError when there is no answer."""
+        """Send a request on a new connection. Raise OSError or TimeoutError without a reply."""
         async with asyncio.timeout(3):
             reader, writer = await asyncio.open_connection(
                 "127.0.0.1", self.peer_ports[2 + node], limit=1 << 26
@@ -70,7 +70,7 @@ class Processes:
                 writer.close()
 
     async def work(self, worker: int, size: int = 200) -> None:
-        """Propose groups of `size` until told to stop, at whichever node leads."""
+        """Propose entries of `size` bytes to the current leader until `stopping` is set."""
         node, number = 1, 0
         while not self.stopping:
             number += 1
@@ -97,8 +97,8 @@ class Processes:
                         pass
                 await asyncio.sleep(0.02)
 
-    async def level(self) -> None:
-        """Wait until all nodes hold the same; the last may still be starting."""
+    async def wait_until_equal(self) -> None:
+        """Wait until all nodes have the same digest. A node may still be starting."""
         async with asyncio.timeout(DEADLINE):
             while True:
                 with suppress(OSError, TimeoutError):
@@ -136,7 +136,7 @@ async def kill_and_check(cluster: Processes, random: Random) -> None:
     cluster.stopping = True
     await asyncio.gather(*workers)
     await cluster.leader()
-    await cluster.level()
+    await cluster.wait_until_equal()
     groups = (await cluster.ask(1, ask="groups"))["groups"]
     assert len(set(groups)) == len(groups)
     wrong = [group for group, place in cluster.acknowledged.items() if groups[place - 1] != group]
@@ -144,8 +144,7 @@ async def kill_and_check(cluster: Processes, random: Random) -> None:
 
 
 @pytest.mark.slow
-def test_killed_processes_lose_nothing_acknowledged(tmp_path: Path) -> None:
-    """Leaders, followers, all at once: every acknowledged group is in its place everywhere."""
+def test_killed_replicas_lose_no_acknowledged_entry(tmp_path: Path) -> None:
     cluster = Processes(tmp_path)
     try:
         asyncio.run(kill_and_check(cluster, Random(11)))
@@ -158,7 +157,7 @@ def test_killed_processes_lose_nothing_acknowledged(tmp_path: Path) -> None:
 
 
 async def rebuild_under_load(cluster: Processes) -> None:
-    """Rebuild a node that loads its snapshot for longer than a silent connection lasts."""
+    """Rebuild a node whose snapshot load takes longer than the idle connection timeout."""
     options = ("--silence=0.4", "--snapshot-every=10")
     for node in (1, 2):
         cluster.start(node, *options)
@@ -174,15 +173,14 @@ async def rebuild_under_load(cluster: Processes) -> None:
                 if state["count"] and not state["recovering"]:
                     break
             await asyncio.sleep(0.05)
-    assert state["snapshots"] <= 3  # One, unless the leader has changed; without a log, on and on.
+    assert state["snapshots"] <= 3  # One per leader; unbounded if the log were not kept.
     await cluster.more_acknowledged(1)  # The load has not ended.
     cluster.stopping = True
     await asyncio.gather(*workers)
-    await cluster.level()
+    await cluster.wait_until_equal()
 
 
-def test_a_node_is_rebuilt_while_the_others_work_at_full_load(tmp_path: Path) -> None:
-    """The leader keeps the log for it, though it says nothing while it loads."""
+def test_node_is_rebuilt_while_the_cluster_is_under_load(tmp_path: Path) -> None:
     cluster = Processes(tmp_path)
     try:
         asyncio.run(rebuild_under_load(cluster))

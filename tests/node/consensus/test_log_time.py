@@ -24,7 +24,7 @@ class MovedClocks:
         self.ahead = dict.fromkeys((1, 2, 3), 0)
 
     async def restart(self, cluster: ThreeReplicas) -> None:
-        """Have all nodes of `cluster` go by these clocks."""
+        """Restart all nodes of `cluster` with these clocks."""
         for node in list(cluster.machines):
             await cluster.stop(node)
         for node in self.ahead:
@@ -45,9 +45,7 @@ def log_time_ahead(replica: Replica) -> int:
     return replica.clock.next_stamp_ns() - time.time_ns()
 
 
-def test_log_time_follows_after_all_nodes_have_slept(tmp_path: Path) -> None:
-    """Wall clocks are an hour later and steady ones are not: so is the next stamp."""
-
+def test_log_time_catches_up_after_all_nodes_were_suspended(tmp_path: Path) -> None:
     async def scenario(cluster: ThreeReplicas) -> None:
         clocks = MovedClocks()
         await clocks.restart(cluster)
@@ -65,9 +63,7 @@ def test_log_time_follows_after_all_nodes_have_slept(tmp_path: Path) -> None:
     run(scenario, tmp_path)
 
 
-def test_a_leader_with_a_wrong_clock_does_not_move_log_time(tmp_path: Path) -> None:
-    """Its own clock is one of three."""
-
+def test_leader_with_a_wrong_clock_does_not_move_log_time(tmp_path: Path) -> None:
     async def scenario(cluster: ThreeReplicas) -> None:
         clocks = MovedClocks()
         await clocks.restart(cluster)
@@ -78,6 +74,6 @@ def test_a_leader_with_a_wrong_clock_does_not_move_log_time(tmp_path: Path) -> N
         clocks.ahead[replica.node] = HOUR
         await wait_until(lambda: replica.clock.differs_from_quorum)
         assert abs(log_time_ahead(replica)) < SECOND
-        assert replica.clock.log_offset_ns < -SECOND  # What its metric says: that clock is wrong.
+        assert replica.clock.log_offset_ns < -SECOND  # The metric shows the wrong clock.
 
     run(scenario, tmp_path)

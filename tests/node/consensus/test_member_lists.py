@@ -1,4 +1,4 @@
-"""Nodes of one cluster whose files name different members."""
+"""Nodes of one cluster that are configured with different member lists."""
 
 import asyncio
 import struct
@@ -60,7 +60,7 @@ class Divided:
             await self.machines.pop(node).replica.stop()
 
     def leaders(self) -> list[int]:
-        """Return who leads."""
+        """Return the nodes that are leaders."""
         return [node for node, machine in self.machines.items() if machine.replica.is_leader]
 
     async def elections_due(self) -> None:
@@ -70,7 +70,7 @@ class Divided:
 
 @asynccontextmanager
 async def divided(root: Path) -> AsyncIterator[Divided]:
-    """Run such machines."""
+    """Yield such a cluster, and stop its nodes afterwards."""
     cluster = Divided(root)
     try:
         yield cluster
@@ -78,9 +78,7 @@ async def divided(root: Path) -> AsyncIterator[Divided]:
         await cluster.stop(*cluster.machines)
 
 
-def test_two_lists_never_have_two_leaders(tmp_path: Path) -> None:
-    """Two nodes know three, and lead; three others know five, and may not until the files agree."""
-
+def test_nodes_with_another_member_list_do_not_elect_a_second_leader(tmp_path: Path) -> None:
     async def play() -> None:
         async with divided(tmp_path) as cluster:
             await cluster.start(1, THREE)
@@ -111,9 +109,7 @@ def test_two_lists_never_have_two_leaders(tmp_path: Path) -> None:
     uvloop.run(play())
 
 
-def test_both_sides_wait_when_they_start_together(tmp_path: Path) -> None:
-    """Each could have a majority of its own list."""
-
+def test_simultaneous_start_with_two_member_lists_elects_at_most_one_leader(tmp_path: Path) -> None:
     async def play() -> None:
         async with divided(tmp_path) as cluster:
             for node in (3, 4, 5):
@@ -127,9 +123,7 @@ def test_both_sides_wait_when_they_start_together(tmp_path: Path) -> None:
     uvloop.run(play())
 
 
-def test_one_node_with_a_wrong_list_stops_nobody_else(tmp_path: Path) -> None:
-    """The other four elect a leader: its list has no majority without them."""
-
+def test_one_node_with_a_wrong_member_list_does_not_block_the_election(tmp_path: Path) -> None:
     async def play() -> None:
         async with divided(tmp_path) as cluster:
             await cluster.start(3, THREE)
@@ -141,10 +135,10 @@ def test_one_node_with_a_wrong_list_stops_nobody_else(tmp_path: Path) -> None:
     uvloop.run(play())
 
 
-def test_a_node_does_not_start_with_other_members_than_its_data_was_written_with(
+def test_node_refuses_to_start_with_a_changed_member_list(
     tmp_path: Path,
 ) -> None:
-    """It may hold what a majority of the old list has, and the new one does not."""
+    """It may hold entries that a majority of the old list has, but no majority of the new one."""
 
     async def play() -> None:
         async with divided(tmp_path) as cluster:
@@ -159,10 +153,10 @@ def test_a_node_does_not_start_with_other_members_than_its_data_was_written_with
     uvloop.run(play())
 
 
-def test_nodes_that_say_nothing_of_their_list_are_taken(
+def test_peers_that_send_no_member_list_are_accepted(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Earlier releases do not, and read ours as a question that they answer with no."""
+    """Earlier releases send none. They parse ours as a pre-vote request and deny it."""
     old = struct.Struct("<BxxxQQQ")
     assert old.unpack(b"".join(encode_message(MemberList(7)))) == (6, 0, 0, 0)
     assert decode_message(old.pack(6, 0, 0, 0)) == PreVoteRequest(0, 0, 0)
@@ -177,8 +171,7 @@ def test_nodes_that_say_nothing_of_their_list_are_taken(
     uvloop.run(play())
 
 
-def test_a_list_that_was_corrected_no_longer_counts() -> None:
-    """Either its node comes back with ours, or it has not been seen for half a minute."""
+def test_member_list_conflict_ends_when_corrected_or_after_30_seconds() -> None:
     now = 0.0
     lists = MemberLists(2, lambda: now)
     wrong = MemberListError(3, "it differs", FIVE)
@@ -193,7 +186,7 @@ def test_a_list_that_was_corrected_no_longer_counts() -> None:
     assert list_bits(FIVE) == 0b11111
 
 
-def test_every_kind_of_refusal_is_counted_from_the_start() -> None:
-    """An alert on the increase of a counter needs a 0 before the first one."""
+def test_refusal_counters_start_at_zero() -> None:
+    """An alert on a counter's increase needs a 0 before the first refusal."""
     refusals = ReplicaStats().refusals
     assert refusals == dict.fromkeys(("handshake", "certificate", "genesis", "members", "wire"), 0)

@@ -1,4 +1,4 @@
-"""What the consensus package relies on inside pysyncobj, name by name."""
+"""The internals of pysyncobj that the consensus package relies on."""
 
 import inspect
 import re
@@ -21,8 +21,7 @@ from quorumbook.node.consensus.raft.raft_core import PRIVATE_FIELDS, PRIVATE_NAM
 SOURCE = inspect.getsource(pysyncobj.syncobj)
 
 
-def test_any_other_pysyncobj_is_refused() -> None:
-    """A newer version, or an edited source, does not load; the error says what to install."""
+def test_other_version_or_modified_source_of_pysyncobj_is_refused() -> None:
     source = Path(pysyncobj.syncobj.__file__).read_bytes()
     check_core(pysyncobj.version.VERSION, source)
 
@@ -46,8 +45,7 @@ def test_each_private_field_relied_on_exists(name: str) -> None:
     assert f"self.{name.removeprefix('_SyncObj')} = " in SOURCE
 
 
-def test_every_private_part_used_is_named() -> None:
-    """The lists above are complete."""
+def test_every_private_pysyncobj_name_in_use_is_listed() -> None:
     used = set(re.findall(r"_SyncObj__\w+", inspect.getsource(raft_core)))
 
     named = (*PRIVATE_NAMES, *PRIVATE_FIELDS)
@@ -55,14 +53,12 @@ def test_every_private_part_used_is_named() -> None:
 
 
 @pytest.mark.parametrize("name", ["dump", "dumps", "load", "loads"])
-def test_pickle_is_disabled(name: str) -> None:
-    """Whatever path inside pysyncobj might pickle, it raises instead."""
+def test_pickle_is_disabled_in_pysyncobj(name: str) -> None:
     with pytest.raises(AssertionError, match="pickle"):
         getattr(pysyncobj.pickle, name)(b"")
 
 
-def test_the_constructor_takes_our_journal_and_leaves_the_module_as_it_was() -> None:
-    """`createJournal` is replaced during construction only."""
+def test_raft_core_uses_our_journal_and_restores_the_patched_factory() -> None:
     before = pysyncobj.syncobj.createJournal
     journal = Journal(Path("/journal"), files=SimulatedDisk(Random(1)))
 
@@ -72,8 +68,7 @@ def test_the_constructor_takes_our_journal_and_leaves_the_module_as_it_was() -> 
     assert core.journal.entries == [(b"\x01", 1, 0)]
 
 
-def test_an_apply_that_raises_is_not_retried() -> None:
-    """The exception reaches the driver, which stops the process; nothing counts as applied."""
+def test_failed_apply_raises_and_is_not_retried() -> None:
     journal = Journal(Path("/journal"), files=SimulatedDisk(Random(1)))
     calls: list[int] = []
 
@@ -90,8 +85,8 @@ def test_an_apply_that_raises_is_not_retried() -> None:
     assert core.applied_index == 1
 
 
-def test_applying_yields_to_the_loop() -> None:
-    """A long replay is done in slices, so that heartbeats go on."""
+def test_applying_entries_yields_to_the_event_loop() -> None:
+    """A long replay runs in slices, so that heartbeats continue."""
     journal = Journal(Path("/journal"), files=SimulatedDisk(Random(1)))
     core = RaftCore(1, [2, 3], journal, lambda *_entry: None)
     entries = [(b"\x00x", index, 1) for index in range(2, 12)]

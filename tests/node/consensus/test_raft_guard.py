@@ -1,4 +1,4 @@
-"""The guard's promises, each against one scripted conversation."""
+"""The safety and election rules of `RaftGuard`, each tested with scripted messages."""
 
 from random import Random
 
@@ -40,8 +40,8 @@ def figure_eight(harness: GuardHarness) -> int:
     return old
 
 
-def test_entries_of_old_terms_commit_only_behind_one_of_the_current_term() -> None:
-    """Figure 8: a quorum holds an entry of an older term, and it is not committed for that."""
+def test_old_term_entry_commits_only_with_an_entry_of_the_current_term() -> None:
+    """Figure 8 of the Raft paper."""
     harness = GuardHarness()
 
     old = figure_eight(harness)
@@ -52,8 +52,7 @@ def test_entries_of_old_terms_commit_only_behind_one_of_the_current_term() -> No
     assert harness.core.commit_index == harness.journal.last_index > old
 
 
-def test_the_script_of_figure_eight_sees_the_mistake_it_is_for() -> None:
-    """With the planted mistake the same script commits the old entry."""
+def test_figure_eight_script_detects_its_planted_bug() -> None:
     harness = GuardHarness()
     old_terms_commit_by_counting(harness, 2)
 
@@ -62,8 +61,7 @@ def test_the_script_of_figure_eight_sees_the_mistake_it_is_for() -> None:
     assert harness.core.commit_index == old
 
 
-def test_an_answer_to_an_older_term_counts_for_nothing() -> None:
-    """A follower's old promise was about a log that has since been replaced."""
+def test_acknowledgement_from_an_older_term_is_ignored() -> None:
     harness = GuardHarness()
     harness.win_election()
     index = harness.core.propose(GROUP)
@@ -75,8 +73,7 @@ def test_an_answer_to_an_older_term_counts_for_nothing() -> None:
     assert harness.core.commit_index < index
 
 
-def test_the_script_of_old_answers_sees_the_mistake_it_is_for() -> None:
-    """With the planted mistake the old answer commits."""
+def test_stale_acknowledgement_script_detects_its_planted_bug() -> None:
     harness = GuardHarness()
     stale_answers_count(harness)
     harness.win_election()
@@ -89,8 +86,7 @@ def test_the_script_of_old_answers_sees_the_mistake_it_is_for() -> None:
     assert harness.core.commit_index == index
 
 
-def test_nothing_is_promised_before_the_journal_is_durable() -> None:
-    """Vote requests, votes and acknowledgements wait for the sync that makes them true."""
+def test_votes_and_acknowledgements_wait_for_the_journal_sync() -> None:
     harness = GuardHarness()
 
     harness.guard.receive(2, VoteRequest(5, 9, 4))
@@ -106,8 +102,7 @@ def test_nothing_is_promised_before_the_journal_is_durable() -> None:
     assert [answer.next_index for _peer, answer in harness.take_sent(Appended)] == [3]
 
 
-def test_no_answer_names_a_term_that_a_power_loss_could_take_back() -> None:
-    """The first heartbeat of a newer term, a chunk of its leader: both wait for that term."""
+def test_replies_in_a_new_term_wait_until_the_term_is_durable() -> None:
     harness = GuardHarness()
     harness.guard.receive(2, append(7, 1, 0, []))
     harness.guard.receive(2, SnapshotOffer(7, 1, 9, 9, bytes(32)))
@@ -123,8 +118,8 @@ def test_no_answer_names_a_term_that_a_power_loss_could_take_back() -> None:
     assert len(harness.take_sent(Appended)) == 1, "the next one is answered at once"
 
 
-def test_a_slow_disk_does_not_silence_a_follower() -> None:
-    """A heartbeat is answered before the sync, and only for what is durable already."""
+def test_follower_answers_heartbeats_while_its_sync_is_pending() -> None:
+    """The answer acknowledges only the entries that are already durable."""
     harness = GuardHarness()
     harness.guard.receive(2, append(5, 1, 0, []))
     harness.sync()
@@ -136,8 +131,7 @@ def test_a_slow_disk_does_not_silence_a_follower() -> None:
     assert [answer.next_index for _peer, answer in harness.take_sent(Appended)] == [3]
 
 
-def test_a_candidate_asks_for_votes_only_when_its_own_is_durable() -> None:
-    """A power loss after the request must not let this node vote again in the term."""
+def test_candidate_requests_votes_only_after_its_own_vote_is_durable() -> None:
     harness = GuardHarness()
     harness.advance_time(1.0)
     harness.sync()
@@ -149,8 +143,7 @@ def test_a_candidate_asks_for_votes_only_when_its_own_is_durable() -> None:
     assert [peer for peer, _message in harness.take_sent(VoteRequest)] == [2, 3]
 
 
-def test_a_vote_survives_a_power_loss() -> None:
-    """Whoever voted in a term votes for nobody else in it, ever."""
+def test_vote_survives_a_power_loss() -> None:
     disk = SimulatedDisk(Random(3))
     harness = GuardHarness(disk=disk)
     harness.guard.receive(2, VoteRequest(7, 9, 4))
@@ -166,8 +159,7 @@ def test_a_vote_survives_a_power_loss() -> None:
     assert not again.take_sent(Vote)
 
 
-def test_a_leader_counts_itself_only_when_its_own_disk_has_it() -> None:
-    """One follower and an unsynced leader are no quorum of three."""
+def test_leader_counts_itself_for_the_quorum_only_after_its_sync() -> None:
     harness = GuardHarness()
     harness.win_election()
     harness.sync()
@@ -182,8 +174,7 @@ def test_a_leader_counts_itself_only_when_its_own_disk_has_it() -> None:
     assert harness.core.commit_index == index
 
 
-def test_two_followers_commit_without_the_leaders_disk() -> None:
-    """A leader with a slow disk does not slow the quorum that has it already."""
+def test_two_followers_commit_before_the_leaders_sync() -> None:
     harness = GuardHarness()
     harness.win_election()
     harness.sync()
@@ -198,8 +189,7 @@ def test_two_followers_commit_without_the_leaders_disk() -> None:
     assert harness.journal.synced_index < index
 
 
-def test_matching_entries_are_never_cut() -> None:
-    """A late, shorter message leaves what came behind it."""
+def test_delayed_shorter_append_does_not_truncate_matching_entries() -> None:
     harness = GuardHarness()
     harness.guard.receive(2, append(1, 1, 0, entries(2, 1, 1, 1)))
     harness.guard.receive(2, append(1, 1, 0, entries(2, 1)))
@@ -207,8 +197,7 @@ def test_matching_entries_are_never_cut() -> None:
     assert harness.journal.last_index == 4
 
 
-def test_conflicting_entries_are_replaced() -> None:
-    """What a newer leader has in a place wins over what an older one left there."""
+def test_conflicting_entries_are_replaced_by_the_newer_leaders() -> None:
     harness = GuardHarness()
     harness.guard.receive(2, append(1, 1, 0, entries(2, 1, 1, 1)))
     harness.guard.receive(3, append(2, 2, 1, entries(3, 2)))
@@ -216,8 +205,7 @@ def test_conflicting_entries_are_replaced() -> None:
     assert [entry[1:] for entry in harness.journal.entries] == [(1, 0), (2, 1), (3, 2)]
 
 
-def test_a_mismatch_backs_up_by_a_whole_term() -> None:
-    """The follower names the start of the run of its term, so that a long tail costs one round."""
+def test_log_mismatch_backs_up_by_a_whole_term() -> None:
     harness = GuardHarness()
     harness.guard.receive(2, append(1, 1, 0, entries(2, 1, 1, 1, 1, 1)))
     harness.sync()
@@ -230,8 +218,8 @@ def test_a_mismatch_backs_up_by_a_whole_term() -> None:
     assert (answer.accepted, answer.next_index) == (False, 2)
 
 
-def test_a_heartbeat_commits_only_what_the_leader_confirmed() -> None:
-    """Entries behind the previous one of a message may be another leader's."""
+def test_heartbeat_commits_only_entries_that_match_the_leaders_log() -> None:
+    """Entries after the heartbeat's previous index may be from another leader."""
     harness = GuardHarness()
     harness.guard.receive(2, append(1, 1, 0, entries(2, 1, 1)))
 
@@ -240,8 +228,8 @@ def test_a_heartbeat_commits_only_what_the_leader_confirmed() -> None:
     assert harness.core.commit_index == 2
 
 
-def test_a_leader_that_contradicts_a_commit_stops_the_replica() -> None:
-    """Repairing would lose acknowledged commands."""
+def test_append_that_contradicts_a_committed_entry_stops_the_replica() -> None:
+    """Overwriting the entry would lose acknowledged commands."""
     harness = GuardHarness()
     harness.guard.receive(2, append(1, 1, 0, entries(2, 1, 1), commit=3))
 
@@ -254,8 +242,7 @@ def test_a_leader_that_contradicts_a_commit_stops_the_replica() -> None:
 @pytest.mark.parametrize(
     "message", [append(1, 1, 0, entries(2, 1)), SnapshotOffer(1, 1, 9, 9, bytes(32)), TimeoutNow(1)]
 )
-def test_a_deposed_leader_is_told_so(message: Message) -> None:
-    """A message of an old term changes nothing and is answered with the newer term."""
+def test_message_from_a_deposed_leader_is_answered_with_the_newer_term(message: Message) -> None:
     harness = GuardHarness()
     harness.guard.receive(3, append(4, 1, 0, []))
     harness.sync()
@@ -268,8 +255,7 @@ def test_a_deposed_leader_is_told_so(message: Message) -> None:
     assert harness.journal.last_index == 1
 
 
-def test_a_node_that_hears_its_leader_gives_no_pre_vote() -> None:
-    """A node that was cut off does not disturb the others when it comes back."""
+def test_pre_vote_is_denied_while_the_leader_is_active() -> None:
     harness = GuardHarness()
     harness.guard.receive(2, append(1, 1, 0, []))
     harness.now += 0.1
@@ -282,8 +268,9 @@ def test_a_node_that_hears_its_leader_gives_no_pre_vote() -> None:
 
 
 @pytest.mark.parametrize(("lost", "is_leader"), [(2, True), (3, False)])
-def test_a_closed_connection_to_the_leader_shortens_the_wait(lost: int, *, is_leader: bool) -> None:
-    """The node gives a pre-vote at once, and asks for one within the random part of its wait."""
+def test_closed_connection_to_the_leader_shortens_the_election_timeout(
+    lost: int, *, is_leader: bool
+) -> None:
     harness = GuardHarness()
     harness.guard.receive(2, append(1, 1, 0, []))
     usual = harness.guard.election.deadline
@@ -295,8 +282,7 @@ def test_a_closed_connection_to_the_leader_shortens_the_wait(lost: int, *, is_le
     assert usual - harness.guard.election.deadline == pytest.approx(0.15 if is_leader else 0)
 
 
-def test_a_leader_without_a_quorum_steps_down_in_its_term() -> None:
-    """Check-quorum: it stops answering, and does not raise the term of those it cannot hear."""
+def test_leader_without_a_quorum_steps_down_and_keeps_its_term() -> None:
     harness = GuardHarness()
     harness.win_election()
     term = harness.core.term
@@ -308,8 +294,8 @@ def test_a_leader_without_a_quorum_steps_down_in_its_term() -> None:
     assert (harness.core.state, harness.core.term) == (FOLLOWER, term)
 
 
-def test_a_node_whose_clock_is_off_leads_when_nobody_else_does() -> None:
-    """Perhaps its log alone has everything; once others have that, too, it hands over."""
+def test_node_with_a_skewed_clock_campaigns_last_and_transfers_leadership() -> None:
+    """It must be able to win, because it may be the only node with the complete log."""
     harness = GuardHarness()
     harness.guard.election.is_second_choice = lambda: True
     harness.advance_time(1.0)
@@ -325,8 +311,7 @@ def test_a_node_whose_clock_is_off_leads_when_nobody_else_does() -> None:
     assert [peer for peer, _message in harness.take_sent(TimeoutNow)] == [3]
 
 
-def test_a_candidate_that_waited_too_long_counts_no_more_votes() -> None:
-    """A vote that arrives after the candidate gave up elects nobody."""
+def test_vote_after_the_election_timeout_is_ignored() -> None:
     harness = GuardHarness()
     harness.advance_time(1.0)
     harness.sync()
@@ -339,8 +324,7 @@ def test_a_candidate_that_waited_too_long_counts_no_more_votes() -> None:
     assert harness.core.state == FOLLOWER
 
 
-def test_leadership_is_handed_over_to_a_follower_that_has_everything() -> None:
-    """The target is told to campaign only once its log is as long as the leader's."""
+def test_leadership_transfer_waits_until_the_target_has_caught_up() -> None:
     harness = GuardHarness()
     harness.win_election()
     harness.sync()
@@ -353,14 +337,14 @@ def test_leadership_is_handed_over_to_a_follower_that_has_everything() -> None:
     assert harness.take_sent(TimeoutNow) == [(3, TimeoutNow(harness.core.term))]
 
 
-def test_a_node_that_differs_tells_its_digest_before_it_may_stop() -> None:
+def test_diverged_node_sends_its_digest_before_stopping() -> None:
     """Otherwise the others would only see a node that is down."""
     harness = GuardHarness()
-    ours, told = b"a" * 32, []
+    ours, gossip_sent = b"a" * 32, []
     harness.guard.digest_at = lambda _index: ours
-    harness.guard.on_divergence = lambda *_: told.append(harness.take_sent(Gossip))
+    harness.guard.on_divergence = lambda *_: gossip_sent.append(harness.take_sent(Gossip))
     harness.take_sent(Gossip)
     for _ in range(2):
         harness.guard.receive(2, Gossip(1, 0, 1, harness.core.applied_index, b"b" * 32))
 
-    assert [[(peer, one.digest) for peer, one in sent] for sent in told] == [[(2, ours)], []]
+    assert [[(peer, one.digest) for peer, one in sent] for sent in gossip_sent] == [[(2, ours)], []]

@@ -1,10 +1,10 @@
-"""Linearizable reads: confirmed by a quorum after they were asked, or refused."""
+"""Linearizable reads: a quorum confirms the leader after the request, or the read fails."""
 
 from quorumbook.node.consensus.peers.peer_messages import Appended, NewerTerm, ReadProbe, ReadProbed
 from tests.support.consensus.guard_harness import GuardHarness
 
 
-def leading(nodes: int = 3) -> GuardHarness:
+def ready_leader(nodes: int = 3) -> GuardHarness:
     """Return a leader whose no-op is committed."""
     harness = GuardHarness(nodes)
     harness.win_election()
@@ -19,9 +19,8 @@ def leading(nodes: int = 3) -> GuardHarness:
     return harness
 
 
-def test_a_read_waits_for_a_quorum_asked_after_it() -> None:
-    """An answer to an earlier round confirms nothing about a later question."""
-    harness = leading()
+def test_read_needs_a_quorum_from_a_probe_sent_after_the_request() -> None:
+    harness = ready_leader()
     answers: list[int | None] = []
     harness.guard.read_index(answers.append)
     harness.guard.advance()
@@ -35,9 +34,8 @@ def test_a_read_waits_for_a_quorum_asked_after_it() -> None:
     assert answers == [harness.core.commit_index, -harness.core.commit_index]
 
 
-def test_a_majority_of_five_is_needed() -> None:
-    """One confirmation of four is not enough."""
-    harness = leading(5)
+def test_read_in_a_cluster_of_five_needs_two_distinct_followers() -> None:
+    harness = ready_leader(5)
     answers: list[int | None] = []
     harness.guard.read_index(answers.append)
     harness.guard.advance()
@@ -50,9 +48,8 @@ def test_a_majority_of_five_is_needed() -> None:
     assert answers == [harness.core.commit_index]
 
 
-def test_questions_of_one_pass_share_a_round() -> None:
-    """A thousand readers cost one message to each peer."""
-    harness = leading()
+def test_concurrent_reads_share_one_probe_round() -> None:
+    harness = ready_leader()
     answers: list[int | None] = []
     for _ in range(1000):
         harness.guard.read_index(answers.append)
@@ -63,9 +60,8 @@ def test_questions_of_one_pass_share_a_round() -> None:
     assert answers == [harness.core.commit_index] * 1000
 
 
-def test_a_deposed_leader_refuses_what_it_was_asked() -> None:
-    """Whatever waits when leadership is lost is answered with None."""
-    harness = leading()
+def test_pending_reads_fail_when_leadership_is_lost() -> None:
+    harness = ready_leader()
     answers: list[int | None] = []
     harness.guard.read_index(answers.append)
     harness.guard.advance()
@@ -75,8 +71,7 @@ def test_a_deposed_leader_refuses_what_it_was_asked() -> None:
     assert answers == [None]
 
 
-def test_a_new_leader_refuses_until_an_entry_of_its_own_is_committed() -> None:
-    """Before that it may not know everything that was acknowledged."""
+def test_new_leader_refuses_reads_until_it_commits_in_its_term() -> None:
     harness = GuardHarness()
     harness.win_election()
     harness.sync()
@@ -86,8 +81,7 @@ def test_a_new_leader_refuses_until_an_entry_of_its_own_is_committed() -> None:
     assert answers == [None]
 
 
-def test_a_follower_confirms_only_its_own_leader() -> None:
-    """A probe of an old term is answered with the newer term instead."""
+def test_read_probe_from_an_old_term_is_answered_with_the_newer_term() -> None:
     harness = GuardHarness()
     harness.guard.receive(2, NewerTerm(4))
     harness.guard.receive(3, ReadProbe(3, 1))

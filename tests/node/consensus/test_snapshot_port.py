@@ -1,4 +1,4 @@
-"""Snapshots that consensus has copied for a peer."""
+"""Failures while a snapshot is copied for a peer or received from one."""
 
 import asyncio
 import errno
@@ -13,8 +13,7 @@ from quorumbook.node.consensus.snapshot_port import FileSnapshots
 from quorumbook.node.storage.errors import CopyDamagedError, SnapshotMismatchError
 
 
-def test_a_leader_without_room_for_a_copy_goes_on(tmp_path: Path) -> None:
-    """It sends none, and ends only when something else is wrong with its disk."""
+def test_full_disk_skips_the_snapshot_copy_and_other_disk_errors_are_fatal(tmp_path: Path) -> None:
     failures: list[BaseException] = []
     copies: list[object] = []
 
@@ -34,8 +33,7 @@ def test_a_leader_without_room_for_a_copy_goes_on(tmp_path: Path) -> None:
     assert (copies, len(failures)) == ([None], 1)
 
 
-def test_a_copy_that_the_source_refuses_costs_the_copy_and_not_the_node(tmp_path: Path) -> None:
-    """Whether it is damaged or memory ran out: the file goes, and the sender hears of it."""
+def test_failed_snapshot_install_deletes_the_file_without_stopping_the_node(tmp_path: Path) -> None:
     failures: list[BaseException] = []
     results: list[tuple[int, int] | None] = []
 
@@ -58,9 +56,7 @@ def test_a_copy_that_the_source_refuses_costs_the_copy_and_not_the_node(tmp_path
     assert (results, failures) == ([None, None], [])
 
 
-def test_a_snapshot_that_would_take_the_journals_room_is_not_received(tmp_path: Path) -> None:
-    """The sender hears that it is not wanted, and the disk stays as it is."""
-
+def test_snapshot_larger_than_the_free_space_is_not_received(tmp_path: Path) -> None:
     class Full(FileSystem):
         def free_space(self, directory: Path) -> int:
             del directory

@@ -18,9 +18,7 @@ from tests.support.consensus.three_replicas import DEADLINE, ThreeReplicas, run,
 pytestmark = pytest.mark.integration
 
 
-def test_groups_reach_all_nodes_in_one_order_and_survive_a_restart(tmp_path: Path) -> None:
-    """What was acknowledged outlives all nodes, and can be read offline from any journal."""
-
+def test_entries_replicate_in_order_and_survive_a_cluster_restart(tmp_path: Path) -> None:
     async def scenario(cluster: ThreeReplicas) -> None:
         leader = await cluster.leader()
         places = await asyncio.gather(
@@ -44,9 +42,7 @@ def test_groups_reach_all_nodes_in_one_order_and_survive_a_restart(tmp_path: Pat
         assert not recover(FileSystem(), tmp_path / str(node) / "journal").exposed
 
 
-def test_a_group_of_the_largest_size_passes(tmp_path: Path) -> None:
-    """8 MiB go through journal, wire and machine whole."""
-
+def test_entry_of_the_maximum_size_is_replicated(tmp_path: Path) -> None:
     async def scenario(cluster: ThreeReplicas) -> None:
         await cluster.commit(b"x" * (8 << 20))
         await cluster.wait_until_equal()
@@ -54,9 +50,7 @@ def test_a_group_of_the_largest_size_passes(tmp_path: Path) -> None:
     run(scenario, tmp_path)
 
 
-def test_a_read_barrier_answers_on_the_leader_only(tmp_path: Path) -> None:
-    """It covers what was acknowledged before it."""
-
+def test_read_barrier_succeeds_only_on_the_leader(tmp_path: Path) -> None:
     async def scenario(cluster: ThreeReplicas) -> None:
         leader = await cluster.leader()
         await leader.propose(b"one")
@@ -68,9 +62,7 @@ def test_a_read_barrier_answers_on_the_leader_only(tmp_path: Path) -> None:
     run(scenario, tmp_path)
 
 
-def test_leadership_can_be_handed_over(tmp_path: Path) -> None:
-    """The target leads, and the old leader says so."""
-
+def test_leadership_can_be_transferred(tmp_path: Path) -> None:
     async def scenario(cluster: ThreeReplicas) -> None:
         leader = await cluster.leader()
         target = leader.replica.node % 3 + 1
@@ -81,9 +73,7 @@ def test_leadership_can_be_handed_over(tmp_path: Path) -> None:
     run(scenario, tmp_path)
 
 
-def test_a_node_that_is_cut_off_knows_no_leader(tmp_path: Path) -> None:
-    """Whoever asks it is not sent to one that has been silent for long."""
-
+def test_isolated_node_reports_no_leader(tmp_path: Path) -> None:
     async def scenario(cluster: ThreeReplicas) -> None:
         leader = (await cluster.leader()).replica.node
         others = [node for node in cluster.machines if node != leader]
@@ -94,9 +84,7 @@ def test_a_node_that_is_cut_off_knows_no_leader(tmp_path: Path) -> None:
     run(scenario, tmp_path)
 
 
-def test_a_node_that_lost_its_disk_is_rebuilt_and_votes_again(tmp_path: Path) -> None:
-    """It gets a snapshot and the log behind it, under load, and forgets that it was recovering."""
-
+def test_node_that_lost_its_disk_is_rebuilt_and_votes_again(tmp_path: Path) -> None:
     async def scenario(cluster: ThreeReplicas) -> None:
         leader = await cluster.leader()
         lost = leader.replica.node % 3 + 1
@@ -118,10 +106,10 @@ def test_a_node_that_lost_its_disk_is_rebuilt_and_votes_again(tmp_path: Path) ->
     run(scenario, tmp_path)
 
 
-def test_a_node_whose_journal_lost_its_newest_terms_recovers_before_it_votes(
+def test_node_that_lost_its_journal_recovers_before_voting(
     tmp_path: Path,
 ) -> None:
-    """A snapshot of a newer term gives the loss away; the marker outlives that start."""
+    """The node detects the loss because its snapshot has a newer term than its journal."""
 
     async def scenario(cluster: ThreeReplicas) -> None:
         leader = await cluster.leader()
@@ -146,9 +134,7 @@ def test_a_node_whose_journal_lost_its_newest_terms_recovers_before_it_votes(
     run(scenario, tmp_path)
 
 
-def test_strangers_cannot_use_up_the_descriptors(tmp_path: Path) -> None:
-    """The oldest connection without a handshake makes room for the newest; the cluster works on."""
-
+def test_oldest_unauthenticated_connection_is_evicted_at_the_limit(tmp_path: Path) -> None:
     async def scenario(cluster: ThreeReplicas) -> None:
         strangers = [
             await asyncio.open_connection("127.0.0.1", cluster.ports[0])
@@ -168,9 +154,7 @@ def test_strangers_cannot_use_up_the_descriptors(tmp_path: Path) -> None:
     run(scenario, tmp_path)
 
 
-def test_a_node_of_another_cluster_is_refused_by_name(tmp_path: Path) -> None:
-    """Both sides report the two genesis hashes, and the cluster goes on without the stranger."""
-
+def test_node_of_another_cluster_is_refused_with_a_genesis_mismatch(tmp_path: Path) -> None:
     async def scenario(cluster: ThreeReplicas) -> None:
         await cluster.stop(3)
         refused: list[ConsensusError] = []
@@ -184,9 +168,7 @@ def test_a_node_of_another_cluster_is_refused_by_name(tmp_path: Path) -> None:
     run(scenario, tmp_path)
 
 
-def test_a_connection_that_does_not_authenticate_is_closed(tmp_path: Path) -> None:
-    """Silence and garbage both end within the handshake's deadline."""
-
+def test_connection_that_does_not_authenticate_is_closed(tmp_path: Path) -> None:
     async def scenario(cluster: ThreeReplicas) -> None:
         for words in (b"", b"GET / HTTP/1.1\r\n\r\n"):
             reader, writer = await asyncio.open_connection("127.0.0.1", cluster.ports[0])

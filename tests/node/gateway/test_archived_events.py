@@ -1,4 +1,4 @@
-"""Streams from before what memory holds: from disk, then from memory, then live."""
+"""Subscriptions to old events are served from the archive, then from memory, then live."""
 
 import asyncio
 from collections.abc import AsyncIterator, Callable
@@ -28,8 +28,8 @@ MEMORY = 16_384
 
 
 @asynccontextmanager
-async def forgetful_node(folder: Path, most_bytes: int = 1 << 30) -> AsyncIterator[SingleNode]:
-    """Run a node whose memory holds some hundred events, with a market in which one trader is."""
+async def archiving_node(folder: Path, most_bytes: int = 1 << 30) -> AsyncIterator[SingleNode]:
+    """Run a node with an open market. Its memory holds only a few hundred events."""
     archive = EventArchive(folder / "events", most_bytes, 1 << 24, 0)
     journal = EventJournal(0, MEMORY, archive=archive)
     async with asyncio.timeout(60), single_node(history=journal) as node:
@@ -40,13 +40,13 @@ async def forgetful_node(folder: Path, most_bytes: int = 1 << 30) -> AsyncIterat
 
 
 async def trade(trader: Client, first: int, last: int) -> None:
-    """Have an order rest at each price."""
+    """Place one resting order at each price."""
     for price in range(first, last):
         await trader.orders.place(1, Intent.BUY_YES, price, 1)
 
 
 async def sequences(following: Subscription, last: int) -> list[int]:
-    """Return the sequences that come, up to `last`."""
+    """Read events up to sequence `last`, and return their sequences."""
     found: list[int] = []
     while not found or found[-1] < last:
         frames = split_frames(await following.batch())
@@ -54,12 +54,10 @@ async def sequences(following: Subscription, last: int) -> list[int]:
     return found
 
 
-def test_a_stream_from_its_beginning_though_memory_has_dropped_it(tmp_path: Path) -> None:
-    """Each event once, also those that happen meanwhile."""
-
+def test_stream_replays_from_the_archive_into_live_events_without_gaps(tmp_path: Path) -> None:
     async def body() -> None:
         gaps: list[StreamGap] = []
-        async with forgetful_node(tmp_path) as node:
+        async with archiving_node(tmp_path) as node:
             address = ("127.0.0.1", node.port)
             async with (
                 Client([address], TRADERS[0]) as trader,
@@ -84,11 +82,9 @@ def test_a_stream_from_its_beginning_though_memory_has_dropped_it(tmp_path: Path
     asyncio.run(body())
 
 
-def test_all_streams_resume_from_disk(tmp_path: Path) -> None:
-    """A reader that was away for longer than memory reaches goes on behind its last event."""
-
+def test_all_markets_subscription_resumes_from_the_archive(tmp_path: Path) -> None:
     async def body() -> None:
-        async with forgetful_node(tmp_path) as node:
+        async with archiving_node(tmp_path) as node:
             address = ("127.0.0.1", node.port)
             async with (
                 Client([address], TRADERS[0]) as trader,
@@ -115,11 +111,11 @@ def test_all_streams_resume_from_disk(tmp_path: Path) -> None:
     asyncio.run(body())
 
 
-def test_what_the_archive_has_dropped_is_refused(tmp_path: Path) -> None:
-    """With the oldest index that is held; from there on everything can be had."""
-
+def test_subscription_older_than_the_archive_is_refused_with_the_oldest_index(
+    tmp_path: Path,
+) -> None:
     async def body() -> None:
-        async with forgetful_node(tmp_path, most_bytes=65_536) as node:
+        async with archiving_node(tmp_path, most_bytes=65_536) as node:
             address = ("127.0.0.1", node.port)
             async with (
                 Client([address], TRADERS[0]) as trader,
@@ -136,10 +132,9 @@ def test_what_the_archive_has_dropped_is_refused(tmp_path: Path) -> None:
     asyncio.run(body())
 
 
-def test_a_killed_node_still_has_the_past(
+def test_events_before_the_snapshot_are_served_after_a_kill(
     make_cluster: Callable[..., Terminal], tmp_path: Path
 ) -> None:
-    """Its memory begins behind the snapshot, and the archive has what came before."""
     storage = "\n[storage]\nevent_journal_bytes_max = 65536\nevent_archive_bytes_max = 268435456\n"
     qb = make_cluster("cluster", storage)
     flow = tmp_path / "flow.csv.gz"

@@ -1,4 +1,4 @@
-"""What a node has to say about who came and what was done: each login, each act, by whom."""
+"""The audit log records every login and admin command, with the key that was used."""
 
 import struct
 from typing import Any
@@ -26,8 +26,7 @@ pytestmark = pytest.mark.integration
 
 
 @with_single_node(limits=GatewayLimits(connections=2, connections_reserved=1))
-async def test_each_login_is_noted_with_what_became_of_it(node: SingleNode) -> None:
-    """Accepted with key, role and session; refused with the reason, whatever step it was at."""
+async def test_accepted_and_refused_logins_are_audited(node: SingleNode) -> None:
     operator = await set_up_market(node)
     await RawClient.connect_reader(node.port, TRADERS[0])
     forged = await RawClient.connect(node.port)
@@ -58,8 +57,7 @@ async def test_each_login_is_noted_with_what_became_of_it(node: SingleNode) -> N
 
 
 @with_single_node()
-async def test_who_is_put_out_is_noted_as_such(node: SingleNode) -> None:
-    """A session that somebody else takes over is worth knowing of."""
+async def test_session_takeover_is_audited(node: SingleNode) -> None:
     first = await RawClient.connect_trader(node.port, OPERATOR)
     await RawClient.connect_trader(node.port, OPERATOR, session=first.session)
 
@@ -68,8 +66,7 @@ async def test_who_is_put_out_is_noted_as_such(node: SingleNode) -> None:
 
 
 @with_single_node()
-async def test_acts_are_noted_once_and_orders_are_not(node: SingleNode) -> None:
-    """An operator's commands with their outcome, a trader's attempt at one, nothing of trading."""
+async def test_admin_commands_are_audited_once_and_orders_are_not(node: SingleNode) -> None:
     operator = await set_up_market(node, traders=1)
     trader = await RawClient.connect_trader(node.port, TRADERS[0])
     frames = CommandFrames(1)
@@ -98,8 +95,7 @@ async def test_acts_are_noted_once_and_orders_are_not(node: SingleNode) -> None:
 
 
 @with_single_node()
-async def test_a_node_that_starts_again_repeats_no_act(node: SingleNode) -> None:
-    """Groups behind its snapshot are applied again; what was noted of them before is known."""
+async def test_log_replay_after_a_restart_does_not_repeat_audit_lines(node: SingleNode) -> None:
     groups: list[bytes] = []
     apply = node.apply
 
@@ -111,17 +107,17 @@ async def test_a_node_that_starts_again_repeats_no_act(node: SingleNode) -> None
     await set_up_market(node)
     acts = [facts for event, facts in node.notes if event == "act"]
     index, places = node.venue.log_index, [facts["place"] for facts in acts[-3:]]
-    assert acts[-3]["index"] == index  # All came in one group.
-    heard: list[tuple[str, dict[str, Any]]] = []
+    assert acts[-3]["index"] == index  # All are in one log entry.
+    lines: list[tuple[str, dict[str, Any]]] = []
 
     def after(last: dict[str, int]) -> AdminCommandLog:
-        heard.clear()
-        return AdminCommandLog(lambda event, **facts: heard.append((event, facts)), last)
+        lines.clear()
+        return AdminCommandLog(lambda event, **facts: lines.append((event, facts)), last)
 
     for known, place_before in enumerate(places, 1):
         after({"index": index, "place": place_before}).applied(node.venue, groups[-1])
-        assert [facts["place"] for _, facts in heard] == places[known:]
+        assert [facts["place"] for _, facts in lines] == places[known:]
     after({"index": index + 1, "place": 0}).applied(node.venue, groups[-1])
-    assert heard == []
+    assert lines == []
     after({"index": 1, "place": 0}).begin(index)
-    assert [(event, facts["after"]) for event, facts in heard] == [("acts_missing", 1)]
+    assert [(event, facts["after"]) for event, facts in lines] == [("acts_missing", 1)]

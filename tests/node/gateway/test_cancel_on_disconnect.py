@@ -1,4 +1,4 @@
-"""A client that is gone gives up its orders if its session says so; one that returns does not."""
+"""Cancel on disconnect, and its grace period, over real sockets."""
 
 import asyncio
 
@@ -24,7 +24,9 @@ pytestmark = pytest.mark.integration
 GRACE_MS = 300
 
 
-async def resting_trader(node: SingleNode, *, gives_up: bool) -> tuple[RawClient, RawClient]:
+async def resting_trader(
+    node: SingleNode, *, cancels_on_disconnect: bool
+) -> tuple[RawClient, RawClient]:
     """Return an operator, and a trader with one resting order on a venue with a short grace."""
     operator = await set_up_market(node)
     frames = CommandFrames(operator_sequence(node))
@@ -33,7 +35,7 @@ async def resting_trader(node: SingleNode, *, gives_up: bool) -> tuple[RawClient
     assert (await replies(operator, 1))[0].code == Code.OK
     trader = await RawClient.connect_trader(node.port, TRADERS[0])
     frames = CommandFrames(1)
-    if gives_up:
+    if cancels_on_disconnect:
         frames.on_disconnect(1, SCOPE_ACCOUNT)
     place(frames, 1, BUY_YES, 4_000, 100)
     count = frames.count
@@ -57,9 +59,8 @@ def open_orders(node: SingleNode) -> int:
 
 
 @with_single_node()
-async def test_orders_of_a_lost_client_are_closed_after_the_grace(node: SingleNode) -> None:
-    """They rest while the grace lasts, and are gone when nobody has come back."""
-    _, trader = await resting_trader(node, gives_up=True)
+async def test_orders_are_cancelled_after_the_disconnect_grace_period(node: SingleNode) -> None:
+    _, trader = await resting_trader(node, cancels_on_disconnect=True)
     loop = asyncio.get_running_loop()
     lost = loop.time()
     trader.writer.transport.abort()
@@ -70,9 +71,10 @@ async def test_orders_of_a_lost_client_are_closed_after_the_grace(node: SingleNo
 
 
 @with_single_node()
-async def test_a_client_that_returns_in_time_keeps_its_orders(node: SingleNode) -> None:
-    """The session resumed within the grace is as good as never lost."""
-    _, trader = await resting_trader(node, gives_up=True)
+async def test_client_that_reconnects_within_the_grace_period_keeps_its_orders(
+    node: SingleNode,
+) -> None:
+    _, trader = await resting_trader(node, cancels_on_disconnect=True)
     trader.writer.transport.abort()
     await asyncio.sleep(GRACE_MS / 3_000)
     back = await RawClient.connect_trader(node.port, TRADERS[0], session=trader.session)
@@ -82,9 +84,9 @@ async def test_a_client_that_returns_in_time_keeps_its_orders(node: SingleNode) 
 
 
 @with_single_node()
-async def test_who_leads_again_says_again_who_is_gone(node: SingleNode) -> None:
-    """What it had said may be lost with its leadership, however short the time without it."""
-    _, trader = await resting_trader(node, gives_up=True)
+async def test_disconnect_is_reported_again_after_leadership_is_regained(node: SingleNode) -> None:
+    """The first report may have been lost with the leadership."""
+    _, trader = await resting_trader(node, cancels_on_disconnect=True)
     trader.writer.transport.abort()
     node.pause_commits()
     await wait_until(lambda: node.gateway.command_queue.count == 1)
@@ -95,9 +97,8 @@ async def test_who_leads_again_says_again_who_is_gone(node: SingleNode) -> None:
 
 
 @with_single_node()
-async def test_a_session_that_says_nothing_keeps_its_orders(node: SingleNode) -> None:
-    """Without the attribute a lost connection changes nothing."""
-    _, trader = await resting_trader(node, gives_up=False)
+async def test_session_without_cancel_on_disconnect_keeps_its_orders(node: SingleNode) -> None:
+    _, trader = await resting_trader(node, cancels_on_disconnect=False)
     trader.writer.transport.abort()
     await asyncio.sleep(2 * GRACE_MS / 1_000)
     assert open_orders(node) == 1

@@ -28,7 +28,7 @@ SIZES = (24, 48, 72, 160)
 
 
 def record(session: int, number: int) -> bytes:
-    """Return a log record of one of a few sizes that tells its session and number."""
+    """Return a log record that contains `session` and `number`, in one of a few sizes."""
     size = SIZES[number % len(SIZES)]
     head = struct.pack("<iiihhq", session, 0, size - 8, 1, 0, number)
     return head + bytes(size - len(head))
@@ -55,10 +55,9 @@ def numbers(parts: list[bytes]) -> list[tuple[int, int]]:
     ),
     turn=st.integers(160, 600),
 )
-def test_nothing_is_lost_reordered_or_too_much(
+def test_queue_returns_all_commands_in_session_order_within_the_size_limit(
     steps: list[tuple[str, int, int]], turn: int
 ) -> None:
-    """What is taken fits its bound, keeps each session's order, and is all there was."""
     kicks: list[None] = []
     command_queue = CommandQueue(turn, lambda: kicks.append(None))
     backlogs = {session: Backlog() for session in range(1, 5)}
@@ -96,8 +95,7 @@ def test_nothing_is_lost_reordered_or_too_much(
     assert (command_queue.count, command_queue.size) == (0, 0)
 
 
-def test_a_turn_is_bounded_while_others_wait() -> None:
-    """Each connection gets its turn before one gets a second, from where the last group stopped."""
+def test_queue_serves_connections_round_robin() -> None:
     command_queue = CommandQueue(480, lambda: None)
     backlogs = [Backlog() for _ in range(3)]
     for session, backlog in enumerate(backlogs, start=1):
@@ -112,8 +110,7 @@ def test_a_turn_is_bounded_while_others_wait() -> None:
     assert seen[20:30] == [3] * 10
 
 
-def test_the_node_s_own_records_go_first() -> None:
-    """Opening a session does not wait behind other clients' orders."""
+def test_internal_records_are_taken_before_client_commands() -> None:
     command_queue = CommandQueue(1_000, lambda: None)
     command_queue.add(Backlog(), record(5, 1), 1)
     command_queue.add_internal(record(0, 9))
@@ -122,8 +119,7 @@ def test_the_node_s_own_records_go_first() -> None:
     assert numbers(taken[0]) == [(0, 9), (5, 1)]
 
 
-def test_clearing_forgets_everything() -> None:
-    """Whoever does not lead holds no commands."""
+def test_cleared_queue_is_empty_and_reusable() -> None:
     command_queue = CommandQueue(1_000, lambda: None)
     backlog = Backlog()
     command_queue.add(backlog, record(5, 1), 1)
@@ -136,31 +132,30 @@ def test_clearing_forgets_everything() -> None:
 
 
 class Transport:
-    """Remembers whether it is read."""
+    """A fake transport that tracks whether reading is paused."""
 
     def __init__(self) -> None:
-        """Read."""
+        """Start with reading enabled."""
         self.reading = True
         self.closing = False
 
     def pause_reading(self) -> None:
-        """Stop."""
+        """Pause reading."""
         assert self.reading
         self.reading = False
 
     def resume_reading(self) -> None:
-        """Go on; a transport that is closing would raise."""
+        """Resume reading. A real transport would raise while closing."""
         assert not self.reading
         assert not self.closing
         self.reading = True
 
     def is_closing(self) -> bool:
-        """Tell what the test has set."""
+        """Return the value that the test has set."""
         return self.closing
 
 
-def test_reading_stops_over_a_bound_and_resumes_at_half() -> None:
-    """One connection's bound and that over all both pause; a closing transport is left alone."""
+def test_reading_pauses_above_the_limit_and_resumes_when_the_queue_drains() -> None:
     limits = GatewayLimits(pending_bytes=480, pending_bytes_total=1_000, turn_bytes=100_000)
     command_queue = CommandQueue(limits.turn_bytes, lambda: None)
     counters = GatewayCounters()
@@ -187,8 +182,7 @@ def test_reading_stops_over_a_bound_and_resumes_at_half() -> None:
     assert [one.reading for one in transports] == [True, True, False, False]
 
 
-def test_reading_resumes_when_neither_commands_nor_messages_wait() -> None:
-    """Whichever goes first, and only once."""
+def test_reading_resumes_only_when_no_commands_or_messages_are_pending() -> None:
     limits = GatewayLimits(pending_bytes=480, turn_bytes=100_000)
     command_queue = CommandQueue(limits.turn_bytes, lambda: None)
     pressure = Backpressure(limits, command_queue, GatewayCounters())
@@ -214,14 +208,12 @@ def test_reading_resumes_when_neither_commands_nor_messages_wait() -> None:
 
 
 @pytest.mark.parametrize("field", [field.name for field in dataclasses.fields(GatewayLimits)])
-def test_limits_that_make_no_sense_are_refused(field: str) -> None:
-    """Zero is not a limit."""
+def test_gateway_limit_of_zero_is_refused(field: str) -> None:
     with pytest.raises(ValueError, match=field):
         GatewayLimits(**{field: 0})
 
 
-def test_frame_and_answer_limits_stay_within_the_protocol() -> None:
-    """A node may set less than the protocol allows, never more, nor less than a command needs."""
+def test_gateway_limits_outside_the_protocols_range_are_refused() -> None:
     for wrong in (
         {"frame_bytes": 151},
         {"frame_bytes": 4_097},
@@ -233,7 +225,7 @@ def test_frame_and_answer_limits_stay_within_the_protocol() -> None:
             GatewayLimits(**wrong)
 
 
-class Beaten:
+class HeartbeatCounter:
     """A connection that counts its heartbeats."""
 
     def __init__(self) -> None:
@@ -247,9 +239,8 @@ class Beaten:
 
 
 @pytest.mark.parametrize("count", [0, 1, 4, 15, 16, 17, 160, 1_001])
-def test_every_connection_gets_one_heartbeat_a_period(count: int) -> None:
-    """However many there are, and in parts that are as even as can be."""
-    connections = [Beaten() for _ in range(count)]
+def test_every_connection_gets_one_heartbeat_per_period(count: int) -> None:
+    connections = [HeartbeatCounter() for _ in range(count)]
     heartbeats = Heartbeats(
         SimpleNamespace(time=lambda: 7.0),  # type: ignore[arg-type]
         GatewayLimits(),
@@ -275,14 +266,14 @@ def test_every_connection_gets_one_heartbeat_a_period(count: int) -> None:
         ([1_024] * 600, NEWEST_A_BEAT // 600),
     ],
 )
-def test_a_beat_names_so_many_streams(counts: list[int], most: int) -> None:
-    """Who follows one is told of it, whoever else follows a thousand."""
+def test_streams_listed_in_heartbeats_are_capped_and_shared_fairly(
+    counts: list[int], most: int
+) -> None:
     assert most_each(counts) == most
     assert sum(min(count, most) for count in counts) <= NEWEST_A_BEAT
 
 
-def test_who_knocks_without_end_does_not_fill_the_log() -> None:
-    """So many lines a second; the next one tells how many were left out."""
+def test_log_lines_about_refused_logins_are_rate_limited() -> None:
     now = 5.0
     refused = RefusalLog(lambda: now)
     with structlog.testing.capture_logs() as lines:
@@ -296,20 +287,20 @@ def test_who_knocks_without_end_does_not_fill_the_log() -> None:
     assert {line["event"] for line in lines} == {"login_refused"}
 
 
-class Guest:
-    """A connection that counts how often anybody looks whose it is."""
+class CountingConnection:
+    """A fake connection that counts reads of its `key`."""
 
     looks: ClassVar[int] = 0
 
     def __init__(self) -> None:
-        """Come in."""
+        """Start without a key."""
         self._key: Any = None
         self.refusals: list[int] = []
 
     @property
     def key(self) -> Any:
         """The key that it has logged in with."""
-        Guest.looks += 1
+        CountingConnection.looks += 1
         return self._key
 
     @key.setter
@@ -317,46 +308,45 @@ class Guest:
         self._key = key
 
     def refuse(self, reason: int, detail: int) -> None:
-        """Take note of the end."""
+        """Record the refusal."""
         del detail
         self.refusals.append(reason)
 
 
-def test_a_key_that_ends_ends_its_connections_and_looks_at_no_others() -> None:
-    """Hundreds end in one group, at midnight say, and ten thousand clients may be there."""
+def test_key_revocation_closes_its_connections_without_scanning_others() -> None:
+    """One log entry may revoke hundreds of keys while ten thousand clients are connected."""
     register = ConnectionRegister(GatewayLimits())
-    guests: list[Any] = [Guest() for _ in range(100)]
-    for number, guest in enumerate(guests):
+    clients: list[Any] = [CountingConnection() for _ in range(100)]
+    for number, connection in enumerate(clients):
         key: Any = SimpleNamespace(number=number // 2)
-        assert not register.admit(guest, "address")
-        assert not register.assign_key(guest, key, 0)
+        assert not register.admit(connection, "address")
+        assert not register.assign_key(connection, key, 0)
     nobody: Any = None
     others = nobody, nobody, nobody, nobody, nobody, nobody
     opening = SessionOpening(*others, register, nobody, nobody)
     event = bytearray(KEY_EVENT_SIZE)
     struct.pack_into("<h", event, FRAME_TYPE, KEY_REVOKED)
     struct.pack_into("<i", event, KEY_EVENT_KEY, 7)
-    Guest.looks = 0
+    CountingConnection.looks = 0
     opening.control(bytes(event))
-    assert Guest.looks <= 2
-    put_out = [guest for guest in guests if guest.refusals == [refusals.KEY_REVOKED]]
-    assert put_out == guests[14:16]
-    for guest in guests:
-        register.remove(guest)
+    assert CountingConnection.looks <= 2
+    closed = [connection for connection in clients if connection.refusals == [refusals.KEY_REVOKED]]
+    assert closed == clients[14:16]
+    for connection in clients:
+        register.remove(connection)
     assert register.of_key(7) == []
 
 
-def test_a_handshake_that_ends_just_as_it_gives_way_lets_nobody_in() -> None:
-    """The node is full, and has counted it out already."""
+def test_tls_handshake_that_completes_after_eviction_is_not_accepted() -> None:
     limits = GatewayLimits()
     register, counters = ConnectionRegister(limits), GatewayCounters()
     loop = SimpleNamespace(time=lambda: 0.0)
     services: Any = SimpleNamespace(loop=loop, limits=limits, register=register, counters=counters)
     context: Any = None
-    door = TlsListener(services, lambda: context)
-    entrance: Any = door.accept()
+    listener = TlsListener(services, lambda: context)
+    entrance: Any = listener.accept()
     assert not register.add_handshake(entrance, "")
-    door.entering[entrance] = None
+    listener.entering[entrance] = None
     entrance.evict()
     entrance._hand_over(None)
     assert counters.connections_accepted == counters.handshakes_failed == 0

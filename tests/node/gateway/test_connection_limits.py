@@ -1,4 +1,4 @@
-"""How many connections a node has room for, and who makes room."""
+"""Limits on the number of connections, and eviction when a node is full."""
 
 import pytest
 
@@ -18,8 +18,7 @@ pytestmark = pytest.mark.integration
 
 
 @with_single_node(limits=GatewayLimits(connections=3, connections_reserved=1))
-async def test_connections_are_capped(node: SingleNode) -> None:
-    """One too many is told so at its login; when one leaves there is room again."""
+async def test_login_above_the_connection_limit_is_refused(node: SingleNode) -> None:
     await set_up_market(node)
     clients = [await RawClient.connect_reader(node.port, TRADERS[0]) for _ in range(2)]
     extra = await RawClient.connect(node.port)
@@ -32,8 +31,7 @@ async def test_connections_are_capped(node: SingleNode) -> None:
 
 
 @with_single_node(limits=GatewayLimits(connections=2, connections_reserved=1))
-async def test_an_operator_gets_into_a_node_that_is_full(node: SingleNode) -> None:
-    """Whoever must stop the venue does not wait for a trader to leave."""
+async def test_operator_can_log_in_to_a_full_node(node: SingleNode) -> None:
     await (await set_up_market(node)).close()
     await wait_until(lambda: node.gateway.counters.connections_open == 0)
     traders = [await RawClient.connect_reader(node.port, TRADERS[0]) for _ in range(2)]
@@ -48,8 +46,9 @@ async def test_an_operator_gets_into_a_node_that_is_full(node: SingleNode) -> No
 
 
 @with_single_node(limits=GatewayLimits(connections=2, connections_reserved=1))
-async def test_who_has_not_logged_in_makes_room_for_one_more(node: SingleNode) -> None:
-    """The oldest first; those who trade or listen stay. So nobody holds the door against others."""
+async def test_full_node_evicts_the_oldest_connection_that_has_not_logged_in(
+    node: SingleNode,
+) -> None:
     await set_up_market(node)
     silent = [await RawClient.connect(node.port) for _ in range(2)]
     reader = await RawClient.connect_reader(node.port, TRADERS[0])
@@ -64,8 +63,7 @@ async def test_who_has_not_logged_in_makes_room_for_one_more(node: SingleNode) -
 
 
 @with_single_node(limits=GatewayLimits(connections_per_address=2))
-async def test_connections_of_one_address_are_capped(node: SingleNode) -> None:
-    """One address cannot take all connections."""
+async def test_connections_per_address_are_capped(node: SingleNode) -> None:
     clients = [await RawClient.connect(node.port) for _ in range(3)]
     assert [len(client.nonce) for client in clients] == [32, 32, 0]
     assert node.gateway.counters.refusals[Refusal.TOO_MANY_FROM_ADDRESS] == 1

@@ -1,4 +1,4 @@
-"""Who counts as gone: by a clock that the test moves."""
+"""When a silent client counts as disconnected, tested with a fake clock."""
 
 from types import SimpleNamespace
 from typing import Any
@@ -19,8 +19,8 @@ GONE_SECONDS = LIMITS.idle_ms / 1_000 / SILENCES_PER_IDLENESS
 SESSION = 7
 
 
-class Stage:
-    """A leader that watches one session, whose client has just said something."""
+class MonitoredSession:
+    """A leader that monitors one session, whose client has just sent a message."""
 
     def __init__(self) -> None:
         """Connect the client."""
@@ -39,27 +39,26 @@ class Stage:
         self.presence = DisconnectMonitor(loop, view, leads, self.command_queue, replies)
 
     def is_gone_after(self, seconds: float) -> bool:
-        """Look twice, a grace apart, the second time when the client is silent for `seconds`."""
+        """Check twice, one grace period apart. The second check is after `seconds` of silence."""
         for at in (seconds - GRACE_MS / 1_000, seconds):
             self.clock.now = BEGIN + at
             self.presence.check()
         return self.command_queue.count > 0
 
 
-def test_a_client_whose_link_is_dead_is_gone_after_a_third_of_its_idleness() -> None:
-    """Nobody tells the node that a cable was cut: its connection lasts until `idle_ms`."""
-    stage = Stage()
-    assert not stage.is_gone_after(GONE_SECONDS)
-    assert stage.is_gone_after(GONE_SECONDS + GRACE_MS / 1_000)
+def test_silent_client_counts_as_disconnected_after_a_third_of_the_idle_timeout() -> None:
+    """A dead link does not close the connection, which stays open until `idle_ms`."""
+    monitored = MonitoredSession()
+    assert not monitored.is_gone_after(GONE_SECONDS)
+    assert monitored.is_gone_after(GONE_SECONDS + GRACE_MS / 1_000)
 
 
-def test_a_client_that_the_node_does_not_read_is_not_gone() -> None:
-    """What it has said waits at the node, which has more to do than it can."""
-    stage = Stage()
+def test_client_under_backpressure_does_not_count_as_disconnected() -> None:
+    monitored = MonitoredSession()
     transport: Any = SimpleNamespace(
         pause_reading=lambda: None, resume_reading=lambda: None, is_closing=lambda: False
     )
-    stage.backpressure.pause(stage.connection.backlog, transport)
-    assert not stage.is_gone_after(10 * GONE_SECONDS)
-    stage.backpressure.resume(stage.connection.backlog)
-    assert stage.is_gone_after(11 * GONE_SECONDS)
+    monitored.backpressure.pause(monitored.connection.backlog, transport)
+    assert not monitored.is_gone_after(10 * GONE_SECONDS)
+    monitored.backpressure.resume(monitored.connection.backlog)
+    assert monitored.is_gone_after(11 * GONE_SECONDS)

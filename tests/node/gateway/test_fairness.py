@@ -1,4 +1,4 @@
-"""Nobody can keep a node busy with what costs nothing to send."""
+"""Requests that are cheap to send and expensive to serve cannot starve other clients."""
 
 import asyncio
 import struct
@@ -39,15 +39,16 @@ pytestmark = pytest.mark.integration
 
 
 @with_single_node()
-async def test_thousands_of_messages_in_one_piece_take_turns(node: SingleNode) -> None:
-    """Others are served in between; each is answered, in order, and what is wrong comes last."""
+async def test_message_burst_is_answered_in_order_without_blocking_other_clients(
+    node: SingleNode,
+) -> None:
     operator = await set_up_market(node)
     talker = await RawClient.connect_reader(node.port, TRADERS[0])
     (connection,) = (one for one in node.gateway._services.register.connections if not one.session)
     assert isinstance(connection, Connection)
     requests = range(4_000)
-    said = b"".join(encode_unsubscribe(one, messages.MARKET_DATA, 1) for one in requests)
-    talker.send(said + struct.pack("<ihh", 8, 99, 0))
+    burst = b"".join(encode_unsubscribe(one, messages.MARKET_DATA, 1) for one in requests)
+    talker.send(burst + struct.pack("<ihh", 8, 99, 0))
     await wait_until(lambda: bool(connection._unserved))
     checkpoint = CommandFrames(10)
     checkpoint.checkpoint()
@@ -62,8 +63,10 @@ async def test_thousands_of_messages_in_one_piece_take_turns(node: SingleNode) -
 
 
 @with_single_node()
-async def test_nobody_has_a_node_verify_what_the_rules_reject(node: SingleNode) -> None:
-    """What a trader attests is not looked at: a thousand signatures take a tenth of a second."""
+async def test_attestation_signature_is_not_verified_for_a_key_without_permission(
+    node: SingleNode,
+) -> None:
+    """Verification is expensive: a thousand signatures take a tenth of a second."""
     await set_up_market(node)
     trader = await RawClient.connect_trader(node.port, TRADERS[0])
     frames = CommandFrames(1)
@@ -77,8 +80,8 @@ async def test_nobody_has_a_node_verify_what_the_rules_reject(node: SingleNode) 
 
 
 @with_single_node()
-async def test_a_crowd_that_logs_in_at_once_is_let_in_by_and_by(node: SingleNode) -> None:
-    """Behind a change of leader all come together, and their signatures take a while to verify."""
+async def test_simultaneous_logins_are_spread_over_loop_iterations(node: SingleNode) -> None:
+    """After a failover all clients log in at once, and each signature takes time to verify."""
     clients = [await RawClient.connect(node.port) for _ in range(100)]
     for client in clients:
         client.send(client.login_frame(OPERATOR, purpose=READ, window=0))
@@ -87,8 +90,9 @@ async def test_a_crowd_that_logs_in_at_once_is_let_in_by_and_by(node: SingleNode
 
 
 @with_single_node()
-async def test_a_crowd_that_resumes_at_once_is_served_one_by_one(node: SingleNode) -> None:
-    """To look through the past takes a while, and may be asked for on a thousand connections."""
+async def test_simultaneous_resumes_search_the_history_one_per_loop_iteration(
+    node: SingleNode,
+) -> None:
     await set_up_market(node)
     readers = [await RawClient.connect_reader(node.port, OPERATOR) for _ in range(50)]
     with patch.object(node.history, "since", wraps=node.history.since) as searched:
@@ -100,8 +104,7 @@ async def test_a_crowd_that_resumes_at_once_is_served_one_by_one(node: SingleNod
 
 
 @with_single_node(limits=GatewayLimits(replay_bytes=1))
-async def test_the_past_of_markets_keeps_nobody_from_its_own(node: SingleNode) -> None:
-    """Whoever resumes its executions waits for others who do, not for a crowd at a market."""
+async def test_market_data_replays_do_not_delay_execution_replays(node: SingleNode) -> None:
     await set_up_market(node)
     trader = await RawClient.connect_trader(node.port, TRADERS[0])
     frames = CommandFrames(1)
@@ -121,8 +124,7 @@ async def test_the_past_of_markets_keeps_nobody_from_its_own(node: SingleNode) -
 
 
 @with_single_node()
-async def test_a_past_that_is_not_wanted_any_more_takes_no_turn(node: SingleNode) -> None:
-    """Who asks and takes it back again and again would keep all others from theirs."""
+async def test_cancelled_replays_are_removed_from_the_queue(node: SingleNode) -> None:
     await set_up_market(node)
     reader = await RawClient.connect_reader(node.port, TRADERS[0])
     asked = encode_subscribe(1, messages.EXECUTIONS, 1, 0, 0, 1)
@@ -136,8 +138,7 @@ async def test_a_past_that_is_not_wanted_any_more_takes_no_turn(node: SingleNode
 
 
 @with_single_node()
-async def test_strangers_have_little_to_say(node: SingleNode) -> None:
-    """Who has not logged in leaves no thousands of messages in a node's memory."""
+async def test_message_burst_is_refused_before_login_and_accepted_after(node: SingleNode) -> None:
     stranger = await RawClient.connect(node.port)
     assert await expect_refusal(stranger, encode_heartbeat() * 100) == Refusal.MESSAGE_INVALID
     client = await RawClient.connect_reader(node.port, OPERATOR)
@@ -146,7 +147,7 @@ async def test_strangers_have_little_to_say(node: SingleNode) -> None:
 
 
 async def most_reads(node: SingleNode, what: str, wanted: bytes, answer: list[int]) -> int:
-    """Have fifty readers ask at once; return how often the node read `what` in one turn."""
+    """Send one request from fifty readers. Return the most calls of `what` in one iteration."""
     await set_up_market(node)
     readers = [await RawClient.connect_reader(node.port, OPERATOR) for _ in range(50)]
     view = node.gateway._view
@@ -160,24 +161,28 @@ async def most_reads(node: SingleNode, what: str, wanted: bytes, answer: list[in
 
 
 @with_single_node()
-async def test_a_crowd_that_asks_for_a_depth_each_takes_turns(node: SingleNode) -> None:
-    """A thousand followers who come back together had the leader read depths for a second."""
+async def test_simultaneous_depth_subscriptions_are_spread_over_loop_iterations(
+    node: SingleNode,
+) -> None:
+    """Regression: a thousand reconnecting subscribers blocked the leader for a second."""
     wanted = encode_subscribe(1, messages.MARKET_DATA, 1, messages.WITH_DEPTH, 0, 0)
     answer = [messages.SUBSCRIBED, messages.DEPTH_LEVELS]
-    # A turn that a timer begins may come between two looks beside one that the last step began.
+    # A timer and the previous step may each start a batch between two samples.
     assert await most_reads(node, "depth", wanted, answer) <= 2 * WRITES_A_TURN
 
 
 @with_single_node()
-async def test_answers_behind_one_barrier_take_turns(node: SingleNode) -> None:
-    """One barrier lets through whoever waits for it: thousands, if they came together."""
+async def test_queries_released_by_one_read_barrier_are_spread_over_loop_iterations(
+    node: SingleNode,
+) -> None:
     wanted = encode_query(1, messages.MARKET, 1, 0, messages.LINEARIZABLE, 0, 0)
     assert await most_reads(node, "find", wanted, [messages.ANSWER]) <= ANSWERS_A_TURN
 
 
 @with_single_node()
-async def test_a_crowd_that_says_one_thing_each_takes_turns(node: SingleNode) -> None:
-    """What one connection may say at once, a thousand may not."""
+async def test_message_limit_per_loop_iteration_applies_across_connections(
+    node: SingleNode,
+) -> None:
     await set_up_market(node)
     readers = [await RawClient.connect_reader(node.port, OPERATOR) for _ in range(100)]
     for reader in readers:

@@ -1,4 +1,4 @@
-"""Feeds and leadership over real sockets: who follows what, from where, and through changes."""
+"""Feeds over real sockets: permissions, resuming, and changes of leader or state."""
 
 import struct
 from unittest.mock import patch
@@ -35,8 +35,7 @@ pytestmark = pytest.mark.integration
 
 
 @with_single_node()
-async def test_a_node_that_stops_says_goodbye(node: SingleNode) -> None:
-    """Every client hears SHUTTING_DOWN before the end."""
+async def test_stopping_node_sends_shutting_down_to_every_client(node: SingleNode) -> None:
     trader = await set_up_market(node)
     reader = await RawClient.connect_reader(node.port, OPERATOR)
     await node.gateway.stop()
@@ -46,8 +45,7 @@ async def test_a_node_that_stops_says_goodbye(node: SingleNode) -> None:
 
 
 @with_single_node()
-async def test_a_leader_that_cannot_confirm_its_lead_admits_no_trader(node: SingleNode) -> None:
-    """Behind a barrier that fails a login is refused as NOT_READY, and tried again elsewhere."""
+async def test_trade_login_is_refused_when_the_read_barrier_fails(node: SingleNode) -> None:
     operator = await set_up_market(node)
     node.barriers_fail = True
     for session in (0, operator.session, 999):
@@ -58,8 +56,7 @@ async def test_a_leader_that_cannot_confirm_its_lead_admits_no_trader(node: Sing
 
 
 @with_single_node()
-async def test_a_follower_redirects_traders_and_serves_readers(node: SingleNode) -> None:
-    """Trade logins are sent to the leader; reads that may be stale, and feeds, work on any node."""
+async def test_follower_redirects_traders_and_serves_readers(node: SingleNode) -> None:
     await set_up_market(node)
     node.lose_leadership(LeaderAddress(2, "node-2.example", 7_420))
     client = await RawClient.connect(node.port)
@@ -78,8 +75,10 @@ async def test_a_follower_redirects_traders_and_serves_readers(node: SingleNode)
 
 
 @with_single_node(limits=GatewayLimits(heartbeat_ms=20))
-async def test_a_node_that_knows_no_leader_sends_followers_elsewhere(node: SingleNode) -> None:
-    """Nothing comes there, which looks like a quiet market. Whoever only asks may stay."""
+async def test_node_without_a_leader_disconnects_subscribers_but_answers_queries(
+    node: SingleNode,
+) -> None:
+    """Its feeds would be silent, which a subscriber would mistake for a quiet market."""
     await set_up_market(node)
     follower = await RawClient.connect_reader(node.port, TRADERS[0])
     follower.send(encode_subscribe(1, messages.MARKET_DATA, 1, 0, 0, 0))
@@ -94,13 +93,9 @@ async def test_a_node_that_knows_no_leader_sends_followers_elsewhere(node: Singl
 
 
 @with_single_node()
-async def test_when_leadership_is_lost_traders_are_redirected_and_feeds_stay(
+async def test_leadership_loss_redirects_traders_and_keeps_subscriptions(
     node: SingleNode,
 ) -> None:
-    """Traders and those waiting for a session get REDIRECT and the end.
-
-    Subscribers get the next events.
-    """
     operator = await set_up_market(node)
     reader = await RawClient.connect_reader(node.port, OPERATOR)
     reader.send(encode_subscribe(1, messages.VENUE, 0, 0, 0, 0))
@@ -119,13 +114,14 @@ async def test_when_leadership_is_lost_traders_are_redirected_and_feeds_stay(
     frames = CommandFrames(10)
     frames.checkpoint()
     record = struct.pack("<ii", operator.session, 0) + frames.take()
-    node.commit([record], 1)  # What the new leader has proposed arrives here.
+    node.commit([record], 1)  # An entry from the new leader.
     assert (await reader.read_frame())[0] == 232
 
 
 @with_single_node()
-async def test_a_replaced_state_ends_the_feeds(node: SingleNode) -> None:
-    """After a snapshot took the state's place subscribers must start over; others stay."""
+async def test_snapshot_install_ends_subscriptions_and_keeps_other_connections(
+    node: SingleNode,
+) -> None:
     operator = await set_up_market(node)
     reader = await RawClient.connect_reader(node.port, TRADERS[0])
     reader.send(encode_subscribe(1, messages.MARKET_DATA, 1, 0, 0, 0))
@@ -137,8 +133,8 @@ async def test_a_replaced_state_ends_the_feeds(node: SingleNode) -> None:
 
 
 @with_single_node()
-async def test_a_key_that_ended_in_a_snapshot_cannot_go_on_asking(node: SingleNode) -> None:
-    """Nobody tells this node of its end: it must look when a snapshot took the state's place."""
+async def test_key_revoked_in_an_installed_snapshot_is_disconnected(node: SingleNode) -> None:
+    """The node sees no revocation event, so it must check all keys after the install."""
     operator = await set_up_market(node)
     ended, other = [await RawClient.connect_reader(node.port, TRADERS[number]) for number in (0, 1)]
     public_key = bytes(TRADERS[0].verify_key)
@@ -157,8 +153,9 @@ async def test_a_key_that_ended_in_a_snapshot_cannot_go_on_asking(node: SingleNo
 
 
 @with_single_node()
-async def test_depth_comes_as_of_a_sequence_and_then_what_changes(node: SingleNode) -> None:
-    """A subscriber with depth gets SUBSCRIBED, the levels as of S, and the events from S + 1."""
+async def test_depth_subscription_sends_a_snapshot_and_then_the_next_events(
+    node: SingleNode,
+) -> None:
     await set_up_market(node)
     trader = await RawClient.connect_trader(node.port, TRADERS[0])
     frames = CommandFrames(1)
@@ -186,8 +183,7 @@ async def test_depth_comes_as_of_a_sequence_and_then_what_changes(node: SingleNo
 
 
 @with_single_node()
-async def test_streams_resume_from_a_sequence_without_gap_or_repetition(node: SingleNode) -> None:
-    """From any sequence that is held, the past follows and then the present, each event once."""
+async def test_streams_resume_from_a_sequence_without_gaps_or_duplicates(node: SingleNode) -> None:
     await set_up_market(node)
     trader = await RawClient.connect_trader(node.port, TRADERS[0])
     frames = CommandFrames(1)
@@ -216,8 +212,9 @@ async def test_streams_resume_from_a_sequence_without_gap_or_repetition(node: Si
 
 
 @with_single_node()
-async def test_the_beginning_can_be_asked_for_before_there_is_any(node: SingleNode) -> None:
-    """Behind entry 1 is everything: a node that has applied nothing yet says so and no more."""
+async def test_subscription_from_the_first_entry_is_accepted_by_a_new_node(
+    node: SingleNode,
+) -> None:
     reader = await RawClient.connect_reader(node.port, OPERATOR)
     reader.send(encode_subscribe(1, messages.EXECUTIONS, 0, 0, 1, 0))
     assert (await reader.read_frame())[0] == messages.SUBSCRIBED
@@ -226,8 +223,9 @@ async def test_the_beginning_can_be_asked_for_before_there_is_any(node: SingleNo
 
 
 @with_single_node(history=History(most=5), limits=GatewayLimits(replay_bytes=64))
-async def test_a_past_that_is_gone_is_refused_with_the_oldest_index(node: SingleNode) -> None:
-    """TOO_OLD names the oldest index that is held; what is held is served, slice by slice."""
+async def test_resume_before_retained_history_is_refused_with_the_oldest_index(
+    node: SingleNode,
+) -> None:
     await set_up_market(node)
     trader = await RawClient.connect_trader(node.port, TRADERS[0])
     frames = CommandFrames(1)
@@ -252,11 +250,9 @@ async def test_a_past_that_is_gone_is_refused_with_the_oldest_index(node: Single
 
 
 @with_single_node(limits=GatewayLimits(subscriptions=2))
-async def test_who_may_follow_what(node: SingleNode) -> None:
-    """Executions are for their owner, brokers and operators.
-
-    Other ways to ask wrongly have their reasons.
-    """
+async def test_forbidden_or_invalid_subscription_is_refused_with_its_reason(
+    node: SingleNode,
+) -> None:
     await set_up_market(node)
     trader = await RawClient.connect_reader(node.port, TRADERS[0])
     for feed, stream, reason in (
@@ -283,8 +279,7 @@ async def test_who_may_follow_what(node: SingleNode) -> None:
 
 
 @with_single_node(limits=GatewayLimits(heartbeat_ms=20))
-async def test_an_agent_hears_of_its_account_alone_until_it_expires(node: SingleNode) -> None:
-    """Neither of the subaccounts, nor of anything when its time is over."""
+async def test_agent_key_reads_only_its_own_account_and_only_until_expiry(node: SingleNode) -> None:
     await set_up_market(node)
     owner = await RawClient.connect_trader(node.port, TRADERS[0])
     frames = CommandFrames(1)

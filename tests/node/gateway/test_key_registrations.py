@@ -1,4 +1,4 @@
-"""The gateway's door: keys that a wallet registers, and how many connections each may have."""
+"""Key registration with a wallet signature, and the limit on connections per key."""
 
 import asyncio
 import struct
@@ -38,7 +38,7 @@ PUBLIC = bytes(LAPTOP.verify_key)
 
 
 async def set_up(node: SingleNode) -> RawClient:
-    """Open a market and Alice's account, number 4, whose key she has not got."""
+    """Open a market and Alice's account (number 4), for which she has no key yet."""
     operator = await set_up_market(node)
     frames = CommandFrames(10)
     frames.account_open(1, ALICE.address, bytes(32))
@@ -49,8 +49,9 @@ async def set_up(node: SingleNode) -> RawClient:
 
 
 @with_single_node()
-async def test_a_bare_client_registers_logs_in_and_trades(node: SingleNode) -> None:
-    """All on one connection, with a signature of the wallet alone."""
+async def test_client_registers_a_key_logs_in_and_trades_on_one_connection(
+    node: SingleNode,
+) -> None:
     await set_up(node)
     client = await RawClient.connect(node.port)
     client.send(ALICE.register(HERE, PUBLIC, 1))
@@ -68,8 +69,9 @@ async def test_a_bare_client_registers_logs_in_and_trades(node: SingleNode) -> N
 
 
 @with_single_node()
-async def test_a_wallet_ends_a_key_and_its_connections(node: SingleNode) -> None:
-    """The same way: whoever has it is cut at once, and does not return."""
+async def test_revocation_by_the_wallet_disconnects_the_key_and_blocks_logins(
+    node: SingleNode,
+) -> None:
     await set_up(node)
     wallet = await RawClient.connect(node.port)
     wallet.send(ALICE.register(HERE, PUBLIC, 1, rights.READ))
@@ -82,12 +84,13 @@ async def test_a_wallet_ends_a_key_and_its_connections(node: SingleNode) -> None
 
 
 @with_single_node()
-async def test_each_way_to_get_it_wrong_has_a_name(node: SingleNode) -> None:
-    """And none of them leaves a trace in the log."""
+async def test_invalid_registration_is_refused_with_its_reason_before_the_log(
+    node: SingleNode,
+) -> None:
     await set_up(node)
     good = ALICE.register(HERE, PUBLIC, 1)
-    said = bytearray(good)
-    said[-1] = 1
+    malformed = bytearray(good)
+    malformed[-1] = 1
     index = node.venue.log_index
 
     async def attempt(frame: bytes) -> tuple[Refusal, int]:
@@ -102,7 +105,7 @@ async def test_each_way_to_get_it_wrong_has_a_name(node: SingleNode) -> None:
         assert refusal == Refusal.KEY_NOT_REGISTERED
         return Code(detail)
 
-    assert await attempt(bytes(said)) == (Refusal.MESSAGE_INVALID, messages.REGISTER)
+    assert await attempt(bytes(malformed)) == (Refusal.MESSAGE_INVALID, messages.REGISTER)
     forged = good[:16] + MALLORY.address + good[36:]
     assert await attempt(forged) == (Refusal.SIGNATURE_INVALID, 0)
     assert await attempt(good[:144] + bytes(72)) == (Refusal.SIGNATURE_INVALID, 0)
@@ -118,8 +121,9 @@ async def test_each_way_to_get_it_wrong_has_a_name(node: SingleNode) -> None:
 
 
 @with_single_node()
-async def test_what_was_signed_counts_once_wherever_it_comes_from(node: SingleNode) -> None:
-    """Two at once: the second changes nothing, and it is so already, as long as it is."""
+async def test_repeated_registration_is_idempotent_and_does_not_undo_a_revocation(
+    node: SingleNode,
+) -> None:
     await set_up(node)
     signed = ALICE.register(HERE, PUBLIC, 1)
     clients = [await RawClient.connect(node.port) for _ in range(2)]
@@ -143,15 +147,14 @@ async def test_what_was_signed_counts_once_wherever_it_comes_from(node: SingleNo
 
 
 @with_single_node()
-async def test_one_owner_does_not_fill_the_log(node: SingleNode) -> None:
-    """So many words wait for the log, whatever the number of connections; the next is refused."""
+async def test_pending_registrations_per_owner_are_capped(node: SingleNode) -> None:
     await set_up(node)
     node.pause_commits()
     clients = [await RawClient.connect(node.port) for _ in range(5)]
     for number, client in enumerate(clients, 1):
         client.send(ALICE.register(HERE, PUBLIC, number))
-    heard = [asyncio.create_task(client.read_frame()) for client in clients]
-    refused, others = await asyncio.wait(heard, return_when=asyncio.FIRST_COMPLETED)
+    responses = [asyncio.create_task(client.read_frame()) for client in clients]
+    refused, others = await asyncio.wait(responses, return_when=asyncio.FIRST_COMPLETED)
     assert [task.result()[0] for task in refused] == [messages.REFUSED]
     assert node.gateway.command_queue.count == len(others) == 4
     node.resume_commits()
@@ -159,8 +162,9 @@ async def test_one_owner_does_not_fill_the_log(node: SingleNode) -> None:
 
 
 @with_single_node()
-async def test_a_key_that_is_gone_when_its_answer_comes_is_no_surprise(node: SingleNode) -> None:
-    """Prolonged, ended and replaced in one group: its client is told, and the node goes on."""
+async def test_registration_of_a_key_removed_in_the_same_entry_gets_unknown_key(
+    node: SingleNode,
+) -> None:
     await set_up(node)
     node.venue.state.limits[Limit.WALLET_KEYS_PER_OWNER] = 2
     old, spare, new = bytes([1]) * 32, bytes([2]) * 32, bytes([3]) * 32
@@ -182,8 +186,10 @@ async def test_a_key_that_is_gone_when_its_answer_comes_is_no_surprise(node: Sin
 
 
 @with_single_node()
-async def test_every_node_notes_who_has_signed(node: SingleNode) -> None:
-    """The log holds it with its signature; what a leader makes up, the others know for that."""
+async def test_audit_log_records_whether_a_registration_signature_is_valid(
+    node: SingleNode,
+) -> None:
+    """Every node verifies the signature, so a registration forged by a leader is detected."""
     await set_up(node)
     client = await RawClient.connect(node.port)
     signed = ALICE.register(HERE, PUBLIC, 1)
@@ -198,8 +204,7 @@ async def test_every_node_notes_who_has_signed(node: SingleNode) -> None:
 
 
 @with_single_node()
-async def test_a_follower_sends_wallets_to_the_leader(node: SingleNode) -> None:
-    """And so does a leader that is deposed while the log is to take a word."""
+async def test_follower_or_deposed_leader_redirects_registrations(node: SingleNode) -> None:
     await set_up(node)
     client = await RawClient.connect(node.port)
     node.pause_commits()
@@ -213,9 +218,7 @@ async def test_a_follower_sends_wallets_to_the_leader(node: SingleNode) -> None:
 
 
 @pytest.mark.parametrize("purpose", ["trade", "read"])
-def test_a_key_has_so_many_connections(purpose: str) -> None:
-    """One more is refused by name; who resumes a session takes a place and gives one back."""
-
+def test_connections_per_key_are_capped_but_a_session_can_be_resumed(purpose: str) -> None:
     @with_single_node(limits=GatewayLimits(connections_per_key=2))
     async def body(node: SingleNode) -> None:
         await set_up_market(node)

@@ -1,4 +1,4 @@
-"""A node that begins to lead says so in the log, where the venue asks for it."""
+"""A new leader logs the change of leader if the venue is configured to pause after one."""
 
 import pytest
 
@@ -13,8 +13,7 @@ pytestmark = pytest.mark.integration
 
 
 @with_single_node()
-async def test_a_new_leader_s_venue_is_post_only_before_anyone_trades(node: SingleNode) -> None:
-    """Its record goes before those of clients; with the limit at 0 there is none."""
+async def test_venue_is_post_only_after_a_leader_change_if_configured(node: SingleNode) -> None:
     operator = await set_up_market(node)
     node.gateway.leadership_gained()
     assert node.gateway.take(1 << 20) is None

@@ -1,4 +1,4 @@
-"""Where the client port listens, and what load balancers and scanners do to it."""
+"""The addresses of the client port, health checks by load balancers, and redirects."""
 
 import asyncio
 import socket
@@ -19,7 +19,7 @@ pytestmark = pytest.mark.integration
 
 
 def connects(address: str, port: int) -> bool:
-    """Tell whether somebody listens."""
+    """Return whether a connection to the address succeeds."""
     with suppress(OSError), socket.create_connection((address, port), timeout=5):
         return True
     return False
@@ -34,9 +34,9 @@ def connects(address: str, port: int) -> bool:
         ("localhost", ["127.0.0.1"]),
     ],
 )
-def test_clients_reach_every_address_that_the_host_names(host: str, answering: list[str]) -> None:
-    """IPv6 works like IPv4, and `::` means all addresses of both."""
-
+def test_client_port_listens_on_every_address_of_the_configured_host(
+    host: str, answering: list[str]
+) -> None:
     async def body() -> None:
         async with single_node() as node:
             node.gateway._listener.close()
@@ -52,8 +52,7 @@ def test_clients_reach_every_address_that_the_host_names(host: str, answering: l
 
 
 @with_single_node()
-async def test_a_health_check_without_a_login_leaves_no_trace(node: SingleNode) -> None:
-    """Load balancers connect and close every second: neither log nor audit hears of it."""
+async def test_tcp_health_check_is_not_audited_or_counted_as_a_refusal(node: SingleNode) -> None:
     for abruptly in (False, True):
         for _ in range(20):
             reader, writer = await asyncio.open_connection("127.0.0.1", node.port)
@@ -72,7 +71,7 @@ async def test_a_health_check_without_a_login_leaves_no_trace(node: SingleNode) 
 
 
 @with_single_node()
-async def test_a_leader_with_a_long_host_name_is_left_out_of_a_redirect(node: SingleNode) -> None:
+async def test_redirect_omits_a_leader_whose_host_name_is_too_long(node: SingleNode) -> None:
     """The field has 64 bytes; the client then tries the other addresses that it knows."""
     node.lose_leadership(LeaderAddress(2, f"node-2.{'quorumbook-' * 7}example.org", 7_420))
     client = await RawClient.connect(node.port)

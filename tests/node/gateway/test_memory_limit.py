@@ -1,4 +1,4 @@
-"""Clients take only a part of the memory that the machine or the container has."""
+"""Client connections may use only a part of the machine's or container's memory."""
 
 from pathlib import Path
 
@@ -24,10 +24,9 @@ from tests.config.test_node_settings import write_node
         ("", {}, None),
     ],
 )
-def test_the_least_limit_of_a_container_counts(
+def test_memory_limit_is_the_lowest_cgroup_limit(
     tmp_path: Path, groups: str, files: dict[str, str], limit: int | None
 ) -> None:
-    """Control groups of both versions, and those around the process's own."""
     content = {f"sys/fs/cgroup/{name}": text for name, text in files.items()}
     for name, text in (content | {"proc/self/cgroup": groups}).items():
         file = tmp_path / name
@@ -38,10 +37,9 @@ def test_the_least_limit_of_a_container_counts(
     assert memory_limit(tmp_path) == (limit or physical)
 
 
-def test_a_small_container_takes_fewer_clients(
+def test_low_memory_limit_reduces_the_gateway_limits(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Most of 512 MiB stays for the state; a machine with enough keeps its settings."""
     config = load_node(write_node(tmp_path))
     monkeypatch.setattr(memory, "memory_limit", lambda: 512 << 20)
     small = within_memory(config).gateway

@@ -1,4 +1,4 @@
-"""What the gateway does when its node fails: at leading, or altogether."""
+"""The gateway during loss of leadership, unexpected exceptions and shutdown."""
 
 import asyncio
 from typing import Any
@@ -24,8 +24,8 @@ pytestmark = pytest.mark.integration
 
 
 @with_single_node()
-async def test_what_waits_is_forgotten_before_anybody_is_redirected(node: SingleNode) -> None:
-    """At the moment of a failover no connection has to look for its commands among all others."""
+async def test_command_queue_is_cleared_before_clients_are_redirected(node: SingleNode) -> None:
+    """Otherwise each closing connection would search the whole queue during a failover."""
     await set_up_market(node)
     traders = [await RawClient.connect_trader(node.port, key) for key in TRADERS[:3]]
     node.pause_commits()
@@ -49,8 +49,9 @@ async def test_what_waits_is_forgotten_before_anybody_is_redirected(node: Single
 
 
 @with_single_node()
-async def test_an_exception_in_a_login_is_an_assertion_of_the_loop(node: SingleNode) -> None:
-    """Nobody expects it, so it must not be swallowed with the task that it ended."""
+async def test_unexpected_exception_in_a_login_is_reported_to_the_event_loop(
+    node: SingleNode,
+) -> None:
     reports = reported()
 
     def broken(*_: object) -> None:
@@ -68,8 +69,9 @@ async def test_an_exception_in_a_login_is_an_assertion_of_the_loop(node: SingleN
 
 
 @with_single_node()
-async def test_an_exception_in_an_answer_is_an_assertion_of_the_loop(node: SingleNode) -> None:
-    """A question that breaks the node is noticed, not just never answered."""
+async def test_unexpected_exception_in_a_query_is_reported_to_the_event_loop(
+    node: SingleNode,
+) -> None:
     reports = reported()
 
     async def broken() -> int:
@@ -84,8 +86,7 @@ async def test_an_exception_in_an_answer_is_an_assertion_of_the_loop(node: Singl
 
 
 @with_single_node()
-async def test_logins_that_a_stop_cancels_are_nobody_s_mistake(node: SingleNode) -> None:
-    """A node that shuts down while a login waits for its barrier ends in peace."""
+async def test_shutdown_cancels_a_pending_login_without_an_error(node: SingleNode) -> None:
     entered = asyncio.Event()
 
     async def never() -> int:

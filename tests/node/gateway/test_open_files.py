@@ -1,4 +1,4 @@
-"""Clients never get the open files that the node itself needs."""
+"""The node reserves file descriptors that clients cannot use."""
 
 import resource
 import subprocess
@@ -27,13 +27,12 @@ print("connections", config.gateway.connections, *resource.getrlimit(resource.RL
 
 
 def run(folder: Path, soft: int, hard: int) -> subprocess.CompletedProcess[str]:
-    """Fit a node's settings into the limits of a process of its own."""
+    """Adjust a node's settings in a subprocess that has the given open file limits."""
     command = [sys.executable, "-c", PROGRAM, str(write_node(folder)), str(soft), str(hard)]
     return subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
 
 
-def test_many_systems_allow_a_thousand_files(tmp_path: Path) -> None:
-    """The node takes as many clients as fit beside its own files, and says so."""
+def test_connection_limit_is_reduced_to_fit_the_open_file_limit(tmp_path: Path) -> None:
     done = run(tmp_path, 256, 1_024)
     connections = int(done.stdout.splitlines()[-1].split()[1])
 
@@ -42,16 +41,14 @@ def test_many_systems_allow_a_thousand_files(tmp_path: Path) -> None:
     assert "connections_limited" in done.stdout
 
 
-def test_a_node_that_cannot_have_enough_files_says_so(tmp_path: Path) -> None:
-    """It does not start, and names the limit and how to raise it."""
+def test_node_refuses_to_start_with_too_few_open_files(tmp_path: Path) -> None:
     done = run(tmp_path, 128, 128)
 
     assert "TooFewFilesError: this process may have 128 open files" in done.stderr
     assert "ulimit -n" in done.stderr
 
 
-def test_settings_within_the_limit_stay(tmp_path: Path) -> None:
-    """What an operator has set is not changed without need."""
+def test_connection_limit_that_fits_the_open_file_limit_is_unchanged(tmp_path: Path) -> None:
     soft, _ = resource.getrlimit(resource.RLIMIT_NOFILE)
     config = load_node(write_node(tmp_path, "[gateway]\nconnections = 40\n"))
     if soft < RESERVED + 60:

@@ -1,4 +1,4 @@
-"""A cluster whose processes may have few files open, and more clients than that."""
+"""A cluster with more clients than its open file limit allows."""
 
 import asyncio
 import subprocess
@@ -20,8 +20,7 @@ OPEN_FILES = 256
 CLIENTS = 300
 
 
-def test_clients_cannot_take_what_the_nodes_need(tmp_path: Path) -> None:
-    """Those who find no room are told so; snapshots, peers and the operator go on."""
+def test_excess_clients_are_refused_and_snapshots_still_work(tmp_path: Path) -> None:
     qb = Terminal(tmp_path / "cluster")
     deployment = create_deployment(qb.data, Plan(3, free_base_port(), "dev"))
     up = [sys.executable, "-m", "quorumbook.cluster", "up", "--detach", "--data", str(qb.data)]
@@ -42,10 +41,7 @@ def test_clients_cannot_take_what_the_nodes_need(tmp_path: Path) -> None:
 
 
 async def crowd_and_checkpoint(data: Path) -> list[str]:
-    """Have a crowd of clients stay while the operator asks for a snapshot.
-
-    Return why some of them found no room.
-    """
+    """Request a snapshot while many clients are connected. Return the clients' errors."""
     clients = [Client.local(data, "alice") for _ in range(CLIENTS)]
     outcomes = await asyncio.gather(
         *(client.queries.status() for client in clients), return_exceptions=True

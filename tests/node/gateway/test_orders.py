@@ -29,11 +29,7 @@ pytestmark = pytest.mark.integration
 
 
 @with_single_node()
-async def test_orders_trade_and_replies_carry_the_log_index(node: SingleNode) -> None:
-    """Two traders' orders match.
-
-    Each reply names its sequence and the log entry that executed it.
-    """
+async def test_orders_match_and_replies_carry_the_log_index(node: SingleNode) -> None:
     await set_up_market(node)
     maker = await RawClient.connect_trader(node.port, TRADERS[0])
     taker = await RawClient.connect_trader(node.port, TRADERS[1])
@@ -51,11 +47,7 @@ async def test_orders_trade_and_replies_carry_the_log_index(node: SingleNode) ->
 
 
 @with_single_node()
-async def test_a_trader_cannot_act_for_others_or_administer(node: SingleNode) -> None:
-    """The venue rejects foreign accounts and operator commands of a trader.
-
-    The rejections are replies.
-    """
+async def test_trader_cannot_use_other_accounts_or_admin_commands(node: SingleNode) -> None:
     await set_up_market(node)
     trader = await RawClient.connect_trader(node.port, TRADERS[0])
     frames = CommandFrames(1)
@@ -66,8 +58,7 @@ async def test_a_trader_cannot_act_for_others_or_administer(node: SingleNode) ->
 
 
 @with_single_node()
-async def test_a_pipeline_gets_every_reply_in_order(node: SingleNode) -> None:
-    """Thousands of commands written at once are answered once each, in order."""
+async def test_pipelined_commands_are_all_answered_in_order(node: SingleNode) -> None:
     await set_up_market(node)
     trader = await RawClient.connect_trader(node.port, TRADERS[0], window=4_096)
     frames = CommandFrames(1)
@@ -83,8 +74,7 @@ async def test_a_pipeline_gets_every_reply_in_order(node: SingleNode) -> None:
 
 
 @with_single_node()
-async def test_who_sends_too_fast_is_told_once_and_can_cancel(node: SingleNode) -> None:
-    """A throttled command has a reply for good, also when it is sent again; cancels pass."""
+async def test_rate_limit_rejection_is_final_and_cancels_are_exempt(node: SingleNode) -> None:
     await set_up_market(node, traders=1)
     node.venue.state.limits[Limit.RATE_REFILL] = 10
     node.venue.state.limits[Limit.RATE_BURST] = 20
@@ -108,13 +98,9 @@ async def test_who_sends_too_fast_is_told_once_and_can_cancel(node: SingleNode) 
 
 
 @with_single_node()
-async def test_a_resend_after_a_cut_gets_the_original_reply_and_no_second_order(
+async def test_resend_after_a_disconnect_gets_the_original_reply_and_no_second_order(
     node: SingleNode,
 ) -> None:
-    """A command whose reply was lost with its connection is answered again.
-
-    With the same log index and order id.
-    """
     await set_up_market(node)
     trader = await RawClient.connect_trader(node.port, TRADERS[0])
     frames = CommandFrames(1)
@@ -134,13 +120,12 @@ async def test_a_resend_after_a_cut_gets_the_original_reply_and_no_second_order(
 
 
 @with_single_node()
-async def test_commands_in_the_log_when_the_client_is_cut_are_not_executed_twice(
+async def test_resend_of_an_uncommitted_command_is_executed_once(
     node: SingleNode,
 ) -> None:
-    """Sent, cut, resumed before anything is committed, and sent again.
+    """The login waits for the commit.
 
-    Executed once. The login waits for it: a program that starts anew would take its outcome for
-    that of a command of its own.
+    Otherwise a restarted client could mistake the reply for that of a new command.
     """
     await set_up_market(node)
     trader = await RawClient.connect_trader(node.port, TRADERS[0])
@@ -176,10 +161,9 @@ async def test_commands_in_the_log_when_the_client_is_cut_are_not_executed_twice
 
 
 @with_single_node()
-async def test_who_waits_for_commands_that_are_lost_goes_to_the_next_leader(
+async def test_login_waiting_for_uncommitted_commands_is_redirected_on_leadership_loss(
     node: SingleNode,
 ) -> None:
-    """They are in no log: nobody waits for them, not here and not when this node leads again."""
     await set_up_market(node)
     trader = await RawClient.connect_trader(node.port, TRADERS[0])
     frames = CommandFrames(1)
@@ -200,8 +184,7 @@ async def test_who_waits_for_commands_that_are_lost_goes_to_the_next_leader(
 
 
 @with_single_node()
-async def test_login_tells_a_resuming_client_where_it_stands(node: SingleNode) -> None:
-    """LOGIN_ACCEPTED carries the session, its window and the next sequence."""
+async def test_resumed_login_returns_the_window_and_the_next_sequence(node: SingleNode) -> None:
     await set_up_market(node)
     trader = await RawClient.connect_trader(node.port, TRADERS[0], window=64)
     frames = CommandFrames(1)
@@ -217,8 +200,7 @@ async def test_login_tells_a_resuming_client_where_it_stands(node: SingleNode) -
 
 
 @with_single_node()
-async def test_a_session_has_one_connection(node: SingleNode) -> None:
-    """A second login with the same session takes it over; the first connection is told."""
+async def test_second_login_takes_over_the_session(node: SingleNode) -> None:
     await set_up_market(node)
     first = await RawClient.connect_trader(node.port, TRADERS[0])
     second = await RawClient.connect_trader(node.port, TRADERS[0], session=first.session)
@@ -231,11 +213,7 @@ async def test_a_session_has_one_connection(node: SingleNode) -> None:
 
 
 @with_single_node()
-async def test_a_gap_at_the_door_consumes_nothing(node: SingleNode) -> None:
-    """A missing sequence is refused, named, and the connection stays.
-
-    The resend is executed in order.
-    """
+async def test_sequence_gap_is_refused_and_the_resend_is_executed(node: SingleNode) -> None:
     await set_up_market(node)
     trader = await RawClient.connect_trader(node.port, TRADERS[0])
     frames = CommandFrames(1)
@@ -257,8 +235,7 @@ async def test_a_gap_at_the_door_consumes_nothing(node: SingleNode) -> None:
 
 
 @with_single_node()
-async def test_more_than_the_window_is_refused_until_replies_make_room(node: SingleNode) -> None:
-    """The 17th command of a window of 16 is refused without harm, and taken once there is room."""
+async def test_command_beyond_the_window_is_refused_until_replies_arrive(node: SingleNode) -> None:
     await set_up_market(node)
     trader = await RawClient.connect_trader(node.port, TRADERS[0], window=16)
     frames = CommandFrames(1)
@@ -281,11 +258,8 @@ async def test_more_than_the_window_is_refused_until_replies_make_room(node: Sin
 
 
 @with_single_node()
-async def test_an_evicted_session_is_told_and_gone(node: SingleNode) -> None:
-    """The 17th session of a key evicts the least recently used one.
-
-    Its connection ends, its resume is refused.
-    """
+async def test_evicted_session_is_disconnected_and_cannot_be_resumed(node: SingleNode) -> None:
+    """The 17th session of a key evicts the least recently used one."""
     first = await RawClient.connect_trader(node.port, OPERATOR)
     others = [await RawClient.connect_trader(node.port, OPERATOR) for _ in range(16)]
     assert (await first.read_refusal()).reason == Refusal.SESSION_EVICTED
@@ -296,8 +270,9 @@ async def test_an_evicted_session_is_told_and_gone(node: SingleNode) -> None:
 
 
 @with_single_node()
-async def test_a_quiet_client_keeps_its_session_while_others_crash(node: SingleNode) -> None:
-    """What dies without a word and starts again takes the places of its own dead sessions."""
+async def test_disconnected_sessions_are_evicted_before_an_idle_connected_one(
+    node: SingleNode,
+) -> None:
     quiet = await RawClient.connect_trader(node.port, OPERATOR)
     for _ in range(7):
         crashing = [RawClient.connect_trader(node.port, OPERATOR) for _ in range(3)]

@@ -1,4 +1,4 @@
-"""What is written to the public: in turns, at a steady rate, each event once and in order."""
+"""Public feeds are written at a limited rate, with each event once and in order."""
 
 import struct
 from collections.abc import Callable
@@ -22,20 +22,20 @@ BEGIN = 1_000.0
 
 
 class Call:
-    """What is to be called at a time, unless it is cancelled."""
+    """A scheduled callback that can be cancelled."""
 
     def __init__(self, at: float, what: Any) -> None:
-        """Hold it."""
+        """Store the time and the callback."""
         self.at = at
         self.what = what
 
     def cancel(self) -> None:
-        """Have it do nothing."""
+        """Cancel the callback."""
         self.what = lambda: None
 
 
 class Clock:
-    """A loop that only keeps time: what is to be called later is called by `run`."""
+    """A fake event loop with a manual clock. `step` and `run` call the scheduled callbacks."""
 
     def __init__(self) -> None:
         """Begin at some time."""
@@ -47,12 +47,12 @@ class Clock:
         return self.now
 
     def call_later(self, delay: float, what: Any) -> Call:
-        """Note a call."""
+        """Schedule a callback."""
         self.calls.append(Call(self.now + delay, what))
         return self.calls[-1]
 
     def step(self) -> None:
-        """Make what calls are due now."""
+        """Run the callbacks that are due."""
         due = [one for one in self.calls if one.at <= self.now]
         self.calls = [one for one in self.calls if one.at > self.now]
         for one in due:
@@ -66,13 +66,13 @@ class Clock:
 
 
 class Follower:
-    """A connection that keeps what it was sent, and when."""
+    """A fake subscriber connection that records what it receives, and when."""
 
     is_closed = False
     writable = True
 
     def __init__(self, clock: Clock) -> None:
-        """Hold nothing."""
+        """Start with nothing received."""
         self.clock = clock
         self.got = b""
         self.times: list[float] = []
@@ -81,13 +81,13 @@ class Follower:
 
     def send(self, frames: bytes, *, shared: bool = False) -> None:
         """Take frames."""
-        del shared  # Counts for memory alone.
+        del shared  # Used only for memory accounting.
         self.got += frames
         self.times.append(self.clock.now)
 
 
-def stage(count: int, **limits: int) -> tuple[Clock, PublicStream, list[Any]]:
-    """Return a stream with so many followers."""
+def make_stream(count: int, **limits: int) -> tuple[Clock, PublicStream, list[Any]]:
+    """Return a clock, a stream and its `count` subscribers."""
     clock = Clock()
     writes = PublicWrites(clock, GatewayLimits(**limits))  # type: ignore[arg-type]
     stream = PublicStream(writes, lambda: 0)
@@ -97,9 +97,8 @@ def stage(count: int, **limits: int) -> tuple[Clock, PublicStream, list[Any]]:
     return clock, stream, followers
 
 
-def test_few_followers_get_events_in_the_next_step() -> None:
-    """As long as the rate allows, nothing is put off."""
-    clock, stream, followers = stage(3)
+def test_few_subscribers_get_events_without_delay() -> None:
+    clock, stream, followers = make_stream(3)
     for number in range(10):
         assert stream.publish(bytes([number])) == 3
         clock.step()
@@ -108,9 +107,8 @@ def test_few_followers_get_events_in_the_next_step() -> None:
     assert clock.calls == []
 
 
-def test_many_followers_get_the_same_in_fewer_pieces() -> None:
-    """A thousand are served at the rate that is set, and none misses or repeats anything."""
-    clock, stream, followers = stage(1_000, public_writes=5_000)
+def test_writes_to_many_subscribers_are_coalesced_and_rate_limited() -> None:
+    clock, stream, followers = make_stream(1_000, public_writes=5_000)
     for number in range(100):
         stream.publish(bytes([number]))
         clock.step()
@@ -122,9 +120,8 @@ def test_many_followers_get_the_same_in_fewer_pieces() -> None:
     assert clock.now >= BEGIN + (written - 3 * WRITES_A_TURN) / 5_000
 
 
-def test_who_comes_while_events_wait_gets_only_what_follows() -> None:
-    """Also one that has left and come back; one that has left gets nothing more."""
-    clock, stream, followers = stage(100)
+def test_new_subscriber_gets_no_events_queued_before_it_subscribed() -> None:
+    clock, stream, followers = make_stream(100)
     stream.publish(b"a")
     clock.step()
     stream.publish(b"b")
@@ -140,8 +137,7 @@ def test_who_comes_while_events_wait_gets_only_what_follows() -> None:
     assert {one.got for one in followers if one not in (back, gone)} == {b"abc"}
 
 
-def test_a_stream_has_got_as_far_as_it_was_written_to_everybody() -> None:
-    """What heartbeats say of it was sent before them, to each of a thousand followers."""
+def test_heartbeat_sequence_is_never_ahead_of_any_subscriber() -> None:
     clock = Clock()
     published = [0]
     writes = PublicWrites(clock, GatewayLimits())  # type: ignore[arg-type]
@@ -162,9 +158,8 @@ def test_a_stream_has_got_as_far_as_it_was_written_to_everybody() -> None:
     assert stream.reached == 1_000
 
 
-def test_too_much_that_waits_is_written_at_once() -> None:
-    """Memory has a bound, whatever the rate."""
-    clock, stream, followers = stage(1_000, public_bytes=7)
+def test_backlog_above_the_size_limit_is_written_immediately() -> None:
+    clock, stream, followers = make_stream(1_000, public_bytes=7)
     stream.publish(b"0123")
     clock.step()
     stream.publish(b"4567")
@@ -177,9 +172,8 @@ def test_too_much_that_waits_is_written_at_once() -> None:
     assert {one.got for one in followers} == {b"0123456789ab"}
 
 
-def test_a_stream_with_one_follower_does_not_wait_for_one_with_a_thousand() -> None:
-    """Each piece of work writes to one socket at a time."""
-    clock, stream, _ = stage(1_000)
+def test_stream_with_one_subscriber_does_not_wait_for_one_with_a_thousand() -> None:
+    clock, stream, _ = make_stream(1_000)
     stream.publish(b"a")
     clock.step()
     small = PublicStream(stream._writes, lambda: 0)
@@ -203,8 +197,7 @@ def ask_for_depths(clock: Clock, reader: Follower) -> Feeds:
     return feeds
 
 
-def test_who_begins_keeps_no_follower_waiting() -> None:
-    """Depths that somebody asks for by the thousand have turns of their own."""
+def test_depth_snapshots_do_not_delay_live_subscribers() -> None:
     clock = Clock()
     follower, crowd = Follower(clock), Follower(clock)
     feeds = ask_for_depths(clock, crowd)
@@ -215,8 +208,7 @@ def test_who_begins_keeps_no_follower_waiting() -> None:
     assert crowd.times[-1] > BEGIN
 
 
-def test_who_does_not_read_gets_no_more_depths() -> None:
-    """They wait until there is room, first ones and those that come again: it is never cut."""
+def test_depth_snapshots_wait_until_a_slow_reader_is_writable() -> None:
     clock = Clock()
     reader = Follower(clock)
     feeds = ask_for_depths(clock, reader)
@@ -235,8 +227,8 @@ def test_who_does_not_read_gets_no_more_depths() -> None:
     assert len(reader.got) == 2 * begun
 
 
-def test_who_does_not_read_and_asks_again_and_again_gathers_nothing() -> None:
-    """What nobody wants any more does not wait for room: it would take all memory there is."""
+def test_unsubscribe_removes_pending_depth_snapshots() -> None:
+    """Otherwise a client that resubscribes without reading could exhaust the node's memory."""
     clock = Clock()
     reader = Follower(clock)
     reader.writable = False
@@ -249,8 +241,7 @@ def test_who_does_not_read_and_asks_again_and_again_gathers_nothing() -> None:
     assert reader.on_writable == {}
 
 
-def test_streams_that_are_too_many_for_a_heartbeat_are_named_in_turns() -> None:
-    """Each of them once, before any comes again."""
+def test_heartbeats_rotate_through_streams_that_do_not_fit_in_one() -> None:
     view = SimpleNamespace(stream_sequence=lambda _, stream: 10 * stream)
     feeds = Feeds(Clock(), GatewayLimits(), view, None, GatewayCounters())  # type: ignore[arg-type]
     connection: Any = Follower(Clock())

@@ -1,4 +1,4 @@
-"""Questions to a node over real sockets, and their answers."""
+"""Queries and order previews over real sockets."""
 
 import asyncio
 import random
@@ -51,12 +51,7 @@ pytestmark = pytest.mark.integration
         encode_query(5, messages.MARKETS, 0, 0, 0, -1, 0),
     ],
 )
-def test_messages_that_contradict_themselves_end_the_connection(message: bytes) -> None:
-    """A message whose fields make no sense together is an error of the client's.
-
-    Like a bad frame.
-    """
-
+def test_message_with_invalid_fields_closes_the_connection(message: bytes) -> None:
     @with_single_node()
     async def run(node: SingleNode) -> None:
         client = await RawClient.connect_reader(node.port, OPERATOR)
@@ -76,8 +71,7 @@ def test_messages_that_contradict_themselves_end_the_connection(message: bytes) 
 
 
 @with_single_node()
-async def test_answers_are_the_canonical_records(node: SingleNode) -> None:
-    """Every subject answers with records of its layout, as of the index it says."""
+async def test_every_query_subject_returns_records_of_its_size(node: SingleNode) -> None:
     await set_up_market(node)
     trader = await RawClient.connect_trader(node.port, TRADERS[0])
     frames = CommandFrames(1)
@@ -129,8 +123,7 @@ async def test_answers_are_the_canonical_records(node: SingleNode) -> None:
 
 
 @with_single_node(limits=GatewayLimits(answer_bytes=1_024))
-async def test_long_answers_continue_with_a_cursor(node: SingleNode) -> None:
-    """More records than fit come in several answers, each once; bids come before asks."""
+async def test_long_answers_are_paginated_with_a_cursor(node: SingleNode) -> None:
     await set_up_market(node)
     trader = await RawClient.connect_trader(node.port, TRADERS[0])
     frames = CommandFrames(1)
@@ -154,11 +147,9 @@ async def test_long_answers_continue_with_a_cursor(node: SingleNode) -> None:
 
 
 @with_single_node(limits=GatewayLimits(queries=2))
-async def test_questions_that_cannot_be_answered_have_their_reasons(node: SingleNode) -> None:
-    """Foreign accounts, unknown things, future indexes, lost leadership.
-
-    Refused by name, connection kept.
-    """
+async def test_failed_query_is_refused_with_its_reason_and_keeps_the_connection(
+    node: SingleNode,
+) -> None:
     await set_up_market(node)
     trader = await RawClient.connect_reader(node.port, TRADERS[0])
     for subject, number, options, at_least, reason in (
@@ -179,8 +170,8 @@ async def test_questions_that_cannot_be_answered_have_their_reasons(node: Single
 
 
 @with_single_node()
-async def test_who_does_not_lead_does_not_say_what_is_permitted(node: SingleNode) -> None:
-    """It may lag behind the log, and not know yet whose a new subaccount is."""
+async def test_follower_checks_freshness_before_permissions(node: SingleNode) -> None:
+    """A lagging follower may not know the owner of a new subaccount yet."""
     await set_up_market(node)
     trader = await RawClient.connect_reader(node.port, TRADERS[0])
     node.is_leader = False
@@ -194,8 +185,7 @@ async def test_who_does_not_lead_does_not_say_what_is_permitted(node: SingleNode
 
 
 @with_single_node()
-async def test_whoever_has_left_is_not_answered(node: SingleNode) -> None:
-    """Questions of a connection that is closed cost the node nothing more."""
+async def test_queries_of_a_closed_connection_are_not_executed(node: SingleNode) -> None:
     await set_up_market(node)
     asked: list[int] = []
     find = VenueReads.find
@@ -206,10 +196,10 @@ async def test_whoever_has_left_is_not_answered(node: SingleNode) -> None:
 
     client = await RawClient.connect_reader(node.port, TRADERS[0])
     query = encode_query(1, messages.MARKET, 1, 0, 0, 0, 0)
-    behind_barrier = encode_query(1, messages.MARKET, 1, 0, messages.LINEARIZABLE, 0, 0)
+    linearizable = encode_query(1, messages.MARKET, 1, 0, messages.LINEARIZABLE, 0, 0)
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(VenueReads, "find", counted)
-        client.send(query * 8 + behind_barrier * 7 + encode_logout())
+        client.send(query * 8 + linearizable * 7 + encode_logout())
         assert (await client.read_frame())[0] == messages.LOGOUT
         assert await client.is_disconnected()
         other = await RawClient.connect_reader(node.port, TRADERS[1])
@@ -220,13 +210,14 @@ async def test_whoever_has_left_is_not_answered(node: SingleNode) -> None:
 
 
 @with_single_node(limits=GatewayLimits(login_ms=500, linger_ms=100))
-async def test_a_hundred_clients_that_send_garbage_change_nothing(node: SingleNode) -> None:
-    """Damaged frames end their own connections; the venue and a neighbour go on."""
+async def test_corrupted_frames_from_many_clients_do_not_affect_other_connections(
+    node: SingleNode,
+) -> None:
     neighbour = await set_up_market(node)
     source = random.Random(11)
     good = CommandFrames(1)
     place(good, 1, BUY_YES, 4_000, 1)
-    said = [
+    valid_frames = [
         encode_heartbeat(),
         encode_subscribe(1, messages.MARKET_DATA, 1, 0, 0, 0),
         encode_query(1, messages.MARKET, 1, 0, 0, 0, 0),
@@ -239,7 +230,7 @@ async def test_a_hundred_clients_that_send_garbage_change_nothing(node: SingleNo
         client = await RawClient.connect(node.port)
         if number % 2:
             await client.login(TRADERS[number % 3], purpose=READ if number % 4 == 1 else 1)
-        noise = bytearray(b"".join(source.choices(said, k=source.randint(1, 20))))
+        noise = bytearray(b"".join(source.choices(valid_frames, k=source.randint(1, 20))))
         for _ in range(source.randint(1, 8)):
             noise[source.randrange(len(noise))] = source.randrange(256)
         client.send(bytes(noise))
@@ -262,9 +253,7 @@ def order_of(account: int, intent: int, price: int, lots: int) -> bytes:
     return frames.take()
 
 
-def test_a_preview_tells_what_an_order_would_come_to() -> None:
-    """The node answers with the fills, the fee and the cash behind them, and changes nothing."""
-
+def test_preview_returns_fills_fee_and_cash_without_changing_state() -> None:
     @with_single_node()
     async def run(node: SingleNode) -> None:
         operator = await set_up_market(node)
@@ -289,9 +278,7 @@ def test_a_preview_tells_what_an_order_would_come_to() -> None:
     run()
 
 
-def test_a_preview_is_its_account_s_own() -> None:
-    """A trader previews its own orders only, and only what a PLACE_WITH_TERMS says."""
-
+def test_preview_for_another_account_or_with_an_invalid_frame_is_refused() -> None:
     @with_single_node()
     async def run(node: SingleNode) -> None:
         await set_up_market(node)

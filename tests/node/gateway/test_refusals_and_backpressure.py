@@ -1,4 +1,4 @@
-"""The gateway's door: who and what it refuses, cuts or makes wait."""
+"""The gateway's refusals, timeouts, backpressure and limits on slow readers."""
 
 import asyncio
 import socket
@@ -38,8 +38,7 @@ pytestmark = pytest.mark.integration
 
 
 @with_single_node()
-async def test_logins_that_are_not_right_are_refused_by_name(node: SingleNode) -> None:
-    """Each way to get a login wrong has its own reason and ends only its own connection."""
+async def test_invalid_login_is_refused_with_its_reason(node: SingleNode) -> None:
     operator = await set_up_market(node)
     stranger = SigningKey(bytes(32))
 
@@ -73,8 +72,7 @@ async def test_logins_that_are_not_right_are_refused_by_name(node: SingleNode) -
 
 
 @with_single_node()
-async def test_a_login_cannot_be_replayed(node: SingleNode) -> None:
-    """What was signed for one connection is worthless on another: the challenge differs."""
+async def test_login_cannot_be_replayed_on_another_connection(node: SingleNode) -> None:
     first = await RawClient.connect(node.port)
     signed = first.login_frame(OPERATOR)
     first.send(signed)
@@ -85,8 +83,7 @@ async def test_a_login_cannot_be_replayed(node: SingleNode) -> None:
 
 
 @with_single_node()
-async def test_a_revoked_key_is_cut_and_cannot_return(node: SingleNode) -> None:
-    """When the log revokes a key, its connections end at once and new logins are refused."""
+async def test_revoked_key_is_disconnected_and_cannot_log_in(node: SingleNode) -> None:
     operator = await set_up_market(node)
     trader = await RawClient.connect_trader(node.port, TRADERS[0])
     reader = await RawClient.connect_reader(node.port, TRADERS[0])
@@ -102,8 +99,9 @@ async def test_a_revoked_key_is_cut_and_cannot_return(node: SingleNode) -> None:
 
 
 @with_single_node()
-async def test_a_session_that_the_log_refuses_is_refused_with_its_code(node: SingleNode) -> None:
-    """SESSION_NOT_OPENED carries the venue's code."""
+async def test_session_rejected_by_the_engine_is_refused_with_the_engines_code(
+    node: SingleNode,
+) -> None:
     node.venue.state.limits[15] = 64
     client = await RawClient.connect(node.port)
     client.send(client.login_frame(OPERATOR, window=128))
@@ -115,11 +113,7 @@ async def test_a_session_that_the_log_refuses_is_refused_with_its_code(node: Sin
 
 
 @with_single_node(limits=GatewayLimits(login_ms=50))
-async def test_a_half_open_login_has_a_deadline(node: SingleNode) -> None:
-    """Whoever says nothing, or half a login, is told and cut.
-
-    So is one whose session never opens.
-    """
+async def test_incomplete_login_times_out(node: SingleNode) -> None:
     silent = await RawClient.connect(node.port)
     half = await RawClient.connect(node.port)
     half.send(half.login_frame(OPERATOR)[:60])
@@ -148,11 +142,9 @@ async def test_a_half_open_login_has_a_deadline(node: SingleNode) -> None:
     ],
 )
 @pytest.mark.parametrize("logged_in", [False, True])
-def test_bad_bytes_end_their_own_connection_only(
+def test_malformed_frame_closes_only_its_own_connection(
     noise: bytes, reason: Refusal, *, logged_in: bool
 ) -> None:
-    """A typed refusal, then the end; a neighbour goes on trading."""
-
     @with_single_node()
     async def run(node: SingleNode) -> None:
         neighbour = await set_up_market(node)
@@ -177,8 +169,7 @@ def test_bad_bytes_end_their_own_connection_only(
 
 
 @with_single_node()
-async def test_messages_out_of_step_are_refused(node: SingleNode) -> None:
-    """Subscribing or asking before a login, or logging in twice, breaks the handshake's table."""
+async def test_request_before_login_and_second_login_are_refused(node: SingleNode) -> None:
     for early in (encode_query(1, 12, 0, 0, 0, 0, 0), encode_subscribe(1, 2, 0, 0, 0, 0)):
         client = await RawClient.connect(node.port)
         assert await expect_refusal(client, early) == Refusal.STEP_INVALID
@@ -187,8 +178,9 @@ async def test_messages_out_of_step_are_refused(node: SingleNode) -> None:
 
 
 @with_single_node()
-async def test_a_logout_is_answered_and_ends_the_connection(node: SingleNode) -> None:
-    """LOGOUT comes back, then the end; the session can be resumed."""
+async def test_logout_closes_the_connection_and_the_session_can_be_resumed(
+    node: SingleNode,
+) -> None:
     client = await RawClient.connect_trader(node.port, OPERATOR)
     client.send(encode_logout())
     assert (await client.read_frame())[0] == messages.LOGOUT
@@ -201,11 +193,7 @@ async def test_a_logout_is_answered_and_ends_the_connection(node: SingleNode) ->
 
 
 @with_single_node(limits=GatewayLimits(pending_bytes=10_000))
-async def test_a_client_that_floods_is_not_read_until_its_commands_go(node: SingleNode) -> None:
-    """What waits of one connection stays near its bound, nothing is lost.
-
-    Others are served meanwhile.
-    """
+async def test_flooding_client_gets_backpressure_and_loses_no_command(node: SingleNode) -> None:
     operator = await set_up_market(node)
     trader = await RawClient.connect_trader(node.port, TRADERS[0], window=8_192)
     frames = CommandFrames(1)
@@ -226,11 +214,7 @@ async def test_a_client_that_floods_is_not_read_until_its_commands_go(node: Sing
 
 
 @with_single_node(limits=GatewayLimits(output_bytes=65_536, linger_ms=200))
-async def test_a_reader_that_does_not_read_is_cut(node: SingleNode) -> None:
-    """Output that a client does not take is bounded.
-
-    The client is told when it reads again, or just cut.
-    """
+async def test_slow_reader_is_disconnected(node: SingleNode) -> None:
     await set_up_market(node)
     slow = await RawClient.connect_reader(node.port, TRADERS[1])
     slow.send(encode_subscribe(1, messages.MARKET_DATA, 1, 0, 0, 0))
@@ -242,7 +226,7 @@ async def test_a_reader_that_does_not_read_is_cut(node: SingleNode) -> None:
         frames = CommandFrames(sequence)
         for _ in range(2_000):
             place(frames, 1, BUY_YES, 4_000, 1)
-        frames.cancel_all(1, 1, 0, 0)  # An account may have only so many orders.
+        frames.cancel_all(1, 1, 0, 0)  # Stay below the limit on open orders.
         sequence = frames.next_sequence
         trader.send(frames.take())
         await replies(trader, 2_001)
@@ -250,8 +234,7 @@ async def test_a_reader_that_does_not_read_is_cut(node: SingleNode) -> None:
 
 
 @with_single_node(limits=GatewayLimits(output_bytes=1 << 30, output_bytes_total=1 << 20))
-async def test_many_readers_that_do_not_read_are_cut_before_memory_ends(node: SingleNode) -> None:
-    """Each is far within its own bound. Whoever reads is served meanwhile."""
+async def test_slow_readers_are_disconnected_at_the_total_output_limit(node: SingleNode) -> None:
     await set_up_market(node)
     trader = await RawClient.connect_trader(node.port, TRADERS[0], window=4_096)
     frames = CommandFrames(1)
@@ -274,8 +257,7 @@ async def test_many_readers_that_do_not_read_are_cut_before_memory_ends(node: Si
 
 
 @with_single_node(limits=GatewayLimits(output_bytes=1 << 30, output_bytes_total=1 << 20))
-async def test_streams_that_one_client_each_does_not_read_fill_no_memory(node: SingleNode) -> None:
-    """What only one connection gets is its own, however it came to be written."""
+async def test_unread_private_streams_count_toward_the_total_output_limit(node: SingleNode) -> None:
     operator = await set_up_market(node)
     for number, trader in enumerate(TRADERS[:3], 1):
         slow = await RawClient.connect_reader(node.port, trader)
@@ -300,8 +282,9 @@ async def test_streams_that_one_client_each_does_not_read_fill_no_memory(node: S
 
 
 @with_single_node(limits=GatewayLimits(output_bytes=1_024, linger_ms=50))
-async def test_a_reader_cut_in_the_middle_of_a_group_harms_nobody(node: SingleNode) -> None:
-    """The only follower of two streams is cut by the first of them; the group goes on to others."""
+async def test_disconnecting_a_slow_reader_during_publishing_does_not_affect_others(
+    node: SingleNode,
+) -> None:
     operator = await set_up_market(node)
     slow = await RawClient.connect_reader(node.port, OPERATOR)
     quick = await RawClient.connect_reader(node.port, TRADERS[0])
@@ -324,10 +307,9 @@ async def test_a_reader_cut_in_the_middle_of_a_group_harms_nobody(node: SingleNo
 
 
 @with_single_node(limits=GatewayLimits(heartbeat_ms=20, idle_ms=100))
-async def test_a_client_that_falls_silent_is_cut_and_one_that_beats_is_not(
+async def test_idle_client_is_disconnected_unless_it_sends_heartbeats(
     node: SingleNode,
 ) -> None:
-    """Heartbeats go both ways: the node's carry its log index, the client's keep the connection."""
     silent = await RawClient.connect_trader(node.port, OPERATOR)
     lively = await RawClient.connect_reader(node.port, OPERATOR)
 
@@ -347,8 +329,7 @@ async def test_a_client_that_falls_silent_is_cut_and_one_that_beats_is_not(
 
 
 @with_single_node(limits=GatewayLimits(heartbeat_ms=100, idle_ms=10_000))
-async def test_a_lone_connection_gets_one_heartbeat_a_period(node: SingleNode) -> None:
-    """Being the only client brings neither more heartbeats nor an earlier end."""
+async def test_single_connection_gets_one_heartbeat_per_period(node: SingleNode) -> None:
     alone = await RawClient.connect_reader(node.port, OPERATOR)
     begun = time.monotonic()
     for _ in range(4):
@@ -359,8 +340,7 @@ async def test_a_lone_connection_gets_one_heartbeat_a_period(node: SingleNode) -
 
 
 @with_single_node(limits=GatewayLimits(heartbeat_ms=20, idle_ms=200))
-async def test_idleness_is_counted_in_time(node: SingleNode) -> None:
-    """A lone client stays for as long as the limit says; the refusal tells how long it was mute."""
+async def test_idle_timeout_is_measured_in_elapsed_time(node: SingleNode) -> None:
     begun = time.monotonic()
     alone = await RawClient.connect_reader(node.port, OPERATOR)
     refused = await alone.read_refusal()
@@ -370,14 +350,13 @@ async def test_idleness_is_counted_in_time(node: SingleNode) -> None:
 
 
 @with_single_node(limits=GatewayLimits(heartbeat_ms=20, idle_ms=100))
-async def test_a_stall_of_the_node_is_not_blamed_on_its_clients(node: SingleNode) -> None:
-    """What a client said while the node was busy is read before the client is called silent."""
+async def test_node_stall_does_not_time_out_active_clients(node: SingleNode) -> None:
     client = await RawClient.connect_reader(node.port, OPERATOR)
     loop = asyncio.get_running_loop()
     ours, theirs = socket.socketpair()
 
     def stall() -> None:
-        """Stand still where sockets are served: timers come before what is to be read next."""
+        """Block the loop in an I/O callback, so that timers run before the next read."""
         loop.remove_reader(ours)
         client.send(encode_query(1, messages.STATUS, 0, 0, 0, 0, 0))
         time.sleep(0.3)
@@ -389,8 +368,9 @@ async def test_a_stall_of_the_node_is_not_blamed_on_its_clients(node: SingleNode
 
 
 @with_single_node(limits=GatewayLimits(turn_bytes=560))
-async def test_groups_take_turns_across_connections(node: SingleNode) -> None:
-    """A thousand commands of one connection do not keep another's out of the next group."""
+async def test_flooding_connection_does_not_keep_others_out_of_the_next_log_entry(
+    node: SingleNode,
+) -> None:
     operator = await set_up_market(node)
     flood = await RawClient.connect_trader(node.port, TRADERS[0], window=4_096)
     frames = CommandFrames(1)

@@ -1,4 +1,4 @@
-"""Tickers over real sockets: the newest state of a market, for readers fast and slow."""
+"""Ticker and order book subscriptions over real sockets, with fast and slow readers."""
 
 import asyncio
 import struct
@@ -29,7 +29,7 @@ pytestmark = pytest.mark.integration
 
 
 class Ticker(NamedTuple):
-    """What a TICKER says."""
+    """The fields of a TICKER message."""
 
     log_index: int
     stamp: int
@@ -65,8 +65,7 @@ async def follow(reader: RawClient, market: int) -> None:
 
 
 @with_single_node(limits=GatewayLimits(ticker_ms=1))
-async def test_a_ticker_tells_best_prices_and_what_has_traded(node: SingleNode) -> None:
-    """It comes at once, and again after changes, as of an index and a sequence."""
+async def test_ticker_reports_best_prices_and_trade_statistics(node: SingleNode) -> None:
     await set_up_market(node)
     trader = await RawClient.connect_trader(node.port, TRADERS[0])
     reader = await RawClient.connect_reader(node.port, TRADERS[1])
@@ -99,8 +98,7 @@ async def test_a_ticker_tells_best_prices_and_what_has_traded(node: SingleNode) 
 
 
 @with_single_node(limits=GatewayLimits(ticker_ms=1))
-async def test_a_reader_that_does_not_read_gets_the_newest_state_later(node: SingleNode) -> None:
-    """What it has missed is left out, costs no memory, and does not get it cut."""
+async def test_slow_reader_skips_tickers_and_gets_the_latest(node: SingleNode) -> None:
     await set_up_market(node)
     trader = await RawClient.connect_trader(node.port, TRADERS[0], window=8_192)
     reader = await RawClient.connect_reader(node.port, TRADERS[1])
@@ -133,8 +131,9 @@ async def test_a_reader_that_does_not_read_gets_the_newest_state_later(node: Sin
 
 
 @with_single_node(limits=GatewayLimits(ticker_ms=1))
-async def test_all_markets_come_first_and_then_those_that_change(node: SingleNode) -> None:
-    """More than go into one write, and one that is created later."""
+async def test_all_markets_subscription_sends_every_ticker_and_then_changes(
+    node: SingleNode,
+) -> None:
     operator = await set_up_market(node)
     frames = CommandFrames(operator_sequence(node, operator))
     for event in range(2, 5):
@@ -166,8 +165,7 @@ def operator_sequence(node: SingleNode, operator: RawClient) -> int:
 
 
 @with_single_node(limits=GatewayLimits(ticker_ms=1))
-async def test_tickers_have_no_past_and_end_when_told(node: SingleNode) -> None:
-    """What asks for a past is malformed; after UNSUBSCRIBED nothing comes."""
+async def test_tickers_cannot_be_replayed_and_stop_after_unsubscribe(node: SingleNode) -> None:
     operator = await set_up_market(node)
     for fields in ((1, 0, 0, 5), (1, 0, 5, 0), (1, messages.WITH_DEPTH, 0, 0)):
         reader = await RawClient.connect_reader(node.port, TRADERS[1])
@@ -190,8 +188,7 @@ async def test_tickers_have_no_past_and_end_when_told(node: SingleNode) -> None:
 
 
 @with_single_node()
-async def test_a_book_waits_for_its_turn_and_not_for_who_has_gone(node: SingleNode) -> None:
-    """Who unsubscribes before the book was sent gets none; who stays gets it and what follows."""
+async def test_pending_book_snapshot_is_dropped_on_unsubscribe(node: SingleNode) -> None:
     await set_up_market(node)
     reader = await RawClient.connect_reader(node.port, TRADERS[1])
     subscribe = encode_subscribe(1, messages.ORDERS, 1, 0, 0, 0)
@@ -210,8 +207,9 @@ async def test_a_book_waits_for_its_turn_and_not_for_who_has_gone(node: SingleNo
 
 
 @with_single_node(limits=GatewayLimits(ticker_ms=1))
-async def test_after_a_snapshot_all_markets_are_listed_anew(node: SingleNode) -> None:
-    """Also those that came with it, of whose creation nobody was told."""
+async def test_all_markets_subscription_includes_markets_from_an_installed_snapshot(
+    node: SingleNode,
+) -> None:
     operator = await set_up_market(node)
     reader = await RawClient.connect_reader(node.port, TRADERS[1])
     await follow(reader, 0)

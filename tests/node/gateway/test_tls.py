@@ -1,4 +1,4 @@
-"""A client port that speaks TLS keeps every bound that it keeps without."""
+"""With TLS, the client port enforces the same limits as without."""
 
 import asyncio
 import ssl
@@ -41,7 +41,7 @@ pytestmark = pytest.mark.integration
 OURS, THEIRS = make_authority(), make_authority()
 _FOLDER = TemporaryDirectory(prefix="quorumbook-tls-")
 FILES = write_certificates(Path(_FOLDER.name) / "node", OURS, 1)
-BELIEVED = FILES / FOLDER / AUTHORITIES
+TRUSTED_CAS = FILES / FOLDER / AUTHORITIES
 CREDENTIALS = Credentials(FILES, peers=False, clients=True)
 
 
@@ -53,9 +53,10 @@ def folder() -> Iterator[None]:
 
 
 @with_single_node(tls=CREDENTIALS.clients)
-async def test_a_client_trades_given_the_authorities(node: SingleNode) -> None:
-    """The path of one file is all that it needs; without it, or with another's, it gets nowhere."""
-    async with Client([("127.0.0.1", node.port)], OPERATOR, tls=BELIEVED) as client:
+async def test_tls_client_connects_only_with_the_right_certificate_authority(
+    node: SingleNode,
+) -> None:
+    async with Client([("127.0.0.1", node.port)], OPERATOR, tls=TRUSTED_CAS) as client:
         account = (await client.admin.open_account(bytes(20), bytes(32))).result
         assert await client.queries.account(account) is not None
     other = write_certificates(FILES.parent / "other", THEIRS, 1) / FOLDER / AUTHORITIES
@@ -67,10 +68,9 @@ async def test_a_client_trades_given_the_authorities(node: SingleNode) -> None:
 
 
 @with_single_node()
-async def test_who_brings_tls_to_a_port_without_is_told(node: SingleNode) -> None:
-    """The error says what to do, whether the client opens a session or only asks."""
+async def test_tls_client_on_a_plaintext_port_gets_a_clear_error(node: SingleNode) -> None:
     brief = ClientTiming(reply=1.0, open=2.0)
-    client = Client([("127.0.0.1", node.port)], OPERATOR, tls=BELIEVED, timing=brief)
+    client = Client([("127.0.0.1", node.port)], OPERATOR, tls=TRUSTED_CAS, timing=brief)
     with pytest.raises(NotConnectedError, match="connect without `tls`"):
         await client.open()
     with pytest.raises(NotConnectedError, match="connect without `tls`"):
@@ -82,8 +82,9 @@ async def test_who_brings_tls_to_a_port_without_is_told(node: SingleNode) -> Non
     tls=CREDENTIALS.clients,
     limits=GatewayLimits(login_ms=300, connections=2, connections_reserved=1),
 )
-async def test_half_a_handshake_counts_and_ends_in_time(node: SingleNode) -> None:
-    """Silent, slow or garbled: each holds a place until the login's deadline, and no longer."""
+async def test_unfinished_tls_handshake_counts_as_a_connection_and_times_out(
+    node: SingleNode,
+) -> None:
     halves = [await asyncio.open_connection("127.0.0.1", node.port) for _ in range(3)]
     halves[1][1].write(b"\x16\x03\x01\x02\x00\x01")  # The beginning of a ClientHello.
     await wait_until(lambda: len(node.gateway._tls_listener.entering) == 3)  # type: ignore[union-attr]
@@ -97,17 +98,17 @@ async def test_half_a_handshake_counts_and_ends_in_time(node: SingleNode) -> Non
         writer.close()
     extra_writer.close()
     await wait_until(lambda: node.gateway.counters.handshakes_failed == 3)
-    RawClient.tls = client_context(BELIEVED)
+    RawClient.tls = client_context(TRUSTED_CAS)
     silent = await RawClient.connect(node.port)
     assert (await silent.read_refusal()).reason == Refusal.LOGIN_TIMED_OUT
     assert await silent.is_disconnected()
 
 
 @with_single_node(tls=CREDENTIALS.clients)
-async def test_a_crowd_of_handshakes_is_answered_one_by_one(node: SingleNode) -> None:
-    """Whoever can connect may send a thousand at once; an answer is a signature, and takes long."""
+async def test_simultaneous_tls_handshakes_start_one_per_loop_iteration(node: SingleNode) -> None:
+    """Each handshake costs a signature, and unauthenticated clients can request thousands."""
     hello, outgoing = ssl.MemoryBIO(), ssl.MemoryBIO()
-    stranger = client_context(BELIEVED).wrap_bio(hello, outgoing, server_hostname="127.0.0.1")
+    stranger = client_context(TRUSTED_CAS).wrap_bio(hello, outgoing, server_hostname="127.0.0.1")
     with suppress(ssl.SSLWantReadError):
         stranger.do_handshake()
     first = outgoing.read()
@@ -123,9 +124,9 @@ async def test_a_crowd_of_handshakes_is_answered_one_by_one(node: SingleNode) ->
 
 
 @with_single_node(tls=CREDENTIALS.clients, limits=GatewayLimits(output_bytes=65_536, linger_ms=200))
-async def test_a_reader_that_does_not_read_is_cut(node: SingleNode) -> None:
-    """What waits before and behind the encryption counts together."""
-    RawClient.tls = client_context(BELIEVED)
+async def test_slow_tls_reader_is_disconnected(node: SingleNode) -> None:
+    """The plaintext and encrypted write buffers both count toward the limit."""
+    RawClient.tls = client_context(TRUSTED_CAS)
     await set_up_market(node)
     slow = await RawClient.connect_reader(node.port, TRADERS[1])
     slow.send(encode_subscribe(1, messages.MARKET_DATA, 1, 0, 0, 0))
@@ -138,23 +139,22 @@ async def test_a_reader_that_does_not_read_is_cut(node: SingleNode) -> None:
         frames = CommandFrames(sequence)
         for _ in range(200):
             place(frames, 1, BUY_YES, 4_000, 1)
-        frames.cancel_all(1, 1, 0, 0)  # An account may have only so many orders.
+        frames.cancel_all(1, 1, 0, 0)  # Stay below the limit on open orders.
         sequence = frames.next_sequence
         trader.send(frames.take())
         await replies(trader, 201)
         assert isinstance(connection, Connection)
         if connection._transport is not None:
             assert connection._plain is not None
-            behind = connection._plain.get_write_buffer_size()
-            most = max(most, connection._transport.get_write_buffer_size() + behind)
+            buffered = connection._plain.get_write_buffer_size()
+            most = max(most, connection._transport.get_write_buffer_size() + buffered)
     assert most < 2 * 65_536
     await wait_until(lambda: node.gateway.counters.connections_open == 2)
 
 
 @with_single_node(tls=CREDENTIALS.clients, limits=GatewayLimits(pending_bytes=10_000))
-async def test_a_client_that_floods_is_not_read_until_its_commands_go(node: SingleNode) -> None:
-    """Reading pauses behind the encryption too, and nothing is lost."""
-    RawClient.tls = client_context(BELIEVED)
+async def test_flooding_tls_client_gets_backpressure_and_loses_no_command(node: SingleNode) -> None:
+    RawClient.tls = client_context(TRUSTED_CAS)
     await set_up_market(node)
     trader = await RawClient.connect_trader(node.port, TRADERS[0], window=8_192)
     frames = CommandFrames(1)
@@ -173,9 +173,10 @@ PATIENT = GatewayLimits(connections=2, connections_reserved=1, login_ms=600_000,
 
 
 @with_single_node(tls=CREDENTIALS.clients, limits=PATIENT)
-async def test_who_makes_room_is_told_and_gone_at_once(node: SingleNode) -> None:
-    """A client that never says goodbye holds no open file of a full node."""
-    RawClient.tls = client_context(BELIEVED)
+async def test_evicted_tls_connection_is_closed_without_waiting_for_the_client(
+    node: SingleNode,
+) -> None:
+    RawClient.tls = client_context(TRUSTED_CAS)
     clients = [await RawClient.connect(node.port) for _ in range(3)]
     for client in clients[1:]:
         client.writer.transport.pause_reading()  # type: ignore[attr-defined]  # So no goodbye.

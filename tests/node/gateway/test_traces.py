@@ -1,4 +1,4 @@
-"""Which commands a node traces, as a receiver of OTLP gets them."""
+"""Which commands a node traces, checked at an OTLP receiver."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -36,7 +36,7 @@ class NoTrace:
 
 @contextmanager
 def exporting(endpoint: str) -> Iterator[TraceExporter]:
-    """Send traces to `endpoint`, the last ones at the end."""
+    """Export traces to `endpoint`, and flush them on exit."""
     exporter = TraceExporter(endpoint, RESOURCE)
     exporter.start()
     try:
@@ -81,8 +81,7 @@ def spans_of(receiver: TraceReceiver, sample_ratio: float, orders: int, *traced:
     ]
 
 
-def test_a_command_is_traced_when_its_client_asks_for_it() -> None:
-    """The span belongs to the client's, and says what became of the command."""
+def test_command_with_a_trace_context_gets_a_child_span() -> None:
     with trace_receiver() as receiver:
         assert spans_of(receiver, 0, 5, 2) == [2]
         (span,) = receiver.spans
@@ -92,9 +91,7 @@ def test_a_command_is_traced_when_its_client_asks_for_it() -> None:
     assert 0 < span.start_ns <= span.end_ns
 
 
-def test_a_command_that_is_sent_again_is_traced_once() -> None:
-    """A command ahead of its turn is refused, and its trace begins when it is accepted."""
-
+def test_command_refused_for_a_sequence_gap_is_traced_only_when_accepted() -> None:
     async def trade(exporter: TraceExporter) -> None:
         async with single_node(tracer=tracer_to(exporter, 0)) as node:
             await set_up_market(node)
@@ -120,8 +117,7 @@ def test_a_command_that_is_sent_again_is_traced_once() -> None:
     assert sequences == [2, 2]  # The last one is the stored reply's.
 
 
-def test_a_part_of_the_commands_is_traced_without_being_asked() -> None:
-    """With a ratio of 1 every command has a trace of its own; with 0 none has."""
+def test_sample_ratio_controls_tracing_of_commands_without_a_context() -> None:
     with trace_receiver() as receiver:
         assert spans_of(receiver, 1, 5) == [1, 2, 3, 4, 5]
         assert len({span.trace_id for span in receiver.spans}) == len(receiver.spans)
@@ -131,17 +127,14 @@ def test_a_part_of_the_commands_is_traced_without_being_asked() -> None:
 
 
 @with_single_node()
-async def test_a_client_of_version_1_is_answered_in_it(node: SingleNode) -> None:
-    """The node offers version 2 and agrees to the older one."""
+async def test_login_with_protocol_version_1_is_accepted_as_version_1(node: SingleNode) -> None:
     client = await RawClient.connect(node.port)
     accepted = await client.login(OPERATOR)
     assert accepted is not None
     assert field_i16(accepted, ACCEPTED_VERSION) == 1
 
 
-def test_traces_that_nobody_takes_are_dropped_and_counted() -> None:
-    """Neither a receiver that fails nor one that is missing keeps a trace waiting."""
-
+def test_traces_are_dropped_and_counted_when_the_receiver_fails() -> None:
     async def trade(exporter: TraceExporter) -> None:
         async with single_node(tracer=tracer_to(exporter, 1)) as node:
             await set_up_market(node)
@@ -159,8 +152,7 @@ def test_traces_that_nobody_takes_are_dropped_and_counted() -> None:
     assert missing.dropped() > 0
 
 
-def test_clients_cannot_ask_for_more_traces_than_a_node_makes() -> None:
-    """Whoever marks every command gets some traces. The commands are executed all the same."""
+def test_traces_requested_by_clients_are_capped() -> None:
     orders = 1_000
 
     async def flood(exporter: TraceExporter) -> None:
@@ -183,8 +175,7 @@ def test_clients_cannot_ask_for_more_traces_than_a_node_makes() -> None:
     assert traced + exporter.dropped() == orders
 
 
-def test_a_node_keeps_few_traces_for_a_receiver_that_is_slow() -> None:
-    """Those that find no room are dropped at once."""
+def test_full_export_queue_drops_new_traces() -> None:
     exporter = TraceExporter("http://127.0.0.1:4318", RESOURCE)  # Without its thread.
     for _ in range(MOST_WAITING + 5):
         exporter.put(NoTrace())

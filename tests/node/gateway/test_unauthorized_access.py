@@ -1,4 +1,4 @@
-"""What a stranger, a trader or a broken peer may try to get in or to do more than it may."""
+"""Unauthorized requests at the client port, the peer port and the operator page."""
 
 import asyncio
 import struct
@@ -53,7 +53,7 @@ def signed(
 
 
 def malleated(client: RawClient) -> bytes:
-    """Return a login whose signature is another number for the same point of the curve."""
+    """Return a login with a non-canonical signature: the curve order is added to S."""
     frame = signed(client, OWNER)
     return frame[:-32] + (int.from_bytes(frame[-32:], "little") + CURVE_ORDER).to_bytes(
         32, "little"
@@ -81,8 +81,7 @@ FORGED: dict[str, Callable[[RawClient], bytes]] = {
 
 
 @with_single_node()
-async def test_a_forged_login_is_refused_counted_and_audited(node: SingleNode) -> None:
-    """Nothing of it reaches the log."""
+async def test_forged_login_is_refused_counted_and_audited(node: SingleNode) -> None:
     await set_up_market(node)
     owner = await RawClient.connect_trader(node.port, OWNER)
     index = node.venue.log_index
@@ -114,7 +113,7 @@ def written(write: Callable[[CommandFrames], None], sequence: int = 1) -> bytes:
 
 
 ORDER = written(lambda frames: place(frames, 1, BUY_YES, 4_000, 1))
-UNINVITED = {
+FORBIDDEN_FRAMES = {
     "an order": ORDER,
     "a mass cancel": written(lambda frames: frames.cancel_all(1, 0, 0, 0)),
     "an operator's command": written(lambda frames: frames.deposit(1, 1_000_000, 9)),
@@ -130,19 +129,17 @@ UNINVITED = {
 
 
 @pytest.mark.parametrize("reader", [False, True], ids=["stranger", "reader"])
-def test_only_who_logged_in_for_trade_changes_anything(*, reader: bool) -> None:
-    """Commands, log records and what only nodes say are refused, and leave no trace in the log."""
-
+def test_commands_and_node_messages_are_refused_without_a_trade_login(*, reader: bool) -> None:
     @with_single_node()
     async def run(node: SingleNode) -> None:
         await set_up_market(node)
         index = node.venue.log_index
-        for name, said in UNINVITED.items():
+        for name, data in FORBIDDEN_FRAMES.items():
             if reader:
                 client = await RawClient.connect_reader(node.port, OWNER)
             else:
                 client = await RawClient.connect(node.port)
-            client.send(said)
+            client.send(data)
             assert (await client.read_refusal()).closing, name
             assert await client.is_disconnected(), name
         assert node.venue.log_index == index
@@ -150,12 +147,11 @@ def test_only_who_logged_in_for_trade_changes_anything(*, reader: bool) -> None:
     run()
 
 
-# Traders who want more than is theirs.
+# Traders who exceed their permissions.
 
 
 @with_single_node()
-async def test_questions_about_others_are_refused(node: SingleNode) -> None:
-    """Their account, positions, orders and executions, and the list of all accounts."""
+async def test_queries_and_subscriptions_for_other_accounts_are_refused(node: SingleNode) -> None:
     await set_up_market(node)
     questions = [
         encoding.encode_query(1, subject, 2, 0, 0, 0, 0)
@@ -174,8 +170,7 @@ async def test_questions_about_others_are_refused(node: SingleNode) -> None:
 
 
 @with_single_node()
-async def test_commands_on_what_is_not_one_s_own_are_rejected(node: SingleNode) -> None:
-    """Each of an operator's commands, and each command on another's account."""
+async def test_admin_commands_and_commands_on_other_accounts_are_rejected(node: SingleNode) -> None:
     await set_up_market(node)
     trader = await RawClient.connect_trader(node.port, OWNER)
     frames = CommandFrames(1)
@@ -210,12 +205,12 @@ async def test_commands_on_what_is_not_one_s_own_are_rejected(node: SingleNode) 
 # At the port for peers.
 
 
-class Refusing(peers.Heard):
-    """Notes which peers were refused."""
+class Refusing(peers.Recorder):
+    """Also records the errors of refused peers."""
 
     def peer_refused(self, error: ConsensusError) -> None:
-        """Note it."""
-        self.said.append(type(error).__name__)
+        """Record the type of the error."""
+        self.events.append(type(error).__name__)
 
 
 HELLO = struct.Struct("<8sHHii32s32s")
@@ -233,11 +228,11 @@ def hello(
     receiver: int = 1,
     genesis: bytes = peers.ONE.genesis_hash,
 ) -> bytes:
-    """Return the first word of a peer that is right but for what is given."""
+    """Return a peer's hello frame, valid unless an argument is changed."""
     return framed(HELLO.pack(magic, version, 0, sender, receiver, bytes(32), genesis))
 
 
-FIRST_WORDS = {
+INVALID_HELLOS = {
     "HTTP": b"GET /status HTTP/1.1\r\nHost: node\r\n\r\n",
     "TLS": b"\x16\x03\x01\x02\x00\x01\x00\x01\xfc\x03\x03" + bytes(300),
     "not our protocol": hello(magic=bytes(8)),
@@ -251,7 +246,7 @@ FIRST_WORDS = {
 Prove = Callable[[bytes, bytes], bytes]
 """Makes a proof of the transcript and of the node's own proof."""
 PROOFS: dict[str, Prove] = {
-    "wrong key": lambda said, _: blake3(b"dialer" + said, key=b"x" * 32).digest(),
+    "wrong key": lambda transcript, _: blake3(b"dialer" + transcript, key=b"x" * 32).digest(),
     "zeros": lambda *_: bytes(32),
     "nothing": lambda *_: b"",
     "too short": lambda *_: bytes(31),
@@ -264,9 +259,9 @@ def at_peer_port(talk: Callable[[int, Refusing], Awaitable[None]]) -> None:
     """Run `talk` against the port of node 1."""
 
     async def run() -> None:
-        heard = Refusing()
-        async with asyncio.timeout(peers.DEADLINE), peers.node_one(heard) as port:
-            await talk(port, heard)
+        recorder = Refusing()
+        async with asyncio.timeout(peers.DEADLINE), peers.node_one(recorder) as port:
+            await talk(port, recorder)
 
     asyncio.run(run())
 
@@ -280,25 +275,21 @@ async def end_of(reader: asyncio.StreamReader) -> None:
         return
 
 
-@pytest.mark.parametrize("said", FIRST_WORDS.values(), ids=FIRST_WORDS)
-def test_who_begins_wrongly_is_no_peer(said: bytes) -> None:
-    """The connection is closed, and no peer was there."""
-
-    async def talk(port: int, heard: Refusing) -> None:
+@pytest.mark.parametrize("data", INVALID_HELLOS.values(), ids=INVALID_HELLOS)
+def test_peer_connection_with_an_invalid_hello_is_closed(data: bytes) -> None:
+    async def talk(port: int, recorder: Refusing) -> None:
         reader, writer = await asyncio.open_connection("127.0.0.1", port)
-        writer.write(said)
+        writer.write(data)
         await end_of(reader)
         writer.close()
-        assert not any("there" in one for one in heard.said)
+        assert not any("there" in one for one in recorder.events)
 
     at_peer_port(talk)
 
 
 @pytest.mark.parametrize("prove", PROOFS.values(), ids=PROOFS)
-def test_who_does_not_hold_the_key_is_no_peer(prove: Prove) -> None:
-    """Whatever is said for a proof, the node's own included."""
-
-    async def talk(port: int, heard: Refusing) -> None:
+def test_peer_without_a_valid_proof_of_the_cluster_key_is_refused(prove: Prove) -> None:
+    async def talk(port: int, recorder: Refusing) -> None:
         reader, writer = await asyncio.open_connection("127.0.0.1", port)
         writer.write(hello())
         (size,) = struct.unpack("<I", await reader.readexactly(4))
@@ -307,7 +298,7 @@ def test_who_does_not_hold_the_key_is_no_peer(prove: Prove) -> None:
         writer.write(framed(prove(blake3(hello()[4:] + body).digest(), proof)))
         await end_of(reader)
         writer.close()
-        assert heard.said == ["PeerRefusedError"]
+        assert recorder.events == ["PeerRefusedError"]
 
     at_peer_port(talk)
 
@@ -330,15 +321,15 @@ BROKEN: dict[str, Callable[[PeerWire, PeerWire], bytes]] = {
 
 
 @pytest.mark.parametrize("say", BROKEN.values(), ids=BROKEN)
-def test_a_peer_that_breaks_the_protocol_is_cut(say: Callable[[PeerWire, PeerWire], bytes]) -> None:
-    """It holds the key and was let in."""
-
-    async def talk(port: int, heard: Refusing) -> None:
-        _, first, other = await peers.enter(port, 3)
-        reader, writer, wire = await peers.enter(port, 2)
-        writer.write(say(wire, other))
+def test_authenticated_peer_that_sends_an_invalid_frame_is_disconnected(
+    encode: Callable[[PeerWire, PeerWire], bytes],
+) -> None:
+    async def talk(port: int, recorder: Refusing) -> None:
+        _, first, other = await peers.connect_as(port, 3)
+        reader, writer, wire = await peers.connect_as(port, 2)
+        writer.write(encode(wire, other))
         await end_of(reader)
-        assert "WireError" in heard.said
+        assert "WireError" in recorder.events
         for one in (first, writer):
             one.close()
 
@@ -349,9 +340,8 @@ def test_a_peer_that_breaks_the_protocol_is_cut(say: Callable[[PeerWire, PeerWir
 
 
 @pytest.mark.parametrize("method", ["POST", "PUT", "DELETE", "PATCH", "OPTIONS", "TRACE"])
-def test_the_page_only_reads(method: str) -> None:
-    """Whatever it is asked to do."""
-    assert asked(method, "/status") >= 400
+def test_operator_page_refuses_methods_other_than_reads(method: str) -> None:
+    assert status_of(method, "/status") >= 400
 
 
 @pytest.mark.parametrize(
@@ -365,12 +355,11 @@ def test_the_page_only_reads(method: str) -> None:
         "/status;a",
     ],
 )
-def test_the_page_gives_no_files(target: str) -> None:
-    """Nor pages by almost their name."""
-    assert asked("GET", target) >= 400
+def test_operator_page_serves_no_files_or_unknown_paths(target: str) -> None:
+    assert status_of("GET", target) >= 400
 
 
-def asked(method: str, target: str) -> int:
+def status_of(method: str, target: str) -> int:
     """Return the status with which a page answers."""
     page = OperatorPage("127.0.0.1", 0, readings)
     page.start()

@@ -1,4 +1,4 @@
-"""What clients have not read is bounded over all of them, and whoever reads has nothing to fear."""
+"""The total of unread output is limited. Clients that read are never disconnected for it."""
 
 import asyncio
 from types import SimpleNamespace
@@ -13,21 +13,19 @@ from quorumbook.node.gateway.unread_output import UnreadOutput
 
 
 class Client:
-    """A connection for which `waiting_bytes` wait."""
+    """A fake connection with `waiting_bytes` of unread output."""
 
     def __init__(self) -> None:
-        """Have read everything."""
+        """Start with no unread output."""
         self.waiting_bytes = 0
         self.is_cut = False
 
     def abort(self) -> None:
-        """Note that it was cut."""
+        """Record the disconnection."""
         self.is_cut = True
 
 
-def test_those_for_whom_most_waits_are_cut() -> None:
-    """One that has read since counts for nothing, and no more are cut than it takes."""
-
+def test_client_with_the_most_unread_output_is_disconnected_first() -> None:
     async def run() -> list[bool]:
         output = UnreadOutput(asyncio.get_running_loop(), 1_000)
         clients = [Client() for _ in range(5)]
@@ -50,24 +48,24 @@ def test_those_for_whom_most_waits_are_cut() -> None:
 
 
 class Transport:
-    """Takes nothing."""
+    """A fake transport that buffers everything and sends nothing."""
 
     def __init__(self) -> None:
         """Hold nothing yet."""
         self.size = 0
 
     def write(self, data: bytes) -> None:
-        """Hold it."""
+        """Count the bytes as buffered."""
         self.size += len(data)
 
     def get_write_buffer_size(self) -> int:
-        """Tell how much is held."""
+        """Return the number of buffered bytes."""
         return self.size
 
 
 @pytest.mark.parametrize("is_encrypted", [False, True])
-def test_market_data_counts_where_each_reader_has_a_copy(*, is_encrypted: bool) -> None:
-    """A follower's share of it is one piece of memory for all, unless it is encrypted for each."""
+def test_shared_market_data_counts_as_unread_output_only_with_tls(*, is_encrypted: bool) -> None:
+    """Plaintext subscribers share one buffer; with TLS each has its own encrypted copy."""
 
     async def run() -> int:
         loop = asyncio.get_running_loop()

@@ -1,4 +1,4 @@
-"""The HTTP page, asked as monitoring, load balancers and people ask."""
+"""The node's HTTP page, as monitoring systems, load balancers and people use it."""
 
 import gzip
 import json
@@ -32,7 +32,7 @@ def ask(
     """Return the status, the headers and the body of an answer."""
     connection = HTTPConnection(host, page.port, timeout=30)
     connection.request(
-        method, target, headers={name.replace("_", "-"): said for name, said in headers.items()}
+        method, target, headers={name.replace("_", "-"): value for name, value in headers.items()}
     )
     answer = connection.getresponse()
     body = answer.read()
@@ -41,7 +41,7 @@ def ask(
 
 
 @pytest.mark.parametrize("path", ["/metrics", "/status", "/healthz", "/readyz", "/livez", "/no"])
-def test_head_gives_the_headers_of_get_and_no_body(page: OperatorPage, path: str) -> None:
+def test_head_returns_the_headers_of_get_and_no_body(page: OperatorPage, path: str) -> None:
     """Load balancers check health with HEAD."""
     status, headers, body = ask(page, path)
     head_status, head_headers, nothing = ask(page, path, "HEAD")
@@ -54,22 +54,21 @@ def test_head_gives_the_headers_of_get_and_no_body(page: OperatorPage, path: str
 @pytest.mark.parametrize(
     "target", ["/status/", "/status?pretty=1", "/status/?", "http://node-1:7412/status"]
 )
-def test_a_slash_or_a_query_changes_nothing(page: OperatorPage, target: str) -> None:
-    """People and proxies add them."""
+def test_trailing_slash_query_string_and_absolute_url_are_accepted(
+    page: OperatorPage, target: str
+) -> None:
     status, _, body = ask(page, target)
 
     assert (status, json.loads(body)["node"]) == (200, 1)
 
 
-def test_a_target_that_is_no_address_is_refused(page: OperatorPage) -> None:
-    """It does not end in a traceback in the node's last words."""
+def test_malformed_request_target_gets_400(page: OperatorPage) -> None:
     with socket.create_connection(("127.0.0.1", page.port), timeout=30) as connection:
         connection.sendall(b"GET http://[::1/status HTTP/1.0\r\n\r\n")
         assert connection.recv(64).startswith(b"HTTP/1.1 400 ")
 
 
-def test_the_request_decides_format_and_compression(page: OperatorPage) -> None:
-    """Prometheus asks for OpenMetrics and gzip; a person with curl gets plain text."""
+def test_accept_headers_select_the_metrics_format_and_compression(page: OperatorPage) -> None:
     _, plain, text = ask(page, "/metrics")
     _, asked, packed = ask(page, "/metrics", Accept=PROMETHEUS, Accept_Encoding="gzip")
 
@@ -81,8 +80,7 @@ def test_the_request_decides_format_and_compression(page: OperatorPage) -> None:
     assert gzip.decompress(packed).endswith(b"# EOF\n")
 
 
-def test_some_metrics_can_be_asked_for_by_name(page: OperatorPage) -> None:
-    """As with any exporter that uses the client library."""
+def test_metrics_can_be_filtered_by_name(page: OperatorPage) -> None:
     _, _, text = ask(page, "/metrics?name[]=quorumbook_term&name[]=process_open_fds")
     names = {line.split("{")[0] for line in text.decode().splitlines() if line[0] != "#"}
 
@@ -93,8 +91,7 @@ def test_some_metrics_can_be_asked_for_by_name(page: OperatorPage) -> None:
     ("host", "answering"),
     [("::1", ["::1"]), ("::", ["::1", "127.0.0.1"]), ("0.0.0.0", ["127.0.0.1"])],  # noqa: S104
 )
-def test_the_page_answers_at_every_address_of_its_host(host: str, answering: list[str]) -> None:
-    """IPv6 works like IPv4, and `::` means all addresses of both."""
+def test_http_page_listens_on_every_address_of_its_host(host: str, answering: list[str]) -> None:
     page = OperatorPage(host, 0, readings)
     page.start()
     try:
@@ -103,8 +100,7 @@ def test_the_page_answers_at_every_address_of_its_host(host: str, answering: lis
         page.stop()
 
 
-def test_who_connects_and_says_nothing_shuts_nobody_out(page: OperatorPage) -> None:
-    """Silent and half-open connections take a few places at most, and make room."""
+def test_idle_http_connections_are_evicted_for_new_ones(page: OperatorPage) -> None:
     connections = [
         socket.create_connection(("127.0.0.1", page.port), timeout=30)
         for _ in range(4 * MOST_CONNECTIONS)
@@ -121,8 +117,7 @@ def test_who_connects_and_says_nothing_shuts_nobody_out(page: OperatorPage) -> N
     assert (status, ended) == (200, 3 * MOST_CONNECTIONS)
 
 
-def test_a_scraper_keeps_its_connection_between_two_scrapes(page: OperatorPage) -> None:
-    """One connection serves many requests, also when others come and go."""
+def test_scraper_keeps_its_connection_between_scrapes(page: OperatorPage) -> None:
     scraper = HTTPConnection("127.0.0.1", page.port, timeout=30)
     for _ in range(2 * MOST_CONNECTIONS):
         scraper.request("GET", "/healthz")

@@ -1,4 +1,4 @@
-"""What to read of a file whose zeros at the end a running node writes over."""
+"""How much to read of a zero-padded file while a running node writes to it."""
 
 from pathlib import Path
 
@@ -9,8 +9,9 @@ from quorumbook.node.telemetry.live_file import settled_size
 
 @pytest.mark.parametrize("written", [b"", b"x", b"record\0\0record", b"r" * 100_000])
 @pytest.mark.parametrize("zeros", [0, 1, 65_536, 200_001])
-def test_reading_ends_where_the_zeros_begin(tmp_path: Path, written: bytes, zeros: int) -> None:
-    """Whatever is written behind that place meanwhile is left to the next reader."""
+def test_settled_size_excludes_trailing_zero_padding(
+    tmp_path: Path, written: bytes, zeros: int
+) -> None:
     path = tmp_path / "segment"
     path.write_bytes(written + bytes(zeros))
     with path.open("rb") as file:

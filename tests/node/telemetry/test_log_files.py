@@ -1,4 +1,4 @@
-"""Log and audit files, whatever rotates them and whatever users have written into them."""
+"""Log and audit files: rotation, durability, full disks and escaping of users' text."""
 
 import json
 import os
@@ -36,8 +36,8 @@ uvloop.run(wait())
 
 
 @pytest.mark.parametrize("number", [signal.SIGHUP, signal.SIGUSR1])
-def test_a_signal_after_a_rename_begins_a_new_log(tmp_path: Path, number: int) -> None:
-    """What logrotate does at midnight: the node goes on, and its log is where people look."""
+def test_signal_after_a_rename_reopens_the_log(tmp_path: Path, number: int) -> None:
+    """This is how logrotate rotates a log."""
     log = tmp_path / LOG_FILE
     command = [sys.executable, "-c", NODE, str(tmp_path)]
     with subprocess.Popen(
@@ -60,8 +60,8 @@ def test_a_signal_after_a_rename_begins_a_new_log(tmp_path: Path, number: int) -
     assert (tmp_path / "node.jsonl-20261221").read_bytes() == b""
 
 
-def test_a_log_can_be_the_output_of_a_container(tmp_path: Path) -> None:
-    """A link to /dev/stdout, as images of other servers have, shows the log in `docker logs`."""
+def test_log_can_be_a_symlink_to_stdout(tmp_path: Path) -> None:
+    """Container images use such a link to show the log in `docker logs`."""
     (tmp_path / LOG_FILE).symlink_to("/dev/stdout")
     command = [sys.executable, "-c", NODE, str(tmp_path)]
     done = subprocess.run(command, cwd=ROOT, input="\n", capture_output=True, text=True, check=True)
@@ -69,8 +69,7 @@ def test_a_log_can_be_the_output_of_a_container(tmp_path: Path) -> None:
     assert json.loads(done.stdout.splitlines()[1])["event"] == "node_stopped"
 
 
-def test_a_log_follows_its_name_without_a_signal(tmp_path: Path) -> None:
-    """Renamed, removed or replaced: the next line is in the file that has the name."""
+def test_renamed_or_deleted_log_is_reopened_without_a_signal(tmp_path: Path) -> None:
     log = tmp_path / LOG_FILE
     file = LogFile(tmp_path)
     file.write(b"one\n")
@@ -89,8 +88,7 @@ def test_a_log_follows_its_name_without_a_signal(tmp_path: Path) -> None:
     assert (tmp_path / "newer").read_bytes() == b"three\n"
 
 
-def test_a_log_that_was_copied_and_truncated_begins_again(tmp_path: Path) -> None:
-    """No hole before the next line, and no rotation before the file is full again."""
+def test_externally_truncated_log_restarts_without_a_hole_or_rotation(tmp_path: Path) -> None:
     file = LogFile(tmp_path, rotate_at_bytes=20)
     for _ in range(5):
         file.write(b"ten bytes\n")
@@ -104,16 +102,14 @@ def test_a_log_that_was_copied_and_truncated_begins_again(tmp_path: Path) -> Non
 
 
 @pytest.mark.skipif(not Path("/dev/full").exists(), reason="there is no /dev/full")
-def test_a_line_that_the_disk_does_not_take_harms_nobody(tmp_path: Path) -> None:
-    """The log may lie on a disk of its own, whose journal has room."""
+def test_log_write_to_a_full_disk_does_not_raise(tmp_path: Path) -> None:
     (tmp_path / LOG_FILE).symlink_to("/dev/full")
     file = LogFile(tmp_path)
     file.write(b"lost\n")
     file.close()
 
 
-def test_a_line_is_harmless_in_a_terminal_and_whole_for_a_program() -> None:
-    """Nothing that clears the screen, colours, turns or hides text is in the bytes."""
+def test_log_line_escapes_control_characters_and_round_trips_as_json() -> None:
     line = json_line({"event": "market_created", "name": f"Zürich {HOSTILE} 🎲"}, repr)
     shown = line.decode()
 
@@ -122,15 +118,13 @@ def test_a_line_is_harmless_in_a_terminal_and_whole_for_a_program() -> None:
     assert [one for one in shown if not one.isprintable()] == []
 
 
-def test_a_line_takes_whatever_a_string_or_number_holds() -> None:
-    """Names of files that are not UTF-8, and numbers of more than 64 bits."""
+def test_log_line_accepts_surrogates_bytes_and_large_integers() -> None:
     line = json_line({"file": "a\udcff\x1b", "amount": 1 << 70, "key": b"\x01"}, repr)
 
     assert json.loads(line) == {"file": "a\udcff\x1b", "amount": 1 << 70, "key": repr(b"\x01")}
 
 
-def test_an_audit_with_hostile_text_is_harmless_and_verifies(tmp_path: Path) -> None:
-    """The hashes cover the lines as they are written."""
+def test_audit_line_escapes_control_characters_and_still_verifies(tmp_path: Path) -> None:
     file = AuditFile(tmp_path, 1 << 20)
     file.append([{"time_ms": 1, "event": "peer_refused", "reason": HOSTILE}])
     file.close()
@@ -141,10 +135,9 @@ def test_an_audit_with_hostile_text_is_harmless_and_verifies(tmp_path: Path) -> 
     assert [one for one in content if not one.isprintable() and one != "\n"] == []
 
 
-def test_the_name_of_a_new_audit_file_is_durable(
+def test_directory_is_synced_when_an_audit_file_is_created(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Its folder is synced before the first line counts as written."""
     synced: list[Path] = []
     sync = os.fsync
 
@@ -165,8 +158,9 @@ def test_the_name_of_a_new_audit_file_is_durable(
     assert synced == [folder]
 
 
-def test_the_name_of_a_new_log_is_durable(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Its folder is synced, and whoever writes a line does not wait for that."""
+def test_directory_of_a_new_log_file_is_synced_in_another_thread(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     synced: SimpleQueue[tuple[Path, int]] = SimpleQueue()
     sync = os.fsync
 
@@ -183,10 +177,10 @@ def test_the_name_of_a_new_log_is_durable(tmp_path: Path, monkeypatch: pytest.Mo
     file.close()
 
 
-def test_logs_and_audit_leave_the_journal_its_room(
+def test_nearly_full_disk_drops_log_and_audit_lines_but_keeps_errors(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Lines are dropped and counted while the disk is nearly full, but errors are written."""
+    """The remaining space is reserved for the journal."""
     room = [0]
     for module in (logs, audit_file):
         monkeypatch.setattr(module, "room_for_others", lambda _folder: room[0])

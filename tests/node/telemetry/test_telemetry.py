@@ -34,7 +34,7 @@ from tests.support.paths import ROOT
 
 
 def readings(leader: int = 1) -> Readings:
-    """Return what a busy leader would say of itself."""
+    """Return sample readings of a busy leader."""
     stages = StageClock(lambda: 0)
     stages.histograms["total"].observe(1_500)
     return Readings(
@@ -52,8 +52,7 @@ def readings(leader: int = 1) -> Readings:
     )
 
 
-def test_a_histogram_counts_every_value_once() -> None:
-    """No value is lost, however long or negative it is."""
+def test_histogram_counts_negative_and_huge_values() -> None:
     histogram = Histogram()
     for value in (-5, 0, 1, 2, 1_000, 1 << 60):
         histogram.observe(value)
@@ -63,8 +62,7 @@ def test_a_histogram_counts_every_value_once() -> None:
     assert histogram.counts[BUCKETS - 1] == 1
 
 
-def test_a_quantile_is_never_below_the_value_and_at_most_twice_it() -> None:
-    """What an operator reads is a safe bound."""
+def test_histogram_quantile_overestimates_by_at_most_a_factor_of_two() -> None:
     histogram = Histogram()
     for value in range(1, 1_001):
         histogram.observe(value)
@@ -73,8 +71,7 @@ def test_a_quantile_is_never_below_the_value_and_at_most_twice_it() -> None:
     assert 990 <= histogram.quantile(0.99) <= 1_980
 
 
-def test_buckets_grow_and_end_in_infinity() -> None:
-    """Prometheus gets cumulative buckets."""
+def test_exported_buckets_are_cumulative_and_end_with_infinity() -> None:
     histogram = Histogram()
     for value in (1, 3, 3, 900):
         histogram.observe(value)
@@ -85,8 +82,7 @@ def test_buckets_grow_and_end_in_infinity() -> None:
     assert total == 907
 
 
-def test_stages_are_timed_only_for_groups_that_were_proposed_here() -> None:
-    """A follower's groups have no waiting time; lost proposals are skipped."""
+def test_quorum_latency_is_measured_only_for_entries_proposed_by_this_node() -> None:
     now_ns = count(1_000, 1_000)
     stages = StageClock(lambda: next(now_ns))
     stages.proposed(100, 0)
@@ -104,8 +100,7 @@ def test_stages_are_timed_only_for_groups_that_were_proposed_here() -> None:
     assert stages.group_commands.count == 2
 
 
-def test_every_stage_is_exposed() -> None:
-    """What is measured can be seen."""
+def test_every_latency_stage_is_exported() -> None:
     registry = CollectorRegistry()
     registry.register(NodeCollector(readings))
     families = {
@@ -117,8 +112,7 @@ def test_every_stage_is_exposed() -> None:
     assert stages == set(STAGES)
 
 
-def test_labels_are_codes_and_peers_and_the_cluster() -> None:
-    """Two clusters in one Prometheus can be told apart; markets are never labels."""
+def test_every_series_has_a_cluster_label_and_no_market_label() -> None:
     registry = CollectorRegistry()
     registry.register(NodeCollector(readings))
     text = generate_latest(registry).decode()
@@ -133,7 +127,7 @@ def test_labels_are_codes_and_peers_and_the_cluster() -> None:
     assert [line for line in series if cluster not in line] == []
 
 
-def test_every_series_exists_before_it_counts_anything() -> None:
+def test_every_series_is_exported_before_its_first_increment() -> None:
     """A counter that first appears with the value 1 has no rate, and raises no alert."""
     idle, busy = readings(), readings()
     idle.venue.rejections.clear()
@@ -154,8 +148,7 @@ def test_every_series_exists_before_it_counts_anything() -> None:
     ]
 
 
-def test_a_slow_bucket_names_a_trace() -> None:
-    """OpenMetrics has the last trace of each bucket that has one, with a value of that bucket."""
+def test_latency_bucket_has_its_last_trace_as_an_exemplar() -> None:
     now_ns = [0]
     stages = StageClock(lambda: now_ns[0])
     trace_id = "4bf92f3577b34da6a3ce929d0e0e4736"
@@ -184,8 +177,7 @@ def test_a_slow_bucket_names_a_trace() -> None:
         assert float(exemplar.timestamp) == 1_700_000_000
 
 
-def test_the_page_of_metrics_documents_exactly_those_that_exist() -> None:
-    """Documentation and collector cannot drift apart."""
+def test_metrics_page_documents_exactly_the_exported_metrics() -> None:
     text = (ROOT / "docs" / "metrics.md").read_text()
     documented = set(re.findall(r"^\| `(quorumbook_[a-z_]+)`", text, re.MULTILINE))
 
@@ -193,8 +185,7 @@ def test_the_page_of_metrics_documents_exactly_those_that_exist() -> None:
 
 
 @pytest.mark.integration
-def test_the_page_serves_metrics_status_and_health() -> None:
-    """Three addresses answer, anything else is told what there is."""
+def test_http_page_serves_metrics_status_and_health() -> None:
     page = OperatorPage("127.0.0.1", 0, readings)
     page.start()
     try:
@@ -225,8 +216,7 @@ def test_the_page_serves_metrics_status_and_health() -> None:
 
 
 @pytest.mark.integration
-def test_a_node_without_a_leader_is_not_healthy() -> None:
-    """A balancer stops asking a node that knows no leader."""
+def test_node_without_a_leader_is_unhealthy() -> None:
     page = OperatorPage("127.0.0.1", 0, lambda: readings(leader=0))
     page.start()
     try:
@@ -240,8 +230,7 @@ def test_a_node_without_a_leader_is_not_healthy() -> None:
     assert status == 503
 
 
-def test_a_log_line_is_one_json_object_with_the_node(tmp_path: Path) -> None:
-    """Machines can read the log, and tell the nodes apart."""
+def test_log_line_is_a_json_object_with_the_node_number(tmp_path: Path) -> None:
     configure_logs(tmp_path, "info", 2)
     try:
         structlog.get_logger().info("snapshot_saved", index=7, key=b"\x01")
@@ -256,8 +245,7 @@ def test_a_log_line_is_one_json_object_with_the_node(tmp_path: Path) -> None:
     assert json.loads(lines[0])["node"] == 2
 
 
-def test_a_log_that_grows_is_rotated_while_it_runs(tmp_path: Path) -> None:
-    """Two files at most, whole lines in each, and none of the newest lost."""
+def test_log_is_rotated_at_its_size_limit_and_two_files_are_kept(tmp_path: Path) -> None:
     lines = [f"line {number:03}\n".encode() for number in range(100)]
     file = LogFile(tmp_path, rotate_at_bytes=90)
     for line in lines[:50]:
@@ -275,8 +263,7 @@ def test_a_log_that_grows_is_rotated_while_it_runs(tmp_path: Path) -> None:
     assert older.read_bytes() + newer.read_bytes() == b"".join(lines[-20:])
 
 
-def test_a_log_that_cannot_be_rotated_goes_on(tmp_path: Path) -> None:
-    """Whatever stands in the way of a new file, a line is not lost and the node not harmed."""
+def test_failed_log_rotation_loses_no_line(tmp_path: Path) -> None:
     (tmp_path / "node.jsonl.1").mkdir()
     file = LogFile(tmp_path, rotate_at_bytes=10)
     for _ in range(5):

@@ -42,7 +42,7 @@ def send(sender: Sender) -> None:
         sender.close()
 
 
-def test_both_senders_send_the_same_spans(
+def test_opentelemetry_and_built_in_senders_send_the_same_spans(
     receiver: TraceReceiver, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     send(open_sender(receiver.endpoint, RESOURCE))
@@ -52,7 +52,7 @@ def test_both_senders_send_the_same_spans(
     assert receiver.spans[:2] == receiver.spans[2:]
 
 
-def test_the_environment_names_receiver_token_and_service(
+def test_otel_variables_set_endpoint_token_and_service_name(
     receiver: TraceReceiver, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     receiver.authorization = "Bearer secret"
@@ -65,13 +65,13 @@ def test_the_environment_names_receiver_token_and_service(
     assert receiver.spans[0].resource == {"service.name": "exchange", "node": 2}
 
 
-def test_a_request_is_retried_while_the_receiver_is_busy(receiver: TraceReceiver) -> None:
+def test_trace_export_is_retried_after_a_503(receiver: TraceReceiver) -> None:
     receiver.first_statuses = [503]
     send(open_sender(receiver.endpoint, RESOURCE))
     assert [span.name for span in receiver.spans] == ["PLACE", "apply"]
 
 
-def test_a_malformed_token_is_reported_but_not_logged(
+def test_malformed_otel_header_is_reported_without_logging_the_token(
     receiver: TraceReceiver, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("OTEL_EXPORTER_OTLP_HEADERS", "Authorization: Bearer secret")
@@ -81,7 +81,7 @@ def test_a_malformed_token_is_reported_but_not_logged(
     assert "secret" not in str(logs)
 
 
-def test_variables_are_not_ignored_in_silence_without_the_exporter(
+def test_otel_variables_are_reported_when_the_exporter_is_not_installed(
     receiver: TraceReceiver, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     uninstall_exporter(monkeypatch)
@@ -93,7 +93,7 @@ def test_variables_are_not_ignored_in_silence_without_the_exporter(
     assert logs[0]["variables"] == ["OTEL_EXPORTER_OTLP_ENDPOINT"]
 
 
-def test_the_environment_turns_tracing_on_and_off(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_otel_variables_turn_tracing_on_and_off(monkeypatch: pytest.MonkeyPatch) -> None:
     assert not is_tracing_on("")
     monkeypatch.setenv("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", "http://127.0.0.1:4318/v1/traces")
     assert is_tracing_on("")

@@ -18,7 +18,7 @@ COMMANDS = [Link(bytes([number]) * 16, bytes([number]) * 8) for number in range(
 
 
 class WatchedVenue(BoundVenue):
-    """A venue after whose log entries batches are looked for, as on a node."""
+    """A venue that checks for settlement batches after each log entry, as a node does."""
 
     def __init__(self, batches: TracedBatches) -> None:
         self.batches = batches
@@ -30,8 +30,7 @@ class WatchedVenue(BoundVenue):
         return applied
 
 
-def test_a_batch_in_the_vault_links_to_its_traced_commands() -> None:
-    """Each batch has those since the one before, and says which log entries it covers."""
+def test_settlement_span_links_to_the_commands_since_the_previous_batch() -> None:
     with trace_receiver() as receiver:
         exporter = TraceExporter(receiver.endpoint, {})
         exporter.start()

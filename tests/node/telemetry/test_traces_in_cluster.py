@@ -76,8 +76,9 @@ def stages_of(receiver: TraceReceiver, trace_id: str) -> dict[str, ReceivedSpan]
 
 
 @pytest.mark.parametrize("trace_id", TRACE_IDS)
-def test_a_request_is_followed_to_its_reply(cluster: TracedCluster, trace_id: str) -> None:
-    """The command's span is below the request's, and its stages follow each other."""
+def test_web_order_has_a_child_span_with_consecutive_stages(
+    cluster: TracedCluster, trace_id: str
+) -> None:
     spans = stages_of(cluster.receiver, trace_id)
     command = next(span for name, span in spans.items() if name.startswith("PLACE"))
     stages = [spans[name] for name in ("waiting", "quorum", "apply", "reply")]
@@ -96,15 +97,13 @@ def test_a_request_is_followed_to_its_reply(cluster: TracedCluster, trace_id: st
     assert sum(span.end_ns <= spans["quorum"].end_ns for span in journals) >= QUORUM
 
 
-def test_commands_of_a_synchronous_client_are_traced(cluster: TracedCluster) -> None:
-    """They are sent in another thread, and belong to the caller's span all the same."""
+def test_sync_client_propagates_the_callers_trace_context(cluster: TracedCluster) -> None:
     (span,) = cluster.receiver.wait_for("MARKET_CREATE")
 
     assert (span.trace_id.hex(), span.parent.hex()) == (OPERATOR_TRACE_ID, SPAN_ID)
 
 
-def test_a_settled_batch_links_to_its_commands(cluster: TracedCluster) -> None:
-    """Both orders are in the batch that has their shares."""
+def test_settled_batch_links_to_its_commands(cluster: TracedCluster) -> None:
     batches = cluster.receiver.wait_for("settlement batch")
     commands = [span for span in cluster.receiver.spans if span.name.startswith("PLACE")]
 
@@ -113,8 +112,7 @@ def test_a_settled_batch_links_to_its_commands(cluster: TracedCluster) -> None:
     assert linked >= {(span.trace_id, span.span_id) for span in commands}
 
 
-def test_slow_buckets_name_traces(cluster: TracedCluster) -> None:
-    """The leader's OpenMetrics page has a trace of ours beside a bucket."""
+def test_openmetrics_page_has_trace_exemplars(cluster: TracedCluster) -> None:
     pages = []
     for member in cluster.terminal.deployment.members:
         connection = HTTPConnection(member.host, member.http_port, timeout=60)

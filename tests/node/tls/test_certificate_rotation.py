@@ -1,4 +1,4 @@
-"""Certificates and their authority are replaced while the nodes that use them run on."""
+"""Certificates, their authority and the cluster key are replaced while nodes run."""
 
 import asyncio
 import json
@@ -66,8 +66,9 @@ class Deployed(ThreeReplicas):
         return await super().start(node, tls=found.peers, cluster_keys=keys, **options)
 
 
-def test_no_step_of_a_rotation_parts_the_nodes(tmp_path: Path, deployment: Deployment) -> None:
-    """After each, a node that connects anew is let in by nodes that never stopped."""
+def test_restarted_node_reconnects_after_every_rotation_step(
+    tmp_path: Path, deployment: Deployment
+) -> None:
     first = cluster_keys(deployment)
 
     async def play() -> None:
@@ -76,8 +77,8 @@ def test_no_step_of_a_rotation_parts_the_nodes(tmp_path: Path, deployment: Deplo
         for node in (1, 2, 3):
             await cluster.start(node)
         for step in STEPS:
-            code, said = await asyncio.to_thread(keys, deployment, "rotate", *step)
-            assert code == 0, said
+            code, output = await asyncio.to_thread(keys, deployment, "rotate", *step)
+            assert code == 0, output
             await cluster.stop(3)
             await cluster.start(3)
             await wait_until(lambda: cluster.machines[3].replica.connected_peers == [1, 2])
@@ -88,16 +89,15 @@ def test_no_step_of_a_rotation_parts_the_nodes(tmp_path: Path, deployment: Deplo
         assert not any(count for counts in refusals for count in counts.values())
 
     uvloop.run(play())
-    (last,) = set(cluster_keys(deployment))  # The same for all, and another than at first.
+    (last,) = set(cluster_keys(deployment))  # All nodes have the same new key.
     assert len(last) == 32
     assert last not in first
 
 
-@pytest.mark.parametrize("behind", [1, 2, 3])
-def test_a_key_is_believed_by_nodes_that_are_a_step_behind(
-    deployment: Deployment, behind: int
+@pytest.mark.parametrize("newer", [1, 2, 3])
+def test_nodes_one_rotation_step_apart_share_a_cluster_key(
+    deployment: Deployment, newer: int
 ) -> None:
-    """Steps reach the nodes one after the other: whoever dials, they find a key in common."""
     key = ClusterKey(deployment.root, deployment.members)
     held = [cluster_keys(deployment)[0]]
     for step in (key.announce, key.switch, key.drop):
@@ -106,7 +106,7 @@ def test_a_key_is_believed_by_nodes_that_are_a_step_behind(
         held.append(cluster_keys(deployment)[0])
     assert [len(keys) for keys in held] == [32, 64, 64, 32]
 
-    for dials, listens in ((behind, behind - 1), (behind - 1, behind)):
+    for dials, listens in ((newer, newer - 1), (newer - 1, newer)):
         dialer = Handshake(holder(2, held[dials]), 1, urandom)
         listener = Handshake(holder(1, held[listens]), None, urandom)
         listener.receive(dialer.receive(listener.receive(dialer.start())))
@@ -114,8 +114,7 @@ def test_a_key_is_believed_by_nodes_that_are_a_step_behind(
         assert listener.keys is not None
 
 
-def test_the_steps_have_an_order(deployment: Deployment) -> None:
-    """One out of turn changes nothing, and says which comes first."""
+def test_rotation_step_out_of_order_is_refused(deployment: Deployment) -> None:
     certificates = Certificates(deployment.root, deployment.members)
     before = certificates.shown()
     for early in (certificates.switch, certificates.drop):
@@ -127,9 +126,8 @@ def test_the_steps_have_an_order(deployment: Deployment) -> None:
         certificates.announce()
 
 
-def test_all_that_is_made_belongs_to_its_owner_and_is_never_printed(deployment: Deployment) -> None:
-    """Files have mode 0600 in folders of 0700; what is shown is names, ends and fingerprints."""
-    said = "".join(keys(deployment, "rotate", *step)[1] for step in STEPS)
+def test_private_keys_are_owner_only_and_never_printed(deployment: Deployment) -> None:
+    output = "".join(keys(deployment, "rotate", *step)[1] for step in STEPS)
     code, shown = keys(deployment, "show", "--certificates", "--json")
     folders = [deployment.root / "authority", *deployment.root.glob("node-*/tls")]
     files = [file for folder in folders for file in folder.iterdir()]
@@ -137,7 +135,7 @@ def test_all_that_is_made_belongs_to_its_owner_and_is_never_printed(deployment: 
     assert code == 0
     assert {stat.S_IMODE(folder.stat().st_mode) for folder in folders} == {0o700}
     assert {stat.S_IMODE(file.stat().st_mode) for file in files} == {0o600}
-    assert "PRIVATE" not in said + shown
+    assert "PRIVATE" not in output + shown
     assert [one["name"] for one in json.loads(shown)][:3] == [
         "authority/authority",
         "node-1/tls/peers",
@@ -145,8 +143,8 @@ def test_all_that_is_made_belongs_to_its_owner_and_is_never_printed(deployment: 
     ]
 
 
-def test_keys_change_while_a_node_s_folder_is_lost(deployment: Deployment) -> None:
-    """A stolen key cannot wait for a new disk; the lost node gets the new ones afterwards."""
+def test_keys_can_be_rotated_while_a_node_folder_is_missing(deployment: Deployment) -> None:
+    """Replacing a stolen key cannot wait for a new disk."""
     before = cluster_keys(deployment)[0]
     shutil.rmtree(deployment.folder(3))
     codes = [keys(deployment, "rotate", *step)[0] for step in STEPS]
@@ -158,35 +156,33 @@ def test_keys_change_while_a_node_s_folder_is_lost(deployment: Deployment) -> No
     assert not deployment.folder(3).exists()
 
 
-def test_what_is_missing_is_made_and_the_rest_left_alone(deployment: Deployment) -> None:
-    """After a lost disk a node gets new certificates; without them it does not start."""
+def test_missing_certificates_are_issued_and_existing_ones_kept(deployment: Deployment) -> None:
     kept = (deployment.folder(1) / FOLDER / PEERS).read_bytes()
     for file in (deployment.folder(2) / FOLDER).iterdir():
         file.unlink()
     with pytest.raises(CredentialsError, match="quorumbook keys issue-certificates"):
         Credentials(deployment.folder(2), peers=True, clients=False)
-    code, said = keys(deployment, "make", "--json")
+    code, output = keys(deployment, "make", "--json")
 
-    assert (code, len(json.loads(said)["made"])) == (0, 1)
+    assert (code, len(json.loads(output)["made"])) == (0, 1)
     assert Credentials(deployment.folder(2), peers=True, clients=True).peers is not None
     assert (deployment.folder(1) / FOLDER / PEERS).read_bytes() == kept
 
 
-def test_no_second_authority_is_made_beside_the_first(deployment: Deployment) -> None:
-    """Its key may be kept elsewhere: whom a new one certified would be shut out by all others."""
+def test_missing_authority_is_not_replaced_by_a_new_one(deployment: Deployment) -> None:
+    """Its key may be stored elsewhere. Other nodes would refuse a new authority's certificates."""
     kept = deployment.root / "authority"
     kept.rename(deployment.root / "elsewhere")
     for file in (deployment.folder(2) / FOLDER).iterdir():
         file.unlink()
-    code, said = keys(deployment, "make")
+    code, output = keys(deployment, "make")
 
     assert code == 1
-    assert "authority.pem back" in " ".join(said.split())
+    assert "authority.pem back" in " ".join(output.split())
     assert not kept.exists()
 
 
-def test_files_that_cannot_be_used_change_nothing(deployment: Deployment) -> None:
-    """A node goes on with what it had, and takes the files once they are whole."""
+def test_unreadable_certificate_files_keep_the_previous_credentials(deployment: Deployment) -> None:
     folder = deployment.folder(1)
     credentials = Credentials(folder, peers=True, clients=False)
     assert credentials.peers is not None

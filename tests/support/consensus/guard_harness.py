@@ -25,14 +25,14 @@ GROUP = b"\x00group"
 
 
 class NoSnapshots:
-    """A snapshot port with nothing to give or take."""
+    """A snapshot port that never provides or installs a snapshot."""
 
     def copy(self, done: Callable[[None], None]) -> None:
-        """There is none."""
+        """Report that there is no snapshot."""
         done(None)
 
     def receive(self, size: int, blake3: bytes) -> "NoSnapshots":
-        """Take none."""
+        """Return a receiver that discards the data."""
         del size, blake3
         return self
 
@@ -87,14 +87,14 @@ class GuardHarness:
         self.sent.clear()
 
     def sync(self) -> None:
-        """Make the journal durable, tell the guard, and let it act."""
+        """Sync the journal, notify the guard, and apply the committed entries."""
         self.journal.sync()
         self.guard.flushed()
         self.guard.advance()
         self.core.apply_committed(lambda: False)
 
     def advance_time(self, seconds: float) -> None:
-        """Let time pass at once."""
+        """Advance the clock and run a heartbeat."""
         self.now += seconds
         self.guard.heartbeat()
 

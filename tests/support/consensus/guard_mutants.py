@@ -1,10 +1,10 @@
-"""Mistakes that only a script reaches, planted into a lone guard."""
+"""Bugs to plant in one guard. Only scripted messages can trigger them."""
 
 from tests.support.consensus.guard_harness import GuardHarness
 
 
 def stale_answers_count(harness: GuardHarness) -> None:
-    """Take answers to a leader of an older term for answers to this one."""
+    """Make the leader count acknowledgements from older terms."""
     guard = harness.guard
 
     def lax(term: int) -> bool:

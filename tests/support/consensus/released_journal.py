@@ -1,7 +1,7 @@
-"""The rules by which release 0.1.0 reads a journal, written down once more.
+"""An independent copy of the rules by which release 0.1.0 reads a journal.
 
-What a newer version leaves on the disk must pass them: so a node can go back to that release.
-Do not change this file together with the journal.
+Newer journals must pass them, so that a node can be downgraded. Do not change this file together
+with the journal.
 """
 
 import struct
@@ -29,9 +29,9 @@ def _record(data: bytes, offset: int, nonce: int) -> tuple[int, int, int, int, i
 
 
 def entries_read_by_the_release(segments: Mapping[str, bytes]) -> list[int]:
-    """Return the indexes of all entries in the segments, by name; fail where the release refuses.
+    """Return the indexes of all entries in `segments`. Fail if the release would refuse them.
 
-    For journals that were only appended to.
+    Supports only journals that were never truncated.
     """
     found = []
     expected = None
@@ -39,7 +39,7 @@ def entries_read_by_the_release(segments: Mapping[str, bytes]) -> list[int]:
     for name in names:
         data = segments[name]
         if name == names[-1] and len(data) <= _SEGMENT.size:
-            break  # It never began.
+            break  # The last segment has no records yet.
         _magic, _number, nonce, first, *_rest = _SEGMENT.unpack_from(data)
         assert expected in {None, first}, f"{name} starts at flush {first}, not {expected}"
         offset, expected = _SEGMENT.size, first

@@ -1,9 +1,9 @@
-"""A replica in a process of its own with the simplest state machine: a list of groups.
+"""A replica process with the simplest state machine: a list of log entries.
 
 Run it as `python -m tests.support.consensus.replica_process NODE DIRECTORY PEER_PORT...
-CLIENT_PORT`, with three peer ports; clients speak lines of JSON. Behind that may stand
-`--recovering`, `--silence=SECONDS` until a connection is given up, `--loading=SECONDS` that a
-snapshot takes, and `--snapshot-every=GROUPS`.
+CLIENT_PORT`, with three peer ports. Clients send lines of JSON. Options follow the ports:
+`--recovering`, `--silence=SECONDS` (idle connection timeout), `--loading=SECONDS` (time to load a
+snapshot) and `--snapshot-every=GROUPS`.
 """
 
 import asyncio
@@ -85,7 +85,7 @@ class ListSnapshots:
 
 
 class ListMachine:
-    """Applies groups to a list, and hands groups that wait to the leader."""
+    """A state machine that appends entries to a list, and queues proposals for the leader."""
 
     def __init__(self, directory: Path) -> None:
         """Start from the snapshot in `directory`."""
@@ -115,11 +115,11 @@ class ListMachine:
     def restore_from(self, snapshot_file: Path) -> None:
         """Load what was installed."""
         del snapshot_file
-        time.sleep(self.loading_seconds)  # In the loop, as a venue is loaded.
+        time.sleep(self.loading_seconds)  # Block the loop, as loading a real snapshot does.
         self.groups = self.snapshots.load()
 
     def take_group(self, max_bytes: int) -> bytes | None:
-        """Hand out what waits, one by one."""
+        """Return the next queued proposal, if any."""
         del max_bytes
         return self.waiting.pop(0) if self.waiting else None
 
@@ -128,7 +128,7 @@ class ListMachine:
         return blake3(b"\n".join(self.groups)).hexdigest()
 
     async def propose(self, group: bytes) -> int:
-        """Return the place of `group` once it is applied here."""
+        """Propose `group`, and return its position in the list once it is applied here."""
         future: asyncio.Future[int] = asyncio.get_running_loop().create_future()
         self.asked[group] = future
         self.waiting.append(group)

@@ -1,4 +1,4 @@
-"""The journal: what was synced comes back whole, what was not may be gone, damage is refused."""
+"""The journal keeps synced records, may lose unsynced ones, and refuses damaged files."""
 
 import errno
 from pathlib import Path
@@ -24,7 +24,7 @@ def opened(disk: SimulatedDisk, segment_bytes: int = 1 << 20) -> Journal:
 
 
 def contents(journal: Journal) -> Contents:
-    """Return what a journal must never forget."""
+    """Return the state that a journal must keep across restarts."""
     return (list(journal.entries), journal.base_index, journal.term, journal.vote)
 
 
@@ -38,8 +38,7 @@ def filled(disk: SimulatedDisk, entries: int = 8) -> Journal:
     return journal
 
 
-def test_everything_synced_is_read_back() -> None:
-    """Entries, term, vote, truncation, base and commit hint survive the process."""
+def test_synced_state_survives_a_kill() -> None:
     disk = SimulatedDisk(Random(1))
     journal = filled(disk)
     journal.truncate_from(7)
@@ -58,8 +57,7 @@ def test_everything_synced_is_read_back() -> None:
     assert again.entries[-1] == (b"other", 7, 4)
 
 
-def test_a_journal_on_a_real_disk_is_read_back(tmp_path: Path) -> None:
-    """The same on the operating system's files, over several segments."""
+def test_journal_with_several_segments_is_read_back_from_a_real_disk(tmp_path: Path) -> None:
     journal = Journal(tmp_path / "journal", segment_bytes=4096)
     for index in range(1, 60):
         journal.append(bytes([index]) * 500, index, 1)
@@ -77,8 +75,7 @@ def test_a_journal_on_a_real_disk_is_read_back(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("cut_flushes", [False, True])
-def test_a_file_cut_at_any_byte_keeps_a_prefix_of_what_was_written(*, cut_flushes: bool) -> None:
-    """Every truncation of the last segment yields the entries that are whole, no others."""
+def test_truncation_at_any_byte_keeps_a_prefix_of_the_entries(*, cut_flushes: bool) -> None:
     disk = SimulatedDisk(Random(1))
     journal = filled(disk) if cut_flushes else opened(disk)
     if not cut_flushes:
@@ -104,7 +101,6 @@ def test_a_file_cut_at_any_byte_keeps_a_prefix_of_what_was_written(*, cut_flushe
 
 
 def test_any_flipped_bit_before_the_last_flush_is_refused() -> None:
-    """Damage to what was durable is no torn tail; the error says where, and what to do."""
     disk = SimulatedDisk(Random(1))
     journal = filled(disk)
     last_flush = len(disk.read(FIRST))
@@ -121,8 +117,8 @@ def test_any_flipped_bit_before_the_last_flush_is_refused() -> None:
         assert caught.value.offset <= bit // 8
 
 
-def test_a_flipped_bit_in_the_last_flush_never_alters_an_entry() -> None:
-    """What cannot be told from a torn tail is dropped whole."""
+def test_flipped_bit_in_the_last_flush_never_alters_an_entry() -> None:
+    """Such damage looks like a torn write, so the affected entries are dropped."""
     disk = SimulatedDisk(Random(1))
     journal = filled(disk, 3)
     start = len(disk.read(FIRST))
@@ -140,8 +136,8 @@ def test_a_flipped_bit_in_the_last_flush_never_alters_an_entry() -> None:
         assert found in (journal.entries[:3], journal.entries[:4])
 
 
-def test_pages_of_one_flush_may_reach_the_disk_in_any_order() -> None:
-    """An intact record behind a torn one of the same flush is no damage: neither was promised."""
+def test_intact_record_after_a_torn_one_in_the_last_flush_is_dropped() -> None:
+    """The pages of one flush may reach the disk in any order, so this is not corruption."""
     disk = SimulatedDisk(Random(1))
     journal = filled(disk, 3)
     start = len(disk.read(FIRST))
@@ -155,8 +151,7 @@ def test_pages_of_one_flush_may_reach_the_disk_in_any_order() -> None:
     assert opened(disk).entries == journal.entries[:3]
 
 
-def test_a_payload_cannot_pass_for_a_record() -> None:
-    """Bytes of a real record inside a torn payload do not make the torn tail look like damage."""
+def test_record_bytes_inside_a_torn_payload_are_not_parsed_as_a_record() -> None:
     disk = SimulatedDisk(Random(1))
     journal = filled(disk, 3)
     record = disk.read(FIRST)[SEGMENT_HEADER_SIZE:]
@@ -170,8 +165,7 @@ def test_a_payload_cannot_pass_for_a_record() -> None:
     assert journal.last_index == 3
 
 
-def test_a_missing_segment_is_refused() -> None:
-    """A hole in the numbers, or a log that starts behind its base, is damage."""
+def test_missing_first_or_middle_segment_is_refused() -> None:
     disk = SimulatedDisk(Random(1))
     journal = opened(disk, 300)
     for index in range(1, 30):
@@ -193,8 +187,8 @@ def test_a_missing_segment_is_refused() -> None:
 
 
 @pytest.mark.parametrize("left", [None, b"", b"QBJ"])
-def test_a_lost_last_segment_is_refused(left: bytes | None) -> None:
-    """The newest segment holds the votes: whether it is gone, empty or cut short, it is missed."""
+def test_missing_or_truncated_last_segment_is_refused(left: bytes | None) -> None:
+    """The newest segment holds the latest vote, so its loss must be detected."""
     disk = SimulatedDisk(Random(1))
     filled(disk)
     disk.kill()
@@ -211,8 +205,7 @@ def test_a_lost_last_segment_is_refused(left: bytes | None) -> None:
         opened(disk)
 
 
-def test_segments_go_only_when_the_new_base_is_durable() -> None:
-    """A crash between the base record and the deletion leaves a readable journal, at every step."""
+def test_segments_are_deleted_only_after_the_new_base_is_durable() -> None:
     for steps in range(40):
         disk = SimulatedDisk(Random(steps))
         journal = opened(disk, 300)
@@ -236,8 +229,7 @@ def test_segments_go_only_when_the_new_base_is_durable() -> None:
         assert again.entries[0] == (b"x" * 60, again.base_index, 1)
 
 
-def test_a_flush_in_a_thread_covers_only_what_it_took() -> None:
-    """What is recorded, or cut, while a flush runs is not durable when it ends."""
+def test_changes_during_a_flush_are_not_marked_durable() -> None:
     disk = SimulatedDisk(Random(1))
     journal = filled(disk, 3)
     journal.append(b"four", 4, 3)
@@ -270,8 +262,8 @@ class FailingDisk(SimulatedDisk):
         raise OSError(errno.EIO, "Input/output error")
 
 
-def test_a_failed_sync_is_raised_and_nothing_becomes_durable() -> None:
-    """The process must die of it: a retry would call pages written that the kernel dropped."""
+def test_failed_sync_raises_and_marks_nothing_durable() -> None:
+    """A retry is unsafe: the kernel may have dropped the dirty pages and then report success."""
     journal = opened(FailingDisk(Random(1)))
     journal.append(b"x", 1, 0)
 
@@ -280,14 +272,13 @@ def test_a_failed_sync_is_raised_and_nothing_becomes_durable() -> None:
     assert journal.synced_index == 0
 
 
-def test_the_journal_starts_at_the_snapshot_or_before_it() -> None:
-    """Whatever a crash leaves of snapshot and log, the two are brought together or refused."""
+def test_journal_is_aligned_with_the_snapshot_and_a_gap_is_refused() -> None:
     disk = SimulatedDisk(Random(1))
     journal = filled(disk)
     align(journal, 5, 3)
     assert (journal.base_index, journal.last_index) == (1, 8), "it agrees: nothing to do"
     align(journal, 7, 9)
-    # It disagrees there: nothing in it was committed behind.
+    # The terms conflict at index 7, so no later entry was committed.
     assert journal.entries == [(b"", 7, 9)]
     align(journal, 20, 9)
     assert journal.entries == [(b"", 20, 9)], "it ends before"
@@ -319,7 +310,7 @@ def flipped_at_the_end(disk: SimulatedDisk, name: str, end: int) -> bool:
 
 
 def test_damage_to_the_last_entry_of_a_closed_journal_is_refused() -> None:
-    """A flush follows at `close`: what was acknowledged last cannot pass for a torn tail."""
+    """`close` writes one more flush, so damage to the last entry cannot look like a torn write."""
     disk = SimulatedDisk(Random(1))
     journal = filled(disk, 3)
     end = len(disk.read(FIRST))
@@ -331,8 +322,8 @@ def test_damage_to_the_last_entry_of_a_closed_journal_is_refused() -> None:
     assert opened(disk).entries == journal.entries
 
 
-def test_damage_to_a_lone_vote_is_refused_once_a_second_has_passed() -> None:
-    """Nothing else may ever be written behind it; the flush that follows is written once."""
+def test_damage_to_a_final_vote_is_refused_after_a_covering_flush() -> None:
+    """An idle node may write nothing after a vote, so `cover` adds one flush, and only one."""
     disk = SimulatedDisk(Random(1))
     journal = filled(disk, 3)
     journal.save_vote(9, 2)
@@ -352,8 +343,7 @@ def test_damage_to_a_lone_vote_is_refused_once_a_second_has_passed() -> None:
     assert disk.syncs == syncs
 
 
-def test_a_journal_knows_when_opened_whether_its_last_flush_is_covered() -> None:
-    """After a kill the vote written last is covered by the next process; then nothing is due."""
+def test_reopened_journal_covers_its_last_flush_only_once() -> None:
     disk = SimulatedDisk(Random(1))
     journal = filled(disk, 3)
     journal.save_vote(9, 2)
@@ -370,8 +360,7 @@ def test_a_journal_knows_when_opened_whether_its_last_flush_is_covered() -> None
     assert len(disk.names(DIRECTORY)) == count == 3, "two segments and the mark of the newest"
 
 
-def test_the_bytes_of_a_dropped_tail_are_told() -> None:
-    """An operator can know that something was cut, and how much."""
+def test_size_of_a_dropped_tail_is_reported() -> None:
     disk = SimulatedDisk(Random(1))
     filled(disk, 3)
     whole = disk.read(FIRST)
@@ -384,8 +373,7 @@ def test_the_bytes_of_a_dropped_tail_are_told() -> None:
     assert opened(disk).dropped_bytes == 0, "it was cut off, durably"
 
 
-def test_a_journal_of_an_older_term_than_the_snapshot_may_have_forgotten() -> None:
-    """Lost segments and a crash before the sync look alike; equal terms and no snapshot do not."""
+def test_journal_with_an_older_term_than_the_snapshot_may_have_lost_votes() -> None:
     journal = filled(SimulatedDisk(Random(1)))
 
     assert may_have_lost_votes(journal, 8, 4)

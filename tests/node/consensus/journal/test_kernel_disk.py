@@ -1,4 +1,4 @@
-"""Short flushes are synced by the kernel, without a thread: durable all the same, errors too."""
+"""The kernel syncs short flushes asynchronously, without the disk thread."""
 
 import asyncio
 import os
@@ -80,8 +80,8 @@ def stored(directory: Path) -> list[bytes]:
 EXPECTED = [*(b"entry %d" % number for number in range(FLUSHES)), bytes(100_000)]
 
 
-def test_the_kernel_syncs_short_flushes(tmp_path: Path, synced: list[int]) -> None:
-    """The thread has only those that begin the segment or are long."""
+def test_short_flushes_are_synced_by_the_kernel(tmp_path: Path, synced: list[int]) -> None:
+    """The disk thread handles only long flushes and the first flush of a segment."""
 
     async def scenario() -> None:
         writer = Writer(tmp_path)
@@ -94,10 +94,9 @@ def test_the_kernel_syncs_short_flushes(tmp_path: Path, synced: list[int]) -> No
     assert len(synced) < FLUSHES / 2
 
 
-def test_other_systems_have_a_thread_for_all(
+def test_unsupported_platform_syncs_every_flush_in_the_disk_thread(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, synced: list[int]
 ) -> None:
-    """The journal is the same."""
     monkeypatch.setattr(platform, "machine", lambda: "another")
 
     async def scenario() -> None:
@@ -112,17 +111,15 @@ def test_other_systems_have_a_thread_for_all(
 
 
 class BusyFiles(FileSystem):
-    """A disk that writes take long on."""
+    """A file system with slow writes."""
 
     def write(self, descriptor: int, parts: Sequence[bytes]) -> None:
-        """Write late."""
+        """Write after a delay."""
         time.sleep(0.021)
         super().write(descriptor, parts)
 
 
-def test_the_event_loop_does_not_wait_for_a_busy_disk(tmp_path: Path, synced: list[int]) -> None:
-    """After one slow write in the loop, the thread takes over."""
-
+def test_disk_thread_takes_over_after_a_slow_write(tmp_path: Path, synced: list[int]) -> None:
     async def scenario() -> None:
         await write_all(Writer(tmp_path, BusyFiles()))
 
@@ -136,9 +133,7 @@ def test_the_event_loop_does_not_wait_for_a_busy_disk(tmp_path: Path, synced: li
 @pytest.mark.skipif(
     bool(missing_for_ext4_disk()), reason=f"no such disk: {missing_for_ext4_disk()}"
 )
-def test_errors_of_the_disk_are_reported() -> None:
-    """A flush on a disk without power fails, and so does the sync of what was written before."""
-
+def test_flush_and_kernel_sync_report_disk_errors() -> None:
     async def scenario(disk: Ext4Disk) -> None:
         writer = Writer(disk.path / "journal")
         await writer.write(b"first")

@@ -1,4 +1,4 @@
-"""Whatever is recorded and whenever the power goes, recovery finds what was synced."""
+"""Property test: recovery after a power loss finds all synced records."""
 
 from pathlib import Path
 from random import Random
@@ -19,7 +19,7 @@ def state(journal: Journal) -> State:
 
 
 def step(journal: Journal, random: Random) -> None:
-    """Record something."""
+    """Apply one random operation to the journal."""
     choice = random.random()
     last = journal.last_index
     if choice < 0.6:
@@ -35,8 +35,8 @@ def step(journal: Journal, random: Random) -> None:
 
 
 @given(seed=st.integers(0, 1 << 32), operations=st.integers(0, 200))
-def test_a_power_loss_at_any_operation_keeps_what_was_synced(seed: int, operations: int) -> None:
-    """Recovery yields the state of the last sync, or one on the way to the next."""
+def test_power_loss_at_any_operation_keeps_synced_state(seed: int, operations: int) -> None:
+    """Recovery yields the state of the last sync, plus a prefix of the later operations."""
     random = Random(seed)
     disk = SimulatedDisk(random)
     segment_bytes = random.choice((200, 1000, 1 << 20))

@@ -1,4 +1,4 @@
-"""The journal has its room on the disk before it needs it, and readers see nothing of that."""
+"""The journal preallocates disk space without changing the size of its files."""
 
 import errno
 from collections.abc import Iterator
@@ -26,7 +26,7 @@ def small_disk(tmp_path: Path) -> Iterator[Path]:
 
 
 def fill(disk: Path) -> Path:
-    """Take all that is left of the disk."""
+    """Fill the disk with one file, and return its path."""
     filler = disk / "filler"
     with filler.open("ab", buffering=0) as file:
         for size in (1 << 20, 4_096, 1):
@@ -39,7 +39,7 @@ def fill(disk: Path) -> Path:
 
 
 def write_entries(journal: Journal, count: int) -> None:
-    """Write so many entries of 32 KiB, each with a sync of its own."""
+    """Write `count` entries of 32 KiB, and sync after each."""
     for _ in range(count):
         journal.append(ENTRY, journal.last_index + 1, 1)
         journal.sync()
@@ -51,8 +51,7 @@ def allocated(path: Path) -> int:
 
 
 @pytest.mark.integration
-def test_a_full_disk_does_not_stop_the_journal_at_once(small_disk: Path) -> None:
-    """It fills the segment that is open and the next one; all of it is read back."""
+def test_journal_fills_two_preallocated_segments_on_a_full_disk(small_disk: Path) -> None:
     journal = Journal(small_disk / "journal", segment_bytes=SEGMENT)
     journal.disk.make_room()
     write_entries(journal, 1)
@@ -67,8 +66,8 @@ def test_a_full_disk_does_not_stop_the_journal_at_once(small_disk: Path) -> None
     assert not (small_disk / "journal" / NEXT_SEGMENT).exists()
 
 
-def test_a_segment_ends_with_its_last_record(tmp_path: Path) -> None:
-    """A reader of the first release takes zeros behind records for damage: there are none."""
+def test_preallocation_does_not_extend_the_segment_file(tmp_path: Path) -> None:
+    """The first release treats zeros after the last record as damage."""
     folder = tmp_path / "journal"
     journal = Journal(folder, segment_bytes=SEGMENT)
     sizes = []
@@ -88,8 +87,7 @@ def test_a_segment_ends_with_its_last_record(tmp_path: Path) -> None:
     assert Journal(folder, segment_bytes=SEGMENT).last_index == 99
 
 
-def test_what_a_killed_process_had_allocated_is_given_back(tmp_path: Path) -> None:
-    """The next process frees the end of the last segment, and begins anew."""
+def test_space_preallocated_by_a_killed_process_is_freed_at_start(tmp_path: Path) -> None:
     folder = tmp_path / "journal"
     journal = Journal(folder, segment_bytes=SEGMENT)
     journal.disk.make_room()
@@ -105,13 +103,12 @@ def test_what_a_killed_process_had_allocated_is_given_back(tmp_path: Path) -> No
     assert not (folder / NEXT_SEGMENT).exists()
 
 
-def test_a_file_system_that_promises_no_room_is_good_enough(
+def test_file_system_without_fallocate_gets_an_empty_file(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Some network file systems do not know fallocate: the next segment is an empty file."""
     monkeypatch.setattr(
         "quorumbook.node.consensus.journal.file_system._KEEP_SIZE", 0x4000
-    )  # No mode of any system.
+    )  # An invalid mode, which makes fallocate fail.
 
     FileSystem().allocate(tmp_path / "next", SEGMENT)
 
@@ -119,8 +116,9 @@ def test_a_file_system_that_promises_no_room_is_good_enough(
 
 
 @pytest.mark.integration
-def test_a_node_starts_only_with_room_for_its_journal(small_disk: Path) -> None:
-    """Past events are deleted for it, the oldest first; then it says what is missing."""
+def test_node_deletes_archived_events_for_journal_space_or_refuses_to_start(
+    small_disk: Path,
+) -> None:
     directory = DataDirectory(small_disk / "node-1")
     directory.create()
     directory.events.mkdir()

@@ -1,4 +1,4 @@
-"""What a process left to the kernel alone is made durable before the next one counts on it."""
+"""At start, the journal makes durable what a killed process left unsynced."""
 
 import errno
 from pathlib import Path
@@ -14,11 +14,11 @@ from quorumbook.node.consensus.journal.journal_segment import SegmentHeader, mar
 DIRECTORY = Path("/journal")
 
 
-def test_what_a_killed_process_did_not_sync_is_durable_once_it_is_read() -> None:
-    """A flush that was written and not synced is not counted on before it is: a power loss is next.
+def test_unsynced_flush_of_a_killed_process_is_synced_at_start() -> None:
+    """Regression, simulator seed 41.
 
-    Found by the simulator, as seed 41: the next start took it for durable, wrote a segment behind
-    it, and lost it with the power.
+    The next process treated the flush as durable and started a new segment. A power loss then
+    removed the flush.
     """
     for seed in range(20):
         disk = SimulatedDisk(Random(seed))
@@ -41,11 +41,11 @@ def test_what_a_killed_process_did_not_sync_is_durable_once_it_is_read() -> None
 
 
 @pytest.mark.parametrize("is_marked", [False, True])
-def test_a_segment_that_never_began_leaves_the_one_before_it_marked(is_marked: bool) -> None:
-    """Else nothing would show that this one is lost, until the next one begins.
+def test_previous_segment_is_marked_newest_when_the_last_has_no_records(is_marked: bool) -> None:
+    """Regression, simulator seed 13,079.
 
-    Found by the simulator, as seed 13,079: killed while it began a segment, started again, and
-    robbed of the only segment with records before the next one began.
+    A process was killed while it created a segment. After the restart no marker named the previous
+    segment, so the loss of that segment was not detected.
     """
     disk = SimulatedDisk(Random(1))
     journal = Journal(DIRECTORY, files=disk)

@@ -1,4 +1,4 @@
-"""Zeros ahead of short flushes make syncs cheap; no reader, old or new, takes them for damage."""
+"""Zero padding makes short syncs cheap. No release treats the padding as damage."""
 
 import resource
 import threading
@@ -24,7 +24,7 @@ def opened(directory: Path, files: FileSystem | None = None, segment_bytes: int 
 
 
 def append(journal: Journal, count: int) -> None:
-    """Make so many entries durable, one by one."""
+    """Append `count` entries, and sync after each."""
     for _ in range(count):
         journal.append(b"payload", journal.last_index + 1, 1)
         journal.sync()
@@ -36,8 +36,7 @@ def segments(files: FileSystem, directory: Path) -> dict[str, bytes]:
     return {name: files.read(directory / name) for name in names}
 
 
-def test_the_release_reads_what_a_crash_leaves_at_any_moment() -> None:
-    """Whether the process is killed or the power goes, over several segments and two lives."""
+def test_first_release_reads_the_journal_after_a_crash_at_any_point() -> None:
     for operations in range(0, 900, 7):
         for ends in (SimulatedDisk.kill, SimulatedDisk.lose_power):
             disk = SimulatedDisk(Random(operations))
@@ -56,8 +55,7 @@ def test_the_release_reads_what_a_crash_leaves_at_any_moment() -> None:
                 assert len(found) >= synced
 
 
-def test_only_the_newest_segment_has_zeros_and_none_after_a_clean_stop(tmp_path: Path) -> None:
-    """On the operating system's files."""
+def test_only_the_newest_segment_is_padded_and_close_removes_the_padding(tmp_path: Path) -> None:
     files = FileSystem()
     journal = opened(tmp_path)
     append(journal, 200)
@@ -88,8 +86,7 @@ def small_files() -> Iterator[None]:
 
 
 @pytest.mark.usefixtures("small_files")
-def test_a_disk_without_room_for_zeros_still_takes_the_flush(tmp_path: Path) -> None:
-    """Reserving is no reason to end."""
+def test_flush_succeeds_without_disk_space_for_padding(tmp_path: Path) -> None:
     journal = Journal(tmp_path, reserved_bytes=RESERVED_BYTES)
     append(journal, 100)
     journal.close()
@@ -97,8 +94,7 @@ def test_a_disk_without_room_for_zeros_still_takes_the_flush(tmp_path: Path) -> 
     assert Journal(tmp_path).last_index == 100
 
 
-def test_a_journal_can_be_read_while_it_is_written(tmp_path: Path) -> None:
-    """The reader finds what was durable when it began, and no hole behind it."""
+def test_concurrent_reader_sees_all_durable_entries_without_gaps(tmp_path: Path) -> None:
     journal = opened(tmp_path, segment_bytes=1 << 20)
     append(journal, 1)
     ended = threading.Event()

@@ -1,4 +1,4 @@
-"""Peers that are known by a name, by an IPv6 address, or by one that answers nobody."""
+"""Peer addresses: IPv6, host names, and addresses that do not respond."""
 
 import asyncio
 import socket
@@ -19,12 +19,12 @@ from tests.support.free_ports import free_ports
 
 pytestmark = pytest.mark.integration
 
-BRISK = Timing(handshake=0.3, dial=0.01, silence_timeout=1.0)
+FAST_TIMING = Timing(handshake=0.3, dial=0.01, silence_timeout=1.0)
 Members = dict[int, tuple[str, int]]
 
 
 def has_ipv6() -> bool:
-    """Tell whether this machine has an IPv6 loopback."""
+    """Return whether this machine has an IPv6 loopback."""
     try:
         socket.create_server(("::1", 0), family=socket.AF_INET6).close()
     except OSError:
@@ -39,13 +39,15 @@ needs_ipv6 = pytest.mark.skipif(not has_ipv6(), reason="no IPv6 here")
 async def replicas(
     root: Path, members: dict[int, Members]
 ) -> AsyncIterator[dict[int, ListMachine]]:
-    """Run nodes, each with its own idea of where the others are."""
+    """Run nodes, each with its own map of peer addresses."""
     machines = {}
     for node, known in members.items():
         directory = root / str(node)
         directory.mkdir()
         machines[node] = ListMachine(directory)
-        await make_replica(node, directory, [], machines[node], members=known, timing=BRISK).start()
+        await make_replica(
+            node, directory, [], machines[node], members=known, timing=FAST_TIMING
+        ).start()
     try:
         yield machines
     finally:
@@ -53,8 +55,8 @@ async def replicas(
             await machine.replica.stop()
 
 
-async def agree(machines: dict[int, ListMachine]) -> None:
-    """Wait until all are connected, and have a group applied everywhere."""
+async def commit_on_all(machines: dict[int, ListMachine]) -> None:
+    """Wait until all nodes are connected, then commit one entry on all of them."""
     count = len(machines) - 1
     await wait_until(
         lambda: all(len(one.replica.connected_peers) == count for one in machines.values())
@@ -67,37 +69,33 @@ async def agree(machines: dict[int, ListMachine]) -> None:
 
 @needs_ipv6
 @pytest.mark.parametrize("own", ["::1", "::"])
-def test_peers_have_ipv6_addresses(tmp_path: Path, own: str) -> None:
-    """One of their own, or all there are."""
-
+def test_peers_connect_over_ipv6(tmp_path: Path, own: str) -> None:
     async def play() -> None:
         ports = free_ports(3)
         known = {node: ("::1", port) for node, port in enumerate(ports, 1)}
         members = {node: {**known, node: (own, ports[node - 1])} for node in known}
         async with replicas(tmp_path, members) as machines:
-            await agree(machines)
+            await commit_on_all(machines)
 
     uvloop.run(play())
 
 
 @needs_ipv6
-def test_listening_on_all_addresses_includes_ipv4(tmp_path: Path) -> None:
-    """As `::` does for other servers."""
-
+def test_ipv6_wildcard_listener_accepts_ipv4_peers(tmp_path: Path) -> None:
     async def play() -> None:
         ports = free_ports(3)
         known = {node: ("127.0.0.1", port) for node, port in enumerate(ports, 1)}
         members = {node: {**known, node: ("::", ports[node - 1])} for node in known}
         async with replicas(tmp_path, members) as machines:
-            await agree(machines)
+            await commit_on_all(machines)
 
     uvloop.run(play())
 
 
-def test_a_name_may_have_several_addresses_and_get_others(
+def test_peer_name_is_resolved_again_and_every_address_is_tried(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Behind the first is somebody who never answers; later the node moves to a third one."""
+    """The first address never responds. Later the node moves to a third address."""
     names = {"one.test": ["127.0.0.2", "127.0.0.1"]}
     look_up = socket.getaddrinfo
 
@@ -112,13 +110,13 @@ def test_a_name_may_have_several_addresses_and_get_others(
         known = {node: ("127.0.0.1", port) for node, port in enumerate(ports, 1)}
         by_name = {**known, 1: ("one.test", ports[0])}
         async with replicas(tmp_path, {1: known, 2: by_name, 3: by_name}) as machines:
-            await agree(machines)
+            await commit_on_all(machines)
             await machines[1].replica.stop()
             names["one.test"] = ["127.0.0.3"]
             machines[1] = ListMachine(tmp_path / "1")
             moved = {**known, 1: ("127.0.0.3", ports[0])}
             await make_replica(
-                1, tmp_path / "1", [], machines[1], members=moved, timing=BRISK
+                1, tmp_path / "1", [], machines[1], members=moved, timing=FAST_TIMING
             ).start()
             await wait_until(lambda: machines[1].groups == [b"agreed"])
         silent.close()
@@ -126,9 +124,9 @@ def test_a_name_may_have_several_addresses_and_get_others(
     asyncio.run(play())
 
 
-def test_a_name_without_an_address_is_reported_once() -> None:
-    """A mistake in a file would otherwise look like a node that is down."""
-    name = f"{'x' * 64}.test"  # No name is that long: nobody is asked for it.
+def test_unresolvable_peer_name_is_logged_once() -> None:
+    """A typo in the configuration would otherwise look like a node that is down."""
+    name = f"{'x' * 64}.test"  # The label is too long for DNS, so no query is sent.
 
     async def play() -> None:
         address = PeerAddress(name, 7000)

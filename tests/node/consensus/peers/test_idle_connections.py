@@ -1,4 +1,4 @@
-"""A connection between nodes on which nothing comes is given up, so that a new one can be made."""
+"""An idle peer connection is closed, so that a new one can replace it."""
 
 import asyncio
 from collections.abc import AsyncIterator
@@ -18,48 +18,48 @@ pytestmark = pytest.mark.integration
 
 SILENCE_SECONDS = 0.2
 DEADLINE = 30.0
-Entered = tuple[asyncio.StreamReader, asyncio.StreamWriter, PeerWire]
+Connection = tuple[asyncio.StreamReader, asyncio.StreamWriter, PeerWire]
 ONE = PeerIdentity(1, (1, 2, 3), bytes(32), lambda: (bytes(32),))
 
 
-class Heard:
-    """Writes down what the transport says."""
+class Recorder:
+    """Records the callbacks of the transport."""
 
     def __init__(self) -> None:
-        """Nothing yet."""
-        self.said: list[str] = []
+        """Start with no events."""
+        self.events: list[str] = []
 
     def peer_connected(self, peer: int) -> None:
-        """Note it."""
-        self.said.append(f"{peer} is there")
+        """Record the connection."""
+        self.events.append(f"{peer} is there")
 
     def peer_disconnected(self, peer: int) -> None:
-        """Note it."""
-        self.said.append(f"{peer} is gone")
+        """Record the disconnection."""
+        self.events.append(f"{peer} is gone")
 
     def message_received(self, peer: int, message: Message) -> None:
-        """Its messages mean nothing here."""
+        """Ignore the message."""
 
     def messages_delivered(self) -> None:
-        """Nor does this."""
+        """Do nothing."""
 
     def peer_refused(self, error: ConsensusError) -> None:
-        """Nobody may be refused."""
+        """Fail the test: no peer may be refused."""
         raise AssertionError(error)
 
     def failed(self, error: BaseException) -> None:
-        """Pass it on."""
+        """Raise the error."""
         raise error
 
 
 @asynccontextmanager
-async def node_one(heard: Heard) -> AsyncIterator[int]:
+async def node_one(recorder: Recorder) -> AsyncIterator[int]:
     """Run the transport of node 1, and yield its port."""
     addresses = {node: ("127.0.0.1", port) for node, port in enumerate(free_ports(3), 1)}
     transport = PeerTransport(
         ONE,
         addresses,
-        heard,
+        recorder,
         handshake_seconds=DEADLINE,
         dial_seconds=0.01,
         silence_seconds=SILENCE_SECONDS,
@@ -72,8 +72,8 @@ async def node_one(heard: Heard) -> AsyncIterator[int]:
         await transport.stop()
 
 
-async def enter(port: int, node: int) -> Entered:
-    """Connect as `node`, authenticate, and say something."""
+async def connect_as(port: int, node: int) -> Connection:
+    """Connect as `node`, authenticate, and send one message."""
     reader, writer = await asyncio.open_connection("127.0.0.1", port)
     handshake = Handshake(ONE._replace(node=node), 1, urandom)
     writer.write(handshake.start())
@@ -84,26 +84,24 @@ async def enter(port: int, node: int) -> Entered:
     return reader, writer, wire
 
 
-def test_a_peer_that_falls_silent_is_given_up_and_one_that_speaks_is_not() -> None:
-    """As after a cut that TCP did not survive, or when a machine has lost its power."""
-
+def test_idle_peer_is_disconnected_and_active_peer_is_kept() -> None:
     async def play() -> None:
-        heard = Heard()
-        async with asyncio.timeout(DEADLINE), node_one(heard) as port:
-            silent, silent_writer, _wire = await enter(port, 2)
-            while not heard.said:
+        recorder = Recorder()
+        async with asyncio.timeout(DEADLINE), node_one(recorder) as port:
+            silent, silent_writer, _wire = await connect_as(port, 2)
+            while not recorder.events:
                 await asyncio.sleep(0)
-            speaking, writer, wire = await enter(port, 3)
+            speaking, writer, wire = await connect_as(port, 3)
             gone = asyncio.create_task(silent.read())
             while not gone.done():
                 writer.writelines(wire.encode_frame(NewerTerm(0)))
                 await asyncio.sleep(SILENCE_SECONDS / 20)
             assert silent.at_eof()
-            assert heard.said == ["2 is there", "3 is there", "2 is gone"]
+            assert recorder.events == ["2 is there", "3 is there", "2 is gone"]
             assert not speaking.at_eof()
 
-            _again, again_writer, _wire = await enter(port, 2)
-            while heard.said[-1] != "2 is there":
+            _again, again_writer, _wire = await connect_as(port, 2)
+            while recorder.events[-1] != "2 is there":
                 await asyncio.sleep(0)
             for one in (silent_writer, writer, again_writer):
                 one.close()

@@ -1,4 +1,4 @@
-"""Nodes that know each other by certificates: real sockets, real certificates."""
+"""Mutual TLS between nodes, with real sockets and certificates."""
 
 import asyncio
 import ssl
@@ -23,23 +23,23 @@ pytestmark = pytest.mark.integration
 OURS = make_authority()
 
 
-class Certified(ThreeReplicas):
+class TlsReplicas(ThreeReplicas):
     """Three replicas, each with its certificate."""
 
     async def start(self, node: int, **options: Any) -> Replica:
-        """Start one node, with the files of an ordinary one unless `tls` is given."""
+        """Start one node, with a valid certificate unless `tls` is given."""
         if "tls" not in options:
             options["tls"] = credentials(self.root / f"files-{node}", OURS, node).peers
         return await super().start(node, **options)
 
 
-def run(scenario: Callable[[Certified], Awaitable[None]], root: Path) -> None:
+def run(scenario: Callable[[TlsReplicas], Awaitable[None]], root: Path) -> None:
     """Run a scenario on a fresh cluster, of which node 3 does not run yet."""
 
     async def play() -> None:
         reports: list[Any] = []
-        asyncio.get_running_loop().set_exception_handler(lambda _, said: reports.append(said))
-        cluster = Certified(root)
+        asyncio.get_running_loop().set_exception_handler(lambda _, report: reports.append(report))
+        cluster = TlsReplicas(root)
         await cluster.start(1)
         await cluster.start(2)
         try:
@@ -58,10 +58,8 @@ async def ended(reader: asyncio.StreamReader) -> None:
         assert await reader.read() == b""
 
 
-def test_groups_pass_between_nodes_with_certificates(tmp_path: Path) -> None:
-    """Small ones and the largest there are; a node that was away catches up."""
-
-    async def scenario(cluster: Certified) -> None:
+def test_small_and_maximum_size_entries_replicate_over_tls(tmp_path: Path) -> None:
+    async def scenario(cluster: TlsReplicas) -> None:
         leader = await cluster.leader()
         await leader.propose(b"small")
         await cluster.start(3)
@@ -81,20 +79,18 @@ def test_groups_pass_between_nodes_with_certificates(tmp_path: Path) -> None:
     ],
     ids=["another cluster's", "another node's", "expired"],
 )
-def test_a_node_without_a_certificate_of_its_own_is_refused_by_name(
+def test_node_with_an_invalid_certificate_is_refused_with_the_reason(
     tmp_path: Path, signer: Signer, number: int, days: int, reason: str
 ) -> None:
-    """Both sides count it, the one that refuses says why, and the cluster goes on without it."""
-
-    async def scenario(cluster: Certified) -> None:
-        heard: list[ConsensusError] = []
+    async def scenario(cluster: TlsReplicas) -> None:
+        errors: list[ConsensusError] = []
         stranger = credentials(
             cluster.root / "stranger", signer, number, believed=OURS, days=days
         ).peers
         await cluster.stop(1)
-        await cluster.start(1, on_refusal=heard.append)
+        await cluster.start(1, on_refusal=errors.append)
         refused = await cluster.start(3, tls=stranger)
-        await wait_until(lambda: any(reason in str(error) for error in heard))
+        await wait_until(lambda: any(reason in str(error) for error in errors))
         await wait_until(lambda: refused.stats.refusals["certificate"] > 0)
         assert cluster.machines[1].replica.stats.refusals["certificate"] > 0
         assert refused.connected_peers == []
@@ -103,10 +99,8 @@ def test_a_node_without_a_certificate_of_its_own_is_refused_by_name(
     run(scenario, tmp_path)
 
 
-def test_a_node_without_tls_is_refused(tmp_path: Path) -> None:
-    """Holding the cluster's key is not enough."""
-
-    async def scenario(cluster: Certified) -> None:
+def test_node_without_tls_is_refused_despite_the_cluster_key(tmp_path: Path) -> None:
+    async def scenario(cluster: TlsReplicas) -> None:
         plain = await cluster.start(3, tls=None)
         await wait_until(lambda: cluster.machines[1].replica.stats.refusals["certificate"] > 0)
         assert plain.connected_peers == []
@@ -114,10 +108,8 @@ def test_a_node_without_tls_is_refused(tmp_path: Path) -> None:
     run(scenario, tmp_path)
 
 
-def test_the_certificate_of_a_client_port_opens_no_peer_port(tmp_path: Path) -> None:
-    """It is signed by the same authority, for another purpose."""
-
-    async def scenario(cluster: Certified) -> None:
+def test_client_port_certificate_is_refused_on_the_peer_port(tmp_path: Path) -> None:
+    async def scenario(cluster: TlsReplicas) -> None:
         files = cluster.root / "files-1" / "tls"
         context = ssl.create_default_context(cafile=files / "authorities.pem")
         context.check_hostname = False
@@ -132,10 +124,8 @@ def test_the_certificate_of_a_client_port_opens_no_peer_port(tmp_path: Path) -> 
     run(scenario, tmp_path)
 
 
-def test_half_a_handshake_holds_no_descriptor_for_long(tmp_path: Path) -> None:
-    """The oldest makes room for the newest, and silence ends in time."""
-
-    async def scenario(cluster: Certified) -> None:
+def test_unfinished_tls_handshakes_are_evicted_or_time_out(tmp_path: Path) -> None:
+    async def scenario(cluster: TlsReplicas) -> None:
         strangers = [
             await asyncio.open_connection("127.0.0.1", cluster.ports[0])
             for _ in range(MAX_PENDING_CONNECTIONS + 10)

@@ -1,4 +1,4 @@
-"""The wire between nodes: only holders of key and genesis get in, only whole frames through."""
+"""The peer protocol: message encoding, frame authentication and the handshake."""
 
 import contextlib
 from itertools import combinations
@@ -63,15 +63,15 @@ MESSAGES: tuple[Message, ...] = (
 )
 
 
-def shake(dialer: Handshake, listener: Handshake) -> None:
-    """Let two sides talk to the end."""
+def run_handshake(dialer: Handshake, listener: Handshake) -> None:
+    """Run the handshake to its end."""
     listener.receive(dialer.receive(listener.receive(dialer.start())))
 
 
 def wires() -> tuple[PeerWire, PeerWire]:
     """Return both ends of a connection: node 2's, which dialled, and node 1's."""
     dialer, listener = Handshake(TWO, 1, urandom), Handshake(ONE, None, urandom)
-    shake(dialer, listener)
+    run_handshake(dialer, listener)
     assert dialer.keys is not None
     assert listener.keys is not None
     assert listener.peer == 2
@@ -79,21 +79,19 @@ def wires() -> tuple[PeerWire, PeerWire]:
 
 
 @pytest.mark.parametrize("message", MESSAGES, ids=lambda message: type(message).__name__)
-def test_every_message_arrives_as_it_was_sent(message: Message) -> None:
-    """Whatever pieces the bytes arrive in."""
+def test_every_message_round_trips_when_split_into_chunks(message: Message) -> None:
     sender, receiver = wires()
     data = b"".join(sender.encode_frame(message))
     step = max(1, len(data) // 7)
 
     chunks = [data[at : at + step] for at in range(0, len(data), step)]
-    got = [said for chunk in chunks for said in receiver.receive(chunk)]
+    got = [decoded for chunk in chunks for decoded in receiver.receive(chunk)]
 
     assert got == [message]
 
 
 @pytest.mark.parametrize("message", MESSAGES, ids=lambda message: type(message).__name__)
-def test_no_prefix_of_a_message_is_a_message(message: Message) -> None:
-    """A body that is too short, or too long, is refused and never misread."""
+def test_truncated_or_extended_message_is_refused(message: Message) -> None:
     body = b"".join(encode_message(message))
     assert decode_message(body) == message
     sizes = [size for size in range(0, len(body), max(1, len(body) // 50)) if size < len(body)]
@@ -107,8 +105,7 @@ def test_no_prefix_of_a_message_is_a_message(message: Message) -> None:
         decode_message(body + b"\x00" if not isinstance(message, SnapshotChunk) else b"")
 
 
-def test_random_bytes_never_raise_anything_else() -> None:
-    """A decoder of bytes from outside has one way to say no."""
+def test_decoding_random_bytes_raises_only_wire_error() -> None:
     random = Random(5)
     for _ in range(20_000):
         body = bytes([random.randint(0, 20)]) + random.randbytes(random.randint(0, 90))
@@ -116,8 +113,7 @@ def test_random_bytes_never_raise_anything_else() -> None:
             decode_message(body)
 
 
-def test_an_altered_frame_closes_the_connection() -> None:
-    """Whatever bit is flipped, in header, body or authentication, with nothing coming after it."""
+def test_any_flipped_bit_in_a_frame_is_detected() -> None:
     size = len(b"".join(wires()[0].encode_frame(NewerTerm(7))))
     for bit in range(8 * size):
         sender, receiver = wires()
@@ -127,10 +123,10 @@ def test_an_altered_frame_closes_the_connection() -> None:
             receiver.receive(bytes(data))
 
 
-def test_no_two_flipped_bits_make_a_length() -> None:
-    """TCP's checksum misses two bits of one place that flip apart: nothing would say what is so.
+def test_any_two_flipped_bits_in_a_frame_header_are_detected() -> None:
+    """TCP's checksum misses some pairs of flipped bits.
 
-    A length that is too long would be waited for, and all that comes after it with it.
+    With a length that is too large, the receiver would wait for bytes and stall the connection.
     """
     good = int.from_bytes(frame_header(40))
     flips = [1 << bit for bit in range(8 * HEADER_SIZE)]
@@ -140,8 +136,7 @@ def test_no_two_flipped_bits_make_a_length() -> None:
             PeerWire(SessionKeys(bytes(32), bytes(32))).receive(header)
 
 
-def test_a_repeated_or_missing_frame_closes_the_connection() -> None:
-    """The counter in the authentication allows one order only."""
+def test_replayed_or_skipped_frame_is_refused() -> None:
     sender, receiver = wires()
     first, second = (b"".join(sender.encode_frame(NewerTerm(term))) for term in (1, 2))
     assert receiver.receive(first)
@@ -153,15 +148,13 @@ def test_a_repeated_or_missing_frame_closes_the_connection() -> None:
         other.receive(second)
 
 
-def test_a_frame_cannot_be_sent_back() -> None:
-    """Each direction has a key of its own."""
+def test_frame_reflected_to_its_sender_is_refused() -> None:
     sender, _receiver = wires()
     with pytest.raises(WireError):
         sender.receive(b"".join(sender.encode_frame(NewerTerm(1))))
 
 
-def test_an_oversized_frame_is_refused_before_it_is_buffered() -> None:
-    """The length alone is enough to say no."""
+def test_oversized_frame_is_refused_before_buffering() -> None:
     _sender, receiver = wires()
     with pytest.raises(WireError, match="frame of"):
         receiver.receive(frame_header(MAX_BODY + 1))
@@ -169,8 +162,7 @@ def test_an_oversized_frame_is_refused_before_it_is_buffered() -> None:
         Handshake(ONE, None, urandom).receive((1 << 20).to_bytes(4, "little"))
 
 
-def test_nodes_of_two_clusters_refuse_each_other_by_name() -> None:
-    """Both sides raise the error that names both genesis hashes."""
+def test_handshake_with_another_genesis_fails_on_both_sides() -> None:
     dialer, listener = (
         Handshake(TWO._replace(genesis_hash=b"x" * 32), 1, urandom),
         Handshake(ONE, None, urandom),
@@ -193,17 +185,17 @@ def test_nodes_of_two_clusters_refuse_each_other_by_name() -> None:
     ],
     ids=["wrong key", "wrong address", "not a member", "ourselves"],
 )
-def test_strangers_are_refused(dialer: PeerIdentity, dialled: int) -> None:
-    """Neither side gets session keys."""
+def test_handshake_with_a_wrong_key_or_node_id_is_refused(
+    dialer: PeerIdentity, dialled: int
+) -> None:
     ours, theirs = Handshake(dialer, dialled, urandom), Handshake(ONE, None, urandom)
     with pytest.raises(ConsensusError):
-        shake(ours, theirs)
+        run_handshake(ours, theirs)
     assert theirs.keys is None
     assert ours.keys is None
 
 
-def test_a_recorded_handshake_opens_nothing() -> None:
-    """Fresh nonces on both sides: the proof of one handshake is none in another."""
+def test_replayed_handshake_is_refused() -> None:
     dialer, listener = Handshake(TWO, 1, urandom), Handshake(ONE, None, urandom)
     hello = dialer.start()
     proof = dialer.receive(listener.receive(hello))
@@ -216,8 +208,7 @@ def test_a_recorded_handshake_opens_nothing() -> None:
         again.receive(proof)
 
 
-def test_a_listener_without_the_key_learns_nothing_that_opens_a_session() -> None:
-    """The dialer checks the listener's proof before it gives its own."""
+def test_dialer_sends_no_proof_to_a_listener_without_the_cluster_key() -> None:
     dialer, listener = (
         Handshake(TWO, 1, urandom),
         Handshake(ONE._replace(cluster_keys=lambda: (b"z" * 32,)), None, urandom),
