@@ -1,4 +1,4 @@
-"""Accounts, agents, stops and presence through the typed client, against three nodes."""
+"""Subaccounts, agents, kill switches and cancel on disconnect through the client."""
 
 import asyncio
 
@@ -34,8 +34,7 @@ async def rejection(call: object) -> Code:
 
 
 @with_nodes
-async def test_money_moves_among_an_owner_s_accounts_and_out(nodes: list[SingleNode]) -> None:
-    """A subaccount is opened, funded and seen by its owner's key; a withdrawal is paid."""
+async def test_owner_funds_a_subaccount_and_requests_withdrawals(nodes: list[SingleNode]) -> None:
     async with client_of(nodes, TRADERS[0]) as owner, client_of(nodes, OPERATOR) as operator:
         side = (await owner.accounts.open_subaccount()).result
         await owner.accounts.transfer(side, 1_000_000, 1)
@@ -54,8 +53,9 @@ async def test_money_moves_among_an_owner_s_accounts_and_out(nodes: list[SingleN
 
 
 @with_nodes
-async def test_an_agent_keeps_its_budget_and_is_stopped(nodes: list[SingleNode]) -> None:
-    """Granted, limited, stopped and let go, bounded, and ended: all by the client."""
+async def test_agent_orders_obey_budget_kill_switch_and_trading_limits(
+    nodes: list[SingleNode],
+) -> None:
     async with client_of(nodes, TRADERS[0]) as owner, client_of(nodes, OPERATOR) as operator:
         key = (
             await owner.accounts.set_agent(bytes(BOT.verify_key), Budget(exposure=500_000))
@@ -78,10 +78,9 @@ async def test_an_agent_keeps_its_budget_and_is_stopped(nodes: list[SingleNode])
 
 
 @with_nodes
-async def test_a_new_leader_gives_up_orders_of_clients_that_do_not_return(
+async def test_new_leader_cancels_orders_of_absent_clients_after_the_grace_period(
     nodes: list[SingleNode],
 ) -> None:
-    """It waits for the whole grace, and then says that the client is gone."""
     async with client_of(nodes, OPERATOR) as operator:
         await operator.admin.configure(Limit.DISCONNECT_MS, 300)
     async with client_of(nodes, TRADERS[0]) as trader:

@@ -1,4 +1,4 @@
-"""What a program gets wrong stays its own: the client names it and goes on."""
+"""An invalid argument raises a clear error and leaves the client usable."""
 
 import asyncio
 from collections.abc import Awaitable
@@ -34,15 +34,15 @@ FITTING = (
     *(bytes(size) for size in (16, 20, 32, 65)),
     *(max(Limit), Intent.BUY_NO, 1),
 )
-"""Of those that an argument may be, the first is the largest."""
+"""Candidate values. The first that an argument allows is its largest."""
 
 
 def commands_of(client: Client) -> dict[str, dict[str, str]]:
     """Return every coroutine of the client's parts, with its arguments' annotations."""
     return {
         f"{part}.{name}": {
-            argument: said
-            for argument, said in getattr_static(kind, name).__annotations__.items()
+            argument: annotation
+            for argument, annotation in getattr_static(kind, name).__annotations__.items()
             if argument != "return"
         }
         for part in PARTS
@@ -52,7 +52,7 @@ def commands_of(client: Client) -> dict[str, dict[str, str]]:
     }
 
 
-def largest(command: str, name: str, said: str) -> object:
+def largest(command: str, name: str, annotation: str) -> object:
     """Return the largest value that an argument may have."""
     leg = QuoteLeg(market=1, intent=Intent.BUY_YES, price=1, lots=1)
     records = {
@@ -63,24 +63,25 @@ def largest(command: str, name: str, said: str) -> object:
         "Iterable[NewOrder]": [NewOrder(market=1, intent=Intent.BUY_YES, price=1, lots=1)],
         "Iterable[int]": [1_023],
     }
-    if said in records:
-        return records[said]
+    if annotation in records:
+        return records[annotation]
     if name in {"shares", "min_shares"}:
         return None  # The same as `lots`.
-    rule = rule_of(name, said, command.partition(".")[2])
+    rule = rule_of(name, annotation, command.partition(".")[2])
     return next(value for value in FITTING if rule.holds(value))
 
 
 @with_nodes
-async def test_a_number_that_does_not_fit_spoils_nothing_else(nodes: list[SingleNode]) -> None:
-    """It raises, and the session and all feeds of the client go on."""
+async def test_out_of_range_number_raises_and_leaves_the_session_usable(
+    nodes: list[SingleNode],
+) -> None:
     async with client_of(nodes, TRADERS[0]) as client:
         before = asyncio.ensure_future(client.orders.place(1, Intent.BUY_YES, 4_000, 10))
         await asyncio.sleep(0)  # Written, and not sent yet.
         leg = QuoteLeg(market=1, intent=Intent.BUY_YES, price=1 << 40, lots=10)
         with pytest.raises(ArgumentError, match="price of leg 1 is 1099511627776, but must be"):
             await client.orders.quote([leg])
-        with pytest.raises(ArgumentError, match="market is 4294967303, but"):  # It was 7 once.
+        with pytest.raises(ArgumentError, match="market is 4294967303, but"):  # Was truncated to 7.
             await client.orders.place(1 << 32 | 7, Intent.BUY_YES, 4_000, 10)
         after = await client.orders.place(1, Intent.BUY_YES, 4_000, 10)
         assert after.sequence == (await before).sequence + 1
@@ -92,8 +93,9 @@ async def test_a_number_that_does_not_fit_spoils_nothing_else(nodes: list[Single
 
 
 @with_nodes
-async def test_a_wrong_argument_is_named_with_what_it_may_be(nodes: list[SingleNode]) -> None:
-    """Type, range, length, choice: each says the field, what it was and what is allowed."""
+async def test_argument_error_names_the_argument_its_value_and_the_allowed_values(
+    nodes: list[SingleNode],
+) -> None:
     async with client_of(nodes, OPERATOR) as client:
         wrong: dict[str, Awaitable[object]] = {
             'price is 0.4, but must be exact: write price="0.4"': client.orders.place(1, 1, 0.4, 5),  # type: ignore[arg-type]
@@ -119,8 +121,8 @@ async def test_a_wrong_argument_is_named_with_what_it_may_be(nodes: list[SingleN
                 await command
 
 
-def test_no_argument_of_any_command_goes_unchecked() -> None:
-    """Each, when it is of another kind, is named; and the largest that is allowed can be sent."""
+def test_every_argument_of_every_command_is_validated() -> None:
+    """A value of the wrong type is refused, and the largest allowed value can be sent."""
 
     async def body() -> None:
         async with single_node() as node, client_of([node], OPERATOR) as client:
@@ -129,7 +131,9 @@ def test_no_argument_of_any_command_goes_unchecked() -> None:
             for command, arguments in commands.items():
                 part, _, name = command.partition(".")
                 call = getattr(getattr(client, part), name)
-                most = {key: largest(command, key, said) for key, said in arguments.items()}
+                most = {
+                    key: largest(command, key, annotation) for key, annotation in arguments.items()
+                }
                 for argument in arguments:
                     with pytest.raises(ArgumentError, match=argument):
                         await call(**{**most, argument: 0.5})
@@ -144,8 +148,9 @@ def test_no_argument_of_any_command_goes_unchecked() -> None:
 
 
 @with_nodes
-async def test_a_bad_item_does_not_cost_the_outcomes_of_others(nodes: list[SingleNode]) -> None:
-    """A batch with a wrong argument tells of it in its place; what is no order stops it before."""
+async def test_invalid_order_in_a_batch_fails_alone_and_a_wrong_type_sends_nothing(
+    nodes: list[SingleNode],
+) -> None:
     async with client_of(nodes, TRADERS[0]) as client:
         good = NewOrder(market=1, intent=Intent.BUY_YES, price=4_000, lots=10)
         bad = NewOrder(market=1, intent=Intent.BUY_YES, price=1 << 40, lots=10)
@@ -157,8 +162,7 @@ async def test_a_bad_item_does_not_cost_the_outcomes_of_others(nodes: list[Singl
         assert len(await client.queries.open_orders()) == 1
 
 
-def test_a_client_says_what_it_cannot_be_made_of() -> None:
-    """Before it tries to connect."""
+def test_client_constructor_validates_its_arguments() -> None:
     node = [("127.0.0.1", 7_410)]
     with pytest.raises(ArgumentError, match=r"addresses is .* a list of"):
         Client("127.0.0.1:7410", OPERATOR)  # type: ignore[arg-type]
@@ -169,8 +173,7 @@ def test_a_client_says_what_it_cannot_be_made_of() -> None:
 
 
 @with_nodes
-async def test_a_client_that_is_not_open_says_so(nodes: list[SingleNode]) -> None:
-    """Nothing is written for a session that there is not."""
+async def test_unopened_client_raises_not_connected(nodes: list[SingleNode]) -> None:
     client = client_of(nodes, TRADERS[0])
     with pytest.raises(NotConnectedError, match="not open"):
         await client.orders.cancel_all()
@@ -179,8 +182,7 @@ async def test_a_client_that_is_not_open_says_so(nodes: list[SingleNode]) -> Non
 
 
 @with_nodes
-async def test_an_attestation_for_another_cluster_is_not_sent(nodes: list[SingleNode]) -> None:
-    """The client knows its own cluster, and says it to who signs."""
+async def test_attestation_for_another_cluster_is_not_sent(nodes: list[SingleNode]) -> None:
     async with client_of(nodes, OPERATOR) as client:
         resolver = SigningKey.generate()
         await client.admin.grant_key(Role.RESOLVER, bytes(resolver.verify_key))

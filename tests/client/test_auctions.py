@@ -18,8 +18,9 @@ pytestmark = pytest.mark.integration
 
 
 @with_nodes
-async def test_a_market_opens_by_a_call(nodes: list[SingleNode]) -> None:
-    """Halted and called; orders cross, somebody asks where they would clear, and they do."""
+async def test_auction_collects_crossing_orders_and_clears_at_one_price(
+    nodes: list[SingleNode],
+) -> None:
     async with (
         client_of(nodes, OPERATOR) as operator,
         client_of(nodes, TRADERS[0]) as buyer,
@@ -49,8 +50,7 @@ async def test_a_market_opens_by_a_call(nodes: list[SingleNode]) -> None:
         assert await buyer.queries.auction_price(99) is None
 
 
-def test_events_of_a_call_are_values() -> None:
-    """What the venue writes is what a client reads."""
+def test_auction_events_are_decoded() -> None:
     sizes = (layout.AUCTION_PRICED_SIZE, layout.AUCTION_PRICED, 0)
     priced = parse_event(struct.pack("<ihh32xqqq", *sizes, 6_000, 4, -6))
     assert isinstance(priced, AuctionPriced)

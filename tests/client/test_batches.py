@@ -1,4 +1,4 @@
-"""Batches through the SDK: one result an item, and cancels with a scope."""
+"""Quotes, order batches and mass cancels through the SDK."""
 
 import asyncio
 from dataclasses import replace
@@ -15,8 +15,7 @@ pytestmark = pytest.mark.integration
 
 
 @with_nodes
-async def test_a_quote_is_all_or_none(nodes: list[SingleNode]) -> None:
-    """The ids follow each other, the leg that is wrong is named, an old order gives its place."""
+async def test_quote_places_all_legs_or_none(nodes: list[SingleNode]) -> None:
     async with client_of(nodes, TRADERS[0]) as client:
         bid = QuoteLeg(market=1, intent=Intent.BUY_YES, price=4_000, lots=5, client_order_id=7)
         ask = QuoteLeg(market=1, intent=Intent.BUY_NO, price=5_000, lots=5, client_order_id=8)
@@ -37,8 +36,8 @@ async def test_a_quote_is_all_or_none(nodes: list[SingleNode]) -> None:
 
 
 @with_nodes
-async def test_a_batch_has_a_result_an_item(nodes: list[SingleNode]) -> None:
-    """In order, in a window smaller than the batch; what is rejected stops nothing else."""
+async def test_batch_returns_one_result_per_item_in_order(nodes: list[SingleNode]) -> None:
+    """The batch is larger than the window, and a rejected item does not stop the others."""
     async with client_of(nodes, TRADERS[0]) as client:
         window = client.session.room
         offers = [

@@ -33,25 +33,24 @@ def trade(venue: SyncClient) -> None:
     venue.queries.depth(1).best  # attr-defined
     venue.queries.depths(1)  # attr-defined
 """
-"""Behind each mistake stands what mypy calls it."""
+"""The comment after each mistake is its mypy error code."""
 
 
 @pytest.mark.parametrize("group", Blocking.__subclasses__())
-def test_no_method_is_missing(group: type) -> None:
-    """Whoever adds one to the client names it in client/blocking.py, too."""
+def test_sync_client_has_every_method_of_the_async_client(group: type) -> None:
+    """Add each new client method to client/blocking.py too."""
     (methods,) = get_args(vars(group)["__orig_bases__"][0])
 
     assert public(group) == public(methods)
 
 
 def public(group: type) -> dict[str, object]:
-    """Return the methods of a class that are for everybody, as they were written."""
+    """Return the public methods of a class, without their decorators."""
     return {name: unwrap(method) for name, method in vars(group).items() if name[0] != "_"}
 
 
 @pytest.mark.skipif(find_spec("mypy") is None, reason="mypy is not installed: `make types`")
-def test_a_type_checker_finds_mistakes(tmp_path: Path) -> None:
-    """And nothing else: what is right passes."""
+def test_mypy_flags_exactly_the_wrong_sync_client_calls(tmp_path: Path) -> None:
     program = tmp_path / "program.py"
     program.write_text(PROGRAM)
     command = [sys.executable, "-m", "mypy", str(program)]

@@ -24,13 +24,13 @@ pytestmark = [
 ]
 
 
-def sign(said: Registration) -> bytes:
-    """Return what the owner's wallet in a browser makes of the typed data."""
+def sign(registration: Registration) -> bytes:
+    """Sign the typed data as a browser wallet does."""
     install(FOLDER)
     done = subprocess.run(
         ["node", "sign.mjs", SECRET.hex()],
         cwd=FOLDER,
-        input=json.dumps(said.typed_data()),
+        input=json.dumps(registration.typed_data()),
         capture_output=True,
         text=True,
         check=False,
@@ -40,19 +40,20 @@ def sign(said: Registration) -> bytes:
 
 
 @with_nodes
-async def test_the_exchange_takes_what_a_browser_s_wallet_signs(nodes: list[SingleNode]) -> None:
-    """Its nonce is a time of today, which no double holds exactly."""
+async def test_registration_signed_by_a_browser_wallet_is_accepted(nodes: list[SingleNode]) -> None:
+    """The nonce is a time in nanoseconds, which a JavaScript number cannot hold exactly."""
     registry = await registry_of(nodes)
-    said = await registry.prepare(ALICE.address, PUBLIC, nonce=time.time_ns() | 1)
-    done = await registry.register(said, sign(said))
+    registration = await registry.prepare(ALICE.address, PUBLIC, nonce=time.time_ns() | 1)
+    done = await registry.register(registration, sign(registration))
     async with client_of(nodes, LAPTOP) as client:
         assert client.session.account == done.account
 
 
 @pytest.mark.parametrize("chain_id", [42_161, 2**63 - 1])
-def test_every_number_survives_the_browser(chain_id: int) -> None:
-    """The largest ones of each field, and chains with a usual and with an unusual id."""
+def test_browser_wallet_signs_the_largest_field_values_without_rounding(chain_id: int) -> None:
     domain = SigningDomain(bytes(range(16)), chain_id, bytes(range(20)))
     owner = Wallet(SECRET).address
-    said = Registration(domain, owner, PUBLIC, Rights.TRADE, 2**63 - 1, 2**63 - 3, 2**31 - 1)
-    assert is_signed_by_owner(encode_register(1, said.said(), sign(said)))
+    registration = Registration(
+        domain, owner, PUBLIC, Rights.TRADE, 2**63 - 1, 2**63 - 3, 2**31 - 1
+    )
+    assert is_signed_by_owner(encode_register(1, registration.said(), sign(registration)))

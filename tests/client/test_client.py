@@ -88,8 +88,7 @@ async def seen(condition: Callable[[], bool]) -> None:
 
 
 @with_nodes
-async def test_two_traders_trade(nodes: list[SingleNode]) -> None:
-    """Orders, fills, queries and rejections through the typed interface."""
+async def test_two_clients_place_match_query_and_cancel_orders(nodes: list[SingleNode]) -> None:
     async with client_of(nodes, TRADERS[0]) as maker, client_of(nodes, TRADERS[1]) as taker:
         placed = await maker.orders.place(1, Intent.BUY_YES, 4_000, 100, client_order_id=7)
         crossed = await taker.orders.place(
@@ -120,19 +119,16 @@ async def test_two_traders_trade(nodes: list[SingleNode]) -> None:
 
 
 @with_nodes
-async def test_the_leader_is_found_from_any_address(nodes: list[SingleNode]) -> None:
-    """A client that knows only a follower is redirected and trades."""
+async def test_client_that_knows_only_a_follower_is_redirected_to_the_leader(
+    nodes: list[SingleNode],
+) -> None:
     async with client_of([nodes[2]], TRADERS[0]) as client:
         assert (await client.orders.place(1, Intent.BUY_YES, 4_000, 1)).code == Code.OK
         assert nodes[2].gateway.counters.redirects >= 1
 
 
 @with_nodes
-async def test_a_failover_executes_each_command_once(nodes: list[SingleNode]) -> None:
-    """Leaders change in the middle of a stream of commands.
-
-    Each gets one outcome, in order, none is lost.
-    """
+async def test_each_command_is_executed_once_across_failovers(nodes: list[SingleNode]) -> None:
     async with client_of(nodes, TRADERS[0]) as client:
         placed = []
         for turn in range(12):
@@ -156,11 +152,9 @@ async def test_a_failover_executes_each_command_once(nodes: list[SingleNode]) ->
 
 
 @with_nodes
-async def test_a_reply_lost_with_its_connection_comes_after_all(nodes: list[SingleNode]) -> None:
-    """The connection is cut after the log has the command and before the reply is out.
-
-    One order, one reply.
-    """
+async def test_reply_lost_in_a_failover_is_delivered_without_a_second_order(
+    nodes: list[SingleNode],
+) -> None:
     leader = nodes[0]
     async with client_of(nodes, TRADERS[0]) as client:
         leader.pause_commits()
@@ -177,16 +171,15 @@ async def test_a_reply_lost_with_its_connection_comes_after_all(nodes: list[Sing
 
 
 @with_nodes
-async def test_a_deposed_leader_that_does_not_know_it_is_passed_over(
+async def test_client_skips_a_stale_leader(
     nodes: list[SingleNode],
 ) -> None:
-    """A node that expects a sequence already acknowledged elsewhere is left for another one."""
     old, new, third = nodes
     async with client_of(nodes, TRADERS[0]) as client:
         await client.orders.place(1, Intent.BUY_YES, 4_000, 1)
         set_leader(nodes, new)
         assert (await client.orders.place(1, Intent.BUY_YES, 4_000, 1)).sequence == 2
-        new.peers = [third]  # The old leader is cut off, and leads nobody.
+        new.peers = [third]  # Partition the old leader.
         old.pause_commits()
         old.is_leader = True
         for _ in range(3):
@@ -202,13 +195,9 @@ async def test_a_deposed_leader_that_does_not_know_it_is_passed_over(
 
 
 @with_nodes
-async def test_no_reply_in_time_is_an_unknown_outcome_and_not_a_refusal(
+async def test_reply_timeout_raises_outcome_unknown_and_the_command_may_still_execute(
     nodes: list[SingleNode],
 ) -> None:
-    """The deadline raises OutcomeUnknownError.
-
-    The command may still be executed, and the query tells.
-    """
     timing = ClientTiming(reply=0.05, backoff_least=0.001, backoff_most=0.01)
     async with client_of(nodes, TRADERS[0], timing) as client:
         nodes[0].pause_commits()
@@ -223,8 +212,7 @@ async def test_no_reply_in_time_is_an_unknown_outcome_and_not_a_refusal(
 
 
 @with_nodes
-async def test_a_session_taken_over_says_so(nodes: list[SingleNode]) -> None:
-    """The client does not fight for it: what waits is unknown, and what comes next is not sent."""
+async def test_session_takeover_fails_pending_and_later_commands(nodes: list[SingleNode]) -> None:
     async with client_of(nodes, TRADERS[0]) as client:
         nodes[0].pause_commits()
         waiting = asyncio.ensure_future(client.orders.place(1, Intent.BUY_YES, 4_000, 5))
@@ -239,8 +227,7 @@ async def test_a_session_taken_over_says_so(nodes: list[SingleNode]) -> None:
 
 
 @with_nodes
-async def test_streams_survive_failover_without_gap_or_repetition(nodes: list[SingleNode]) -> None:
-    """Executions, a market, all accounts and a book go on at another node where they stopped."""
+async def test_streams_survive_failover_without_gaps_or_duplicates(nodes: list[SingleNode]) -> None:
     async with client_of(nodes, TRADERS[0]) as client, client_of(nodes, OPERATOR) as operator:
         own = await client.market_data.executions()
         everyone = await operator.market_data.executions(0)
@@ -277,8 +264,9 @@ async def test_streams_survive_failover_without_gap_or_repetition(nodes: list[Si
 
 
 @with_nodes
-async def test_fills_reach_both_sides(nodes: list[SingleNode]) -> None:
-    """Each side's private stream tells its own fill, in its own terms."""
+async def test_maker_and_taker_each_get_the_fill_in_their_own_terms(
+    nodes: list[SingleNode],
+) -> None:
     async with client_of(nodes, TRADERS[0]) as maker, client_of(nodes, TRADERS[1]) as taker:
         of_maker = await maker.market_data.executions()
         of_taker = await taker.market_data.executions()
@@ -294,8 +282,9 @@ async def test_fills_reach_both_sides(nodes: list[SingleNode]) -> None:
 
 
 @with_nodes
-async def test_a_subscription_that_is_not_allowed_is_refused(nodes: list[SingleNode]) -> None:
-    """A foreign account's executions raise, and the reader goes on."""
+async def test_forbidden_subscription_raises_and_leaves_the_reader_usable(
+    nodes: list[SingleNode],
+) -> None:
     async with client_of(nodes, TRADERS[0]) as client:
         with pytest.raises(SubscriptionRefusedError) as refused:
             await client.market_data.executions(2)
@@ -304,8 +293,7 @@ async def test_a_subscription_that_is_not_allowed_is_refused(nodes: list[SingleN
 
 
 @with_nodes
-async def test_reads_move_to_the_leader_when_they_must(nodes: list[SingleNode]) -> None:
-    """A linearizable query finds the leader wherever it is; a stale one is answered by any node."""
+async def test_only_linearizable_queries_need_the_leader(nodes: list[SingleNode]) -> None:
     async with client_of(nodes[1:], TRADERS[0]) as client:
         assert (await client.queries.market(1, linearizable=False)) is not None
     set_leader(nodes, nodes[2])
@@ -314,11 +302,7 @@ async def test_reads_move_to_the_leader_when_they_must(nodes: list[SingleNode]) 
 
 
 @with_nodes
-async def test_bulk_frames_go_through_without_an_object_a_command(nodes: list[SingleNode]) -> None:
-    """Encoded frames, renumbered into the session, get their replies as raw frames.
-
-    Across a failover.
-    """
+async def test_raw_frames_get_raw_replies_across_a_failover(nodes: list[SingleNode]) -> None:
     got: list[bytes] = []
     session = TradeSession(
         [("127.0.0.1", node.port) for node in nodes],  # type: ignore[misc]
@@ -345,14 +329,9 @@ async def test_bulk_frames_go_through_without_an_object_a_command(nodes: list[Si
     await session.close()
 
 
-def test_wrong_keys_and_absent_nodes_are_told_apart() -> None:
-    """A key that the venue does not know is refused.
-
-    Where nobody listens the client gives up in time.
-    """
-
+def test_unknown_key_and_unreachable_node_raise_different_errors() -> None:
     async def body() -> None:
-        # Long enough for one try on a busy machine: the last two wait all of it.
+        # Long enough for one attempt on a busy machine. The last case waits for all of it.
         timing = ClientTiming(open=2.0, backoff_least=0.001, backoff_most=0.01, connect=1.0)
         async with single_node() as node:
             stranger = client_of([node], SigningKey(bytes(32)), timing)
@@ -367,9 +346,7 @@ def test_wrong_keys_and_absent_nodes_are_told_apart() -> None:
     asyncio.run(body())
 
 
-def test_a_revoked_key_is_refused_for_good() -> None:
-    """No retry: LoginRefusedError at once."""
-
+def test_login_with_a_revoked_key_raises_login_refused() -> None:
     async def body() -> None:
         async with single_node() as node, client_of([node], OPERATOR) as operator:
             await set_up(operator)

@@ -1,4 +1,4 @@
-"""What the client makes of an event, against the document: field by field, to the last byte."""
+"""The client decodes every event as the protocol document describes it."""
 
 import pytest
 
@@ -29,7 +29,6 @@ def filled(section: Section) -> tuple[bytes, list[int | bytes]]:
 
 @pytest.mark.parametrize("section", EVENTS, ids=lambda section: section.name)
 def test_every_documented_event_is_decoded_field_by_field(section: Section) -> None:
-    """A class for each kind, whose fields are the document's, in its order."""
     frame, fields = filled(section)
     event = parse_event(frame)
     assert not isinstance(event, OtherEvent)

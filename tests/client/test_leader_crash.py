@@ -1,4 +1,4 @@
-"""The client against real nodes whose leader is killed: nothing lost, nothing twice, no gap."""
+"""The client against node processes whose leader is killed repeatedly."""
 
 import asyncio
 import os
@@ -40,7 +40,7 @@ def deployment(tmp_path: Path) -> Iterator[Deployment]:
 
 
 def kill_and_restart_leader(deployment: Deployment) -> None:
-    """SIGKILL whoever leads, and start it again."""
+    """Kill the leader with SIGKILL, and restart it."""
     leader = await_leader(deployment).node
     process = deployment.running(leader)
     assert process is not None
@@ -50,9 +50,9 @@ def kill_and_restart_leader(deployment: Deployment) -> None:
     await_leader(deployment)
 
 
-def test_orders_and_streams_survive_killed_leaders(deployment: Deployment) -> None:
-    """While leaders die, every order is placed once, and its owner's stream tells each once."""
-
+def test_orders_and_events_arrive_exactly_once_while_leaders_are_killed(
+    deployment: Deployment,
+) -> None:
     async def trade() -> None:
         async with Client.local(deployment.root, timing=PATIENT) as venue:
             event = (await venue.admin.create_event("weather", exclusive=False)).result
@@ -84,14 +84,14 @@ def test_orders_and_streams_survive_killed_leaders(deployment: Deployment) -> No
             await asyncio.gather(*workers)
 
             assert len(placed) == len(set(placed))
-            told = []
+            received = []
             async for one in executions:
                 assert isinstance(one, OrderRested)
-                told.append((one.header.stream_sequence, one.order_id))
-                if len(told) == len(placed):
+                received.append((one.header.stream_sequence, one.order_id))
+                if len(received) == len(placed):
                     break
-            assert [sequence for sequence, _ in told] == list(range(2, len(placed) + 2))
-            assert sorted(order for _, order in told) == sorted(placed)
+            assert [sequence for sequence, _ in received] == list(range(2, len(placed) + 2))
+            assert sorted(order for _, order in received) == sorted(placed)
             record = await venue.queries.market(market)
             assert record is not None
             assert record.orders == len(placed)

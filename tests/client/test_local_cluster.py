@@ -28,8 +28,7 @@ def write(root: Path, number: int, content: bytes) -> None:
 @pytest.mark.parametrize(
     "bad", [b"", b"number = \n", b"\xff\xff", b"members = []", b"members = 3", b"members = [3]"]
 )
-def test_any_node_s_settings_do(tmp_path: Path, bad: bytes) -> None:
-    """A lost or broken file of one node keeps nobody from the others; any encoding is read."""
+def test_cluster_is_found_from_any_readable_node_config(tmp_path: Path, bad: bytes) -> None:
     write(tmp_path, 1, bad)
     (tmp_path / "node-2" / "node.toml").mkdir(parents=True)
     with pytest.raises(NotConnectedError, match=r"no node can be used: .*node-1/node.toml: "):
@@ -40,8 +39,7 @@ def test_any_node_s_settings_do(tmp_path: Path, bad: bytes) -> None:
     assert found.tls == tmp_path / "authority" / "authorities.pem"
 
 
-def test_an_empty_folder_is_no_cluster(tmp_path: Path) -> None:
-    """The sentence says what makes one."""
+def test_empty_data_folder_raises_an_error_that_suggests_up(tmp_path: Path) -> None:
     with pytest.raises(
         NotConnectedError, match=r"there is no cluster in .*; `quorumbook up` makes"
     ):

@@ -1,4 +1,4 @@
-"""What the client does for a command does not grow with how many wait beside it."""
+"""The client's work per command does not grow with the number of pending commands."""
 
 import asyncio
 import sys
@@ -20,7 +20,7 @@ pytestmark = pytest.mark.integration
 
 SDK = str(Path(client.__file__).parent)
 WINDOWS = 2
-"""As many commands as fit into so many windows, and then four times as many."""
+"""The size of the small run, in windows. The large run has four times as many commands."""
 
 
 async def calls_during(work: Awaitable[object]) -> int:
@@ -57,8 +57,9 @@ async def place_one_by_one(trader: Client, count: int) -> None:
 
 
 @with_nodes
-async def test_each_order_costs_the_same(nodes: list[SingleNode]) -> None:
-    """In a batch or side by side, and whatever waits for room in the window."""
+async def test_client_work_grows_linearly_with_the_number_of_orders(
+    nodes: list[SingleNode],
+) -> None:
     place: Callable[[Client, int], Awaitable[None]]
     async with client_of(nodes, TRADERS[0]) as trader:
         few = WINDOWS * trader.session.room
@@ -68,8 +69,7 @@ async def test_each_order_costs_the_same(nodes: list[SingleNode]) -> None:
             assert many < 5 * some
 
 
-def test_a_step_of_the_queue_looks_at_what_it_sends() -> None:
-    """Not at what waits behind the window, be it one piece or many."""
+def test_resend_queue_tracks_at_most_one_window_of_commands_in_flight() -> None:
     for pieces in (1, 64):
         queue = ResendQueue(4)
         frames = CommandFrames(1)

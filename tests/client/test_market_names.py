@@ -10,8 +10,9 @@ pytestmark = pytest.mark.integration
 
 
 @with_nodes
-async def test_a_market_has_a_name_while_it_is_the_only_one(nodes: list[SingleNode]) -> None:
-    """Commands, batches, queries and feeds take it; one of two markets is named by its number."""
+async def test_market_can_be_referred_to_by_name_unless_the_name_is_ambiguous(
+    nodes: list[SingleNode],
+) -> None:
     async with client_of(nodes, OPERATOR) as operator, client_of(nodes, TRADERS[0]) as client:
         await operator.admin.create_event("Weather", exclusive=False)
         market = (await operator.admin.create_market("Weather", "Storm")).result

@@ -17,8 +17,7 @@ pytestmark = pytest.mark.integration
 
 
 @with_nodes
-async def test_a_group_ends_when_it_has_filled_its_limit(nodes: list[SingleNode]) -> None:
-    """Limited, filled, asked about, reset, triggered and deleted: all by the client."""
+async def test_order_group_cancels_its_orders_at_its_fill_limit(nodes: list[SingleNode]) -> None:
     async with client_of(nodes, TRADERS[0]) as maker, client_of(nodes, TRADERS[1]) as taker:
         assert (await maker.groups.limit(3, 50)).result == 3
         for price in (4_000, 3_900):
@@ -39,8 +38,7 @@ async def test_a_group_ends_when_it_has_filled_its_limit(nodes: list[SingleNode]
         assert await maker.queries.order_groups() == []
 
 
-def test_an_event_of_a_group_is_a_value() -> None:
-    """What the venue writes is what a client reads."""
+def test_order_group_event_is_decoded() -> None:
     sizes = (layout.ORDER_GROUP_SIZE, layout.ORDER_GROUP_CHANGED, 0)
     body = (3, OrderGroupState.ACTIVE, 50, 7)
     event = parse_event(struct.pack("<ihh32xiiqq", *sizes, *body))

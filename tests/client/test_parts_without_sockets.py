@@ -61,8 +61,7 @@ def reply(sequence: int, code: int = 0) -> bytes:
     return struct.pack("<ihhiiqqqq", 48, 128, 0, 1, code, sequence, 5, 6, 7)
 
 
-def test_what_is_not_acknowledged_is_sent_again_in_order() -> None:
-    """After a reconnect everything without a reply goes out once more, and nothing else."""
+def test_unacknowledged_commands_are_resent_in_order() -> None:
     queue = ResendQueue(100)
     queue.add(frames_of(3, 1), 3)
     queue.add(frames_of(4, 4), 4)
@@ -75,8 +74,7 @@ def test_what_is_not_acknowledged_is_sent_again_in_order() -> None:
     assert queue.take(reply(1) + reply(2) + reply(3)).frames == reply(3)
 
 
-def test_never_more_than_the_window_is_out() -> None:
-    """What does not fit waits, and goes as replies come."""
+def test_commands_in_flight_never_exceed_the_window() -> None:
     queue = ResendQueue(4)
     queue.add(frames_of(10, 1), 10)
     assert queue.room == 0
@@ -98,10 +96,9 @@ def test_never_more_than_the_window_is_out() -> None:
     ),
     window=st.integers(1, 9),
 )
-def test_a_server_that_executes_in_order_executes_each_command_once(
+def test_resend_queue_delivers_each_reply_once_despite_disconnects(
     steps: list[tuple[str, int]], window: int
 ) -> None:
-    """Whatever is cut when, the server sees a gapless order and the client each reply once."""
     queue = ResendQueue(window)
     executed = 0
     on_the_way: list[int] = []
@@ -136,8 +133,7 @@ def test_a_server_that_executes_in_order_executes_each_command_once(
     assert received == list(range(1, executed + 1))
 
 
-def test_a_forgotten_reply_is_skipped() -> None:
-    """A command whose reply can never come is counted as answered, and the next ones go on."""
+def test_command_whose_reply_the_node_no_longer_has_can_be_skipped() -> None:
     queue = ResendQueue(10)
     queue.add(frames_of(3, 1), 3)
     queue.sendable()
@@ -148,8 +144,7 @@ def test_a_forgotten_reply_is_skipped() -> None:
     assert queue.outstanding == 1
 
 
-def test_a_rejection_is_raised_by_name() -> None:
-    """`accepted` passes OK on and raises everything else with its code."""
+def test_rejected_reply_raises_with_its_code() -> None:
     good = Reply(1, 0, 2, 3, 4, 5)
     assert good.accepted() is good
     with pytest.raises(RejectedError, match="INSUFFICIENT_FUNDS") as raised:
@@ -164,8 +159,7 @@ def depth_event(sequence: int, price: int, side: int, lots: int) -> bytes:
     )
 
 
-def test_a_local_book_follows_depth_events() -> None:
-    """Levels come, change and go; events that the depth already holds change nothing."""
+def test_local_book_applies_depth_events_and_ignores_old_ones() -> None:
     book = LocalBook(3)
     book.reset(10, struct.pack("<iiqiiq", 4_000, 1, 7, 4_500, 2, 9))
     for frame in iterate_events(
@@ -179,8 +173,7 @@ def test_a_local_book_follows_depth_events() -> None:
     assert (book.best_bid, book.best_ask) == (4_100, 4_600)
 
 
-def test_events_are_values() -> None:
-    """A known kind has its class, an unknown one keeps its bytes."""
+def test_known_event_is_decoded_and_unknown_event_keeps_its_bytes() -> None:
     event = parse_event(depth_event(11, 4_100, 1, 5))
     assert event == DepthChanged(Header(layout.DEPTH, 9, 1, 3, 11, 77), 4_100, 1, 5)
     frame = struct.pack("<ihhqiiqq", 48, 255, 0, 9, 1, 0, 2, 77) + b"12345678"
@@ -252,7 +245,6 @@ EVENT_SIZES = {
 
 
 def test_every_event_layout_is_read_at_its_offsets() -> None:
-    """Each decoder reads the fields where the layout puts them, to its last byte."""
     for kind, places in EVENT_FIELDS.items():
         frame = bytearray(struct.pack("<ihhqiiqq", EVENT_SIZES[kind], kind, 0, 1, 2, 3, 4, 5))
         frame += bytes(EVENT_SIZES[kind] - len(frame))
@@ -261,8 +253,7 @@ def test_every_event_layout_is_read_at_its_offsets() -> None:
         assert tuple(parse_event(bytes(frame)))[1:] == tuple(range(1, len(places) + 1))
 
 
-def test_a_key_file_must_be_private_and_whole(tmp_path: Path) -> None:
-    """A seed is 64 hexadecimal digits that nobody else can read."""
+def test_key_file_must_be_private_and_hold_64_hex_digits(tmp_path: Path) -> None:
     file = tmp_path / "operator.key"
     file.write_text("ab" * 32 + "\n")
     file.chmod(0o600)
@@ -283,8 +274,7 @@ NODES = [Address("a", 1), Address("b", 2), Address("c", 3)]
 QUICK = ClientTiming(backoff_least=0.0001, backoff_most=0.001)
 
 
-def test_the_finder_follows_redirects_and_remembers_them() -> None:
-    """A redirect is tried at once, and first the next time."""
+def test_leader_finder_follows_a_redirect_and_caches_it() -> None:
     tried: list[Address] = []
 
     async def log_in(address: Address) -> str:
@@ -302,8 +292,7 @@ def test_the_finder_follows_redirects_and_remembers_them() -> None:
     assert tried == [NODES[0], NODES[2], NODES[2]]
 
 
-def test_the_finder_tries_everyone_until_one_works() -> None:
-    """Nodes that are down or know no leader are passed over, round after round."""
+def test_leader_finder_retries_all_nodes_until_one_accepts() -> None:
     tried: list[Address] = []
 
     async def log_in(address: Address) -> str:
@@ -319,9 +308,7 @@ def test_the_finder_tries_everyone_until_one_works() -> None:
     assert set(tried) == set(NODES)
 
 
-def test_the_finder_gives_up_at_its_deadline() -> None:
-    """Redirects in a circle or silence end in NotConnectedError with the last reason."""
-
+def test_leader_finder_gives_up_at_its_deadline() -> None:
     async def log_in(address: Address) -> str:
         raise RedirectedError(NODES[1] if address == NODES[0] else NODES[0])
 
@@ -337,9 +324,9 @@ def test_the_finder_gives_up_at_its_deadline() -> None:
 @pytest.mark.parametrize(
     ("host", "port"), [(b"\xff\xfe", 7_410), (b"node", 0), (b"node", -1), (b"node", 1 << 16)]
 )
-def test_a_redirect_that_leads_nowhere_is_no_address(host: bytes, port: int) -> None:
-    """Whatever a node sends, nothing is raised into the loop, and the client looks elsewhere."""
-
+def test_redirect_with_an_invalid_host_or_port_is_treated_as_no_leader(
+    host: bytes, port: int
+) -> None:
     async def redirected() -> Address | None:
         connection = Connection(ClientTiming())
         frame = struct.pack(
@@ -352,8 +339,8 @@ def test_a_redirect_that_leads_nowhere_is_no_address(host: bytes, port: int) -> 
 
 
 @pytest.mark.parametrize("host", ["." * 70, "a\x00b", "\ud800"])
-def test_a_host_that_is_no_name_is_one_that_does_not_answer(host: str) -> None:
-    """The failure is the client's own, so that the next address is tried."""
+def test_invalid_host_name_raises_login_failed(host: str) -> None:
+    """That error makes the client try the next address."""
 
     async def connect() -> None:
         await Connection.connect(
@@ -365,7 +352,7 @@ def test_a_host_that_is_no_name_is_one_that_does_not_answer(host: str) -> None:
 
 
 class Silent:
-    """Takes what a node sends, and does nothing with it."""
+    """A receiver that ignores everything from the node."""
 
     def take_replies(self, frames: bytes) -> None:
         """Take replies."""
@@ -380,24 +367,21 @@ class Silent:
         """Take a loss."""
 
 
-def test_who_was_too_fast_knows_how_long_to_wait() -> None:
-    """The result of such a rejection is a time; that of any other is not."""
+def test_rejection_has_a_wait_time_only_for_codes_that_carry_one() -> None:
     assert RejectedError(Code.RATE_EXCEEDED, 1, 1, 500).wait_ns == 500
     assert RejectedError(Code.INSUFFICIENT_FUNDS, 1, 1, 3).wait_ns == 0
     assert "; wait 0.001 s (" in str(RejectedError(Code.RATE_EXCEEDED, 1, 1, 1))
     assert "; wait 3600.000 s (" in str(RejectedError(Code.MARKET_NOT_OPEN, 1, 1, 3_600 * 10**9))
 
 
-def test_the_folder_is_that_of_the_command_line(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Unless a program names one itself."""
+def test_default_data_folder_is_the_same_as_the_clis(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delenv("QUORUMBOOK_DATA", raising=False)
     assert folder_of(None) == Path(".quorumbook")
     monkeypatch.setenv("QUORUMBOOK_DATA", "elsewhere")
     assert (folder_of(None), folder_of("here")) == (Path("elsewhere"), Path("here"))
 
 
-def test_a_deposit_is_two_calls_that_any_wallet_can_sign() -> None:
-    """An allowance of USDC for the vault, then the deposit; an address that is none is named."""
+def test_deposit_calls_encode_an_approval_and_a_deposit() -> None:
     vault = VaultRecord(42_161, b"v" * 20, 0, bytes(32), *[0] * 11)
 
     allow, pay = deposit_calls(vault, b"u" * 20, b"o" * 20, 5)

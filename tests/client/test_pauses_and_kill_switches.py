@@ -1,4 +1,4 @@
-"""What keeps an account's orders out: its owner can ask, not only operators."""
+"""An owner can query the pauses and kill switches that affect its account."""
 
 import pytest
 
@@ -11,8 +11,9 @@ pytestmark = pytest.mark.integration
 
 
 @with_nodes
-async def test_an_owner_sees_what_keeps_it_out(nodes: list[SingleNode]) -> None:
-    """Pauses and stops of its own and of everybody; nothing about the accounts of others."""
+async def test_owner_sees_only_the_pauses_and_kill_switches_that_affect_it(
+    nodes: list[SingleNode],
+) -> None:
     async with (
         client_of(nodes, OPERATOR) as operator,
         client_of(nodes, TRADERS[0]) as first,

@@ -1,4 +1,4 @@
-"""Many questions of one client at a time."""
+"""Concurrent queries, order previews, and queries during `close`."""
 
 import asyncio
 import random
@@ -21,9 +21,7 @@ pytestmark = pytest.mark.integration
 
 
 @pytest.mark.parametrize("linearizable", [False, True])
-def test_more_questions_than_a_node_takes_just_wait(*, linearizable: bool) -> None:
-    """`gather` of many queries answers them all: the client keeps to the node's bound."""
-
+def test_concurrent_queries_above_the_node_limit_wait_in_the_client(*, linearizable: bool) -> None:
     async def body() -> None:
         async with asyncio.timeout(60), single_node() as node:
             await set_up_market(node)
@@ -39,9 +37,7 @@ def test_more_questions_than_a_node_takes_just_wait(*, linearizable: bool) -> No
     asyncio.run(body())
 
 
-def test_a_question_s_time_begins_with_its_turn() -> None:
-    """Waiting behind one's own questions is not a node that does not answer."""
-
+def test_query_timeout_excludes_the_time_queued_in_the_client() -> None:
     async def body() -> None:
         limits = GatewayLimits(query_ms=60_000)
         async with asyncio.timeout(60), single_node(limits=limits) as node:
@@ -73,9 +69,7 @@ def test_a_question_s_time_begins_with_its_turn() -> None:
     asyncio.run(body())
 
 
-def test_a_preview_is_what_the_order_comes_to() -> None:
-    """The SDK asks what an order would do, places it, and both agree."""
-
+def test_preview_matches_the_result_of_placing_the_order() -> None:
     async def body() -> None:
         async with asyncio.timeout(60), single_node() as node:
             await set_up_market(node)
@@ -101,9 +95,7 @@ def test_a_preview_is_what_the_order_comes_to() -> None:
     asyncio.run(body())
 
 
-def test_a_client_that_is_closed_while_it_asks_stays_closed() -> None:
-    """The question ends with it, and does not connect again to be answered."""
-
+def test_close_fails_a_pending_query_without_reconnecting() -> None:
     async def body() -> None:
         async with asyncio.timeout(60), single_node() as node:
             await set_up_market(node)
@@ -124,9 +116,7 @@ def test_a_client_that_is_closed_while_it_asks_stays_closed() -> None:
     asyncio.run(body())
 
 
-def test_who_asks_hears_that_a_client_was_closed_before_it_found_a_node() -> None:
-    """An error to act on: it is not the program's own task that was cancelled."""
-
+def test_close_while_connecting_raises_not_connected_in_pending_queries() -> None:
     async def body() -> None:
         async with asyncio.timeout(60):
             client = Client([("127.0.0.1", 1)], OPERATOR)  # Nobody listens there.

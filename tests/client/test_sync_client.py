@@ -55,8 +55,7 @@ def client_of(node: SingleNode, key: SigningKey) -> SyncClient:
     return SyncClient(lambda: Client([("127.0.0.1", node.port)], key, timing=QUICK))
 
 
-def test_the_synchronous_facade_trades() -> None:
-    """The same calls, blocking, from a thread without a loop."""
+def test_sync_client_trades_and_reads_streams() -> None:
     with node_in_a_thread() as node, client_of(node, TRADERS[0]) as trader:
         stream = trader.run(trader.client.market_data.executions())
         placed = trader.orders.place(1, Intent.BUY_YES, 4_000, 10)
@@ -75,9 +74,7 @@ def test_the_synchronous_facade_trades() -> None:
         trader.unsubscribe(book)
 
 
-def test_an_interrupted_iteration_loses_no_event() -> None:
-    """Whether a signal comes while nothing does, or while an event is on its way."""
-
+def test_iteration_interrupted_by_a_signal_loses_no_event() -> None:
     class InterruptionError(Exception):
         pass
 
@@ -103,8 +100,7 @@ def test_an_interrupted_iteration_loses_no_event() -> None:
         signal.signal(signal.SIGALRM, previous)
 
 
-def test_a_signal_handler_may_use_the_client() -> None:
-    """Whatever the thread that it interrupts is doing with it; at last it closes it."""
+def test_signal_handler_can_use_and_close_the_sync_client() -> None:
     with node_in_a_thread() as node:
         client = client_of(node, TRADERS[0])
         calls: list[int] = []
@@ -134,8 +130,7 @@ def test_a_signal_handler_may_use_the_client() -> None:
             client.queries.account()
 
 
-def test_a_client_that_only_reads_opens_no_session() -> None:
-    """A key with no more than the right to read gets none."""
+def test_read_only_sync_client_opens_no_session() -> None:
     with node_in_a_thread() as node:
         opened = node.gateway.counters.sessions_opened
         make = partial(Client, [("127.0.0.1", node.port)], TRADERS[0], timing=QUICK)
@@ -146,8 +141,7 @@ def test_a_client_that_only_reads_opens_no_session() -> None:
         assert node.gateway.counters.sessions_opened == opened
 
 
-def test_whoever_still_waits_when_a_client_is_closed_hears_of_it() -> None:
-    """Neither a thread nor a connection is left; to close it again does nothing."""
+def test_closing_the_sync_client_wakes_waiting_threads() -> None:
     with node_in_a_thread() as node:
         client = client_of(node, TRADERS[0])
         stream = client.market_data.executions()
@@ -180,8 +174,7 @@ def test_whoever_still_waits_when_a_client_is_closed_hears_of_it() -> None:
             time.sleep(0.001)
 
 
-def test_threads_that_go_on_asking_hear_that_a_client_is_closed() -> None:
-    """One that asks just as the loop ends would wait for ever."""
+def test_calls_that_race_with_close_do_not_hang() -> None:
     with node_in_a_thread() as node:
         for _ in range(20):
             client = client_of(node, TRADERS[0])
@@ -203,5 +196,5 @@ def test_threads_that_go_on_asking_hear_that_a_client_is_closed() -> None:
 
 
 async def waiting() -> int:
-    """Return how many calls from other threads are on their way."""
+    """Return the number of pending calls from other threads."""
     return len(asyncio.all_tasks()) - 1

@@ -1,7 +1,7 @@
-"""Clients outside the event loop, thread or process that they were opened in.
+"""Clients used outside the event loop, thread or process that opened them.
 
-Each mistake is told at once, in a sentence that says what to do; nothing hangs, and what the
-rightful owner does goes on.
+Each misuse raises a clear error at once. Nothing hangs, and the client keeps working where it was
+opened.
 """
 
 import subprocess
@@ -66,8 +66,8 @@ def node() -> Iterator[SingleNode]:
         yield running
 
 
-def said(node: SingleNode, program: str) -> list[str]:
-    """Return the lines that a program of its own prints, which may not hang."""
+def run_program(node: SingleNode, program: str) -> list[str]:
+    """Run `program` in a subprocess with a timeout, and return its output lines."""
     done = subprocess.run(
         [sys.executable, "-c", BEGINNING + program, str(node.port), bytes(TRADERS[0]).hex()],
         capture_output=True,
@@ -80,15 +80,14 @@ def said(node: SingleNode, program: str) -> list[str]:
 
 
 def expect(lines: list[str], *beginnings: str) -> None:
-    """Check how each line begins, or what it says."""
+    """Check that each line contains its expected text."""
     assert len(lines) == len(beginnings), lines
     for line, beginning in zip(lines, beginnings, strict=True):
         assert beginning in line
 
 
-def test_a_client_of_an_earlier_event_loop(node: SingleNode) -> None:
-    """Commands, queries, subscriptions, iterators that have begun, and `close` itself."""
-    lines = said(
+def test_client_from_an_ended_event_loop_raises_wrong_context(node: SingleNode) -> None:
+    lines = run_program(
         node,
         """
 client = make()
@@ -127,9 +126,8 @@ tell(tickers.close)
     expect(lines, *[ENDED] * 11)
 
 
-def test_a_closed_client_can_be_opened_in_the_next_loop(node: SingleNode) -> None:
-    """One whose login failed, too; until then it says that it is closed."""
-    lines = said(
+def test_closed_client_can_be_reopened_in_another_event_loop(node: SingleNode) -> None:
+    lines = run_program(
         node,
         """
 client = make()
@@ -149,12 +147,9 @@ tell(lambda: asyncio.run(trade()))
     expect(lines, REPLY, closed, "SessionOverError not sent", REPLY)
 
 
-def test_a_client_of_another_thread(node: SingleNode) -> None:
-    """The thread's own loop gets the mistake; the client goes on where it belongs.
-
-    Only to close a feed needs no loop, and works from everywhere.
-    """
-    lines = said(
+def test_client_used_from_another_thread_raises_wrong_context(node: SingleNode) -> None:
+    """Closing a feed is the exception: it works from any thread."""
+    lines = run_program(
         node,
         """
 async def main():
@@ -176,12 +171,10 @@ asyncio.run(main())
     expect(lines, *[ELSEWHERE] * 4, "[]", REPLY)
 
 
-def test_a_client_in_the_child_of_a_fork(node: SingleNode) -> None:
-    """Also in the same loop object; a client that the child makes works, and so does the parent's.
-
-    To close it there, or to leave its `async with`, logs nobody out.
-    """
-    lines = said(
+def test_inherited_client_raises_in_a_forked_child_and_works_in_the_parent(
+    node: SingleNode,
+) -> None:
+    lines = run_program(
         node,
         """
 loop = asyncio.new_event_loop()
@@ -204,9 +197,8 @@ loop.close()
     expect(lines, FORK, FORK, "returned None", REPLY, REPLY, "0")
 
 
-def test_a_blocking_client_in_the_child_of_a_fork(node: SingleNode) -> None:
-    """By `os.fork` and `multiprocessing`; its thread is not there, and nobody would answer."""
-    lines = said(
+def test_inherited_sync_client_raises_in_a_forked_child(node: SingleNode) -> None:
+    lines = run_program(
         node,
         """
 with SyncClient(make) as venue:
@@ -225,9 +217,8 @@ with SyncClient(make) as venue:
     expect(lines, FORK, FORK, "returned None", FORK, REPLY)
 
 
-def test_clients_are_not_sent_to_other_processes(node: SingleNode) -> None:
-    """Neither pickled nor copied, nor are their methods and subscriptions."""
-    lines = said(
+def test_clients_cannot_be_pickled_or_copied(node: SingleNode) -> None:
+    lines = run_program(
         node,
         """
 with SyncClient(make) as venue, ProcessPoolExecutor(1) as pool:
@@ -240,9 +231,8 @@ with SyncClient(make) as venue, ProcessPoolExecutor(1) as pool:
     expect(lines, *[STAYS] * 4)
 
 
-def test_a_blocking_client_beside_a_running_loop_and_in_threads(node: SingleNode) -> None:
-    """As in a notebook; its parts cannot be awaited there."""
-    lines = said(
+def test_sync_client_works_inside_a_running_loop_and_from_many_threads(node: SingleNode) -> None:
+    lines = run_program(
         node,
         """
 async def main():
@@ -275,9 +265,8 @@ tell(lambda: SyncClient(make()))
     )
 
 
-def test_a_blocking_client_at_the_end_of_the_interpreter(node: SingleNode) -> None:
-    """It works in `atexit`; behind that its thread never runs again, and nothing waits for it."""
-    lines = said(
+def test_sync_client_works_in_atexit_and_raises_during_finalization(node: SingleNode) -> None:
+    lines = run_program(
         node,
         """
 venue = SyncClient(make)
@@ -298,9 +287,10 @@ atexit.register(lambda: tell(lambda: venue.orders.place(*ORDER)))
     expect(lines, REPLY, "the interpreter is ending")
 
 
-def test_a_callback_of_a_blocking_client(node: SingleNode) -> None:
-    """In the client's own thread a call would wait for itself."""
-    lines = said(
+def test_sync_call_from_the_clients_own_thread_raises_instead_of_deadlocking(
+    node: SingleNode,
+) -> None:
+    lines = run_program(
         node,
         """
 with SyncClient(make) as venue:

@@ -1,4 +1,4 @@
-"""The contexts of traced commands, put before them."""
+"""Trace contexts are inserted before the commands that they belong to."""
 
 import sys
 from types import ModuleType
@@ -13,8 +13,7 @@ from quorumbook.node.protocol.encoding import encode_trace_context
 CONTEXT = encode_trace_context(bytes(range(16)), bytes(range(8)))
 
 
-def test_each_context_is_directly_before_its_command() -> None:
-    """Also if some commands were sent before, and commands are of several lengths."""
+def test_trace_context_is_inserted_directly_before_its_command() -> None:
     commands = []
     for sequence in range(1, 9):
         frames = CommandFrames(sequence)
@@ -29,7 +28,9 @@ def test_each_context_is_directly_before_its_command() -> None:
     assert sent == commands[3] + CONTEXT + commands[4] + CONTEXT + commands[5] + commands[6]
 
 
-def test_opentelemetry_may_be_half_imported(monkeypatch: pytest.MonkeyPatch) -> None:
-    """By another thread, while this one sends a command."""
+def test_partially_imported_opentelemetry_gives_no_trace_context(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    """Another thread may be importing it while this one sends a command."""
     monkeypatch.setitem(sys.modules, "opentelemetry.trace", ModuleType("opentelemetry.trace"))
     assert current_frame() == b""

@@ -21,7 +21,7 @@ SAMPLED = f"00-{TRACE_ID}-{SPAN_ID}-01"
 
 
 def spans_of(trade: Callable[[Client], Awaitable[None]]) -> list[ReceivedSpan]:
-    """Return what a node records that traces only where clients ask for it."""
+    """Return the spans of a node that traces only commands with a trace context."""
 
     async def run() -> None:
         tracer = tracer_to(exporter, 0)
@@ -35,8 +35,6 @@ def spans_of(trade: Callable[[Client], Awaitable[None]]) -> list[ReceivedSpan]:
 
 
 def test_commands_in_a_trace_context_belong_to_its_span() -> None:
-    """Those before and after it belong to none, and neither do those of other tasks."""
-
     async def trade(client: Client) -> None:
         event = (await client.admin.create_event("weather", exclusive=False)).result
         with trace_context(SAMPLED):
@@ -51,9 +49,7 @@ def test_commands_in_a_trace_context_belong_to_its_span() -> None:
     assert {(span.trace_id.hex(), span.parent.hex()) for span in spans} == {(TRACE_ID, SPAN_ID)}
 
 
-def test_commands_belong_to_the_current_span_of_opentelemetry() -> None:
-    """A program that uses it has nothing to do; one that does not sample sends nothing."""
-
+def test_commands_belong_to_the_current_opentelemetry_span_if_sampled() -> None:
     async def trade(client: Client) -> None:
         for flags in (trace.TraceFlags.SAMPLED, trace.TraceFlags.DEFAULT):
             context = trace.SpanContext(
@@ -80,9 +76,7 @@ def test_commands_belong_to_the_current_span_of_opentelemetry() -> None:
         f"00-{TRACE_ID}-{'0' * 16}-01",
     ],
 )
-def test_a_header_that_is_invalid_or_not_sampled_counts_as_none(traceparent: str) -> None:
-    """W3C Trace Context says which; a command is sent in any case."""
-
+def test_invalid_or_unsampled_traceparent_is_ignored(traceparent: str) -> None:
     async def trade(client: Client) -> None:
         with trace_context(traceparent):
             await client.admin.create_event("weather", exclusive=False)
@@ -90,9 +84,7 @@ def test_a_header_that_is_invalid_or_not_sampled_counts_as_none(traceparent: str
     assert spans_of(trade) == []
 
 
-def test_commands_together_are_traced_one_by_one() -> None:
-    """Each context goes before its own command, wherever that is in what is written at once."""
-
+def test_concurrent_commands_keep_their_own_trace_contexts() -> None:
     async def trade(client: Client) -> None:
         event = (await client.admin.create_event("weather", exclusive=False)).result
 
@@ -112,8 +104,10 @@ def test_commands_together_are_traced_one_by_one() -> None:
     } == {number: number + 2 for number in range(10) if number % 3}
 
 
-def test_nodes_of_version_1_get_no_context(monkeypatch: pytest.MonkeyPatch) -> None:
-    """They would close the connection: the login tells which version a node speaks."""
+def test_no_trace_context_is_sent_to_nodes_with_protocol_version_1(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    """They would close the connection."""
     monkeypatch.setattr(connection, "choose_version", lambda _oldest, _newest: 1)
 
     async def trade(client: Client) -> None:
@@ -123,9 +117,7 @@ def test_nodes_of_version_1_get_no_context(monkeypatch: pytest.MonkeyPatch) -> N
     assert spans_of(trade) == []
 
 
-def test_each_order_of_a_batch_belongs_to_the_span() -> None:
-    """Rejected ones too: the span says why."""
-
+def test_each_order_of_a_batch_gets_its_own_span() -> None:
     async def trade(client: Client) -> None:
         orders = [NewOrder(market=1, intent=Intent.BUY_YES, price=4_000, lots=1)] * 3
         with trace_context(SAMPLED):

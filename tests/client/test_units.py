@@ -20,33 +20,29 @@ from quorumbook.client.streams.book_view import BookView
 from quorumbook.client.units import price_units
 
 
-@pytest.mark.parametrize("said", ["0.4", ".4", " 0.40 ", "0.4000", Decimal("0.4"), "4e-1", 4_000])
-def test_a_price_is_exact(said: str | Decimal | int) -> None:
-    """Text and decimals are in USDC, integers in units of 0.0001 USDC."""
+@pytest.mark.parametrize("price", ["0.4", ".4", " 0.40 ", "0.4000", Decimal("0.4"), "4e-1", 4_000])
+def test_price_is_parsed_exactly_from_text_decimal_or_integer(said: str | Decimal | int) -> None:
     assert price_units(said) == 4_000
     assert NewOrder(market=1, intent=Intent.BUY_YES, price=said, lots=1).price == 4_000
 
 
 @pytest.mark.parametrize(
-    "said",
+    "price",
     ["0,40", "40%", "4000", "-0.4", "0.00001", "nan", "inf", "1e999999999", "", "0." + "4" * 99],
 )
-def test_what_is_no_price_is_refused(said: str) -> None:
-    """The message says what a price looks like."""
+def test_invalid_price_is_refused_with_an_example(said: str) -> None:
     with pytest.raises(ArgumentError, match=r'price is .*, but must be a number such as "0.4"'):
         price_units(said)
 
 
-def test_a_float_is_refused_with_what_to_write() -> None:
-    """Also one that has been calculated: what was meant is shown, and not its error."""
+def test_float_is_refused_with_the_string_to_use_instead() -> None:
     with pytest.raises(ArgumentError, match=r'must be exact: write price="0.3"'):
         QuoteLeg(market=1, intent=Intent.BUY_YES, price=0.1 + 0.2, shares="5")  # type: ignore[arg-type]
     with pytest.raises(ArgumentError, match=r'must be exact: write shares="2.5"'):
         shares(2.5)  # type: ignore[arg-type]
 
 
-def test_sizes_and_money_have_their_own_steps() -> None:
-    """0.01 share, and a millionth of a USDC."""
+def test_shares_and_usdc_are_converted_to_integer_units() -> None:
     assert (shares("2.5"), shares(5), usdc("1.5"), usdc("0.000001")) == (250, 500, 1_500_000, 1)
     order = NewOrder(market=1, intent=Intent.BUY_YES, price="0.5", shares="2.5", spend="1.5")
     assert (order.lots, order.spend) == (250, 1_500_000)
@@ -56,8 +52,7 @@ def test_sizes_and_money_have_their_own_steps() -> None:
         NewOrder(market=1, intent=Intent.BUY_YES, price="0.5", lots=5, shares="2.5")
 
 
-def test_records_print_names_and_have_decimals() -> None:
-    """A number that has no name yet is printed as it is."""
+def test_records_print_enum_names_and_have_decimal_properties() -> None:
     header = Header(2, 7, 0, 1, 1, 0)
     fill = OrderFilled(header, 1, 2, 3, 4_150, 250, 50, 9, 1_500, Intent.BUY_NO, 9)
     assert repr(fill).endswith("fee=1500, intent=BUY_NO, liquidity=9)")

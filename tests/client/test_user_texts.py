@@ -1,4 +1,4 @@
-"""What people read of the client: texts of users in values and errors, also in other processes."""
+"""The client's error messages, and users' text in its errors and events."""
 
 import pickle
 import struct
@@ -40,22 +40,20 @@ def event(kind: int, body: bytes) -> bytes:
 
 
 @pytest.mark.parametrize("error", ERRORS, ids=lambda error: type(error).__name__)
-def test_an_error_passes_between_processes(error: ClientError) -> None:
-    """With its text and its facts: a pool of workers would wait for it for ever."""
+def test_every_client_error_survives_pickling(error: ClientError) -> None:
+    """A process pool hangs if an error from a worker cannot be unpickled."""
     again = pickle.loads(pickle.dumps(error))  # noqa: S301 - our own
     assert type(again) is type(error)
     assert (str(again), again.args, vars(again)) == (str(error), error.args, vars(error))
 
 
-def test_control_characters_reach_no_terminal() -> None:
-    """Those of a file's name, say; other scripts stay as they are."""
+def test_error_messages_escape_control_characters() -> None:
     with pytest.raises(errors.KeyFileError) as caught:
         load_key("Schlüssel\x1b[2J\u202e\n.key")
     assert str(caught.value) == r"there is no key file Schlüssel\x1b[2J\u202e\n.key"
 
 
-def test_names_are_shown_as_text() -> None:
-    """In events, whose fields keep the bytes, and where a name was cut within a character."""
+def test_names_in_events_are_decoded_as_text_and_escaped_in_repr() -> None:
     name = "Café [/] \x1b[2J".encode()
     for kind, fields, made in (
         (layout.EVENT_CREATED, "<ii64s", EventCreated),
@@ -63,17 +61,16 @@ def test_names_are_shown_as_text() -> None:
         (layout.OUTCOME_NAMED, "<64s", OutcomeNamed),
     ):
         numbers = [1] * (fields.count("i"))
-        told = parse_event(event(kind, struct.pack(fields, *numbers, name)))
-        assert isinstance(told, made)
-        assert (told.text, told.name) == ("Café [/] \x1b[2J", name.ljust(64, b"\0"))
-        assert repr(told).endswith(r"name='Café [/] \x1b[2J')")
+        parsed = parse_event(event(kind, struct.pack(fields, *numbers, name)))
+        assert isinstance(parsed, made)
+        assert (parsed.text, parsed.name) == ("Café [/] \x1b[2J", name.ljust(64, b"\0"))
+        assert repr(parsed).endswith(r"name='Café [/] \x1b[2J')")
     record = struct.pack("<iiiiiiq64s", 1, 0, 0, 0, 0, 0, 0, ("x" * 63 + "é").encode()[:64])
     (found,) = parse_events(record)
     assert found.name == "x" * 63 + "\ufffd"
 
 
-def test_refusals_say_what_to_do() -> None:
-    """The venue's code in words where there is one, and a number where nobody knows more."""
+def test_refusal_messages_explain_the_reason() -> None:
     unknown = errors.LoginRefusedError(Refusal.KEY_UNKNOWN, 0)
     assert str(unknown) == (
         "login refused: KEY_UNKNOWN: the exchange does not know this key; "

@@ -1,4 +1,4 @@
-"""The vault through the client: what an operator and replicas say, and all that can be asked."""
+"""The client's vault commands and queries, as operators and settlers use them."""
 
 import asyncio
 from collections.abc import Awaitable, Callable
@@ -22,15 +22,15 @@ REPLICA = TRADERS[7]
 
 
 async def with_client(
-    node: SingleNode, key: SigningKey, say: Callable[[Client], Awaitable[None]]
+    node: SingleNode, key: SigningKey, action: Callable[[Client], Awaitable[None]]
 ) -> None:
-    """Let somebody say something."""
+    """Run an action with a client that is logged in with `key`."""
     async with Client([("127.0.0.1", node.port)], key) as client:
-        await say(client)
+        await action(client)
 
 
 async def bind(operator: Client) -> None:
-    """Bind a vault, let one replica in, and open a market; batches are cut at once."""
+    """Bind a vault, grant a replica key, and open a market. Batches are sealed at once."""
     assert await operator.vault.state() is None
     assert (await operator.vault.bind(1, bytes([8]) * 20, HOUSE)).result == 1
     await operator.admin.grant_key(Role.REPLICA, bytes(REPLICA.verify_key))
@@ -41,7 +41,7 @@ async def bind(operator: Client) -> None:
 
 
 async def deposit(replica: Client) -> None:
-    """See deposits of the house and of alice."""
+    """Report deposits of the house and of alice."""
     for index, (holder, owner) in enumerate(((1, HOUSE), (2, ALICE)), start=1):
         value = DEPOSIT.to_bytes(32, "big")
         seen = (index, EntryKind.DEPOSITED, holder, owner, value, bytes([index]) * 32)
@@ -55,7 +55,7 @@ async def trade(operator: Client) -> None:
 
 
 async def settle(replica: Client) -> None:
-    """Sign the batch, and find everything that can be asked for."""
+    """Sign the batch, and check every vault query."""
     vault = replica.vault
     state = await vault.state()
     assert state is not None
@@ -83,7 +83,7 @@ async def settle(replica: Client) -> None:
 
 
 async def peek(operator: Client) -> None:
-    """Ask as a trader for what is the vault's."""
+    """Check that a trader may read the vault's state but not its accounts."""
     assert await operator.vault.state() is not None
     with pytest.raises(QueryRefusedError) as refused:
         await operator.vault.accounts()
@@ -91,9 +91,9 @@ async def peek(operator: Client) -> None:
 
 
 @pytest.mark.parametrize("answer_bytes", [GatewayLimits().answer_bytes, 1_024])
-def test_a_batch_from_a_deposit_to_its_end(answer_bytes: int) -> None:
-    """Everything that a settler needs of its node; answers may come in parts."""
-
+def test_client_reports_deposits_and_signs_and_confirms_a_settlement_batch(
+    answer_bytes: int,
+) -> None:
     async def body() -> None:
         limits = GatewayLimits(answer_bytes=answer_bytes)
         async with asyncio.timeout(60), single_node(limits=limits) as node:

@@ -32,13 +32,12 @@ async def registry_of(nodes: list[SingleNode]) -> KeyRegistry:
 
 
 @with_nodes
-async def test_a_wallet_lets_a_new_client_trade(nodes: list[SingleNode]) -> None:
-    """Prepared, signed, registered wherever somebody leads; then an ordinary login."""
+async def test_key_registered_by_a_wallet_can_trade_until_revoked(nodes: list[SingleNode]) -> None:
     registry = await registry_of(nodes)
-    said = await registry.prepare(ALICE.address, PUBLIC)
-    done = await registry.register(said, ALICE.sign(said))
+    registration = await registry.prepare(ALICE.address, PUBLIC)
+    done = await registry.register(registration, ALICE.sign(registration))
     set_leader(nodes, nodes[1])
-    assert await registry.register(said, ALICE.sign(said)) == done
+    assert await registry.register(registration, ALICE.sign(registration)) == done
     assert done.account == 3
     async with client_of(nodes, LAPTOP) as client:
         await client.orders.place(1, Intent.BUY_YES, 4_000, 100)
@@ -46,7 +45,7 @@ async def test_a_wallet_lets_a_new_client_trade(nodes: list[SingleNode]) -> None
             await client.accounts.request_withdrawal(1)
         first, own = await client.queries.keys()
         assert (first.public_key, first.rights, first.revoked) == (bytes(32), 0, 0)
-        assert own == (done.key, Role.TRADER, 3, 0, PUBLIC, Rights.TRADE, said.expiry_ns)
+        assert own == (done.key, Role.TRADER, 3, 0, PUBLIC, Rights.TRADE, registration.expiry_ns)
     ended = await registry.prepare(ALICE.address, PUBLIC, Rights.REVOKED)
     await registry.register(ended, ALICE.sign(ended))
     with pytest.raises(LoginRefusedError, match="KEY_REVOKED"):
@@ -54,28 +53,27 @@ async def test_a_wallet_lets_a_new_client_trade(nodes: list[SingleNode]) -> None
 
 
 @with_nodes
-async def test_what_is_refused_is_a_typed_error(nodes: list[SingleNode]) -> None:
-    """The venue's code, or that somebody else has signed. Some wallets count v from 0."""
+async def test_refused_registration_raises_a_typed_error(nodes: list[SingleNode]) -> None:
+    """The last step checks that a signature with v = 0 or 1, as some wallets make, is accepted."""
     registry = await registry_of(nodes)
-    said = await registry.prepare(ALICE.address, PUBLIC)
-    good = ALICE.sign(said)
+    registration = await registry.prepare(ALICE.address, PUBLIC)
+    good = ALICE.sign(registration)
     with pytest.raises(LoginRefusedError) as refused:
-        await registry.register(said, Wallet(bytes([2]) * 32).sign(said))
+        await registry.register(registration, Wallet(bytes([2]) * 32).sign(registration))
     assert refused.value.reason == Refusal.SIGNATURE_INVALID
     elsewhere = await registry.prepare(ALICE.address, PUBLIC, vault=(1, bytes(20)))
     with pytest.raises(NotRegisteredError) as caught:
         await registry.register(elsewhere, ALICE.sign(elsewhere))
     assert caught.value.code == Code.DOMAIN_INVALID
-    await registry.register(said, good[:64] + bytes([good[64] - 27]))
+    await registry.register(registration, good[:64] + bytes([good[64] - 27]))
 
 
 @with_nodes
-async def test_a_clock_that_was_ahead_keeps_no_key_alive(nodes: list[SingleNode]) -> None:
-    """What a right clock signs later has a smaller number; what ends a key counts all the same."""
+async def test_nonce_from_the_future_does_not_block_a_revocation(nodes: list[SingleNode]) -> None:
     registry = await registry_of(nodes)
     ahead = time.time_ns() + 30 * 86_400 * 10**9
-    said = await registry.prepare(ALICE.address, PUBLIC, nonce=ahead)
-    done = await registry.register(said, ALICE.sign(said))
+    registration = await registry.prepare(ALICE.address, PUBLIC, nonce=ahead)
+    done = await registry.register(registration, ALICE.sign(registration))
     again = await registry.prepare(ALICE.address, PUBLIC)
     with pytest.raises(NotRegisteredError, match="NONCE_USED"):
         await registry.register(again, ALICE.sign(again))

@@ -1,4 +1,4 @@
-"""Records that are lost on their way, and nothing behind them: heartbeats say so."""
+"""The client detects lost events from heartbeats, even if no later event arrives."""
 
 import asyncio
 from collections.abc import AsyncIterator, Callable, Coroutine
@@ -21,7 +21,7 @@ from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode
 
 pytestmark = pytest.mark.integration
 
-BRISK = GatewayLimits(heartbeat_ms=40, ticker_ms=5)
+FAST_LIMITS = GatewayLimits(heartbeat_ms=40, ticker_ms=5)
 
 Follow = Callable[[Client], Coroutine[Any, Any, Any]]
 FEEDS: dict[str, tuple[int, int, Follow]] = {
@@ -38,7 +38,7 @@ FEEDS: dict[str, tuple[int, int, Follow]] = {
 
 
 def feed_of(frame: bytes) -> int:
-    """Return the feed that a frame from a node brings something of, 0 for none."""
+    """Return the feed that a frame belongs to, or 0."""
     kind = int.from_bytes(frame[4:6], "little")
     if FIRST_PRIVATE_EVENT <= kind < messages.FIRST_MESSAGE:
         if kind < FIRST_PUBLIC_EVENT:
@@ -49,7 +49,7 @@ def feed_of(frame: bytes) -> int:
 
 @asynccontextmanager
 async def relayed(node: SingleNode) -> AsyncIterator[tuple[LossyRelay, Client, list[StreamGap]]]:
-    """Return a relay, a client behind it, and the gaps that it is told of."""
+    """Yield a relay, a client connected through it, and the gaps that the client reports."""
     gaps: list[StreamGap] = []
     async with lossy_relay(node.port) as relay:
         client = Client([("127.0.0.1", relay.port)], OPERATOR, on_gap=gaps.append)
@@ -58,17 +58,16 @@ async def relayed(node: SingleNode) -> AsyncIterator[tuple[LossyRelay, Client, l
 
 
 async def trade_once(node: SingleNode) -> None:
-    """Have an order rest in market 1, and something happen to the venue."""
+    """Place a resting order in market 1, which also causes an event in the venue feed."""
     async with Client([("127.0.0.1", node.port)], TRADERS[0]) as trader:  # Opens a session.
         await trader.orders.place(1, Intent.BUY_YES, 4_000, 10)
 
 
 @pytest.mark.parametrize("name", list(FEEDS))
-def test_who_lost_the_last_records_is_told_and_gets_them(name: str) -> None:
-    """Though nothing happens any more: one heartbeat is enough."""
+def test_lost_last_events_are_detected_by_heartbeat_and_recovered(name: str) -> None:
     feed, stream, follow = FEEDS[name]
 
-    @with_single_node(limits=BRISK)
+    @with_single_node(limits=FAST_LIMITS)
     async def body(node: SingleNode) -> None:
         await set_up_market(node)
         async with relayed(node) as (relay, client, gaps):
@@ -96,7 +95,7 @@ async def drained(following: Subscription) -> None:
 
 
 async def settled(node: SingleNode, following: Any) -> int:
-    """Return where a feed stands that has got all there is, after some heartbeats."""
+    """Wait for some heartbeats, check that the feed is up to date, and return its sequence."""
     await asyncio.sleep(0.1)
     subject = subject_of(following)
     newest = newest_of(node, subject.feed, subject.stream)
@@ -123,30 +122,29 @@ def sequence_of(following: Any) -> int:
 
 
 @pytest.mark.parametrize("name", list(FEEDS))
-def test_a_feed_tells_whether_a_node_still_confirms_it(name: str) -> None:
-    """Not while it says nothing, though the connection stands, and not behind the end."""
+def test_feed_freshness_reflects_missing_heartbeats_and_disconnection(name: str) -> None:
     follow = FEEDS[name][2]
 
-    @with_single_node(limits=BRISK)
+    @with_single_node(limits=FAST_LIMITS)
     async def body(node: SingleNode) -> None:
         await set_up_market(node)
         async with relayed(node) as (relay, client, _):
-            sight = (await follow(client)).freshness
+            freshness = (await follow(client)).freshness
             relay.loses = lambda frame: int.from_bytes(frame[4:6], "little") == messages.HEARTBEAT
-            while sight.age_seconds < 0.2:
+            while freshness.age_seconds < 0.2:
                 await asyncio.sleep(0.01)
-            assert sight.is_connected
+            assert freshness.is_connected
             relay.loses = lambda _: False
-            while sight.age_seconds > 0.1:
+            while freshness.age_seconds > 0.1:
                 await asyncio.sleep(0.001)
-        assert not sight.is_connected
+        assert not freshness.is_connected
 
     body()
 
 
-@with_single_node(limits=BRISK)
-async def test_what_all_streams_lost_before_other_events_ends_them(node: SingleNode) -> None:
-    """They resume behind the last event that came, so only their count tells that one is gone."""
+@with_single_node(limits=FAST_LIMITS)
+async def test_unrecoverable_gap_in_an_all_markets_subscription_raises(node: SingleNode) -> None:
+    """It resumes after the last event received, so an earlier lost event cannot be replayed."""
     await set_up_market(node)
     async with relayed(node) as (relay, client, gaps):
         following = await client.market_data.market()
@@ -159,8 +157,8 @@ async def test_what_all_streams_lost_before_other_events_ends_them(node: SingleN
 
 
 @with_single_node(limits=GatewayLimits(heartbeat_ms=20, public_writes=400, ticker_ms=5))
-async def test_nobody_is_told_of_a_gap_while_events_wait_for_their_turn(node: SingleNode) -> None:
-    """Heartbeats overtake market data, but name only what was written."""
+async def test_rate_limited_market_data_causes_no_false_gap(node: SingleNode) -> None:
+    """Heartbeats overtake queued market data, but report only what was written."""
     await set_up_market(node)
     gaps: list[StreamGap] = []
     address = ("127.0.0.1", node.port)
@@ -183,8 +181,10 @@ async def test_nobody_is_told_of_a_gap_while_events_wait_for_their_turn(node: Si
 
 
 @with_single_node()
-async def test_one_stream_beside_all_of_its_feed_is_refused(node: SingleNode) -> None:
-    """Its events would come twice, and nobody could tell which of them are missing."""
+async def test_overlapping_single_and_all_stream_subscriptions_are_refused(
+    node: SingleNode,
+) -> None:
+    """Events would arrive twice, which makes gap detection impossible."""
     await set_up_market(node)
     async with Client([("127.0.0.1", node.port)], OPERATOR) as client:
         await client.market_data.executions(1)
@@ -199,8 +199,7 @@ async def test_one_stream_beside_all_of_its_feed_is_refused(node: SingleNode) ->
 
 
 @with_single_node()
-async def test_a_stream_followed_anew_has_no_gap(node: SingleNode) -> None:
-    """What was still on its way to the subscription before is none of the new one's."""
+async def test_resubscribing_with_events_in_flight_reports_no_gap(node: SingleNode) -> None:
     await set_up_market(node)
     gaps: list[StreamGap] = []
     at = [("127.0.0.1", node.port)]
@@ -222,8 +221,7 @@ async def test_a_stream_followed_anew_has_no_gap(node: SingleNode) -> None:
 
 
 @with_single_node()
-async def test_who_gives_up_waiting_for_a_stream_may_ask_again(node: SingleNode) -> None:
-    """A subscription that nobody has is over."""
+async def test_cancelled_subscribe_call_can_be_repeated(node: SingleNode) -> None:
     await set_up_market(node)
     async with Client([("127.0.0.1", node.port)], OPERATOR) as client:
         await client._reader.connected()

@@ -20,8 +20,9 @@ def one_stream_per_connection(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @with_nodes
-async def test_further_streams_get_another_connection(nodes: list[SingleNode]) -> None:
-    """Also if they are requested at once. Closing the client ends them all."""
+async def test_subscriptions_above_the_limit_open_another_connection(
+    nodes: list[SingleNode],
+) -> None:
     async with client_of(nodes[:1], TRADERS[0]) as client:
         before = nodes[0].gateway.counters.logins_accepted
         await client.queries.market(1)

@@ -1,4 +1,4 @@
-"""Every order of a book through the typed client, and byte by byte at three nodes."""
+"""The order-by-order feed, through the client and as raw frames from three nodes."""
 
 import asyncio
 
@@ -26,8 +26,7 @@ async def newest(feed: OrderFeed, nodes: list[SingleNode]) -> OrderQueues:
 
 
 @with_nodes
-async def test_a_maker_sees_its_place_in_the_queue(nodes: list[SingleNode]) -> None:
-    """Those before it fill, shrink, go or lose their place; one that grows goes to the end."""
+async def test_order_feed_tracks_the_queue_position_of_an_order(nodes: list[SingleNode]) -> None:
     async with client_of(nodes, TRADERS[0]) as maker, client_of(nodes, TRADERS[1]) as other:
         first = (await other.orders.place(1, Intent.BUY_YES, 4_000, 10)).result
         feed = await maker.market_data.orders(1)
@@ -54,8 +53,7 @@ async def test_a_maker_sees_its_place_in_the_queue(nodes: list[SingleNode]) -> N
 
 
 @with_nodes
-async def test_queues_go_on_at_another_node(nodes: list[SingleNode]) -> None:
-    """After a break the whole book comes again; there is no stream of all markets."""
+async def test_order_feed_resumes_after_a_reconnect(nodes: list[SingleNode]) -> None:
     async with client_of(nodes, TRADERS[0]) as maker:
         feed = await maker.market_data.orders(1)
         await maker.orders.place(1, Intent.BUY_YES, 4_000, 10)
@@ -69,8 +67,7 @@ async def test_queues_go_on_at_another_node(nodes: list[SingleNode]) -> None:
 
 
 @with_nodes
-async def test_every_node_says_the_same_of_a_book_and_no_account(nodes: list[SingleNode]) -> None:
-    """Byte for byte, with the same sequences."""
+async def test_order_feed_is_byte_identical_on_all_nodes(nodes: list[SingleNode]) -> None:
     readers = [await RawClient.connect_reader(node.port, OPERATOR) for node in nodes]
     for reader in readers:
         reader.send(encode_subscribe(7, messages.ORDERS, 1, 0, 0, 0))
@@ -85,9 +82,7 @@ async def test_every_node_says_the_same_of_a_book_and_no_account(nodes: list[Sin
     await RawClient.close_all()
 
 
-def test_a_book_that_is_too_large_is_not_begun() -> None:
-    """Reading it would keep everybody else waiting; who follows it already goes on."""
-
+def test_order_feed_of_an_oversized_book_refuses_only_new_subscribers() -> None:
     async def play() -> None:
         async with single_node(limits=GatewayLimits(book_orders=2)) as node:
             async with client_of([node], OPERATOR) as operator:

@@ -1,4 +1,4 @@
-"""Past events as a client reads them, from their beginning or as far back as they are held."""
+"""Replay of past events when a node no longer has the oldest ones."""
 
 import asyncio
 
@@ -15,9 +15,7 @@ from tests.support.node.single_node import OPERATOR, TRADERS, History, single_no
 pytestmark = pytest.mark.integration
 
 
-def test_the_past_begins_where_it_is_held() -> None:
-    """Only if the program agrees; then it goes on without a gap, also where nothing is left."""
-
+def test_partial_replay_starts_at_the_oldest_retained_event() -> None:
     async def run() -> None:
         limits = GatewayLimits(heartbeat_ms=50)
         async with single_node(history=History(5), limits=limits) as node:
@@ -37,7 +35,7 @@ def test_the_past_begins_where_it_is_held() -> None:
                 newest = account.stream_sequence
                 found = [(await anext(aiter(events))).header.stream_sequence for _ in range(6)]
                 assert found == list(range(newest - 5, newest + 1))
-                while nothing.last_sequence != 1:  # Until a heartbeat has told.
+                while nothing.last_sequence != 1:  # A heartbeat reports the sequence.
                     await asyncio.sleep(0.001)
                 await idle.orders.place(1, Intent.BUY_YES, 4_000, 1)
                 event = await anext(aiter(nothing))

@@ -1,4 +1,4 @@
-"""What a client finds when it comes back: its session, and the past of its streams."""
+"""How a client resumes its session and its streams after a reconnect."""
 
 import asyncio
 
@@ -21,8 +21,10 @@ pytestmark = pytest.mark.integration
 
 
 @with_nodes
-async def test_a_session_that_another_has_used_is_lost(nodes: list[SingleNode]) -> None:
-    """Also when the client was away: its next command would get the outcome of the other's."""
+async def test_session_used_by_another_client_while_disconnected_is_lost(
+    nodes: list[SingleNode],
+) -> None:
+    """Otherwise the next command would get the reply to the other client's command."""
     async with client_of(nodes, TRADERS[0]) as client:
         session = client.session
         connection, session._connection = session._connection, None
@@ -40,8 +42,9 @@ async def test_a_session_that_another_has_used_is_lost(nodes: list[SingleNode]) 
 
 
 @with_nodes
-async def test_several_questions_move_on_to_the_leader_together(nodes: list[SingleNode]) -> None:
-    """A node that refuses three is left once: three times would lead back to it."""
+async def test_concurrent_queries_refused_by_a_follower_switch_node_only_once(
+    nodes: list[SingleNode],
+) -> None:
     async with client_of([nodes[1], nodes[2], nodes[0]], TRADERS[0]) as client:
         await client.market_data.market(1)
         before = nodes[1].gateway.counters.logins_accepted
@@ -50,8 +53,7 @@ async def test_several_questions_move_on_to_the_leader_together(nodes: list[Sing
 
 
 @with_nodes
-async def test_a_past_is_looked_for_at_all_nodes(nodes: list[SingleNode]) -> None:
-    """One that was sent a snapshot holds none of it; it is too old only where no other has it."""
+async def test_replay_is_too_old_only_if_no_node_has_the_events(nodes: list[SingleNode]) -> None:
     lagging = [nodes[1], nodes[2], nodes[0]]
     for node in lagging[:2]:
         node.history.groups.clear()
@@ -70,8 +72,7 @@ async def test_a_past_is_looked_for_at_all_nodes(nodes: list[SingleNode]) -> Non
 
 
 @with_nodes
-async def test_who_stops_listening_for_a_while_misses_nothing(nodes: list[SingleNode]) -> None:
-    """What had come with the last event that it looked at is there when it goes on."""
+async def test_restarting_iteration_over_a_stream_loses_no_event(nodes: list[SingleNode]) -> None:
     async with client_of(nodes, TRADERS[0]) as client:
         feed = await client.market_data.book(1)
         own = await client.market_data.executions()
@@ -88,8 +89,9 @@ async def test_who_stops_listening_for_a_while_misses_nothing(nodes: list[Single
 
 
 @with_nodes
-async def test_a_stream_outlives_nodes_that_do_not_know_it_yet(nodes: list[SingleNode]) -> None:
-    """Started again, a node serves what its checkpoint holds until it has applied its log."""
+async def test_resumed_stream_retries_nodes_that_have_not_replayed_their_log(
+    nodes: list[SingleNode],
+) -> None:
     async with client_of(nodes, TRADERS[0]) as client:
         following = await client.market_data.executions()
         check = Feeds._check
@@ -109,8 +111,9 @@ async def test_a_stream_outlives_nodes_that_do_not_know_it_yet(nodes: list[Singl
 
 
 @with_nodes
-async def test_a_past_that_never_was_is_refused(nodes: list[SingleNode]) -> None:
-    """Every node is asked again, as it may lag, but neither for ever nor without a pause."""
+async def test_resume_from_a_future_sequence_fails_after_limited_retries(
+    nodes: list[SingleNode],
+) -> None:
     async with client_of(nodes, TRADERS[0]) as client:
         with pytest.raises(SubscriptionRefusedError) as caught:
             await client.market_data.executions(after=1_000)
@@ -119,8 +122,9 @@ async def test_a_past_that_never_was_is_refused(nodes: list[SingleNode]) -> None
 
 
 @with_nodes
-async def test_a_stream_begins_after_the_own_commands(nodes: list[SingleNode]) -> None:
-    """Also at a follower that has not executed them yet, and does so a moment later."""
+async def test_new_subscription_on_a_lagging_node_skips_earlier_own_commands(
+    nodes: list[SingleNode],
+) -> None:
     leader, follower = nodes[:2]
     async with client_of([follower, leader], TRADERS[0]) as client:
         await client.queries.market(1, linearizable=False)

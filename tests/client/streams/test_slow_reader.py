@@ -1,4 +1,4 @@
-"""A client that does not keep up: cut by the node, and gapless all the same."""
+"""A client that reads too slowly is disconnected or gets a snapshot, and sees no gap."""
 
 import asyncio
 import os
@@ -32,11 +32,10 @@ pytestmark = pytest.mark.integration
 
 
 @with_single_node(limits=GatewayLimits(output_bytes=65_536, linger_ms=100))
-async def test_a_slow_reader_is_cut_and_resumes_without_a_gap(node: SingleNode) -> None:
-    """The events that it missed while it was put out come first when it is back."""
+async def test_slow_reader_is_disconnected_and_resumes_without_a_gap(node: SingleNode) -> None:
     await set_up_market(node)
     trader = await RawClient.connect_trader(node.port, TRADERS[0], window=8_192)
-    patient = ClientTiming(silence=30.0)  # It is to be cut, not to leave.
+    patient = ClientTiming(silence=30.0)  # The node must disconnect first.
     async with Client([("127.0.0.1", node.port)], TRADERS[1], timing=patient) as client:
         market = await client.market_data.market(1)
         transport = stop_reading(node, client)
@@ -60,9 +59,7 @@ async def test_a_slow_reader_is_cut_and_resumes_without_a_gap(node: SingleNode) 
 
 
 @pytest.mark.parametrize("resumed", [False, True])
-def test_a_slow_reader_of_depth_skips_and_is_not_cut(*, resumed: bool) -> None:
-    """When it reads again it gets the book as it is, and goes on; also behind a reconnection."""
-
+def test_slow_book_reader_gets_a_new_snapshot_and_stays_connected(*, resumed: bool) -> None:
     @with_single_node(limits=GatewayLimits(output_bytes=65_536, linger_ms=100))
     async def body(node: SingleNode) -> None:
         await set_up_market(node)
@@ -100,8 +97,9 @@ def test_a_slow_reader_of_depth_skips_and_is_not_cut(*, resumed: bool) -> None:
 
 
 @with_single_node()
-async def test_a_program_that_is_slow_for_its_book_gets_the_whole_again(node: SingleNode) -> None:
-    """Its client reads all the same, and neither gathers events without end nor gives up."""
+async def test_book_updates_that_the_program_does_not_consume_become_a_snapshot(
+    node: SingleNode,
+) -> None:
     await set_up_market(node)
     trader = await RawClient.connect_trader(node.port, TRADERS[0], window=8_192)
     frames = CommandFrames(1)
@@ -131,7 +129,7 @@ async def until(feed: BookFeed, sequence: int) -> AsyncIterator[object]:
 
 
 def stop_reading(node: SingleNode, client: Client) -> asyncio.Transport:
-    """Have a client read no more of its feeds; return what resumes that."""
+    """Pause the client's feed connection, and return its transport."""
     connection = client._reader._connection
     assert connection is not None
     assert connection._transport is not None
@@ -145,13 +143,13 @@ def stop_reading(node: SingleNode, client: Client) -> asyncio.Transport:
 
 
 def narrow(transport: asyncio.BaseTransport, option: int) -> None:
-    """Have the system hold little for a client that does not read, so that the node soon must."""
+    """Shrink a socket buffer, so that unread output soon builds up in the node."""
     with socket.socket(fileno=os.dup(transport.get_extra_info("socket").fileno())) as held:
         held.setsockopt(socket.SOL_SOCKET, option, 4_096)
 
 
 def iterate_frames(frames: bytes) -> list[bytes]:
-    """Cut whole frames apart."""
+    """Split the bytes into frames."""
     found, at = [], 0
     while at < len(frames):
         end = at + int.from_bytes(frames[at : at + 4], "little")

@@ -1,4 +1,4 @@
-"""Subscriptions as the SDK asks for them again, on a new connection."""
+"""The request with which the SDK resumes a subscription on a new connection."""
 
 import asyncio
 import random
@@ -16,16 +16,15 @@ from quorumbook.node.protocol.fields import field_i64
 
 
 @pytest.mark.parametrize(("confirmed_index", "asked_index"), [(0, 1), (1, 1), (2, 1), (9, 8)])
-def test_all_streams_never_resume_from_now_on(confirmed_index: int, asked_index: int) -> None:
-    """Begun before the first event and cut off, a subscription asks for the beginning.
+def test_all_streams_subscription_never_resumes_from_index_zero(
+    confirmed_index: int, asked_index: int
+) -> None:
+    """Index 0 means "from now on", which would silently skip the events during the outage."""
+    assert asyncio.run(resume_index(confirmed_index)) == asked_index
 
-    An index of 0 means from now on: what happened meanwhile would be passed over in silence.
-    """
-    assert asyncio.run(resumed_behind(confirmed_index)) == asked_index
 
-
-async def resumed_behind(confirmed_index: int) -> int:
-    """Return the index from which a subscription resumes that was confirmed at another."""
+async def resume_index(confirmed_index: int) -> int:
+    """Return the resume index of a subscription that was confirmed at `confirmed_index`."""
     reader = Reader(
         [Address("127.0.0.1", 1)],
         SigningKey(bytes(32)),

@@ -16,7 +16,7 @@ pytestmark = pytest.mark.integration
 
 
 async def until(feed: TickerFeed, volume: int) -> Ticker:
-    """Return the first ticker with so much volume."""
+    """Return the first ticker with the given volume."""
     async for ticker in feed:
         if ticker.volume == volume:
             return ticker
@@ -24,8 +24,9 @@ async def until(feed: TickerFeed, volume: int) -> Ticker:
 
 
 @with_nodes
-async def test_a_ticker_is_the_newest_state_of_a_market(nodes: list[SingleNode]) -> None:
-    """A slow program finds one, the last; all markets come with 0; NO is the other way round."""
+async def test_ticker_feed_yields_the_latest_state_in_yes_and_no_terms(
+    nodes: list[SingleNode],
+) -> None:
     async with (
         client_of(nodes, TRADERS[0]) as maker,
         client_of(nodes, TRADERS[1]) as taker,
@@ -64,8 +65,7 @@ async def test_a_ticker_is_the_newest_state_of_a_market(nodes: list[SingleNode])
 
 
 @with_nodes
-async def test_tickers_go_on_at_another_node(nodes: list[SingleNode]) -> None:
-    """After its node has gone a feed begins with the newest state elsewhere."""
+async def test_ticker_feed_resumes_after_a_reconnect(nodes: list[SingleNode]) -> None:
     async with client_of(nodes, OPERATOR) as operator, client_of(nodes, TRADERS[0]) as maker:
         feed = await operator.market_data.tickers(1)
         await maker.orders.place(1, Intent.BUY_YES, 4_000, 10)
@@ -81,8 +81,7 @@ async def test_tickers_go_on_at_another_node(nodes: list[SingleNode]) -> None:
 
 
 @with_nodes
-async def test_a_book_is_read_from_both_sides(nodes: list[SingleNode]) -> None:
-    """Who bids for YES offers NO, in the depth that is asked for and in the book that follows."""
+async def test_depth_and_book_have_mirrored_yes_and_no_views(nodes: list[SingleNode]) -> None:
     async with client_of(nodes, TRADERS[0]) as maker:
         feed = await maker.market_data.book(1)
         await maker.orders.place(1, Intent.BUY_YES, 4_000, 10)

@@ -21,8 +21,9 @@ async def accounts_at(*address: tuple[str, int]) -> int:
         return (await client.queries.treasury()).accounts
 
 
-def test_a_name_of_several_nodes_one_of_which_hangs(monkeypatch: pytest.MonkeyPatch) -> None:
-    """It accepts connections and says nothing; the name's other address is tried, too."""
+def test_client_tries_the_next_address_of_a_host_when_one_hangs(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     resolve = socket.getaddrinfo
 
     def named(host: str, *more: Any, **options: Any) -> list[Any]:
@@ -41,8 +42,7 @@ def test_a_name_of_several_nodes_one_of_which_hangs(monkeypatch: pytest.MonkeyPa
 
 
 @pytest.mark.parametrize("host", ["::1", "[::1]"])
-def test_an_ipv6_address(host: str) -> None:
-    """With and without brackets, which also stand in what the client says."""
+def test_client_accepts_an_ipv6_address_with_or_without_brackets(host: str) -> None:
     try:
         socket.create_server(("::1", 0), family=socket.AF_INET6).close()
     except OSError:
@@ -59,9 +59,7 @@ def test_an_ipv6_address(host: str) -> None:
     asyncio.run(run())
 
 
-def test_proxies_of_the_environment_are_not_asked(monkeypatch: pytest.MonkeyPatch) -> None:
-    """They are for HTTP; the client's connections go straight to the node."""
-
+def test_client_ignores_proxy_environment_variables(monkeypatch: pytest.MonkeyPatch) -> None:
     async def run() -> None:
         with closing(socket.create_server(("127.0.0.1", 0))) as proxy:
             proxy.setblocking(False)

@@ -6,7 +6,7 @@ import struct
 from quorumbook.client.commands.command_sender import ReplyWaiters
 
 
-def test_a_reply_that_comes_before_the_waiting_tasks_start_is_not_missed() -> None:
+def test_reply_that_arrives_before_its_waiting_task_starts_is_delivered() -> None:
     """Gathered tasks start in a later step of the loop than the call."""
     frames = b"".join(struct.pack("<8xiiqqqq", 1, 0, sequence, 0, 0, 0) for sequence in (7, 8))
 

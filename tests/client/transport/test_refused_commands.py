@@ -1,4 +1,4 @@
-"""Commands that no node takes, and sessions that are gone: the client goes on."""
+"""The client stays usable after a refused command or a lost session."""
 
 import asyncio
 from collections.abc import Sequence
@@ -29,10 +29,9 @@ pytestmark = pytest.mark.integration
 
 
 @with_nodes
-async def test_one_command_that_nodes_refuse_does_not_block_the_others(
+async def test_command_refused_by_every_node_does_not_block_the_others(
     nodes: list[SingleNode],
 ) -> None:
-    """It gets an error with the reason; those before and behind it are executed, once."""
     async with client_of(nodes, OPERATOR) as client:
         sender = client.resolving._sender
         good = Attestation(OPERATOR, client.cluster_id, 1, 1, bytes(32))
@@ -54,8 +53,9 @@ async def test_one_command_that_nodes_refuse_does_not_block_the_others(
 
 
 @with_nodes
-async def test_a_frame_that_a_node_does_not_know_is_given_up(nodes: list[SingleNode]) -> None:
-    """Bulk senders, too: its sequence gets a rejection, the rest what it would have got."""
+async def test_raw_frame_of_an_unknown_type_fails_without_blocking_the_others(
+    nodes: list[SingleNode],
+) -> None:
     got: list[bytes] = []
     async with client_of(nodes, TRADERS[0]) as client:
         client._on_replies = got.append
@@ -74,8 +74,9 @@ async def test_a_frame_that_a_node_does_not_know_is_given_up(nodes: list[SingleN
 
 
 @with_nodes
-async def test_a_call_does_not_wait_for_ever_for_room(nodes: list[SingleNode]) -> None:
-    """Where nothing is answered and the window is full it says that it was not sent."""
+async def test_call_times_out_as_not_sent_when_the_window_stays_full(
+    nodes: list[SingleNode],
+) -> None:
     timing = ClientTiming(reply=0.05, backoff_least=0.001, backoff_most=0.01)
     async with Client([("127.0.0.1", nodes[0].port)], TRADERS[0], window=16, timing=timing) as one:
         nodes[0].pause_commits()
@@ -90,11 +91,10 @@ async def test_a_call_does_not_wait_for_ever_for_room(nodes: list[SingleNode]) -
 
 
 @with_nodes
-async def test_a_call_that_is_cancelled_leaves_its_room_to_the_next(
+async def test_cancelled_call_passes_its_window_slot_to_the_next(
     nodes: list[SingleNode],
 ) -> None:
-    """Also when a reply has just told it that there is room."""
-    timing = ClientTiming(reply=120)  # Behind it a call looks for room by itself.
+    timing = ClientTiming(reply=120)  # A timeout would hide a lost wake-up.
     async with (
         Client([("127.0.0.1", nodes[0].port)], TRADERS[0], window=16, timing=timing) as client,
         asyncio.timeout(30),
@@ -119,10 +119,9 @@ async def test_a_call_that_is_cancelled_leaves_its_room_to_the_next(
 
 
 @with_nodes
-async def test_after_an_eviction_the_same_client_opens_a_new_session(
+async def test_client_can_open_a_new_session_after_an_eviction(
     nodes: list[SingleNode],
 ) -> None:
-    """What comes next is not sent; then `open`, and everything works as before, feeds too."""
     async with client_of(nodes, OPERATOR) as operator:
         await operator.admin.configure(Limit.SESSIONS_PER_KEY, 1)
     async with client_of(nodes, TRADERS[0]) as client:
@@ -145,8 +144,7 @@ async def test_after_an_eviction_the_same_client_opens_a_new_session(
 
 
 @with_nodes
-async def test_a_closed_client_can_be_opened_again(nodes: list[SingleNode]) -> None:
-    """With a new session, and nothing left of what it followed."""
+async def test_closed_client_can_be_reopened_with_a_new_session(nodes: list[SingleNode]) -> None:
     client = client_of(nodes, TRADERS[0], QUICK)
     for turn in range(2):
         async with client:

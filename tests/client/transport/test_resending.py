@@ -1,4 +1,4 @@
-"""What becomes of a command for which nodes cut connections, and of who is cut again and again."""
+"""Commands that make nodes close the connection, and backoff between reconnects."""
 
 import asyncio
 import random
@@ -38,13 +38,13 @@ def kinds(queue: ResendQueue) -> list[int]:
 
 
 def cut(queue: ResendQueue, found: RefusedCommands, at: int, times: int = 3) -> bool:
-    """Have connections cut for the command `at`; tell whether the session can go on."""
+    """Report `times` refusals of command `at`. Return whether the session can continue."""
     refused = RefusedMessage(refusals.FRAME_SIZE_MISMATCH, 1, at, 0, 0)
     return all(found.take_cut(queue, refused, bytes(16)) for _ in range(times))
 
 
-def test_a_command_is_replaced_only_when_no_node_takes_it() -> None:
-    """Once or twice its bytes may have been damaged on their way: then the same are sent again."""
+def test_command_is_replaced_only_after_three_refusals() -> None:
+    """The first two refusals may be caused by corruption in transit."""
     queue, found = queue_of(3), RefusedCommands()
     assert cut(queue, found, 2, times=2)
     assert kinds(queue) == [commands.PLACE] * 3
@@ -52,8 +52,7 @@ def test_a_command_is_replaced_only_when_no_node_takes_it() -> None:
     assert kinds(queue) == [commands.PLACE, commands.CANCEL, commands.PLACE]
 
 
-def test_a_command_that_was_executed_after_all_is_never_said_to_be_refused() -> None:
-    """Then the reply under its sequence is its own."""
+def test_command_that_was_executed_despite_refusals_is_reported_as_executed() -> None:
     found = RefusedCommands()
     cut(queue_of(2), found, 1)
     cut(queue_of(2), found, 2)
@@ -63,8 +62,7 @@ def test_a_command_that_was_executed_after_all_is_never_said_to_be_refused() -> 
         found.accepted(Reply(1, Code.UNKNOWN_ORDER, 2, 9, 0, 0))
 
 
-def test_frames_that_cannot_be_told_apart_end_the_session() -> None:
-    """Nobody knows where the next command begins."""
+def test_refused_bytes_without_frame_boundaries_end_the_session() -> None:
     for garbage in (bytes(7), bytes(8)):
         queue = ResendQueue(16)
         queue.add(garbage, 1)
@@ -72,9 +70,7 @@ def test_frames_that_cannot_be_told_apart_end_the_session() -> None:
         assert not cut(queue, RefusedCommands(), 1)
 
 
-def test_who_is_cut_as_soon_as_it_is_in_comes_back_more_slowly() -> None:
-    """The first time at once, as after a change of leader; then there is a pause each time."""
-
+def test_repeated_immediate_disconnects_cause_backoff() -> None:
     class Draws(random.Random):
         """Counts the pauses, each of which has its jitter."""
 
