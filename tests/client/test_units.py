@@ -21,18 +21,18 @@ from quorumbook.client.units import price_units
 
 
 @pytest.mark.parametrize("price", ["0.4", ".4", " 0.40 ", "0.4000", Decimal("0.4"), "4e-1", 4_000])
-def test_price_is_parsed_exactly_from_text_decimal_or_integer(said: str | Decimal | int) -> None:
-    assert price_units(said) == 4_000
-    assert NewOrder(market=1, intent=Intent.BUY_YES, price=said, lots=1).price == 4_000
+def test_price_is_parsed_exactly_from_text_decimal_or_integer(price: str | Decimal | int) -> None:
+    assert price_units(price) == 4_000
+    assert NewOrder(market=1, intent=Intent.BUY_YES, price=price, lots=1).price == 4_000
 
 
 @pytest.mark.parametrize(
     "price",
     ["0,40", "40%", "4000", "-0.4", "0.00001", "nan", "inf", "1e999999999", "", "0." + "4" * 99],
 )
-def test_invalid_price_is_refused_with_an_example(said: str) -> None:
+def test_invalid_price_is_refused_with_an_example(price: str) -> None:
     with pytest.raises(ArgumentError, match=r'price is .*, but must be a number such as "0.4"'):
-        price_units(said)
+        price_units(price)
 
 
 def test_float_is_refused_with_the_string_to_use_instead() -> None:
