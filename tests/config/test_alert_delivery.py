@@ -1,4 +1,4 @@
-"""A running cluster, watched by Prometheus: a fault reaches the pager, and so does its repair."""
+"""Alerts of a running cluster pass through Prometheus and Alertmanager to their receivers."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -34,8 +34,7 @@ def node_series(cluster: Terminal) -> list[Series]:
     return [one for page in pages for one in parse((page or b"").decode())]
 
 
-def test_every_rule_asks_for_metrics_that_exist(cluster: Terminal) -> None:
-    """Each selector of a rule finds a series of a node, a settler or the history."""
+def test_every_alert_rule_uses_metrics_that_exist(cluster: Terminal) -> None:
     exposed = [*node_series(cluster), *settler_series(), *history_series()]
     missing = {rule.alert: unmatched(rule.expr, exposed) for rule in read_rules()}
 
@@ -43,17 +42,15 @@ def test_every_rule_asks_for_metrics_that_exist(cluster: Terminal) -> None:
     assert unmatched('quorumbook_settler_batch{step="no such"}', exposed)
 
 
-def test_every_dashboard_asks_for_metrics_that_exist(cluster: Terminal) -> None:
-    """Each selector of a query finds a series of a node, a settler or the history."""
+def test_every_dashboard_uses_metrics_that_exist(cluster: Terminal) -> None:
     exposed = [*node_series(cluster), *settler_series(), *history_series()]
 
     assert [one for query in queries() for one in unmatched(query, exposed)] == []
 
 
-def test_a_lost_majority_raises_alerts_and_its_repair_clears_them(
+def test_lost_majority_notifies_pager_and_chat_and_resolves_after_the_repair(
     cluster: Terminal, tmp_path: Path
 ) -> None:
-    """The pager hears of the leader, the chat of the nodes, and both that all is well again."""
     with alert_stack(tmp_path, cluster.deployment) as stack:
         settle(lambda: stack.value("sum(up) + sum(quorumbook_is_leader)") == 4, 120)
         for number in (1, 2):

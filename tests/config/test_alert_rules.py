@@ -1,4 +1,4 @@
-"""Each alert rule fires for its fault, clears after the repair, and leads to the repair."""
+"""Each alert rule fires for its fault, clears after the repair, and links to the runbook."""
 
 import json
 import re
@@ -18,22 +18,22 @@ _ALARM = 'quorumbook_settler_alarm{alarm="%s",'
 
 @pytest.mark.integration
 def test_each_alert_fires_for_its_fault_and_clears_after_the_repair(tmp_path: Path) -> None:
-    """Prometheus itself evaluates the rules over recorded values."""
+    """Uses `promtool test rules` with synthetic series."""
     if shutil.which("promtool") is None:
         pytest.skip("alert rules need promtool, from Debian's package prometheus")
     file = tmp_path / "rules_test.yml"
     tests = [_test_of(alert, series) for alert, series in CASES.items()]
     file.write_text(json.dumps({"rule_files": [str(RULES)], "tests": tests}))
 
-    said = subprocess.run(
+    result = subprocess.run(
         ["promtool", "test", "rules", str(file)], capture_output=True, text=True, check=False
     )
 
-    assert said.returncode == 0, said.stdout + said.stderr
+    assert result.returncode == 0, result.stdout + result.stderr
 
 
 @pytest.mark.integration
-def test_critical_alerts_stay_while_their_source_is_down(tmp_path: Path) -> None:
+def test_critical_alerts_keep_firing_while_their_source_is_down(tmp_path: Path) -> None:
     """The source answers for ten minutes, is down for two hours, and is healthy afterwards."""
     if shutil.which("promtool") is None:
         pytest.skip("alert rules need promtool, from Debian's package prometheus")
@@ -79,13 +79,12 @@ def _firing_test(alert: str, series: Case, expected: dict[str, bool]) -> dict[st
     }
 
 
-def test_every_alert_has_a_case() -> None:
-    """No rule ships untested."""
+def test_every_alert_has_a_promtool_test_case() -> None:
     assert sorted(CASES) == sorted(rule.alert for rule in read_rules())
 
 
-def test_every_alert_is_caused_on_a_running_cluster() -> None:
-    """Except for one: it takes a minute to write a journal of 1 GB."""
+def test_every_alert_but_one_is_triggered_in_a_cluster_test() -> None:
+    """The exception needs a journal of 1 GB, which takes a minute to write."""
     folder = Path(__file__).parent
     tests = [folder / "test_alert_delivery.py", *folder.glob("*_alerts.py")]
     text = "".join(file.read_text() for file in tests)
@@ -95,7 +94,6 @@ def test_every_alert_is_caused_on_a_running_cluster() -> None:
 
 
 def test_every_alert_links_to_a_section_of_the_runbook() -> None:
-    """Whoever is woken at night finds what to do behind the alert's link."""
     broken = [
         rule.annotations["runbook_url"]
         for rule in read_rules()
@@ -105,8 +103,7 @@ def test_every_alert_links_to_a_section_of_the_runbook() -> None:
     assert broken == []
 
 
-def test_the_runbook_lists_every_alert_and_its_severity() -> None:
-    """The table of alerts and the rules are the same."""
+def test_runbook_lists_every_alert_and_its_severity() -> None:
     text = (ROOT / "docs" / "operations.md").read_text()
     listed = set(re.findall(r"^\| \[`(Quorumbook\w+)`\]\(\S+\) \| (\w+) \|", text, re.MULTILINE))
 

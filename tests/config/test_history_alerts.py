@@ -1,4 +1,4 @@
-"""Problems of the history, caused on a running cluster with a recorder and a publisher."""
+"""History alerts, triggered on a running cluster with a recorder and a publisher."""
 
 import signal
 import sqlite3
@@ -57,8 +57,7 @@ def watched(
         yield stack, CausedAlerts(stack)
 
 
-def test_a_recorder_that_cannot_write_or_has_ended(cluster: Terminal, tmp_path: Path) -> None:
-    """It is reported while another program has locked the database, and after its end."""
+def test_blocked_or_stopped_recorder_raises_an_alert(cluster: Terminal, tmp_path: Path) -> None:
     (port,) = free_ports(1)
     record = (port, "record")
     with watched(cluster, tmp_path, port) as (stack, alerts):
@@ -76,8 +75,9 @@ def test_a_recorder_that_cannot_write_or_has_ended(cluster: Terminal, tmp_path: 
             alerts.await_clear()
 
 
-def test_a_broker_that_does_not_answer(cluster: Terminal, tmp_path: Path) -> None:
-    """The publisher is behind until it does."""
+def test_frozen_nats_server_raises_an_alert_until_it_resumes(
+    cluster: Terminal, tmp_path: Path
+) -> None:
     recorder, publisher = free_ports(2)
     with (
         nats_server(tmp_path) as broker,

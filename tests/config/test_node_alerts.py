@@ -1,4 +1,4 @@
-"""Problems of the runbook, caused on a running cluster: alerts fire, and clear after the repair."""
+"""Node alerts, triggered on a running cluster. They clear after the runbook's repair."""
 
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, ExitStack
@@ -19,7 +19,7 @@ from tests.support.terminal import running_cluster, settle
 pytestmark = pytest.mark.soak
 
 DISK_BYTES: Final = 13_000_000_000
-"""Of a sparse file."""
+"""The size of a sparse disk image."""
 FAULTS: Final[dict[Callable[[Watched], AbstractContextManager[None]], set[str]]] = {
     node_faults.restarts: {"QuorumbookNodeRestarts"},
     node_faults.leaders_that_pause: {"QuorumbookFrequentElections"},
@@ -42,7 +42,7 @@ FAULTS: Final[dict[Callable[[Watched], AbstractContextManager[None]], set[str]]]
     node_faults.wrong_clock_of_one_machine: {"QuorumbookClockWrong", "QuorumbookLogTimeWrong"},
     node_faults.other_states: {"QuorumbookStatesDiffer"},
 }
-"""Those with the longest memory come first, as all must clear at the end."""
+"""Alerts with the longest time windows come first, because all must clear at the end."""
 
 
 @pytest.fixture(scope="module")
@@ -75,17 +75,15 @@ def alerts(watched: Watched, tmp_path_factory: pytest.TempPathFactory) -> Iterat
 
 
 @pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: fault.__name__)
-def test_a_fault_raises_its_alerts(
+def test_node_fault_raises_its_alerts(
     watched: Watched,
     alerts: CausedAlerts,
     fault: Callable[[Watched], AbstractContextManager[None]],
 ) -> None:
-    """No alert fires before its fault, and each does while the fault lasts."""
     alerts.await_silence(FAULTS[fault])
     with fault(watched):
         alerts.await_firing(FAULTS[fault])
 
 
-def test_the_repairs_have_cleared_all_alerts(alerts: CausedAlerts) -> None:
-    """What the runbook says is enough."""
+def test_node_alerts_clear_after_the_runbook_repairs(alerts: CausedAlerts) -> None:
     alerts.await_clear()

@@ -1,4 +1,4 @@
-"""A node's configuration: what is accepted, and how what is not is named."""
+"""Node and settler configuration: accepted files, and the errors for invalid ones."""
 
 import re
 from pathlib import Path
@@ -27,8 +27,7 @@ def write_node(folder: Path, more: str = "", members: int = 3, head: str = "numb
     return file
 
 
-def test_a_file_says_only_what_differs_from_its_profile(tmp_path: Path) -> None:
-    """What the file leaves out comes from the default profile; what it says wins."""
+def test_node_file_overrides_the_defaults_of_its_profile(tmp_path: Path) -> None:
     loaded = load_node(write_node(tmp_path, "[timing]\nheartbeat_ms = 20\n"))
 
     assert loaded.timing.heartbeat_ms == 20
@@ -36,13 +35,11 @@ def test_a_file_says_only_what_differs_from_its_profile(tmp_path: Path) -> None:
     assert loaded.gateway == load_profile("default").gateway
 
 
-def test_a_relative_data_folder_starts_at_the_file(tmp_path: Path) -> None:
-    """A node finds its data wherever it is started from."""
+def test_relative_data_folder_is_resolved_against_the_config_file(tmp_path: Path) -> None:
     assert load_node(write_node(tmp_path)).data == str(tmp_path.resolve())
 
 
-def test_the_own_member_has_the_addresses(tmp_path: Path) -> None:
-    """A node learns its own listeners from the list of members."""
+def test_node_takes_its_own_addresses_from_the_member_list(tmp_path: Path) -> None:
     own = load_node(write_node(tmp_path)).own
 
     assert (str(own.client), str(own.peer)) == ("127.0.0.1:501", "127.0.0.1:5011")
@@ -50,8 +47,7 @@ def test_the_own_member_has_the_addresses(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("name", profile_names())
-def test_every_shipped_profile_is_complete_and_in_range(name: str) -> None:
-    """A profile can be used as it is."""
+def test_every_shipped_profile_loads(name: str) -> None:
     assert load_profile(name).timing.heartbeat_ms > 0
 
 
@@ -67,8 +63,7 @@ def test_every_shipped_profile_is_complete_and_in_range(name: str) -> None:
         ("[groups]\nbytes_max = 'many'\n", "$.groups.bytes_max"),
     ],
 )
-def test_an_error_names_the_file_and_the_place(tmp_path: Path, more: str, place: str) -> None:
-    """Whoever wrote a wrong setting is told where it is."""
+def test_config_error_names_the_file_and_the_setting(tmp_path: Path, more: str, place: str) -> None:
     file = write_node(tmp_path, more)
 
     with pytest.raises(ConfigError) as caught:
@@ -88,16 +83,14 @@ def test_an_error_names_the_file_and_the_place(tmp_path: Path, more: str, place:
         ("number = ", 3, "is not TOML"),
     ],
 )
-def test_a_membership_that_cannot_work_is_refused(
+def test_invalid_membership_profile_or_syntax_is_refused(
     tmp_path: Path, head: str, members: int, reason: str
 ) -> None:
-    """A wrong cluster is refused before anything listens."""
     with pytest.raises(ConfigError, match=reason.replace("$", r"\$")):
         load_node(write_node(tmp_path, head=head, members=members))
 
 
 def test_members_may_not_share_an_address(tmp_path: Path) -> None:
-    """Two listeners on one port are found in the file, not at the second bind."""
     with pytest.raises(ConfigError, match="share an address"):
         load_node(
             write_node(
@@ -106,8 +99,7 @@ def test_members_may_not_share_an_address(tmp_path: Path) -> None:
         )
 
 
-def test_a_missing_file_is_named(tmp_path: Path) -> None:
-    """The error says which file is not there."""
+def test_missing_config_file_is_named(tmp_path: Path) -> None:
     with pytest.raises(ConfigError, match=r"absent\.toml: cannot be read"):
         load_node(tmp_path / "absent.toml")
 
@@ -124,8 +116,7 @@ vault = "0x00000000000000000000000000000000000000aa"
 """
 
 
-def test_a_settler_finds_its_files_beside_its_own(tmp_path: Path) -> None:
-    """Paths are relative to the file, wherever the settler is started."""
+def test_settler_paths_are_resolved_against_the_config_file(tmp_path: Path) -> None:
     file = tmp_path / "settler.toml"
     file.write_text(SETTLER)
     loaded = load_settler(file)
@@ -137,16 +128,14 @@ def test_a_settler_finds_its_files_beside_its_own(tmp_path: Path) -> None:
     assert loaded.chain.depth == "finalized"
 
 
-def test_a_settler_offers_for_gas_what_its_file_allows(tmp_path: Path) -> None:
-    """On a chain where gas costs more than on Arbitrum, or for who would rather wait."""
+def test_settler_reads_its_gas_price_cap_from_the_config_file(tmp_path: Path) -> None:
     file = tmp_path / "settler.toml"
     file.write_text(SETTLER + "fee_max = 70000000000")
 
     assert load_settler(file).chain.fee_max == 70 * 10**9
 
 
-def test_a_settler_is_told_what_it_cannot_read(tmp_path: Path) -> None:
-    """A vault that is no address is named with its place in the file."""
+def test_invalid_vault_address_is_named_in_the_settler_config_error(tmp_path: Path) -> None:
     file = tmp_path / "settler.toml"
     file.write_text(SETTLER.replace("0x00", "0x"))
 
@@ -157,8 +146,8 @@ def test_a_settler_is_told_what_it_cannot_read(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     "url", ["wss://node.invalid/v2/secret", "node.invalid:8545/secret", "http://[::1/secret"]
 )
-def test_a_chain_node_is_asked_over_http(tmp_path: Path, url: str) -> None:
-    """What people copy from a provider's page may be another kind of address, and holds a key."""
+def test_non_http_rpc_url_is_refused_without_being_printed(tmp_path: Path, url: str) -> None:
+    """The URL may contain an API key."""
     file = tmp_path / "settler.toml"
     file.write_text(re.sub(r'urls = \["[^"]*', f'urls = ["{url}', SETTLER))
 
@@ -167,8 +156,7 @@ def test_a_chain_node_is_asked_over_http(tmp_path: Path, url: str) -> None:
     assert "secret" not in str(no.value)
 
 
-def test_traces_are_off_until_an_endpoint_is_set(tmp_path: Path) -> None:
-    """Setting it is enough; the part of the commands that is traced has a default."""
+def test_tracing_is_off_until_an_endpoint_is_set(tmp_path: Path) -> None:
     endpoint = "http://[::1]:4318/tempo"
     traced = load_node(write_node(tmp_path, f'[tracing]\nendpoint = "{endpoint}"')).tracing
 
@@ -180,7 +168,6 @@ def test_traces_are_off_until_an_endpoint_is_set(tmp_path: Path) -> None:
     "endpoint",
     ["127.0.0.1:4318", "grpc://127.0.0.1:4317", "http://", "http://host:99999", "http://host?a=b"],
 )
-def test_an_endpoint_without_http_is_refused(tmp_path: Path, endpoint: str) -> None:
-    """A node would find out only when it has something to send."""
+def test_invalid_tracing_endpoint_is_refused(tmp_path: Path, endpoint: str) -> None:
     with pytest.raises(ConfigError, match=r"not an address such as http://.* at `\$\.tracing`"):
         load_node(write_node(tmp_path, f'[tracing]\nendpoint = "{endpoint}"'))

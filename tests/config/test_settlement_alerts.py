@@ -1,4 +1,4 @@
-"""Problems of the settlement, caused on a running cluster with a vault."""
+"""Settlement alerts, triggered on a running cluster with a vault."""
 
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager
@@ -58,29 +58,31 @@ def alerts(cluster: Terminal, tmp_path_factory: pytest.TempPathFactory) -> Itera
 
 @pytest.mark.timeout(600)
 @pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: fault.__name__)
-def test_a_fault_raises_its_alerts(
+def test_settlement_fault_raises_its_alerts(
     cluster: Terminal,
     alerts: CausedAlerts,
     fault: Callable[[Terminal], AbstractContextManager[None]],
 ) -> None:
-    """No alert fires before its fault, and each does while the fault lasts."""
     alerts.await_silence(FAULTS[fault])
     with fault(cluster):
         alerts.await_firing(FAULTS[fault])
 
 
-def test_end_of_all_settlers_is_critical(cluster: Terminal, alerts: CausedAlerts) -> None:
+def test_stopping_all_settlers_raises_the_no_settler_alert(
+    cluster: Terminal, alerts: CausedAlerts
+) -> None:
     stop_side_processes(cluster.data, {"settler-1", "settler-2", "settler-3"})
     alerts.await_firing({"QuorumbookNoSettler"})
     cluster("up", "--detach")
 
 
-def test_the_repairs_have_cleared_all_alerts(alerts: CausedAlerts) -> None:
-    """What the runbook says is enough."""
+def test_settlement_alerts_clear_after_the_runbook_repairs(alerts: CausedAlerts) -> None:
     alerts.await_clear()
 
 
-def test_a_batch_of_stolen_keys_raises_the_alarm(cluster: Terminal, alerts: CausedAlerts) -> None:
-    """All settlers see it by themselves. Nothing clears this alert: the vault is lost."""
+def test_batch_signed_with_stolen_keys_raises_the_vault_attacked_alert(
+    cluster: Terminal, alerts: CausedAlerts
+) -> None:
+    """This test comes last, because nothing clears the alert."""
     with settlement_faults.stolen_keys(cluster):
         alerts.await_firing({"QuorumbookVaultAttacked"})

@@ -1,4 +1,4 @@
-"""The systemd units are valid and confined, and what they start works as they start it."""
+"""The systemd units are valid and sandboxed, and their commands work within the sandbox."""
 
 import os
 import re
@@ -63,30 +63,27 @@ def text_of(unit: Path) -> str:
 
 
 def test_systemd_accepts_each_unit(tmp_path: Path) -> None:
-    """No unknown setting, no program that is not there."""
     for unit in UNITS:
         (tmp_path / unit.name).write_text(text_of(unit))
     files = sorted(tmp_path.iterdir())
 
-    said = subprocess.run(
+    result = subprocess.run(
         ["systemd-analyze", "verify", *files], capture_output=True, text=True, check=False
     )
 
-    assert (said.returncode, said.stderr) == (0, "")
+    assert (result.returncode, result.stderr) == (0, "")
 
 
 @pytest.mark.parametrize("unit", UNITS, ids=lambda unit: unit.stem)
-def test_each_unit_is_confined(unit: Path) -> None:
-    """Systemd's own measure of what a taken-over service could do stays low."""
+def test_each_unit_has_a_low_systemd_exposure_score(unit: Path) -> None:
     threshold = f"--threshold={EXPOSURE_MAX * 10:.0f}"
     command = ["systemd-analyze", "security", "--offline=true", threshold, str(unit)]
-    said = subprocess.run(command, capture_output=True, text=True, check=False)
+    result = subprocess.run(command, capture_output=True, text=True, check=False)
 
-    assert said.returncode == 0, said.stdout
+    assert result.returncode == 0, result.stdout
 
 
-def test_the_start_command_runs_a_cluster_as_an_ordinary_user(tmp_path: Path) -> None:
-    """Nodes of `quorumbook create` need no rights, and make no call that their unit forbids."""
+def test_node_unit_runs_unprivileged_without_forbidden_system_calls(tmp_path: Path) -> None:
     terminal = Terminal(tmp_path / "quorumbook")
     terminal("create", *HOSTS, "--base-port", str(free_base_port()))
     deployment = terminal.deployment
@@ -109,8 +106,9 @@ def test_the_start_command_runs_a_cluster_as_an_ordinary_user(tmp_path: Path) ->
     assert [trace.read_text() for trace in traces] == ["", "", ""]
 
 
-def test_settler_and_signer_start_as_an_ordinary_user(tmp_path: Path) -> None:
-    """The settler reaches the signer's socket, and neither does what its unit forbids."""
+def test_settler_and_signer_units_run_unprivileged_without_forbidden_system_calls(
+    tmp_path: Path,
+) -> None:
     terminal = Terminal(tmp_path / "quorumbook")
     terminal("create", *HOSTS, "--base-port", str(free_base_port()))
     signer, settler = tmp_path / "quorumbook-signer", terminal.data / "settler-1"
@@ -135,7 +133,7 @@ def test_settler_and_signer_start_as_an_ordinary_user(tmp_path: Path) -> None:
                         words, stdout=log, stderr=log, cwd=folder, start_new_session=True
                     )
                 )
-            settle(partial(has_said, output, started), STARTED_SECONDS)
+            settle(partial(has_logged, output, started), STARTED_SECONDS)
         for process in reversed(processes):
             signal_all(process, signal.SIGTERM)
         codes = [process.wait(SETTLE_SECONDS) for process in processes]
@@ -176,8 +174,8 @@ def signal_all(process: "subprocess.Popen[bytes]", number: signal.Signals) -> No
         os.killpg(process.pid, number)
 
 
-def has_said(log: Path, event: str) -> bool:
-    """Return whether a program has logged an event, and not that it cannot go on."""
+def has_logged(log: Path, event: str) -> bool:
+    """Return whether a program has logged an event. Fail if it has logged a fatal error."""
     text = log.read_text()
     assert "exit_code" not in text, text
     return event in text
@@ -195,9 +193,10 @@ def started_by(unit: str, data: Path, instance: int = 1) -> list[str]:
 
 
 def as_ordinary_user(command: list[str], trace: Path, folder: Path) -> list[str]:
-    """Return `command` without rights, with the system calls that the unit forbids in `trace`.
+    """Return `command` wrapped to run unprivileged and log forbidden system calls to `trace`.
 
-    As root, it runs as `nobody`, who may read all files: Python may lie in root's home.
+    Under root it runs as `nobody` with read access to all files, because Python may be in root's
+    home.
     """
     trace.touch()
     command = [sys.executable, "-c", CONFINED, *command]
@@ -224,9 +223,9 @@ def allowed_calls() -> set[str]:
 
 def calls_of(group: str) -> set[str]:
     """Return the system calls in a group of systemd's."""
-    said = subprocess.run(
+    result = subprocess.run(
         ["systemd-analyze", "syscall-filter", group], capture_output=True, text=True, check=True
     )
-    names = {line.strip() for line in said.stdout.splitlines()[1:]}
+    names = {line.strip() for line in result.stdout.splitlines()[1:]}
     calls = {name for name in names if name and name[0] not in "@#"}
     return calls.union(*(calls_of(name) for name in names if name.startswith("@")))

@@ -1,4 +1,4 @@
-"""Files as people save them: the same text, whichever editor and system wrote them."""
+"""Text files are read the same way in any Unicode encoding and with any line ending."""
 
 import codecs
 import os
@@ -40,8 +40,7 @@ http_port = 503
         codecs.BOM_UTF16_LE + TEXT.replace("\n", "\r\n").encode("utf-16-le"),
     ],
 )
-def test_every_way_to_save_a_text_gives_the_same_text(tmp_path: Path, content: bytes) -> None:
-    """A byte order mark decides the encoding, and every line ends with a newline."""
+def test_text_is_read_with_any_bom_and_line_ending(tmp_path: Path, content: bytes) -> None:
     file = tmp_path / "saved"
     file.write_bytes(content)
 
@@ -57,8 +56,7 @@ def test_every_way_to_save_a_text_gives_the_same_text(tmp_path: Path, content: b
         ("a\nb".encode("utf-16-le"), "line 1 contains a null byte"),
     ],
 )
-def test_what_is_no_text_names_the_line_and_the_fix(content: bytes, reason: str) -> None:
-    """One sentence says what to do."""
+def test_undecodable_text_error_names_the_line_and_the_fix(content: bytes, reason: str) -> None:
     with pytest.raises(TextFileError) as caught:
         decode(content, "prices.csv")
 
@@ -87,8 +85,7 @@ def load_under_ascii(file: Path) -> str:
 
 @pytest.mark.integration
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
-def test_a_node_reads_its_file_under_an_ascii_locale(tmp_path: Path, encoding: str) -> None:
-    """The locale of a service manager does not decide whether a node starts."""
+def test_node_config_is_read_under_an_ascii_locale(tmp_path: Path, encoding: str) -> None:
     file = tmp_path / "node.toml"
     file.write_bytes(NODE.replace("\n", "\r\n").encode(encoding))
 
@@ -96,16 +93,14 @@ def test_a_node_reads_its_file_under_an_ascii_locale(tmp_path: Path, encoding: s
 
 
 @pytest.mark.integration
-def test_a_path_that_the_locale_cannot_express_is_named(tmp_path: Path) -> None:
-    """Python cannot open it then, so the message names the setting that helps."""
+def test_non_ascii_path_under_an_ascii_locale_suggests_a_utf8_locale(tmp_path: Path) -> None:
     file = tmp_path / "node.toml"
     file.write_text(NODE.replace("DATA", "Zürich"), encoding="utf-8")
 
     assert load_under_ascii(file).endswith("; set LC_ALL=C.UTF-8")
 
 
-def test_a_configuration_in_another_encoding_is_refused_in_one_sentence(tmp_path: Path) -> None:
-    """The file, the line and the fix are named, and nothing about Python."""
+def test_latin_1_config_is_refused_with_the_line_and_the_fix(tmp_path: Path) -> None:
     file = tmp_path / "node.toml"
     file.write_bytes(NODE.encode("latin-1"))
 
@@ -116,8 +111,7 @@ def test_a_configuration_in_another_encoding_is_refused_in_one_sentence(tmp_path
     assert str(caught.value) == expected
 
 
-def test_what_a_file_says_cannot_act_on_the_terminal(tmp_path: Path) -> None:
-    """Messages quote settings that are wrong, whatever their names contain."""
+def test_config_error_escapes_terminal_control_sequences(tmp_path: Path) -> None:
     file = tmp_path / "node.toml"
     file.write_text('"\\u001b[2J\\u009b" = 1\n' + NODE, encoding="utf-8")
 

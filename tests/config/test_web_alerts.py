@@ -1,4 +1,4 @@
-"""Problems of web processes, caused on a running cluster."""
+"""Web process alerts, triggered on a running cluster."""
 
 import sqlite3
 from collections.abc import Iterator

@@ -1,4 +1,4 @@
-"""How anvil is started, where there is one and where there is none."""
+"""Starting anvil, and the error when it is not installed."""
 
 import json
 import time
@@ -13,10 +13,9 @@ from quorumbook.contracts import anvil
 pytestmark = pytest.mark.integration
 
 
-def test_without_anvil_a_cluster_does_not_start_and_says_how_to_get_it(
+def test_up_without_anvil_fails_with_install_instructions(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
-    """No node is started for a chain that cannot be."""
     monkeypatch.setattr(anvil, "find", lambda: None)
 
     words = ["up", "--chain", "anvil", "--detach", "--data", str(tmp_path / "cluster")]
@@ -27,10 +26,10 @@ def test_without_anvil_a_cluster_does_not_start_and_says_how_to_get_it(
     assert not list(tmp_path.rglob("output.log"))
 
 
-def test_a_kept_chain_s_clock_never_goes_back(
+def test_restarted_anvil_clock_never_goes_back(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
-    """`claim --now` had moved it on: the vault reckons with a time that only grows."""
+    """`claim --now` moves the clock forward, and the vault needs monotonic time."""
     monkeypatch.setattr(anvil, "find", lambda: "/bin/anvil")
     file = tmp_path / "anvil.json"
     assert "--timestamp" not in anvil.kept_command(8545, file)

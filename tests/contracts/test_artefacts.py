@@ -1,4 +1,4 @@
-"""What is deployed is what is committed, and it is well formed."""
+"""The committed contract artefacts are well formed."""
 
 import json
 import re
@@ -29,26 +29,23 @@ def functions(name: str) -> set[str]:
 
 @pytest.mark.parametrize("name", PARTS)
 @pytest.mark.parametrize("part", ["bytecode", "runtime"])
-def test_bytecode_is_whole_and_linked(part: str, name: str) -> None:
-    """It is hexadecimal, of whole bytes, and has no placeholder of a library."""
+def test_bytecode_is_valid_hex_without_library_placeholders(part: str, name: str) -> None:
     assert re.fullmatch(r"0x([0-9a-f]{2})+", vault(name)[part])
 
 
 @pytest.mark.parametrize("name", PARTS)
-def test_the_vault_can_be_deployed(name: str) -> None:
-    """A chain refuses more code in a contract, and more in the transaction that creates it."""
+def test_vault_code_is_within_the_evm_size_limits(name: str) -> None:
     assert len(vault(name)["runtime"]) // 2 - 1 <= artefacts.RUNTIME_SIZE_MAX
     assert len(vault(name)["bytecode"]) // 2 - 1 <= artefacts.INIT_CODE_SIZE_MAX
 
 
-def test_nothing_of_the_compiler_is_in_the_bytecode() -> None:
-    """Without metadata the bytecode depends on sources and compiler alone."""
+def test_bytecode_has_no_compiler_metadata() -> None:
+    """It then depends only on the sources and the compiler."""
     assert b"solc".hex() not in vault()["bytecode"]
     assert b"ipfs".hex() not in vault()["bytecode"]
 
 
-def test_the_interface_has_what_settlement_calls() -> None:
-    """The functions that a node, a user and a guardian need are there."""
+def test_vault_abi_has_the_functions_that_settlement_calls() -> None:
     assert functions("Vault") >= {
         "settle",
         "batchDigest",
@@ -69,8 +66,7 @@ def test_the_interface_has_what_settlement_calls() -> None:
     }
 
 
-def test_batches_cost_hardly_more_in_version_2() -> None:
-    """Exchanges pay for them all the time: each costs at most 5% more than in version 1."""
+def test_batches_cost_at_most_5_percent_more_gas_in_version_2() -> None:
     first, second = (
         json.loads((FOLDER / "snapshots" / f"{name}.json").read_text())
         for name in ("Vault", "VaultV2")
@@ -82,20 +78,19 @@ def test_batches_cost_hardly_more_in_version_2() -> None:
 
 
 def test_version_2_has_every_function_of_version_1() -> None:
-    """Whatever a wallet called before, it can call there, at the same address as all else."""
     assert functions("Vault") - functions("VaultV2") == set()
     assert functions("VaultV2") >= {"cancelWithdrawals", "proposePrices", "announceMove", "move"}
 
 
-def test_both_parts_of_version_2_see_the_same_storage() -> None:
-    """One runs the other's code on its own storage: what it declares, that one declares first."""
+def test_version_2_and_its_extension_share_a_storage_layout() -> None:
+    """The vault runs the extension's code on its own storage."""
     storage = vault("VaultV2")["storage"]
 
     assert storage == vault("VaultV2Extension")["storage"][: len(storage)]
 
 
-def test_settlers_read_balances_from_the_same_place_in_both_versions() -> None:
-    """They ask for words of storage, which no function returns so many of at once."""
+def test_balances_are_in_the_same_storage_slot_in_both_versions() -> None:
+    """Settlers read them directly from storage."""
     places = [
         entry["slot"]
         for name in ("Vault", "VaultV2")
@@ -107,8 +102,7 @@ def test_settlers_read_balances_from_the_same_place_in_both_versions() -> None:
 
 
 @pytest.mark.parametrize("name", PARTS)
-def test_nothing_in_the_vault_can_be_upgraded_or_destroyed(name: str) -> None:
-    """It has no owner, and nobody can replace its code."""
+def test_vault_abi_has_no_upgrade_or_destroy_function(name: str) -> None:
     names = {entry["name"].lower() for entry in vault(name)["abi"] if "name" in entry}
 
     assert not {
@@ -119,8 +113,8 @@ def test_nothing_in_the_vault_can_be_upgraded_or_destroyed(name: str) -> None:
 
 
 @pytest.mark.parametrize("name", PARTS)
-def test_storage_does_not_overlap(name: str) -> None:
-    """No two variables share a byte, and what a batch reads together is in one word."""
+def test_storage_variables_do_not_overlap(name: str) -> None:
+    """The variables that every batch reads also share one slot."""
     taken: set[tuple[int, int]] = set()
     for entry in vault(name)["storage"]:
         start = entry["slot"] * WORD_BYTES + entry["offset"]
@@ -132,8 +126,8 @@ def test_storage_does_not_overlap(name: str) -> None:
     assert slots["keySet"] == slots["threshold"] == slots["frozenAt"] == slots["guardian"]
 
 
-def test_the_lock_file_names_no_registry() -> None:
-    """Where packages come from is the machine's business."""
+def test_npm_lock_file_names_no_registry() -> None:
+    """Each machine configures its own."""
     lock = json.loads((FOLDER / "package-lock.json").read_text())
 
     assert [name for name, entry in lock["packages"].items() if "resolved" in entry] == []

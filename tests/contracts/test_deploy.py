@@ -1,4 +1,4 @@
-"""What is deployed is compared with what is committed and asked for, and a difference is seen."""
+"""Deploying a vault, and verifying it against the committed code and the requested terms."""
 
 import asyncio
 import json
@@ -19,18 +19,16 @@ pytestmark = pytest.mark.integration
 
 
 def wrong(development: Development, terms: deploy.Terms) -> list[str]:
-    """Return what does not hold of the vault, if it was to be made with `terms`."""
+    """Return the names of the checks that fail when the vault is compared with `terms`."""
     findings = deploy.compare(development.web3, development.deployed, terms)
     return [finding.what for finding in findings if not finding.holds]
 
 
-def test_the_vault_is_what_was_asked_for(development: Development) -> None:
-    """Its code is the committed one, and every argument of its constructor is found in it."""
+def test_deployed_vault_matches_the_committed_code_and_its_terms(development: Development) -> None:
     assert wrong(development, development.terms) == []
 
 
-def test_every_other_argument_is_noticed(development: Development) -> None:
-    """Whoever compares a vault with other terms learns which differ."""
+def test_verification_names_each_differing_constructor_argument(development: Development) -> None:
     terms = development.terms
     somebody = development.accounts[7].address
 
@@ -42,8 +40,7 @@ def test_every_other_argument_is_noticed(development: Development) -> None:
     assert wrong(development, terms._replace(signers=terms.signers[:2])) == ["signers"]
 
 
-def test_one_other_byte_of_code_is_noticed(development: Development) -> None:
-    """Only what the constructor fills may differ."""
+def test_verification_detects_one_changed_byte_of_code(development: Development) -> None:
     code = bytearray(development.web3.eth.get_code(development.deployed.address))
     assert deploy.is_committed("Vault", bytes(code))
 
@@ -53,8 +50,9 @@ def test_one_other_byte_of_code_is_noticed(development: Development) -> None:
     assert not deploy.is_committed("Vault", HexBytes("0x"))
 
 
-def test_terms_that_the_vault_would_refuse_cost_nothing(development: Development) -> None:
-    """Signers in another order, or half of them as threshold, are refused before any gas."""
+def test_invalid_signers_or_threshold_are_refused_before_deployment(
+    development: Development,
+) -> None:
     payer = development.accounts[0]
     signers = development.terms.signers
     for terms in (
@@ -66,8 +64,7 @@ def test_terms_that_the_vault_would_refuse_cost_nothing(development: Development
             deploy.deploy_vault(development.web3, payer, terms)
 
 
-def test_the_command_deploys_and_says_where(development: Development) -> None:
-    """A development chain gets a USDC of its own; signers may be named in any order."""
+def test_deploy_command_deploys_and_verifies_a_vault(development: Development) -> None:
     signers = [text for signer in development.terms.signers[::-1] for text in ("--signer", signer)]
     people = ["--guardian", development.terms.guardian, "--fee-owner", development.terms.fee_owner]
     arguments = ["settlement", "deploy", "--rpc", development.url, *signers, *people, "--json"]
@@ -75,10 +72,10 @@ def test_the_command_deploys_and_says_where(development: Development) -> None:
     result = CliRunner().invoke(app, arguments)
 
     assert result.exit_code == 0, result.output
-    said = json.loads(result.output)
-    assert said["verified"] is True
-    assert said["chain_id"] == development.web3.eth.chain_id
-    place = ["--check", said["vault"], "--block", str(said["block"]), "--usdc", said["usdc"]]
+    output = json.loads(result.output)
+    assert output["verified"] is True
+    assert output["chain_id"] == development.web3.eth.chain_id
+    place = ["--check", output["vault"], "--block", str(output["block"]), "--usdc", output["usdc"]]
     assert CliRunner().invoke(app, [*arguments, *place]).exit_code == 0
     assert "--block" in CliRunner().invoke(app, [*arguments, *place, "--block", "0"]).output
     assert CliRunner().invoke(app, [*arguments, *place, "--vault-version", "1"]).exit_code == 1
@@ -88,7 +85,7 @@ def test_the_command_deploys_and_says_where(development: Development) -> None:
 
 
 class LosingAnswers(FaultyNode):
-    """Does what it is asked, and answers one method with nothing that makes sense."""
+    """Forwards every call, but returns an invalid response for one method."""
 
     def __init__(self, real: str, method: str) -> None:
         super().__init__(real)
@@ -96,15 +93,15 @@ class LosingAnswers(FaultyNode):
 
     async def answer(self, asked: dict[str, Any]) -> Any:
         """Pass every call on."""
-        told = await super().answer(asked)
-        return {} if asked["method"] == self.method else told
+        response = await super().answer(asked)
+        return {} if asked["method"] == self.method else response
 
 
 @pytest.mark.parametrize("method", ["eth_sendRawTransaction", "eth_getTransactionReceipt"])
-def test_a_transaction_whose_node_fails_afterwards_is_named(
+def test_error_after_sending_names_the_transaction_hash(
     development: Development, method: str
 ) -> None:
-    """It was sent and paid for: whoever only hears of the failure would send another."""
+    """The transaction was paid for. Without its hash, the user would send another."""
 
     async def main() -> None:
         node = LosingAnswers(development.url, method)
@@ -122,10 +119,10 @@ def test_a_transaction_whose_node_fails_afterwards_is_named(
 
 
 @pytest.mark.parametrize("option", ["--guardian", "--fee-owner", "--signer", "--usdc"])
-def test_a_mistyped_address_is_refused_before_anything_is_deployed(
+def test_mistyped_address_is_refused_before_anything_is_deployed(
     development: Development, option: str
 ) -> None:
-    """A guardian and an owner of the fees can never be changed."""
+    """The guardian and the fee owner can never be changed."""
     terms, web3 = development.terms, development.web3
     named: dict[str, str] = {
         "--guardian": terms.guardian,
@@ -143,10 +140,9 @@ def test_a_mistyped_address_is_refused_before_anything_is_deployed(
     assert web3.eth.get_transaction_count(development.accounts[0].address) == before
 
 
-def test_a_key_that_others_may_read_pays_for_nothing(
+def test_deploy_refuses_a_missing_or_world_readable_key_file(
     development: Development, tmp_path: Path
 ) -> None:
-    """Nor does a file without one; both end with a sentence."""
     (tmp_path / "key").write_text("11" * 32)
     (tmp_path / "key").chmod(0o644)
     terms = development.terms

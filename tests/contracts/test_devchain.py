@@ -1,4 +1,4 @@
-"""The development chain behaves as others do where a settler or a wallet would notice."""
+"""The development chain behaves like a real chain wherever settlers and wallets depend on it."""
 
 import signal
 import socket
@@ -35,8 +35,7 @@ def pay(development: Development, fee: int, nonce: int) -> bytes:
     return bytes(development.web3.eth.send_raw_transaction(signed.raw_transaction))
 
 
-def test_blocks_come_by_themselves_and_depths_follow(development: Development) -> None:
-    """Finalized is behind safe, and safe behind latest."""
+def test_finalized_and_safe_blocks_trail_the_latest(development: Development) -> None:
     eth = development.web3.eth
     numbers = [eth.get_block(tag)["number"] for tag in ("finalized", "safe", "latest")]
 
@@ -44,8 +43,7 @@ def test_blocks_come_by_themselves_and_depths_follow(development: Development) -
     assert numbers[0] < numbers[2]
 
 
-def test_a_snapshot_brings_everything_back(development: Development) -> None:
-    """Money that moved since is where it was."""
+def test_evm_revert_restores_the_state_of_a_snapshot(development: Development) -> None:
     owner = development.accounts[6].address
     kept = development.ask("evm_snapshot")
     before = development.usdc.functions.balanceOf(owner).call()
@@ -56,8 +54,7 @@ def test_a_snapshot_brings_everything_back(development: Development) -> None:
     assert development.usdc.functions.balanceOf(owner).call() == before
 
 
-def test_time_passes_when_told(development: Development) -> None:
-    """Ten minutes for a withdrawal need not be waited for."""
+def test_evm_increase_time_advances_block_timestamps(development: Development) -> None:
     before = development.web3.eth.get_block("latest")["timestamp"]
     development.ask("evm_increaseTime", 600)
     development.ask("evm_mine")
@@ -65,8 +62,7 @@ def test_time_passes_when_told(development: Development) -> None:
     assert development.web3.eth.get_block("latest")["timestamp"] >= before + 600
 
 
-def test_a_transaction_is_replaced_only_for_more(development: Development) -> None:
-    """The same nonce for less is refused, and a nonce that is used, too."""
+def test_pending_transaction_is_replaced_only_at_a_higher_fee(development: Development) -> None:
     nonce = development.web3.eth.get_transaction_count(development.accounts[7].address)
     development.ask("evm_setIntervalMining", 0)
     try:
@@ -81,8 +77,7 @@ def test_a_transaction_is_replaced_only_for_more(development: Development) -> No
         development.ask("evm_setIntervalMining", 1)
 
 
-def test_it_stops_when_told() -> None:
-    """With code 0, and soon; its accounts have money from the first block."""
+def test_devchain_starts_with_funded_accounts_and_exits_on_sigterm() -> None:
     command = [
         sys.executable,
         "-m",
@@ -106,8 +101,7 @@ def test_it_stops_when_told() -> None:
     process.communicate()
 
 
-def test_a_port_that_is_in_use_is_told_in_a_sentence() -> None:
-    """And nothing else is printed."""
+def test_devchain_reports_a_port_in_use_in_one_line() -> None:
     with socket.create_server(("127.0.0.1", 0)) as other:
         words = ["-m", "quorumbook.contracts", "devchain", "--port", str(other.getsockname()[1])]
         ended = subprocess.run(
@@ -118,16 +112,14 @@ def test_a_port_that_is_in_use_is_told_in_a_sentence() -> None:
     assert "in use" in ended.stderr
 
 
-def test_what_is_no_request_has_an_answer(development: Development) -> None:
-    """An error of JSON-RPC, so that whoever writes a client sees what is wrong."""
+def test_invalid_json_rpc_request_gets_an_error_response(development: Development) -> None:
     for asked in ("5", "null", "{}", '{"method": "eth_chainId", "params": {"a": 1}}'):
         answer = requests.post(development.url, data=asked, timeout=30).json()
         assert answer["error"]["code"] == -32600
     assert requests.post(development.url, data="[5]", timeout=30).json()[0]["error"]
 
 
-def test_web_pages_may_ask_it(development: Development) -> None:
-    """A browser asks first whether a page from elsewhere may."""
+def test_devchain_allows_cross_origin_requests(development: Development) -> None:
     asked = '{"id": 1, "method": "eth_chainId"}'
     for answer in (
         requests.options(development.url, timeout=30),

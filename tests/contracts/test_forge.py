@@ -1,4 +1,4 @@
-"""The contracts keep their promises under forge, and its tests would notice if they did not."""
+"""Runs the Solidity tests with forge, and checks that they detect planted bugs."""
 
 import json
 from pathlib import Path
@@ -19,8 +19,8 @@ needs_node = pytest.mark.skipif(
 
 @pytest.mark.slow
 @needs_node
-def test_the_suite_passes_and_nothing_costs_more() -> None:
-    """Every promise holds, the gas table is the committed one, and no theft was taken."""
+def test_forge_tests_pass_and_the_gas_snapshots_match() -> None:
+    """The adversary's thefts must all have failed."""
     code, text = run_tests()
 
     assert code == 0, text
@@ -81,8 +81,7 @@ def test_vault_keeps_its_promise(promises: dict[str, tuple[str, str | None]], na
 
 @pytest.mark.slow
 @needs_node
-def test_the_artefacts_are_what_the_sources_give() -> None:
-    """What forge compiles is the code that is committed."""
+def test_committed_artefacts_match_the_compiled_sources() -> None:
     toolchain.install()
     toolchain.forge_or_explain(["build", *artefacts.SOURCES])
 
@@ -92,8 +91,8 @@ def test_the_artefacts_are_what_the_sources_give() -> None:
 
 @pytest.mark.slow
 @needs_node
-def test_a_planted_bug_is_noticed(tmp_path: Path) -> None:
-    """If a pause could be renewed at once, a test would fail: one of many bugs we plant."""
+def test_forge_tests_detect_a_planted_bug(tmp_path: Path) -> None:
+    """The bug lets a pause be renewed at once."""
     toolchain.install()
     trial.copy_sources(tmp_path)
     bug = next(mutant for mutant in trial.MUTANTS if mutant.name == "pause-renewed")
@@ -104,13 +103,11 @@ def test_a_planted_bug_is_noticed(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("mutant", trial.MUTANTS, ids=lambda mutant: mutant.name)
-def test_every_planted_bug_still_fits_its_source(mutant: Mutant) -> None:
-    """A patch whose text is gone would say nothing."""
+def test_every_planted_bug_still_applies_to_its_source(mutant: Mutant) -> None:
     source = (toolchain.FOLDER / "src" / mutant.file).read_text()
 
     assert mutant.patched(source) != source
 
 
-def test_planted_bugs_have_names_of_their_own() -> None:
-    """Each can be asked for by name."""
+def test_planted_bugs_have_unique_names() -> None:
     assert len({mutant.name for mutant in trial.MUTANTS}) == len(trial.MUTANTS)

@@ -1,4 +1,4 @@
-"""Whatever a chain's node answers, there is a result, or a sentence that says why there is none."""
+"""Both JSON-RPC clients turn any response into a result or a clear error."""
 
 import asyncio
 import time
@@ -21,12 +21,12 @@ Ask = Callable[[str, list[tuple[str, Any]]], list[Any]]
 
 
 def ask_blocking(url: str, calls: list[tuple[str, Any]]) -> list[Any]:
-    """Ask as commands do."""
+    """Send calls with the commands' client."""
     return list(NodeProvider(url, timeout_s=1)._ask(calls))
 
 
 def ask_async(url: str, calls: list[tuple[str, Any]]) -> list[Any]:
-    """Ask as settlers do."""
+    """Send calls with the settlers' client."""
 
     async def main() -> list[Any]:
         provider = HttpProvider(url, timeout_s=1)
@@ -40,7 +40,7 @@ def ask_async(url: str, calls: list[tuple[str, Any]]) -> list[Any]:
 
 @pytest.fixture(params=[ask_blocking, ask_async])
 def ask(request: pytest.FixtureRequest) -> Ask:
-    """Return both ways to ask."""
+    """Return each of the two clients."""
     found: Ask = request.param
     return found
 
@@ -49,12 +49,12 @@ CALL: tuple[str, Any] = ("eth_blockNumber", [])
 
 
 def count(_method: str, parameters: Any) -> Any:
-    """Answer with what was asked."""
+    """Return the call's parameters as its result."""
     return parameters
 
 
 @pytest.mark.parametrize(
-    ("said", "told"),
+    ("response", "reason"),
     [
         (
             CannedResponse("<html><title>502 Bad Gateway</title></html>", 502),
@@ -82,19 +82,20 @@ def count(_method: str, parameters: Any) -> Any:
         (CannedResponse("", 525), "HTTP 525"),
     ],
 )
-def test_what_is_no_answer_is_told_in_a_sentence(ask: Ask, said: CannedResponse, told: str) -> None:
-    """Web pages, halves of answers and refusals; the key in the address is never repeated."""
+def test_invalid_response_gives_a_clear_error_without_the_api_key(
+    ask: Ask, response: CannedResponse, reason: str
+) -> None:
     with (
-        Provider(count, lambda _: said).running() as node,
-        pytest.raises(NodeError, match=told) as caught,
+        Provider(count, lambda _: response).running() as node,
+        pytest.raises(NodeError, match=reason) as caught,
     ):
         ask(node.url, [CALL])
     assert KEY not in str(caught.value)
 
 
-def test_errors_have_one_form_however_a_node_writes_them(ask: Ask) -> None:
-    """web3 refuses an error that is a mere text, or whose code is one."""
-    said = [
+def test_nonstandard_rpc_errors_are_normalized(ask: Ask) -> None:
+    """web3 refuses an error that is a string, or whose code is a string."""
+    response = [
         CannedResponse('{"error": "header\\u001b[2J not found"}'),
         CannedResponse(
             '{"jsonrpc": "2.0", "id": null, "error": {"code": "E7", "message": "no"}}', 400
@@ -103,7 +104,7 @@ def test_errors_have_one_form_however_a_node_writes_them(ask: Ask) -> None:
             '{"id": 1, "result": null, "error": {"code": -32000, "message": "no", "data": "0x"}}'
         ),
     ]
-    with Provider(count, lambda _: said.pop(0)).running() as node:
+    with Provider(count, lambda _: response.pop(0)).running() as node:
         errors = [ask(node.url, [CALL])[0]["error"] for _ in range(3)]
 
     assert errors == [
@@ -123,8 +124,9 @@ def test_errors_have_one_form_however_a_node_writes_them(ask: Ask) -> None:
         CannedResponse('[{"error": {"code": -32600, "message": "batch too large"}}]'),
     ],
 )
-def test_a_plan_that_takes_few_calls_at_once_gets_few(ask: Ask, refusal: CannedResponse) -> None:
-    """Each provider has words of its own for it."""
+def test_refused_batch_request_is_split_into_smaller_ones(
+    ask: Ask, refusal: CannedResponse
+) -> None:
     node = Provider(count, lambda calls: refusal if len(calls) > 3 else None)
     calls = [("eth_call", [number]) for number in range(20)]
     with node.running():
@@ -133,8 +135,8 @@ def test_a_plan_that_takes_few_calls_at_once_gets_few(ask: Ask, refusal: CannedR
     assert [answer["result"] for answer in answers] == [[number] for number in range(20)]
 
 
-def test_answers_in_another_order_are_put_right(ask: Ask) -> None:
-    """The specification leaves the order open, and numbers may come back as text."""
+def test_batch_responses_are_matched_to_calls_by_id(ask: Ask) -> None:
+    """JSON-RPC allows any order, and some nodes return IDs as strings."""
 
     def shuffled(calls: list[dict[str, Any]]) -> CannedResponse:
         answers = [
@@ -150,8 +152,8 @@ def test_answers_in_another_order_are_put_right(ask: Ask) -> None:
 
 
 @pytest.mark.parametrize("form", ["seconds", "date", "error"])
-def test_a_short_pause_is_made_as_long_as_the_node_wants(ask: Ask, form: str) -> None:
-    """`Retry-After` has seconds, or a date by a clock that may be years from this machine's."""
+def test_short_rate_limit_is_waited_out_before_the_retry(ask: Ask, form: str) -> None:
+    """`Retry-After` is in seconds, or is a date on a clock that may differ from ours."""
     now = datetime.now(UTC).replace(microsecond=0) - timedelta(days=900)
     headers = {
         "seconds": {"Retry-After": "1"},
@@ -177,8 +179,8 @@ def test_a_short_pause_is_made_as_long_as_the_node_wants(ask: Ask, form: str) ->
     assert len(node.requests) == 2
 
 
-def test_a_long_pause_is_left_to_the_caller() -> None:
-    """Until it is over nothing is sent: another node can be asked."""
+def test_long_rate_limit_raises_an_error_and_blocks_further_requests() -> None:
+    """The caller can then use another node."""
     wait = CannedResponse("", 429, {"Retry-After": "3600"})
     unpaid = CannedResponse("", 402)
 
@@ -201,8 +203,8 @@ def test_a_long_pause_is_left_to_the_caller() -> None:
         ask_blocking(node.url, [CALL])
 
 
-def test_a_refused_range_is_no_matter_of_pace(ask: Ask) -> None:
-    """The same code stands for both: the caller is to ask for less, and not later."""
+def test_block_range_error_is_not_treated_as_a_rate_limit(ask: Ask) -> None:
+    """Providers use the same code for both."""
     texts = [
         "query returned more than 10000 results",
         "eth_getLogs requests with up to a 10 block range; upgrade for a higher rate",
@@ -214,8 +216,9 @@ def test_a_refused_range_is_no_matter_of_pace(ask: Ask) -> None:
     assert [answer["error"]["message"] for answer in answers] == texts
 
 
-def test_a_node_that_never_answers_is_given_up(ask: Ask, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Silence, an endless answer, and nobody there."""
+def test_slow_or_unreachable_rpc_node_raises_an_error(
+    ask: Ask, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(json_rpc, "ANSWER_BYTES_MAX", 1_000)
 
     def slow(_: Any) -> CannedResponse:

@@ -1,4 +1,4 @@
-"""A development chain's file: the same accounts after a restart, whatever happened to the chain."""
+"""The development chain's block file restores its state after a restart."""
 
 from pathlib import Path
 from typing import Any
@@ -14,7 +14,7 @@ PAYER, PAID = (PrivateKey(key).public_key.to_canonical_address() for key in deve
 
 
 def started(file: Path) -> tuple[Blocks, KeptBlocks]:
-    """Return a chain as a process with this file begins."""
+    """Return a chain loaded from this file."""
     blocks = Blocks(31_337, {PAYER: WEI, PAID: WEI})
     return blocks, KeptBlocks(file, blocks)
 
@@ -40,8 +40,7 @@ def received(blocks: Blocks) -> int:
     return blocks.machine.balance(blocks.head.root, PAID) - WEI
 
 
-def test_what_was_saved_is_there_again_and_goes_on(tmp_path: Path) -> None:
-    """State and time are as they were; a line that was being written counts for none."""
+def test_saved_chain_is_restored_and_a_torn_last_line_is_ignored(tmp_path: Path) -> None:
     file = tmp_path / "blocks.jsonl"
     blocks, kept = started(file)
     blocks.pass_time(600)
@@ -59,8 +58,7 @@ def test_what_was_saved_is_there_again_and_goes_on(tmp_path: Path) -> None:
     assert received(started(file)[0]) == 12
 
 
-def test_blocks_that_were_undone_are_not_kept(tmp_path: Path) -> None:
-    """The file follows the chain when it reorganises, also to one that is as long."""
+def test_blocks_removed_by_a_reorg_are_not_restored(tmp_path: Path) -> None:
     file = tmp_path / "blocks.jsonl"
     blocks, kept = started(file)
     pay(blocks, 5)

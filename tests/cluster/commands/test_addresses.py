@@ -1,4 +1,4 @@
-"""Addresses as people type them: a typing error is noticed before anything is done for good."""
+"""Parsing Ethereum addresses: the EIP-55 checksum catches typos."""
 
 from pathlib import Path
 
@@ -15,14 +15,12 @@ RIGHT = "0xaf88d065e77c8cC2239327C5EDb3A432268e5831"
 @pytest.mark.parametrize(
     "typed", [RIGHT, RIGHT.lower(), "0x" + RIGHT[2:].upper(), RIGHT[2:], f" {RIGHT}\n"]
 )
-def test_an_address_is_taken_in_every_usual_form(typed: str) -> None:
-    """With its checksum, or in one case, which has none."""
+def test_address_is_accepted_checksummed_or_in_one_case(typed: str) -> None:
     assert parse_address(typed) == bytes.fromhex(RIGHT[2:])
 
 
 @pytest.mark.parametrize("place", [2, 3, 12, 18, 41])
-def test_a_mistyped_digit_is_noticed(place: int) -> None:
-    """The letters' cases are those of another address then."""
+def test_mistyped_digit_fails_the_address_checksum(place: int) -> None:
     wrong = f"{RIGHT[:place]}{'7' if RIGHT[place] != '7' else '6'}{RIGHT[place + 1 :]}"
     with pytest.raises(AddressError, match="typing error"):
         parse_address(wrong)
@@ -31,21 +29,19 @@ def test_a_mistyped_digit_is_noticed(place: int) -> None:
 @pytest.mark.parametrize(
     "typed", ["", "0x", RIGHT[:-1], RIGHT + "0", "guardian.eth", "0x" + "g" * 40]
 )
-def test_anything_else_is_no_address(typed: str) -> None:
-    """One sentence says so."""
+def test_malformed_address_is_refused(typed: str) -> None:
     with pytest.raises(AddressError, match="is not an address of 40 hexadecimal digits"):
         parse_address(typed)
 
 
-def test_it_is_written_as_wallets_do() -> None:
-    """Compared with a library for wallets."""
+def test_address_checksum_matches_eth_utils() -> None:
     for number in range(200):
         address = number.to_bytes(1, "big") * 20
         assert checksummed(address) == to_checksum_address(address)
 
 
-def test_a_settler_watches_no_mistyped_vault(tmp_path: Path) -> None:
-    """It would find none there, and say that its chain nodes are wrong."""
+def test_mistyped_vault_address_in_settler_settings_is_refused(tmp_path: Path) -> None:
+    """The settler would otherwise find no vault and blame its RPC nodes."""
     file = tmp_path / "settler.toml"
     vault = RIGHT.replace("af88", "af87")
     head = 'node = "node.toml"\nkey = "k"\nsigner = "file:s"\n[chain]\n'

@@ -18,13 +18,12 @@ NOON = "2027-01-01T12:00:00Z"
 
 
 @pytest.mark.parametrize("text", ["0.4", ".4", "0,40", "40%", "40 %", "0,400"])
-def test_a_price_may_be_a_part_or_a_percentage(text: str) -> None:
-    """All of them are 0.4 USDC a share."""
+def test_price_is_accepted_as_a_decimal_or_a_percentage(text: str) -> None:
     assert PRICE.convert(text, None, None) == 4_000
 
 
-def test_a_comma_separates_thousands_as_in_what_is_printed() -> None:
-    """An amount can be copied from a table; one that is no number is named."""
+def test_amount_accepts_thousands_separators_and_refuses_malformed_text() -> None:
+    """Amounts can be copied from printed tables."""
     for text in ("1,000", "1000", "1.000,00", "1 000", "1e3", "1,000.000000"):
         assert USDC.convert(text, None, None) == 1_000_000_000
     assert USDC.convert("1.000", None, None) == 1_000_000
@@ -47,13 +46,11 @@ def test_a_comma_separates_thousands_as_in_what_is_printed() -> None:
         "Fri Jan  1 12:00:00 UTC 2027",
     ],
 )
-def test_a_time_may_be_copied_from_other_programs(text: str) -> None:
-    """From `date`, from a log, an e-mail or this program's own JSON."""
+def test_time_is_accepted_in_common_formats(text: str) -> None:
     assert at_text(TIME.convert(text, None, None)) == NOON
 
 
-def test_a_time_that_could_be_two_is_refused() -> None:
-    """Without its zone, or with day and month in an order that nobody knows."""
+def test_ambiguous_time_is_refused() -> None:
     with pytest.raises(click.BadParameter, match=f"no time zone; for UTC write {NOON}"):
         TIME.convert("2027-01-01 12:00", None, None)
     with pytest.raises(click.BadParameter, match="is not a time like"):
@@ -61,8 +58,7 @@ def test_a_time_that_could_be_two_is_refused() -> None:
     assert TIME_OR_NEVER.convert("Never", None, None) == 0
 
 
-def test_letter_case_does_not_matter(tmp_path: Path) -> None:
-    """Commands, options and choices are found however they are written."""
+def test_commands_options_and_choices_are_case_insensitive(tmp_path: Path) -> None:
     words = ["Order", "PLACE", "a", "--Market", "1", "--buy", "YES", "--price", "0.4", "--type"]
     result = CliRunner().invoke(app, [*words, "Ioc", "--shares", "1", "--data", str(tmp_path)])
 

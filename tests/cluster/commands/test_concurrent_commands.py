@@ -1,4 +1,4 @@
-"""Two commands for one folder at the same time, and starts that fail."""
+"""Concurrent commands on one cluster folder, and starts that fail."""
 
 import json
 import os
@@ -43,32 +43,30 @@ def begin(*words: str) -> "subprocess.Popen[str]":
 
 @pytest.fixture
 def data(tmp_path: Path) -> Iterator[Path]:
-    """Return a folder for a new cluster, which ends with the test."""
+    """Return a folder for a new cluster, and stop that cluster afterwards."""
     yield tmp_path / "new" / "cluster"
     if holds_cluster(tmp_path / "new" / "cluster"):
         stop_all(open_to_stop(tmp_path / "new" / "cluster"))
 
 
-def test_of_two_starts_one_makes_the_cluster_and_the_other_finds_it(data: Path) -> None:
-    """Both end well: with one authority, one operator's key and nodes that know each other."""
+def test_two_concurrent_first_starts_create_one_cluster(data: Path) -> None:
     words = ("up", "--detach", "--json", "--data", str(data), "--base-port", str(free_base_port()))
     both = [begin(*words), begin(*words)]
-    said = [one.communicate() for one in both]
-    answers = [json.loads(out) for out, _ in said]
+    outputs = [one.communicate() for one in both]
+    answers = [json.loads(out) for out, _ in outputs]
 
-    assert [one.returncode for one in both] == [0, 0], said
+    assert [one.returncode for one in both] == [0, 0], outputs
     assert sorted(answer["started"] for answer in answers) == [[], [1, 2, 3]]
     assert answers[0]["nodes"] == answers[1]["nodes"]
-    assert sum("is changing" in errors for _, errors in said) == 1
+    assert sum("is changing" in errors for _, errors in outputs) == 1
     deployment = open_deployment(data)
-    believed = {
+    authorities = {
         (deployment.folder(number) / "tls" / "authorities.pem").read_bytes() for number in (1, 2, 3)
     }
-    assert len(believed) == 1
+    assert len(authorities) == 1
 
 
-def test_a_cluster_starts_without_a_node_that_cannot(tmp_path: Path) -> None:
-    """After a night in which one disk was damaged, the others trade; a majority must start."""
+def test_up_starts_without_one_damaged_node_but_needs_a_majority(tmp_path: Path) -> None:
     with running_cluster(tmp_path / "cluster") as qb:
         qb("account", "create", "alice", "--deposit", "10")
         qb("down")
@@ -88,8 +86,8 @@ def test_a_cluster_starts_without_a_node_that_cannot(tmp_path: Path) -> None:
     assert runs == [True, False, False]
 
 
-def test_a_first_start_that_fails_leaves_nothing(tmp_path: Path, data: Path) -> None:
-    """The next attempt may choose other ports. The message names who has the address."""
+def test_failed_first_start_leaves_no_files(tmp_path: Path, data: Path) -> None:
+    """The error names the process that holds the port."""
     base = free_base_port()
     with socket.create_server(("127.0.0.1", base + 21)):
         refused = begin("up", "--detach", "--data", str(data), "--base-port", str(base))
@@ -102,10 +100,9 @@ def test_a_first_start_that_fails_leaves_nothing(tmp_path: Path, data: Path) -> 
 
 
 @pytest.mark.parametrize("kind", [signal.SIGINT, signal.SIGTERM])
-def test_a_first_start_that_is_interrupted_leaves_nothing(
+def test_interrupted_first_start_leaves_no_files(
     tmp_path: Path, data: Path, kind: signal.Signals
 ) -> None:
-    """Whoever presses Ctrl-C gets neither half a cluster nor nodes that go on."""
     starting = begin("up", "--data", str(data), "--base-port", str(free_base_port()))
     settle((data / "node-1" / "log" / "stderr.log").exists)
     starting.send_signal(kind)
@@ -116,8 +113,7 @@ def test_a_first_start_that_is_interrupted_leaves_nothing(
     assert list(tmp_path.iterdir()) == []
 
 
-def test_two_starts_of_a_stopped_cluster_and_the_end_of_one(data: Path) -> None:
-    """The second finds the nodes running. A supervisor ends the first by SIGTERM: no failure."""
+def test_two_concurrent_ups_share_the_nodes_and_exit_cleanly_on_sigterm(data: Path) -> None:
     create_deployment(data, Plan(3, free_base_port(), "dev"))
     both = [begin("up", "--data", str(data)) for _ in range(2)]
     for one in both:
@@ -127,26 +123,24 @@ def test_two_starts_of_a_stopped_cluster_and_the_end_of_one(data: Path) -> None:
     running = [open_deployment(data).running(number) for number in (1, 2, 3)]
     for one in both:
         one.terminate()
-    said = [one.communicate(timeout=SETTLE_SECONDS) for one in both]
+    outputs = [one.communicate(timeout=SETTLE_SECONDS) for one in both]
 
     assert None not in running
-    assert [one.returncode for one in both] == [0, 0], said
+    assert [one.returncode for one in both] == [0, 0], outputs
     assert [open_deployment(data).running(number) for number in (1, 2, 3)] == [None] * 3
 
 
-def test_two_starts_of_one_node(data: Path) -> None:
-    """The second waits, and says that the node runs: its process was never in danger."""
+def test_second_concurrent_start_of_a_node_is_refused(data: Path) -> None:
     create_deployment(data, Plan(3, free_base_port(), "dev"))
     both = [begin("node", "start", "2", "--data", str(data)) for _ in range(2)]
-    said = [one.communicate() for one in both]
+    outputs = [one.communicate() for one in both]
 
-    assert sorted(one.returncode for one in both) == [0, 1], said
-    assert sum("node 2 runs already, as process" in errors for _, errors in said) == 1
+    assert sorted(one.returncode for one in both) == [0, 1], outputs
+    assert sum("node 2 runs already, as process" in errors for _, errors in outputs) == 1
     assert open_deployment(data).running(2) is not None
 
 
-def test_a_cluster_starts_without_a_node_that_lost_its_settings(data: Path) -> None:
-    """The file is named; a majority is enough. `down` and `node stop` need no settings at all."""
+def test_cluster_starts_and_stops_despite_an_unreadable_node_config(data: Path) -> None:
     deployment = create_deployment(data, Plan(3, free_base_port(), "dev"))
     deployment.config_file(1).write_text("number = = 1")
     up = begin("up", "--detach", "--json", "--data", str(data))

@@ -42,14 +42,13 @@ PLACE = ("order", "place", "a", "--market", "1", "--buy", "yes")
 
 
 def run(*words: str) -> tuple[int, str]:
-    """Run the command line in this process; return its exit code and everything it said."""
+    """Run a command in this process; return its exit code and all its output."""
     result = CliRunner().invoke(app, list(words))
     return result.exit_code, result.output
 
 
 @pytest.mark.parametrize("path", sorted(LEAVES))
-def test_every_command_explains_itself_with_an_example(path: str) -> None:
-    """Whoever asks for --help sees a command that works."""
+def test_every_command_has_an_example_in_its_help(path: str) -> None:
     code, text = run(*path.split(), "--help")
 
     assert code == 0
@@ -57,14 +56,12 @@ def test_every_command_explains_itself_with_an_example(path: str) -> None:
 
 
 @pytest.mark.parametrize("path", sorted(LEAVES))
-def test_every_command_can_speak_json(path: str) -> None:
-    """Programs can use every command."""
+def test_every_command_has_a_json_option(path: str) -> None:
     assert "--json" in [name for option in LEAVES[path].params for name in option.opts]
 
 
 @pytest.mark.integration
-def test_the_list_of_commands_starts_fast() -> None:
-    """`--help` imports neither the engine, nor the client, nor the tables for people."""
+def test_top_level_help_imports_no_slow_modules() -> None:
     program = (
         "import sys; from quorumbook.cluster.app import app;"
         "app.main(['--help'], standalone_mode=False);"
@@ -79,8 +76,7 @@ def test_the_list_of_commands_starts_fast() -> None:
     assert done.stdout.strip().splitlines()[-1] == "[]"
 
 
-def test_the_version_says_which_form_runs() -> None:
-    """An operator can tell a compiled core from a pure one."""
+def test_version_shows_whether_the_core_is_compiled() -> None:
     code, text = run("--version")
 
     assert code == 0
@@ -105,10 +101,9 @@ def test_the_version_says_which_form_runs() -> None:
         ("keys", "show"),
     ],
 )
-def test_without_a_cluster_a_command_fails_and_says_so(
+def test_command_without_a_cluster_exits_1_with_a_clear_error(
     words: tuple[str, ...], tmp_path: Path
 ) -> None:
-    """Code 1 and one sentence, not a traceback."""
     code, text = run(*words, "--data", str(tmp_path))
 
     assert code == 1
@@ -172,13 +167,11 @@ def test_without_a_cluster_a_command_fails_and_says_so(
         (*PLACE, "--price", "0.4", "--shares", "1", "--market", "9" * 14),
     ],
 )
-def test_wrong_usage_ends_with_code_two(words: tuple[str, ...]) -> None:
-    """A script can tell a typing error from a failure."""
+def test_usage_error_exits_with_code_2(words: tuple[str, ...]) -> None:
     assert run(*words)[0] == 2
 
 
-def test_a_broken_configuration_is_named(tmp_path: Path) -> None:
-    """`config check` ends with code 1 and the place in the file."""
+def test_config_check_names_the_invalid_file(tmp_path: Path) -> None:
     file = tmp_path / "node.toml"
     file.write_text("number = 'one'\n")
     code, text = run("config", "check", str(file))
@@ -187,8 +180,7 @@ def test_a_broken_configuration_is_named(tmp_path: Path) -> None:
     assert str(file) in text.replace("\n", "")
 
 
-def test_a_profile_shows_every_limit_of_a_new_cluster() -> None:
-    """Nothing that `apply` reads is hidden from whoever creates a cluster."""
+def test_config_check_shows_every_genesis_limit_of_a_profile() -> None:
     code, text = run("config", "check", "--profile", "dev", "--json")
     limits = json.loads(text)["genesis"]
 
@@ -197,22 +189,20 @@ def test_a_profile_shows_every_limit_of_a_new_cluster() -> None:
     assert limits["checkpoint_bytes"] == 16_777_216
 
 
-def test_keys_are_made_once_and_never_printed(tmp_path: Path) -> None:
-    """A second `init` leaves the key alone; `show` prints public halves only."""
+def test_key_commands_never_overwrite_or_print_a_private_key(tmp_path: Path) -> None:
     deployment = create_deployment(tmp_path / "cluster", Plan(3, 7_000, "default"))
-    first, said = run("keys", "init", "alice", "--data", str(deployment.root), "--json")
+    first, created = run("keys", "init", "alice", "--data", str(deployment.root), "--json")
     second, _ = run("keys", "init", "alice", "--data", str(deployment.root))
     code, shown = run("keys", "show", "--data", str(deployment.root), "--json")
     secret = deployment.key_file("alice").read_text().strip()
 
     assert (first, second, code) == (0, 1, 0)
-    assert json.loads(said)["public_key"] in shown
+    assert json.loads(created)["public_key"] in shown
     assert [key["name"] for key in json.loads(shown)] == ["operator", "alice"]
-    assert secret not in said + shown
+    assert secret not in created + shown
 
 
-def test_amounts_are_exact_or_refused() -> None:
-    """Nobody's money is rounded on the way in or out."""
+def test_amounts_are_parsed_and_printed_exactly_or_refused() -> None:
     assert PRICE.convert("0.4", None, None) == 4_000
     assert SHARES.convert("2.5", None, None) == 250
     assert USDC.convert("0.000001", None, None) == 1
@@ -226,16 +216,15 @@ def test_amounts_are_exact_or_refused() -> None:
             PRICE.convert(wrong, None, None)
 
 
-def test_an_account_is_a_name_or_a_number() -> None:
-    """A number is traded for by the operator, a name with its own key; other digits are names."""
+def test_account_number_uses_the_operator_key_and_a_name_its_own() -> None:
+    """Only ASCII digits count as a number."""
     assert owner_of("\u00b2") == ("\u00b2", None)
     assert owner_of("17") == ("operator", 17)
     assert owner_of("alice") == ("alice", None)
 
 
 @pytest.mark.parametrize("name", ["operator", "17", "\u00b2", "a/b", ""])
-def test_an_account_must_have_a_name_that_finds_it_again(name: str, tmp_path: Path) -> None:
-    """No account is opened, and no key made, that its name would not reach."""
+def test_reserved_numeric_or_malformed_account_name_is_refused(name: str, tmp_path: Path) -> None:
     deployment = create_deployment(tmp_path / "cluster", Plan(3, 7_000, "default"))
     code, text = run("account", "create", name, "--data", str(deployment.root))
 
@@ -244,11 +233,9 @@ def test_an_account_must_have_a_name_that_finds_it_again(name: str, tmp_path: Pa
     assert list((deployment.root / "keys").iterdir()) == []
 
 
-def test_a_failure_that_nobody_foresaw_is_one_sentence(
+def test_unexpected_error_prints_no_traceback_unless_requested(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    """Code 1 without a traceback, unless it is asked for."""
-
     def fail(**_: object) -> None:
         raise PermissionError(13, "Permission denied", "/root/book")
 
@@ -263,8 +250,7 @@ def test_a_failure_that_nobody_foresaw_is_one_sentence(
     assert "Permission denied: '/root/book'" in capsys.readouterr().err
 
 
-def test_a_cluster_that_cannot_be_made_is_one_sentence() -> None:
-    """A device or a folder of somebody else's is refused by name."""
+def test_unusable_data_folder_is_named_in_the_error() -> None:
     for place in ("/dev/null", "/proc/book"):
         code, text = run("up", "--detach", "--data", place)
 
@@ -274,10 +260,9 @@ def test_a_cluster_that_cannot_be_made_is_one_sentence() -> None:
 
 
 @pytest.mark.integration
-def test_options_for_a_new_cluster_are_not_ignored_silently(tmp_path: Path) -> None:
-    """Whoever asks an existing cluster for five nodes is told that it has three."""
+def test_up_warns_about_creation_options_for_an_existing_cluster(tmp_path: Path) -> None:
     deployment = create_deployment(tmp_path / "cluster", Plan(3, 7_000, "default"))
-    for member in deployment.members:  # None can start, so that none stays.
+    for member in deployment.members:  # No node can start, so none is left running.
         (deployment.folder(member.number) / "genesis.bin").write_bytes(b"QBGENES1" + bytes(16))
     (deployment.folder(1) / "log").rmdir()
     result = CliRunner().invoke(
@@ -287,8 +272,7 @@ def test_options_for_a_new_cluster_are_not_ignored_silently(tmp_path: Path) -> N
     assert "exists, with 3 nodes: --nodes ignored" in result.stderr
 
 
-def test_replies_are_promised_a_file_before_anything_is_sent(tmp_path: Path) -> None:
-    """A proof that cannot be kept is refused first; a file that is none is named."""
+def test_replay_checks_its_input_and_reply_files_before_sending(tmp_path: Path) -> None:
     deployment = create_deployment(tmp_path / "cluster", Plan(3, 7_000, "default"))
     data = ("--data", str(deployment.root))
     flow = tmp_path / "flow.csv"
@@ -302,8 +286,7 @@ def test_replies_are_promised_a_file_before_anything_is_sent(tmp_path: Path) -> 
     assert "line 0" not in named
 
 
-def test_an_order_that_expires_is_of_a_kind_of_its_own() -> None:
-    """Options say what a person means; the protocol's terms follow from them."""
+def test_order_options_map_to_time_in_force_expiry_and_flags() -> None:
     options: dict[str, Any] = {"accept_by": None, "reduce_only": True, "cancel_on_pause": True}
     options |= {"market": 1, "buy": "yes", "sell": None, "limit": 4_000, "group": 0}
     options |= {"self_trade": "both"}
@@ -314,8 +297,8 @@ def test_an_order_that_expires_is_of_a_kind_of_its_own() -> None:
     assert (buy["time_in_force"], buy["spend"]) == (TimeInForce.FOK, 9)
 
 
-def test_an_agents_budget_changes_where_an_option_says_so() -> None:
-    """Lists name all that is allowed, 0 means all markets, and `never` is far away."""
+def test_agent_budget_changes_only_the_given_options() -> None:
+    """A list replaces the allowed set, 0 means all markets, and `never` means no expiry."""
     nothing: dict[str, Any] = {"window": None, "expires": None, "spend": None}
     nothing |= {"types": (), "markets": (), "events": ()}
     lists = {"types": ("gtc", "ioc"), "markets": (3,), "events": (2,)}

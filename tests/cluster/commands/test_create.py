@@ -16,13 +16,12 @@ def words(*hosts: str) -> list[str]:
     return [word for host in hosts for word in ("--host", host)]
 
 
-def test_each_machine_gets_a_folder_that_names_all_of_them(tmp_path: Path) -> None:
-    """Hosts are names or addresses, however they were typed; clients must use TLS."""
+def test_create_writes_a_folder_for_each_host_with_all_members(tmp_path: Path) -> None:
     terminal = Terminal(tmp_path / "new")
-    said = terminal("create", *words(*HOSTS))
+    output = terminal("create", *words(*HOSTS))
     nodes = [load_node(terminal.data / f"node-{number}" / "node.toml") for number in (1, 2, 3)]
 
-    assert said["nodes"] == {
+    assert output["nodes"] == {
         "1": "10.0.0.1:7410",
         "2": "node-2.example.com:7420",
         "3": "[2001:db8::3]:7430",
@@ -34,14 +33,12 @@ def test_each_machine_gets_a_folder_that_names_all_of_them(tmp_path: Path) -> No
 
 
 @pytest.mark.parametrize("host", ["", "a b", 'a"', "10.0.0.1:7400", "https://a", "a" * 254])
-def test_what_is_no_host_is_refused(tmp_path: Path, host: str) -> None:
-    """Nothing is written, and the message shows what was given."""
+def test_invalid_host_is_refused_and_nothing_is_written(tmp_path: Path, host: str) -> None:
     terminal = Terminal(tmp_path / "new")
 
     assert "is no host" in terminal("create", *words("a", "b", host), code=1)
     assert not terminal.data.exists()
 
 
-def test_two_nodes_are_no_cluster(tmp_path: Path) -> None:
-    """Three or five: an even number bears no more failures."""
+def test_cluster_of_two_nodes_is_refused(tmp_path: Path) -> None:
     assert "3 or 5 nodes" in Terminal(tmp_path / "new")("create", *words("a", "b"), code=1)

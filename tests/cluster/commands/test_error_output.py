@@ -1,4 +1,4 @@
-"""How the program ends: one sentence or one JSON object, and never a traceback."""
+"""Errors are printed as one sentence or one JSON object, never as a traceback."""
 
 import json
 import os
@@ -34,10 +34,9 @@ def failed(*words: str, code: int) -> str:
         (("up", "--data", "/dev/null/book"), 1, "/dev/null"),
     ],
 )
-def test_failures_are_json_where_that_is_asked_for(
+def test_errors_go_to_stderr_as_json_when_json_is_requested(
     words: tuple[str, ...], code: int, reason: str, tmp_path: Path
 ) -> None:
-    """A script reads the reason and the code from stderr; a person reads a sentence there."""
     words = tuple(word.format(tmp_path) for word in words)
     answer = json.loads(failed(*words, "--json", code=code))
 
@@ -47,24 +46,21 @@ def test_failures_are_json_where_that_is_asked_for(
 
 
 @pytest.mark.parametrize("words", [(), ("market",)])
-def test_without_a_command_there_is_help(words: tuple[str, ...]) -> None:
-    """It has lines, and every command that could follow."""
+def test_missing_subcommand_prints_the_help(words: tuple[str, ...]) -> None:
     lines = failed(*words, code=2).splitlines()
 
     assert lines[0].startswith("Usage: ")
     assert len(lines) > 10
 
 
-def test_a_failure_shows_the_text_of_others_as_text(tmp_path: Path) -> None:
-    """An escape sequence in an argument does not reach the terminal."""
+def test_error_message_escapes_terminal_control_sequences(tmp_path: Path) -> None:
     text = failed("status", "--data", f"{tmp_path}/\x1b[2J", code=1)
 
     assert "\x1b" not in text
     assert r"\x1b[2J" in text
 
 
-def test_ctrl_c_is_answered_while_the_program_loads() -> None:
-    """What Python imports first is interrupted; the answer is a word, not where that was."""
+def test_ctrl_c_during_imports_exits_without_a_traceback() -> None:
     program = (
         "import sys\n"
         "class Interrupt:\n"
@@ -81,13 +77,12 @@ def test_ctrl_c_is_answered_while_the_program_loads() -> None:
     assert (done.returncode, done.stdout, done.stderr) == (1, "", "interrupted\n")
 
 
-def test_tools_find_the_commands_in_the_programs_module() -> None:
-    """As they do for any program made with click."""
+def test_main_module_exposes_the_click_app() -> None:
+    """Tools for click programs look for it there."""
     assert program.app is app
 
 
-def test_who_stops_reading_hears_nothing() -> None:
-    """`| head -1` ends the program as it ends others, without a message."""
+def test_closed_stdout_pipe_exits_quietly_with_code_141() -> None:
     reading, writing = os.pipe()
     os.close(reading)
     words = ("config", "check", "--profile", "dev", "--json")
@@ -99,15 +94,14 @@ def test_who_stops_reading_hears_nothing() -> None:
     assert (done.returncode, done.stderr) == (141, "")
 
 
-def test_every_failure_has_a_reason() -> None:
-    """Also those for which Python has no words."""
+def test_exception_without_a_message_still_gets_a_reason() -> None:
     assert reason_of(TimeoutError()) == "TimeoutError"
     assert reason_of(FileNotFoundError(2, "No such file", "a b")) == "No such file: 'a b'"
     assert reason_of(ValueError("too small")) == "too small"
 
 
-def test_a_command_chooses_the_exit_code() -> None:
-    """As `settlement reconcile` does when it finds a difference."""
+def test_exit_code_set_by_a_command_is_kept() -> None:
+    """`settlement reconcile` sets one when it finds a difference."""
     program = (
         "import click; from quorumbook.cluster.app import app, main;"
         "ending = lambda: click.get_current_context().exit(3);"

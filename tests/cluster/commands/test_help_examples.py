@@ -1,4 +1,4 @@
-"""Every command that `--help` shows is one that works."""
+"""The example commands in help texts and error advice are valid."""
 
 import re
 import shlex
@@ -13,13 +13,13 @@ from quorumbook.cluster.app import app
 from quorumbook.cluster.output.error_hints import ADVICE, VAULT_ADVICE
 
 STARTS_PROCESSES = {"bench", "demo", "up"}
-"""Run without a cluster, all others say that there is none; these would make one."""
+"""These commands would create a cluster. All others report that there is none."""
 NEEDS_NO_CLUSTER = {"create", "doctor"}
 PLACEHOLDERS = {"0x...": f"0x{'ab' * 20}", "$(cat agent.pub)": "ab" * 32}
 
 
 def helps(command: click.Command) -> Iterator[str]:
-    """Yield what a command and those below it say of themselves."""
+    """Yield the help texts of a command and its subcommands."""
     yield command.help or ""
     if isinstance(command, click.Group):
         context = click.Context(command)
@@ -30,7 +30,7 @@ def helps(command: click.Command) -> Iterator[str]:
 
 
 def examples(text: str) -> Iterator[str]:
-    """Yield the commands of the examples in a help text, without what their output goes into."""
+    """Yield the example commands in a help text, without pipes and redirections."""
     for shown in re.findall(r"Example: (.+?)(?:\n\s*\n|$)", text, re.DOTALL):
         for one in " ".join(shown.split()).split(" && "):
             yield re.split(r" [|>] ", one)[0]
@@ -55,10 +55,9 @@ def parse(example: str) -> tuple[click.Command, click.Context]:
 
 
 @pytest.mark.parametrize("example", EXAMPLES)
-def test_every_example_can_be_typed(
+def test_every_help_example_parses_without_a_usage_error(
     example: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Its words are taken; and where it needs a cluster, the lack of one is all that is wrong."""
     monkeypatch.setattr(click.Path, "convert", lambda _self, value, *_: value and Path(value))
     command, context = parse(example)
     if "data" not in context.params or context.info_name in STARTS_PROCESSES | NEEDS_NO_CLUSTER:
@@ -71,8 +70,7 @@ def test_every_example_can_be_typed(
 
 
 @pytest.mark.parametrize("advice", sorted({*ADVICE.values(), *VAULT_ADVICE.values()}))
-def test_advice_names_commands_that_exist(advice: str) -> None:
-    """Whoever is told what to do about a rejection can do it."""
+def test_rejection_advice_names_only_existing_commands(advice: str) -> None:
     for words in re.findall("`quorumbook (.+?)`", advice):
         command: click.Command | None = app
         for word in words.split():

@@ -1,4 +1,4 @@
-"""What a cluster's users have written, and how much of it, does no harm to a listing."""
+"""Listings show user-supplied names safely, and can be filtered and paginated."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -45,8 +45,7 @@ def shown_failure(data: Path, *words: str) -> str:
     return result.output
 
 
-def test_names_are_text_wherever_they_are_shown(qb: Terminal) -> None:
-    """They break no table, change no terminal and add no line; JSON has them exactly."""
+def test_names_are_escaped_in_tables_and_exact_in_json(qb: Terminal) -> None:
     markets, events = shown(qb.data, "market", "list"), shown(qb.data, "event", "list")
 
     for number, (name, visible) in enumerate(NAMES.items(), start=1):
@@ -59,8 +58,7 @@ def test_names_are_text_wherever_they_are_shown(qb: Terminal) -> None:
     assert [one["name"] for one in qb("market", "list")] == list(NAMES)
 
 
-def test_a_long_list_is_searched_and_read_in_parts(qb: Terminal) -> None:
-    """Every part says how to get the next; programs get the same parts."""
+def test_market_and_event_lists_are_filtered_and_paginated(qb: Terminal) -> None:
     first = shown(qb.data, "market", "list", "--limit", "2")
     part = qb("market", "list", "--after", "2", "--limit", "3")
 
@@ -71,8 +69,7 @@ def test_a_long_list_is_searched_and_read_in_parts(qb: Terminal) -> None:
     assert len(qb("event", "list", "--after", "1")) == 5
 
 
-def test_accounts_are_found_by_what_they_have(qb: Terminal) -> None:
-    """Amounts can be typed as they are printed."""
+def test_account_list_is_filtered_by_balance_and_open_orders(qb: Terminal) -> None:
     for name, amount in (("poor", "5"), ("rich", "2,000.50")):
         qb("account", "create", name, "--deposit", amount)
 
@@ -81,8 +78,9 @@ def test_accounts_are_found_by_what_they_have(qb: Terminal) -> None:
     assert "2,000.500000" in shown(qb.data, "account", "list", "--after", "1")
 
 
-def test_a_recording_brings_its_names_along(qb: Terminal, tmp_path: Path) -> None:
-    """Long ones are cut between characters; the rest of them is text like any other."""
+def test_replay_names_markets_after_the_recording_and_truncates_long_names(
+    qb: Terminal, tmp_path: Path
+) -> None:
     file = tmp_path / ".csv"
     text = f"t_ms;market;action;ref;side;price;lots\r\n1;{'Þórður ' * 9}[/];Place;1;BUY;?;1.000,00"
     file.write_bytes(text.replace("?", "4.00.0").encode("utf-16"))

@@ -1,4 +1,4 @@
-"""Markets that are named at the command line, as `quorumbook market list` prints them."""
+"""Commands accept a market's name in place of its number."""
 
 from collections.abc import Callable
 
@@ -9,8 +9,10 @@ from tests.support.terminal import Terminal
 pytestmark = pytest.mark.integration
 
 
-def test_a_market_goes_by_its_name(make_cluster: Callable[[str], Terminal]) -> None:
-    """A unique name means its market in every letter case; a number is always a number."""
+def test_market_is_found_by_its_unique_name_in_any_case(
+    make_cluster: Callable[[str], Terminal],
+) -> None:
+    """A number always means a market ID, even if another market has it as its name."""
     qb = make_cluster("cluster")
     qb("account", "create", "alice", "--deposit", "100")
     event = str(qb("event", "create", "Who wins?", "--independent")["event"])

@@ -42,7 +42,7 @@ def test_an_impossible_tick_is_a_usage_error(qb: Terminal, tick: str) -> None:
     assert "--tick" in qb("market", "create", "1", "Rain", "--tick", tick, code=2)
 
 
-def test_resolving_twice_says_that_the_result_is_final(qb: Terminal) -> None:
+def test_resolving_twice_reports_that_the_result_is_final(qb: Terminal) -> None:
     event = str(qb("event", "create", "Cup")["event"])
     ajax, bari = create(qb, event, "Ajax"), create(qb, event, "Bari")
     for step in ("open", "close"):

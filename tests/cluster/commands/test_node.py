@@ -1,4 +1,4 @@
-"""`quorumbook node`: what an operator is told before and after a node stops or starts."""
+"""`quorumbook node`: warnings and advice when a node is stopped or started."""
 
 import os
 import pty
@@ -19,10 +19,10 @@ from tests.support.terminal import Terminal, settle
 pytestmark = pytest.mark.integration
 
 
-def test_the_last_majority_is_not_stopped_by_mistake(
+def test_stopping_a_node_that_the_majority_needs_asks_or_warns(
     make_cluster: Callable[[str], Terminal],
 ) -> None:
-    """In a terminal the command asks first; in a script it warns and does what it was told."""
+    """In a terminal the command asks first. In a script it warns and stops the node."""
     qb = make_cluster("cluster")
     harmless = qb("node", "stop", "1")
     settle(lambda: bool(qb("status")["leader"]))
@@ -56,8 +56,8 @@ def test_the_last_majority_is_not_stopped_by_mistake(
     assert "warning: without node 2, 1 of 3 nodes run: no majority" in scripted.stderr
 
 
-def test_a_restored_folder_needs_files_and_no_recovery(tmp_path: Path) -> None:
-    """`--recover` would set aside what the backup has brought back."""
+def test_start_advice_omits_recover_for_a_folder_restored_from_backup(tmp_path: Path) -> None:
+    """`--recover` would set the restored data aside."""
     made = create_deployment(tmp_path / "cluster", Plan(3, 7_400, "dev"))
     folder = made.folder(3)
     for name in ("node.toml", "cluster.key"):

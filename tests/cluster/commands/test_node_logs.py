@@ -1,4 +1,4 @@
-"""`quorumbook node logs --follow` reads on, whatever becomes of the file."""
+"""`quorumbook node logs --follow`."""
 
 from pathlib import Path
 from types import SimpleNamespace
@@ -9,10 +9,9 @@ from quorumbook.cluster.commands import node
 from quorumbook.node.telemetry.logs import LogFile
 
 
-def test_a_log_is_followed_into_the_next_file(
+def test_following_a_log_continues_after_rotation(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Whoever watches a node sees what it says after it has begun a new file, too."""
     log = LogFile(tmp_path, rotate_at_bytes=8)
     lines = [b"second line\n", b"third line\n"]  # Each fills a file.
 

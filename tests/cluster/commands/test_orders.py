@@ -1,4 +1,4 @@
-"""What an order may ask for, and what a market may be like, said at the command line."""
+"""Commands for order options, market templates and share operations."""
 
 from collections.abc import Callable
 
@@ -12,8 +12,9 @@ LATE = "2100-01-01T00:00:00Z"
 LATE_NS = 4_102_444_800 * 10**9
 
 
-def test_orders_have_terms_and_markets_a_model(make_cluster: Callable[[str], Terminal]) -> None:
-    """Place, look ahead, amend; the second market of a series is like the first."""
+def test_orders_are_placed_previewed_and_amended_in_a_market_created_like_another(
+    make_cluster: Callable[[str], Terminal],
+) -> None:
     qb = make_cluster("cluster")
     for name in ("alice", "bob"):
         qb("account", "create", name, "--deposit", "100")
@@ -48,8 +49,10 @@ def test_orders_have_terms_and_markets_a_model(make_cluster: Callable[[str], Ter
     assert qb("order", "list", "alice")[0]["leaves"] == 500 - bought["filled_lots"]
 
 
-def test_shares_are_made_and_turned_into_cash(make_cluster: Callable[[str], Terminal]) -> None:
-    """Split, convert, unite, merge and redeem; and an owner's own kill switch."""
+def test_shares_are_split_merged_converted_and_united_by_command(
+    make_cluster: Callable[[str], Terminal],
+) -> None:
+    """Also covers an owner's own kill switch, and a redeem before the resolution."""
     qb = make_cluster("cluster")
     qb("account", "create", "alice", "--mode", "hold", "--deposit", "100")
     event = str(qb("event", "create", "Who wins?")["event"])

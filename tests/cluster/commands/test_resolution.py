@@ -1,4 +1,4 @@
-"""What a market comes to, said by resolvers at the command line."""
+"""Commands for resolving markets, and for showing kill switches and pauses."""
 
 from collections.abc import Callable
 
@@ -9,11 +9,10 @@ from tests.support.terminal import Terminal
 pytestmark = pytest.mark.integration
 
 
-def test_resolvers_attest_what_a_market_comes_to(make_cluster: Callable[[str], Terminal]) -> None:
-    """Two of three make the proposal; a dispute opens a round in which two decide.
-
-    What they decide is final when the window is over that the dispute has stopped.
-    """
+def test_resolver_quorum_proposes_a_result_and_decides_a_dispute(
+    make_cluster: Callable[[str], Terminal],
+) -> None:
+    """The decision becomes final at the end of the original challenge window."""
     qb = make_cluster("cluster")
     event = qb("event", "create", "Does it rain?", "--independent")["event"]
     market = str(qb("market", "create", str(event), "Rain", "--open")["market"])
@@ -53,8 +52,9 @@ def test_resolvers_attest_what_a_market_comes_to(make_cluster: Callable[[str], T
     assert "no key" in qb(*attest, "0", "--by", "dan", code=1)
 
 
-def test_what_keeps_orders_out_is_shown(make_cluster: Callable[[str], Terminal]) -> None:
-    """Every stop and pause that is on, and no other; and when a market closes by itself."""
+def test_active_kill_switches_pauses_and_closing_times_are_shown(
+    make_cluster: Callable[[str], Terminal],
+) -> None:
     qb = make_cluster("cluster")
     account = qb("account", "create", "alice")["account"]
     event = qb("event", "create", "Does it rain?", "--independent")["event"]

@@ -18,10 +18,10 @@ from tests.support.terminal import Terminal
 pytestmark = pytest.mark.integration
 
 
-def test_a_cluster_switches_once_every_node_supports_the_rules(
+def test_rules_switch_is_refused_until_every_node_supports_the_rules(
     make_cluster: Callable[..., Terminal],
 ) -> None:
-    """Both the command and the leader refuse while a node is missing; then all nodes agree."""
+    """Both the command and the leader refuse while a node is down."""
     qb = make_cluster("cluster", rules=1)
     assert qb("config", "rules")["rules"] == 1
     qb("node", "stop", "3")
@@ -47,8 +47,8 @@ def test_a_cluster_switches_once_every_node_supports_the_rules(
     assert qb("verify")["ok"]
 
 
-def test_a_new_cluster_starts_with_the_newest_rules(tmp_path: Path) -> None:
-    """They must be released: somebody's log will have them."""
+def test_new_cluster_starts_with_the_newest_rules(tmp_path: Path) -> None:
+    """Those rules must be released, because users' logs will contain them."""
     qb = Terminal(tmp_path / "new")
     try:
         qb("up", "--detach", "--base-port", str(free_base_port()))
@@ -57,11 +57,8 @@ def test_a_new_cluster_starts_with_the_newest_rules(tmp_path: Path) -> None:
         qb("down")
 
 
-def test_rules_2_do_not_change(tmp_path: Path) -> None:
-    """Logs from the day on which new clusters got these rules replay to the same digests.
-
-    The files of the next release will have such logs, too, and can replace these.
-    """
+def test_saved_logs_of_rules_2_replay_to_the_same_digests(tmp_path: Path) -> None:
+    """The files of the next release will contain such logs, and can replace these."""
     files, installed = Release(RELEASES / "rules-2"), Installed(tmp_path / "installed")
     unpack(files.archive("histories"), tmp_path / "histories")
     for name, nodes in files.read("expected")["histories"].items():

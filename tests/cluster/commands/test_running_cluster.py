@@ -24,10 +24,9 @@ from tests.support.terminal import SETTLE_SECONDS, Terminal, settle
 pytestmark = pytest.mark.integration
 
 
-def test_a_market_lives_from_its_creation_to_its_resolution(
+def test_market_is_created_traded_resolved_and_paid_out(
     make_cluster: Callable[[str], Terminal],
 ) -> None:
-    """Fund, rest, fill, resolve: the money ends where it belongs."""
     qb = make_cluster("cluster")
     alice = qb("account", "create", "alice", "--deposit", "100")["account"]
     bob = qb("account", "create", "bob", "--deposit", "100")["account"]
@@ -68,41 +67,39 @@ def test_a_market_lives_from_its_creation_to_its_resolution(
 def test_two_clusters_that_replay_one_flow_end_with_equal_ledgers(
     make_cluster: Callable[[str], Terminal], tmp_path: Path
 ) -> None:
-    """The same commands in the same order come to the same ledger, whatever the groups."""
+    """The result does not depend on how commands are batched into log entries."""
     file = tmp_path / "flow.csv.gz"
     write_flow(file, generate_flow(6_000, runners=3, seed=4).rows)
     ledgers = []
     for name, window in (("one", "8192"), ("two", "64")):
         qb = make_cluster(name)
         replies = tmp_path / f"{name}.bin"
-        said = qb("replay", str(file), "--window", window, "--save-replies", str(replies))
+        output = qb("replay", str(file), "--window", window, "--save-replies", str(replies))
         audit = qb("verify", "--acknowledgements", str(replies))
         ledgers.append({node["end"]["ledger"] for node in audit["nodes"]})
 
-        assert said["unexplained"] == []
-        assert sum(said["codes"].values()) == said["commands"] == 6_000
+        assert output["unexplained"] == []
+        assert sum(output["codes"].values()) == output["commands"] == 6_000
         assert audit["acknowledgements"]["found"] == audit["acknowledgements"]["total"] > 0
     assert ledgers[0] == ledgers[1]
     assert len(ledgers[0]) == 1
 
 
-def test_many_connections_replay_a_flow_too(
+def test_replay_over_many_connections_has_no_unexplained_rejections(
     make_cluster: Callable[[str], Terminal], tmp_path: Path
 ) -> None:
-    """Participants are dealt to sessions of several brokers, and each one's order is kept."""
     file = tmp_path / "flow.csv.gz"
     write_flow(file, generate_flow(4_000, runners=3, seed=4).rows)
     qb = make_cluster("cluster")
-    said = qb("replay", str(file), "--connections", "10", "--window", "512")
+    output = qb("replay", str(file), "--connections", "10", "--window", "512")
 
-    assert said["unexplained"] == []
-    assert sum(said["codes"].values()) == 4_000
+    assert output["unexplained"] == []
+    assert sum(output["codes"].values()) == 4_000
 
 
-def test_a_node_that_slept_through_a_snapshot_catches_up(
+def test_node_stopped_during_a_snapshot_catches_up_to_the_same_digest(
     make_cluster: Callable[[str], Terminal], tmp_path: Path
 ) -> None:
-    """All nodes snapshot at one index with one digest, also one that was stopped meanwhile."""
     file = tmp_path / "flow.csv.gz"
     write_flow(file, generate_flow(3_000, runners=3, seed=4).rows)
     qb = make_cluster("cluster")
@@ -123,10 +120,9 @@ def test_a_node_that_slept_through_a_snapshot_catches_up(
     assert qb("verify")["ok"]
 
 
-def test_a_damaged_node_refuses_to_start_and_is_rebuilt_from_its_peers(
+def test_damaged_node_refuses_to_start_and_recovers_from_its_peers(
     make_cluster: Callable[[str], Terminal],
 ) -> None:
-    """Damage is said, never served; --recover brings back everything that was acknowledged."""
     qb = make_cluster("cluster")
     qb("account", "create", "alice", "--deposit", "100")
     qb("snapshot", "create")
@@ -146,10 +142,9 @@ def test_a_damaged_node_refuses_to_start_and_is_rebuilt_from_its_peers(
     assert qb("verify")["ok"]
 
 
-def test_a_node_far_behind_gets_its_state_by_snapshot(
+def test_recovering_node_gets_a_snapshot_when_the_log_is_compacted(
     make_cluster: Callable[..., Terminal], tmp_path: Path
 ) -> None:
-    """Where the log was cut, a peer's snapshot brings an emptied node up."""
     file = tmp_path / "flow.csv.gz"
     write_flow(file, generate_flow(8_000, runners=3, seed=4).rows)
     small = "\n[storage]\njournal_segment_bytes = 65536\njournal_margin_bytes = 4096\n"
@@ -170,10 +165,9 @@ def test_a_node_far_behind_gets_its_state_by_snapshot(
     assert qb("verify")["ok"]
 
 
-def test_sweeps_go_on_when_no_orders_flow(
+def test_closed_market_is_emptied_without_further_commands(
     make_cluster: Callable[[str], Terminal], tmp_path: Path
 ) -> None:
-    """A market that is closed with many orders empties by itself, in bounded groups."""
     file = tmp_path / "flow.csv.gz"
     rows = [
         row
@@ -191,10 +185,9 @@ def test_sweeps_go_on_when_no_orders_flow(
     assert len({one.chain_digest for one in await_agreement(qb.deployment)}) == 1
 
 
-def test_a_stopped_leader_hands_over_and_a_stopped_cluster_comes_back(
+def test_stopped_leader_is_replaced_and_the_cluster_restarts_with_its_data(
     make_cluster: Callable[[str], Terminal],
 ) -> None:
-    """SIGTERM is graceful: another node leads, nothing is lost, and `up` finds everything again."""
     qb = make_cluster("cluster")
     qb("account", "create", "alice", "--deposit", "100")
     before = await_leader(qb.deployment)
@@ -212,10 +205,9 @@ def test_a_stopped_leader_hands_over_and_a_stopped_cluster_comes_back(
     )
 
 
-def test_the_page_of_a_node_shows_the_way_of_a_command(
+def test_leader_metrics_cover_every_stage_of_a_command(
     make_cluster: Callable[[str], Terminal],
 ) -> None:
-    """Every stage from socket to acknowledgement has a figure on the leader."""
     qb = make_cluster("cluster")
     qb("account", "create", "alice", "--deposit", "100")
     qb(
@@ -248,10 +240,9 @@ def test_the_page_of_a_node_shows_the_way_of_a_command(
     assert fetch(leader, "/healthz") == b"ok\n"
 
 
-def test_a_node_that_is_killed_is_missed_and_can_be_started_again(
+def test_killed_node_can_be_started_again_but_not_twice(
     make_cluster: Callable[[str], Terminal],
 ) -> None:
-    """`node kill` is a crash, `node start` its end, and a second start is refused."""
     qb = make_cluster("cluster")
     killed = qb("node", "kill", "1")
     gone = fetch_status(qb.deployment, qb.deployment.member(1))
@@ -266,8 +257,7 @@ def test_a_node_that_is_killed_is_missed_and_can_be_started_again(
 
 
 @pytest.mark.parametrize("kind", [signal.SIGINT, signal.SIGHUP, signal.SIGTERM])
-def test_whoever_ends_a_start_leaves_no_node_behind(tmp_path: Path, kind: signal.Signals) -> None:
-    """Ctrl-C, twice, a closed terminal or SIGTERM while `up` starts: its nodes end with it."""
+def test_signal_during_up_leaves_no_node_running(tmp_path: Path, kind: signal.Signals) -> None:
     deployment = create_deployment(tmp_path / "cluster", Plan(3, free_base_port(), "dev"))
     program = (
         "import signal; signal.signal(signal.SIGINT, signal.default_int_handler);"
@@ -286,10 +276,9 @@ def test_whoever_ends_a_start_leaves_no_node_behind(tmp_path: Path, kind: signal
     assert [deployment.running(number) for number in (1, 2, 3)] == [None] * 3
 
 
-def test_two_clusters_at_one_address_are_told_apart(
+def test_another_cluster_on_the_same_ports_is_detected(
     make_cluster: Callable[[str], Terminal], tmp_path: Path
 ) -> None:
-    """What serves another cluster is neither our status nor our leader, and no door of ours."""
     qb = make_cluster("cluster")
     base = qb.deployment.member(1).client_port - 10
     other = Terminal(tmp_path / "other")
@@ -305,10 +294,9 @@ def test_two_clusters_at_one_address_are_told_apart(
     assert qb("status")["leader"] > 0
 
 
-def test_a_stopped_node_is_backed_up_and_comes_back_from_it(
+def test_node_rejoins_after_being_restored_from_its_backup(
     make_cluster: Callable[[str], Terminal], tmp_path: Path
 ) -> None:
-    """A restored folder, with its key and settings, takes the place of the one it was made from."""
     qb = make_cluster("cluster")
     qb("account", "create", "alice", "--deposit", "100")
     folder, backup = qb.deployment.folder(3), str(tmp_path / "backup")
@@ -331,8 +319,10 @@ def test_a_stopped_node_is_backed_up_and_comes_back_from_it(
     assert qb("verify")["ok"]
 
 
-def test_two_processes_cannot_run_on_one_folder(make_cluster: Callable[[str], Terminal]) -> None:
-    """A frozen process still holds its folder: two would vote twice."""
+def test_two_node_processes_cannot_run_on_one_folder(
+    make_cluster: Callable[[str], Terminal],
+) -> None:
+    """A frozen process keeps its lock. A second process could vote twice."""
     qb = make_cluster("cluster")
     process = qb.deployment.running(3)
     assert process is not None
@@ -347,29 +337,27 @@ def test_two_processes_cannot_run_on_one_folder(make_cluster: Callable[[str], Te
     assert await_stopped(qb.deployment, [3]) == []
 
 
-def test_the_demonstration_holds_every_claim(tmp_path: Path) -> None:
-    """What `make run` shows is true: the leader dies, nothing is lost, and all of it settles."""
+def test_demo_survives_a_leader_kill_and_all_its_checks_pass(tmp_path: Path) -> None:
     data = tmp_path / "demo"
     create_deployment(data, Plan(1, free_base_port(), "default"))
-    (data / "demonstration").touch()  # As an earlier one leaves it.
+    (data / "demonstration").touch()  # The marker of an earlier demo.
     words = ["demo", "--once", "--rows", "8000", "--data", str(data), "--json"]
     result = CliRunner().invoke(app, words)
-    said = json.loads(result.stdout)
+    output = json.loads(result.stdout)
 
     assert result.exit_code == 0, result.output
-    assert all(claim["held"] for claim in said["claims"])
-    assert len(said["claims"]) == 8
-    assert said["killed"]["node"] != said["leader_after"]
-    assert 0 < said["killed"]["after_commands"] < 8_000
-    assert said["failover_gap_ns"] > 0
-    assert said["audit"]["acknowledgements"]["found"] == 8_000
-    assert len({node["chain_digest"] for node in said["nodes"]}) == 1
+    assert all(claim["held"] for claim in output["claims"])
+    assert len(output["claims"]) == 8
+    assert output["killed"]["node"] != output["leader_after"]
+    assert 0 < output["killed"]["after_commands"] < 8_000
+    assert output["failover_gap_ns"] > 0
+    assert output["audit"]["acknowledgements"]["found"] == 8_000
+    assert len({node["chain_digest"] for node in output["nodes"]}) == 1
 
 
-def test_the_demonstration_touches_no_cluster_but_its_own(
+def test_demo_refuses_a_folder_with_a_real_cluster(
     make_cluster: Callable[..., Terminal],
 ) -> None:
-    """Somebody's data is never taken for an earlier demonstration's."""
     qb = make_cluster("cluster")
     qb("down")
     refused = CliRunner().invoke(app, ["demo", "--once", "--data", str(qb.data)])

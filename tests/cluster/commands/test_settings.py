@@ -1,4 +1,4 @@
-"""What is set at the command line: by name or number, and nothing but what was named."""
+"""Commands that change settings accept names or numbers, and change only what is given."""
 
 from collections.abc import Callable
 
@@ -13,8 +13,10 @@ LATE_NS = 4_102_444_800 * 10**9
 SECOND_NS = 10**9
 
 
-def test_a_setting_changes_what_it_names(make_cluster: Callable[[str], Terminal]) -> None:
-    """Whoever widens a band keeps the pause; 0 and `never` take one thing back."""
+def test_market_settings_change_only_the_given_options(
+    make_cluster: Callable[[str], Terminal],
+) -> None:
+    """0 and `never` clear a single setting."""
     qb = make_cluster("cluster")
     event = str(qb("event", "create", "Does it rain?", "--independent")["event"])
     market = str(qb("market", "create", event, "Rain", "--open")["market"])
@@ -42,8 +44,9 @@ def test_a_setting_changes_what_it_names(make_cluster: Callable[[str], Terminal]
     assert (less["tick"], less["edge"], less["edge_tick"]) == (100, 0, 0)
 
 
-def test_accounts_and_keys_have_names_everywhere(make_cluster: Callable[[str], Terminal]) -> None:
-    """What is found by its number is found by its name, in an emergency above all."""
+def test_commands_accept_account_and_key_names_in_place_of_numbers(
+    make_cluster: Callable[[str], Terminal],
+) -> None:
     qb = make_cluster("cluster")
     alice = qb("account", "create", "alice", "--deposit", "100")["account"]
     event = str(qb("event", "create", "Does it rain?", "--independent")["event"])
@@ -82,8 +85,9 @@ def test_accounts_and_keys_have_names_everywhere(make_cluster: Callable[[str], T
     assert "leave SUBJECT out" in qb("risk", "stop", "venue", "7", code=2)
 
 
-def test_limits_and_budgets_change_where_told(make_cluster: Callable[[str], Terminal]) -> None:
-    """A new rate leaves an agent's budget alone; what is set can be read back."""
+def test_account_limits_and_agent_budgets_change_only_the_given_options(
+    make_cluster: Callable[[str], Terminal],
+) -> None:
     qb = make_cluster("cluster")
     qb("account", "create", "alice", "--deposit", "100")
     qb("keys", "init", "robot")
@@ -114,8 +118,9 @@ def test_limits_and_budgets_change_where_told(make_cluster: Callable[[str], Term
     assert ended["state"] == "revoked"
 
 
-def test_who_pays_sees_what_waits(make_cluster: Callable[[str], Terminal]) -> None:
-    """An operator finds the number that an answer needs; an owner what became of its money."""
+def test_pending_withdrawals_are_listed_until_they_are_paid(
+    make_cluster: Callable[[str], Terminal],
+) -> None:
     qb = make_cluster("cluster")
     alice = qb("account", "create", "alice", "--deposit", "100")["account"]
     asked = qb("account", "withdraw", "alice", "40")["withdrawal"]
@@ -128,8 +133,9 @@ def test_who_pays_sees_what_waits(make_cluster: Callable[[str], Terminal]) -> No
     assert qb("account", "withdrawals", "alice") == []
 
 
-def test_who_is_on_call_sees_when_a_market_goes_on(make_cluster: Callable[[str], Terminal]) -> None:
-    """A halt by guards ends by itself; and an order says whether anything of it rests."""
+def test_halted_market_shows_its_reopening_or_auction_time(
+    make_cluster: Callable[[str], Terminal],
+) -> None:
     qb = make_cluster("cluster")
     for name in ("alice", "bob"):
         qb("account", "create", name, "--deposit", "100")

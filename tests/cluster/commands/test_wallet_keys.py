@@ -10,10 +10,9 @@ from tests.support.terminal import Terminal
 pytestmark = pytest.mark.integration
 
 
-def test_a_wallet_lets_a_key_trade_and_ends_it(
+def test_wallet_registers_upgrades_and_revokes_a_trading_key(
     make_cluster: Callable[[str], Terminal], tmp_path: Path
 ) -> None:
-    """The owner of an account needs its wallet's file and nobody's permission."""
     qb = make_cluster("cluster")
     wallet = str(tmp_path / "alice-wallet.key")
     account = qb("account", "create", "alice", "--deposit", "100", "--wallet", wallet)["account"]

@@ -41,8 +41,7 @@ HEADER = "t_ms,market,action,ref,side,price,lots\n"
 ACCOUNTS = range(1, 1_002)
 
 
-def test_a_recording_is_read_with_markets_in_order_of_appearance(tmp_path: Path) -> None:
-    """Runners keep the recording's names and get dense numbers."""
+def test_recording_numbers_its_markets_in_order_of_appearance(tmp_path: Path) -> None:
     file = tmp_path / "race.csv.gz"
     file.write_bytes(
         gzip.compress(
@@ -71,10 +70,9 @@ def test_a_recording_is_read_with_markets_in_order_of_appearance(tmp_path: Path)
         ("", "holds no rows"),
     ],
 )
-def test_a_broken_recording_is_refused_with_its_line(
+def test_invalid_recording_is_refused_with_its_line_number(
     tmp_path: Path, line: str, reason: str
 ) -> None:
-    """Whoever made the file is told where it is wrong."""
     file = tmp_path / "broken.csv"
     file.write_text(HEADER + (line + "\n" if line else ""))
 
@@ -83,8 +81,7 @@ def test_a_broken_recording_is_refused_with_its_line(
 
 
 @pytest.mark.parametrize("damage", [slice(0, 30), slice(0, -8)])
-def test_a_broken_archive_is_refused(tmp_path: Path, damage: slice) -> None:
-    """It gives a message, not a traceback."""
+def test_truncated_gzip_recording_is_refused(tmp_path: Path, damage: slice) -> None:
     file = tmp_path / "broken.csv.gz"
     file.write_bytes(gzip.compress(HEADER.encode() * 50)[damage])
 
@@ -92,14 +89,12 @@ def test_a_broken_archive_is_refused(tmp_path: Path, damage: slice) -> None:
         read_flow(file)
 
 
-def test_equal_seeds_give_equal_flows_and_others_differ() -> None:
-    """A generated flow can be named by its seed."""
+def test_generated_flow_is_determined_by_its_seed() -> None:
     assert generate_flow(2_000, seed=5) == generate_flow(2_000, seed=5)
     assert generate_flow(2_000, seed=5).rows != generate_flow(2_000, seed=6).rows
 
 
-def test_a_generated_flow_survives_its_file(tmp_path: Path) -> None:
-    """What is written is what is read."""
+def test_generated_flow_round_trips_through_a_file(tmp_path: Path) -> None:
     flow = generate_flow(500, runners=3)
     file = tmp_path / "flow.csv.gz"
     write_flow(file, flow.rows)
@@ -109,11 +104,8 @@ def test_a_generated_flow_survives_its_file(tmp_path: Path) -> None:
     assert tuple(read) == flow.rows
 
 
-def test_a_generated_flow_has_the_shape_of_a_betting_exchange() -> None:
-    """About half places, half reductions, few takes.
-
-    Every reduction names an order that has something left.
-    """
+def test_generated_flow_has_the_action_mix_of_a_betting_exchange() -> None:
+    """About half are places and half reductions, with few takes. No order is reduced below 0."""
     flow = generate_flow(20_000)
     actions = Counter(row.action for row in flow.rows)
     left: dict[int, int] = {}
@@ -129,7 +121,7 @@ def test_a_generated_flow_has_the_shape_of_a_betting_exchange() -> None:
     assert min(left.values()) >= 0
 
 
-def test_a_sell_is_entered_as_buying_no() -> None:
+def test_recorded_sell_is_sent_as_a_buy_of_no() -> None:
     """Participants own no shares: a sell at p is a NO at 1 - p."""
     row = FlowRow(0, 0, PLACE, 7, "sell", 9_901, 5)
     frame = encode([row], ACCOUNTS, [3], first_sequence=11)
@@ -143,16 +135,15 @@ def test_a_sell_is_entered_as_buying_no() -> None:
     assert unpack_from("<q", frame, commands.PLACE_CLIENT_ORDER_ID)[0] == 7
 
 
-def test_a_take_is_immediate_or_cancel_of_the_last_participant() -> None:
-    """Takes belong to participant 1000 and leave nothing behind."""
+def test_recorded_take_is_sent_as_an_ioc_order_of_the_taker_account() -> None:
     frame = encode([FlowRow(0, 0, TAKE, 0, "buy", 5_000, 5)], ACCOUNTS, [1])
 
     assert unpack_from("<i", frame, commands.ACCOUNT)[0] == ACCOUNTS[TAKER]
     assert unpack_from("<h", frame, commands.PLACE_TIME_IN_FORCE)[0] == terms.IOC
 
 
-def test_senders_share_no_participant() -> None:
-    """However many connections there are, one participant's actions stay in order."""
+def test_each_participant_is_assigned_to_one_connection() -> None:
+    """This keeps a participant's actions in order."""
     flow = generate_flow(5_000)
     parts = split(flow.rows, 4)
     owners = [{participant(row) for row in part} for part in parts]
@@ -173,8 +164,8 @@ class FakeLog:
         return sum(lots for at, lots in self.taken.get(name, []) if at <= index)
 
 
-def test_a_rejection_is_explained_only_by_what_the_log_did() -> None:
-    """An order that the venue merely lost is not taken for one that was filled."""
+def test_rejection_is_explained_only_by_evidence_in_the_log() -> None:
+    """An order that the exchange lost must not be mistaken for a filled one."""
 
     def place(ref: int) -> FlowRow:
         return FlowRow(0, 0, PLACE, ref, "buy", 5_000, 10)
@@ -183,7 +174,7 @@ def test_a_rejection_is_explained_only_by_what_the_log_did() -> None:
         return FlowRow(0, 0, REDUCE, ref, "buy", 5_000, 4)
 
     ok, unknown, in_use = Code.OK, Code.UNKNOWN_ORDER, Code.CLIENT_ORDER_ID_IN_USE
-    told = [
+    outcomes = [
         (place(1), ok),
         (reduce(1), ok),
         (reduce(1), unknown),  # 4 reduced and 6 filled by then.
@@ -196,7 +187,7 @@ def test_a_rejection_is_explained_only_by_what_the_log_did() -> None:
         (place(5), in_use),  # Nobody had that name.
         (FlowRow(0, 0, TAKE, 0, "buy", 5_000, 4), Code.INSUFFICIENT_FUNDS),
     ]
-    rows, codes = zip(*told, strict=True)
+    rows, codes = zip(*outcomes, strict=True)
     sent = [Sent(rows, codes, range(10, 10 + len(rows)))]
     log = FakeLog({(2, 1): [(11, 4), (12, 6)], (3, 2): [(13, 5)]})
     found = {(one.code, one.why): one.commands for one in explain_rejections(sent, ACCOUNTS, log)}

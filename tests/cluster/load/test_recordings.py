@@ -1,4 +1,4 @@
-"""Recordings as people and programs save them give the same flow, or one sentence."""
+"""Recordings in all common CSV variants give the same flow, or a clear error."""
 
 import gzip
 from collections.abc import Callable
@@ -71,8 +71,9 @@ SAVED: dict[str, Callable[[str], bytes]] = {
 
 
 @pytest.mark.parametrize("how", SAVED)
-def test_a_recording_may_be_saved_by_any_program(how: str, tmp_path: Path) -> None:
-    """Every row and every name of a runner is what the clean file has."""
+def test_recording_is_read_in_any_encoding_separator_and_number_format(
+    how: str, tmp_path: Path
+) -> None:
     file = tmp_path / "race.csv"
     file.write_text(CLEAN)
     clean = read_flow(file)
@@ -102,8 +103,9 @@ def test_a_recording_may_be_saved_by_any_program(how: str, tmp_path: Path) -> No
         ("", "no line names the columns"),
     ],
 )
-def test_what_cannot_be_read_for_sure_is_refused(text: str, reason: str, tmp_path: Path) -> None:
-    """The sentence names the file, the line, the value and what is wrong with it."""
+def test_ambiguous_or_malformed_recording_is_refused_with_the_reason(
+    text: str, reason: str, tmp_path: Path
+) -> None:
     file = tmp_path / "race.csv"
     file.write_text(text)
 
@@ -111,8 +113,7 @@ def test_what_cannot_be_read_for_sure_is_refused(text: str, reason: str, tmp_pat
         read_flow(file)
 
 
-def test_numbers_are_read_as_they_are_written() -> None:
-    """Every form has one meaning, or is refused."""
+def test_localized_numbers_are_parsed_and_ambiguous_ones_are_refused() -> None:
     meant = {
         "1,234.5": "1234.5",
         "1.234,5": "1234.5",

@@ -1,4 +1,4 @@
-"""A cluster's folder: made whole or not at all, and readable by its owner alone."""
+"""A cluster's folder is created atomically, and only its owner can read it."""
 
 import json
 import shutil
@@ -29,8 +29,7 @@ needs_ext4 = pytest.mark.skipif(
 PLAN = Plan(3, 7_400, "default")
 
 
-def test_what_was_created_can_be_opened(tmp_path: Path) -> None:
-    """Members, ports and genesis are the same for all nodes."""
+def test_created_cluster_opens_with_the_same_members_and_genesis(tmp_path: Path) -> None:
     made = create_deployment(tmp_path / "cluster", PLAN)
     opened = open_deployment(tmp_path / "cluster")
 
@@ -40,8 +39,7 @@ def test_what_was_created_can_be_opened(tmp_path: Path) -> None:
     assert made.config(2).own.peer_port == 7_421
 
 
-def test_secrets_belong_to_their_owner_alone(tmp_path: Path) -> None:
-    """Nobody else reads a key."""
+def test_cluster_folder_and_keys_are_private_to_their_owner(tmp_path: Path) -> None:
     made = create_deployment(tmp_path / "cluster", PLAN)
     secrets = [
         made.root / "operator.key",
@@ -52,8 +50,7 @@ def test_secrets_belong_to_their_owner_alone(tmp_path: Path) -> None:
     assert made.root.stat().st_mode & 0o777 == 0o700
 
 
-def test_two_clusters_share_nothing(tmp_path: Path) -> None:
-    """Ids and keys are drawn anew."""
+def test_two_clusters_get_different_genesis_and_keys(tmp_path: Path) -> None:
     one, two = (create_deployment(tmp_path / name, PLAN) for name in ("one", "two"))
 
     assert (one.folder(1) / "genesis.bin").read_bytes() != (
@@ -62,8 +59,7 @@ def test_two_clusters_share_nothing(tmp_path: Path) -> None:
     assert bytes(one.operator_key()) != bytes(two.operator_key())
 
 
-def test_a_folder_with_something_else_is_left_alone(tmp_path: Path) -> None:
-    """No cluster is made over other people's files."""
+def test_cluster_is_not_created_in_a_non_empty_folder(tmp_path: Path) -> None:
     (tmp_path / "letter.txt").write_text("dear")
 
     with pytest.raises(DeploymentError, match="not empty"):
@@ -71,8 +67,7 @@ def test_a_folder_with_something_else_is_left_alone(tmp_path: Path) -> None:
     assert [file.name for file in tmp_path.iterdir()] == ["letter.txt"]
 
 
-def test_a_creation_that_was_cut_short_is_begun_again(tmp_path: Path) -> None:
-    """What a crash leaves does not count as a cluster, and is replaced by a whole one."""
+def test_incomplete_cluster_draft_is_replaced(tmp_path: Path) -> None:
     root = tmp_path / "cluster"
     (root / ".draft" / "node-1").mkdir(parents=True)
     (root / ".draft" / "node-1" / "node.toml").touch()
@@ -83,8 +78,8 @@ def test_a_creation_that_was_cut_short_is_begun_again(tmp_path: Path) -> None:
     assert not (root / ".draft").exists()
 
 
-def test_a_creation_that_was_complete_is_finished(tmp_path: Path) -> None:
-    """A crash while the files are moved to their place loses no key and makes no second one."""
+def test_complete_cluster_draft_is_finished_after_a_crash(tmp_path: Path) -> None:
+    """The crash happens while the files are moved into place. No key is lost or replaced."""
     made = create_deployment(tmp_path / "cluster", PLAN)
     (made.root / ".draft").mkdir()
     for name in ("node-1", "keys", "authority"):
@@ -96,8 +91,8 @@ def test_a_creation_that_was_complete_is_finished(tmp_path: Path) -> None:
     assert not (made.root / ".draft").exists()
 
 
-def test_a_new_volume_becomes_a_cluster(tmp_path: Path) -> None:
-    """The folder itself stays, as a mounted one must; what a file system puts there is no data."""
+def test_cluster_is_created_and_removed_in_a_mount_point(tmp_path: Path) -> None:
+    """The folder itself must stay, and `lost+found` is ignored."""
     (tmp_path / "lost+found").mkdir()
     before = tmp_path.stat().st_ino
     create_deployment(tmp_path, PLAN)
@@ -108,8 +103,9 @@ def test_a_new_volume_becomes_a_cluster(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("name", ["x" * 300, "a/" * 3_000])
-def test_a_folder_that_cannot_be_made_is_one_sentence(tmp_path: Path, name: str) -> None:
-    """Nothing is left behind, either."""
+def test_uncreatable_cluster_folder_gives_a_clear_error_and_no_files(
+    tmp_path: Path, name: str
+) -> None:
     with pytest.raises(DeploymentError, match="no cluster can be made in"):
         create_deployment(tmp_path / "new" / name, PLAN)
     assert list(tmp_path.iterdir()) == []
@@ -117,8 +113,7 @@ def test_a_folder_that_cannot_be_made_is_one_sentence(tmp_path: Path, name: str)
 
 @pytest.mark.integration
 @needs_ext4
-def test_a_power_loss_right_after_its_creation_leaves_a_whole_cluster() -> None:
-    """On a real ext4: every secret is there, and has all its bytes."""
+def test_new_cluster_is_complete_after_a_power_loss() -> None:
     with (
         workplace() as folder,
         Ext4Disk(folder / "disk", folder / "image", image_bytes=64 << 20) as disk,
@@ -139,8 +134,7 @@ def contents(root: Path) -> dict[Path, bytes]:
     return {path: path.read_bytes() for path in root.rglob("*") if path.is_file()}
 
 
-def test_a_lost_node_keeps_nobody_from_the_others(tmp_path: Path) -> None:
-    """Any node's settings say where the cluster is, and whom its clients believe."""
+def test_cluster_opens_with_one_readable_node_config(tmp_path: Path) -> None:
     made = create_deployment(tmp_path / "cluster", Plan(3, 7_400, "default", client_tls=True))
     shutil.rmtree(made.folder(1))
     made.config_file(2).write_text("number = = 2")
@@ -154,8 +148,7 @@ def test_a_lost_node_keeps_nobody_from_the_others(tmp_path: Path) -> None:
 
 @pytest.mark.integration
 @needs_ext4
-def test_a_dead_disk_keeps_nobody_from_the_other_nodes(tmp_path: Path) -> None:
-    """Every look into node 1's folder fails: it is named, and the others are shown and stopped."""
+def test_status_and_down_work_when_the_disk_of_one_node_is_dead(tmp_path: Path) -> None:
     made = create_deployment(tmp_path / "cluster", PLAN)
     with (
         workplace() as folder,
@@ -165,32 +158,29 @@ def test_a_dead_disk_keeps_nobody_from_the_other_nodes(tmp_path: Path) -> None:
         shutil.rmtree(made.folder(1))
         made.folder(1).symlink_to(disk.path / "node-1")
         disk.lose_power()
-        said = CliRunner().invoke(app, ["status", "--json", "--data", str(made.root)])
+        status = CliRunner().invoke(app, ["status", "--json", "--data", str(made.root)])
         down = CliRunner().invoke(app, ["down", "--json", "--data", str(made.root)])
         opened = open_deployment(made.root)
         disk.restore_power()
 
     assert opened == made
-    assert [node["node"] for node in json.loads(said.stdout)["nodes"]] == [1, 2, 3]
-    assert "node-1/node.toml: cannot be read" in said.stderr
+    assert [node["node"] for node in json.loads(status.stdout)["nodes"]] == [1, 2, 3]
+    assert "node-1/node.toml: cannot be read" in status.stderr
     assert (down.exit_code, json.loads(down.stdout)) == (0, {"stopped": []})
 
 
 @pytest.mark.parametrize("base_port", [0, 1_023, 65_530])
-def test_ports_must_exist(tmp_path: Path, base_port: int) -> None:
-    """A base port without room for all listeners is refused before anything is made."""
+def test_base_port_out_of_range_is_refused(tmp_path: Path, base_port: int) -> None:
     with pytest.raises(DeploymentError, match="base port"):
         create_deployment(tmp_path / "cluster", Plan(5, base_port, "default"))
 
 
-def test_an_unknown_profile_is_refused(tmp_path: Path) -> None:
-    """A typing error does not become a default."""
+def test_unknown_profile_is_refused(tmp_path: Path) -> None:
     with pytest.raises(ConfigError, match="is not one of"):
         create_deployment(tmp_path / "cluster", Plan(3, 7_400, "huge"))
 
 
-def test_a_key_survives_its_file_and_is_never_overwritten(tmp_path: Path) -> None:
-    """A key that is in use cannot be lost by making another of that name."""
+def test_key_file_round_trips_and_is_never_overwritten(tmp_path: Path) -> None:
     key = SigningKey.generate()
     write_key(tmp_path / "a.key", key)
 
@@ -200,8 +190,7 @@ def test_a_key_survives_its_file_and_is_never_overwritten(tmp_path: Path) -> Non
 
 
 @pytest.mark.parametrize("content", ["", "zz", "00" * 31])
-def test_a_file_that_is_no_key_is_refused(tmp_path: Path, content: str) -> None:
-    """The message names the file."""
+def test_invalid_key_file_is_refused_by_name(tmp_path: Path, content: str) -> None:
     file = tmp_path / "a.key"
     file.write_text(content)
 
@@ -209,8 +198,7 @@ def test_a_file_that_is_no_key_is_refused(tmp_path: Path, content: str) -> None:
         read_key(file)
 
 
-def test_a_node_that_is_not_there_is_named(tmp_path: Path) -> None:
-    """The message lists those that are."""
+def test_unknown_node_number_error_lists_the_existing_nodes(tmp_path: Path) -> None:
     made = create_deployment(tmp_path / "cluster", PLAN)
 
     with pytest.raises(DeploymentError, match="no node 4; this cluster has nodes 1, 2, 3"):

@@ -1,4 +1,4 @@
-"""A process is known by the lock that it holds, never by a number in a file."""
+"""A process is identified by the lock that it holds, never by a PID in a file."""
 
 import fcntl
 import os
@@ -56,8 +56,7 @@ def stranger() -> "Iterator[subprocess.Popen[bytes]]":
         process.kill()
 
 
-def test_a_node_runs_while_its_lock_is_held_and_no_longer(tmp_path: Path) -> None:
-    """What a dead process wrote into its lock file does not count."""
+def test_node_counts_as_running_only_while_its_lock_is_held(tmp_path: Path) -> None:
     file = tmp_path / "node.lock"
     file.write_text("4711\n")
     before = lock_holder(file)
@@ -70,15 +69,15 @@ def test_a_node_runs_while_its_lock_is_held_and_no_longer(tmp_path: Path) -> Non
 
 
 @pytest.mark.parametrize("portable", [False, True])
-def test_a_stranger_with_the_number_of_a_node_gets_no_signal(
+def test_unrelated_process_with_the_pid_in_a_node_lock_file_gets_no_signal(
     tmp_path: Path,
     stranger: "subprocess.Popen[bytes]",
     monkeypatch: pytest.MonkeyPatch,
     portable: bool,
 ) -> None:
-    """A node in a container writes the number that it has there; the host gave it to another.
+    """A node in a container writes a PID that means another process on the host.
 
-    Also with a Python that was built for old kernels.
+    The test also runs without `pidfd_open`, which some Python builds lack.
     """
     if portable:
         monkeypatch.delattr(os, "pidfd_open")
@@ -94,10 +93,9 @@ def test_a_stranger_with_the_number_of_a_node_gets_no_signal(
     assert stranger.poll() is None
 
 
-def test_a_stranger_with_the_number_of_a_settler_gets_no_signal(
+def test_unrelated_process_with_the_pid_in_a_settler_lock_file_gets_no_signal(
     tmp_path: Path, stranger: "subprocess.Popen[bytes]"
 ) -> None:
-    """The same holds for what runs beside the nodes."""
     file = tmp_path / "settler-1" / "process.lock"
     file.parent.mkdir()
     file.write_text(str(stranger.pid))
@@ -120,24 +118,22 @@ except UnseenProcessError as error:
 """
 
 
-def test_a_process_that_cannot_be_seen_is_left_alone(tmp_path: Path) -> None:
-    """From within another container nobody can tell who it is: the message says so."""
+def test_lock_holder_in_another_pid_namespace_gets_no_signal(tmp_path: Path) -> None:
     unshare = shutil.which("unshare")
     inner = [str(unshare), "-rpf", "--kill-child", "--mount-proc"]
     if unshare is None or subprocess.run([*inner, "true"], check=False).returncode:
         pytest.skip("there are no process namespaces here")
     file = tmp_path / "node.lock"
-    file.write_text("1")  # Within, this is the command itself.
+    file.write_text("1")  # Inside the namespace, this is the command itself.
     with holder_of(file) as node:
         words = [*inner, sys.executable, "-c", _ASKED_WITHIN, str(file)]
-        told = subprocess.run(words, capture_output=True, text=True, check=True)
+        result = subprocess.run(words, capture_output=True, text=True, check=True)
 
-        assert "cannot be seen from here" in told.stdout
+        assert "cannot be seen from here" in result.stdout
         assert node.poll() is None
 
 
-def test_who_listens_at_an_address_is_named() -> None:
-    """With IPv4 and IPv6, and without the arguments, which may hold secrets."""
+def test_process_listening_on_an_address_is_found_for_ipv4_and_ipv6() -> None:
     places = [(socket.AF_INET, "127.0.0.1")]
     if socket.has_ipv6:
         places.append((socket.AF_INET6, "::1"))
@@ -148,8 +144,8 @@ def test_who_listens_at_an_address_is_named() -> None:
         assert listener(end) is None
 
 
-def test_a_process_is_described_without_its_secrets(tmp_path: Path) -> None:
-    """A script by its own name, and never by its arguments."""
+def test_process_description_omits_its_arguments(tmp_path: Path) -> None:
+    """They may contain secrets."""
     script = tmp_path / "book"
     script.write_text("print(flush=True); input()")
     words = [sys.executable, str(script), "--password", "secret"]

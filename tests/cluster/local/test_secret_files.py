@@ -1,4 +1,4 @@
-"""A secret is in its file whole or not at all, and only its owner can read it."""
+"""Secret files are written atomically, and only their owner can read them."""
 
 import threading
 from collections.abc import Callable
@@ -11,8 +11,7 @@ from quorumbook.chaos.disks.workplace import workplace
 from quorumbook.cluster.local import secret_files
 
 
-def test_a_new_file_takes_no_other_s_place(tmp_path: Path) -> None:
-    """Of many that create one name at once, one does, and nothing else is left in the folder."""
+def test_only_one_concurrent_creator_of_a_secret_file_succeeds(tmp_path: Path) -> None:
     file, made, refused = tmp_path / "a.key", list[int](), list[str]()
     ready = threading.Barrier(8)
 
@@ -37,8 +36,7 @@ def test_a_new_file_takes_no_other_s_place(tmp_path: Path) -> None:
     assert list(tmp_path.iterdir()) == [file]
 
 
-def test_a_missing_folder_is_named(tmp_path: Path) -> None:
-    """The error is about the file that was asked for."""
+def test_missing_folder_error_names_the_requested_file(tmp_path: Path) -> None:
     with pytest.raises(FileNotFoundError, match=r"none/a\.key'$"):
         secret_files.create(tmp_path / "none" / "a.key", b"")
 
@@ -48,8 +46,7 @@ def test_a_missing_folder_is_named(tmp_path: Path) -> None:
     bool(missing_for_ext4_disk()), reason=f"no disk to cut: {missing_for_ext4_disk()}"
 )
 @pytest.mark.parametrize("write", [secret_files.create, secret_files.replace])
-def test_a_power_loss_leaves_secrets_whole(write: Callable[[Path, bytes], None]) -> None:
-    """On a real ext4: the file that was written just before has its name and all its bytes."""
+def test_secret_file_survives_a_power_loss(write: Callable[[Path, bytes], None]) -> None:
     with (
         workplace() as folder,
         Ext4Disk(folder / "disk", folder / "image", image_bytes=64 << 20) as disk,
@@ -63,10 +60,10 @@ def test_a_power_loss_leaves_secrets_whole(write: Callable[[Path, bytes], None])
             assert (place / "a.key").read_bytes() == b"%064d" % number
 
 
-def test_a_file_system_without_hard_links_will_do(
+def test_secret_file_is_created_on_a_file_system_without_hard_links(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Keys are made on USB sticks, too."""
+    """Keys may be created on USB sticks."""
 
     def refuse(*_names: object, **_options: object) -> None:
         raise PermissionError(1, "Operation not permitted")

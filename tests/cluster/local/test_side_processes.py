@@ -1,4 +1,4 @@
-"""What runs beside nodes is found again, whatever became of the command that started it."""
+"""Side processes can be found and stopped, even if the command that started them failed."""
 
 import os
 from pathlib import Path
@@ -11,10 +11,10 @@ from tests.support.terminal import settle
 pytestmark = pytest.mark.integration
 
 
-def test_a_companion_is_found_though_its_start_was_interrupted(
+def test_side_process_is_found_after_an_interrupted_start(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Ctrl-C may strike when the process is there and nobody has noted its number."""
+    """Ctrl-C may arrive after the process starts and before its PID is written."""
 
     def interrupted(*_: object) -> int:
         raise KeyboardInterrupt

@@ -1,4 +1,4 @@
-"""Whose status is shown: a node of another cluster at our address is not ours."""
+"""Node status and start failures. A node of another cluster is never taken for ours."""
 
 import json
 import shutil
@@ -38,7 +38,7 @@ pytestmark = pytest.mark.integration
 
 
 def readings(cluster_id: str, node: int) -> Readings:
-    """Return what a healthy leader says."""
+    """Return the status of a healthy leader."""
     return Readings(
         Build("0.1.0", "pure"),
         RaftStatus(cluster_id, node, "leader", True, 3, node, 10, 10, 11, "ab" * 32),
@@ -58,22 +58,20 @@ def ours(tmp_path: Path) -> Deployment:
 @pytest.fixture
 def answer(ours: Deployment) -> Iterator[list[Readings]]:
     """Serve whatever is put into this list at node 1's HTTP address."""
-    said: list[Readings] = []
+    reported: list[Readings] = []
     member = ours.member(1)
-    page = OperatorPage(member.host, member.http_port, lambda: said[-1])
+    page = OperatorPage(member.host, member.http_port, lambda: reported[-1])
     page.start()
-    yield said
+    yield reported
     page.stop()
 
 
-def test_a_cluster_knows_its_id_again(ours: Deployment) -> None:
-    """The id comes from genesis, and no two clusters share it."""
+def test_reopened_cluster_has_the_same_id(ours: Deployment) -> None:
     assert open_deployment(ours.root) == ours
     assert len(bytes.fromhex(ours.cluster_id)) == 16
 
 
-def test_one_broken_genesis_keeps_nobody_from_the_other_nodes(ours: Deployment) -> None:
-    """The id is what most nodes say; with none left the folder is refused."""
+def test_cluster_opens_while_any_genesis_file_is_readable(ours: Deployment) -> None:
     (ours.folder(1) / "genesis.bin").unlink()
     (ours.folder(2) / "genesis.bin").write_bytes(b"torn")
     assert open_deployment(ours.root).cluster_id == ours.cluster_id
@@ -83,8 +81,9 @@ def test_one_broken_genesis_keeps_nobody_from_the_other_nodes(ours: Deployment) 
         open_deployment(ours.root)
 
 
-def test_only_the_own_node_counts(ours: Deployment, answer: list[Readings]) -> None:
-    """Neither another cluster's node nor another node of ours is taken for node 1."""
+def test_status_from_another_cluster_or_node_number_is_ignored(
+    ours: Deployment, answer: list[Readings]
+) -> None:
     member = ours.member(1)
     answer.append(readings(ours.cluster_id, 1))
     own, quiet = fetch_status(ours, member), find_other_processes(ours)
@@ -100,22 +99,22 @@ def test_only_the_own_node_counts(ours: Deployment, answer: list[Readings]) -> N
     assert find_other_processes(ours) == [f"node 2 answers at {member.http}, where node 1 should"]
 
 
-def test_status_of_another_cluster_is_a_failure(ours: Deployment, answer: list[Readings]) -> None:
-    """A stranger's leader is not our leader: code 1, and the stranger is named."""
-    answer.append(readings("ff" * 16, 1))
-    told = CliRunner().invoke(app, ["status", "--data", str(ours.root), "--json"])
-    said = json.loads(told.stdout)
-
-    assert told.exit_code == 1
-    assert said["leader"] == 0
-    assert "another cluster" in said["nodes"][0]["stranger"]
-    assert said["nodes"][1] == {"node": 2, "answers": False}
-
-
-def test_a_node_that_takes_no_full_part_is_told_from_a_healthy_one(
+def test_status_fails_when_another_cluster_answers(
     ours: Deployment, answer: list[Readings]
 ) -> None:
-    """An isolated or a recovering follower says so in the table."""
+    answer.append(readings("ff" * 16, 1))
+    result = CliRunner().invoke(app, ["status", "--data", str(ours.root), "--json"])
+    reported = json.loads(result.stdout)
+
+    assert result.exit_code == 1
+    assert reported["leader"] == 0
+    assert "another cluster" in reported["nodes"][0]["stranger"]
+    assert reported["nodes"][1] == {"node": 2, "answers": False}
+
+
+def test_status_marks_a_recovering_or_leaderless_follower(
+    ours: Deployment, answer: list[Readings]
+) -> None:
     own = readings(ours.cluster_id, 1)
     lonely = replace(own.standing, role="follower", ready=False, leader=0, recovering=True)
     answer.append(replace(own, standing=lonely))
@@ -131,18 +130,20 @@ def test_a_node_that_takes_no_full_part_is_told_from_a_healthy_one(
     assert why_unserved(ours) == []
 
 
-def test_no_key_is_made_at_another_cluster(ours: Deployment, answer: list[Readings]) -> None:
-    """An account is not opened where somebody else's cluster serves."""
+def test_account_create_makes_no_key_when_another_cluster_answers(
+    ours: Deployment, answer: list[Readings]
+) -> None:
     answer.append(readings("ff" * 16, 1))
-    told = CliRunner().invoke(app, ["account", "create", "alice", "--data", str(ours.root)])
+    result = CliRunner().invoke(app, ["account", "create", "alice", "--data", str(ours.root)])
 
-    assert told.exit_code == 1
-    assert "another cluster" in told.output
+    assert result.exit_code == 1
+    assert "another cluster" in result.output
     assert not ours.key_file("alice").exists()
 
 
-def test_an_address_in_use_is_named_with_its_role(ours: Deployment, answer: list[Readings]) -> None:
-    """Whoever starts a node learns which address to free, and who has it."""
+def test_start_error_names_each_address_in_use_and_its_purpose(
+    ours: Deployment, answer: list[Readings]
+) -> None:
     answer.append(readings("ff" * 16, 1))
     member = ours.member(1)
     with socket.create_server(member.peer), pytest.raises(DeploymentError) as refused:
@@ -155,55 +156,53 @@ def test_an_address_in_use_is_named_with_its_role(ours: Deployment, answer: list
     assert "for clients" not in text
 
 
-def test_a_node_that_refuses_to_start_says_why(ours: Deployment) -> None:
-    """`node start` fails with the node's own reason, never with an older run's."""
+def test_node_start_reports_the_error_of_the_current_run(ours: Deployment) -> None:
     (ours.folder(2) / "log" / "stderr.log").write_text("an older reason\n")
     (ours.folder(2) / "cluster.key").unlink()
-    told = CliRunner().invoke(app, ["node", "start", "2", "--data", str(ours.root)])
+    result = CliRunner().invoke(app, ["node", "start", "2", "--data", str(ours.root)])
 
-    assert told.exit_code == 1
-    assert "node 2 ended with code 70" in told.output
-    assert "cluster.key" in told.output
-    assert "an older reason" not in told.output
+    assert result.exit_code == 1
+    assert "node 2 ended with code 70" in result.output
+    assert "cluster.key" in result.output
+    assert "an older reason" not in result.output
 
 
-def test_a_start_that_fails_leaves_no_node_behind(ours: Deployment) -> None:
-    """When two of three nodes cannot start, `up` stops the third again."""
+def test_failed_up_stops_the_nodes_it_started(ours: Deployment) -> None:
     with socket.create_server(ours.member(2).peer), socket.create_server(ours.member(3).peer):
-        told = CliRunner().invoke(app, ["up", "--detach", "--data", str(ours.root)])
+        result = CliRunner().invoke(app, ["up", "--detach", "--data", str(ours.root)])
 
-    assert told.exit_code == 1
-    assert "its address for peers" in told.output
+    assert result.exit_code == 1
+    assert "its address for peers" in result.output
     assert [ours.running(number) for number in (1, 2, 3)] == [None] * 3
 
 
-def test_a_node_that_is_not_ready_yet_is_stopped_too(ours: Deployment) -> None:
-    """Stopping ends a process that has not even taken its folder."""
+def test_stop_ends_a_node_that_is_still_starting(ours: Deployment) -> None:
     child = spawn_node(ours, 1)
     stop_all(ours)
 
     assert child.poll() is not None
 
 
-def test_a_lost_folder_is_said_with_the_way_back(ours: Deployment) -> None:
-    """A lost disk is no traceback; a lost log folder is no obstacle."""
+def test_missing_node_folder_suggests_recover_and_missing_log_folder_is_harmless(
+    ours: Deployment,
+) -> None:
     shutil.rmtree(ours.folder(3))
-    told = CliRunner().invoke(app, ["node", "start", "3", "--data", str(ours.root)])
+    result = CliRunner().invoke(app, ["node", "start", "3", "--data", str(ours.root)])
     (ours.folder(2) / "log").rmdir()
     try:
         running = start_node(ours, 2)
     finally:
         stop_all(ours)
 
-    assert told.exit_code == 1
-    assert "--recover" in told.output
+    assert result.exit_code == 1
+    assert "--recover" in result.output
     assert running
 
 
-def test_a_node_that_loads_says_how_far_it_is(
+def test_starting_node_reports_its_progress(
     ours: Deployment, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    """Both to those who start it and to `status`; what a killed one has left does not count."""
+    """The progress file of a killed node is ignored."""
     words = ["status", "--data", str(ours.root)]
     (ours.folder(2) / "starting").write_text("reading the snapshot: 45%\n")
     killed = CliRunner().invoke(app, words).output

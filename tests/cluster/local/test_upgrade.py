@@ -1,4 +1,4 @@
-"""A running cluster is taken to another installation, and back, without losing anything."""
+"""A running cluster is upgraded to another installation, and rolled back, without loss."""
 
 import json
 import re
@@ -60,10 +60,7 @@ def old(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Old]:
 
 
 @pytest.mark.integration
-def test_a_node_gets_its_old_version_back_when_the_new_one_does_not_start(
-    old: Old, tmp_path: Path
-) -> None:
-    """A version that was installed without its packages changes nothing."""
+def test_node_is_rolled_back_when_the_new_version_does_not_start(old: Old, tmp_path: Path) -> None:
     venv.create(tmp_path / "broken", with_pip=False)
     broken = Program(str(tmp_path / "broken" / "bin" / "python"))
 
@@ -76,26 +73,25 @@ def test_a_node_gets_its_old_version_back_when_the_new_one_does_not_start(
     assert {node["environment"] for node in checked["nodes"]} == {old.place}
 
 
-def test_an_upgrade_stops_when_another_node_ends(old: Old, tmp_path: Path) -> None:
-    """It restarts no more nodes then, because no majority would be left."""
+def test_upgrade_stops_when_another_node_dies(old: Old, tmp_path: Path) -> None:
+    """Restarting more nodes would lose the majority."""
     new = install(tmp_path / "new")
     with _upgrading(new, old.data) as (upgrade, number):
         lost = number % 3 + 1
         signal_node(old.deployment, lost, signal.SIGKILL)
-        _, said = upgrade.communicate()
+        _, output = upgrade.communicate()
 
     assert upgrade.returncode == 1
-    assert "Start it" in said
+    assert "Start it" in output
     old.run("node", "start", str(lost))
     assert f"node-{number}" in old("upgrade", "--back")["restarted"]
     assert old.places() == {old.place}
 
 
-def test_a_killed_upgrade_is_undone(old: Old, tmp_path: Path) -> None:
-    """The node that the command had stopped starts again with its old version."""
+def test_killed_upgrade_is_rolled_back_with_the_back_option(old: Old, tmp_path: Path) -> None:
     with _upgrading(install(tmp_path / "new"), old.data) as (upgrade, number):
         upgrade.kill()
-    stop_nodes(old.deployment, [number])  # Unless the command has come that far.
+    stop_nodes(old.deployment, [number])  # In case the command has not stopped it yet.
 
     assert "stopped" in old.places()
     assert old("upgrade", "--back")["restarted"] == [f"node-{number}"]
@@ -105,7 +101,7 @@ def test_a_killed_upgrade_is_undone(old: Old, tmp_path: Path) -> None:
 
 @contextmanager
 def _upgrading(commands: Path, data: Path) -> Iterator[tuple[subprocess.Popen[str], int]]:
-    """Start an upgrade; return it, and the node that it begins with, when it stops that node."""
+    """Start an upgrade; yield its process and the first node's number once it stops that node."""
     with subprocess.Popen(
         [commands / "quorumbook", "upgrade", "--data", data], stderr=subprocess.PIPE, text=True
     ) as upgrade:
@@ -116,22 +112,21 @@ def _upgrading(commands: Path, data: Path) -> Iterator[tuple[subprocess.Popen[st
         yield upgrade, int(found[1])
 
 
-def test_the_documented_commands_upgrade_a_cluster(old: Old, tmp_path: Path) -> None:
-    """Everything runs the new version, knows what happened before, and can use new rules."""
+def test_documented_commands_upgrade_a_cluster(old: Old, tmp_path: Path) -> None:
     new = install(tmp_path / "new")
     block = _BLOCK.search((ROOT / "docs" / "operations.md").read_text())
     assert block is not None
     lines = block[1].replace(_INSTALLED, str(new.parent)).splitlines()
 
-    said = []
+    output = []
     for line in lines[2:]:  # `tests.packaging` installs the project.
         words = [*line.partition("#")[0].split(), "--data", old.data, "--json"]
         done = subprocess.run(words, capture_output=True, text=True, check=True)
-        said.append(json.loads(done.stdout))
+        output.append(json.loads(done.stdout))
 
-    assert sorted(said[0]["restarted"]) == ["history", "node-1", "node-2", "node-3"]
+    assert sorted(output[0]["restarted"]) == ["history", "node-1", "node-2", "node-3"]
     assert old.places() == {str(new.parent)}
-    assert said[-1]["rules"] == NEWEST_RULES
+    assert output[-1]["rules"] == NEWEST_RULES
     with pytest.raises(DeploymentError, match=f"rules {NEWEST_RULES} apply"):
         Upgrade(old.deployment, print).forward(Program.own(), NEWEST_RULES - 1)
     assert old("account", "show", "alice")["cash_free"] == 100_000_000

@@ -1,4 +1,4 @@
-"""Dashboards match the code; Grafana knows their fields, and Prometheus their queries."""
+"""Dashboard files match the code, and Grafana and Prometheus accept them."""
 
 import json
 import shutil
@@ -15,14 +15,13 @@ named = pytest.mark.parametrize("dashboard", DASHBOARDS, ids=lambda one: one.nam
 
 
 @named
-def test_the_file_is_what_the_code_describes(dashboard: Dashboard) -> None:
-    """`python -m quorumbook.cluster.monitoring.grafana` was run after the last change."""
+def test_dashboard_file_is_up_to_date(dashboard: Dashboard) -> None:
+    """Regenerate it with `python -m quorumbook.cluster.monitoring.grafana`."""
     assert (FOLDER / file_name(dashboard)).read_text() == as_json(dashboard)
 
 
 @named
-def test_grafana_knows_every_field(dashboard: Dashboard) -> None:
-    """Grafana's own library reads the file and writes the same fields again."""
+def test_grafana_sdk_round_trips_every_dashboard_field(dashboard: Dashboard) -> None:
     models = pytest.importorskip("grafana_foundation_sdk.models.dashboard")
     encoder = pytest.importorskip("grafana_foundation_sdk.cog.encoder")
     pytest.importorskip("grafana_foundation_sdk.cog.plugins").register_default_plugins()
@@ -34,19 +33,18 @@ def test_grafana_knows_every_field(dashboard: Dashboard) -> None:
 
 
 @pytest.mark.integration
-def test_prometheus_parses_every_query(tmp_path: Path) -> None:
-    """Each is valid PromQL once Grafana has filled in the variables."""
+def test_prometheus_parses_every_dashboard_query(tmp_path: Path) -> None:
     if shutil.which("promtool") is None:
         pytest.skip("queries need promtool, from Debian's package prometheus")
     rules = [{"record": f"q{n}", "expr": query} for n, query in enumerate(queries())]
     file = tmp_path / "queries.yml"
     file.write_text(json.dumps({"groups": [{"name": "queries", "rules": rules}]}))
 
-    said = subprocess.run(
+    result = subprocess.run(
         ["promtool", "check", "rules", str(file)], capture_output=True, text=True, check=False
     )
 
-    assert said.returncode == 0, said.stderr
+    assert result.returncode == 0, result.stderr
 
 
 def queries() -> list[str]:

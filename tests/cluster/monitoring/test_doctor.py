@@ -37,10 +37,10 @@ def stopped(tmp_path: Path) -> Terminal:
 
 def checks(terminal: Terminal, code: int = 0) -> dict[str, dict[str, Any]]:
     """Return the findings of the doctor by check; `code` 1 if there must be an error."""
-    said = terminal("doctor", code=code)
-    said = json.loads(said) if code else said
-    assert said["ok"] == (code == 0)
-    return {one["check"]: one for one in said["checks"]}
+    report = terminal("doctor", code=code)
+    report = json.loads(report) if code else report
+    assert report["ok"] == (code == 0)
+    return {one["check"]: one for one in report["checks"]}
 
 
 def run_advice(finding: dict[str, Any]) -> None:
@@ -49,8 +49,7 @@ def run_advice(finding: dict[str, Any]) -> None:
         subprocess.run(shlex.split(command), check=True)
 
 
-def test_secrets_that_others_can_read_are_errors(stopped: Terminal) -> None:
-    """Keys and provider addresses are named, public files are not, and chmod repairs it."""
+def test_doctor_reports_readable_secrets_and_its_advice_fixes_them(stopped: Terminal) -> None:
     assert checks(stopped)["keys"]["status"] == "ok"
     (stopped.data / "authority" / "authorities.pem").chmod(0o644)
     for name in ("operator.key", "node-2/cluster.key"):
@@ -63,8 +62,7 @@ def test_secrets_that_others_can_read_are_errors(stopped: Terminal) -> None:
     assert checks(stopped)["keys"]["status"] == "ok"
 
 
-def test_files_that_a_start_as_root_left_behind_are_errors(stopped: Terminal) -> None:
-    """The node's own user could not write them."""
+def test_doctor_reports_root_owned_files_and_its_advice_fixes_them(stopped: Terminal) -> None:
     if os.geteuid() != 0:
         pytest.skip("files of two users need root")
     for path in (stopped.data / "node-1", *(stopped.data / "node-1").rglob("*")):
@@ -78,8 +76,7 @@ def test_files_that_a_start_as_root_left_behind_are_errors(stopped: Terminal) ->
     assert checks(stopped)["owners"]["status"] == "ok"
 
 
-def test_settings_that_cannot_be_used_are_errors(stopped: Terminal) -> None:
-    """The file and the place in it are named."""
+def test_doctor_reports_invalid_settings(stopped: Terminal) -> None:
     with (stopped.data / "node-3" / "node.toml").open("a") as file:
         file.write("[gateway]\nconnections = 0\n")
 
@@ -89,39 +86,36 @@ def test_settings_that_cannot_be_used_are_errors(stopped: Terminal) -> None:
     assert "connections" in found["found"]
 
 
-def test_a_machine_without_a_cluster_can_be_checked(tmp_path: Path) -> None:
-    """Before the first start, the machine's own checks are there, and nothing is left on it."""
+def test_doctor_checks_a_machine_without_a_cluster(tmp_path: Path) -> None:
     found = checks(Terminal(tmp_path / "not" / "yet"))
 
     assert set(found) >= {"clock", "disk space", "disk latency", "open files", "program", "swap"}
     assert list(tmp_path.iterdir()) == []
 
 
-def test_memory_is_no_disk(tmp_path: Path) -> None:
-    """Data on a tmpfs is gone after a restart of the machine; a small disk is nearly full."""
+def test_doctor_reports_a_tmpfs_and_low_disk_space(tmp_path: Path) -> None:
     with small_disk_at(tmp_path, "64m") as disk:
         found = {one.check: one for one in check_disk(disk)}
 
     assert found[f"disk of {disk}"].status == found["disk space"].status == "error"
 
 
-def test_a_sync_takes_time(tmp_path: Path) -> None:
-    """The median is not above the 99th percentile, and no file is left."""
+def test_sync_latency_measurement_gives_ordered_percentiles_and_leaves_no_file(
+    tmp_path: Path,
+) -> None:
     latency = measure_syncs(tmp_path)
 
     assert 0 < latency.p50_ns <= latency.p99_ns
     assert list(tmp_path.iterdir()) == []
 
 
-def test_too_few_open_files_are_found_before_clients_are_refused() -> None:
-    """The doctor counts as a node does."""
+def test_doctor_warns_about_a_low_open_file_limit() -> None:
     assert RESERVED + GatewayLimits().connections_reserved == OPEN_FILES_RESERVED
     assert check_open_files([], 100).status == "ok"
     assert check_open_files([], 1 << 62).status == "warning"
 
 
-def test_running_nodes_are_asked_for_their_versions(tmp_path: Path) -> None:
-    """Nodes that run another version than the installed one are an error."""
+def test_doctor_reports_nodes_that_run_another_version(tmp_path: Path) -> None:
     with running_cluster(tmp_path / "cluster") as terminal:
         found = checks(terminal)
         statuses = [one for one in poll_status(terminal.deployment).values() if one is not None]

@@ -18,8 +18,7 @@ pytestmark = pytest.mark.integration
 INFINITY = float("inf")
 
 
-def test_the_screen_follows_trades_and_a_lost_node(tmp_path: Path) -> None:
-    """Names are text and not markup; a node that ends is seen, and so is the volume."""
+def test_top_shows_trades_and_a_lost_node(tmp_path: Path) -> None:
     with running_cluster(tmp_path / "cluster") as terminal:
         prepare(terminal)
 
@@ -40,8 +39,7 @@ def test_the_screen_follows_trades_and_a_lost_node(tmp_path: Path) -> None:
     assert [node["answers"] for node in figures["nodes"]] == [True, True, False]
 
 
-def test_a_quantile_is_spread_over_its_bucket() -> None:
-    """As Prometheus counts it; without values there is none."""
+def test_quantile_is_interpolated_within_its_bucket_as_in_prometheus() -> None:
     assert quantile({1.0: 0, INFINITY: 0}, 0.5) is None
     assert quantile({1.0: 0, 2.0: 10, INFINITY: 10}, 0.5) == pytest.approx(1.5)
     assert quantile({1.0: 0, 2.0: 0, INFINITY: 10}, 0.5) == pytest.approx(2.0)

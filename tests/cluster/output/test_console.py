@@ -1,4 +1,4 @@
-"""What the command line prints: text that others wrote, and tables in any terminal."""
+"""Console output: escaping of untrusted text, and table layout."""
 
 import json
 import os
@@ -57,16 +57,14 @@ def printed(names: str, *words: str, **environment: str) -> str:
 
 
 @pytest.mark.parametrize("text", HOSTILE)
-def test_text_of_others_is_shown_as_text(text: str) -> None:
-    """No name changes the terminal, adds a line or hides a part of itself."""
+def test_control_and_invisible_characters_are_escaped(text: str) -> None:
     shown = visible(text)
 
     assert shown == HOSTILE[text]
     assert not {category(one) for one in shown} & {"Cc", "Cf", "Cs", "Zl", "Zp"}
 
 
-def test_json_keeps_the_exact_text_and_still_obeys_no_name() -> None:
-    """A parser gets what was written, the terminal nothing that it would act on."""
+def test_json_output_escapes_control_characters_and_keeps_the_exact_text() -> None:
     text = "\x1b[2J \x9b2J \x7f \u202e \U000e0041 naïve"
     encoded = visible_json(json.dumps([text], ensure_ascii=False).encode())
 
@@ -76,8 +74,7 @@ def test_json_keeps_the_exact_text_and_still_obeys_no_name() -> None:
 
 
 @pytest.mark.integration
-def test_a_pipe_gets_each_row_on_one_line_in_every_encoding() -> None:
-    """Programs such as grep find whole names, and an old terminal gets escapes, not a failure."""
+def test_piped_table_has_one_line_per_row_in_any_encoding() -> None:
     long = "Peak above 30 [celsius], as the airport's own station says"
     names = f"{long}|naïve \x1b[2J"
     ascii_only = printed(names, PYTHONIOENCODING="ascii")
@@ -89,8 +86,7 @@ def test_a_pipe_gets_each_row_on_one_line_in_every_encoding() -> None:
 
 
 @pytest.mark.integration
-def test_a_terminal_gets_whole_columns_and_the_names_of_the_others() -> None:
-    """At 80 columns nothing is squeezed: the last columns are left out until --wide asks."""
+def test_narrow_table_omits_columns_until_wide_is_given() -> None:
     name = "Rain in Hamburg on the first weekend of the month"
     narrow = printed(name, COLUMNS="80")
     wide = printed(name, "--wide", COLUMNS="80")
@@ -103,8 +99,7 @@ def test_a_terminal_gets_whole_columns_and_the_names_of_the_others() -> None:
 
 
 @pytest.mark.integration
-def test_the_width_is_that_of_the_terminal() -> None:
-    """A real terminal of 80 columns gets no longer line."""
+def test_table_fits_the_width_of_a_real_terminal() -> None:
     main, terminal = pty.openpty()
     termios.tcsetwinsize(terminal, (24, 80))
     environment = {key: value for key, value in os.environ.items() if key != "COLUMNS"}
@@ -125,8 +120,7 @@ def test_the_width_is_that_of_the_terminal() -> None:
     assert max(map(len, lines)) <= 80
 
 
-def test_columns_stay_in_line_whatever_is_in_them() -> None:
-    """Characters that take two places are counted as two; numbers stand right."""
+def test_columns_align_with_wide_characters_and_numbers() -> None:
     rows = [("1", "山田太郎", "9"), ("20", "ab", "-")]
     table = laid_out(("n", "name", "left"), rows, None, complete=True)
 
@@ -138,8 +132,7 @@ def test_columns_stay_in_line_whatever_is_in_them() -> None:
     ]
 
 
-def test_long_text_is_folded_between_words() -> None:
-    """A word that is longer than its column is cut; everything else stays whole."""
+def test_long_text_wraps_between_words() -> None:
     table = laid_out(("n", "name"), [("1", "one two " + "x" * 30)], 20, complete=True)
 
     assert table.lines[2:] == ["1  one two", "   " + "x" * 24, "   " + "x" * 6]

@@ -1,4 +1,4 @@
-"""Commands that take minutes say how far they are."""
+"""Long commands report their progress."""
 
 import os
 import pty
@@ -21,8 +21,7 @@ print("result")
 """
 
 
-def test_an_audit_tells_of_every_node_how_far_it_is(tmp_path: Path) -> None:
-    """First what is read, then how much of each log has been replayed."""
+def test_audit_reports_progress_for_each_node(tmp_path: Path) -> None:
     log = build_log(100)
     nodes = [write_node(tmp_path / f"node-{number}", log) for number in (1, 2)]
     steps: list[str] = []
@@ -34,8 +33,7 @@ def test_an_audit_tells_of_every_node_how_far_it_is(tmp_path: Path) -> None:
     assert "% of the log replayed" in steps[-1]
 
 
-def test_a_terminal_has_one_line_that_is_gone_at_the_end() -> None:
-    """Into a pipe a quick command writes nothing but its result."""
+def test_progress_line_is_erased_in_a_terminal_and_absent_in_a_pipe() -> None:
     main, terminal = pty.openpty()
     words = [sys.executable, "-c", PROGRAM]
     done = subprocess.run(words, stdout=subprocess.PIPE, stderr=terminal, text=True, check=True)

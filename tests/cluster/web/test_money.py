@@ -83,7 +83,7 @@ def sign_withdrawal(browser: Browser, key: SigningKey, wanted: dict[str, str]) -
     return browser("POST", "/v1/withdrawals", {"id": prepared["id"], "signature": signature})
 
 
-def test_test_wallet_refuses_unknown_methods_and_invalid_parameters(venue: Venue) -> None:
+def test_development_wallet_refuses_unknown_methods_and_invalid_parameters(venue: Venue) -> None:
     assert venue.reader("GET", "/v1/status").json["test_wallet"]
     for method, code in (
         ("evm_mine", "method_unknown"),

@@ -30,7 +30,7 @@ def gauge(healthy: float | str, faulty: float | str) -> str:
 
 
 def counter(healthy: int, faulty: int) -> str:
-    """Return a counter that rises by so much every 15 seconds, before, during and after."""
+    """Return a counter with these increases per 15 seconds, while healthy and while faulty."""
     parts, value = [], 0
     for step, minutes in zip((healthy, faulty, healthy), _MINUTES, strict=True):
         samples = minutes * _SAMPLES_A_MINUTE

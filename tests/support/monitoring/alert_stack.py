@@ -29,7 +29,7 @@ _WAIT: Final = re.compile(r"((?:lag|waiting)_seconds\)?) > (\d+)")
 
 
 class Notice(NamedTuple):
-    """What the pager or the chat was told about one alert."""
+    """A notification that the pager or the chat received."""
 
     receiver: str
     alert: str
@@ -37,11 +37,11 @@ class Notice(NamedTuple):
 
 
 class AlertStack(NamedTuple):
-    """What watches a cluster, and the notices that have arrived."""
+    """A running Prometheus and Alertmanager, and the notifications received."""
 
     notices: list[Notice]
     port: int
-    """Of Prometheus."""
+    """The port of Prometheus."""
 
     def value(self, expression: str) -> float | None:
         """Return the value of a PromQL expression with one series; None if it has none yet."""

@@ -1,4 +1,4 @@
-"""Trades that go on while something is wrong."""
+"""Background trading during a fault."""
 
 import asyncio
 from collections.abc import Iterator
@@ -44,7 +44,7 @@ def trading(cluster: Terminal, pause_seconds: float = 0.005) -> Iterator[None]:
 
 @contextmanager
 def flood(cluster: Terminal) -> Iterator[None]:
-    """Send 30 MB of orders as fast as the cluster takes them, and wait for all replies at last."""
+    """Send 30 MB of orders as fast as possible, and wait for all replies on exit."""
     endpoints = [member.client for member in cluster.deployment.members]
     key = cluster.deployment.operator_key()
 

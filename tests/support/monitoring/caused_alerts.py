@@ -1,4 +1,4 @@
-"""Alerts of a running cluster that a test causes: they fire for its fault, and clear at last."""
+"""Waits for the alerts that a test triggers to fire, and later to clear."""
 
 import time
 from collections.abc import Callable, Iterator
@@ -14,10 +14,10 @@ _LOOK_SECONDS: Final = 0.1
 
 
 class CausedAlerts:
-    """Waits for alerts, and remembers which ones must clear."""
+    """Waits for alerts, and tracks which ones must clear."""
 
     def __init__(self, stack: AlertStack) -> None:
-        """Ask `stack`."""
+        """Use the Prometheus of `stack`."""
         self._stack = stack
         self._caused: set[str] = set()
 

@@ -1,4 +1,4 @@
-"""Faults of a running cluster. Each lasts for a block; its end is the repair of the runbook."""
+"""Node faults as context managers. On exit, each applies the runbook's repair."""
 
 import os
 import shutil
@@ -131,7 +131,7 @@ def suspended(watched: Watched, number: int) -> Iterator[None]:
 
 @contextmanager
 def overloaded_snapshots(watched: Watched) -> Iterator[None]:
-    """A node gets a part of a core only, while snapshots are taken."""
+    """A node gets only a fraction of a core while snapshots are taken."""
     process = watched.process(watched.followers()[0])
 
     def stop_briefly() -> None:
@@ -170,7 +170,7 @@ def slow_disks(watched: Watched) -> Iterator[None]:
 
 @contextmanager
 def ended_certificate(watched: Watched) -> Iterator[None]:
-    """A node starts with a certificate that has ended; `keys rotate` replaces it."""
+    """A node starts with an expired certificate; `keys rotate` replaces it."""
     deployment = watched.cluster.deployment
     authority = (deployment.root / AUTHORITY_FOLDER / "authority.pem").read_bytes()
     key = load_pem_private_key(authority, password=None)

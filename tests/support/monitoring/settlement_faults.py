@@ -1,4 +1,4 @@
-"""Faults of the settlement. Each lasts for a block; its end is the repair of the runbook."""
+"""Settlement faults as context managers. On exit, each applies the runbook's repair."""
 
 from collections.abc import Collection, Iterator
 from contextlib import contextmanager
@@ -30,7 +30,7 @@ def restart(cluster: Terminal, settlers: Collection[str]) -> None:
 
 @contextmanager
 def settlers_that_pay_too_little(cluster: Terminal) -> Iterator[None]:
-    """Gas costs more than `fee_max`, which is raised at last, while accounts change."""
+    """Gas costs more than `fee_max` while accounts trade. The repair raises `fee_max`."""
     files = [cluster.data / name / "settler.toml" for name in SETTLERS]
     before = [file.read_text() for file in files]
     for file, text in zip(files, before, strict=True):
@@ -72,7 +72,7 @@ def ended_chain(cluster: Terminal) -> Iterator[None]:
 
 
 class BoundVault(Development):
-    """The vault that a cluster settles with, in the hands of who has two settlers' keys."""
+    """A cluster's vault, used by an attacker who has two settlers' keys."""
 
     def __init__(self, cluster: Terminal) -> None:
         bound = bound_vault(cluster.data)

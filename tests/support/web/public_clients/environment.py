@@ -1,4 +1,4 @@
-"""Packages of other people, in a virtual environment of their own."""
+"""Third-party packages in their own virtual environment."""
 
 import os
 import shutil
@@ -16,7 +16,7 @@ needs_clients = pytest.mark.skipif(
 
 
 class Environment:
-    """Runs programs with packages that may not suit ours."""
+    """Runs programs whose packages may conflict with ours."""
 
     def __init__(
         self, folder: Path, packages: Sequence[str], interpreter: str | Path = sys.executable
@@ -37,8 +37,8 @@ class Environment:
 
     def run(self, program: str | Path, *arguments: object, folder: Path | None = None) -> str:
         """Run a file, or the text of a program, and return what it prints."""
-        said = [program] if isinstance(program, Path) else ["-c", program]
-        done = _run(self.python, *said, *arguments, check=False, folder=folder)
+        source = [program] if isinstance(program, Path) else ["-c", program]
+        done = _run(self.python, *source, *arguments, check=False, folder=folder)
         assert done.returncode == 0, done.stdout[-3_000:] + done.stderr[-3_000:]
         return done.stdout
 

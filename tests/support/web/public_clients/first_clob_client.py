@@ -61,8 +61,8 @@ while len(alice.get_order_book(yes).bids) < 2:
     pass
 books = [alice.get_order_book(one) for one in (yes, no)]
 for one in books:
-    said = one.hash
-    assert alice.get_order_book_hash(one) == said
+    original_hash = one.hash
+    assert alice.get_order_book_hash(one) == original_hash
 assert [(one.price, one.size) for one in books[1].asks] == [("0.93", "21"), ("0.38", "10")]
 assert alice.get_price(yes, "BUY") == {"price": "0.62"}
 assert alice.get_prices([BookParams(no, "SELL")]) == {no: {"SELL": "0.38"}}

@@ -1,7 +1,7 @@
-"""A program of somebody who trades with Forkast's client, run where that is installed.
+"""A trading program that uses Forkast's client. It runs in that client's environment.
 
-It is told the server's address, a market without orders, and the private keys of two accounts, and
-prints what happened.
+Arguments: the server's URL, an empty market, and the private keys of two accounts. It prints the
+results.
 """
 
 import asyncio
@@ -31,8 +31,8 @@ from forkast_py_client.types import (  # type: ignore[import-not-found]
 
 NETWORK = Network.TESTNET
 BUY, SELL = 0, 1
-Said = dict[str, Any]
-"""What happened, by what was tried."""
+Results = dict[str, Any]
+"""The result of each step, by name."""
 
 
 class Trader:
@@ -78,72 +78,72 @@ class Trader:
         return asdict(await orders.cancel_all_order(CancelAllOrderParams(**what), self.token))
 
 
-async def enter(url: str, alice: Trader, bob: Trader) -> Said:
-    """Log in: with Forkast's settings in vain, and then with ours."""
-    said: Said = {}
+async def enter(url: str, alice: Trader, bob: Trader) -> Results:
+    """Log in: first with Forkast's settings, which must fail, and then with ours."""
+    results: Results = {}
     ENDPOINTS[NETWORK]["BASE_URL"] = f"{url}/forkast/"
     RPC_URLS[NETWORK] = f"{url}/forkast/rpc"
     try:
         await alice.enter()
     except RuntimeError as error:
-        said["Forkast's greeting"] = str(error)
+        results["Forkast's greeting"] = str(error)
     PREPARE_ACTIVE_PROXY[NETWORK]["PUBLIC_MESSAGE_SIGN"] = f"Log in to {url}"
-    said["Forkast's contract"] = await alice.enter()
+    results["Forkast's contract"] = await alice.enter()
     async with ClientSession() as session, session.get(f"{url}/v1/status") as answer:
         vault = (await answer.json())["vault"]
     PREPARE_ACTIVE_PROXY[NETWORK]["CHAIN_ID"] = vault["chain_id"]
     PREPARE_APPROVE_TOKEN[NETWORK]["CTF_EXCHANGE"] = vault["address"]
-    return {**said, "ready": [await alice.enter(), await bob.enter()]}
+    return {**results, "ready": [await alice.enter(), await bob.enter()]}
 
 
-async def trade(market: Any, alice: Trader, bob: Trader) -> Said:
+async def trade(market: Any, alice: Trader, bob: Trader) -> Results:
     """Place orders of each kind, and look at what they change."""
-    said: Said = {}
+    results: Results = {}
     yes, no = market.outcomes
     await alice.order(market, yes, side=BUY, price=0.62, amount=10)
     ending = {"amount": 1.5, "expiration": int(time.time()) + 3600}
     await alice.order(market, no, side=BUY, price=0.2, **ending)
-    said["open"] = [await alice.open(yes), await alice.open(no)]
+    results["open"] = [await alice.open(yes), await alice.open(no)]
     markets = bob.sdk.get_market_service()
-    said["book of NO"] = asdict(await markets.get_order_book(market.id, no.id, no.outcome_type))
+    results["book of NO"] = asdict(await markets.get_order_book(market.id, no.id, no.outcome_type))
     titles = {one.id: one.title for one in market.outcomes}
     prices = await markets.get_token_prices(market.id, BUY)
-    said["prices to buy"] = [[titles[one.outcome_id], one.price] for one in prices]
+    results["prices to buy"] = [[titles[one.outcome_id], one.price] for one in prices]
 
     whole = {"side": BUY, "price": 0.4, "order_type": OrderType.FOK}
-    said["all or nothing"] = await bob.order(market, no, amount=11, **whole)
+    results["all or nothing"] = await bob.order(market, no, amount=11, **whole)
     filled = await bob.order(market, no, amount=4, **whole)
-    said["filled"] = [filled["filledAmount"], filled["averagePrice"]]
+    results["filled"] = [filled["filledAmount"], filled["averagePrice"]]
     taken = {"side": BUY, "price": 0.5, "order_type": OrderType.MARKET}
-    said["market order"] = (await bob.order(market, no, amount=2, **taken))["filledAmount"]
+    results["market order"] = (await bob.order(market, no, amount=2, **taken))["filledAmount"]
     await alice.order(market, yes, side=SELL, price=0.7, amount=5)
-    said["after trades"] = await alice.open(yes)
+    results["after trades"] = await alice.open(yes)
 
     account = alice.sdk.get_account_service()
     positions = await account.get_positions(alice.token, 1, 100, MarketStatus.ACTIVE)
-    said["positions"] = [
+    results["positions"] = [
         (one["outcomeTitle"], one["amount"], one["lockedAmount"]) for one in positions.results
     ]
     balances = await alice.sdk.get_balances_service().get_balances(alice.token)
-    said["cash"] = [balances.balance_cgpc, balances.lock_balance_cgpc]
-    said["profile"] = (await account.get_user(alice.token)).proxy_wallet == alice.wallet
-    return said
+    results["cash"] = [balances.balance_cgpc, balances.lock_balance_cgpc]
+    results["profile"] = (await account.get_user(alice.token)).proxy_wallet == alice.wallet
+    return results
 
 
-async def cancel(event: Any, market: Any, alice: Trader) -> Said:
+async def cancel(event: Any, market: Any, alice: Trader) -> Results:
     """Cancel one order, then more and more."""
-    said: Said = {}
+    results: Results = {}
     yes, no = market.outcomes
     orders = alice.sdk.get_order_service()
     listed = await orders.get_all_orders(alice.wallet, yes.id, alice.token)
     await orders.cancel_order(listed.order_result.data[-1].orders_id, alice.token)
-    said["one cancelled"] = await alice.open(yes)
+    results["one cancelled"] = await alice.open(yes)
     await alice.cancel_all(outcome_id=yes.id)
-    said["outcome cancelled"] = [await alice.open(yes), await alice.open(no)]
+    results["outcome cancelled"] = [await alice.open(yes), await alice.open(no)]
     await alice.cancel_all(market_id=market.id)
-    said["market cancelled"] = await alice.open(no)
-    said["event cancelled"] = (await alice.cancel_all(event_id=event.id))["failed"]
-    return said
+    results["market cancelled"] = await alice.open(no)
+    results["event cancelled"] = (await alice.cancel_all(event_id=event.id))["failed"]
+    return results
 
 
 async def lose_first_answer(request: Any, handler: Any) -> Any:
@@ -152,7 +152,7 @@ async def lose_first_answer(request: Any, handler: Any) -> Any:
     return await handler(request)
 
 
-async def order_twice(url: str, market: Any, alice: Trader) -> Said:
+async def order_twice(url: str, market: Any, alice: Trader) -> Results:
     """Place one order, whose first answer is lost."""
     yes = market.outcomes[0]
     async with ClientSession(f"{url}/forkast/", middlewares=(lose_first_answer,)) as unreliable:
@@ -165,20 +165,20 @@ async def order_twice(url: str, market: Any, alice: Trader) -> Said:
             return {"after a lost answer": [one.size for one in book.bids]}
 
 
-async def main(url: str, number: int, keys: list[str]) -> Said:
+async def main(url: str, number: int, keys: list[str]) -> Results:
     """Trade, and return what happened."""
     alice, bob = map(Trader, keys)
-    said = await enter(url, alice, bob)
+    results = await enter(url, alice, bob)
     markets = alice.sdk.get_market_service()
-    said["events"] = [one.title for one in await markets.get_all_events()]
+    results["events"] = [one.title for one in await markets.get_all_events()]
     event = await markets.get_event_data("1", alice.token)
     market = next(one for one in event.markets if one.id == number)
-    said |= await trade(market, alice, bob)
-    said |= await cancel(event, market, alice)
-    said |= await order_twice(url, market, alice)
+    results |= await trade(market, alice, bob)
+    results |= await cancel(event, market, alice)
+    results |= await order_twice(url, market, alice)
     for one in (alice, bob):
         await one.sdk.close()
-    return said
+    return results
 
 
 if __name__ == "__main__":
