@@ -10,7 +10,8 @@ from typing import Any
 import pytest
 
 from tests.support.monitoring.alert_cases import CASES, FAULTY_AT, HEALTHY_AT, REPAIRED_AT, Case
-from tests.support.monitoring.rule_file import ROOT, RULES, read_rules
+from tests.support.monitoring.rule_file import RULES, read_rules
+from tests.support.paths import ROOT
 
 _SETTLERS = "quorumbook-settler"
 _ALARM = 'quorumbook_settler_alarm{alarm="%s",'

@@ -21,7 +21,7 @@ from quorumbook.cluster.local.status import poll_status
 from quorumbook.cluster.settlement.signers.key_signers import make_key
 from quorumbook.cluster.web.embedded import prepare_web
 from quorumbook.cluster.web.settings import load_settings
-from tests.support.monitoring.rule_file import ROOT
+from tests.support.paths import ROOT
 from tests.support.terminal import SETTLE_SECONDS, Terminal, settle
 from tests.support.web.browser import Browser
 from tests.support.web.web_process import status_of
@@ -146,8 +146,8 @@ def test_settler_and_signer_units_run_unprivileged_without_forbidden_system_call
 
 
 @pytest.mark.slow
-def test_web_process_starts_as_an_ordinary_user(tmp_path: Path) -> None:
-    """It makes no call that its unit forbids, and is not ready while no node runs."""
+def test_web_unit_runs_unprivileged_without_forbidden_system_calls(tmp_path: Path) -> None:
+    """The process is live but not ready, because no node runs."""
     trace = tmp_path / "calls"
     with TemporaryDirectory(dir="/tmp") as name:  # SQLite needs folders that its user may search.
         Path(name).chmod(0o755)

@@ -17,7 +17,8 @@ from quorumbook.cluster.local.programs import Program, running_program
 from quorumbook.cluster.local.upgrading import Upgrade
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.node.domain.groups import NEWEST_RULES
-from tests.support.installations import ROOT, install
+from tests.support.installations import install
+from tests.support.paths import ROOT
 from tests.support.terminal import Terminal
 
 pytestmark = pytest.mark.slow
