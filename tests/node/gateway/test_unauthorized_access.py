@@ -320,7 +320,7 @@ BROKEN: dict[str, Callable[[PeerWire, PeerWire], bytes]] = {
 }
 
 
-@pytest.mark.parametrize("say", BROKEN.values(), ids=BROKEN)
+@pytest.mark.parametrize("encode", BROKEN.values(), ids=BROKEN)
 def test_authenticated_peer_that_sends_an_invalid_frame_is_disconnected(
     encode: Callable[[PeerWire, PeerWire], bytes],
 ) -> None:
