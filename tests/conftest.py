@@ -1,7 +1,7 @@
-"""What every test run shares.
+"""Setup for every test run.
 
-Hypothesis profiles, fresh compiled modules, a folder for what is temporary, workers that do not
-meet, and skips that are named.
+It registers Hypothesis profiles, refuses stale compiled modules, isolates parallel workers, and
+lists skipped tests.
 """
 
 import os
@@ -22,10 +22,10 @@ from tests.support.terminal import Terminal, running_cluster
 
 pytest_plugins = ["tests.support.quick"]
 
-# Who runs in the background ignores these, and so would all that a test starts.
+# A background job ignores these signals, and its subprocesses would inherit that.
 signal.signal(signal.SIGINT, signal.default_int_handler)
 signal.signal(signal.SIGHUP, signal.SIG_DFL)
-# Workers have the width of a terminal that they do not write to: tables would be cut to it.
+# Workers inherit the terminal's width, which would truncate tables in captured output.
 os.environ.pop("COLUMNS", None)
 
 # Machines differ, so nothing has a deadline. `ci`, `brief` and `quick` draw the same examples every
@@ -55,7 +55,7 @@ def pytest_configure() -> None:
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Say what one worker must run alone, one after the other, when several share a run.
+    """Group the tests that must run in sequence on one worker.
 
     A file stays together: its tests may share a cluster. The files in `contracts` share forge's
     output. Tests in `properties` share nothing, and are long.
@@ -71,10 +71,10 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 
 @pytest.fixture(scope="session", autouse=True)
 def _temporary_folder(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
-    """Give this process and its children a temporary folder of their own.
+    """Give this process and its children their own temporary folder.
 
-    The runs of `chaos` remove what dead ones left there: a test that looks at such remains would
-    lose them to a run that another worker starts.
+    A `chaos` run deletes the leftovers of killed runs there. It could delete those that a test on
+    another worker is checking.
     """
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("TMPDIR", str(tmp_path_factory.mktemp("tmp")))
@@ -101,13 +101,13 @@ def compiled_modules() -> Sequence[Path]:
 
 
 def is_stale(module: Path) -> bool:
-    """Return whether `module` was compiled before its source was last changed, or has lost it."""
+    """Return whether the source of `module` is newer than it, or is missing."""
     source = module.with_name(module.name.split(".")[0] + ".py")
     return not source.exists() or source.stat().st_mtime > module.stat().st_mtime
 
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
-    """Name and count what was left out: a skip is never silent."""
+    """List and count the skipped tests."""
     skipped: list[pytest.TestReport] = terminalreporter.stats.get("skipped", [])
     if not skipped:
         terminalreporter.write_line("skipped: 0")

@@ -1,1 +1,1 @@
-"""Figures, each a median of several runs."""
+"""Benchmarks. Each figure is the median of several runs."""

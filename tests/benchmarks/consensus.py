@@ -25,10 +25,10 @@ SECONDS = 4.0
 
 
 class Load:
-    """State machine and source of groups in one: each group applied makes room for the next."""
+    """A state machine that also generates the load: each applied entry allows one more."""
 
     def __init__(self, size: int, outstanding: int) -> None:
-        """Keep `outstanding` groups of `size` bytes on their way, once `left` is raised."""
+        """Keep `outstanding` entries of `size` bytes in flight, once `left` is raised."""
         self._group = b"x" * size
         self._outstanding = outstanding
         self._left = 0

@@ -61,7 +61,7 @@ def measure(flow: Flow, *, paired: bool = False) -> dict[str, object]:
     rejections = {
         Code(number).name: count for number, count in enumerate(venue.rejections) if count
     }
-    assert len(digests) == 1  # Every run is the same run.
+    assert len(digests) == 1  # Every run must reach the same state.
     return {
         "form": build_form(),
         "flow": flow.name,
@@ -77,7 +77,7 @@ def measure(flow: Flow, *, paired: bool = False) -> dict[str, object]:
 
 
 def _speed(venue: Venue, flow: Flow) -> int:
-    """Apply the flow, and return how many commands a second that were."""
+    """Apply the flow, and return the commands per second."""
     operator = venue.session(1)
     assert operator is not None
     groups = _groups(flow, operator.next_sequence)
@@ -118,7 +118,7 @@ def _stage(flow: Flow, *, bound: bool) -> Venue:
     venue.apply(3, _group_of(out))
     if bound:
         _fund_by_vault(venue, out)
-    assert sum(venue.rejections) == 0  # The stage stands before anything is measured.
+    assert sum(venue.rejections) == 0  # The setup must have succeeded.
     return venue
 
 

@@ -1,11 +1,11 @@
-"""What a thousand followers of a market cost its traders: `python -m tests.benchmarks.fanout`.
+"""What 1,000 subscribers of a market cost its traders: `python -m tests.benchmarks.fanout`.
 
-5,000 orders a second trade in one market, first with nobody looking on, then with a crowd that
-follows every event, then with one that follows tickers, and so on in turn. The nodes, the crowd and
-the traders share this machine. Prints medians of how long replies and private executions took,
-counted from when their order was due, how old the data was that the crowd got, and what the leader
-needed: memory, processor, and how long its threads waited for one. Where they waited for longer
-than they ran, others were busy on this machine, and the figures say little.
+One market gets 5,000 orders a second: first without subscribers, then with subscribers to every
+event, then to tickers, and so on in turn. Nodes, subscribers and traders share this machine.
+
+Prints medians of the latency of replies and private executions (from when the order was due), the
+age of the subscribers' data, and the leader's memory, processor time and wait for a processor. If
+it waited longer than it ran, the machine was busy and the figures are unreliable.
 """
 
 import json
@@ -52,7 +52,7 @@ _EVENT: Final = Struct("<ih42xq")
 
 
 class Executions:
-    """Everybody's private executions, and how long after its order was due each of them came."""
+    """Measures the latency of all private executions, from when their orders were due."""
 
     def __init__(self, trading: BulkSession) -> None:
         """Measure what `trading` sends."""
@@ -110,7 +110,7 @@ async def trade(trading: BulkSession) -> Delivery:
 
 @contextmanager
 def crowd(deployment: Deployment, feed: int, count: int) -> Iterator[dict[str, Any]]:
-    """Have so many follow the market, spread over the nodes; fill in what they got at the end."""
+    """Run `count` subscribers, spread over the nodes. Fill in their results at the end."""
     found: dict[str, Any] = {}
     if not count:
         yield found
@@ -157,7 +157,7 @@ def figures(name: str, delivery: Delivery, executions: list[int]) -> dict[str, A
 
 
 async def measure_in(deployment: Deployment) -> list[dict[str, Any]]:
-    """Trade in front of every crowd."""
+    """Trade with each kind of subscriber in turn."""
     key = deployment.operator_key()
     endpoints = [member.client for member in deployment.members]
     leader = await_leader(deployment).node
@@ -192,11 +192,11 @@ async def measure_in(deployment: Deployment) -> list[dict[str, Any]]:
             found.append({**one, **node, "followers": count, **got})
     connection.log_out()
     await trading.close()
-    return [in_the_middle(found, runs[0]) for found in runs]
+    return [medians(found, runs[0]) for found in runs]
 
 
-def in_the_middle(runs: list[dict[str, Any]], alone: list[dict[str, Any]]) -> dict[str, Any]:
-    """Return each figure's median, and that of how much slower executions were than alone."""
+def medians(runs: list[dict[str, Any]], alone: list[dict[str, Any]]) -> dict[str, Any]:
+    """Return the median of each figure, and of the slowdown of executions by subscribers."""
     found = {
         name: value if isinstance(value, str) else int(median(one[name] for one in runs))
         for name, value in runs[0].items()

@@ -1,7 +1,8 @@
-"""A crowd that follows one market: `python -m tests.benchmarks.followers FEED COUNT PORT...`.
+"""Many subscribers of one market: `python -m tests.benchmarks.followers FEED COUNT PORT...`.
 
-Takes the operator's key from its input, says "ready" when everybody follows, and after another line
-of input what they got, as JSON. A process of its own, so that whoever measures is not the crowd.
+Reads the operator's key from standard input, and prints "ready" when all have subscribed. After
+another input line it prints their results as JSON. It is a separate process, so that it does not
+slow the measuring one.
 """
 
 import asyncio
@@ -32,7 +33,7 @@ _PATIENT: Final = ClientTiming(silence=600.0, login=30.0, connect=30.0)
 
 
 class Watcher(asyncio.Protocol):
-    """One who looks at once how old the newest thing is that it hears."""
+    """A subscriber that measures the age of each message on arrival."""
 
     def __init__(self) -> None:
         """Begin with nothing."""
@@ -52,7 +53,7 @@ class Watcher(asyncio.Protocol):
 
 
 class Crowd:
-    """All others. They stand for other machines, so they read seldom and cost little here."""
+    """The other subscribers. They stand in for other machines, so they read rarely to save CPU."""
 
     def __init__(self) -> None:
         """Begin with nobody."""
@@ -67,7 +68,7 @@ class Crowd:
         self._sizes[transport.get_extra_info("socket").fileno()] = 0
 
     async def read(self) -> None:
-        """Read whatever has come, for ever."""
+        """Keep reading all sockets."""
         room = bytearray(READ_BYTES)
         while True:
             await asyncio.sleep(READ_SECONDS)
@@ -83,8 +84,8 @@ class Crowd:
         return list(self._sizes.values())
 
 
-class Nobody:
-    """Whoever gets what a connection says before it is given to its follower."""
+class NullReceiver:
+    """Ignores what a connection receives before it is handed to its subscriber."""
 
     def take_replies(self, frames: bytes) -> None:
         """Ignore it."""
@@ -102,14 +103,14 @@ class Nobody:
 async def follow(port: int, key: SigningKey, feed: int) -> Connection:
     """Log in and follow the market."""
     connection, _ = await Connection.connect(
-        Address("127.0.0.1", port), key, Nobody(), _PATIENT, purpose=messages.READ
+        Address("127.0.0.1", port), key, NullReceiver(), _PATIENT, purpose=messages.READ
     )
     connection.write(encode_subscribe(1, feed, MARKET, 0, 0, 0))
     return connection
 
 
 async def gather(feed: int, count: int, ports: list[int], key: SigningKey) -> None:
-    """Follow with everybody until told to stop."""
+    """Run all subscribers until the next input line."""
     crowd, watchers = Crowd(), [Watcher() for _ in ports]
     for port, watcher in zip(ports, watchers, strict=True):
         connection = await follow(port, key, feed)

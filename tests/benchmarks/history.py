@@ -126,9 +126,9 @@ def databases() -> Iterator[dict[str, str]]:
 
 
 def recorded_per_second(address: str, parts: Parts) -> tuple[int, int]:
-    """Write all events; return how many that were a second, by the clock and of the processor.
+    """Write all events. Return the events per second of wall time and of processor time.
 
-    The second one is about the recorder alone, and the same on a busy machine.
+    The second figure covers only the recorder, and does not change on a busy machine.
     """
     database = open_database(address)
     writer = HistoryWriter(database)

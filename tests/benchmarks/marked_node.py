@@ -54,9 +54,9 @@ def _wrap(
 
 
 def mark_methods() -> None:
-    """Have the methods on an order's way note when they are called or have done their part.
+    """Wrap the methods on an order's path, so that they record timestamps.
 
-    What is sent counts from the call: the receiver may have it before the call returns.
+    A send is timed at its call, since the receiver may have the data before the call returns.
     """
     _wrap(Connection, "data_received", lambda *_: _note("received"))
     _wrap(Connection, "send", lambda *_: _note("replying"))

@@ -1,9 +1,9 @@
-"""The engine's memory, without a cluster: what resting orders take, and what loading them costs.
+"""The memory of resting orders in the engine, and the time to load them, without a cluster.
 
-`python -m tests.benchmarks.memory [ORDERS]`, 200,000 unless said otherwise.
+`python -m tests.benchmarks.memory [ORDERS]`, 200,000 by default.
 
-There are ten orders an account and a hundred a market. Each order has a position of its own, as in
-`tests.benchmarks.restart`. The state is built, taken as a snapshot, and loaded in a new process.
+There are ten orders per account and a hundred per market. Each order has its own position, as in
+`tests.benchmarks.restart`. The state is built, saved as a snapshot, and loaded in a new process.
 Prints one JSON object.
 """
 
@@ -34,7 +34,7 @@ def main(arguments: list[str]) -> None:
     gc.disable()  # As a node does while it loads.
     if arguments[:1] == ["--load"]:
         print(json.dumps(load(Path(arguments[1]))), flush=True)
-        os._exit(0)  # To take the state apart would take longer than to load it.
+        os._exit(0)  # Freeing the state would take longer than loading it.
     orders = int(arguments[0]) if arguments else ORDERS
     before = resident_bytes()
     venue = fill(orders)
@@ -50,7 +50,7 @@ def main(arguments: list[str]) -> None:
 
 
 def fill(orders: int) -> Venue:
-    """Return a venue in which so many orders rest."""
+    """Return a venue with `orders` resting orders."""
     accounts, markets = max(1, orders // 10), max(1, orders // 100)
     stage = Stage(accounts, markets)
     for first in range(1, orders + 1, CHUNK):

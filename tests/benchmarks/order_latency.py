@@ -65,7 +65,7 @@ class Order(NamedTuple):
 
 
 class Marks:
-    """What one node noted: see `marked_node`."""
+    """The timestamps that one node recorded: see `marked_node`."""
 
     def __init__(self, file: Path) -> None:
         """Read them."""
@@ -199,7 +199,7 @@ def measure(deployment: Deployment, count: int) -> Measured:
 
 
 def measure_ways(count: int) -> list[list[int]]:
-    """Return the ways of those orders whose every stage was seen."""
+    """Return the stage times of the orders for which every stage was recorded."""
     with TemporaryDirectory(prefix="quorumbook-bench-") as name:
         folder = Path(name)
 

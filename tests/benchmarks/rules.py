@@ -39,7 +39,7 @@ COLUMNS = ("rule", "instructions a command", "more than plain")
 
 
 class Orders(NamedTuple):
-    """Who sends the two orders of a pair, and what they say beside account, price and size."""
+    """The sessions and extra terms of the two orders of a pair."""
 
     keys: tuple[bytes, bytes] = (OPERATOR_KEY, OPERATOR_KEY)
     terms: dict[str, int] | None = None
@@ -92,7 +92,7 @@ def accept_by(_: Stage) -> Orders:
 
 
 def expiry(_: Stage) -> Orders:
-    """The resting order has a time at which it goes."""
+    """The resting order has an expiry time."""
     return Orders(terms={"expiry_ns": 2**62})
 
 
@@ -109,7 +109,7 @@ def amounts(_: Stage) -> Orders:
 
 
 def traders(stage: Stage) -> Orders:
-    """Each owner's own key, which pays for its pace."""
+    """Each owner uses its own key, which is rate-limited."""
     stage.frames.configure(limits.RATE_BURST, 10**8)
     stage.frames.configure(limits.RATE_REFILL, 10**6)
     return Orders(keys=((1).to_bytes(32, "big"), (2).to_bytes(32, "big")))
@@ -141,7 +141,7 @@ def many_markets(stage: Stage) -> Orders:
             stage.frames.event_create(False, f"event {number}")
         stage.frames.market_create((number + 198) // 200 + 1, 1, 0, 0, f"market {number}")
         stage.frames.lifecycle(commands.MARKET_OPEN, number, 0)
-    for market in range(1, PAIRS + 1):  # Who trades in a market for the first time pays for a page.
+    for market in range(1, PAIRS + 1):  # The first trade in a market allocates a page.
         for account in (1, 2):
             stage.frames.place(account, market, 10**6 + market, 100, terms.BUY_YES, terms.GTC, 10)
             stage.frames.cancel(account, market, 0, 10**6 + market)

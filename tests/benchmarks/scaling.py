@@ -1,9 +1,10 @@
-"""Does anything grow with what rests? `python -m tests.benchmarks.scaling [ORDERS]`.
+"""How costs grow with the size of the state: `python -m tests.benchmarks.scaling [ORDERS]`.
 
-Prints what a command costs with 1,000 to ORDERS resting orders and with 10 to 10,000 markets, the
-bytes of memory a resting order takes, and the longest group while a market full of orders closes,
-while one opens by a call, and while so many accounts are opened, ten at a time.
-Times are medians of groups of 500 commands; the last line is everything as JSON.
+Prints the cost of a command with 1,000 to ORDERS resting orders and with 10 to 10,000 markets, and
+the memory per resting order. Also prints the longest log entry while a full market closes, while an
+auction opens one, and while many accounts are opened, ten at a time.
+
+Times are medians over log entries of 500 commands. The last line is everything as JSON.
 """
 
 import gc
@@ -73,7 +74,7 @@ def _book(size: int) -> Figure:
 
 
 def _markets(number: int) -> Figure:
-    """Measure with so many markets, each with a few orders, taken in turn."""
+    """Measure with `number` markets, each with a few orders, used in turn."""
     stage = Stage(ACCOUNTS, number)
     for market in range(1, number + 1):
         for bid in range(1, 6):
@@ -92,11 +93,11 @@ def _closing(orders: int) -> Figure:
     """Close a market full of orders."""
     stage = Stage(ACCOUNTS, 1)
     _fill_book(stage, orders)
-    return {"orders": orders, **_sweep(stage, commands.MARKET_CLOSE)}
+    return {"orders": orders, **_background_job(stage, commands.MARKET_CLOSE)}
 
 
 def _opening(orders: int) -> Figure:
-    """Open a market for which a call has gathered orders, half of them bids; all of them fill."""
+    """Open a market after an auction. Half of its orders are bids, and all of them fill."""
     stage = Stage(ACCOUNTS, 1)
     stage.frames.lifecycle(commands.MARKET_HALT, 1, 0)
     stage.frames.auction_call(1, 0)
@@ -110,7 +111,7 @@ def _opening(orders: int) -> Figure:
         if number % 10_000 == 0:
             stage.run()
     stage.run()
-    figures = _sweep(stage, commands.MARKET_OPEN)
+    figures = _background_job(stage, commands.MARKET_OPEN)
     assert stage.venue.state.treasury.fills == orders // 2
     return {"orders": orders, **figures}
 
@@ -133,8 +134,8 @@ def _accounts(number: int) -> Figure:
     return {"accounts": number, **_spread(spans)}
 
 
-def _sweep(stage: Stage, command: int) -> Figure:
-    """Apply what begins a sweep; return how many groups it took, and how long they were."""
+def _background_job(stage: Stage, command: int) -> Figure:
+    """Start a background job. Return how many log entries it took, and their durations."""
     gc.collect()
     gc.freeze()
     gc.disable()

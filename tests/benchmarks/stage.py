@@ -1,4 +1,4 @@
-"""A venue to be measured: accounts with money, open markets, and groups of frames at once."""
+"""A venue for benchmarks, with funded accounts and open markets."""
 
 from quorumbook.node.consensus.log_group import build_group
 from quorumbook.node.domain import commands, terms
@@ -19,7 +19,7 @@ class Stage:
     """A venue whose operator's session sends everything."""
 
     def __init__(self, accounts: int, markets: int) -> None:
-        """Fund so many accounts and open so many markets, at most 200 in an event."""
+        """Fund the accounts and open the markets, at most 200 per event."""
         self.venue = Venue(Genesis(b"benchmark-engine", 0, OPERATOR_KEY, default_limits()))
         self.frames = CommandFrames(1)
         opening = encode_session_open(OPERATOR_KEY, 8_192, bytes(32), bytes(64))
@@ -34,16 +34,16 @@ class Stage:
             self.frames.market_create((number + 199) // 200, 1, 0, 0, f"market {number}")
             self.frames.lifecycle(commands.MARKET_OPEN, number, 0)
         self.run()
-        assert sum(self.venue.rejections) == 0  # The stage stands before anything is measured.
+        assert sum(self.venue.rejections) == 0  # The setup must have succeeded.
 
     def groups(self) -> list[bytes]:
-        """Return what was written since, as groups of at most so many commands."""
+        """Return the commands written since the last call, split into log entries."""
         records = records_of(SESSION, self.frames.take())
         parts = [records[at : at + GROUP_COMMANDS] for at in range(0, len(records), GROUP_COMMANDS)]
         return [build_group(part, len(part), self.venue.stamp_ns + 1) for part in parts]
 
     def apply(self, group: bytes) -> None:
-        """Apply one group behind the last."""
+        """Apply the next log entry."""
         self.venue.apply(self.venue.log_index + 1, group)
 
     def run(self) -> None:

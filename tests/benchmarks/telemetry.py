@@ -52,7 +52,7 @@ async def measure(deployment: Deployment, pairs: int) -> dict[bool, list[float]]
     found: dict[bool, list[float]] = {True: [], False: []}
     is_on = True
     for turn in range(2 * pairs):
-        if turn % 2:  # On, off, off, on: what changes steadily counts for both.
+        if turn % 2:  # On, off, off, on: a steady drift affects both equally.
             is_on = not is_on
             switch(deployment)
         before = sum(ran_ns(deployment).values())

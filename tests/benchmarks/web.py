@@ -145,7 +145,7 @@ async def _prepare(deployment: Deployment) -> tuple[int, int]:
 
 
 def requests_of(stage: Stage, count: int) -> Iterator[bytes]:
-    """Yield so many orders, each signed when it is sent."""
+    """Yield `count` orders, each signed when it is sent."""
     name, secret = stage.key
     order = {"market": stage.market, "side": "buy", "outcome": "yes", "price": "0.1", "shares": "1"}
     for _ in range(count):
@@ -164,7 +164,7 @@ def requests_of(stage: Stage, count: int) -> Iterator[bytes]:
 
 
 async def send(stage: Stage, orders: int, connections: int) -> list[float]:
-    """Send orders over so many connections; return how long each took."""
+    """Send orders over `connections` connections. Return the latency of each."""
     loop = asyncio.get_running_loop()
     senders = []
     for _ in range(connections):

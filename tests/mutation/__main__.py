@@ -1,9 +1,9 @@
-"""Would a test notice? `python -m tests.mutation [MODULE ...]`: mutmut over the rules of money.
+"""Runs mutmut on the code that handles money: `python -m tests.mutation [MODULE ...]`.
 
-Every mutant of the modules that survives the tests must be explained in `mutation_explained.toml`:
-the changed line, and why no test can tell (most are other words for the same). Ends with code 1
-when one is not. Works in a copy, so that nothing here changes; needs `mutmut` (the developer
-extras), and some minutes a module.
+Each surviving mutant must be listed in `mutation_explained.toml`, with the changed line and the
+reason why no test can detect it (most are equivalent code). Exits with code 1 if one is not listed.
+It works in a copy of the tree, needs `mutmut` (the developer extras), and takes some minutes per
+module.
 """
 
 import os
@@ -40,7 +40,7 @@ class Survivor(NamedTuple):
 
 
 def main(arguments: list[str]) -> int:
-    """Mutate, compare with what is explained, and say what is left."""
+    """Run the mutants, and print the survivors that have no explanation."""
     modules = arguments or list(MODULES)
     explained = tomllib.loads((ROOT / "tests/mutation/explained.toml").read_text("utf-8"))
     reasons = {

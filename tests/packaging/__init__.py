@@ -1,1 +1,1 @@
-"""What an installation puts into an environment, next to the files of its user."""
+"""Tests of the installed packages, beside a user's own files."""

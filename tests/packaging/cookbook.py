@@ -31,18 +31,18 @@ def free_base_port() -> int:
 
 
 async def run(recipes: list[tuple[str, str]]) -> int:
-    """Run all recipes in one session; return how many printed something else than the page."""
+    """Run all recipes in one session. Return how many printed output that differs from the page."""
     names: dict[str, object] = {}
     wrong = 0
     for source, expected in recipes:
         code = compile(source, "cookbook.md", "exec", ast.PyCF_ALLOW_TOP_LEVEL_AWAIT)
-        with redirect_stdout(io.StringIO()) as said:
+        with redirect_stdout(io.StringIO()) as output:
             waiting = eval(code, names)  # noqa: S307 - our own page
             if waiting is not None:
                 await waiting
-        if said.getvalue() != expected:
+        if output.getvalue() != expected:
             wrong += 1
-            print(f"{source}\nprinted {said.getvalue()!r}, not {expected!r}\n", file=sys.stderr)
+            print(f"{source}\nprinted {output.getvalue()!r}, not {expected!r}\n", file=sys.stderr)
     return wrong
 
 

@@ -43,27 +43,29 @@ def parameter(one: Any, choices: Iterable[str]) -> dict[str, Any]:
 
     It may accept some of `choices` that its help no longer shows.
     """
-    told: dict[str, Any] = {"takes": "nothing" if getattr(one, "is_flag", False) else one.type.name}
+    description: dict[str, Any] = {
+        "takes": "nothing" if getattr(one, "is_flag", False) else one.type.name
+    }
     if isinstance(one, click.Option):
-        told["options"] = [*one.opts, *one.secondary_opts]
+        description["options"] = [*one.opts, *one.secondary_opts]
         if one.multiple:
-            told["many"] = True
+            description["many"] = True
     else:
-        told["argument"] = one.name
+        description["argument"] = one.name
     if isinstance(one.type, click.Choice):
-        told["choices"] = [str(choice) for choice in one.type.choices]
-        told["choices"] += [
-            word for word in choices if word not in told["choices"] and takes(one, word)
+        description["choices"] = [str(choice) for choice in one.type.choices]
+        description["choices"] += [
+            word for word in choices if word not in description["choices"] and takes(one, word)
         ]
     if one.nargs != 1:
-        told["count"] = one.nargs
+        description["count"] = one.nargs
     if one.required:
-        told["required"] = True
+        description["required"] = True
     if isinstance(one.default, str | int | float | bool) and one.default is not False:
-        told["default"] = str(one.default)
+        description["default"] = str(one.default)
     if one.envvar:
-        told["variable"] = one.envvar
-    return told
+        description["variable"] = one.envvar
+    return description
 
 
 def takes(one: Any, word: str) -> bool:

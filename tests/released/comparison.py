@@ -15,9 +15,9 @@ _NAME = re.compile(r"'[^']*'|\w+(?:\.\w+)?")
 
 
 def state(expected: Any, found: Any, at: str = "") -> Iterator[str]:
-    """Compare what data says: each thing that was there is there, with the same value.
+    """Check that every expected value is still present and equal.
 
-    Where an empty object was expected anything may be.
+    An expected empty object matches anything.
     """
     if expected == {}:
         return
@@ -35,16 +35,16 @@ def state(expected: Any, found: Any, at: str = "") -> Iterator[str]:
         yield f"{at} was {expected!r}, now {found!r}"
 
 
-def in_first_names(told: Any, names: dict[str, str]) -> Any:
-    """Return a description in which whatever has several names goes by one of them."""
-    if isinstance(told, dict):
-        return {name: in_first_names(one, names) for name, one in told.items()}
-    if isinstance(told, list):
-        return [in_first_names(one, names) for one in told]
+def in_first_names(description: Any, names: dict[str, str]) -> Any:
+    """Return a description in which every alias is replaced by its canonical name."""
+    if isinstance(description, dict):
+        return {name: in_first_names(one, names) for name, one in description.items()}
+    if isinstance(description, list):
+        return [in_first_names(one, names) for one in description]
     return (
-        _NAME.sub(lambda found: names.get(found[0], found[0]), told)
-        if isinstance(told, str)
-        else told
+        _NAME.sub(lambda found: names.get(found[0], found[0]), description)
+        if isinstance(description, str)
+        else description
     )
 
 
@@ -87,7 +87,7 @@ def thing(old: Any, new: Any, at: str) -> Iterator[str]:
 
 
 def has_grown(old: Any, new: Any, at: str) -> bool:
-    """Return whether there is only more now: a longer list, a larger count, a later version."""
+    """Return whether a value has only grown: a longer list, a larger count, a later version."""
     if not isinstance(old, str) or not isinstance(new, str):
         return False
     if old.startswith("("):
@@ -121,7 +121,7 @@ def kind(old: dict[str, Any], new: dict[str, Any], at: str) -> Iterator[str]:
 
 
 def called(old: dict[str, Any], new: dict[str, Any], at: str) -> Iterator[str]:
-    """Compare signatures: every call that was right still is, and means the same."""
+    """Compare signatures: every call that was valid is still valid, with the same meaning."""
     if "parameters" not in new:
         yield f"{at} can no longer be called"
         return

@@ -31,11 +31,11 @@ def metrics_in(page: str, found: dict[str, Any]) -> None:
                 found[sample[1]]["labels"][label] = True
 
 
-def names_in(told: Any) -> Any:
+def names_in(value: Any) -> Any:
     """Return an object's names without its values, and without names that are numbers or codes."""
-    if not isinstance(told, dict):
+    if not isinstance(value, dict):
         return True
-    return {name: names_in(one) for name, one in told.items() if re.fullmatch(r"[a-z_]+", name)}
+    return {name: names_in(one) for name, one in value.items() if re.fullmatch(r"[a-z_]+", name)}
 
 
 def served(data: Path) -> dict[str, Any]:

@@ -135,7 +135,7 @@ class Cluster:
         self.up(*words)
 
     def up(self, *words: str) -> dict[str, Any]:
-        """Start what is stopped, and return what `up --json` says."""
+        """Start the stopped nodes, and return the output of `up --json`."""
         started = self.ask("up", "--detach", *words)
         assert isinstance(started, dict)
         return started
@@ -157,7 +157,7 @@ class Cluster:
 
 
 def replayed(installed: Installed, *folders: Path) -> list[dict[str, Any]]:
-    """Return what an offline replay of nodes' folders says. Raises BrokenError for a finding."""
+    """Return the results of replaying node folders offline. Raises BrokenError for a finding."""
     report = json.loads(installed.quorumbook("verify", *folders, "--json", codes=(0, 1)))
     if not report["ok"]:
         findings = [*report["findings"], *((report["agreement"] or {}).get("findings", ()))]

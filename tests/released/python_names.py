@@ -114,17 +114,19 @@ def described(value: Any) -> Any:
 
 
 def class_surface(kind: type) -> dict[str, Any]:
-    """Describe a class: what it is a kind of, how it is made, and all that it has."""
+    """Describe a class: its bases, its constructor and its members."""
     bases = [one for one in kind.__mro__[1:-1] if not one.__name__.startswith("_")]
-    told: dict[str, Any] = {"bases": [one.__name__ for one in bases]}
+    description: dict[str, Any] = {"bases": [one.__name__ for one in bases]}
     if issubclass(kind, Enum):
-        told["members"] = {name: plain(member.value) for name, member in kind.__members__.items()}
-        return told
+        description["members"] = {
+            name: plain(member.value) for name, member in kind.__members__.items()
+        }
+        return description
     fields = getattr(kind, "_fields", None) or getattr(kind, "__struct_fields__", None)
     if fields:
-        told["fields"] = list(fields)
+        description["fields"] = list(fields)
     with suppress(ValueError, TypeError):
-        told["made"] = signature(kind)
+        description["made"] = signature(kind)
     has: dict[str, Any] = {}
     foreign = [set(dir(one)) for one in bases if one.__module__.partition(".")[0] not in _OURS]
     for name in sorted(set(dir(kind)).difference(*foreign)):
@@ -137,8 +139,8 @@ def class_surface(kind: type) -> dict[str, Any]:
             has[name] = plain(member) if isinstance(member, _PLAIN) else _ATTRIBUTE
     has.update({name: _ATTRIBUTE for name in sorted(set_at_first(kind)) if name not in has})
     if has:
-        told["has"] = has
-    return told
+        description["has"] = has
+    return description
 
 
 def set_at_first(kind: type) -> set[str]:
@@ -146,7 +148,7 @@ def set_at_first(kind: type) -> set[str]:
     names = set(getattr(kind, "__dataclass_fields__", ()))
     constructors: list[Any] = [vars(one).get("__init__") for one in kind.__mro__]
     for made in constructors:
-        with suppress(OSError, TypeError):  # Of what is not written in Python, or by nobody.
+        with suppress(OSError, TypeError):  # Built-in and generated classes have no source.
             for node in ast.walk(ast.parse(dedent(inspect.getsource(made)))):
                 match node:
                     case ast.Attribute(value=ast.Name(id="self"), attr=name, ctx=ast.Store()):
@@ -164,17 +166,17 @@ def signature(made: Any) -> dict[str, Any]:
         if one.default is not one.empty:
             row.append(plain(one.default))
         parameters.append(row)
-    told: dict[str, Any] = {"parameters": parameters}
+    description: dict[str, Any] = {"parameters": parameters}
     if not inspect.isclass(made):
-        told["returns"] = annotation(getattr(made, "__annotations__", {}).get("return"))
+        description["returns"] = annotation(getattr(made, "__annotations__", {}).get("return"))
         if inspect.iscoroutinefunction(made):
-            told["awaited"] = True
-    return told
+            description["awaited"] = True
+    return description
 
 
-def annotation(said: Any) -> str:
+def annotation(hint: Any) -> str:
     """Return an annotation as text, without the modules that its names come from."""
-    text = said if isinstance(said, str) else inspect.formatannotation(said)
+    text = hint if isinstance(hint, str) else inspect.formatannotation(hint)
     return re.sub(r"\b\w+\.", "", text).replace("'", "").replace('"', "")
 
 

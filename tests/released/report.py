@@ -1,4 +1,4 @@
-"""Says of each promise of a release whether it is kept, as soon as that is known."""
+"""Prints the result of each compatibility check as soon as it is known."""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 

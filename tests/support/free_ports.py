@@ -1,4 +1,4 @@
-"""Ports for replicas that are no whole node."""
+"""Free ports for replicas that run outside a full node."""
 
 from itertools import islice
 
@@ -6,5 +6,5 @@ from quorumbook.cluster.load.demonstration import cluster_ports, free_base_port
 
 
 def free_ports(count: int) -> list[int]:
-    """Return ports that nobody listens on now, nor is given while this process lives."""
+    """Return unused ports, which stay reserved until this process exits."""
     return list(islice(cluster_ports(free_base_port()), count))

@@ -35,7 +35,7 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_setup() -> Iterator[None]:
-    """Count what a test's fixtures do as its own."""
+    """Attribute the processes and sockets of fixtures to the test that uses them."""
     _seen.clear()
     yield
 

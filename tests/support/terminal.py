@@ -19,14 +19,14 @@ SETTLE_SECONDS = 30.0
 
 
 class Terminal:
-    """Types commands for one cluster; every answer is the JSON that a program would get."""
+    """Runs CLI commands for one cluster, and returns their JSON output."""
 
     def __init__(self, data: Path) -> None:
         """Work on the cluster in `data`."""
         self.data = data
 
     def __call__(self, *words: str, code: int = 0) -> Any:
-        """Run a command with --json, check its exit code, and return what it says."""
+        """Run a command with --json, check its exit code, and return the parsed output."""
         result = CliRunner().invoke(app, [*words, "--data", str(self.data), "--json"])
         assert result.exit_code == code, (words, result.output)
         lines = result.stdout.strip().splitlines()
@@ -42,7 +42,7 @@ class Terminal:
 def running_cluster(
     data: Path, settings: str = "", rules: int = NEWEST_RULES
 ) -> Iterator[Terminal]:
-    """Start a new cluster of three in `data`, each with these settings more; end it at last."""
+    """Run a new cluster of three in `data`, with extra settings for each node."""
     terminal = Terminal(data)
     deployment = create_deployment(data, Plan(3, free_base_port(), "dev", rules=rules))
     for member in deployment.members:

@@ -1,4 +1,4 @@
-"""Owners' wallets, as tests have them: keys of the chain that say something about session keys."""
+"""Deterministic test wallets that sign key registrations."""
 
 from coincurve import PrivateKey
 
@@ -27,5 +27,5 @@ class Wallet:
         expiry_ns: int = LATER_NS,
     ) -> bytes:
         """Return a signed REGISTER, as request 7."""
-        said = Registration(domain, self.address, public_key, right, expiry_ns, nonce)
-        return encode_register(7, said.said(), sign(self.key, said.digest()))
+        registration = Registration(domain, self.address, public_key, right, expiry_ns, nonce)
+        return encode_register(7, registration.said(), sign(self.key, registration.digest()))

@@ -19,9 +19,9 @@ HOST = "127.0.0.1"
 def write_certificates(
     folder: Path, signer: Signer, node: int, *, believed: Signer | None = None, days: int = 365
 ) -> Path:
-    """Write what node `node` needs into its data `folder`, signed by `signer`; return the folder.
+    """Write a node's certificates, signed by `signer`, into `folder`, and return the folder.
 
-    It believes `believed`, or `signer`.
+    The node trusts the authority `believed`, which defaults to `signer`.
     """
     tls = folder / FOLDER
     tls.mkdir(parents=True, exist_ok=True)

@@ -62,7 +62,7 @@ def open_store(directory: Path) -> SnapshotStore:
 
 
 def commit_next(store: SnapshotStore) -> int:
-    """Commit the snapshot behind the latest one and return its index."""
+    """Commit the next snapshot, and return its index."""
     latest = store.latest()
     index = 1 if latest is None else latest.index + 1
     store.commit(changes(index), meta_for(index))

@@ -1,7 +1,4 @@
-"""A few nodes' data directories, made as nodes make them.
-
-One log, snapshots at some of its indexes.
-"""
+"""Builds node data directories from one log, with snapshots at chosen indexes."""
 
 import random
 from dataclasses import dataclass, field
@@ -25,7 +22,7 @@ REGULAR = b"\x00"
 
 @dataclass
 class Log:
-    """Entries as Raft stores them, and every reply that applying them came to."""
+    """Raft log entries, and the replies from applying them."""
 
     entries: list[tuple[bytes, int, int]] = field(default_factory=list)
     replies: list[bytes] = field(default_factory=list)
@@ -131,7 +128,7 @@ def write_node(
 
 
 def write_snapshot(root: Path, entries: list[tuple[bytes, int, int]]) -> SnapshotMeta:
-    """Commit, in two checkpoints, the snapshot that these entries come to."""
+    """Commit, in two checkpoints, the state that results from these entries."""
     store = SnapshotStore(
         root, genesis_hash=genesis_hash(GENESIS), probe=lambda path: inspect(path, _no_digests)
     )

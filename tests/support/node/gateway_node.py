@@ -1,4 +1,4 @@
-"""A node behind real sockets, and what its clients say to it, for tests of the gateway."""
+"""Helpers for gateway tests: a node on real sockets, and common client requests."""
 
 import asyncio
 import struct
@@ -84,7 +84,7 @@ async def wait_until(condition: Callable[[], bool]) -> None:
 
 
 async def largest_increase(count: Callable[[], int], whole: int) -> int:
-    """Return the largest increase of `count` in one step of the loop, until it is `whole`."""
+    """Return the largest increase of `count` in one loop iteration, until it reaches `whole`."""
     before, most = 0, 0
     while before < whole:
         await asyncio.sleep(0)

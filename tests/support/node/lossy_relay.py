@@ -1,4 +1,4 @@
-"""A relay between clients and a node that loses some of what the node says."""
+"""A relay between clients and a node that drops selected frames from the node."""
 
 import asyncio
 from collections.abc import AsyncIterator, Callable
@@ -9,9 +9,9 @@ CHUNK = 65_536
 
 
 class LossyRelay:
-    """Passes whole frames on, but those that `loses` says yes to.
+    """Forwards frames, except those for which `loses` returns true.
 
-    A client logs in through it as ever: nothing in the frames says where they come from.
+    Logins work through it, because frames do not contain network addresses.
     """
 
     def __init__(self, node_port: int) -> None:
@@ -24,7 +24,7 @@ class LossyRelay:
         self._serving: set[asyncio.Task[Any]] = set()
 
     async def serve(self, client: asyncio.StreamReader, to_client: asyncio.StreamWriter) -> None:
-        """Connect a client to the node, until one of them goes."""
+        """Relay between a client and the node until one of them disconnects."""
         task = asyncio.current_task()
         assert task is not None
         self._serving.add(task)
@@ -42,7 +42,7 @@ class LossyRelay:
             await asyncio.gather(writer.wait_closed(), return_exceptions=True)
 
     async def end(self) -> None:
-        """Return when all clients have gone, as they must, and their connections are closed."""
+        """Wait until all clients have disconnected and their connections are closed."""
         await asyncio.gather(*self._serving)
 
     async def _sift(self, node: asyncio.StreamReader, to_client: asyncio.StreamWriter) -> None:

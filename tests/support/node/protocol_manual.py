@@ -27,7 +27,7 @@ class Section(NamedTuple):
 
     @property
     def is_event(self) -> bool:
-        """Tell whether it begins with the header of events, which its table leaves out."""
+        """Whether the layout starts with the event header, which its table omits."""
         return self.type is not None and 160 <= self.type < 256
 
 

@@ -1,8 +1,8 @@
 """Test vectors of the protocol: `python -m tests.support.node.protocol_vectors`.
 
-Writes docs/protocol-vectors.json. The frames are real ones: what is said and answered while the
-rule book is played, of each layout the one with the most in it. The fields beside them are read by
-the tables of docs/protocol.md, not by our code.
+Writes docs/protocol-vectors.json. The frames come from running the scenarios. For each layout, the
+frame with the most non-zero fields is used. Their fields are decoded with the tables of
+docs/protocol.md, not with our code.
 """
 
 import json
@@ -125,12 +125,12 @@ def vector(layout: Section, header: Section, data: bytes) -> Vector:
 
 
 def _fullness(layout: Section, data: bytes) -> int:
-    """Return in how many fields something other than 0 stands."""
+    """Return the number of non-zero fields."""
     return sum(any(data[row.offset : row.offset + 8]) for row in layout.rows) if data else -1
 
 
 def found(full: set[str]) -> Iterator[tuple[str, bytes]]:
-    """Yield frames and records with the names of their layouts; those in `full` are not wanted."""
+    """Yield frames and records with their layout names, except for the layouts in `full`."""
     yield from session_layer()
     for scenario in scenarios():
         transcript = Transcript()
@@ -141,7 +141,7 @@ def found(full: set[str]) -> Iterator[tuple[str, bytes]]:
 
 
 def frames(transcript: Transcript) -> Iterator[tuple[str, bytes]]:
-    """Yield all that was said in a scenario, and all that it came to."""
+    """Yield the commands of a scenario, with their replies and events."""
     driver = transcript.driver
     venue = Venue(driver.genesis)
     for index, group in driver.log:
@@ -151,15 +151,15 @@ def frames(transcript: Transcript) -> Iterator[tuple[str, bytes]]:
             yield "REPLY", frame
         for frame in split_frames(venue.events):
             yield EventType(frame[4]).name, frame
-        for (name, frame), answer in zip(said(group), answers, strict=True):
+        for (name, frame), answer in zip(commands_in(group), answers, strict=True):
             if struct.unpack_from("<i", answer, REPLY_CODE) == (Code.OK,):
                 yield name, frame
                 if name == "QUOTE":
                     yield "LEG record", frame[QUOTE_LEG:][:LEG_SIZE]
 
 
-def said(group: bytes) -> Iterator[tuple[str, bytes]]:
-    """Yield the commands in a log entry, without the sessions before them."""
+def commands_in(group: bytes) -> Iterator[tuple[str, bytes]]:
+    """Yield the commands in a log entry, without their session prefixes."""
     names = {int(kind): kind.name for kind in CommandType}
     offset = GROUP_HEADER
     while offset < len(group):

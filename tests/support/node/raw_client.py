@@ -1,4 +1,4 @@
-"""A client that sends exactly the bytes it is told to, for tests of what a node does with them."""
+"""A client that sends raw bytes, to test how a node handles them."""
 
 import asyncio
 import ssl
@@ -18,7 +18,7 @@ READ = messages.READ
 
 @dataclass(frozen=True)
 class Refused:
-    """What a REFUSED says."""
+    """The fields of a REFUSED message."""
 
     reason: int
     closing: bool
@@ -163,7 +163,7 @@ class RawClient:
 
 @dataclass(frozen=True)
 class Reply:
-    """What a reply frame says."""
+    """The fields of a reply frame."""
 
     session: int
     code: int

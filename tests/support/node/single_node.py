@@ -1,9 +1,7 @@
-"""A node without consensus, for tests of sockets.
+"""A node without consensus, for socket tests.
 
-The real venue and gateway, and a log that commits at once.
-
-It does what the composition root does, in the same order, and can be told to lose leadership or to
-stop committing.
+It has the real venue and gateway, wired in the same order as in the runtime, and a log that commits
+at once. A test can make it lose leadership or pause commits.
 """
 
 import asyncio
@@ -49,13 +47,13 @@ class History:
             self.oldest_index = self.groups[0][0]
 
     def since(self, index: int) -> Iterator[tuple[int, bytes]]:
-        """Yield the groups behind `index`."""
+        """Yield the events of the log entries after `index`."""
         assert index + 1 >= self.oldest_index
         return iter([group for group in self.groups if group[0] > index])
 
 
 class SingleNode:
-    """One node that leads itself."""
+    """One node that is its own leader."""
 
     def __init__(
         self,
@@ -102,12 +100,12 @@ class SingleNode:
         self.notes.append((event, facts))
 
     def audited(self, event: str, fact: str) -> list[Any]:
-        """Return one fact of each audited event of this name."""
+        """Return the field `fact` of each audit line with this event name."""
         return [facts[fact] for name, facts in self.notes if name == event]
 
     @property
     def ready(self) -> bool:
-        """Lead and be ready at once."""
+        """Whether it is the leader. A leader is ready at once."""
         return self.is_leader
 
     def without_rules(self, version: int) -> int:
@@ -126,7 +124,7 @@ class SingleNode:
         return self.venue.log_index
 
     def request_proposal(self) -> None:
-        """Commit what waits in the next step of the loop."""
+        """Commit the queued commands in the next loop iteration."""
         if not self._driving:
             self._driving = True
             asyncio.get_running_loop().call_soon(self._drive)
@@ -146,11 +144,11 @@ class SingleNode:
             return
         while (taken := self.gateway.take(1 << 20)) is not None:
             self.commit(*taken)
-        while self.venue.work_pending:  # As a leader does, whose groups may be empty.
+        while self.venue.work_pending:  # Like a leader, commit empty entries for pending jobs.
             self.commit([], 0)
 
     def commit(self, records: list[bytes], count: int) -> None:
-        """Apply one group here and at the peers, and publish what came of it."""
+        """Apply one log entry here and on the peers, and publish its replies and events."""
         body = b"".join(records)
         index = self.venue.log_index + 1
         stamp = max(self.venue.stamp_ns + 1_000, self.begins_ns)
@@ -160,10 +158,7 @@ class SingleNode:
             node.apply(index, header + body)
 
     def apply(self, index: int, group: bytes) -> None:
-        """Apply a committed group and publish what came of it.
-
-        Without a step of the loop in between.
-        """
+        """Apply a committed entry and publish its results, without yielding to the loop."""
         self.venue.apply(index, group)
         self.history.append(index, self.venue.events)
         self.gateway.publish(self.venue.replies, self.venue.events)
@@ -220,7 +215,7 @@ async def three_nodes(**options: object) -> AsyncIterator[list[SingleNode]]:
 
 
 def set_leader(nodes: list[SingleNode], leader: SingleNode) -> None:
-    """Have `leader` lead and the others follow."""
+    """Make `leader` the leader, and the other nodes its followers."""
     for node in nodes:
         if node is not leader:
             node.lose_leadership(leader.address())

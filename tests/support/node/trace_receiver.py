@@ -10,7 +10,7 @@ from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTrace
 
 
 class ReceivedSpan(NamedTuple):
-    """What the receiver was told of a span, and of the process that it came from."""
+    """A received span, with the resource attributes of its process."""
 
     name: str
     trace_id: bytes
