@@ -44,7 +44,7 @@ class Orders(NamedTuple):
     keys: tuple[bytes, bytes] = (OPERATOR_KEY, OPERATOR_KEY)
     terms: dict[str, int] | None = None
     markets: int = 1
-    """So many are taken in turn."""
+    """The number of markets that are used in turn."""
 
 
 def plain(_: Stage) -> Orders:

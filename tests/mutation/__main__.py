@@ -27,7 +27,7 @@ TESTS = (
     "tests/node/engine/properties/test_reference_model.py",
 )
 NOTICED = frozenset({"killed", "timeout"})
-"""What mutmut says of a mutant that made a test fail, or run for ever."""
+"""The statuses that mutmut gives a mutant that made a test fail or time out."""
 COPIED = ("node", "client", "cluster", "config", "chaos", "contracts", "tests", "docs")
 
 

@@ -179,7 +179,7 @@ async def test_evicted_tls_connection_is_closed_without_waiting_for_the_client(
     RawClient.tls = client_context(TRUSTED_CAS)
     clients = [await RawClient.connect(node.port) for _ in range(3)]
     for client in clients[1:]:
-        client.writer.transport.pause_reading()  # type: ignore[attr-defined]  # So no goodbye.
+        client.writer.transport.pause_reading()  # type: ignore[attr-defined]  # No TLS close.
     for _ in range(3):
         await RawClient.connect(node.port)
 
