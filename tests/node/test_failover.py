@@ -24,6 +24,8 @@ from quorumbook.node.audit.verify import verify
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.commands import PLACE
 
+pytestmark = pytest.mark.integration
+
 ROUNDS = int(os.environ.get("FAILOVER_ROUNDS", "3"))
 SLICE_ROWS = 500
 WINDOW = 256

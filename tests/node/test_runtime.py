@@ -379,6 +379,7 @@ def test_depth_query_returns_one_record_per_price_level(venue: Venue) -> None:
     assert (answer.record_size, answer.record_count) == (records.LEVEL_SIZE, 1)
 
 
+@pytest.mark.integration
 def test_exception_in_apply_exits_with_70(tmp_path: Path) -> None:
     program = (
         "from tests.node.test_runtime import *; from pathlib import Path;"
@@ -396,6 +397,7 @@ def test_exception_in_apply_exits_with_70(tmp_path: Path) -> None:
     assert "went on" not in done.stdout
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize(
     ("raised", "code", "logged_event"),
     [("AssertionError('us')", 70, "assertion_failed"), ("OSError('them')", 0, "loop_error")],

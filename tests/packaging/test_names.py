@@ -60,6 +60,7 @@ def run(site: Path, folder: Path, *words: str) -> str:
     return done.stdout
 
 
+@pytest.mark.integration
 def test_user_modules_named_like_our_packages_do_not_conflict(site: Path, tmp_path: Path) -> None:
     another = site / "config.py"
     another.touch()
@@ -86,6 +87,7 @@ def test_renamed_classes_and_methods_keep_their_old_names() -> None:
     assert BlockingAccounts.stop is BlockingAccounts.activate_kill_switch
 
 
+@pytest.mark.integration
 def test_old_import_paths_give_the_same_classes(site: Path, tmp_path: Path) -> None:
     program = """\
 import quorumbook
@@ -124,6 +126,7 @@ def test_public_names_match_between_type_checking_and_runtime() -> None:
         assert getattr(quorumbook, name) is getattr(import_module(str(module)), name)
 
 
+@pytest.mark.integration
 def test_importing_the_node_does_not_import_the_client() -> None:
     program = """\
 import sys

@@ -1,14 +1,14 @@
 """The pytest option `--quick`: only tests that need no process, socket or chain."""
 
-import sys
+import socket
+import subprocess
 from collections.abc import Iterator
 from pathlib import Path
-from typing import Final
+from typing import Any, Final
 
 import pytest
 
 _MARKERS: Final = ("integration", "slow", "soak")
-_AUDIT_EVENTS: Final = frozenset({"subprocess.Popen", "os.fork", "socket.bind", "socket.connect"})
 _seen: set[str] = set()
 
 
@@ -21,7 +21,19 @@ def pytest_configure(config: pytest.Config) -> None:
     """Deselect the marked tests, and record what the others start or open."""
     if config.getoption("quick"):
         config.option.markexpr = " and ".join(f"not {name}" for name in _MARKERS)
-        sys.addaudithook(lambda event, _: _seen.add(event) if event in _AUDIT_EVENTS else None)
+        _record_calls(subprocess.Popen, "__init__")
+        _record_calls(socket.socket, "bind")
+        _record_calls(socket.socket, "connect")
+
+
+def _record_calls(owner: type, name: str) -> None:
+    method = getattr(owner, name)
+
+    def recording(*arguments: Any, **options: Any) -> Any:
+        _seen.add(f"{owner.__name__}.{name}")
+        return method(*arguments, **options)
+
+    setattr(owner, name, recording)
 
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:

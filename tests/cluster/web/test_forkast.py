@@ -12,6 +12,8 @@ from tests.cluster.web.conftest import Venue
 from tests.support.terminal import settle
 from tests.support.web.browser import Answer, Browser, Wallet
 
+pytestmark = pytest.mark.integration
+
 ZERO = "0x" + "00" * 20
 
 

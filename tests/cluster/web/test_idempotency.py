@@ -18,6 +18,8 @@ from tests.cluster.web.test_forkast import Program
 from tests.support.terminal import settle
 from tests.support.web.browser import Browser
 
+pytestmark = pytest.mark.integration
+
 ORDER = {"side": "buy", "outcome": "no", "price": "0.4", "shares": "10"}
 CLOSED_ORDERS = 300
 """More closed orders than the exchange keeps client order IDs for."""

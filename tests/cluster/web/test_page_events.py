@@ -17,6 +17,8 @@ from tests.cluster.web.test_operator_page import type_in
 from tests.cluster.web.test_page import Visitor, chromium, offer, visitor
 from tests.support.terminal import settle
 
+pytestmark = pytest.mark.integration
+
 __all__ = ["chromium", "visitor"]
 PHONE: Final = 390
 HAS_LINE: Final = """() => {

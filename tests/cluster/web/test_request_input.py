@@ -13,6 +13,8 @@ from quorumbook.cluster.web.http.operations import Access
 from tests.cluster.web.conftest import Venue
 from tests.support.web.browser import Browser
 
+pytestmark = pytest.mark.integration
+
 WRITES = [one for one in OPERATIONS if one.method != "GET" and one.access is not Access.OPERATOR]
 DEEP = b"[" * 20_000 + b"]" * 20_000
 

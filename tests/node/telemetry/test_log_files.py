@@ -35,6 +35,7 @@ uvloop.run(wait())
 """
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("number", [signal.SIGHUP, signal.SIGUSR1])
 def test_signal_after_a_rename_reopens_the_log(tmp_path: Path, number: int) -> None:
     """This is how logrotate rotates a log."""
@@ -60,6 +61,7 @@ def test_signal_after_a_rename_reopens_the_log(tmp_path: Path, number: int) -> N
     assert (tmp_path / "node.jsonl-20261221").read_bytes() == b""
 
 
+@pytest.mark.integration
 def test_log_can_be_a_symlink_to_stdout(tmp_path: Path) -> None:
     """Container images use such a link to show the log in `docker logs`."""
     (tmp_path / LOG_FILE).symlink_to("/dev/stdout")

@@ -66,6 +66,7 @@ class Deployed(ThreeReplicas):
         return await super().start(node, tls=found.peers, cluster_keys=keys, **options)
 
 
+@pytest.mark.integration
 def test_restarted_node_reconnects_after_every_rotation_step(
     tmp_path: Path, deployment: Deployment
 ) -> None:

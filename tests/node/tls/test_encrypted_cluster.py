@@ -5,6 +5,7 @@ import os
 import signal
 from pathlib import Path
 
+import pytest
 from click.testing import CliRunner
 
 from quorumbook.client import Client, SyncClient
@@ -14,6 +15,8 @@ from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.local.processes import await_leader, await_stopped, stop_all
 from quorumbook.cluster.local.status import fetch
 from tests.support.chaos.processes import await_true
+
+pytestmark = pytest.mark.integration
 
 
 def test_tls_client_keeps_working_through_authority_rotation_and_failover(tmp_path: Path) -> None:
