@@ -1,11 +1,14 @@
 """Alerts of a running cluster pass through Prometheus and Alertmanager to their receivers."""
 
 from collections.abc import Iterator
+from contextlib import closing
+from http.client import HTTPConnection
 from pathlib import Path
 
 import pytest
 
 from quorumbook.cluster.local.status import fetch
+from quorumbook.cluster.web.settings import load_settings
 from tests.cluster.monitoring.test_dashboards import queries
 from tests.support.monitoring.alert_stack import Notice, alert_stack
 from tests.support.monitoring.exposition import (
@@ -34,8 +37,17 @@ def node_series(cluster: Terminal) -> list[Series]:
     return [one for page in pages for one in parse((page or b"").decode())]
 
 
+def web_series(cluster: Terminal) -> list[Series]:
+    """Start a web process, and return what it exposes."""
+    cluster("up", "--detach", "--web")
+    address = load_settings(cluster.data / "web-1" / "web.toml").own
+    with closing(HTTPConnection(address.host, address.port, timeout=30)) as connection:
+        connection.request("GET", "/metrics")
+        return parse(connection.getresponse().read().decode())
+
+
 def test_every_alert_rule_uses_metrics_that_exist(cluster: Terminal) -> None:
-    exposed = [*node_series(cluster), *settler_series(), *history_series()]
+    exposed = [*node_series(cluster), *settler_series(), *history_series(), *web_series(cluster)]
     missing = {rule.alert: unmatched(rule.expr, exposed) for rule in read_rules()}
 
     assert {alert: selectors for alert, selectors in missing.items() if selectors} == {}
