@@ -173,6 +173,12 @@ async def get_neg_risk(call: Call, query: TokenQuery) -> NegRisk:
     return NegRisk(neg_risk=False)
 
 
+@operations.get("/polymarket/neg-risk/{token}")
+async def get_neg_risk_by_path(call: Call) -> NegRisk:
+    """Get the same."""
+    return await get_neg_risk(call, TokenQuery(call.path["token"]))
+
+
 @operations.get("/polymarket/fee-rate")
 async def get_fee_rate(call: Call, query: TokenQuery) -> FeeRate:
     """Get what takers pay."""

@@ -241,6 +241,7 @@ def test_prices_of_several_tokens_can_be_named_in_the_query(example: Example) ->
     assert example.get("/midpoints?token_ids={big.yes}") == {yes: "0.5"}
     last = example.get("/last-trades-prices?token_ids={big.yes},{closed.yes}")
     assert last == [{"token_id": yes, "price": "0.5", "side": "SELL"}]
+    assert example.get("/neg-risk/{big.yes}") == {"neg_risk": False}
     assert example.get("/tick-size/{big.yes}") == example.get("/tick-size?token_id={big.yes}")
 
 
