@@ -2,6 +2,8 @@
 
 import os
 import pwd
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import NamedTuple
 
@@ -21,7 +23,8 @@ class FolderOwner(NamedTuple):
         return (
             f"{self.folder} belongs to {self.name}, who cannot run this installation "
             f"({error.strerror}: {error.filename}). As root it would leave files that {self.name} "
-            f"cannot open: use an installation that {self.name} can read"
+            f"cannot open: use an installation that {self.name} can read. If only root runs this "
+            "cluster, give its folder to root with `chown -R`"
         )
 
 
@@ -33,9 +36,13 @@ def other_owner(lock_file: Path) -> FolderOwner | None:
     folder = lock_file.parent
     if os.geteuid() != 0 or not folder.exists():
         return None
-    facts = folder.stat()
-    if facts.st_uid == 0 or (lock_file.exists() and lock_file.stat().st_uid == 0):
+    # Anybody can make a symbolic link to a file of root.
+    facts = folder.stat() if folder.stat().st_uid else folder.lstat()
+    if facts.st_uid == 0:
         return None
+    with suppress(FileNotFoundError):
+        if lock_file.lstat().st_uid == 0 and folder.stat().st_uid != 0:
+            return None
     user, group = facts.st_uid, facts.st_gid
     try:
         entry = pwd.getpwuid(user)
@@ -43,3 +50,24 @@ def other_owner(lock_file: Path) -> FolderOwner | None:
         return FolderOwner(folder, user, group, f"user {user}", str(folder), [])
     groups = os.getgrouplist(entry.pw_name, entry.pw_gid)
     return FolderOwner(folder, user, entry.pw_gid, entry.pw_name, entry.pw_dir, groups)
+
+
+@contextmanager
+def acting_as(owner: FolderOwner | None) -> Iterator[None]:
+    """Open files with the owner's rights, so that a symbolic link leads to no file of root.
+
+    It changes the rights of all threads: keep the block short.
+    """
+    if owner is None:
+        yield
+        return
+    group, groups = os.getegid(), os.getgroups()
+    os.setgroups(owner.groups)
+    try:
+        os.setegid(owner.group)
+        os.seteuid(owner.user)
+        yield
+    finally:
+        os.seteuid(0)
+        os.setegid(group)
+        os.setgroups(groups)

@@ -158,17 +158,25 @@ class SqliteDatabase(Database):
         """Lock a file beside the database, which the system unlocks when the process ends."""
         with self._file_errors_named():
             path = self._path.with_name(f"{self._path.name}.{name}")
-            lock = os.open(path, os.O_CREAT | os.O_RDWR | os.O_CLOEXEC, 0o600)
+            lock = self._open_lock(path)
             try:
-                if os.geteuid() == 0:  # Or the user of the service could not open it afterwards.
-                    owner = self._path.stat()
-                    with suppress(PermissionError):
-                        os.fchown(lock, owner.st_uid, owner.st_gid)
                 fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
             except BlockingIOError:
                 os.close(lock)
                 return None
             return _FileClaim(lock)
+
+    def _open_lock(self, path: Path) -> int:
+        """Open a lock file. One that root creates goes to the owner of the database."""
+        owner = self._path.stat()
+        try:
+            lock = os.open(path, os.O_CREAT | os.O_EXCL | os.O_RDWR | os.O_CLOEXEC, 0o600)
+        except FileExistsError:  # It keeps its owner: it may be a link to another file.
+            return os.open(path, os.O_RDWR | os.O_CLOEXEC)
+        if os.geteuid() == 0:
+            with suppress(PermissionError):
+                os.fchown(lock, owner.st_uid, owner.st_gid)
+        return lock
 
     def check_writable(self, prefix: str = "") -> None:  # noqa: ARG002 - tables have no owners
         """Raise UnsuitableDatabaseError for a file that is read-only, or is no database."""

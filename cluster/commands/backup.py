@@ -11,6 +11,7 @@ from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
 from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.local.folder_lock import locked
+from quorumbook.cluster.local.ownership import keep_owner
 from quorumbook.cluster.output.progress import Progress
 
 if TYPE_CHECKING:
@@ -94,6 +95,7 @@ def restore(backup: Path, target: Path) -> Result:
     """
     from quorumbook.node.audit.archive import restore_backup
 
+    keep_owner(target.parent if target.match("node-[1-9]") and not target.exists() else target)
     with damage_explained(), locked(target), Progress(quiet=True) as progress:
         progress(f"reading and copying {backup}")
         manifest = restore_backup(backup, target)

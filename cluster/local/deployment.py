@@ -21,6 +21,7 @@ from typing import Final
 from nacl.signing import SigningKey
 
 from quorumbook.cluster.local.folder_lock import locked
+from quorumbook.cluster.local.ownership import keep_owner_of_new_cluster
 from quorumbook.cluster.local.process_table import lock_holder
 from quorumbook.cluster.local.secret_files import create, sync_folder
 from quorumbook.cluster.output.failure import DeploymentError
@@ -214,6 +215,7 @@ def create_deployment(root: Path, plan: Plan) -> Deployment:
     members = _members(plan)
     try:
         with locked(root):
+            keep_owner_of_new_cluster(root)
             return _create(root, plan, members, limits)
     except OSError as error:
         raise DeploymentError(

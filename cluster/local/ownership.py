@@ -6,10 +6,15 @@ root's, because it may need root's keys and destinations.
 
 import os
 import stat
+import subprocess
+import sys
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Final
+
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.node.folder_owner import FolderOwner, other_owner
 
 _SIGNS: Final = ("node-[1-9]*", "settler-[1-9]*", "node.toml", "settler.toml", "web.toml")
 """A folder with one of these is that of a cluster or of one of its programs."""
@@ -20,15 +25,61 @@ _watched: "Final[dict[Path, dict[Path, os.stat_result]]]" = {}
 
 @contextmanager
 def owners_kept(paths: Iterable[Path]) -> Iterator[None]:
-    """Hand over what root creates meanwhile in the folders that `paths` are in, or name."""
+    """Hand over what root creates meanwhile in the clusters that `paths` are in, or name."""
     if os.geteuid() == 0:
-        for folder in {folder for path in paths for folder in _foreign_folders(path)}:
-            _watched[folder] = {path: facts for path, facts, _ in _entries(folder)}
+        for folder in {folder for path in paths for folder in _cluster_folders(path)}:
+            keep_owner(folder)
     try:
         yield
     finally:
         hand_over()
         _watched.clear()
+
+
+def keep_owner(folder: Path) -> None:
+    """Hand over what root creates in `folder` from now on, if another user runs programs there."""
+    with suppress(OSError):
+        if os.geteuid() == 0 and folder.resolve() not in _watched and _is_foreign(folder):
+            _watched[folder.resolve()] = {
+                path: facts for path, facts, _ in _entries(folder.resolve())
+            }
+
+
+def keep_owner_of_new_cluster(folder: Path) -> None:
+    """Give a new cluster to the owner of its empty folder, if that user can run it.
+
+    Otherwise it stays root's, as in a container with a folder of the host.
+    """
+    owner = other_owner(folder / "node.lock")
+    if owner is None:
+        return
+    words = [sys.executable, "-P", "-c", "import os, sys, quorumbook.node; os.chdir(sys.argv[1])"]
+    with suppress(OSError, subprocess.CalledProcessError):
+        subprocess.run(
+            [*words, folder.resolve()],
+            user=owner.user,
+            group=owner.group,
+            extra_groups=owner.groups,
+            capture_output=True,
+            check=True,
+        )
+        keep_owner(folder)
+
+
+@contextmanager
+def program_owner(lock_file: Path) -> Iterator[FolderOwner | None]:
+    """Return the user as whom root starts the program with this lock; None for no other user.
+
+    Raises DeploymentError if the block fails for lack of that user's rights.
+    """
+    hand_over()
+    owner = other_owner(lock_file)
+    try:
+        yield owner
+    except PermissionError as error:
+        if owner is None:
+            raise
+        raise DeploymentError(owner.cannot_run(error)) from error
 
 
 def hand_over() -> None:
@@ -54,14 +105,21 @@ def _give(name: str, parent: int, model: os.stat_result, old: Iterable[os.stat_r
         os.close(descriptor)
 
 
-def _foreign_folders(path: Path) -> list[Path]:
-    """Return the folder that `path` names, and those of a cluster above it, if others use them."""
+def _cluster_folders(path: Path) -> list[Path]:
+    """Return the folders of a cluster that `path` names or is in.
+
+    A folder that is only a destination does not count: its owner must not get root's backups.
+    """
     with suppress(OSError, ValueError, RuntimeError):  # Most words of a command are no paths.
         path = path.resolve()
-        ours = [one for one in path.parents[:2] if any(any(one.glob(sign)) for sign in _SIGNS)]
-        ours += [path.parent] if path.match("node-[1-9]") else []  # The target of a restore.
-        return [one for one in (path, *ours) if one.is_dir() and _is_foreign(one)]
+        return [one for one in (path, *path.parents[:2]) if _has_cluster(one)]
     return []
+
+
+def _has_cluster(folder: Path) -> bool:
+    """Return False for a folder such as /tmp, where anybody can leave a file with any name."""
+    is_shared = folder.is_dir() and folder.stat().st_mode & stat.S_ISVTX
+    return not is_shared and any(any(folder.glob(sign)) for sign in _SIGNS)
 
 
 def _is_foreign(folder: Path) -> bool:

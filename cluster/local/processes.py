@@ -13,7 +13,7 @@ from typing import Final, NamedTuple
 from quorumbook.cluster.local.addresses import addresses_in_use, is_free
 from quorumbook.cluster.local.deployment import CLUSTER_KEY, Deployment
 from quorumbook.cluster.local.folder_lock import locked
-from quorumbook.cluster.local.ownership import hand_over
+from quorumbook.cluster.local.ownership import program_owner
 from quorumbook.cluster.local.process_table import UnseenProcessError, signal_lock_holder
 from quorumbook.cluster.local.programs import Program
 from quorumbook.cluster.local.secret_files import make_folder
@@ -28,6 +28,7 @@ from quorumbook.cluster.local.status import (
 )
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError, reason_of
+from quorumbook.node.folder_owner import acting_as
 from quorumbook.node.tls.files import FOLDER
 
 __all__ = [
@@ -252,10 +253,11 @@ def spawn_node(
     ]
     if recover:
         command.append("--recover")
+    with program_owner(deployment.lock_file(number)) as owner, acting_as(owner):
+        errors = _stderr_file(deployment, number).open("ab")
     # Signals are delayed between the start and its record; otherwise an unknown process could
     # remain.
-    with _stderr_file(deployment, number).open("ab") as errors, postponed():
-        hand_over()  # A node that root starts runs as the owner of its folder.
+    with errors, postponed():
         process = subprocess.Popen(
             command,
             stdin=subprocess.DEVNULL,

@@ -9,12 +9,12 @@ import os
 import signal
 import subprocess
 import time
-from collections.abc import Container, Iterable, Iterator, Mapping
-from contextlib import contextmanager
+from collections.abc import Container, Iterable, Mapping
+from contextlib import ExitStack
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.local.ownership import hand_over
+from quorumbook.cluster.local.ownership import program_owner
 from quorumbook.cluster.local.process_table import (
     UnseenProcessError,
     lock_holder,
@@ -23,7 +23,7 @@ from quorumbook.cluster.local.process_table import (
 from quorumbook.cluster.local.programs import Program, Running
 from quorumbook.cluster.local.secret_files import make_folder
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.node.folder_owner import FolderOwner, other_owner
+from quorumbook.node.folder_owner import acting_as
 
 STOP_SECONDS_MAX: Final = 15.0
 _LOCK: Final = "process.lock"
@@ -79,49 +79,36 @@ def _start(
     side: SideProcess, program: Program, place: str | None, variables: Mapping[str, str]
 ) -> bool:
     make_folder(side.folder)
-    lock = os.open(side.folder / _LOCK, os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o600)
-    try:
+    with program_owner(side.folder / _LOCK) as owner, ExitStack() as files:
+        with acting_as(owner):
+            lock = os.open(side.folder / _LOCK, os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o600)
+            files.callback(os.close, lock)
+            log = files.enter_context(open(side.log, "ab", opener=_private))
         if not _take(lock):
             return False
         os.ftruncate(lock, 0)
-        with open(side.log, "ab", opener=_private) as log, _user(side.folder) as owner:
-            child = subprocess.Popen(
-                [
-                    program.python,
-                    "-c",
-                    _PROGRAM.format(lock=lock, app=program.module("cluster.app")),
-                    *side.words,
-                ],
-                stdin=subprocess.DEVNULL,
-                stdout=log,
-                stderr=log,
-                # The child inherits the lock, which is released when both have closed it.
-                pass_fds=(lock,),
-                env={**program.variables(), **variables, **({"HOME": owner.home} if owner else {})},
-                user=owner.user if owner else None,
-                group=owner.group if owner else None,
-                extra_groups=owner.groups if owner else None,
-                cwd=place,
-                start_new_session=True,
-            )
+        child = subprocess.Popen(
+            [
+                program.python,
+                "-c",
+                _PROGRAM.format(lock=lock, app=program.module("cluster.app")),
+                *side.words,
+            ],
+            stdin=subprocess.DEVNULL,
+            stdout=log,
+            stderr=log,
+            # The child inherits the lock, which is released when both have closed it.
+            pass_fds=(lock,),
+            env={**program.variables(), **variables, **({"HOME": owner.home} if owner else {})},
+            user=owner.user if owner else None,
+            group=owner.group if owner else None,
+            extra_groups=owner.groups if owner else None,
+            cwd=place,
+            start_new_session=True,
+        )
         _children.append(child)
         os.pwrite(lock, str(child.pid).encode(), 0)
-    finally:
-        os.close(lock)
     return True
-
-
-@contextmanager
-def _user(folder: Path) -> Iterator[FolderOwner | None]:
-    """Return the user as whom root starts the process in a folder; None for this process' user."""
-    hand_over()
-    owner = other_owner(folder / _LOCK)
-    try:
-        yield owner
-    except PermissionError as error:
-        if owner is None:
-            raise
-        raise DeploymentError(owner.cannot_run(error)) from error
 
 
 def _take(lock: int) -> bool:

@@ -7,16 +7,19 @@ import sys
 import sysconfig
 import tempfile
 from collections.abc import Iterator
-from contextlib import suppress
+from contextlib import closing, suppress
 from pathlib import Path
 
 import pytest
 
+from quorumbook.client.history.database import open_database
 from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.deployment import Plan, create_deployment, open_deployment
 from quorumbook.cluster.local.ownership import owners_kept
-from quorumbook.cluster.local.processes import stop_all
+from quorumbook.cluster.local.processes import spawn_node, stop_all
 from quorumbook.cluster.local.secret_files import replace
+from quorumbook.cluster.local.side_processes import SideProcess, start
+from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.node.folder_owner import other_owner
 from tests.support.installations import install
 
@@ -99,6 +102,70 @@ def test_a_node_that_has_always_run_as_root_goes_on(data: Path) -> None:
     assert other_owner(lock) is not None
     lock.touch()
     assert other_owner(lock) is None
+
+
+def link(path: Path, target: Path) -> None:
+    """Make a symbolic link as the service's user would."""
+    path.parent.mkdir(exist_ok=True)
+    os.chown(path.parent, SERVICE, SERVICE)
+    path.unlink(missing_ok=True)
+    path.symlink_to(target)
+    os.lchown(path, SERVICE, SERVICE)
+
+
+def test_symbolic_links_give_the_owner_no_file_of_root(data: Path) -> None:
+    secret = data.parent / "secret"
+    secret.write_text("of root")
+    link(data / "node-1" / "log" / "stderr.log", secret)
+    with pytest.raises(DeploymentError, match="Permission denied"):
+        spawn_node(open_deployment(data), 1)
+    for name in ("process.lock", "output.log"):
+        link(data / name.partition(".")[0] / name, secret)
+        with pytest.raises(DeploymentError, match=f"Permission denied: .*{name}"):
+            start(SideProcess(data / name.partition(".")[0], ("--help",)))
+
+    with closing(open_database(data / "history.db")) as database:
+        os.chown(database.name, SERVICE, SERVICE)
+        link(data / "history.db.recorder", secret)
+        for name in ("recorder", "new"):
+            give_up = database.claim(name)
+            assert give_up is not None
+            give_up()
+    assert (data / "history.db.new").stat().st_uid == SERVICE
+    assert (secret.stat().st_uid, secret.read_text()) == (0, "of root")
+
+
+def test_symbolic_links_make_no_program_run_as_root(data: Path) -> None:
+    link(data / "node-1" / "node.lock", Path(__file__))
+    link(data / "history", data.parent)
+    assert other_owner(data / "node-1" / "node.lock") is not None
+    assert other_owner(data / "history" / "process.lock") is not None
+
+
+def test_the_owner_of_a_destination_does_not_get_a_backup(data: Path) -> None:
+    destination = data.parent / "home"
+    destination.mkdir()
+    os.chown(destination, 1_234, 1_234)
+    with owners_kept([data, destination]):
+        (destination / "backup").touch()
+    assert files_of_root(destination) == ["backup"]
+
+
+@pytest.mark.parametrize("can_run", [True, False])
+def test_a_new_cluster_goes_only_to_an_owner_who_can_run_it(
+    data: Path, tmp_path: Path, *, can_run: bool
+) -> None:
+    tmp_path.chmod(0o700)
+    python = (
+        python_for_service(data.parent / "python")
+        if can_run
+        else install(tmp_path / "private") / "python"
+    )
+    empty = data.parent / "empty"
+    empty.mkdir()
+    os.chown(empty, SERVICE, SERVICE)
+    assert not quorumbook("create", *["--host", "127.0.0.1"] * 3, "--data", empty, python=python)
+    assert {one.stat().st_uid for one in empty.rglob("*")} == {SERVICE if can_run else 0}
 
 
 def test_a_node_is_not_started_if_its_owner_cannot_run_it(data: Path, tmp_path: Path) -> None:
