@@ -39,7 +39,7 @@ from quorumbook.cluster.web.venue.markets import Markets
 from quorumbook.cluster.web.venue.owners import Owners
 from quorumbook.cluster.web.venue.past import LIMITS as HISTORY_LIMITS
 from quorumbook.cluster.web.venue.past import Past, asker
-from quorumbook.cluster.web.venue.shared_signatures import SharedSignatures
+from quorumbook.cluster.web.venue.shared_requests import SharedRequests
 
 VAULT_SECONDS: Final = 10.0
 
@@ -85,7 +85,7 @@ class Services:
             partial(follow_market, self.exchange), settings.books, "books"
         )
         self.idempotency: Final = Idempotency()
-        self.signatures: Final = SharedSignatures(self.store)
+        self.shared_requests: Final = SharedRequests(self.store)
         rates = settings.rates
         self.rates: Final = RateLimits(
             Rate(rates.reads, rates.reads * rates.burst_seconds),
@@ -101,7 +101,7 @@ class Services:
     def start(self) -> None:
         """Connect to the cluster, and go on for as long as the process runs."""
         parts = (self.exchange, self.markets, self.owners, self.past, self._adoption)
-        for part in (*parts, self.permissions, self.logins.streams, self.signatures):
+        for part in (*parts, self.permissions, self.logins.streams, self.shared_requests):
             self.keep_running(part.run())
 
     def keep_running(self, work: Coroutine[None, None, None]) -> None:

@@ -61,15 +61,15 @@ def _add_identities(transaction: Transaction) -> None:
     transaction.execute("UPDATE web_logins SET ended_at = ? WHERE expires_at = 0", (now_ms(),))
 
 
-def _add_signatures(transaction: Transaction) -> None:
+def _add_requests(transaction: Transaction) -> None:
     transaction.execute(
-        "CREATE TABLE web_signatures (signature TEXT PRIMARY KEY, idempotency_key TEXT NOT NULL, "
+        "CREATE TABLE web_requests (name TEXT PRIMARY KEY, content TEXT NOT NULL, "
         "expires_at BIGINT NOT NULL)"
     )
-    transaction.execute("CREATE INDEX web_signatures_by_end ON web_signatures (expires_at)")
+    transaction.execute("CREATE INDEX web_requests_by_end ON web_requests (expires_at)")
 
 
-MIGRATIONS: Final = [_create, _add_access, _add_identities, _add_signatures]
+MIGRATIONS: Final = [_create, _add_access, _add_identities, _add_requests]
 
 
 def now_ms() -> int:

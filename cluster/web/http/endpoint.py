@@ -2,15 +2,18 @@
 
 from collections.abc import Callable, Mapping
 from contextlib import nullcontext
+from functools import partial
 from typing import Any, ClassVar, Final
 
 import msgspec
 import structlog
+from blake3 import blake3
 from starlette.types import Receive, Scope, Send
 
 from quorumbook.client import ClientError, RejectedError, trace_context
 from quorumbook.client.history.database import DatabaseError
 from quorumbook.cluster.web.http.headers import combine
+from quorumbook.cluster.web.http.idempotency import as_repeated, key_reused
 from quorumbook.cluster.web.http.operations import Access, Call, Caller, Operation, Weight
 from quorumbook.cluster.web.http.problems import REJECTED, UNKNOWN, Problem, problem_of, refused
 from quorumbook.cluster.web.http.request_input import RequestInput, read_body
@@ -131,9 +134,27 @@ class Endpoint:
         if not call.idempotency_key:
             return await self._call(call, arguments)
         name = (call.account, call.idempotency_key)
-        return await self.services.idempotency.run(
-            name, request, lambda: self._call(call, arguments)
-        )
+        work = partial(self._call, call, arguments)
+        if self.operation.shares_answer:
+            work = partial(self._call_shared, call, arguments, request)
+        return await self.services.idempotency.run(name, request, work)
+
+    async def _call_shared(
+        self, call: Call, arguments: Mapping[str, Any], request: tuple[object, ...]
+    ) -> bytes:
+        """Return the answer that another process has given, or run the request and share ours."""
+        shared = self.services.shared_requests
+        names = [f"{call.account} {call.idempotency_key}", *filter(None, [call.signature])]
+        digest = blake3(repr(request).encode()).hexdigest(16)
+        earlier = await shared.find(names)
+        if earlier is not None:
+            if not earlier.startswith(digest):
+                raise key_reused()
+            return as_repeated(earlier.removeprefix(digest).encode())
+        answer = await self._call(call, arguments)
+        for name in names:
+            shared.add(name, digest + answer.decode())
+        return answer
 
     async def _call(self, call: Call, arguments: Mapping[str, Any]) -> bytes:
         span = call.headers.get(b"traceparent") if self._is_write else None

@@ -58,6 +58,16 @@ class Signed:
     """A copy gets it too, also if the order would be accepted by now."""
 
 
+def key_reused() -> Problem:
+    """Return the answer to a request whose idempotency key another one has had."""
+    return Problem(422, "idempotency_key_reused", "this Idempotency-Key belongs to another request")
+
+
+def as_repeated(answer: bytes) -> bytes:
+    """Return an earlier answer with `repeated` set to true."""
+    return answer.replace(b'"repeated":false', b'"repeated":true')
+
+
 class Idempotency:
     """The answers of recent writes, by idempotency key.
 
@@ -88,11 +98,8 @@ class Idempotency:
         known = self._requests.get(name)
         if known is not None:
             if known.fingerprint != fingerprint:
-                raise Problem(
-                    422, "idempotency_key_reused", "this Idempotency-Key belongs to another request"
-                )
-            first = await asyncio.shield(known.answer)
-            return first.replace(b'"repeated":false', b'"repeated":true')
+                raise key_reused()
+            return as_repeated(await asyncio.shield(known.answer))
         answer: asyncio.Future[bytes] = asyncio.get_running_loop().create_future()
         self._requests.add(name, _Request(fingerprint, answer))
         try:

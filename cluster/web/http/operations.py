@@ -63,6 +63,8 @@ class Operation:
     answer: Any
     knows_caller: bool
     """Whether it is told who calls; always where somebody has to be logged in."""
+    shares_answer: bool = False
+    """Whether other processes learn its answers, because a second run could change more."""
 
     @property
     def summary(self) -> str:
@@ -98,19 +100,26 @@ class Operations:
         """Add one that creates something, or whose request has a body."""
         return self._added("POST", path, access, weight, knows_caller=knows_caller)
 
-    def patch(self, path: str, access: Access = Access.TRADE) -> Callable[[_Handler], _Handler]:
+    def patch(
+        self, path: str, access: Access = Access.TRADE, *, shares_answer: bool = False
+    ) -> Callable[[_Handler], _Handler]:
         """Add one that changes something."""
-        return self._added("PATCH", path, access, Weight.WRITE)
+        return self._added("PATCH", path, access, Weight.WRITE, shares_answer=shares_answer)
 
     def put(self, path: str, access: Access = Access.TRADE) -> Callable[[_Handler], _Handler]:
         """Add one that writes something whole."""
         return self._added("PUT", path, access, Weight.WRITE)
 
     def delete(
-        self, path: str, access: Access = Access.TRADE, weight: Weight = Weight.CANCEL
+        self,
+        path: str,
+        access: Access = Access.TRADE,
+        weight: Weight = Weight.CANCEL,
+        *,
+        shares_answer: bool = False,
     ) -> Callable[[_Handler], _Handler]:
         """Add one that ends something."""
-        return self._added("DELETE", path, access, weight)
+        return self._added("DELETE", path, access, weight, shares_answer=shares_answer)
 
     def _added(
         self,
@@ -120,13 +129,14 @@ class Operations:
         weight: Weight,
         *,
         knows_caller: bool = False,
+        shares_answer: bool = False,
     ) -> Callable[[_Handler], _Handler]:
         def add(handler: _Handler) -> _Handler:
             hints = get_type_hints(handler, include_extras=True)
             body, query, answer = (hints.get(name) for name in ("body", "query", "return"))
             knows = knows_caller or access is not Access.PUBLIC
             terms = (method, path, handler, access, weight, self.tag, body, query, answer)
-            self.all.append(Operation(*terms, knows))
+            self.all.append(Operation(*terms, knows, shares_answer))
             return handler
 
         return add

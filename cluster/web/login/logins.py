@@ -31,6 +31,7 @@ TOKEN_SECONDS: Final = 600
 """For the operator to open the address that the command line has printed."""
 CLOCK_MS_MAX: Final = 30_000
 """How far the time in a signed request may be from ours."""
+_TIME_DIGITS_MAX: Final = 20
 NONCE_SIZE: Final = 16
 """Characters of a challenge's nonce that are random: they name the login."""
 
@@ -172,7 +173,8 @@ class Logins:
                 "X-Signature is not the HMAC-SHA256, with the key's secret, of X-Timestamp, "
                 "method, path with query, and body",
             )
-        if not sent_at.isdigit() or abs(int(sent_at) - now_ms()) > CLOCK_MS_MAX:
+        is_number = sent_at.isdigit() and len(sent_at) <= _TIME_DIGITS_MAX
+        if not is_number or abs(int(sent_at) - now_ms()) > CLOCK_MS_MAX:
             raise Problem(
                 401, "timestamp_invalid", "X-Timestamp is in ms, and within 30 s of GET /v1/time"
             )

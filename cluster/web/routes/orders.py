@@ -12,11 +12,11 @@ from quorumbook.client.record_types.records import OrderRecord
 from quorumbook.cluster.web.http.lists import Page, PageQuery, paginate
 from quorumbook.cluster.web.http.operations import Access, Call, Operations, Weight
 from quorumbook.cluster.web.http.problems import Problem, ProblemAnswer, not_found, problem_of
+from quorumbook.cluster.web.routes.order_copies import order_id_for_key, use_first_key
 from quorumbook.cluster.web.venue.account_feed import AccountFeed
 from quorumbook.cluster.web.venue.estimate import estimate
 from quorumbook.cluster.web.venue.placing import (
     TERMS,
-    client_order_id_of,
     earlier_answer,
     feed_for_orders,
     first_answer,
@@ -94,7 +94,7 @@ async def create_order(call: Call, body: OrderRequest) -> Placed:
     It is answered when the exchange has executed it, which is final. After status `unknown`, or no
     answer at all, send the same request again with the same Idempotency-Key: the order runs once.
     """
-    await _use_first_key(call)
+    await use_first_key(call, [body])
     order = body.terms(_client_order_id(call))
     return await place_order(
         call.services,
@@ -144,7 +144,7 @@ async def get_order(call: Call) -> OpenOrder:
     return _shown(await _queries(call).order(call.path["order_id"], call.account))
 
 
-@operations.patch("/v1/orders/{order_id:int}")
+@operations.patch("/v1/orders/{order_id:int}", shares_answer=True)
 async def change_order(call: Call, body: OrderChange) -> Placed:
     """Change the price or the total size of an open order.
 
@@ -169,7 +169,7 @@ async def cancel_order(call: Call) -> Done:
     return Done(reply.log_index)
 
 
-@operations.delete("/v1/orders")
+@operations.delete("/v1/orders", shares_answer=True)
 async def cancel_orders(call: Call, query: CancelQuery) -> CancelledAll:
     """Cancel all orders, or all of a market or an event."""
     orders = call.services.exchange.client.orders
@@ -187,7 +187,7 @@ async def place_orders(call: Call, body: Batch) -> BatchPlaced:
     none of the others.
     """
     call.services.rates.take(call.account, Weight.WRITE, len(body.orders) - 1)
-    await _use_first_key(call)
+    await use_first_key(call, body.orders)
     orders = [one.terms(_client_order_id(call, number)) for number, one in enumerate(body.orders)]
     feed = await feed_for_orders(call.services, call.account, may_repeat=bool(call.idempotency_key))
     earlier = [_earlier(call, feed, *both) for both in zip(orders, body.orders, strict=True)]
@@ -264,18 +264,6 @@ def _shown(record: OrderRecord | None) -> OpenOrder:
     return open_order(record)
 
 
-async def _use_first_key(call: Call) -> None:
-    """Give a copy of a signed request the idempotency key that the original had."""
-    if not call.signature:
-        return
-    signatures = call.services.signatures
-    recent = (await call.services.account_feeds.of(call.account)).recent_orders
-    # Otherwise each recent order came through this process, which knows its signature.
-    if recent.has_other_senders or not recent.is_complete:
-        call.idempotency_key = await signatures.key_of(call.signature) or call.idempotency_key
-    signatures.add(call.signature, call.idempotency_key)
-
-
 def _client_order_id(call: Call, number: int = 0) -> int:
     """Return the id of an order that names none.
 
@@ -283,4 +271,4 @@ def _client_order_id(call: Call, number: int = 0) -> int:
     """
     if not call.idempotency_key:
         return _RANDOM.getrandbits(52) + 1  # JavaScript reads numbers below 2^53 exactly.
-    return client_order_id_of(f"{call.account}\0{call.idempotency_key}\0{number}".encode())
+    return order_id_for_key(call.account, call.idempotency_key, number)

@@ -7,7 +7,7 @@ from typing import Annotated, Final, Literal
 import msgspec
 from msgspec import Meta
 
-from quorumbook.cluster.web.http.operations import Access, Call, Caller, Operations, Weight
+from quorumbook.cluster.web.http.operations import Access, Call, Caller, Operations
 from quorumbook.cluster.web.http.problems import Problem, invalid, not_found
 from quorumbook.cluster.web.login.logins import COOKIE, LOGIN_SECONDS, ApiKey, read_networks
 from quorumbook.cluster.web.login.wallet_login import check_answer, make_challenge, read_address
@@ -184,11 +184,12 @@ async def create_key(call: Call, body: KeyRequest) -> NewKey:
     return NewKey(_key_view(found), secret)
 
 
-@operations.delete("/v1/api-keys/{key}", Access.READ, Weight.WRITE)
+@operations.delete("/v1/api-keys/{key}", Access.READ)
 async def revoke_key(call: Call) -> Ended:
     """Revoke an API key.
 
     Every key may revoke itself. Within five seconds all processes refuse it and end its streams.
+    No rate limit applies, so whoever has stolen the key cannot prevent this.
     """
     if call.caller.key != call.path["key"]:
         _require_wallet(call.caller)

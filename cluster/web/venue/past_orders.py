@@ -1,7 +1,7 @@
 """The orders that an account has placed, by client order id, from the events of its stream."""
 
 from collections import OrderedDict
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from typing import Final
 
@@ -38,6 +38,8 @@ class PastOrder:
     filled: int = 0
     value: int = 0
     fee: int = 0
+    is_own: bool = False
+    """Whether this process has sent it."""
 
     @classmethod
     def of_open_order(cls, one: OrderRecord, log_index: int) -> "PastOrder":
@@ -80,14 +82,18 @@ class PastOrders:
         """Return the order with this id."""
         return self._orders.get(client_order_id or 0)
 
-    def add(self, events: Iterable[Event]) -> list[int]:
-        """Take the next events. Return the client order ids of the orders that arrived in them."""
+    def newest_first(self) -> Iterator[PastOrder]:
+        """Yield the orders."""
+        return reversed(self._orders.values())
+
+    def add(self, events: Iterable[Event]) -> list[tuple[int, PastOrder]]:
+        """Take the next events. Return the orders that arrived in them, with their client ids."""
         arrived = []
         for event in events:
             if isinstance(event, OrderAmended):
                 self._amended = event.order_id, event.header.log_index
             elif isinstance(event, _OrderEvent) and self._is_arrival(event) and self._take(event):
-                arrived.append(event.client_order_id)
+                arrived.append((event.client_order_id, self._orders[event.client_order_id]))
         return arrived
 
     def add_earlier(self, earlier: "PastOrders") -> None:

@@ -6,9 +6,10 @@ default. At the allowed rate that is half a second, so web processes remember or
 
 import asyncio
 import time
-from collections.abc import Awaitable, Callable, Iterable
+from collections.abc import Awaitable, Callable, Iterable, Sequence
 from typing import Final
 
+from quorumbook.client import NewOrder
 from quorumbook.client.event_types.events import Event
 from quorumbook.cluster.web.http.idempotency import WINDOW_SECONDS
 from quorumbook.cluster.web.venue.past_orders import PastOrder, PastOrders
@@ -18,6 +19,7 @@ _WINDOW_NS: Final = int(WINDOW_SECONDS * NANOSECONDS_PER_SECOND)
 _FIRST_PAGE: Final = 256
 """Events. Each further page is eight times as long."""
 _SWEEP_SECONDS: Final = 30.0
+_COMPARISONS_MAX: Final = 2_000
 ReadEvents = Callable[[int, int], Awaitable[list[Event]]]
 """Returns the account's events after one sequence and up to another, as far as nodes have them."""
 
@@ -52,6 +54,17 @@ class RecentOrders:
         """Return the newest order with this id."""
         return self._orders.get(client_order_id)
 
+    def may_have_come_elsewhere(self, orders: Sequence[NewOrder], since_ns: int) -> bool:
+        """Return whether another sender may have placed one of these orders since that time."""
+        for count, past in enumerate(self._orders.newest_first()):
+            if past.stamp_ns < since_ns:
+                break
+            if count * len(orders) > _COMPARISONS_MAX:
+                return True
+            if not past.is_own and any(map(past.matches, orders)):
+                return True
+        return False
+
     def note_sent(self, client_order_id: int | None) -> None:
         """Note that this process sends an order."""
         self._sent[client_order_id or 0] = time.time_ns()
@@ -59,8 +72,9 @@ class RecentOrders:
 
     def add(self, events: Iterable[Event]) -> None:
         """Take the next events."""
-        for client_order_id in self._orders.add(events):
-            if self._sent.pop(client_order_id, None) is None:
+        for client_order_id, order in self._orders.add(events):
+            order.is_own = self._sent.pop(client_order_id, None) is not None
+            if not order.is_own:
                 self._foreign_ns = time.time_ns()
         self._plan_sweep()
 

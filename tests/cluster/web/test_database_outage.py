@@ -16,7 +16,7 @@ from quorumbook.client.history.database import open_database
 from quorumbook.cluster.web.venue.past import THREADS
 from tests.support.history.postgresql_server import PostgresqlServer, find_programs
 from tests.support.terminal import Terminal, running_cluster, settle
-from tests.support.web.browser import Browser
+from tests.support.web.browser import Browser, SignedRequest
 from tests.support.web.web_process import (
     OtherWeb,
     account_stream,
@@ -105,9 +105,34 @@ def test_trading_continues_without_the_database_even_after_a_restart(
         settle(lambda: status_of(at(other.url, stolen)) == 401)
 
 
-def test_api_keys_can_only_cancel_after_a_long_database_outage(site: Site, tmp_path: Path) -> None:
+def test_copy_of_a_signed_order_does_not_run_without_the_database(
+    site: Site, tmp_path: Path
+) -> None:
+    bot, other = new_program(site.trader()), OtherWeb(site.terminal.data, tmp_path)
+    with other.running():
+        site.server.kill()
+        try:
+            plain = SignedRequest(bot, "POST", "/v1/orders", ORDER)
+            first = plain.send(site.url)
+            assert plain.send(other.url, {"Idempotency-Key": "a"}) == {**first, "repeated": True}
+            keyed = SignedRequest(bot, "POST", "/v1/orders", ORDER)
+            second = keyed.send(site.url, {"Idempotency-Key": "b"})
+            assert keyed.send(other.url, {"Idempotency-Key": "c"})["status"] == "refused"
+            elsewhere = at(other.url, bot)
+            retry = elsewhere("POST", "/v1/orders", ORDER, Idempotency_Key="b").json
+            assert retry == {**second, "repeated": True}
+            assert elsewhere("POST", "/v1/orders", ORDER).json["repeated"] is False
+            assert elsewhere("DELETE", "/v1/orders").json["cancelled"] == 3
+        finally:
+            site.server.start()
+
+
+def test_api_keys_can_only_cancel_and_revoke_after_a_long_database_outage(
+    site: Site, tmp_path: Path
+) -> None:
     other = OtherWeb(site.terminal.data, tmp_path, database_outage_seconds=1)
-    bot = at(other.url, new_program(site.trader()))
+    alice = site.trader()
+    bot, stolen = (at(other.url, new_program(alice)) for _ in range(2))
     with other.running(), account_stream(bot) as stream:
         assert bot("POST", "/v1/orders", ORDER).status == 200
         site.server.kill()
@@ -117,6 +142,7 @@ def test_api_keys_can_only_cancel_after_a_long_database_outage(site: Site, tmp_p
             assert closing_of(stream) == (1008, "database_unavailable")
             assert bot("DELETE", "/v1/orders").status == 200
             assert at(site.url, bot)("GET", "/v1/orders").json["data"] == []
+            assert (revoke_itself(stolen), status_of(stolen)) == (504, 401)
         finally:
             site.server.start()
         settle(lambda: status_of(bot) == 200)

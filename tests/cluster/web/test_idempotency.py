@@ -1,10 +1,8 @@
 """A repeated request runs once, and different requests are never taken for repeats."""
 
 import asyncio
-import json
 from collections.abc import Iterator
 from contextlib import closing
-from typing import Any
 
 import pytest
 
@@ -16,7 +14,7 @@ from tests.cluster.web.conftest import Venue
 from tests.cluster.web.test_api import another_process
 from tests.cluster.web.test_forkast import Program
 from tests.support.terminal import settle
-from tests.support.web.browser import Browser
+from tests.support.web.browser import Browser, SignedRequest
 
 pytestmark = pytest.mark.integration
 
@@ -49,27 +47,11 @@ def through(url: str, client: Browser) -> Browser:
     return other
 
 
-class SignedOrder:
-    """An order request that is signed once and can be sent repeatedly."""
-
-    def __init__(self, client: Browser, order: dict[str, object]) -> None:
-        """Sign the request."""
-        self._body = json.dumps(order).encode()
-        self.headers = client.signature("POST", "/v1/orders", self._body)
-
-    def send(self, url: str, changes: dict[str, str] | None = None) -> Any:
-        """Send a copy with some headers changed, and return the answer."""
-        headers = {"Content-Type": "application/json", **self.headers, **(changes or {})}
-        return Browser(url).send("POST", "/v1/orders", self._body, headers).json
-
-
 def is_stored(venue: Venue, signature: str) -> bool:
     """Return whether the background writer has stored a signature in the shared database."""
     database = open_database(history_address(venue.terminal.data))
     with closing(database), database.transaction(read_only=True) as transaction:
-        return bool(
-            transaction.row("SELECT 1 FROM web_signatures WHERE signature = ?", [signature])
-        )
+        return bool(transaction.row("SELECT 1 FROM web_requests WHERE name = ?", [signature]))
 
 
 def open_orders(client: Browser) -> int:
@@ -87,13 +69,14 @@ def close_many_orders(client: Browser, market: int) -> None:
 
 
 @pytest.mark.parametrize("first_headers", [{}, {"Idempotency-Key": "original"}])
-@pytest.mark.integration
 def test_replayed_signed_order_does_not_run_again(
     venue: Venue, second_url: str, first_headers: dict[str, str]
 ) -> None:
     """This holds in either process, and when unsigned headers are changed."""
     client = program(venue)
-    signed = SignedOrder(client, {**ORDER, "market": venue.market, "price": "0.01"})
+    signed = SignedRequest(
+        client, "POST", "/v1/orders", {**ORDER, "market": venue.market, "price": "0.01"}
+    )
     first = signed.send(venue.url, first_headers)
     assert first["repeated"] is False
     capitals = {"X-Signature": signed.headers["X-Signature"].upper()}
@@ -105,13 +88,37 @@ def test_replayed_signed_order_does_not_run_again(
     client("DELETE", "/v1/orders")
 
 
-@pytest.mark.integration
+def test_amendment_and_cancel_all_do_not_run_again_in_another_process(
+    venue: Venue, second_url: str
+) -> None:
+    """A second run would undo a later amendment, or cancel later orders."""
+    client, order = program(venue), {**ORDER, "market": venue.market, "price": "0.01"}
+    cancel = SignedRequest(client, "DELETE", "/v1/orders", {})
+    cancelled = cancel.send(venue.url, {"Idempotency-Key": "cancel"}) | {"repeated": True}
+    path = f"/v1/orders/{client('POST', '/v1/orders', order).json['order_id']}"
+    amend = SignedRequest(client, "PATCH", path, {"shares": "50"})
+    amended = amend.send(venue.url, {"Idempotency-Key": "amend"})
+    client("PATCH", path, {"shares": "5"})
+    before = client("GET", path).json
+    settle(lambda: is_stored(venue, amend.headers["X-Signature"]))
+    assert cancel.send(second_url, {"Idempotency-Key": "other"}) == cancelled
+    assert amend.send(second_url) == {**amended, "repeated": True}
+    elsewhere = through(second_url, client)
+    other = elsewhere("DELETE", "/v1/orders?market=1", Idempotency_Key="amend")
+    assert other.json["code"] == "idempotency_key_reused"
+    assert elsewhere("DELETE", "/v1/orders", {}, Idempotency_Key="cancel").json == cancelled
+    assert client("GET", path).json == before
+    assert elsewhere("DELETE", "/v1/orders").json["cancelled"] == 1
+
+
 def test_identical_orders_with_different_signatures_all_run(venue: Venue, second_url: str) -> None:
     """This holds even if all were signed before the first was sent."""
     client = program(venue)
-    signed: dict[str, SignedOrder] = {}
+    signed: dict[str, SignedRequest] = {}
     while len(signed) < 4:
-        one = SignedOrder(client, {**ORDER, "market": venue.market, "price": "0.01"})
+        one = SignedRequest(
+            client, "POST", "/v1/orders", {**ORDER, "market": venue.market, "price": "0.01"}
+        )
         signed[one.headers["X-Signature"]] = one
     for number, one in enumerate(signed.values()):
         answer = one.send((venue.url, second_url)[number % 2], {"Idempotency-Key": str(number)})
@@ -120,19 +127,17 @@ def test_identical_orders_with_different_signatures_all_run(venue: Venue, second
     client("DELETE", "/v1/orders")
 
 
-@pytest.mark.integration
 def test_replayed_rejected_order_does_not_run_once_it_is_affordable(venue: Venue) -> None:
     client, market = program(venue), venue.open_market("Too dear")
     order = {**ORDER, "market": market, "shares": "2000"}
     assert client("POST", "/v1/orders", order).status == 200
-    signed = SignedOrder(client, {**order, "shares": "1000"})
+    signed = SignedRequest(client, "POST", "/v1/orders", {**order, "shares": "1000"})
     assert signed.send(venue.url)["code"] == "insufficient_funds"
     client("DELETE", "/v1/orders")
     assert signed.send(venue.url, {"Idempotency-Key": "new"})["code"] == "insufficient_funds"
 
 
 @pytest.mark.parametrize("has_seen_the_account", [False, True])
-@pytest.mark.integration
 def test_retry_through_another_process_is_recognised_after_many_orders(
     venue: Venue, second_url: str, has_seen_the_account: bool
 ) -> None:
@@ -161,7 +166,6 @@ def test_retry_through_another_process_is_recognised_after_many_orders(
     assert open_orders(alice) == 0
 
 
-@pytest.mark.integration
 def test_wallet_signed_order_runs_once_after_many_other_orders(
     venue: Venue, second_url: str
 ) -> None:
@@ -177,7 +181,6 @@ def test_wallet_signed_order_runs_once_after_many_other_orders(
     assert open_orders(owner) == 0
 
 
-@pytest.mark.integration
 def test_retry_gets_the_original_response_after_the_market_closes(
     venue: Venue, second_url: str
 ) -> None:
@@ -191,7 +194,6 @@ def test_retry_gets_the_original_response_after_the_market_closes(
     assert again.json == {**first, "repeated": True}
 
 
-@pytest.mark.integration
 def test_different_requests_with_the_same_key_or_id_are_not_repeats(
     venue: Venue, second_url: str
 ) -> None:
@@ -214,7 +216,6 @@ def test_different_requests_with_the_same_key_or_id_are_not_repeats(
     assert open_orders(alice) == 2
 
 
-@pytest.mark.integration
 def test_random_client_order_ids_are_exact_in_javascript(venue: Venue) -> None:
     """Tools that show them as JSON numbers would round larger ones."""
     order = {**ORDER, "market": venue.market, "price": "0.01", "time_in_force": "ioc"}

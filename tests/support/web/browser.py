@@ -100,3 +100,17 @@ class Browser:
         self.cookie = answer.headers["set-cookie"].partition(";")[0]
         self.token = answer.json["csrf_token"]
         return answer.json
+
+
+class SignedRequest:
+    """A request that is signed once, and can be sent often."""
+
+    def __init__(self, client: Browser, method: str, path: str, body: object) -> None:
+        """Sign it."""
+        self._request = method, path, json.dumps(body).encode()
+        self.headers = client.signature(*self._request)
+
+    def send(self, url: str, changes: dict[str, str] | None = None) -> Any:
+        """Send a copy with some headers changed, and return the answer."""
+        headers = {"Content-Type": "application/json", **self.headers, **(changes or {})}
+        return Browser(url).send(*self._request, headers).json
