@@ -1,6 +1,7 @@
 """A web process: from its settings to its end."""
 
 import asyncio
+import gc
 import socket
 from collections.abc import Callable, Mapping
 from pathlib import Path
@@ -26,6 +27,9 @@ STREAM_PATH: Final = b"/v1/stream"
 _BACKLOG: Final = 2_048
 _KEEP_ALIVE_SECONDS: Final = 75
 _END_SECONDS: Final = 5
+_YOUNG_OBJECTS: Final = 20_000
+"""Between two garbage collections. At Python's 700, the objects of each running request survive
+some, which causes frequent collections of all remembered orders and connections."""
 _log = structlog.get_logger()
 
 
@@ -56,6 +60,7 @@ async def run(settings: WebSettings, ready: Callable[[str], None] = lambda _: No
         timeout_keep_alive=_KEEP_ALIVE_SECONDS,
         timeout_graceful_shutdown=_END_SECONDS,
     )
+    gc.set_threshold(_YOUNG_OBJECTS)
     listening = _listen(settings)
     services.start()
     services.keep_running(hub.send_heartbeats())
