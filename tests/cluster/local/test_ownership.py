@@ -1,4 +1,4 @@
-"""Commands that root runs in the cluster of a service's user leave no files of root."""
+"""Commands run as root in a service user's cluster create no files owned by root."""
 
 import os
 import shutil
@@ -81,7 +81,7 @@ def test_commands_give_new_files_to_the_owner(data: Path) -> None:
     assert backup.stat().st_uid == 0
 
 
-def test_files_of_root_stay_with_root(data: Path) -> None:
+def test_existing_root_files_and_link_targets_keep_their_owner(data: Path) -> None:
     outside = data.parent / "secret"
     outside.touch()
     for name in ("operator.key", "cluster.txt"):
@@ -96,7 +96,7 @@ def test_files_of_root_stay_with_root(data: Path) -> None:
     assert outside.stat().st_uid == 0
 
 
-def test_a_node_that_has_always_run_as_root_goes_on(data: Path) -> None:
+def test_node_that_already_ran_as_root_keeps_running_as_root(data: Path) -> None:
     lock = data / "node-1" / "node.lock"
     lock.unlink(missing_ok=True)
     assert other_owner(lock) is not None
