@@ -108,11 +108,11 @@ def fanout(full: bool) -> list[dict[str, Any]]:
 
 
 def settlement(full: bool) -> list[dict[str, object]]:
-    """Measure what a vault costs the engine."""
+    """Measure what a fill costs to settle, and how many can settle in a second."""
     del full
     found = measure_settlement()
     say_settlement(found)
-    return found
+    return [one._asdict() for one in found]
 
 
 def history(full: bool) -> dict[str, float]:

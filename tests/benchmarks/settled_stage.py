@@ -1,129 +1,132 @@
-"""Two venues to be compared, one of whose money is a vault's; and a stand-in for its settlers."""
+"""The real engine under the newest rules, bound to a vault that settles each batch at once."""
 
+from collections.abc import Iterator
+from itertools import islice
+from struct import Struct
 from typing import Final
 
 from quorumbook.node.consensus.log_group import build_group
 from quorumbook.node.domain import commands, terms
 from quorumbook.node.domain.genesis import Genesis, default_limits
+from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.engine.venue import Venue
 from quorumbook.node.protocol.command_frames import CommandFrames
 from quorumbook.node.protocol.encoding import encode_session_open
+from tests.benchmarks.crowds import Crowd, Fill
 from tests.support.commands.frames import records_of
 
-OPERATOR_KEY: Final = bytes(range(32))
-REPLICAS: Final = 3
-STAMP_NS: Final = 1_700_000_000_000_000_000
-DEPOSIT_MICRO_USDC: Final = 10_000_000_000_000
-MANAGER: Final = 1
-TRADER: Final = 2
-"""Sessions of the operator's: one stages, the other trades, and begins alike in both venues."""
+_OPERATOR_KEY: Final = bytes(range(32))
+_STAMP_NS: Final = 1_700_000_000_000_000_000
+_DEPOSIT_MICRO_USDC: Final = 10**12
+_MANAGER: Final = 1
+_TRADER: Final = 2
+_REPLICAS: Final = (3, 4, 5)
+"""Sessions, in the order in which they are opened."""
+_MAJORITY: Final = _REPLICAS[:2]
+_COMMANDS_A_GROUP: Final = 5_000
+_ENTRIES_A_REPORT: Final = 64
+_FILLS_A_GROUP: Final = 250
+_GROUP_NS: Final = 50_000_000
+"""The crowd makes 5,000 fills in a second of log time."""
+_PRICE: Final = 5_000
+_PLACE: Final = Struct("<qihhqiiqihhq")
+assert _PLACE.size == commands.PLACE_SIZE + commands.RECORD_FRAME
 
 
-def stage_pair(accounts: int, markets: int) -> tuple[Venue, Venue, int]:
-    """Return a venue with a vault and one without, with money, and the trader's next sequence."""
-    bound, free = _stage(accounts, markets), _stage(accounts, markets)
-    out = CommandFrames(bound.state.sessions[MANAGER].next_sequence)
-    for number in range(1, accounts + 1):
-        out.deposit(number, DEPOSIT_MICRO_USDC, number)
-    apply(free, MANAGER, out)
-    _fund_by_vault(bound, accounts)
-    for venue in (bound, free):
-        assert sum(venue.rejections) == 0  # The stage stands before anything is measured.
-    return bound, free, 1
+class SettledVenue:
+    """A venue with the default limits, a crowd's markets, and money in all of its accounts."""
 
+    def __init__(self, crowd: Crowd, vault_version: int) -> None:
+        """Open the markets and accounts, and bind a vault of this version."""
+        genesis = Genesis(b"benchmark-vaults", 0, _OPERATOR_KEY, default_limits(), NEWEST_RULES)
+        self.venue: Final = Venue(genesis)
+        self._vault_version: Final = vault_version
+        self._open_session(_OPERATOR_KEY)
+        self._open_session(_OPERATOR_KEY)
+        self._open_markets_and_accounts(crowd)
+        self._bind()
+        self._deposit(crowd.accounts)
+        assert sum(self.venue.rejections) == 0
 
-def apply(venue: Venue, session: int, out: CommandFrames) -> None:
-    """Apply what was written as one group."""
-    venue.apply(venue.log_index + 1, group_of(venue, session, out))
-
-
-def group_of(venue: Venue, session: int, out: CommandFrames) -> bytes:
-    """Return what was written as one group, at the time that the venue has reached."""
-    records = records_of(session, out.take())
-    return build_group(records, len(records), max(venue.stamp_ns, STAMP_NS))
-
-
-def _open_session(venue: Venue, key: bytes) -> None:
-    opening = encode_session_open(key, 8_192, bytes(32), bytes(64))
-    venue.apply(venue.log_index + 1, build_group([opening], 1, STAMP_NS))
-
-
-def _stage(accounts: int, markets: int) -> Venue:
-    venue = Venue(Genesis(b"benchmark-vaults", 0, OPERATOR_KEY, default_limits()))
-    _open_session(venue, OPERATOR_KEY)
-    _open_session(venue, OPERATOR_KEY)
-    out = CommandFrames(1)
-    for number in range(1, markets + 1):
-        out.event_create(False, f"event {number}")
-        out.market_create(number, 1, 0, 0, f"market {number}")
-        out.lifecycle(commands.MARKET_OPEN, number, 0)
-    for number in range(1, accounts + 1):
-        identity = number.to_bytes(32, "big")
-        out.account_open(terms.NET, identity[12:], identity)
-    apply(venue, MANAGER, out)
-    return venue
-
-
-def _fund_by_vault(venue: Venue, accounts: int) -> None:
-    """Bind a vault whose account numbers are the venue's, and let replicas see deposits."""
-    out = CommandFrames(venue.state.sessions[MANAGER].next_sequence)
-    for number in range(REPLICAS):
-        out.key_grant(terms.REPLICA, 0, _replica_key(number))
-    out.vault_bind(1, b"vault".ljust(20, b"."), (1).to_bytes(20, "big"))
-    apply(venue, MANAGER, out)
-    for number in range(REPLICAS):
-        _open_session(venue, _replica_key(number))
-    value = DEPOSIT_MICRO_USDC.to_bytes(32, "big")
-    for first in range(1, accounts + 1, 64):  # The venue hears of so many entries at once.
-        for replica in range(REPLICAS // 2 + 1):  # The rest would speak of what is taken.
-            session = TRADER + 1 + replica
-            seen = CommandFrames(venue.state.sessions[session].next_sequence)
-            for number in range(first, min(first + 64, accounts + 1)):
-                owner = number.to_bytes(20, "big")
-                seen.inbox_seen(number, terms.DEPOSITED, number, owner, value, bytes(32))
-            apply(venue, session, seen)
-
-
-def _replica_key(number: int) -> bytes:
-    return bytes([number + 1]) * 32
-
-
-class Settlers:
-    """Three replicas' settlers, who look once a second of log time, as shipped ones do.
-
-    In each look they sign what was cut, and see on the chain what had enough signatures before.
-    """
-
-    def __init__(self, venue: Venue, settled_a_second: int) -> None:
-        """Have them bring at most so many batches to the chain in a second."""
-        self.venue = venue
-        self.settled_a_second = settled_a_second
-        self.signed = 0
-        self.posted = 0
-
-    @property
-    def waiting(self) -> int:
-        """Return how many batches were cut that are not on the chain."""
-        vault = self.venue.state.vault
+    def trade(self, fills: Iterator[Fill], number: int) -> list[bytes]:
+        """Make `number` fills; return the payloads of the batches that were sealed meanwhile."""
+        state, payloads = self.venue.state, []
+        vault, expected = state.vault, state.treasury.fills + number
         assert vault is not None
-        return vault.sequence - vault.posted
+        for done in range(0, number, _FILLS_A_GROUP):
+            first = vault.sequence + 1
+            self._apply(self._orders(islice(fills, min(_FILLS_A_GROUP, number - done))), _GROUP_NS)
+            sealed = range(first, vault.sequence + 1)
+            payloads += [vault.batches[sequence].payload.payload for sequence in sealed]
+            self._settle(sealed)
+        assert sum(self.venue.rejections) == 0
+        assert state.treasury.fills == expected
+        return payloads
 
-    def speak(self) -> list[bytes]:
-        """Return a group of each replica's commands, for nobody if there is no news."""
-        vault = self.venue.state.vault
-        assert vault is not None
-        posted = min(self.signed, self.posted + self.settled_a_second)
-        if vault.sequence == self.signed and posted == self.posted:
-            return []
-        groups = []
-        for replica in range(REPLICAS):
-            session = TRADER + 1 + replica
-            out = CommandFrames(self.venue.state.sessions[session].next_sequence)
-            for sequence in range(self.signed + 1, vault.sequence + 1):
-                out.batch_sign(sequence, int(sequence).to_bytes(32, "big"), bytes(65))
-            if posted > self.posted:
-                out.vault_seen(posted, posted, posted)
-            groups.append(group_of(self.venue, session, out))
-        self.signed = vault.sequence
-        self.posted = posted
-        return groups
+    def _orders(self, fills: Iterator[Fill]) -> list[bytes]:
+        sequence, records = self.venue.state.sessions[_TRADER].next_sequence, []
+        for fill in fills:
+            for account, intent in ((fill.buys_yes, terms.BUY_YES), (fill.buys_no, terms.BUY_NO)):
+                head = (_TRADER, commands.PLACE_SIZE, commands.PLACE, 0, sequence)
+                order = (account, fill.market, sequence, _PRICE, intent, terms.GTC, fill.lots)
+                records.append(_PLACE.pack(*head, *order))
+                sequence += 1
+        return records
+
+    def _settle(self, sealed: range) -> None:
+        if not sealed:
+            return
+        for session in _MAJORITY:
+            out = self._frames(session)
+            for sequence in sealed:
+                digest = sequence.to_bytes(32, "big")
+                out.batch_sign(sequence, digest, bytes(65), self._vault_version)
+            out.vault_seen(sealed[-1], sealed[-1], sealed[-1])
+            self._send(session, out)
+
+    def _open_markets_and_accounts(self, crowd: Crowd) -> None:
+        out = self._frames(_MANAGER)
+        for number in range(1, crowd.markets + 1):
+            out.event_create(False, f"event {number}")
+            out.market_create(number, 1, 0, 0, f"market {number}")
+            out.lifecycle(commands.MARKET_OPEN, number, 0)
+        for number in range(1, crowd.accounts + 1):
+            identity = number.to_bytes(32, "big")
+            out.account_open(terms.NET, identity[12:], identity)
+        self._send(_MANAGER, out)
+
+    def _bind(self) -> None:
+        keys = [bytes([session]) * 32 for session in _REPLICAS]
+        out = self._frames(_MANAGER)
+        for key in keys:
+            out.key_grant(terms.REPLICA, 0, key)
+        out.vault_bind(1, b"vault".ljust(20, b"."), (1).to_bytes(20, "big"))
+        self._send(_MANAGER, out)
+        for key in keys:
+            self._open_session(key)
+
+    def _deposit(self, accounts: int) -> None:
+        """Have a majority report one deposit for each account, under the same number."""
+        value = _DEPOSIT_MICRO_USDC.to_bytes(32, "big")
+        for first in range(1, accounts + 1, _ENTRIES_A_REPORT):
+            for session in _MAJORITY:
+                out = self._frames(session)
+                for number in range(first, min(first + _ENTRIES_A_REPORT, accounts + 1)):
+                    owner = number.to_bytes(20, "big")
+                    out.inbox_seen(number, terms.DEPOSITED, number, owner, value, bytes(32))
+                self._send(session, out)
+
+    def _open_session(self, key: bytes) -> None:
+        self._apply([encode_session_open(key, 8_192, bytes(32), bytes(64))])
+
+    def _frames(self, session: int) -> CommandFrames:
+        return CommandFrames(self.venue.state.sessions[session].next_sequence)
+
+    def _send(self, session: int, out: CommandFrames) -> None:
+        records = records_of(session, out.take())
+        for first in range(0, len(records), _COMMANDS_A_GROUP):
+            self._apply(records[first : first + _COMMANDS_A_GROUP])
+
+    def _apply(self, records: list[bytes], after_ns: int = 0) -> None:
+        stamp_ns = max(self.venue.stamp_ns, _STAMP_NS) + after_ns
+        self.venue.apply(self.venue.log_index + 1, build_group(records, len(records), stamp_ns))

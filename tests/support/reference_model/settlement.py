@@ -32,6 +32,7 @@ from quorumbook.cluster.settlement.signers.key_signers import KeySigner
 CHAIN_ID: Final = 31337
 VAULT: Final = b"v" * 20
 FEE_OWNER: Final = b"f" * 20
+FAST: Final = PollIntervals(0.4, 1.5)
 EMPTY: Final = Header(0, 0, 0, bytes(32), bytes(32), bytes(32), bytes(32))
 
 
@@ -186,7 +187,8 @@ class ModelExchange:
 class SettlementWorld:
     """A chain, a model venue and settlers on separate machines, in virtual time."""
 
-    def __init__(self, replicas: int = 3, seed: int = 1) -> None:
+    def __init__(self, replicas: int = 3, seed: int = 1, pace: PollIntervals = FAST) -> None:
+        self.pace = pace
         self.random = Random(seed)
         self.scheduler = Scheduler(10**9)
         self.errors: list[dict[str, Any]] = []
@@ -207,7 +209,7 @@ class SettlementWorld:
     def start(self, number: int) -> None:
         """Start a settler without state, killing the one that runs under this number."""
         pair = self.nodes[number], self.exchanges[number]
-        settler = Settler(*pair, [self.signers[number]], pace=PollIntervals(0.4, 1.5))
+        settler = Settler(*pair, [self.signers[number]], pace=self.pace)
         network = Network(self.scheduler, self.random, lambda *_: None)
         loop = new_loop(self.scheduler, network, f"10.0.0.{number}", int, self.errors.append)
         loop.call_soon(lambda: loop.create_task(settler.run()))
