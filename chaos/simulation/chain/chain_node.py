@@ -159,7 +159,16 @@ class SimulatedChainNode:
         if self._random.random() < self.weather.dropped:
             self._note_effect("chain-drop")
             self._chain.drop(self._pending)
+            self._pending = None
         return digest
+
+    async def succeeded(self, transaction: bytes) -> bool | None:
+        """Return whether the last transaction has succeeded: settlers ask about no other."""
+        del transaction
+        await self._answer()
+        if self._pending is None or self._chain.is_pending(self._pending):
+            return None
+        return not self._pending.refusal
 
 
 def _inflated(entries: list[Entry]) -> list[Entry]:

@@ -6,7 +6,7 @@ from eth_account import Account
 from eth_account.signers.local import LocalAccount
 from eth_typing import ChecksumAddress
 from hexbytes import HexBytes
-from web3.exceptions import ContractLogicError, Web3RPCError
+from web3.exceptions import ContractLogicError, TransactionNotFound, Web3RPCError
 from web3.types import TxParams
 
 from quorumbook.cluster.settlement.chain.node_errors import (
@@ -88,6 +88,21 @@ class BatchSender:
             if too_large:
                 raise RefusedError(str(too_large[0])) from error
             raise
+
+    async def succeeded(self, transaction: bytes) -> bool | None:
+        """Return whether a transaction has succeeded; None while it is in no block.
+
+        Raises ChainError.
+        """
+
+        async def work(view: View) -> bool | None:
+            try:
+                receipt = await view.web3.eth.get_transaction_receipt(HexBytes(transaction))
+            except TransactionNotFound:
+                return None
+            return receipt["status"] == 1
+
+        return await self._nodes.ask("latest", work)
 
     async def _send(self, view: View, calldata: bytes) -> bytes:
         eth = view.web3.eth

@@ -84,3 +84,10 @@ class RecentChain:
             return await self._chain.settle(header, payload, signatures)
         finally:
             self.clear()
+
+    async def succeeded(self, transaction: bytes) -> bool | None:
+        """Return whether a transaction has succeeded, as `Chain` does."""
+        outcome = await self._chain.succeeded(transaction)
+        if outcome is not None:
+            self.clear()  # The cache may be from before its block.
+        return outcome

@@ -145,3 +145,6 @@ class Chain(Protocol):
         If it is sent again while it is pending, it replaces the earlier transaction at a higher
         fee. Raises RefusedError if the vault would revert.
         """
+
+    async def succeeded(self, transaction: bytes) -> bool | None:
+        """Return whether a transaction of `settle` has succeeded; None while it is in no block."""

@@ -257,6 +257,10 @@ class Web3Chain:
         )
         return await self._sender.send(calldata)
 
+    async def succeeded(self, transaction: bytes) -> bool | None:
+        """Return whether a transaction of `settle` has succeeded; None while it is in no block."""
+        return await self._sender.succeeded(transaction) if self._sender else None
+
 
 def _slot(place: int) -> int:
     key = place.to_bytes(32, "big") + LANES_SLOT.to_bytes(32, "big")

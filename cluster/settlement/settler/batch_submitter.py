@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Sequence
+from contextlib import suppress
 from typing import Final, NamedTuple
 
 from quorumbook.client.record_types.vault_records import WholeBatch
@@ -22,6 +23,12 @@ _OVERTAKEN: Final = ("BadSequence", "BadQuorum")
 
 Or the keys have changed, and the current ones will sign it.
 """
+_HEAD_START: Final = 1 / 3
+"""The part of the first time slot that is left to the sender of the batch before."""
+_RECEIPT_PAUSE: Final = 1 / 60
+"""The part of a time slot before a receipt is first asked for: by default, one Arbitrum block."""
+_RECEIPT_PAUSE_MAX: Final = 1 / 15
+"""The longest pause between two requests for it, which is well within the head start."""
 
 
 class BatchSubmitter:
@@ -31,6 +38,11 @@ class BatchSubmitter:
 
     Time slots by sequence make it rare that two settlers pay for one batch. If one is late, the
     next one sends.
+
+    While batches wait, the settler whose transaction has succeeded sends the next one at once, so
+    no other settler's time slot delays it. Only one transaction for a batch can succeed, so only
+    one settler continues. It never has two in flight: each batch is first tried on the state that
+    the one before has left, and a lost transaction leaves no gap in the nonces.
     """
 
     def __init__(
@@ -51,7 +63,11 @@ class BatchSubmitter:
         self._refused = 0  # a batch that the vault rejected: tried again in every time slot
         self._failure = ""  # why the next batch could not be sent
         self._posted = 0  # the last batch that the chain has shown
+        self._queued = 0  # a batch that was already sealed when the one before it settled
+        self._continues = 0  # the batch after one that this settler's transaction has settled
         self._threshold = 1
+        self.has_more = False
+        """Whether the last step has settled a batch, and the next one is waiting."""
         self.late: Final = Lateness()
         """How long the next batch has been signed and is not on the chain."""
         self.sent = 0
@@ -63,6 +79,7 @@ class BatchSubmitter:
         Raises Alarm, ChainError, ClientError.
         """
         clock = asyncio.get_running_loop().time
+        self.has_more = False
         try:
             ready = await self.ready()
         except ChainError as error:
@@ -75,24 +92,53 @@ class BatchSubmitter:
         sequence = ready.judged.header.sequence
         self.late.update(sequence, clock(), self._failure)
         turn = int(self.late.seconds // self._turn_s)  # how many settlers have had their time
-        ours = (sequence + turn) % len(ready.terms.signers) == self._rank(ready.terms)
-        # An alarm must not end because another settler's time slot begins.
-        if (ours or self._refused == sequence) and self._last != (sequence, turn):
-            await self._try(ready)
+        if self._is_due(sequence, turn, ready.terms) and self._last != (sequence, turn):
+            transaction = await self._try(ready)
             self._last = sequence, turn  # sent again, it costs a higher fee
+            if transaction is not None and self._verifier.sequence > sequence:
+                self.has_more = await self._succeeds(transaction)
+            self._continues = sequence + 1 if self.has_more else 0
         if ready.dissent:
             raise DissentAlarm(sequence, ready.dissent)
 
-    async def _try(self, ready: "Ready") -> None:
-        """Send a batch, and store the reason if that fails."""
+    def _is_due(self, sequence: int, turn: int, terms: VaultSettings) -> bool:
+        """Return whether this settler is the one to send a batch now."""
+        if self._refused == sequence:
+            return True  # An alarm must not end because another settler's time slot begins.
+        if self._continues == sequence and turn == 0:
+            return True
+        if self._queued == sequence and self.late.seconds < _HEAD_START * self._turn_s:
+            return False
+        return (sequence + turn) % len(terms.signers) == self._rank(terms)
+
+    async def _try(self, ready: "Ready") -> bytes | None:
+        """Send a batch as `send` does, and store the reason if that fails."""
         try:
-            await self.send(ready)
+            transaction = await self.send(ready)
         except (VaultRefusesAlarm, ChainError) as error:
             if isinstance(error, VaultRefusesAlarm):
                 self._refused = ready.judged.header.sequence
             self._failure = str(error)
             raise
         self._refused, self._failure = 0, ""
+        return transaction
+
+    async def _succeeds(self, transaction: bytes) -> bool:
+        """Wait for a transaction's receipt until the time slot ends; return whether it succeeded.
+
+        The answer only decides who sends the next batch. What has settled is read from the vault.
+        """
+        clock = asyncio.get_running_loop().time
+        end = clock() + self._turn_s - self.late.seconds % self._turn_s
+        pause = _RECEIPT_PAUSE * self._turn_s
+        while clock() + pause < end:
+            await asyncio.sleep(pause)
+            with suppress(ChainError):  # If it lasts, the next step reports it.
+                outcome = await self._chain.succeeded(transaction)
+                if outcome is not None:
+                    return outcome
+            pause = min(1.5 * pause, _RECEIPT_PAUSE_MAX * self._turn_s)
+        return False
 
     async def _next_at_venue(self) -> int:
         """Return the next batch if enough have signed it; 0 if not. The chain need not answer."""
@@ -110,8 +156,11 @@ class BatchSubmitter:
         """
         if not self._verifier.verified:
             return None
+        before = self._posted
         self._posted = (await self._chain.progress("latest")).sequence
         sequence = self._posted + 1
+        if self._posted != before:
+            await self._note_queued(sequence, has_advanced=self._posted > before)
         self.late.pass_to(sequence)
         if self._last[0] < sequence:
             self._last = (0, -1)  # If the chain drops it, time slots begin again.
@@ -131,16 +180,28 @@ class BatchSubmitter:
         together = b"".join(signatures[: terms.threshold])
         return Ready(judged, batch.payload, together, terms, others)
 
-    async def send(self, ready: "Ready") -> None:
-        """Send a batch, in any time slot. Raises VaultRefusesAlarm, ChainError."""
+    async def _note_queued(self, sequence: int, *, has_advanced: bool) -> None:
+        """Note whether the sender of the batch before may be about to send this one.
+
+        After a reorganisation nobody is.
+        """
+        state = await self._exchange.state() if has_advanced else None
+        self._queued = sequence if state is not None and sequence <= state.sequence else 0
+
+    async def send(self, ready: "Ready") -> bytes | None:
+        """Send a batch, in any time slot; return the transaction's hash, or None if it is too late.
+
+        Raises VaultRefusesAlarm, ChainError.
+        """
         header = ready.judged.header
         try:
-            await self._chain.settle(header, ready.payload, ready.signatures)
+            transaction = await self._chain.settle(header, ready.payload, ready.signatures)
         except RefusedError as error:
             if error.name not in _OVERTAKEN:
                 raise VaultRefusesAlarm(header.sequence, error.name) from error
-        else:
-            self.sent += 1
+            return None
+        self.sent += 1
+        return transaction
 
     def _rank(self, terms: VaultSettings) -> int:
         ranks = [terms.signers.index(one) for one in self._addresses if one in terms.signers]

@@ -103,7 +103,8 @@ class Settler:
         while True:
             done = await self._try(duty, step)
             pause = usual if done else min(2 * pause, self._pace.every_s_max)
-            await asyncio.sleep(pause)
+            # An alarm about one replica's signature must not slow batches that have a quorum.
+            await asyncio.sleep(0 if duty == "send" and self.submitter.has_more else pause)
             if duty == "watch" and done:
                 await self._stay_quiet()
 
