@@ -154,11 +154,11 @@ def test_failing_disk_is_repaired_only_by_its_own_fault(cluster: Cluster) -> Non
 def test_faults_on_a_stopped_host_are_not_counted(cluster: Cluster) -> None:
     for host in cluster.hosts.values():
         host.kill()
-    for injection in (disks.slow_disk, processes.skew, links.delay, links.loss):
+    for inject in (disks.slow_disk, processes.skew, links.delay, links.loss):
         counted = Counted(cluster, "it")
-        injection(counted.injection)
+        inject(counted.injection)
         cluster.run(0.0)
-        if injection is not links.loss:  # Clients go on dialling.
+        if inject is not links.loss:  # Clients go on dialling.
             assert counted.kinds == []
     for host in cluster.hosts.values():
         host.start()
