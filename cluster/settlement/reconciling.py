@@ -6,10 +6,10 @@ from typing import Final, NamedTuple
 from quorumbook.client.record_types.vault_records import VaultRecord
 from quorumbook.cluster.settlement.chain.vault_chain import Chain, Progress
 from quorumbook.cluster.settlement.ledger.history import (
+    advanced,
     new_ledger,
     next_entries,
     take_entries,
-    take_settled,
 )
 from quorumbook.cluster.settlement.ledger.ledger import Ledger
 from quorumbook.cluster.settlement.ledger.vault_balances import CASH
@@ -80,7 +80,7 @@ async def reconcile_vault(chain: Chain) -> list[Difference]:
     found: list[Difference] = []
     for _ in range(_LOOKS_MAX):
         progress = await chain.progress("latest")
-        await take_settled(chain, ledger, progress.sequence)
+        ledger = await advanced(chain, ledger, progress.sequence)
         found = await _compare_lanes(chain, deepcopy(ledger), progress)
         now = await chain.progress("latest")
         moved = (now.sequence, now.inbox_count) != (progress.sequence, progress.inbox_count)

@@ -1,6 +1,7 @@
 """Making the vault's ledger anew from the chain: its inbox, and the batches that it has settled."""
 
 from collections.abc import AsyncIterator
+from contextlib import suppress
 from typing import Final
 
 from quorumbook.cluster.settlement.alarms import (
@@ -19,6 +20,7 @@ from quorumbook.cluster.settlement.chain.vault_chain import (
 )
 from quorumbook.cluster.settlement.ledger.ledger import EntryError, Ledger
 from quorumbook.cluster.settlement.ledger.payload import Payload, read
+from quorumbook.cluster.settlement.ledger.restoring import settle_and_redeem
 
 ENTRIES_AT_ONCE: Final = 1_000
 BATCHES_AT_ONCE: Final = 100
@@ -31,9 +33,40 @@ async def new_ledger(chain: Chain) -> Ledger:
 
 async def settled_ledger(chain: Chain) -> Ledger:
     """Return the vault's ledger after its last batch."""
-    ledger = await new_ledger(chain)
-    await take_settled(chain, ledger, (await chain.progress("latest")).sequence)
+    last = (await chain.progress("latest")).sequence
+    return await advanced(chain, await new_ledger(chain), last)
+
+
+async def advanced(chain: Chain, ledger: Ledger, last: int) -> Ledger:
+    """Return the ledger after batch `last`, also if earlier batches are not the exchange's.
+
+    `ledger` is that of an earlier batch, and must not be used afterwards. Raises ChainError, and
+    OtherBatchAlarm if the last batch does not commit to the balances.
+    """
+    try:
+        await take_settled(chain, ledger, last)
+    except OtherBatchAlarm:
+        with suppress(RefusedError):
+            if found := await _after_foreign_batches(chain, last):
+                return found
+        raise
     return ledger
+
+
+async def _after_foreign_batches(chain: Chain, last: int) -> Ledger | None:
+    """Return the ledger as `undo` calculates it, or None if the last batch has another root.
+
+    The vault accepts more than the exchange makes: any root, parts that differ from their batch,
+    and batches that spend newer deposits or redeemed positions.
+    """
+    (batch,), ledger = await _next_batches(chain, last, last), await new_ledger(chain)
+    header = batch.header
+    await take_entries(chain, ledger, header.inbox_cursor, header.inbox_hash)
+    async for payload in applied_payloads(chain, 1, last):
+        settle_and_redeem(ledger, payload)
+    ledger.sequence, ledger.log_index = header.sequence, header.log_index
+    ledger.inbox_cursor, ledger.last_batch = header.inbox_cursor, batch.digest
+    return ledger if ledger.liabilities().root == header.liabilities_root else None
 
 
 async def settled_batches(chain: Chain, first: int, last: int) -> AsyncIterator[Batch]:

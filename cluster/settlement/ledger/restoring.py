@@ -57,16 +57,10 @@ class Restoration:
         self._apply(self._closed, Payload(prices=tuple(self._last_prices.items())))
 
     def _apply(self, ledger: Ledger, payload: Payload) -> None:
-        ledger.settle_part(payload)
         for payout in payload.payouts:
             for account in payout.accounts:
                 self._unpaid.pop((payout.market, account), None)
-        for market, _ in payload.prices:
-            holders = tuple(account for account, _ in ledger.balances.items(market))
-            for account in holders:
-                self._unpaid[market, account] = ledger.pools.settled_value(account, market)
-            if holders:
-                ledger.settle_part(Payload(payouts=(Payout(market, holders),)))
+        self._unpaid |= settle_and_redeem(ledger, payload)
 
     def _closing_pools(self) -> set[int]:
         """Return the pools whose positions do not come back.
@@ -189,6 +183,22 @@ class Restoration:
         if not markets:
             return None
         return PoolMoved(pool, sum(change for _, change in markets[0].lots), tuple(markets))
+
+
+def settle_and_redeem(ledger: Ledger, payload: Payload) -> dict[tuple[int, int], int]:
+    """Apply a payload, and redeem all positions that it settles and does not pay out.
+
+    Returns their values by market and account. Raises RefusedError.
+    """
+    ledger.settle_part(payload)
+    values = {}
+    for market, _ in payload.prices:
+        holders = tuple(account for account, _ in ledger.balances.items(market))
+        for account in holders:
+            values[market, account] = ledger.pools.settled_value(account, market)
+        if holders:
+            ledger.settle_part(Payload(payouts=(Payout(market, holders),)))
+    return values
 
 
 def listed(markets: Iterable[int]) -> str:
