@@ -13,6 +13,7 @@ from quorumbook.cluster.commands.settlement.vault_options import (
     Access,
     access_options,
     place_options,
+    prices_by_market,
     signer_option,
 )
 from quorumbook.cluster.commands.venue_access import read
@@ -57,7 +58,7 @@ def prepare(*, file: Path, named: tuple[tuple[int, int], ...], access: Access) -
         write_message,
     )
 
-    known = dict(named) or read(access.data, _resolved)
+    known = prices_by_market(named) or read(access.data, _resolved)
     with failures_explained(MessageFileError), access.open_reader() as vault:
         made = final_prices.prepare(vault, known)
         write_message(file, made)

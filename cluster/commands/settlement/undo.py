@@ -19,9 +19,11 @@ from quorumbook.cluster.commands.settlement.vault_options import (
     access_options,
     block_option,
     place_options,
+    prices_by_market,
     signer_option,
 )
 from quorumbook.cluster.output.console import usdc
+from quorumbook.config.text_files import TextFileError, read_text
 
 if TYPE_CHECKING:
     from quorumbook.cluster.settlement.procedures.undoing import Deposit
@@ -86,6 +88,13 @@ def give_back(*, access: Access) -> Result:
     help="The last entry of the vault's inbox to take into account; by default the newest. With "
     "the number that the first operator got, all get the same file.",
 )
+@click.option(
+    "--calls",
+    "calls_file",
+    type=click.Path(exists=True, dir_okay=False, path_type=Path),
+    help="A file with calls of the vault's `settle` that the chain node does not show: the "
+    "calldata in hex, one call a line.",
+)
 @block_option
 @place_options
 @prints_result
@@ -97,6 +106,7 @@ def prepare(
     excluded: tuple[int, ...],
     without_queued: bool,
     inbox: int | None,
+    calls_file: Path | None,
     block: int,
     access: Access,
 ) -> Result:
@@ -112,9 +122,10 @@ def prepare(
     from quorumbook.cluster.settlement.procedures import undoing
     from quorumbook.cluster.settlement.procedures.multisig_message import write_message
 
-    choices = undoing.Choices(after, dict(prices), frozenset(excluded), inbox, without_queued)
+    named, calls = prices_by_market(prices), _read_calls(calls_file) if calls_file else ()
+    choices = undoing.Choices(after, named, frozenset(excluded), inbox, without_queued)
     with file_errors_explained(), failures_explained(Alarm), access.open_reader() as vault:
-        made, deposits = undoing.prepare(vault, choices, block)
+        made, deposits = undoing.prepare(vault, choices, block, calls)
         write_message(file, made)
     digest = made.messages[-1].digest.hex()
     return Result(
@@ -131,6 +142,17 @@ def prepare(
         f"other operators get the same file with the same options and --inbox {made.inbox}",
         f"digest of the last batch: {digest}",
     )
+
+
+def _read_calls(file: Path) -> tuple[bytes, ...]:
+    with failures_explained(TextFileError):
+        lines = read_text(file).split()
+    try:
+        return tuple(bytes.fromhex(line.removeprefix("0x")) for line in lines)
+    except ValueError as error:
+        raise click.BadParameter(
+            f"{file} has a line that is not hex", param_hint="--calls"
+        ) from error
 
 
 def _deposit_text(deposits: Sequence["Deposit"], after: int, lost: int) -> list[str | Table]:

@@ -1,6 +1,6 @@
 """The options with which commands find a vault. A cluster's folder may have it on record."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from functools import wraps
 from pathlib import Path
@@ -159,3 +159,12 @@ def _explained() -> Iterator[None]:
             yield
         except RefusedError as error:
             raise DeploymentError(advised_refusal(error.name)) from error
+
+
+def prices_by_market(named: Iterable[tuple[int, int]]) -> dict[int, int]:
+    """Return the values of a repeated `--price`. Two prices for one market are a usage error."""
+    prices: dict[int, int] = {}
+    for market, price in named:
+        if prices.setdefault(market, price) != price:
+            raise click.BadParameter(f"market {market} has two prices", param_hint="--price")
+    return prices

@@ -21,11 +21,14 @@ def find_batch(calldata: bytes, domain: bytes, digest: bytes) -> Batch | None:
 
     The digest covers header and payload, so reading leniently cannot return a wrong batch.
     """
+    return next((one for one in possible_batches(calldata, domain) if one.digest == digest), None)
+
+
+def possible_batches(calldata: bytes, domain: bytes) -> Iterator[Batch]:
+    """Yield all that could be a batch. Only a digest from the vault shows which one is."""
     for start in _starts(calldata):
         header, payload = _arguments(memoryview(calldata)[start:])
-        if batch_digest(domain, header, payload) == digest:
-            return Batch(header, payload, digest)
-    return None
+        yield Batch(header, payload, batch_digest(domain, header, payload))
 
 
 def _starts(calldata: bytes) -> Iterator[int]:

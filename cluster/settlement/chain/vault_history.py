@@ -1,5 +1,6 @@
 """The vault's history by the numbers of its events: entries, batches, parts and keys."""
 
+from collections.abc import Iterable
 from contextlib import suppress
 from typing import Any, Final
 
@@ -13,12 +14,14 @@ from quorumbook.cluster.settlement.chain.event_search import (
     read_event,
 )
 from quorumbook.cluster.settlement.chain.rpc_nodes import BadNodeError, View
-from quorumbook.cluster.settlement.chain.settle_calldata import find_batch
+from quorumbook.cluster.settlement.chain.settle_calldata import find_batch, possible_batches
 from quorumbook.cluster.settlement.chain.typed_data import domain_separator, entry_hash
 from quorumbook.cluster.settlement.chain.vault_chain import Batch, Entry, SettledPart
 from quorumbook.cluster.settlement.chain.vault_interface import vault_interface
+from quorumbook.contracts.json_rpc import NodeError
 
 _TRANSACTIONS_AT_ONCE: Final = 10  # each of up to 95,000 bytes
+_REMEDY: Final = "use a node with debug_traceTransaction, or `undo prepare --calls`"
 
 ENTERED: Final = Numbered("Entered", "progress", lambda result: result[0][3])
 SETTLED: Final = Numbered("BatchSettled", "progress", lambda result: result[0][0])
@@ -29,10 +32,22 @@ INSTALLED: Final = Numbered("KeysInstalled", "keySet", lambda result: result[0])
 class VaultHistory:
     """Reads events of one vault. Nodes need the state of old blocks to find old events."""
 
-    def __init__(self, chain_id: int, vault: ChecksumAddress, first_block: int = 0) -> None:
-        """Read the history of `vault`. A `first_block` that is right or too low makes it faster."""
+    def __init__(
+        self,
+        chain_id: int,
+        vault: ChecksumAddress,
+        first_block: int = 0,
+        calls: Iterable[bytes] = (),
+    ) -> None:
+        """Read the history of `vault`. A `first_block` that is right or too low makes it faster.
+
+        `calls` is the calldata of batches that no node shows.
+        """
         self._vault: Final = vault
         self._domain: Final = domain_separator(chain_id, bytes.fromhex(vault[2:]))
+        self._given: Final = {
+            batch.digest: batch for call in calls for batch in possible_batches(call, self._domain)
+        }
         self._entered: Final = EventSearch(vault, ENTERED, first_block)
         self._settled: Final = EventSearch(vault, SETTLED, first_block)
         self._parts: Final = EventSearch(vault, PART_SETTLED, first_block)
@@ -91,9 +106,13 @@ class VaultHistory:
         Anybody with a signed batch can have another contract unpack it, and then the calldata does
         not show it.
         """
-        answer = await view.web3.provider.make_request(
-            RPCEndpoint("debug_traceTransaction"), [_hex(transaction), {"tracer": "callTracer"}]
-        )
+        hidden = f"the batch 0x{digest.hex()}, which is hidden in transaction {_hex(transaction)}"
+        try:
+            answer = await view.web3.provider.make_request(
+                RPCEndpoint("debug_traceTransaction"), [_hex(transaction), {"tracer": "callTracer"}]
+            )
+        except NodeError as error:
+            raise BadNodeError(f"{error}, so it does not show {hidden}: {_REMEDY}") from error
         calls: list[Any] = [answer["result"]] if answer.get("result") else []
         while calls:
             call = calls.pop()
@@ -101,14 +120,11 @@ class VaultHistory:
             if str(call.get("to")).lower() == self._vault.lower() and call.get("input"):
                 with suppress(BadNodeError):
                     return self.batch(bytes.fromhex(call["input"][2:]), digest)
-        raise BadNodeError(
-            f"does not tell the batch 0x{digest.hex()}, which another contract has unpacked: that "
-            "takes a node with debug_traceTransaction"
-        )
+        raise BadNodeError(f"does not show {hidden}: {_REMEDY}")
 
     def batch(self, calldata: bytes, digest: bytes) -> Batch:
         """Find the call that settled the batch, whichever contract passed it on."""
-        found = find_batch(calldata, self._domain, digest)
+        found = self._given.get(digest) or find_batch(calldata, self._domain, digest)
         if found is None:
             raise BadNodeError(f"has no payload for the batch 0x{digest.hex()}")
         return found

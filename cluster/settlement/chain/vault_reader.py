@@ -68,10 +68,16 @@ class VaultReader:
         data = vault_interface(self.version).call(function, *arguments)
         return Call(self.chain_id, bytes.fromhex(self.vault[2:]), data)
 
-    def read_history(self, work: Callable[[Web3Chain], Awaitable[_T]], first_block: int) -> _T:
+    def read_history(
+        self,
+        work: Callable[[Web3Chain], Awaitable[_T]],
+        first_block: int,
+        calls: tuple[bytes, ...] = (),
+    ) -> _T:
         """Return what `work` makes of the vault's history, which begins in `first_block` or later.
 
-        The node must know the state of old blocks. Raises ChainError.
+        The node must know the state of old blocks. `calls` is the calldata of batches that it does
+        not show. Raises ChainError.
         """
         place = Settings(
             urls=(self.url,),
@@ -79,6 +85,7 @@ class VaultReader:
             vault=bytes.fromhex(self.vault[2:]),
             first_block=first_block,
             tries=_TRIES,  # A long history takes thousands of answers, and nobody asks again.
+            calls=calls,
         )
 
         async def run() -> _T:

@@ -49,6 +49,7 @@ class Settings(msgspec.Struct, frozen=True, kw_only=True):
     logs_range: int = LOGS_RANGE  # blocks in one question for events
     fee_max: int = FEE_MAX  # wei for a unit of gas
     tries: int = 1  # of all nodes, before a question fails
+    calls: tuple[bytes, ...] = ()  # of `settle`, for batches that no node shows
 
 
 class Web3Chain:
@@ -65,7 +66,9 @@ class Web3Chain:
             behind_max=settings.behind_max,
             tries=settings.tries,
         )
-        self._history: Final = VaultHistory(settings.chain_id, self._vault, settings.first_block)
+        self._history: Final = VaultHistory(
+            settings.chain_id, self._vault, settings.first_block, settings.calls
+        )
         self._version = 0  # not asked yet
         self._seen: Final[dict[Depth, tuple[bytes, Progress]]] = {}
         self._sender: Final = (

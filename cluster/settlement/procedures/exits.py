@@ -8,6 +8,7 @@ from quorumbook.cluster.settlement.chain.vault_wallet import VaultWallet
 from quorumbook.cluster.settlement.chain.wallet import pass_time
 from quorumbook.cluster.settlement.chain.withdrawal_queue import Queued, cancelled, queued
 from quorumbook.cluster.settlement.ledger.history import applied_since
+from quorumbook.contracts.deploy import DeploymentRefusedError
 
 LEFT: Final = (1 << 40) - 1
 """In place of the time of a request: the owner has left a vault of version 2."""
@@ -85,8 +86,18 @@ def _return_cancelled(own: VaultWallet, owner: bytes) -> int:
     numbers = cancelled(own)
     found = [one for one in _queued(own, owner) if one.number in numbers] if numbers else []
     for one in found:
-        own.transact("returnWithdrawal", one.number)
+        return_withdrawal(own, one.number)
     return sum(one.amount for one in found)
+
+
+def return_withdrawal(own: VaultWallet, number: int) -> None:
+    """Put a cancelled withdrawal back into its owner's cash, unless somebody else was faster."""
+    try:
+        own.transact("returnWithdrawal", number)
+    except (RefusedError, DeploymentRefusedError):  # before it was sent, or in its block
+        ((_, amount, *_),) = own.call_each("withdrawals", [number])
+        if amount or own.call("frozenAt") != 0:  # A frozen vault may have paid it.
+            raise
 
 
 def request_exit(own: VaultWallet) -> Exit:

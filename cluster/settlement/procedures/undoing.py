@@ -32,7 +32,7 @@ from quorumbook.cluster.settlement.ledger.history import (
 from quorumbook.cluster.settlement.ledger.ledger import Ledger
 from quorumbook.cluster.settlement.ledger.payload import Payload, write
 from quorumbook.cluster.settlement.ledger.restoring import PricesNeededError, Restoration, listed
-from quorumbook.cluster.settlement.procedures.exits import LEFT
+from quorumbook.cluster.settlement.procedures.exits import LEFT, return_withdrawal
 from quorumbook.cluster.settlement.procedures.multisig_message import (
     MessageFileError,
     MessageSeries,
@@ -118,16 +118,18 @@ def give_back(own: VaultWallet) -> int:
     numbers = cancelled(own)
     found = [one for one in queued(own) if one.number in numbers]
     for one in sorted(found, key=lambda one: -one.amount):
-        own.transact("returnWithdrawal", one.number)
+        return_withdrawal(own, one.number)
     return len(found)
 
 
-def prepare(vault: VaultReader, choices: Choices, first_block: int) -> tuple[Undo, list[Deposit]]:
+def prepare(
+    vault: VaultReader, choices: Choices, first_block: int, calls: tuple[bytes, ...] = ()
+) -> tuple[Undo, list[Deposit]]:
     """Return the batches that restore the balances as of a correct batch, and the later deposits.
 
     These deposits are kept, unless they are excluded. Owners who have asked for an exit get their
-    withdrawal, so that nobody can freeze the vault because of them. Raises MessageFileError,
-    ChainError.
+    withdrawal, so that nobody can freeze the vault because of them. `calls` is the calldata of
+    batches that the chain node does not show. Raises MessageFileError, ChainError.
     """
     waiting = [one.number for one in queued_after(vault, choices.after, first_block)]
     if waiting and not choices.without_queued:
@@ -147,7 +149,7 @@ def prepare(vault: VaultReader, choices: Choices, first_block: int) -> tuple[Und
         if exit_at not in {0, LEFT}
     }
     lost, batches, deposits = vault.read_history(
-        lambda chain: _undo(chain, choices, leaving, last_entry), first_block
+        lambda chain: _undo(chain, choices, leaving, last_entry), first_block, calls
     )
     excluded = tuple(one.entry for one in deposits if one.excluded)
     return Undo(vault.chain_id, vault.vault, choices.after, lost, batches, excluded), deposits
@@ -161,14 +163,19 @@ def send(own: VaultWallet, undo: Undo, signatures: Sequence[str]) -> int:
     """
     if (undo.chain_id, from_hex(undo.vault)) != (own.chain_id, from_hex(own.vault)):
         raise MessageFileError(f"these batches are for {undo.vault} on chain {undo.chain_id}")
-    settled: int = own.call("progress")[0]
-    count = 0
-    for batch, signed in zip(undo.messages, undo.signed_each(signatures), strict=True):
-        if batch.header.sequence > settled:
-            together = quorum(own.web3, own.vault, signed)
-            own.transact("settle", msgspec.structs.astuple(batch.header), batch.payload, together)
-            count += 1
-    return count
+    batches, last = undo.messages, own.call("lastBatch")
+    # By digest: other batches may have taken the same numbers.
+    digests = [batches[0].header.previous, *(batch.digest for batch in batches)]
+    if last not in digests:
+        raise MessageFileError(
+            "the vault has settled other batches since this file was prepared: repeat the steps "
+            "from `quorumbook settlement guardian return` on, and prepare a new file"
+        )
+    left = list(zip(batches, undo.signed_each(signatures), strict=True))[digests.index(last) :]
+    for batch, signed in left:
+        together = quorum(own.web3, own.vault, signed)
+        own.transact("settle", msgspec.structs.astuple(batch.header), batch.payload, together)
+    return len(left)
 
 
 async def _undo(

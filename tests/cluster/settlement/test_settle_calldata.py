@@ -18,7 +18,7 @@ from quorumbook.cluster.settlement.ledger.payload import Payload, PoolBegun, wri
 from quorumbook.cluster.settlement.reconciling import reconcile_vault
 from tests.cluster.settlement.test_batch_parts import settle_part
 from tests.cluster.settlement.test_exits import USDC, Owner, account_of
-from tests.cluster.settlement.test_undo import bought
+from tests.cluster.settlement.test_undo import bought, cash, take_back
 from tests.support.settlement.development_chain import Development
 
 pytestmark = pytest.mark.integration
@@ -66,7 +66,7 @@ def deploy_relay(development: Development, change: str) -> bytes:
         + change
         + f"5f5f365f5f73{development.deployed.address[2:]}5af1"  # call(gas(), vault, 0, 0, size..)
     )
-    constructor = bytes.fromhex(f"60{len(code):02x}8060095f395ff3")  # returns what follows it
+    constructor = bytes.fromhex(f"61{len(code):04x}80600a5f395ff3")  # returns what follows it
     factory = development.web3.eth.contract(abi=[], bytecode=constructor + code)
     return bytes.fromhex(development.do(0, factory.constructor())["contractAddress"][2:])
 
@@ -150,3 +150,43 @@ def test_redeem_finds_positions_that_appear_only_in_batch_parts(
     settle_part(development, digest, part(8), is_last=False)
 
     assert [one["market"] for one in Owner(development, ALICE, tmp_path)("redeem")] == [7, 8]
+
+
+def hide_theft(development: Development) -> bytes:
+    """Settle a batch in a transaction whose trace has 70 MiB, and return the vault's calldata."""
+    development.deposit(ALICE, 100 * USDC)
+    payload = write(Payload(cash=((1, USDC), (account_of(development, ALICE), -USDC))))
+    header = development.next_header()
+    data = calldata(header, payload, development.sign(header, payload), ENCODINGS["no padding"])
+    long_call = "5f5f620400005f335afa50"  # pop(staticcall(gas(), caller(), 0, 256 KiB, 0, 0))
+    relay = deploy_relay(development, "5f51195f52" + 140 * long_call)
+    send(development, relay, bytes(byte ^ 0xFF for byte in data[:32]) + data[32:])
+    return data
+
+
+@pytest.mark.slow
+@pytest.mark.xfail(
+    raises=AssertionError,
+    reason="waits for version 3 of the vault: in version 2, no event has a batch's payload",
+)
+def test_undo_reads_a_batch_whose_trace_is_too_large(chain_url: str, tmp_path: Path) -> None:
+    development = Development(chain_url, version=2)
+    hide_theft(development)
+
+    Owner(development, ALICE, tmp_path).look("undo prepare", str(tmp_path / "undo"), "--after", "0")
+
+
+@pytest.mark.slow
+def test_undo_takes_a_hidden_batch_from_a_file(chain_url: str, tmp_path: Path) -> None:
+    development, calls = Development(chain_url, version=2), tmp_path / "calls.txt"
+    data, alice = hide_theft(development), Owner(development, ALICE, tmp_path)
+    prepare = ("undo prepare", str(tmp_path / "no.json"), "--after", "0", "--calls", str(calls))
+
+    calls.write_text("settle")
+    assert "not hex" in alice.look(*prepare, code=2)
+    calls.write_text(data.replace(USDC.to_bytes(8), (2 * USDC).to_bytes(8)).hex())
+    assert "hidden in transaction 0x" in alice.look(*prepare, code=1)
+    calls.write_text(f"0x{data.hex()}\n")
+    take_back(development, tmp_path, 0, "--calls", str(calls))
+
+    assert cash(development, ALICE) == 100 * USDC

@@ -186,6 +186,7 @@ def test_undo_pays_cash_for_an_event_with_one_falsely_resolved_outcome(
     prices = ("--price", "7", "0.2", "--price", "8", "0.7", "--price", "9", "0.1")
     words = ("undo prepare", str(tmp_path / "no.json"), "--after", "1", *prices[:-1])
     assert "must add up to 1" in anybody.look(*words, "0.2", code=1)
+    assert "9 has two prices" in anybody.look(*words, "0.1", "--price", "9", "1", code=2)
     assert "market 5 was not open" in anybody.look(*words, "0.1", "--price", "5", "1", code=1)
     assert take_back(development, tmp_path, 1, *prices) == 0
     left = [cash(development, one) for one in (ALICE, BOB, THIEF)]
