@@ -24,7 +24,8 @@ class ClobEndpoint(Endpoint):
     """Serves one operation. It refuses what it does not know, which could be a filter."""
 
     checks_reads = True
-    ignored_parameters = frozenset({"geo_block_token"})
+    ignored_parameters = frozenset({"geo_block_token", "_"})
+    """Programs send `_` with a random value to bypass caches."""
 
     async def identify(
         self, headers: Mapping[bytes, bytes], target: bytes, body: bytes, peer: str
@@ -37,4 +38,7 @@ class ClobEndpoint(Endpoint):
     def write_problem(self, problem: Problem) -> tuple[int, bytes]:
         """Return status and body of an answer: clients know 400 for what the exchange rejects."""
         status = 400 if problem.http_status in {409, 415, 422} else problem.http_status
-        return status, msgspec.json.encode(Failure(problem.message, problem.code))
+        message = problem.message
+        if problem.code == "field_invalid" and problem.field not in message:
+            message = f"{problem.field}: {message}"  # The answer has no other place for it.
+        return status, msgspec.json.encode(Failure(message, problem.code))

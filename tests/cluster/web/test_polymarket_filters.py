@@ -263,6 +263,14 @@ def test_a_cancel_with_a_misplaced_filter_cancels_nothing(example: Example) -> N
     assert alice("DELETE", "/cancel-all?geo_block_token=x").json["canceled"] == [first]
 
 
+def test_a_refusal_names_its_parameter(example: Example) -> None:
+    assert example.alice("GET", "/gamma/markets?limit=501").json["error"].startswith("limit: ")
+
+
+def test_a_parameter_that_bypasses_caches_is_accepted(example: Example) -> None:
+    assert example.get("/tick-size/{big.yes}?_=17") == example.get("/tick-size/{big.yes}")
+
+
 def test_an_order_with_an_unknown_condition_is_rejected(example: Example) -> None:
     order = example.alice.order(example.big.yes, 1, 1)
     for extra in ({"stopPrice": "0.3"}, {"post_only": True}, {"deferExec": True}):
