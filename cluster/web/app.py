@@ -39,6 +39,7 @@ from quorumbook.cluster.web.routes import (
     system,
 )
 from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.settings import origin_of
 
 _TOPICS: Final = (
     *(orders, public, past_operations, account, money, session),
@@ -66,7 +67,7 @@ def make_app(services: Services, pages: Path) -> Starlette:
         Route("/v1/pictures/{name}", _pictures(services)),
         Route("/{path:path}", Pages(pages), methods=["GET"]),
     ]
-    origins = list(services.settings.cors_origins)
+    origins = [origin_of(one) for one in services.settings.cors_origins]
     allowed = Middleware(
         CORSMiddleware,
         allow_origins=origins,

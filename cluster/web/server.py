@@ -18,7 +18,7 @@ from quorumbook.cluster.web.http.open_files import connections_allowed
 from quorumbook.cluster.web.http.operations import Caller
 from quorumbook.cluster.web.polymarket.sockets import ClobStreams
 from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.settings import WebSettings
+from quorumbook.cluster.web.settings import WebSettings, origin_of
 from quorumbook.cluster.web.stream.connection import StreamConnection, headers_of
 from quorumbook.cluster.web.stream.hub import Hub
 
@@ -95,7 +95,7 @@ def _accept(
         return _refused(404, b"streams are at /v1/stream")
     settings = hub.services.settings
     origin = headers.get(b"origin", b"").decode("latin-1").lower()
-    allowed = {*settings.origins, *(one.lower() for one in settings.cors_origins)}
+    allowed = {*settings.origins, *map(origin_of, settings.cors_origins)}
     if origin and origin not in allowed:  # A browser would send our cookie from any page.
         return _refused(403, b"pages of this origin may not use the streams")
     address = hub.services.peer_of(headers, peer)

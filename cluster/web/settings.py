@@ -125,7 +125,8 @@ def endpoint_of(text: str) -> Endpoint:
 def origin_of(url: str) -> str:
     """Return scheme, host and port of an address, as browsers write them in `Origin`."""
     parts = urlsplit(url)
-    return f"{parts.scheme}://{parts.netloc}".lower()
+    default_port = ":443" if parts.scheme == "https" else ":80"
+    return f"{parts.scheme}://{parts.netloc}".lower().removesuffix(default_port)
 
 
 def load_settings(file: Path) -> WebSettings:

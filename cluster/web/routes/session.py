@@ -173,6 +173,8 @@ async def create_key(call: Call, body: KeyRequest) -> NewKey:
     _require_wallet(call.caller)
     if not body.scopes:
         raise invalid("scopes", "a key needs a scope: read, or read and trade")
+    if "\0" in body.label:  # PostgreSQL cannot store it.
+        raise invalid("label", "a label cannot contain the character U+0000")
     try:
         networks = read_networks(body.networks)
     except ValueError as error:

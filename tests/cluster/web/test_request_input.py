@@ -10,6 +10,7 @@ from quorumbook.cluster.web.app import OPERATIONS
 from quorumbook.cluster.web.http.headers import UNKNOWN_ADDRESS, Proxies, combine
 from quorumbook.cluster.web.http.json_input import DEPTH_MAX, JsonDecoder
 from quorumbook.cluster.web.http.operations import Access
+from quorumbook.cluster.web.settings import origin_of
 from tests.cluster.web.conftest import Venue
 from tests.support.web.browser import Browser
 
@@ -107,3 +108,22 @@ def test_client_address_is_the_last_hop_that_is_not_a_trusted_proxy(
     headers = combine([(b"x-forwarded-for", one.encode()) for one in lines])
     assert proxies.client_address(headers, "127.0.0.1") == client
     assert proxies.client_address(headers, "198.51.100.1") == "198.51.100.1"
+
+
+@pytest.mark.integration
+def test_key_label_that_postgresql_cannot_store_is_rejected(venue: Venue) -> None:
+    answer = venue.reader("POST", "/v1/api-keys", {"label": "a\0b"})
+    assert (answer.status, answer.json["field"]) == (422, "label")
+
+
+@pytest.mark.parametrize(
+    ("url", "origin"),
+    [
+        ("https://Trade.example:443/", "https://trade.example"),
+        ("http://trade.example:80", "http://trade.example"),
+        ("http://trade.example:443", "http://trade.example:443"),
+        ("http://trade.example:8080/markets", "http://trade.example:8080"),
+    ],
+)
+def test_address_in_the_settings_matches_the_origin_of_a_browser(url: str, origin: str) -> None:
+    assert origin_of(url) == origin
