@@ -9,7 +9,7 @@ COMPILED := $(shell find node/domain node/engine node/protocol node/consensus no
 # Processes start often here, and sooner with the bytecode of those before.
 export PYTHONDONTWRITEBYTECODE :=
 
-.PHONY: build run quick test test-slow test-pure coverage mutation lint types imports bench chaos soak format clean
+.PHONY: build run quick test test-slow test-pure coverage mutation lint types imports docs bench chaos soak format clean
 build: $(VENV)/.installed $(VENV)/.test
 
 # ONCE=1 ends after the report, with code 0 only if every claim in it held; FLOW=file replays a recorded flow.
@@ -68,6 +68,10 @@ imports: $(VENV)/.developer
 format: $(VENV)/.developer
 	$(BIN)/ruff check --fix .
 	$(BIN)/ruff format .
+
+# A broken link fails it. Search needs HTTP: `.venv/bin/mkdocs serve` shows the site on this machine.
+docs: $(VENV)/.docs
+	$(BIN)/python -m mkdocs build
 
 # PART=latency measures one part in full; tests/benchmarks/__main__.py has their names.
 bench: build
@@ -142,7 +146,7 @@ $(VENV)/.installed: pyproject.toml setup.py $(COMPILED) | $(BIN)/pip
 	@touch $@
 
 # The packages of one extra. Installing the project with that extra would compile it again.
-$(VENV)/.test $(VENV)/.developer: $(VENV)/.%: pyproject.toml | $(VENV)/.installed
+$(VENV)/.test $(VENV)/.developer $(VENV)/.docs: $(VENV)/.%: pyproject.toml | $(VENV)/.installed
 	@echo "quorumbook: installing the $* packages"
 	@set -f; $(INSTALL) $$($(REQUIREMENTS) $*)
 	@touch $@
