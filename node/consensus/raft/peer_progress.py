@@ -2,7 +2,7 @@
 
 from collections import deque
 
-from quorumbook.node.consensus.raft.snapshot_transfer import OutgoingTransfer
+from quorumbook.node.consensus.raft.outgoing_transfer import OutgoingTransfer
 
 NEVER = -1e9
 

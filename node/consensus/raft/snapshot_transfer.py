@@ -4,7 +4,7 @@ Chunks, acknowledged as they are written.
 """
 
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Final, Protocol
+from typing import Final, Protocol
 
 from quorumbook.node.consensus.peers.outbound import Outbound
 from quorumbook.node.consensus.peers.peer_messages import (
@@ -15,30 +15,13 @@ from quorumbook.node.consensus.peers.peer_messages import (
     SnapshotChunk,
     SnapshotOffer,
 )
+from quorumbook.node.consensus.raft.outgoing_transfer import OutgoingTransfer, SnapshotCopy
+from quorumbook.node.consensus.raft.peer_progress import Progress
 from quorumbook.node.consensus.raft.raft_core import RaftCore
 from quorumbook.node.consensus.raft.timing import Timing
 from quorumbook.node.telemetry.disk_reserve import NO_ROOM
 
-if TYPE_CHECKING:
-    from quorumbook.node.consensus.raft.peer_progress import Progress
-
-
 _MOST_DOUBLINGS: Final = 4
-
-
-class SnapshotCopy(Protocol):
-    """A copy of the snapshot that stays as it is while it is sent."""
-
-    index: int
-    """The snapshot ends at this index or later."""
-    size: int
-    blake3: bytes
-
-    def read(self, offset: int, size: int) -> bytes:
-        """Return the bytes at `offset`."""
-
-    def close(self) -> None:
-        """Delete the copy."""
 
 
 class SnapshotInbox(Protocol):
@@ -67,19 +50,6 @@ class SnapshotPort(Protocol):
         """Prepare to receive `size` bytes; return None if there is no room for them."""
 
 
-class OutgoingTransfer:
-    """One transfer to one peer."""
-
-    def __init__(self, number: int, started_at: float) -> None:
-        """Wait for the copy."""
-        self.number = number
-        self.copy: SnapshotCopy | None = None
-        self.sent = 0
-        self.taken = 0
-        self.progress_at = started_at
-        self.cancelled = False
-
-
 class SnapshotSender:
     """The leader's side."""
 
@@ -103,7 +73,7 @@ class SnapshotSender:
         self.sent_bytes = 0
         self.completed = 0
 
-    def start(self, progress: "Progress") -> None:
+    def start(self, progress: Progress) -> None:
         """Begin to send a snapshot to a peer, unless one is under way or just failed."""
         now = self._now()
         # A peer without disk space is asked less and less often, because each attempt needs a
@@ -121,7 +91,7 @@ class SnapshotSender:
         self._port.copy(lambda copy: self._start_sending(progress, transfer, copy))
 
     def _start_sending(
-        self, progress: "Progress", transfer: OutgoingTransfer, copy: SnapshotCopy | None
+        self, progress: Progress, transfer: OutgoingTransfer, copy: SnapshotCopy | None
     ) -> None:
         if transfer.cancelled or copy is None:
             if copy is not None:
@@ -136,7 +106,7 @@ class SnapshotSender:
         self._outbound.send_now(progress.peer, offer)
         self._send_chunks(progress, transfer)
 
-    def _send_chunks(self, progress: "Progress", transfer: OutgoingTransfer) -> None:
+    def _send_chunks(self, progress: Progress, transfer: OutgoingTransfer) -> None:
         copy = transfer.copy
         if copy is None:
             return
@@ -150,7 +120,7 @@ class SnapshotSender:
             self.sent_bytes += len(data)
             self._outbound.send_now(progress.peer, chunk)
 
-    def receive(self, progress: "Progress", message: SnapshotAck) -> None:
+    def receive(self, progress: Progress, message: SnapshotAck) -> None:
         """Process the receiver's answer."""
         transfer = progress.transfer
         if transfer is None or transfer.number != message.transfer:
@@ -171,7 +141,7 @@ class SnapshotSender:
             progress.hold_index = None  # See `_start_sending`.
         progress.rewind(message.offset)
 
-    def heartbeat(self, progress: "Progress") -> None:
+    def heartbeat(self, progress: Progress) -> None:
         """Cancel a transfer that has stalled before it was complete."""
         transfer = progress.transfer
         if transfer is None or transfer.copy is None or transfer.taken >= transfer.copy.size:
@@ -179,7 +149,7 @@ class SnapshotSender:
         if self._now() - transfer.progress_at > 5 * self._timing.retry:
             self.cancel(progress)
 
-    def cancel(self, progress: "Progress") -> None:
+    def cancel(self, progress: Progress) -> None:
         """Stop sending to a peer."""
         transfer = progress.transfer
         if transfer is not None:

@@ -14,7 +14,7 @@ from quorumbook.node.consensus.peers.peer_messages import (
     Vote,
     VoteRequest,
 )
-from quorumbook.node.consensus.raft.snapshot_transfer import OutgoingTransfer
+from quorumbook.node.consensus.raft.outgoing_transfer import OutgoingTransfer
 from quorumbook.node.consensus.raft.timing import Timing
 from tests.support.consensus.guard_harness import GROUP, GuardHarness, accepted, append, entries
 
