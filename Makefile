@@ -28,9 +28,10 @@ test: build
 test-slow: build
 	$(PYTEST) -m 'slow and not soak' --durations 15 $(TESTS)
 
-# The tests that need no process, socket or chain, with five examples for each property.
+# The tests that need no process, socket or chain. The engine's properties alone would take a minute.
 quick: build
-	HYPOTHESIS_PROFILE=quick $(BIN)/python -m pytest --quick -n $$(nproc) --dist worksteal $(TESTS)
+	HYPOTHESIS_PROFILE=quick $(BIN)/python -m pytest --quick -n $$(nproc) --dist loadfile \
+	  --ignore tests/node/engine/properties $(TESTS)
 
 # The rules again, interpreted: what the compiled core hides (or wraps) shows here.
 test-pure: build

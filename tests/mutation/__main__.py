@@ -1,6 +1,6 @@
 """Runs mutmut on the code that handles money: `python -m tests.mutation [MODULE ...]`.
 
-Each surviving mutant must be listed in `mutation_explained.toml`, with the changed line and the
+Each surviving mutant must be listed in `explained.toml`, with the changed line and the
 reason why no test can detect it (most are equivalent code). Exits with code 1 if one is not listed.
 It works in a copy of the tree, needs `mutmut` (the developer extras), and takes some minutes per
 module.

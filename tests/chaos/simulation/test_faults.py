@@ -20,6 +20,8 @@ from quorumbook.chaos.simulation.scheduler import Scheduler
 from quorumbook.chaos.simulation.seed_run import Case, run_case
 from quorumbook.chaos.simulation.settlement import FAULTS as FAULTS_OF_CHAINS
 
+pytestmark = pytest.mark.integration
+
 SLOW_NS = 50_000_000
 KINDS = {*FAULTS, *UPGRADES, *FAULTS_OF_CHAINS}
 

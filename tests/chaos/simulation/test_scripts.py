@@ -15,6 +15,8 @@ from quorumbook.chaos.simulation.scripts.registry import SCRIPTS
 from quorumbook.chaos.simulation.scripts.script import PATIENT
 from quorumbook.chaos.simulation.seed_run import Case, run_case
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.fixture(autouse=True)
 def quiet() -> Iterator[None]:

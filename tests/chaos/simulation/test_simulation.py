@@ -19,6 +19,8 @@ from quorumbook.chaos.simulation.shrink import Shrinker
 from quorumbook.chaos.simulation.timeline import lines, run_recorded
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.integration
+
 SEEDS = range(int(os.environ.get("CHAOS_SEEDS", "15")))
 VIOLATED_ONCE = (2436, 2488, 4547, 7105)
 """Seeds that once ended with a violation. What they found has a scenario of its own: as workloads
