@@ -35,10 +35,15 @@ class Member(Struct, frozen=True, forbid_unknown_fields=True):
     """Where one node of the cluster listens: for clients, for its peers, and for HTTP."""
 
     number: Annotated[int, Meta(ge=1, le=5)]
+    """The node's number."""
     host: Name
+    """A name, an IPv4 or an IPv6 address."""
     client_port: Port
+    """For clients."""
     peer_port: Port
+    """For the other nodes."""
     http_port: Port
+    """For metrics, status and health checks."""
 
     @property
     def client(self) -> Endpoint:
@@ -60,8 +65,11 @@ class Timing(Struct, frozen=True, forbid_unknown_fields=True):
     """How long the consensus waits."""
 
     heartbeat_ms: Milliseconds
+    """Between two heartbeats of the leader."""
     election_min_ms: Milliseconds
+    """The shortest silence of the leader before an election; at least three heartbeats."""
     election_max_ms: Milliseconds
+    """The longest such silence. Each node waits a random time between the two."""
 
     def __post_init__(self) -> None:
         """Refuse timers under which a healthy leader would be deposed."""
@@ -81,14 +89,18 @@ class Groups(Struct, frozen=True, forbid_unknown_fields=True):
     """How many commands share a log entry, and how many entries may wait for their quorum."""
 
     bytes_max: Annotated[int, Meta(ge=4_096, le=4 << 20)]
+    """The most bytes of commands in one log entry."""
     in_flight_max: Annotated[int, Meta(ge=1, le=256)]
+    """The most log entries that wait for a majority at one time."""
 
 
 class Gateway(Struct, frozen=True, forbid_unknown_fields=True):
     """What one node accepts from its clients."""
 
     connections: Count
+    """The most client connections that are open at one time."""
     connections_per_address: Count
+    """The most connections from one IP address."""
     connections_per_key: Count
     """That have logged in with one key."""
     login_ms: Milliseconds
@@ -98,6 +110,7 @@ class Gateway(Struct, frozen=True, forbid_unknown_fields=True):
     pending_bytes: Bytes
     """Commands of one connection that wait for a group; above it reading pauses."""
     pending_bytes_total: Bytes
+    """The same for all connections together."""
     output_bytes: Bytes
     """Written but not yet taken by the client's socket; above it the client is cut."""
     output_bytes_total: Bytes
@@ -114,13 +127,16 @@ class Storage(Struct, frozen=True, forbid_unknown_fields=True):
     """How much disk a node may use for what it could rebuild."""
 
     event_journal_bytes_max: Bytes
+    """The newest events in memory, for clients that resume a stream."""
     event_archive_bytes_max: Annotated[int, Meta(ge=0, le=1 << 50)]
     """Of past events on disk, for those who resume from before what memory holds; 0 for none.
 
     Memory begins behind the last snapshot when a node starts.
     """
     state_map_bytes: Bytes
+    """The size up to which the snapshot can grow."""
     journal_segment_bytes: Bytes
+    """The size of one file of the journal."""
     journal_margin_bytes: Bytes
     """Of entries kept behind a snapshot, for peers that are a little behind."""
     audit_bytes_max: Annotated[int, Meta(ge=65_536, le=1 << 42)]
@@ -133,12 +149,14 @@ class Tls(Struct, frozen=True, forbid_unknown_fields=True):
     peers: bool = False
     """Other nodes, each with a certificate of its own. All nodes must say the same."""
     clients: bool = False
+    """Whether clients must use TLS."""
 
 
 class Logging(Struct, frozen=True, forbid_unknown_fields=True):
     """How much a node says."""
 
     level: Literal["debug", "info", "warning", "error", "critical"]
+    """The lowest level that is written to the log."""
 
 
 class Tracing(Struct, frozen=True, forbid_unknown_fields=True):
@@ -183,7 +201,9 @@ class NodeConfig(Struct, frozen=True, forbid_unknown_fields=True):
     """All that one node needs to start. `data` is absolute once loaded."""
 
     number: Annotated[int, Meta(ge=1, le=5)]
+    """Which of the members this node is."""
     data: Name
+    """The node's data folder."""
     members: Annotated[list[Member], Meta(min_length=1, max_length=5)]
     timing: Timing
     groups: Groups

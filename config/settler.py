@@ -23,8 +23,11 @@ class ChainConfig(Struct, frozen=True, forbid_unknown_fields=True):
     """The vault, and nodes of its chain; an address may hold a provider's key: keep it private."""
 
     urls: Annotated[tuple[Name, ...], Meta(min_length=1, max_length=8)]
+    """Nodes of the chain, over HTTP or HTTPS."""
     chain_id: Annotated[int, Meta(ge=1, le=(1 << 63) - 1)]
+    """The ID of the chain."""
     vault: Address
+    """The address of the vault."""
     first_block: Annotated[int, Meta(ge=0)] = 0
     """In which the vault was deployed, or an earlier one."""
     depth: Literal["latest", "safe", "finalized"] = "finalized"

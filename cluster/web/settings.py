@@ -44,8 +44,11 @@ class RateSettings(Struct, frozen=True, forbid_unknown_fields=True):
     """Requests a second that each account may send, or each address without one."""
 
     reads: Positive = 100.0
+    """Requests that only read."""
     writes: Positive = 500.0
+    """Requests that change something."""
     burst_seconds: Positive = 4.0
+    """The requests of this many seconds may be sent at once."""
 
 
 class WebSettings(Struct, frozen=True, forbid_unknown_fields=True):
@@ -60,6 +63,7 @@ class WebSettings(Struct, frozen=True, forbid_unknown_fields=True):
     database: str
     """The database of the history: a file, or postgresql://..."""
     listen: str = "127.0.0.1:7500"
+    """Where it accepts connections, as host:port."""
     urls: tuple[str, ...] = ()
     """Under which addresses people open it, such as https://trade.example."""
     status: tuple[str, ...] = ()
