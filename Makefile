@@ -1,4 +1,4 @@
-# Two commands are enough: `make run` and `make test`. The rest is for developers; see docs/development.md.
+# Two commands are enough: `make run` and `make test`. The rest is for developers; see docs/contributors/development.md.
 
 VENV := .venv
 BIN := $(VENV)/bin
@@ -78,7 +78,7 @@ docs: $(VENV)/.docs
 bench: build
 	$(BIN)/python -m tests.benchmarks $(PART)
 
-# See docs/chaos.md. Real faults need root and some of Debian's tools: what is missing is left out by name.
+# See docs/contributors/chaos.md. Real faults need root and some of Debian's tools: what is missing is left out by name.
 chaos: build
 	$(BIN)/python -m quorumbook.chaos sim --seeds 0:3000
 	$(BIN)/python -m quorumbook.chaos sim --seeds 0:500 --nodes 5

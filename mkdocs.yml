@@ -8,6 +8,14 @@ exclude_docs: |
 not_in_nav: |
   /adr/0*.md
   /repository/
+  # Short pages at the paths that released alerts and messages name.
+  /deployment.md
+  /history.md
+  /monitoring.md
+  /operations.md
+  /security.md
+  /settlement.md
+  /web.md
 
 theme:
   name: readthedocs

@@ -29,7 +29,7 @@ ANSWERED: Final = {
     "unused-return": 3,
     "unused-state": 4,
 }
-"""How often each kind is found, and answered in docs/settlement.md."""
+"""How often each kind is found, and answered in docs/auditors/vault-tests.md."""
 
 
 def analyse() -> tuple[Counter[str], str]:

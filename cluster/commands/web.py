@@ -30,7 +30,7 @@ def command() -> None:
     "file",
     type=click.Path(exists=True, dir_okay=False, path_type=Path),
     required=True,
-    help="Settings file, as described in docs/web.md.",
+    help="Settings file, as described in docs/exchange/web-process.md.",
 )
 @json_option
 def run(*, file: Path, as_json: bool) -> None:

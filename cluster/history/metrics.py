@@ -34,7 +34,7 @@ class RecorderMetrics(Collector):
         )
 
     def collect(self) -> Iterator[Metric]:
-        """Yield every figure; docs/history.md has the same list."""
+        """Yield every figure; docs/on-call/metrics.md has the same list."""
         now = self._progress
         gauges = (
             ("recording", "1 while this process records, 0 while it waits", now.is_recording),
@@ -71,7 +71,7 @@ class PublisherMetrics(Collector):
         return self._progress.trouble or _lateness(self._progress.lag_seconds)
 
     def collect(self) -> Iterator[Metric]:
-        """Yield every figure; docs/history.md has the same list."""
+        """Yield every figure; docs/on-call/metrics.md has the same list."""
         now = self._progress
         yield GaugeMetricFamily(
             f"{PREFIX}_publisher_lag_seconds",

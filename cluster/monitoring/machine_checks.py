@@ -113,7 +113,9 @@ def _check_free_space(folder: Path) -> Finding:
     if free >= DISK_FREE_WARNING:
         return Finding("disk space", "ok", found)
     status: Status = "warning" if free >= DISK_FREE_ERROR else "error"
-    return Finding("disk space", status, found, "see `A full disk` in docs/operations.md")
+    return Finding(
+        "disk space", status, found, "see `A full disk` in docs/on-call/node-recovery.md"
+    )
 
 
 def _ms(nanoseconds: int) -> str:

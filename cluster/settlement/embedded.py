@@ -52,7 +52,7 @@ _DEVELOPMENT_MS: Final = 300
 """Time between two requests to a local chain, where requests are free."""
 _FILE: Final = "file:"
 _SETTLER: Final = """\
-# Written by `quorumbook up`; docs/settlement.md says what can be here.
+# Written by `quorumbook up`; docs/exchange/vault-deployment.md says what can be here.
 node = "../node-{}/node.toml"
 key = "settler.key"
 signer = "file:signer.key"

@@ -89,7 +89,9 @@ def _written(deployment: Deployment) -> str:
     }
     if authorities is not None:
         said["authorities"] = str(authorities.resolve())
-    lines = ["# Written by `quorumbook up --web`; docs/web.md says what can be here."]
+    lines = [
+        "# Written by `quorumbook up --web`; docs/exchange/web-process.md says what can be here."
+    ]
     lines += [f"{name} = {_toml(value)}" for name, value in said.items()]
     vault = bound_vault(deployment.root)
     return "\n".join([*lines, *(_chain(vault) if vault else []), ""])

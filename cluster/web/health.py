@@ -24,7 +24,7 @@ _FORWARDED: Final = ("x-forwarded-for", "forwarded", "x-real-ip")
 
 
 def checks_of(services: Services) -> dict[str, bool]:
-    """Return which parts work, without asking any of them. docs/monitoring.md explains each."""
+    """Return which parts work, without asking any of them: see docs/exchange/monitoring.md."""
     permissions = services.permissions
     return {
         "exchange": services.exchange.is_connected,
@@ -45,7 +45,7 @@ class WebMetrics(Collector):
         self._services = services
 
     def collect(self) -> Iterator[Metric]:
-        """Yield every figure; docs/monitoring.md has the same list."""
+        """Yield every figure; docs/exchange/monitoring.md has the same list."""
         services, sockets = self._services, WebProtocol.sockets
         checks = checks_of(services)
         ready = all(checks[name] for name in _FOR_ORDERS)

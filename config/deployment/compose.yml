@@ -1,4 +1,4 @@
-# Three nodes in containers on one machine, as a trial. docs/deployment.md has the commands that come before.
+# Three nodes in containers on one machine, as a trial. docs/exchange/deployment.md has the commands that come before.
 # On several machines, run one of these services on each.
 
 x-node: &node

@@ -2,7 +2,7 @@
 # recorders and publishers "quorumbook-history", web processes "quorumbook-web".
 # A process that is down has no series. So critical alerts read ALERTS, and stay until it answers again.
 # severity: critical = act now; warning = act within the working day.
-# docs/monitoring.md says how to load the rules, and how to make the links open from a pager.
+# docs/exchange/monitoring.md says how to load the rules, and how to make the links open from a pager.
 
 groups:
   - name: quorumbook-cluster
@@ -19,7 +19,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "No node leads, so no command is accepted"
-          runbook_url: docs/operations.md#no-leader
+          runbook_url: docs/on-call/runbook.md#no-leader
 
       - alert: QuorumbookStatesDiffer
         expr: |
@@ -28,7 +28,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.instance }} and other nodes have different states. Stop trading"
-          runbook_url: docs/operations.md#nodes-have-different-states
+          runbook_url: docs/on-call/runbook.md#nodes-have-different-states
 
       - alert: QuorumbookNodeDown
         expr: up{job="quorumbook"} == 0
@@ -36,14 +36,14 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} does not answer"
-          runbook_url: docs/operations.md#a-node-is-down
+          runbook_url: docs/on-call/runbook.md#a-node-is-down
 
       - alert: QuorumbookNodeRestarts
         expr: changes(process_start_time_seconds{job="quorumbook"}[30m]) > 2
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} has restarted {{ $value }} times in 30 minutes"
-          runbook_url: docs/operations.md#a-node-restarts-again-and-again
+          runbook_url: docs/on-call/runbook.md#a-node-restarts-again-and-again
 
       - alert: QuorumbookNodeIsolated
         expr: quorumbook_leader == 0 and on (cluster) quorumbook_is_leader == 1
@@ -51,7 +51,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} runs, but does not reach the leader"
-          runbook_url: docs/operations.md#a-node-does-not-reach-the-leader
+          runbook_url: docs/on-call/runbook.md#a-node-does-not-reach-the-leader
 
       - alert: QuorumbookNodeLags
         expr: quorumbook_peer_lag_entries > 100
@@ -59,35 +59,35 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Node {{ $labels.peer }} is {{ $value }} log entries behind the leader"
-          runbook_url: docs/operations.md#a-node-lags-behind
+          runbook_url: docs/on-call/runbook.md#a-node-lags-behind
 
       - alert: QuorumbookFrequentElections
         expr: sum by (cluster) (increase(quorumbook_elections_total[15m])) > 5
         labels: { severity: warning }
         annotations:
           summary: "{{ $value | humanize }} elections in 15 minutes"
-          runbook_url: docs/operations.md#frequent-elections
+          runbook_url: docs/on-call/runbook.md#frequent-elections
 
       - alert: QuorumbookPeersRefused
         expr: sum by (cluster, instance, kind) (rate(quorumbook_peer_refusals_total[5m])) > 0
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }}: connections between nodes are refused ({{ $labels.kind }})"
-          runbook_url: docs/operations.md#nodes-refuse-each-other
+          runbook_url: docs/on-call/runbook.md#nodes-refuse-each-other
 
       - alert: QuorumbookCertificateEnds
         expr: quorumbook_certificate_end_seconds - time() < 30 * 86400
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }}: {{ $labels.file }} ends in {{ $value | humanizeDuration }}"
-          runbook_url: docs/operations.md#a-certificate-ends
+          runbook_url: docs/on-call/runbook.md#a-certificate-ends
 
       - alert: QuorumbookCertificateEndsThisWeek
         expr: quorumbook_certificate_end_seconds - time() < 7 * 86400
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.instance }}: {{ $labels.file }} ends in {{ $value | humanizeDuration }}"
-          runbook_url: docs/operations.md#a-certificate-ends
+          runbook_url: docs/on-call/runbook.md#a-certificate-ends
 
   - name: quorumbook-time
     rules:
@@ -97,7 +97,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The clock of {{ $labels.instance }} differs from the others by {{ $value | humanizeDuration }}"
-          runbook_url: docs/operations.md#a-clock-is-wrong
+          runbook_url: docs/on-call/runbook.md#a-clock-is-wrong
 
       - alert: QuorumbookLogTimeWrong
         expr: abs(quorumbook_log_time_offset_seconds) > 1
@@ -105,7 +105,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "The exchange's time differs from the clock of {{ $labels.instance }} by {{ $value | humanizeDuration }}"
-          runbook_url: docs/operations.md#the-exchanges-time-is-wrong
+          runbook_url: docs/on-call/runbook.md#the-exchanges-time-is-wrong
 
   - name: quorumbook-disk
     rules:
@@ -115,7 +115,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The disk of {{ $labels.instance }} has {{ $value | humanize1024 }}B left"
-          runbook_url: docs/operations.md#a-full-disk
+          runbook_url: docs/on-call/node-recovery.md#a-full-disk
 
       - alert: QuorumbookDiskFull
         expr: |
@@ -124,7 +124,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "The disk of {{ $labels.instance }} has less than 2 GB left: snapshots stop, then the node"
-          runbook_url: docs/operations.md#a-full-disk
+          runbook_url: docs/on-call/node-recovery.md#a-full-disk
 
       - alert: QuorumbookNoSnapshots
         # The journal is cut after each snapshot: with the default limits it stays below 200 MB.
@@ -133,7 +133,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The journal of {{ $labels.instance }} has grown to {{ $value | humanize1024 }}B: no snapshot shortens it"
-          runbook_url: docs/operations.md#no-new-snapshots
+          runbook_url: docs/on-call/runbook.md#no-new-snapshots
 
       - alert: QuorumbookSlowDisk
         expr: histogram_quantile(0.99, rate(quorumbook_fsync_seconds_bucket[5m])) > 0.02
@@ -141,7 +141,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }}: one disk sync in a hundred takes {{ $value | humanizeDuration }} or more"
-          runbook_url: docs/operations.md#a-slow-disk
+          runbook_url: docs/on-call/runbook.md#a-slow-disk
 
   - name: quorumbook-trading
     rules:
@@ -151,7 +151,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "One command in a hundred takes {{ $value | humanizeDuration }} or more"
-          runbook_url: docs/operations.md#commands-are-slow
+          runbook_url: docs/on-call/runbook.md#commands-are-slow
 
       - alert: QuorumbookCommandsWait
         expr: quorumbook_pending_bytes > 8e6
@@ -159,7 +159,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $value | humanize1024 }}B of commands wait at {{ $labels.instance }}"
-          runbook_url: docs/operations.md#commands-are-slow
+          runbook_url: docs/on-call/runbook.md#commands-are-slow
 
       - alert: QuorumbookLongPauses
         # A bucket ends at 2.1 ms.
@@ -167,14 +167,14 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} stops for up to {{ $value | humanizeDuration }} while it takes a snapshot"
-          runbook_url: docs/operations.md#long-pauses
+          runbook_url: docs/on-call/runbook.md#long-pauses
 
       - alert: QuorumbookClientsRefused
         expr: rate(quorumbook_refusals_total{code="TOO_MANY_CONNECTIONS"}[5m]) > 0
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.instance }} is full and refuses clients"
-          runbook_url: docs/operations.md#clients-are-refused
+          runbook_url: docs/on-call/runbook.md#clients-are-refused
 
       - alert: QuorumbookConnectionsNearlyFull
         expr: quorumbook_connections > 0.9 * quorumbook_connections_max
@@ -182,7 +182,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} has {{ $value }} connections, nine tenths of its room"
-          runbook_url: docs/operations.md#clients-are-refused
+          runbook_url: docs/on-call/runbook.md#clients-are-refused
 
       - alert: QuorumbookFewOpenFiles
         expr: process_open_fds{job="quorumbook"} > 0.9 * process_max_fds
@@ -190,7 +190,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} has {{ $value }} open files, nine tenths of its limit"
-          runbook_url: docs/operations.md#few-open-files-are-left
+          runbook_url: docs/on-call/runbook.md#few-open-files-are-left
 
   - name: quorumbook-settlement
     rules:
@@ -200,7 +200,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "The vault settles batches that are not the exchange's. Call the vault's guardian NOW: there are ten minutes"
-          runbook_url: docs/settlement.md#when-settlers-alarm-foreign_batch
+          runbook_url: docs/on-call/stolen-keys.md#when-settlers-alarm-foreign_batch
 
       - alert: QuorumbookUnannouncedKeys
         # One settler is enough: a thief who has a settler's machine can announce the keys there.
@@ -208,7 +208,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "New signers wait in the vault, and nobody has announced them. Unless the operators have proposed them, call the vault's guardian NOW"
-          runbook_url: docs/settlement.md#when-settlers-alarm-unannounced_keys
+          runbook_url: docs/on-call/stolen-keys.md#when-settlers-alarm-unannounced_keys
 
       - alert: QuorumbookSettlerAlarm
         expr: |
@@ -217,7 +217,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "The settler {{ $labels.instance }} has the alarm {{ $labels.alarm }}"
-          runbook_url: docs/settlement.md#when-something-is-wrong
+          runbook_url: docs/on-call/settlement.md#alarms
 
       - alert: QuorumbookSettlerDown
         expr: up{job="quorumbook-settler"} == 0
@@ -225,7 +225,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The settler {{ $labels.instance }} does not answer"
-          runbook_url: docs/operations.md#a-settler-is-down
+          runbook_url: docs/on-call/runbook.md#a-settler-is-down
 
       - alert: QuorumbookNoSettler
         # Without a settler, no other alert of this group can begin.
@@ -234,14 +234,14 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "No settler answers: nothing is settled, and nobody watches the vault"
-          runbook_url: docs/operations.md#a-settler-is-down
+          runbook_url: docs/on-call/runbook.md#a-settler-is-down
 
       - alert: QuorumbookBatchWaits
         expr: quorumbook_settler_batch_waiting_seconds > 600
         labels: { severity: critical }
         annotations:
           summary: "A signed batch has not been on the chain for {{ $value | humanizeDuration }}"
-          runbook_url: docs/operations.md#a-batch-is-not-on-the-chain
+          runbook_url: docs/on-call/runbook.md#a-batch-is-not-on-the-chain
 
       - alert: QuorumbookBatchesUnsigned
         expr: max by (cluster) (quorumbook_settler_batch{step="signed"}) - max by (cluster) (quorumbook_settler_batch{step="posted"}) > 5
@@ -249,7 +249,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $value }} batches are not on the chain"
-          runbook_url: docs/operations.md#a-batch-is-not-on-the-chain
+          runbook_url: docs/on-call/runbook.md#a-batch-is-not-on-the-chain
 
       - alert: QuorumbookGasExpensive
         expr: quorumbook_settler_gas_price_wei > 0.5 * quorumbook_settler_gas_price_max_wei
@@ -257,14 +257,14 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Gas costs {{ $value | humanize }}wei, more than half of what {{ $labels.instance }} may pay"
-          runbook_url: docs/operations.md#gas-is-expensive
+          runbook_url: docs/on-call/runbook.md#gas-is-expensive
 
       - alert: QuorumbookChainUnanswered
         expr: sum by (cluster, instance, duty) (rate(quorumbook_settler_unanswered_total[10m])) > 0.02
         labels: { severity: warning }
         annotations:
           summary: "The settler {{ $labels.instance }} often gets no answer ({{ $labels.duty }})"
-          runbook_url: docs/operations.md#settlers-get-no-answers
+          runbook_url: docs/on-call/runbook.md#settlers-get-no-answers
 
   - name: quorumbook-history
     rules:
@@ -275,7 +275,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The history has been behind the exchange for {{ $value | humanizeDuration }}"
-          runbook_url: docs/history.md#when-it-is-behind
+          runbook_url: docs/on-call/history.md#when-it-is-behind
 
       - alert: QuorumbookHistoryStopped
         expr: sum by (job) (quorumbook_history_recording) == 0 or up{job="quorumbook-history"} == 0
@@ -283,7 +283,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ if $labels.instance }}The recorder or publisher {{ $labels.instance }} does not answer{{ else }}No recorder writes the history{{ end }}"
-          runbook_url: docs/history.md#when-it-is-behind
+          runbook_url: docs/on-call/history.md#when-it-is-behind
 
       - alert: QuorumbookHistoryUnpublished
         expr: quorumbook_history_publisher_lag_seconds > 60
@@ -291,7 +291,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The publisher has been behind or failing for {{ $value | humanizeDuration }}"
-          runbook_url: docs/history.md#when-it-is-behind
+          runbook_url: docs/on-call/history.md#when-it-is-behind
 
   - name: quorumbook-web
     rules:
@@ -301,7 +301,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "No web process accepts orders"
-          runbook_url: docs/operations.md#a-web-process-fails
+          runbook_url: docs/on-call/runbook.md#a-web-process-fails
 
       - alert: QuorumbookWebDown
         expr: up{job="quorumbook-web"} == 0
@@ -309,7 +309,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Web process {{ $labels.instance }} does not answer"
-          runbook_url: docs/operations.md#a-web-process-fails
+          runbook_url: docs/on-call/runbook.md#a-web-process-fails
 
       - alert: QuorumbookWebCheckFails
         expr: quorumbook_web_check_ok{check!="database"} == 0
@@ -317,7 +317,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The check {{ $labels.check }} fails in web process {{ $labels.instance }}"
-          runbook_url: docs/operations.md#a-web-process-fails
+          runbook_url: docs/on-call/runbook.md#a-web-process-fails
 
       - alert: QuorumbookWebWithoutDatabase
         expr: quorumbook_web_check_ok{check="database"} == 0
@@ -325,7 +325,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "Web process {{ $labels.instance }} has no database. Nobody can log in, and trading will stop"
-          runbook_url: docs/operations.md#web-processes-have-no-database
+          runbook_url: docs/on-call/runbook.md#web-processes-have-no-database
 
       - alert: QuorumbookWebErrors
         expr: >
@@ -336,7 +336,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Web process {{ $labels.instance }} has failed {{ $value | humanize }} requests in five minutes"
-          runbook_url: docs/operations.md#a-web-process-fails
+          runbook_url: docs/on-call/runbook.md#a-web-process-fails
 
       - alert: QuorumbookWebNearLimit
         expr: quorumbook_web_used > 0.9 * quorumbook_web_limit
@@ -344,4 +344,4 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Web process {{ $labels.instance }} is near its limit of {{ $labels.resource }}"
-          runbook_url: docs/operations.md#a-web-process-fails
+          runbook_url: docs/on-call/runbook.md#a-web-process-fails

@@ -1,7 +1,7 @@
 """Conservation: nothing appears or vanishes, and locks are exactly what orders need.
 
 An independent walk over canonical records with unbounded integers. It knows the rules as
-`docs/architecture.md` states them, not as the engine computes them.
+`docs/contributors/architecture.md` states them, not as the engine computes them.
 """
 
 from collections import defaultdict

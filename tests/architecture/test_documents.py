@@ -19,6 +19,15 @@ def test_relative_links_point_to_existing_files(document: Path) -> None:
     assert [target for target in local if not (document.parent / target).exists()] == []
 
 
+def test_no_page_is_much_longer_than_2500_words() -> None:
+    """Split a longer page by topic. The protocol is generated, and all figures share one page."""
+    words = {str(path.relative_to(ROOT)): len(path.read_text().split()) for path in DOCUMENTS}
+
+    assert {
+        page for page, count in words.items() if count > 2_900 and page.startswith("docs/")
+    } <= {"docs/protocol.md", "docs/performance.md"}
+
+
 def test_readme_has_exactly_the_tested_python_example() -> None:
     blocks = re.findall(r"```python\n(.*?)```", (ROOT / "README.md").read_text(), re.DOTALL)
 
@@ -38,7 +47,7 @@ def test_decision_records_are_numbered_consecutively_and_indexed() -> None:
 
 
 def test_every_node_package_is_described_in_the_architecture_page() -> None:
-    architecture = (ROOT / "docs" / "architecture.md").read_text()
+    architecture = (ROOT / "docs" / "contributors" / "architecture.md").read_text()
     folders = {path.parent.name for path in (ROOT / "node").glob("*/__init__.py")}
 
     assert {name for name in folders if f"`node/{name}`" not in architecture} == set()

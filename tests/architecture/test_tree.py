@@ -65,7 +65,7 @@ def tracked_files() -> list[str]:
 
 @pytest.mark.integration
 def test_top_level_has_only_the_listed_files_and_folders() -> None:
-    """Add a new top-level folder to `TOP_LEVEL` and to docs/architecture.md."""
+    """Add a new top-level folder to `TOP_LEVEL` and to docs/contributors/architecture.md."""
     found = {name.split("/")[0] for name in tracked_files()}
 
     assert {name for name in found if not name.startswith(".")} <= TOP_LEVEL

@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 
+from tests.support.markdown import leads_to_a_heading
 from tests.support.monitoring.alert_cases import CASES, FAULTY_AT, HEALTHY_AT, REPAIRED_AT, Case
 from tests.support.monitoring.rule_file import RULES, read_rules
 from tests.support.paths import ROOT
@@ -98,14 +99,14 @@ def test_every_alert_links_to_a_section_of_the_runbook() -> None:
     broken = [
         rule.annotations["runbook_url"]
         for rule in read_rules()
-        if not _leads_to_a_heading(rule.annotations["runbook_url"])
+        if not leads_to_a_heading(rule.annotations["runbook_url"])
     ]
 
     assert broken == []
 
 
 def test_runbook_lists_every_alert_and_its_severity() -> None:
-    text = (ROOT / "docs" / "operations.md").read_text()
+    text = (ROOT / "docs" / "on-call" / "runbook.md").read_text()
     listed = set(re.findall(r"^\| \[`(Quorumbook\w+)`\]\(\S+\) \| (\w+) \|", text, re.MULTILINE))
 
     assert listed == {(rule.alert, rule.labels["severity"]) for rule in read_rules()}
@@ -123,14 +124,3 @@ def _test_of(alert: str, series: Case) -> dict[str, Any]:
             for at, samples in expected.items()
         ],
     }
-
-
-def _leads_to_a_heading(link: str) -> bool:
-    document, _, anchor = link.partition("#")
-    headings = re.findall(r"^#+ (.+)$", (ROOT / document).read_text(), re.MULTILINE)
-    return anchor in {_anchor(heading) for heading in headings}
-
-
-def _anchor(heading: str) -> str:
-    """Return the anchor that GitHub and GitLab give a heading."""
-    return re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-")

@@ -30,7 +30,7 @@ pytestmark = pytest.mark.integration
 
 UNITS: Final = sorted((ROOT / "config" / "deployment").glob("*.service"))
 EXPOSURE_MAX: Final = 1.1
-"""As docs/deployment.md says; 10 is a service without any protection."""
+"""As docs/exchange/deployment.md says; 10 is a service without any protection."""
 HOSTS: Final = [word for last in (1, 2, 3) for word in ("--host", f"127.0.0.{last}")]
 NOBODY: Final = 65_534
 STARTED_SECONDS: Final = 120.0

@@ -1,4 +1,4 @@
-"""docs/cookbook.md, recipe by recipe, as a reader would paste it."""
+"""The cookbook, recipe by recipe, as a reader would paste it."""
 
 import ast
 import asyncio
@@ -12,12 +12,11 @@ import pytest
 
 from quorumbook.client import Client
 from tests.docs.test_quickstart import deploy
+from tests.support.cookbook import read_cookbook
 from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode, single_node
-from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.integration
 
-COOKBOOK = ROOT / "docs" / "cookbook.md"
 EVENT = re.compile(r"^quorumbook event create (\w+)(.*)$", re.MULTILINE)
 RECIPE = re.compile(r"```python\n(.*?)```\n(?:\n```text\n(.*?)```\n)?", re.DOTALL)
 
@@ -36,7 +35,7 @@ async def prepare(folder: Path, node: SingleNode) -> None:
             (keys / f"{name}.key").chmod(0o600)
             await operator.admin.open_account(public[:20], public)
             await operator.admin.deposit(number, 1_000_000_000, number)
-        event = EVENT.search(COOKBOOK.read_text())
+        event = EVENT.search(read_cookbook())
         assert event is not None
         await operator.admin.create_event(event[1], exclusive="--independent" not in event[2])
         await operator.admin.create_market(1, "Rain tomorrow")
@@ -48,7 +47,7 @@ def test_every_recipe_prints_its_documented_output(
 ) -> None:
     """All blocks run in order, in one namespace, with top-level await."""
     monkeypatch.chdir(tmp_path)
-    recipes = RECIPE.findall(COOKBOOK.read_text())
+    recipes = RECIPE.findall(read_cookbook())
     assert len(recipes) > 10
 
     async def run() -> None:
@@ -56,7 +55,7 @@ def test_every_recipe_prints_its_documented_output(
             await prepare(tmp_path, node)
             names: dict[str, object] = {}
             for source, expected in recipes:
-                code = compile(source, str(COOKBOOK), "exec", ast.PyCF_ALLOW_TOP_LEVEL_AWAIT)
+                code = compile(source, "cookbook", "exec", ast.PyCF_ALLOW_TOP_LEVEL_AWAIT)
                 with redirect_stdout(io.StringIO()) as output:
                     waiting = eval(code, names)  # noqa: S307 - our own page
                     if waiting is not None:

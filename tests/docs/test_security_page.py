@@ -1,11 +1,11 @@
-"""An auditor finds every test that docs/security.md names."""
+"""An auditor finds every test that docs/auditors/security.md names."""
 
 import re
 
 from contracts.toolchain import FOLDER
 
 ROOT = FOLDER.parent
-PAGE = ROOT / "docs/security.md"
+PAGE = ROOT / "docs/auditors/security.md"
 
 
 def test_every_test_named_in_the_security_page_exists() -> None:

@@ -1,4 +1,4 @@
-"""Install the project in every way that the README shows, and use each installation.
+"""Install the project in every way that the docs show, and use each installation.
 
 python -m tests.packaging [--python PYTHON] [WAY...]. It takes minutes, and downloads dependencies.
 QUORUMBOOK_PURE=1 leaves out what takes longest, the compilation.
@@ -15,6 +15,7 @@ import zipfile
 from collections.abc import Callable, Sequence
 from pathlib import Path
 
+from tests.support.cookbook import read_cookbook
 from tests.support.paths import ROOT
 
 COOKBOOK = Path(__file__).with_name("cookbook.py")
@@ -43,11 +44,13 @@ class Environment:
         """Return the command that is installed."""
         return self.python.with_name("quorumbook")
 
-    def run_cookbook(self, project: Path, quorumbook: Path) -> None:
+    def run_cookbook(self, quorumbook: Path) -> None:
         """Run the cookbook beside the user's files, with a cluster that `quorumbook` starts."""
         program = self.work / "bot.py"
         program.write_bytes(COOKBOOK.read_bytes())
-        run([self.python, program, project / "docs" / "cookbook.md", quorumbook], self.work)
+        page = self.work / "cookbook.md"
+        page.write_text(read_cookbook(), "utf-8")
+        run([self.python, program, page, quorumbook], self.work)
 
 
 def run(command: Sequence[str | Path], folder: Path | None = None) -> None:
@@ -145,12 +148,12 @@ def main() -> None:
             command = WAYS[way](environment, project)
             seconds = time.monotonic() - began
             run([command, "demo", "--once"], environment.work)
-            environment.run_cookbook(project, command)
+            environment.run_cookbook(command)
             print(f"== {way}: installed in {seconds:.0f} s, demo and cookbook passed", flush=True)
             if way == "wheel":  # The client alone needs a cluster of another installation.
                 client = Environment(folder / "client", options.python)
                 client.install(f"{project / 'quorumbook-client'}[wallet]")
-                client.run_cookbook(project, command)
+                client.run_cookbook(command)
                 print("== quorumbook-client: cookbook passed", flush=True)
 
 

@@ -33,6 +33,7 @@ from tests.released.installed import (
 )
 from tests.released.release import RELEASES, Release, releases
 from tests.released.web.adding import add_web
+from tests.support.cookbook import read_cookbook
 from tests.support.paths import ROOT
 
 _CLIENT: Final = (
@@ -71,7 +72,8 @@ class Addition:
         self._installed = Installed(work / "installed")
         self._programs = work / "programs"
         unpack(releases()[-1].archive("programs"), self._programs)
-        for file in ("docs/cookbook.md", "docs/examples/quorumbook.mjs", "tests/released/state.py"):
+        (self._programs / "cookbook.md").write_text(read_cookbook(), "utf-8")
+        for file in ("docs/examples/quorumbook.mjs", "tests/released/state.py"):
             shutil.copy(ROOT / file, self._programs)
 
     def write(self) -> None:

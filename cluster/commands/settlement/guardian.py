@@ -37,7 +37,7 @@ def guardian() -> None:
 
     With --print, a command sends nothing and needs no key: it prints the transactions for a
     multisig wallet. The guardian of a development chain needs no key, either. See "When settlers
-    alarm `foreign_batch`" in docs/settlement.md.
+    alarm `foreign_batch`" in docs/on-call/stolen-keys.md.
 
     Example: quorumbook settlement guardian show
     """

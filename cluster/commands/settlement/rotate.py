@@ -43,7 +43,7 @@ def rotate() -> None:
 
     Run the commands in this order: prepare, sign and announce (each operator), propose, and after a
     day of delay finish. The guardian may veto the new keys in between. See "Rotating keys" in
-    docs/settlement.md.
+    docs/exchange/vault-keys.md.
 
     Example: quorumbook settlement rotate status --config settler.toml
     """

@@ -62,7 +62,7 @@ def split() -> None:
 
     Run the commands in this order: prepare and sign (each operator), send. Settlers then send the
     batch itself. Version 1 of the vault cannot do this. See "A batch that is too large" in
-    docs/settlement.md.
+    docs/on-call/settlement.md.
 
     Example: quorumbook settlement split prepare parts.json --config settler.toml
     """

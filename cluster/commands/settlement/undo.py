@@ -36,7 +36,8 @@ def undo() -> None:
     """Take back what batches have done that the venue did not make.
 
     Stolen keys must be replaced first. Then run the commands in this order: return, prepare and
-    sign (each operator), send. See "When settlers alarm `foreign_batch`" in docs/settlement.md.
+    sign (each operator), send. See "When settlers alarm `foreign_batch`" in
+    docs/on-call/stolen-keys.md.
 
     Example: quorumbook settlement undo prepare undo.json --after 1207 --vault 0x...
     """

@@ -27,7 +27,7 @@ from quorumbook.config.settler import FEE_MAX, LOGS_RANGE, TIMEOUT_MS
 from quorumbook.node.wallet.keccak import keccak
 
 LANES_SLOT: Final = 8
-"""The storage slot of the vault's balances: docs/settlement.md, Storage.
+"""The storage slot of the vault's balances: docs/auditors/vault-accounting.md, Storage.
 
 A test compares the artefact.
 """

@@ -1,4 +1,4 @@
-"""What a batch changes, as bytes and as numbers: its sections, as docs/settlement.md has them."""
+"""The sections of a batch, as bytes and as numbers: see docs/auditors/vault-accounting.md."""
 
 import struct
 from collections.abc import Callable

@@ -1,4 +1,4 @@
-"""The collateral behind positions, as the vault keeps it: docs/settlement.md has the proof."""
+"""The vault's collateral for positions: docs/auditors/vault-accounting.md has the proof."""
 
 from typing import Final
 

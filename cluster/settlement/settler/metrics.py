@@ -1,4 +1,4 @@
-"""What a settler tells Prometheus; docs/settlement.md says which figures mean trouble."""
+"""What a settler tells Prometheus; docs/on-call/metrics.md says which figures mean trouble."""
 
 from collections.abc import Callable, Iterable, Iterator
 from typing import Final, NamedTuple

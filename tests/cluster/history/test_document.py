@@ -1,4 +1,4 @@
-"""docs/history.md matches the product."""
+"""The pages about the history match the product."""
 
 import re
 from contextlib import redirect_stdout
@@ -13,7 +13,8 @@ from quorumbook.node.domain.terms import Intent
 from tests.support.history.exchange import Exchange
 from tests.support.paths import ROOT
 
-DOCUMENT = (ROOT / "docs" / "history.md").read_text()
+DOCUMENT = (ROOT / "docs" / "traders" / "history.md").read_text()
+METRICS = (ROOT / "docs" / "on-call" / "metrics.md").read_text()
 
 
 def test_history_docs_example_prints_fills_and_profit(
@@ -40,4 +41,4 @@ def test_history_docs_list_every_metric() -> None:
     found = [one for collector in collectors for one in collector.collect()]
     families = [one for one in found if one.name.startswith(PREFIX)]
     names = [one.name + ("_total" if one.type == "counter" else "") for one in families]
-    assert re.findall(r"^\| `(quorumbook_history_\w+)` \|", DOCUMENT, re.MULTILINE) == names
+    assert re.findall(r"^\| `(quorumbook_history_\w+)` \|", METRICS, re.MULTILINE) == names

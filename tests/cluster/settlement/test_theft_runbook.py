@@ -28,14 +28,14 @@ from tests.support.settlement.development_chain import Development
 
 pytestmark = pytest.mark.integration
 
-HEADING = "### When settlers alarm `foreign_batch`"
+HEADING = "## When settlers alarm `foreign_batch`"
 OF_THE_EXCHANGE = {"settlement status", "pause halted"}
 """These need a cluster, and do not concern the vault."""
 
 
 def runbook() -> list[str]:
     """Return the commands in the section's blocks of code, in order."""
-    section = (ROOT / "docs/settlement.md").read_text().split(HEADING)[1].split("\n### ")[0]
+    section = (ROOT / "docs/on-call/stolen-keys.md").read_text().split(HEADING)[1].split("\n## ")[0]
     lines = re.findall(r"^ *quorumbook ([^#\n]+)", section, re.MULTILINE)
     return [line.strip() for line in lines if line.strip() not in OF_THE_EXCHANGE]
 

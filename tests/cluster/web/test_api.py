@@ -234,7 +234,7 @@ def test_market_name_with_markup_is_served_as_plain_json(venue: Venue) -> None:
 
 
 def test_first_order_in_the_web_docs_is_accepted(venue: Venue) -> None:
-    page = (ROOT / "docs" / "web.md").read_text()
+    page = (ROOT / "docs" / "traders" / "web-api.md").read_text()
     block = page.partition("```bash\n")[2].partition("```")[0]
     venue.account("alice")
     surroundings = {

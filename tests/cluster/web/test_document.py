@@ -85,7 +85,9 @@ def test_documented_order_compiles_with_openapi_typescript(
     if not tools.exists() and subprocess.run(install, check=False).returncode:
         pytest.skip(f"cannot install {', '.join(GENERATOR)}")
     (folder / "openapi.json").write_bytes(venue.reader("GET", "/v1/openapi.json").content)
-    (order,) = re.findall(r"^body='(.*)'$", (ROOT / "docs/web.md").read_text(), re.MULTILINE)
+    (order,) = re.findall(
+        r"^body='(.*)'$", (ROOT / "docs/traders/web-api.md").read_text(), re.MULTILINE
+    )
     (folder / "program.ts").write_text(PROGRAM.replace("ORDER", order))
     for words in (
         ("openapi-typescript", "openapi.json", "--output", "api.ts"),

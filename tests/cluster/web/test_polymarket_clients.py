@@ -25,7 +25,7 @@ PACKAGES = (
 NAUTILUS_PACKAGES = ("nautilus_trader==1.231.0", "py-clob-client-v2==1.2.1", "websockets==15.0.1")
 JAVASCRIPT_PACKAGES = ("@polymarket/clob-client@5.8.1", "ethers@5.8.0")
 PROGRAMS = ROOT / "tests/support/web/public_clients"
-PAGE = ROOT / "docs" / "public-clients.md"
+PAGE = ROOT / "docs" / "traders" / "public-clients.md"
 TOKEN = Token(1, is_yes=True)
 pytestmark = [pytest.mark.integration, needs_clients]
 

@@ -1,7 +1,7 @@
 """No single key of the exchange should take an owner's cash in the vault. Today some can.
 
 The owner never signs or sends anything. The batches are the exchange's own, so every settler signs
-them and none has an alarm. docs/security.md lists these keys.
+them and none has an alarm. docs/auditors/security.md lists these keys.
 """
 
 import pytest

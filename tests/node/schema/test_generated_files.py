@@ -14,7 +14,7 @@ from quorumbook.node.schema.generator.manual import rewritten
 from tests.support.node.protocol_manual import DOCUMENT
 from tests.support.paths import ROOT
 
-GUIDE = (ROOT / "docs" / "development.md").read_text()
+GUIDE = (ROOT / "docs" / "contributors" / "development.md").read_text()
 EXAMPLES = [dedent(block) for block in re.findall(r"```toml\n(.*?) *```", GUIDE, re.DOTALL)]
 # The guide's examples, with names and numbers that stay free even if somebody follows it.
 NEW_EVENT, NEW_COMMAND = (

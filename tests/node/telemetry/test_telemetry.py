@@ -178,7 +178,7 @@ def test_latency_bucket_has_its_last_trace_as_an_exemplar() -> None:
 
 
 def test_metrics_page_documents_exactly_the_exported_metrics() -> None:
-    text = (ROOT / "docs" / "metrics.md").read_text()
+    text = (ROOT / "docs" / "on-call" / "metrics.md").read_text().partition("\n## ")[0]
     documented = set(re.findall(r"^\| `(quorumbook_[a-z_]+)`", text, re.MULTILINE))
 
     assert documented == set(metric_names())
