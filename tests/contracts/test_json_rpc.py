@@ -10,7 +10,6 @@ from typing import Any
 import pytest
 
 from quorumbook.cluster.settlement.chain.http_provider import HttpProvider
-from quorumbook.contracts import json_rpc
 from quorumbook.contracts.json_rpc import BusyError, NodeError
 from quorumbook.contracts.node_provider import NodeProvider
 from tests.support.settlement.rpc_provider import KEY, CannedResponse, Provider, refused
@@ -216,11 +215,17 @@ def test_block_range_error_is_not_treated_as_a_rate_limit(ask: Ask) -> None:
     assert [answer["error"]["message"] for answer in answers] == texts
 
 
-def test_slow_or_unreachable_rpc_node_raises_an_error(
-    ask: Ask, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(json_rpc, "ANSWER_BYTES_MAX", 1_000)
+def test_oversized_rpc_response_raises_an_error(ask: Ask, monkeypatch: pytest.MonkeyPatch) -> None:
+    for client in (HttpProvider, NodeProvider):  # Each module imports the limit by name.
+        monkeypatch.setattr(f"{client.__module__}.ANSWER_BYTES_MAX", 1_000)
 
+    with Provider(count).running() as node:
+        assert ask(node.url, [("eth_call", ["0" * 900])])[0]["result"] == ["0" * 900]
+        with pytest.raises(NodeError, match="more than 1000 bytes"):
+            ask(node.url, [("eth_call", ["0" * 1_000])])
+
+
+def test_slow_or_unreachable_rpc_node_raises_an_error(ask: Ask) -> None:
     def slow(_: Any) -> CannedResponse:
         time.sleep(2)
         return CannedResponse("")

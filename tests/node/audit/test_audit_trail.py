@@ -93,6 +93,9 @@ def test_verification_detects_a_mismatch_with_an_externally_saved_head(tmp_path:
     fill(tmp_path / "forged", 15, most_bytes=2 * MOST)
 
     assert verify_audit_log(tmp_path / "real", [noted]).findings == []
+    assert verify_audit_log(tmp_path / "forged").findings == []
+    (finding,) = verify_audit_log(tmp_path / "forged", [noted]).findings
+    assert f"line {noted.number} is not the one" in finding
     (finding,) = verify_audit_log(tmp_path / "real", [Head(noted.number, "00" * 32)]).findings
     assert "noted elsewhere" in finding
     (finding,) = verify_audit_log(tmp_path / "real", [Head(99, noted.digest)]).findings
