@@ -91,7 +91,7 @@ def test_shortest_pause_that_caused_an_election_is_reported() -> None:
     assert figure.value.startswith("302 ms")
 
 
-def test_latency_with_a_slow_follower_is_compared_with_the_second_before() -> None:
+def test_slow_follower_misses_its_goal_when_latency_rises_above_the_baseline() -> None:
     slow = {"quiet_p99_ms": 10.0, "p99_ms": 25.0}
     found = figures(phase("slow-disk", 900.0, 2, **slow), phase("slow-disk", 900.0, 1, **slow))
 
@@ -99,7 +99,7 @@ def test_latency_with_a_slow_follower_is_compared_with_the_second_before() -> No
     assert found["the leader's syncs take longer"].met
 
 
-def test_recovery_figure_names_the_replayed_work_and_the_build() -> None:
+def test_recovery_time_is_reported_with_the_command_count_and_the_build() -> None:
     measurement = Measurement(RunReport("a test", "", "", ""), "again", lambda _text: None)
     slow = [recovery.Recovery(500.0, applied_ms, 2.0) for applied_ms in (4_000.0, 5_100.0, 6_000.0)]
 

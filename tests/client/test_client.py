@@ -264,7 +264,7 @@ async def test_streams_survive_failover_without_gaps_or_duplicates(nodes: list[S
 
 
 @with_nodes
-async def test_maker_and_taker_each_get_the_fill_in_their_own_terms(
+async def test_fill_has_the_yes_price_for_the_yes_buyer_and_the_no_price_for_the_no_buyer(
     nodes: list[SingleNode],
 ) -> None:
     async with client_of(nodes, TRADERS[0]) as maker, client_of(nodes, TRADERS[1]) as taker:

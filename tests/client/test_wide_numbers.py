@@ -3,7 +3,7 @@
 from quorumbook.client.wide_numbers import with_text_forms
 
 
-def test_fields_that_can_be_large_always_have_a_text_form() -> None:
+def test_json_fields_that_can_exceed_53_bits_are_always_repeated_as_strings() -> None:
     assert with_text_forms([{"order": {"client_order_id": 7, "expiry_ns": None, "lots": 7}}]) == [
         {
             "order": {
@@ -17,6 +17,6 @@ def test_fields_that_can_be_large_always_have_a_text_form() -> None:
     ]
 
 
-def test_other_numbers_have_a_text_form_only_if_they_are_too_large() -> None:
+def test_other_json_numbers_are_repeated_as_strings_only_above_53_bits() -> None:
     numbers = {"exact": 2**53 - 1, "digest": -(2**53) - 1, "ok": True, 5: 2**60}
     assert with_text_forms(numbers) == {**numbers, "digest_text": "-9007199254740993"}

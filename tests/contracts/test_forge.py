@@ -53,7 +53,7 @@ def promises() -> dict[str, tuple[str, str | None]]:
 
 @needs_node
 @pytest.mark.slow
-def test_open_promises_fail_only_at_their_assertions(
+def test_forge_tests_of_known_vault_defects_fail_only_at_their_assertions(
     promises: dict[str, tuple[str, str | None]],
 ) -> None:
     assert promises.keys() == OPEN_PROMISES.keys()
@@ -75,7 +75,9 @@ def test_open_promises_fail_only_at_their_assertions(
         for name, cause in OPEN_PROMISES.items()
     ],
 )
-def test_vault_keeps_its_promise(promises: dict[str, tuple[str, str | None]], name: str) -> None:
+def test_known_vault_defect_is_fixed(
+    promises: dict[str, tuple[str, str | None]], name: str
+) -> None:
     assert promises[name] == ("Success", None)
 
 

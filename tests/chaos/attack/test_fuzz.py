@@ -210,7 +210,7 @@ def test_coverage_guided_fuzzing_counts_its_executions(tmp_path: Path) -> None:
     assert b"Instrumenting quorumbook.node.engine.matching.matching" in log
 
 
-def test_finding_of_several_inputs_is_saved_and_replayed_whole(tmp_path: Path) -> None:
+def test_failure_caused_by_several_inputs_is_saved_with_all_of_them(tmp_path: Path) -> None:
     class Grudge:
         """Breaks its promise when it has heard all of a word."""
 

@@ -59,7 +59,9 @@ def overlapping(history: History, rng: random.Random) -> History:
 
 
 @given(run=runs, seed=seeds)
-def test_legal_overlaps_are_always_accepted(run: tuple[History, Log], seed: int) -> None:
+def test_correct_history_with_overlapping_operations_is_always_accepted(
+    run: tuple[History, Log], seed: int
+) -> None:
     history, log = run
 
     findings = judged(overlapping(history, random.Random(seed)), log)

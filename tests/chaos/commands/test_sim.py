@@ -85,7 +85,7 @@ def test_killed_worker_ends_the_simulation_with_an_error(
 @pytest.mark.slow
 @pytest.mark.usefixtures("planted")
 @pytest.mark.parametrize("processes", ["1", "2"])
-def test_option_first_stops_at_one_violation_and_reports_its_timeline(
+def test_first_option_stops_at_the_first_violation_and_reports_its_timeline(
     tmp_path: Path, processes: str
 ) -> None:
     json_file, html_file = tmp_path / "r.json", tmp_path / "r.html"

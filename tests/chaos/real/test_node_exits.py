@@ -303,7 +303,7 @@ async def test_kill_at_fsync_has_no_effect_on_a_node_that_never_syncs(
 
 
 @played
-async def test_peak_memory_is_measured_anew_for_each_crowd_fault(
+async def test_peak_memory_is_measured_separately_for_each_client_flood(
     rig: Rig, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     greedy = SERVE.code.replace(

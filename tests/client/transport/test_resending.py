@@ -43,7 +43,7 @@ def cut(queue: ResendQueue, found: RefusedCommands, at: int, times: int = 3) -> 
     return all(found.take_cut(queue, refused, bytes(16)) for _ in range(times))
 
 
-def test_command_is_replaced_only_after_three_refusals() -> None:
+def test_refused_command_is_replaced_in_the_resend_queue_only_after_three_refusals() -> None:
     """The first two refusals may be caused by corruption in transit."""
     queue, found = queue_of(3), RefusedCommands()
     assert cut(queue, found, 2, times=2)

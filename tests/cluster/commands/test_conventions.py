@@ -216,7 +216,7 @@ def test_amounts_are_parsed_and_printed_exactly_or_refused() -> None:
             PRICE.convert(wrong, None, None)
 
 
-def test_account_number_uses_the_operator_key_and_a_name_its_own() -> None:
+def test_account_number_selects_the_operator_key_and_account_name_selects_its_own_key() -> None:
     """Only ASCII digits count as a number."""
     assert owner_of("\u00b2") == ("\u00b2", None)
     assert owner_of("17") == ("operator", 17)

@@ -33,12 +33,14 @@ def as_javascript_reads(value: Any) -> Any:
 
 
 @pytest.mark.parametrize(("tick", "units"), [("0.01", 100), ("1%", 100), ("100", 100), ("1", 1)])
-def test_a_tick_is_a_price_or_a_number_of_units(qb: Terminal, tick: str, units: int) -> None:
+def test_tick_size_is_accepted_as_a_price_or_in_integer_units(
+    qb: Terminal, tick: str, units: int
+) -> None:
     assert qb("market", "show", create(qb, 1, "Rain", "--tick", tick))["tick"] == units
 
 
 @pytest.mark.parametrize("tick", ["0", "0.0", "0.00005", "10001", "1.5", "cent"])
-def test_an_impossible_tick_is_a_usage_error(qb: Terminal, tick: str) -> None:
+def test_invalid_tick_size_is_a_usage_error(qb: Terminal, tick: str) -> None:
     assert "--tick" in qb("market", "create", "1", "Rain", "--tick", tick, code=2)
 
 
@@ -65,21 +67,21 @@ def test_resolving_twice_reports_that_the_result_is_final(qb: Terminal) -> None:
         assert f"market {bari} is already resolved, at 0.0000" in qb(*words, code=1)
 
 
-def test_the_list_of_fees_names_the_fee_account(qb: Terminal) -> None:
+def test_fee_list_names_the_fee_account(qb: Terminal) -> None:
     qb("fees", "create", "--taker-bps", "10")
     assert {one["fee_account"] for one in qb("fees", "list")} == {None}
     account = qb("fees", "account", "alice")["fee_account"]
     assert {one["fee_account"] for one in qb("fees", "list")} == {account}
 
 
-def test_a_pasted_name_finds_its_market(qb: Terminal) -> None:
+def test_market_name_lookup_normalizes_unicode_quotes_and_spaces(qb: Terminal) -> None:
     market = create(qb, 1, "Zo\u00eb's Red Rum")
     pasted = "Zoe\u0308\u2019s\u00a0Red  Rum\u200b"
     assert str(qb("market", "show", pasted)["market"]) == market
     assert [str(one["market"]) for one in qb("market", "list", "--name", pasted)] == [market]
 
 
-def test_generated_client_order_ids_survive_javascript(qb: Terminal) -> None:
+def test_generated_client_order_ids_are_exact_as_javascript_numbers(qb: Terminal) -> None:
     market = create(qb, 1, "Hail", "--open")
     bid = ("--market", market, "--buy", "yes", "--price", "0.1", "--shares", "1")
     qb("order", "place", "alice", *bid)
@@ -95,7 +97,9 @@ def test_generated_client_order_ids_survive_javascript(qb: Terminal) -> None:
     assert qb("order", "list", "alice", "--market", market) == []
 
 
-def test_the_text_form_of_a_large_number_is_exact_and_accepted(qb: Terminal) -> None:
+def test_large_number_is_repeated_as_an_exact_json_string_that_commands_accept(
+    qb: Terminal,
+) -> None:
     market, name = create(qb, 1, "Snow", "--open"), str(2**63 - 2)
     bid = ("--market", market, "--buy", "yes", "--price", "0.1", "--shares", "1")
     qb("order", "place", "alice", *bid, "--client-order-id", name)

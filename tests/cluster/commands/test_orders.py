@@ -49,7 +49,7 @@ def test_orders_are_placed_previewed_and_amended_in_a_market_created_like_anothe
     assert qb("order", "list", "alice")[0]["leaves"] == 500 - bought["filled_lots"]
 
 
-def test_shares_are_split_merged_converted_and_united_by_command(
+def test_shares_split_merge_convert_and_unite_commands_update_positions(
     make_cluster: Callable[[str], Terminal],
 ) -> None:
     """Also covers an owner's own kill switch, and a redeem before the resolution."""

@@ -108,7 +108,7 @@ def test_idle_connection_that_the_server_closed_is_replaced(postgresql: Postgres
 
 
 @pytest.mark.slow
-def test_claim_of_a_frozen_process_expires_also_through_a_pooler(
+def test_lease_of_a_frozen_process_expires_through_a_connection_pooler(
     postgresql: PostgresqlServer,
 ) -> None:
     postgresql.create_database("claimed")
@@ -203,7 +203,7 @@ def test_each_missing_privilege_is_named(postgresql: PostgresqlServer, tmp_path:
     database.close()
 
 
-def test_user_with_select_on_the_older_tables_can_query(
+def test_read_only_user_needs_no_grant_on_tables_added_by_an_upgrade(
     postgresql: PostgresqlServer, tmp_path: Path
 ) -> None:
     traded(tmp_path).history(postgresql.create_database("readers")).close()

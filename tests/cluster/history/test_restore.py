@@ -52,7 +52,9 @@ async def record(node: SingleNode, file: Path, trades: int) -> None:
 
 
 @with_single_node(limits=BRISK)
-async def test_older_dump_of_the_last_release_is_read_and_continued(node: SingleNode) -> None:
+async def test_outdated_dump_from_the_last_release_is_readable_and_recording_resumes(
+    node: SingleNode,
+) -> None:
     with TemporaryDirectory() as folder:
         file, dump = Path(folder) / "history.db", Path(folder) / "dump.db"
         await set_up_market(node)

@@ -135,7 +135,7 @@ def test_recorded_sell_is_sent_as_a_buy_of_no() -> None:
     assert unpack_from("<q", frame, commands.PLACE_CLIENT_ORDER_ID)[0] == 7
 
 
-def test_recorded_take_is_sent_as_an_ioc_order_of_the_taker_account() -> None:
+def test_recorded_taker_order_is_sent_as_an_ioc_order_of_the_taker_account() -> None:
     frame = encode([FlowRow(0, 0, TAKE, 0, "buy", 5_000, 5)], ACCOUNTS, [1])
 
     assert unpack_from("<i", frame, commands.ACCOUNT)[0] == ACCOUNTS[TAKER]

@@ -70,7 +70,7 @@ def python_for_service(folder: Path) -> str:
     pytest.skip("other users cannot read this checkout or its Python")
 
 
-def test_commands_give_new_files_to_the_owner(data: Path) -> None:
+def test_files_created_by_root_in_a_data_folder_belong_to_the_folders_owner(data: Path) -> None:
     backup = data.parent / "backup"
     assert not quorumbook("keys", "init", "desk", "--data", data)
     assert not quorumbook("keys", "rotate", f"--data={data}")
@@ -113,7 +113,7 @@ def link(path: Path, target: Path) -> None:
     os.lchown(path, SERVICE, SERVICE)
 
 
-def test_symbolic_links_give_the_owner_no_file_of_root(data: Path) -> None:
+def test_symlink_in_a_data_folder_cannot_make_root_write_or_chown_its_target(data: Path) -> None:
     secret = data.parent / "secret"
     secret.write_text("of root")
     link(data / "node-1" / "log" / "stderr.log", secret)
@@ -135,14 +135,14 @@ def test_symbolic_links_give_the_owner_no_file_of_root(data: Path) -> None:
     assert (secret.stat().st_uid, secret.read_text()) == (0, "of root")
 
 
-def test_symbolic_links_make_no_program_run_as_root(data: Path) -> None:
+def test_symlink_to_a_root_owned_file_does_not_make_a_program_run_as_root(data: Path) -> None:
     link(data / "node-1" / "node.lock", Path(__file__))
     link(data / "history", data.parent)
     assert other_owner(data / "node-1" / "node.lock") is not None
     assert other_owner(data / "history" / "process.lock") is not None
 
 
-def test_the_owner_of_a_destination_does_not_get_a_backup(data: Path) -> None:
+def test_backup_made_by_root_stays_owned_by_root_in_another_users_folder(data: Path) -> None:
     destination = data.parent / "home"
     destination.mkdir()
     os.chown(destination, 1_234, 1_234)
@@ -152,7 +152,7 @@ def test_the_owner_of_a_destination_does_not_get_a_backup(data: Path) -> None:
 
 
 @pytest.mark.parametrize("can_run", [True, False])
-def test_a_new_cluster_goes_only_to_an_owner_who_can_run_it(
+def test_new_cluster_belongs_to_the_folders_owner_only_if_that_user_can_run_python(
     data: Path, tmp_path: Path, *, can_run: bool
 ) -> None:
     tmp_path.chmod(0o700)
@@ -168,7 +168,7 @@ def test_a_new_cluster_goes_only_to_an_owner_who_can_run_it(
     assert {one.stat().st_uid for one in empty.rglob("*")} == {SERVICE if can_run else 0}
 
 
-def test_a_node_is_not_started_if_its_owner_cannot_run_it(data: Path, tmp_path: Path) -> None:
+def test_node_is_not_started_if_its_owner_cannot_run_it(data: Path, tmp_path: Path) -> None:
     tmp_path.chmod(0o700)
     python = install(tmp_path / "private") / "python"
     error = quorumbook("node", "start", "1", "--recover", "--data", data, python=python)

@@ -54,7 +54,9 @@ def test_one_settler_sends_the_backlog_while_another_is_dead(chain_url: str, ver
     assert asyncio.run(settle_backlog(development)) == [BACKLOG, 0]
 
 
-def test_receipts_tell_success_from_revert_and_from_no_block(development: Development) -> None:
+def test_receipt_lookup_distinguishes_successful_reverted_and_unmined_transactions(
+    development: Development,
+) -> None:
     sender = development.accounts[5]
     call = development.usdc.functions.mint(sender.address, 1)
     succeeded = development.do(5, call)["transactionHash"]

@@ -85,7 +85,7 @@ def exchange_batch(development: Development, payload: bytes) -> tuple[Header, by
 
 
 @pytest.mark.parametrize("version", [pytest.param(1, marks=pytest.mark.slow), 2])
-def test_commands_read_batches_in_any_encoding(
+def test_cli_reads_batches_from_nonstandard_or_relayed_calldata(
     chain_url: str, tmp_path: Path, version: int
 ) -> None:
     development = Development(chain_url, version=version)

@@ -123,7 +123,9 @@ def test_only_one_of_two_senders_of_a_batch_continues(world: SettlementWorld) ->
     assert sum(sent(world)) <= BACKLOG + 3
 
 
-def test_dissent_raises_its_alarm_and_does_not_slow_the_quorum(world: SettlementWorld) -> None:
+def test_diverged_replica_raises_the_dissent_alarm_and_does_not_slow_settlement(
+    world: SettlementWorld,
+) -> None:
     world.exchanges[0].diverged = True
     run_to_batch(world, 20)
     assert "dissent" in world.alarms()

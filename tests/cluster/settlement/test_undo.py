@@ -311,7 +311,9 @@ def test_excluded_deposits_limit_the_loss_to_what_has_left(chain_url: str, tmp_p
     assert cash(development, SECOND_WALLET) == 0
 
 
-def test_excluded_deposit_loses_no_more_than_is_missing(chain_url: str, tmp_path: Path) -> None:
+def test_undo_takes_only_the_shortfall_from_an_excluded_deposit(
+    chain_url: str, tmp_path: Path
+) -> None:
     """The signatures come from files here, as they must for more than 1,008 batches."""
     development = Development(chain_url, version=2)
     development.deposit(ALICE, 100 * USDC)

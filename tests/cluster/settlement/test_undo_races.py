@@ -35,7 +35,9 @@ def theft(amount: int) -> Payload:
     return Payload(cash=((ALICE_ACCOUNT, -amount), (THIEF_ACCOUNT, amount)))
 
 
-def test_send_fails_if_another_batch_took_its_number(funded: Development, tmp_path: Path) -> None:
+def test_undo_send_fails_if_another_batch_settled_after_undo_prepare(
+    funded: Development, tmp_path: Path
+) -> None:
     settle(funded, theft(60 * USDC))
     alice, file = Owner(funded, ALICE, tmp_path), str(tmp_path / "undo.json")
     alice.look("undo prepare", file, "--after", "0")
@@ -46,7 +48,7 @@ def test_send_fails_if_another_batch_took_its_number(funded: Development, tmp_pa
     assert "has settled other batches" in refusal
 
 
-def test_return_continues_after_somebody_else_returned_a_withdrawal(
+def test_returning_withdrawals_continues_when_another_caller_returned_one_first(
     funded: Development, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     for amount in (30 * USDC, 20 * USDC):

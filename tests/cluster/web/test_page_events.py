@@ -167,7 +167,9 @@ def test_closed_market_keeps_its_closing_time(venue: Venue) -> None:
 
 
 @pytest.mark.slow
-def test_operator_sees_events_stopped_accounts_and_only_open_questions(visitor: Visitor) -> None:
+def test_operator_page_lists_only_undecided_markets_and_restricted_accounts(
+    visitor: Visitor,
+) -> None:
     venue, page = visitor.venue, visitor.page
     match = Match(venue, "Graz v Linz")
     account = match.maker("GET", "/v1/session").json["account"]

@@ -153,7 +153,7 @@ def test_order_is_identified_only_by_its_number_or_signed_hash() -> None:
 
 
 @pytest.mark.parametrize(("intent", "side"), [(Intent.BUY_NO, "SELL"), (Intent.SELL_YES, "BUY")])
-def test_an_unknown_taker_is_on_the_opposite_side_of_the_same_token(
+def test_trade_without_a_known_taker_order_shows_the_opposite_side_of_the_makers_token(
     intent: Intent, side: str
 ) -> None:
     record = MarketRecord._make([0] * len(MarketRecord._fields))

@@ -136,7 +136,7 @@ def test_events_are_filtered(example: Example, query: str, *, is_found: bool) ->
     assert len(by_offset) == is_found
 
 
-def test_a_cursor_continues_in_the_same_order(example: Example) -> None:
+def test_keyset_cursor_keeps_the_sort_order(example: Example) -> None:
     path = "/gamma/markets/keyset?tag_slug=odd-things&order=volume_num&ascending=false&limit=2"
     first = example.get(path)
     second = example.get(f"{path}&after_cursor={first['next_cursor']}")
@@ -185,7 +185,7 @@ def test_positions_and_trades_are_filtered(example: Example, path: str, sizes: l
     assert [one["size"] for one in example.get(f"/data-api/{path}")] == sizes
 
 
-def test_version_2_paginates_positions_and_trades(example: Example) -> None:
+def test_data_api_v2_paginates_positions_and_trades(example: Example) -> None:
     first = example.get("/data-api/v2/positions?user={user}&limit=1")
     (position,) = first["data"]
     assert (position["token_id"], position["total_cost_usdc"]) == (example.big.yes, 13)
@@ -220,7 +220,9 @@ def test_own_trades_are_filtered(example: Example) -> None:
         assert [one["size"] for one in alice("GET", f"/data/trades?{query}").json["data"]] == sizes
 
 
-def test_price_history_stays_within_trading_and_the_period(example: Example) -> None:
+def test_price_history_has_no_points_before_trading_began_or_outside_the_period(
+    example: Example,
+) -> None:
     for period in ("interval=max", "interval=all&fidelity=1440", "startTs=1"):
         points = example.get(f"/prices-history?market={{big.no}}&{period}")["history"]
         assert (example.began - 60 < points[0]["t"], points[-1]["p"]) == (True, 0.5)
@@ -245,7 +247,7 @@ def test_prices_of_several_tokens_can_be_named_in_the_query(example: Example) ->
     assert example.get("/tick-size/{big.yes}") == example.get("/tick-size?token_id={big.yes}")
 
 
-def test_a_cancel_with_a_misplaced_filter_cancels_nothing(example: Example) -> None:
+def test_cancel_with_a_misplaced_filter_cancels_nothing(example: Example) -> None:
     alice, big, small = example.alice, example.big, example.small
     first, second = alice.place(big.yes, 1, 1), alice.place(small.yes, 1, 1)
     for path, body in (
@@ -263,15 +265,15 @@ def test_a_cancel_with_a_misplaced_filter_cancels_nothing(example: Example) -> N
     assert alice("DELETE", "/cancel-all?geo_block_token=x").json["canceled"] == [first]
 
 
-def test_a_refusal_names_its_parameter(example: Example) -> None:
+def test_error_names_the_invalid_parameter(example: Example) -> None:
     assert example.alice("GET", "/gamma/markets?limit=501").json["error"].startswith("limit: ")
 
 
-def test_a_parameter_that_bypasses_caches_is_accepted(example: Example) -> None:
+def test_cache_busting_parameter_is_accepted(example: Example) -> None:
     assert example.get("/tick-size/{big.yes}?_=17") == example.get("/tick-size/{big.yes}")
 
 
-def test_an_order_with_an_unknown_condition_is_rejected(example: Example) -> None:
+def test_order_with_an_unknown_or_unsupported_field_is_rejected(example: Example) -> None:
     order = example.alice.order(example.big.yes, 1, 1)
     for extra in ({"stopPrice": "0.3"}, {"post_only": True}, {"deferExec": True}):
         assert example.alice("POST", "/order", {**order, **extra}).status == 400

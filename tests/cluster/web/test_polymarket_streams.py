@@ -128,7 +128,9 @@ def test_both_sides_of_an_auction_are_makers(
         assert trade["maker_orders"][0]["order_id"] == orders[own]
 
 
-def test_an_order_keeps_its_terms_and_names_its_trades(venue: Venue, traders: Traders) -> None:
+def test_order_has_the_same_fields_and_trade_ids_in_the_user_channel_and_over_rest(
+    venue: Venue, traders: Traders
+) -> None:
     (alice, bob), market = traders, venue.open_market("Terms")
     yes, no = tokens(alice, market)
     expiration = int(time.time()) + 3_600
@@ -150,7 +152,7 @@ def test_an_order_keeps_its_terms_and_names_its_trades(venue: Venue, traders: Tr
     assert alice("GET", f"/data/order/{name}").json["associate_trades"] == [first, trade["id"]]
 
 
-def test_the_user_channel_adds_and_removes_markets(venue: Venue, traders: Traders) -> None:
+def test_user_channel_adds_and_removes_markets(venue: Venue, traders: Traders) -> None:
     alice, markets = traders.alice, [venue.open_market(f"Filter {one}") for one in "abc"]
     first, second, third = names = [condition_text(one) for one in markets]
     yes = {name: tokens(alice, one)[0] for name, one in zip(names, markets, strict=True)}

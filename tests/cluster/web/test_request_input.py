@@ -125,5 +125,7 @@ def test_key_label_that_postgresql_cannot_store_is_rejected(venue: Venue) -> Non
         ("http://trade.example:8080/markets", "http://trade.example:8080"),
     ],
 )
-def test_address_in_the_settings_matches_the_origin_of_a_browser(url: str, origin: str) -> None:
+def test_configured_url_is_normalized_to_the_origin_that_a_browser_sends(
+    url: str, origin: str
+) -> None:
     assert origin_of(url) == origin

@@ -115,7 +115,9 @@ def test_process_without_nodes_is_not_ready(restored: Restored) -> None:
     assert not restored.was_ready_without_nodes
 
 
-def test_key_and_login_of_a_lost_account_do_not_reach_its_successor(restored: Restored) -> None:
+def test_credentials_of_an_account_lost_in_a_restore_do_not_work_for_its_reused_id(
+    restored: Restored,
+) -> None:
     for url in restored.urls:
         settle(lambda: is_ready(url))  # noqa: B023
         carol = at(url, restored.carol)
@@ -127,7 +129,9 @@ def test_key_and_login_of_a_lost_account_do_not_reach_its_successor(restored: Re
             assert at(url, one)("POST", "/v1/orders", ORDER).status == 200
 
 
-def test_history_of_the_lost_log_is_not_shown_even_without_a_recorder(restored: Restored) -> None:
+def test_history_that_diverged_in_a_restore_is_not_served_even_without_a_recorder(
+    restored: Restored,
+) -> None:
     database = open_database(history_address(restored.terminal.data))
     recorder = running(restored.terminal.data / "history")
     assert recorder is not None
@@ -176,7 +180,9 @@ def assert_texts_are_right(url: str) -> None:
         assert status_of(browser, f"/v1/{kind}/snow") == 404
 
 
-def test_texts_of_a_lost_market_are_not_shown_for_its_successor(restored: Restored) -> None:
+def test_texts_of_a_market_lost_in_a_restore_are_not_shown_for_its_reused_id(
+    restored: Restored,
+) -> None:
     for url in restored.urls:
         assert_texts_are_right(url)
 

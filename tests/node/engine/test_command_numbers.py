@@ -105,7 +105,9 @@ def test_gateway_refuses_an_unassigned_number_at_once(before: bytes, kind: int) 
     assert (scanner.refusal, scanner.detail) == (refusals.FRAME_TYPE_UNKNOWN, kind)
 
 
-def test_gateway_admits_traces_and_audits_a_new_command(add_command: AddCommand) -> None:
+def test_new_command_type_is_accepted_traced_and_audited_by_the_gateway(
+    add_command: AddCommand,
+) -> None:
     add_command(command_senders.OPERATOR, 3)
     scanner = scanned(encode_trace_context(b"t" * 16, b"s" * 8) + frame(NEW))
 
@@ -127,7 +129,7 @@ def test_trader_cannot_send_a_new_command_of_another_role(
     assert send(driver, driver.open_session(key_of(1)), NEW) == Code.NOT_PERMITTED
 
 
-def test_new_command_for_an_account_is_restricted_until_it_is_listed(
+def test_new_account_command_type_is_denied_to_brokers_and_agents_by_default(
     add_command: AddCommand,
 ) -> None:
     add_command(command_senders.ACCOUNT, 2)

@@ -172,7 +172,7 @@ def test_deposit_to_a_subaccount_address_is_not_credited_to_the_subaccount() -> 
 
 
 def test_binding_a_key_revokes_the_old_one_even_if_the_new_one_is_taken() -> None:
-    """Otherwise a thief could keep a stolen key alive by binding its replacement first."""
+    """Otherwise a thief could keep a stolen key valid by binding the owner's new key first."""
     venue = bound()
     stolen, fresh = b"stolen".ljust(32, b"."), b"fresh".ljust(32, b".")
     for _ in range(2):
@@ -255,7 +255,7 @@ def test_no_batch_is_sealed_without_changes() -> None:
     assert EventType.BATCH_CUT not in kinds(wait(venue))
 
 
-def test_batch_signature_replaces_one_of_the_same_key_or_a_revoked_key() -> None:
+def test_batch_keeps_one_signature_per_key_and_replaces_those_of_revoked_keys() -> None:
     """A batch therefore never has more signatures than there are replicas."""
     venue = bound()
     trade(venue)

@@ -87,8 +87,8 @@ def test_pool_date_is_the_latest_closing_time_of_its_markets() -> None:
     assert venue.vault.pools[1].resolve_by == later
 
 
-def test_new_dates_are_sent_only_under_rules_2_to_a_version_2_vault() -> None:
-    """A version 1 vault refuses such batches, and rules 1 do not record the vault's version."""
+def test_postponed_closing_time_is_sent_only_under_rules_2_to_a_version_2_vault() -> None:
+    """A version 1 vault refuses a changed date. Rules 1 do not record the vault's version."""
     for rules, version in ((2, 1), (1, 2)):
         venue = bound(rules=rules, version=version)
         venue.execute(c.EventCreate())

@@ -291,7 +291,7 @@ def test_records_that_fit_returns_the_most_whole_records_within_the_limit(room: 
     assert count == 5 or size + 56 > room
 
 
-def test_encoded_frames_can_be_renumbered_and_measured() -> None:
+def test_encoded_frames_get_new_sequence_numbers_and_their_byte_length_is_computed() -> None:
     frames = place_frames(4)
     assert renumber(b"".join(frames), 11) == b"".join(
         one[:8] + struct.pack("<q", 11 + number) + one[16:] for number, one in enumerate(frames)

@@ -9,7 +9,7 @@ from quorumbook.node.telemetry.live_file import settled_size
 
 @pytest.mark.parametrize("written", [b"", b"x", b"record\0\0record", b"r" * 100_000])
 @pytest.mark.parametrize("zeros", [0, 1, 65_536, 200_001])
-def test_settled_size_excludes_trailing_zero_padding(
+def test_written_size_of_a_file_excludes_trailing_zero_padding(
     tmp_path: Path, written: bytes, zeros: int
 ) -> None:
     path = tmp_path / "segment"

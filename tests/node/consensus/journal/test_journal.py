@@ -343,7 +343,7 @@ def test_damage_to_a_final_vote_is_refused_after_a_covering_flush() -> None:
     assert disk.syncs == syncs
 
 
-def test_reopened_journal_covers_its_last_flush_only_once() -> None:
+def test_reopening_the_journal_adds_a_flush_after_the_last_one_only_once() -> None:
     disk = SimulatedDisk(Random(1))
     journal = filled(disk, 3)
     journal.save_vote(9, 2)
