@@ -55,7 +55,7 @@ def test_generated_modules_are_marked_in_gitattributes() -> None:
     assert generated_modules(load()).keys() <= marked
 
 
-def test_wrong_headings_and_rows_of_the_manual_are_corrected() -> None:
+def test_generator_corrects_wrong_headings_and_rows_in_the_protocol_manual() -> None:
     page = DOCUMENT.read_text()
     wrong = page.replace("### PLACE: type 1, 48 bytes,", "### PLACE: type 2, 0 bytes,")
     wrong = wrong.replace("| 0 | OK |", "| 7 | FINE |")
@@ -63,7 +63,9 @@ def test_wrong_headings_and_rows_of_the_manual_are_corrected() -> None:
     assert rewritten(load(), wrong) == page
 
 
-def test_new_event_gets_constants_decoder_export_and_table(tmp_path: Path) -> None:
+def test_generator_writes_the_constants_decoder_export_and_docs_of_a_new_event(
+    tmp_path: Path,
+) -> None:
     files = dict(generated_files(schema_with(tmp_path, "events/public.toml", NEW_EVENT)))
 
     assert "MARKET_SAMPLED_UNTIL: Final = 48" in files["node/domain/events.py"]
@@ -76,7 +78,9 @@ def test_new_event_gets_constants_decoder_export_and_table(tmp_path: Path) -> No
     assert "| 48 | i64 | until | time at which the note ends |" in public
 
 
-def test_new_command_gets_size_sender_rules_encoder_and_table(tmp_path: Path) -> None:
+def test_generator_writes_the_size_permissions_encoder_and_docs_of_a_new_command(
+    tmp_path: Path,
+) -> None:
     files = dict(generated_files(schema_with(tmp_path, "commands/markets.toml", NEW_COMMAND)))
 
     assert "MARKET_SAMPLE: commands.MARKET_SAMPLE_SIZE," in files["node/domain/command_sizes.py"]
