@@ -16,7 +16,6 @@ TOP_LEVEL = {
     *PACKAGES,
     "tests",
     "docs",
-    "changelog.d",
     "CHANGELOG.md",
     "CONTRIBUTING.md",
     "SECURITY.md",
