@@ -1,0 +1,70 @@
+"""The tree's leaves, as a contract takes and hashes them.
+
+What is hashed has 96 bytes for an account's leaf, at least 288 for a pool's, and 64 for an inner
+node. So none of them can pass for another.
+"""
+
+from struct import Struct
+from typing import Final, NamedTuple
+
+from quorumbook.cluster.settlement.state_tree.state import State
+from quorumbook.node.wallet.keccak import keccak
+
+PAIRS_MAX: Final = 128
+OPEN: Final = 2**16 - 1
+"""In place of the price of a market that is not settled."""
+_PAIR: Final = Struct(">Iq")
+_WORD: Final = 32
+_ACCOUNT_TAG: Final = (1).to_bytes(_WORD, "big")
+_POOL_TAG: Final = 2
+
+
+class AccountLeaf(NamedTuple):
+    """A part of an account: `u32 account`, then up to 128 times `u32 market, i64 amount`."""
+
+    content: bytes
+
+    def digest(self) -> bytes:
+        """Return `keccak256(abi.encode(1, keccak256(content), 0))`."""
+        return keccak(_ACCOUNT_TAG + keccak(self.content) + bytes(_WORD))
+
+
+class PoolLeaf(NamedTuple):
+    """A pool, with one price or OPEN for each of its markets."""
+
+    locked: int  # micro-USDC
+    resolve_by: int  # seconds
+    markets: tuple[int, ...]
+    prices: tuple[int, ...]
+
+    def digest(self) -> bytes:
+        """Return `keccak256(abi.encode(2, locked, resolveBy, markets, prices))`."""
+        markets_at = 5 * _WORD
+        prices_at = markets_at + (1 + len(self.markets)) * _WORD
+        words = (
+            *(_POOL_TAG, self.locked, self.resolve_by, markets_at, prices_at),
+            *(len(self.markets), *self.markets),
+            *(len(self.prices), *self.prices),
+        )
+        return keccak(b"".join([word.to_bytes(_WORD, "big") for word in words]))
+
+
+def account_leaves(state: State, account: int) -> list[AccountLeaf]:
+    """Return an account's leaves, by ascending market. All but the last are full.
+
+    The first begins with the cash, even if that is 0: a vault pays no account before it has
+    loaded its cash.
+    """
+    head, holdings = account.to_bytes(4, "big"), state.accounts[account]
+    pairs = [_PAIR.pack(market, holdings[market]) for market in sorted(holdings)]
+    return [
+        AccountLeaf(head + b"".join(pairs[start : start + PAIRS_MAX]))
+        for start in range(0, len(pairs), PAIRS_MAX)
+    ]
+
+
+def pool_leaf(state: State, number: int) -> PoolLeaf:
+    """Return a pool's leaf."""
+    pool = state.pools[number]
+    prices = tuple(state.prices.get(market, OPEN) for market in pool.markets)
+    return PoolLeaf(pool.locked, pool.resolve_by, pool.markets, prices)

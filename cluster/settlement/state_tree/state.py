@@ -1,0 +1,191 @@
+"""All that the tree covers: accounts' cash and positions, and pools."""
+
+from collections import Counter
+from typing import Final, NamedTuple
+
+from quorumbook.cluster.settlement.ledger.pools import HELD_MAX, PRICE_SCALE
+from quorumbook.cluster.settlement.ledger.vault_balances import CASH, LANE_MAX, LANE_MIN
+from quorumbook.cluster.settlement.state_tree.difference import DataError, Difference
+
+_DATE_MAX: Final = 2**40 - 1
+
+
+class PoolState(NamedTuple):
+    """One market, or all markets of an exclusive event."""
+
+    markets: tuple[int, ...]
+    resolve_by: int = 0  # seconds
+    locked: int = 0  # micro-USDC
+
+
+class State:
+    """The state after a batch. Only `apply` may change it.
+
+    It refuses what no leaf could hold, but not what is unfunded: owners must be able to prove
+    their leaves in any case. `check_solvency` checks the money.
+    """
+
+    def __init__(self) -> None:
+        self.sequence = 0
+        self.accounts: dict[int, dict[int, int]] = {}
+        """By account, from 1 without gaps, and by market. Cash is always there; no other 0 is."""
+        self.pools: dict[int, PoolState] = {}
+        self.pool_of: dict[int, int] = {}
+        self.prices: dict[int, int] = {}
+        """Of the markets that are settled."""
+        self.holders: Counter[int] = Counter()
+        """How many accounts have a position, by market."""
+
+    def whole(self) -> Difference:
+        """Return this state as a difference from the empty state."""
+        amounts: dict[int, dict[int, int]] = {}
+        for account, holdings in self.accounts.items():
+            for market, lots in holdings.items():
+                if market != CASH:
+                    amounts.setdefault(market, {})[account] = lots
+        pools, empty = self.pools.items(), State()
+        collateral = {
+            number: pool.locked - empty.locked_by_shorts(pool.markets, amounts)
+            for number, pool in pools
+        }
+        return Difference(
+            sequence=self.sequence,
+            is_whole=True,
+            new_accounts=tuple(holdings[CASH] for holdings in self.accounts.values()),
+            new_pools={number: pool.markets for number, pool in pools},
+            dates={number: pool.resolve_by for number, pool in pools if pool.resolve_by},
+            collateral={number: rest for number, rest in collateral.items() if rest},
+            prices=dict(self.prices),
+            amounts=amounts,
+        )
+
+    def apply(self, difference: Difference) -> None:
+        """Apply a decoded difference, or raise DataError and change nothing.
+
+        Only an empty state takes a whole state.
+        """
+        try:
+            self._check_order(difference)
+            new_markets = self._new_markets(difference)
+            self._check_prices(difference, new_markets)
+            holders = self._holders_after(difference, new_markets)
+            self._check_removed(difference, holders)
+            pools = self._changed_pools(difference, new_markets)
+        except DataError as error:
+            raise DataError(f"batch {difference.sequence}: {error}") from None
+        self.sequence = difference.sequence
+        self.pools.update(pools)
+        self.pool_of.update(new_markets)
+        self.prices.update(difference.prices)
+        self._change_accounts(difference)
+        for market, count in holders.items():
+            self.holders[market] = count
+        for number in difference.removed_pools:
+            for market in self.pools.pop(number).markets:
+                del self.pool_of[market], self.holders[market]
+                self.prices.pop(market, None)
+
+    def _check_order(self, difference: Difference) -> None:
+        if difference.is_whole:
+            assert self.sequence == 0
+            if difference.sequence == 0:
+                raise DataError("batches are numbered from 1")
+        elif difference.sequence != self.sequence + 1:
+            raise DataError(f"it does not follow batch {self.sequence}")
+        if difference.accounts_before != len(self.accounts):
+            expected = difference.accounts_before
+            raise DataError(f"it expects {expected} accounts, but there are {len(self.accounts)}")
+
+    def _new_markets(self, difference: Difference) -> dict[int, int]:
+        """Return the pool of each new market."""
+        pool_of = {}
+        for number, markets in difference.new_pools.items():
+            for market in markets:
+                if market in self.pool_of or market in pool_of:
+                    raise DataError(f"market {market} is in two pools")
+                pool_of[market] = number
+        return pool_of
+
+    def _changed_pools(
+        self, difference: Difference, new_markets: dict[int, int]
+    ) -> dict[int, PoolState]:
+        pools = {number: PoolState(markets) for number, markets in difference.new_pools.items()}
+        moved = {new_markets.get(m) or self.pool_of[m] for m in difference.amounts if m != CASH}
+        moved -= difference.removed_pools
+        for number in sorted(moved.union(difference.dates, difference.collateral)):
+            pool = pools.get(number) or self.pools.get(number)
+            if pool is None or number in difference.removed_pools:
+                raise DataError(f"pool {number} changes, but is unknown or removed")
+            resolve_by = pool.resolve_by + difference.dates.get(number, 0)
+            locked = pool.locked + difference.collateral.get(number, 0)
+            locked += self.locked_by_shorts(pool.markets, difference.amounts)
+            if not 0 <= resolve_by <= _DATE_MAX:
+                raise DataError(f"the date of pool {number} is out of range")
+            if not 0 <= locked <= HELD_MAX:
+                raise DataError(f"the collateral of pool {number} is out of range")
+            pools[number] = PoolState(pool.markets, resolve_by, locked)
+        return pools
+
+    def _check_prices(self, difference: Difference, new_markets: dict[int, int]) -> None:
+        for market in difference.prices:
+            pool = new_markets.get(market) or self.pool_of.get(market)
+            if pool is None or pool in difference.removed_pools:
+                raise DataError(f"market {market} gets a price, but is unknown or removed")
+            if market in self.prices:
+                raise DataError(f"market {market} has a final price already")
+
+    def _holders_after(self, difference: Difference, new_markets: dict[int, int]) -> dict[int, int]:
+        """Check all amounts, and return the new number of holders of each market that changes."""
+        for account, cash in enumerate(difference.new_accounts, len(self.accounts) + 1):
+            if not LANE_MIN <= cash <= LANE_MAX:
+                raise DataError(f"the cash of account {account} is out of range")
+        holders = {}
+        for market, changes in difference.amounts.items():
+            if market != CASH and market not in self.pool_of and market not in new_markets:
+                raise DataError(f"market {market} has positions, but no pool")
+            count = self.holders[market]
+            for account, change in changes.items():
+                before = self.amount(account, market)
+                if not LANE_MIN <= before + change <= LANE_MAX:
+                    raise DataError(f"account {account} is out of range in market {market}")
+                count += (before == 0) - (before + change == 0)
+            if market != CASH:
+                holders[market] = count
+        return holders
+
+    def _check_removed(self, difference: Difference, holders: dict[int, int]) -> None:
+        for number in sorted(difference.removed_pools):
+            if number not in self.pools:
+                raise DataError(f"pool {number} is removed, but unknown")
+            for market in self.pools[number].markets:
+                if holders.get(market, self.holders[market]):
+                    raise DataError(f"pool {number} is removed, but market {market} has positions")
+
+    def _change_accounts(self, difference: Difference) -> None:
+        for account, cash in enumerate(difference.new_accounts, len(self.accounts) + 1):
+            self.accounts[account] = {CASH: cash}
+        for market, changes in difference.amounts.items():
+            for account, change in changes.items():
+                holdings = self.accounts[account]
+                value = holdings.get(market, 0) + change
+                if value or market == CASH:
+                    holdings[market] = value
+                else:
+                    del holdings[market]
+
+    def locked_by_shorts(self, markets: tuple[int, ...], amounts: dict[int, dict[int, int]]) -> int:
+        """Return how many more micro-USDC the short positions in markets lock after changes.
+
+        Trades change a pool's collateral by exactly this, so only the rest is published.
+        """
+        lots = 0
+        for market in markets:
+            for account, change in amounts.get(market, {}).items():
+                before = self.amount(account, market)
+                lots += min(before, 0) - min(before + change, 0)
+        return lots * PRICE_SCALE
+
+    def amount(self, account: int, market: int) -> int:
+        """Return an account's lots in a market, or for market 0 its cash less its credits."""
+        holdings = self.accounts.get(account)
+        return 0 if holdings is None else holdings.get(market, 0)

@@ -1,0 +1,1 @@
+"""Tests of the state tree and its published data."""
