@@ -28,7 +28,12 @@ class ThreadedCall(Generic[Result]):
         self._task: asyncio.Task[Result] | None = None
         self._is_running = threading.Lock()
         self._is_running.acquire()  # Released by the loop, once the work is done.
-        loop.call_soon_threadsafe(self._begin)
+        # A signal handler in this thread can close the loop at any point, also within this call.
+        with suppress(RuntimeError):
+            loop.call_soon_threadsafe(self._begin)
+        if loop.is_closed() and self._task is None:
+            work.close()
+            self._is_running.release()
 
     def _begin(self) -> None:
         self._task = self._loop.create_task(self._work)
@@ -38,8 +43,7 @@ class ThreadedCall(Generic[Result]):
         """Wait, and return what came of it or raise what went wrong; CancelledError if it ended."""
         with self._is_running:
             task = self._task
-        assert task is not None
-        if task.cancelled():
+        if task is None or task.cancelled():
             raise CancelledError
         return task.result()
 
