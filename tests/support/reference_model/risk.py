@@ -174,7 +174,8 @@ class ModelRisk(ModelKillSwitch):
     def _cost(self, command: c.Command) -> int:
         if type(command) in NEVER_WAIT:
             return self.limits[Limit.RATE_COST_CANCEL]
-        if type(command) in (c.Reduce, o.Amend, o.OrderGroupSet, o.OrderGroupReset):
+        amendments = (c.Reduce, o.Amend, o.AmendWithExpiry)
+        if type(command) in (*amendments, o.OrderGroupSet, o.OrderGroupReset):
             return self.limits[Limit.RATE_COST_AMEND]
         return self.limits[Limit.RATE_COST_PLACE]
 
