@@ -19,7 +19,7 @@ from tests.support.paths import ROOT
 FOLDER = ROOT / "tests/support/browser_wallet"
 SECRET = bytes([1]) * 32
 pytestmark = [
-    pytest.mark.integration,
+    pytest.mark.slow,
     pytest.mark.skipif(missing() is not None, reason=f"a browser's wallet: {missing()}"),
 ]
 

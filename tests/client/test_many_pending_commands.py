@@ -16,7 +16,7 @@ from quorumbook.node.protocol.command_frames import CommandFrames
 from tests.client.test_client import client_of, with_nodes
 from tests.support.node.single_node import TRADERS, SingleNode
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 SDK = str(Path(client.__file__).parent)
 WINDOWS = 2

@@ -21,7 +21,7 @@ from tests.support.monitoring.exposition import (
 from tests.support.monitoring.rule_file import read_rules
 from tests.support.terminal import Terminal, running_cluster, settle
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture(scope="module")

@@ -18,6 +18,7 @@ _SETTLERS = "quorumbook-settler"
 _ALARM = 'quorumbook_settler_alarm{alarm="%s",'
 
 
+@pytest.mark.slow
 @pytest.mark.integration
 def test_each_alert_fires_for_its_fault_and_clears_after_the_repair(tmp_path: Path) -> None:
     """Uses `promtool test rules` with synthetic series."""
@@ -34,6 +35,7 @@ def test_each_alert_fires_for_its_fault_and_clears_after_the_repair(tmp_path: Pa
     assert result.returncode == 0, result.stdout + result.stderr
 
 
+@pytest.mark.slow
 @pytest.mark.integration
 def test_critical_alerts_keep_firing_while_their_source_is_down(tmp_path: Path) -> None:
     """The source answers for ten minutes, is down for two hours, and is healthy afterwards."""

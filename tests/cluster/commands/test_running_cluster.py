@@ -64,6 +64,7 @@ def test_market_is_created_traded_resolved_and_paid_out(
     assert qb("verify")["ok"]
 
 
+@pytest.mark.slow
 def test_two_clusters_that_replay_one_flow_end_with_equal_ledgers(
     make_cluster: Callable[[str], Terminal], tmp_path: Path
 ) -> None:

@@ -100,6 +100,7 @@ def test_new_cluster_settles_automatically_before_and_after_a_restart(qb: Termin
     assert reconcile(qb) == []
 
 
+@pytest.mark.slow
 @pytest.mark.timeout(600)
 @pytest.mark.parametrize("qb", [DEVELOPMENT], indirect=True)
 def test_winner_is_paid_after_a_freeze_at_the_prices_that_operators_sign(qb: Terminal) -> None:

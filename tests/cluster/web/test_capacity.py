@@ -15,7 +15,7 @@ from tests.cluster.web.test_api import another_process
 from tests.cluster.web.test_idempotency import through
 from tests.cluster.web.test_streams import order, stream
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 
 @dataclass

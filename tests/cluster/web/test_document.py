@@ -72,6 +72,7 @@ def test_optional_openapi_field_has_no_default(venue: Venue) -> None:
     )
 
 
+@pytest.mark.slow
 @needs_clients
 @pytest.mark.skipif(shutil.which("npm") is None, reason="npm is not installed")
 def test_documented_order_compiles_with_openapi_typescript(

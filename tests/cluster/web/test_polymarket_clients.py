@@ -27,7 +27,7 @@ JAVASCRIPT_PACKAGES = ("@polymarket/clob-client@5.8.1", "ethers@5.8.0")
 PROGRAMS = ROOT / "tests/support/web/public_clients"
 PAGE = ROOT / "docs" / "traders" / "public-clients.md"
 TOKEN = Token(1, is_yes=True)
-pytestmark = [pytest.mark.integration, needs_clients]
+pytestmark = [pytest.mark.slow, needs_clients]
 
 
 def examples(language: str) -> list[tuple[str, str]]:
