@@ -65,13 +65,13 @@ def reading(node: ast.AST) -> str | None:
 
 @pytest.mark.parametrize("path", node_files(), ids=relative)
 def test_clocks_and_randomness_are_read_only_through_the_environment(path: Path) -> None:
-    """This lets the simulator control all of them."""
+    """The simulator can then control all time and randomness."""
     found = list(readings(path.read_text()))
 
     assert bool(found) == (relative(path) in EXEMPT), found or "no longer needs to be exempt"
 
 
-def test_every_exempt_file_exists() -> None:
+def test_files_exempt_from_the_clock_and_randomness_check_exist() -> None:
     assert [name for name in EXEMPT if not (ROOT / name).exists()] == []
 
 

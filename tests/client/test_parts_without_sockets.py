@@ -340,7 +340,7 @@ def test_redirect_with_an_invalid_host_or_port_is_treated_as_no_leader(
 
 @pytest.mark.parametrize("host", ["." * 70, "a\x00b", "\ud800"])
 def test_invalid_host_name_raises_login_failed(host: str) -> None:
-    """That error makes the client try the next address."""
+    """A login failure makes the client try the next address."""
 
     async def connect() -> None:
         await Connection.connect(

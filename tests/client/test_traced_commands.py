@@ -31,6 +31,6 @@ def test_trace_context_is_inserted_directly_before_its_command() -> None:
 def test_partially_imported_opentelemetry_gives_no_trace_context(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    """Another thread may be importing it while this one sends a command."""
+    """Another thread may be importing OpenTelemetry while this one sends a command."""
     monkeypatch.setitem(sys.modules, "opentelemetry.trace", ModuleType("opentelemetry.trace"))
     assert current_frame() == b""

@@ -107,7 +107,7 @@ def test_concurrent_commands_keep_their_own_trace_contexts() -> None:
 def test_no_trace_context_is_sent_to_nodes_with_protocol_version_1(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    """They would close the connection."""
+    """A version 1 node closes the connection when it receives a trace context."""
     monkeypatch.setattr(connection, "choose_version", lambda _oldest, _newest: 1)
 
     async def trade(client: Client) -> None:

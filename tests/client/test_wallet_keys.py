@@ -54,7 +54,7 @@ async def test_key_registered_by_a_wallet_can_trade_until_revoked(nodes: list[Si
 
 @with_nodes
 async def test_refused_registration_raises_a_typed_error(nodes: list[SingleNode]) -> None:
-    """The last step checks that a signature with v = 0 or 1, as some wallets make, is accepted."""
+    # The last step checks that a signature with v = 0 or 1, as some wallets make, is accepted.
     registry = await registry_of(nodes)
     registration = await registry.prepare(ALICE.address, PUBLIC)
     good = ALICE.sign(registration)

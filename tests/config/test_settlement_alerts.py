@@ -83,6 +83,6 @@ def test_settlement_alerts_clear_after_the_runbook_repairs(alerts: CausedAlerts)
 def test_batch_signed_with_stolen_keys_raises_the_vault_attacked_alert(
     cluster: Terminal, alerts: CausedAlerts
 ) -> None:
-    """This test comes last, because nothing clears the alert."""
+    # This test comes last, because nothing clears the alert.
     with settlement_faults.stolen_keys(cluster):
         alerts.await_firing({"QuorumbookVaultAttacked"})

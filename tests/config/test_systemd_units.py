@@ -147,7 +147,7 @@ def test_settler_and_signer_units_run_unprivileged_without_forbidden_system_call
 
 @pytest.mark.slow
 def test_web_unit_runs_unprivileged_without_forbidden_system_calls(tmp_path: Path) -> None:
-    """The process is live but not ready, because no node runs."""
+    # The process is live but not ready, because no node runs.
     trace = tmp_path / "calls"
     with TemporaryDirectory(dir="/tmp") as name:  # SQLite needs folders that its user may search.
         Path(name).chmod(0o755)

@@ -40,7 +40,7 @@ def test_vault_code_is_within_the_evm_size_limits(name: str) -> None:
 
 
 def test_bytecode_has_no_compiler_metadata() -> None:
-    """It then depends only on the sources and the compiler."""
+    """Without metadata, the bytecode depends only on the sources and the compiler."""
     assert b"solc".hex() not in vault()["bytecode"]
     assert b"ipfs".hex() not in vault()["bytecode"]
 
@@ -77,20 +77,20 @@ def test_batches_cost_at_most_5_percent_more_gas_in_version_2() -> None:
     assert [name for name in batches if int(second[name]) > 1.05 * int(first[name])] == []
 
 
-def test_version_2_has_every_function_of_version_1() -> None:
+def test_vault_version_2_has_every_function_of_version_1() -> None:
     assert functions("Vault") - functions("VaultV2") == set()
     assert functions("VaultV2") >= {"cancelWithdrawals", "proposePrices", "announceMove", "move"}
 
 
-def test_version_2_and_its_extension_share_a_storage_layout() -> None:
+def test_vault_version_2_and_its_extension_contract_share_a_storage_layout() -> None:
     """The vault runs the extension's code on its own storage."""
     storage = vault("VaultV2")["storage"]
 
     assert storage == vault("VaultV2Extension")["storage"][: len(storage)]
 
 
-def test_balances_are_in_the_same_storage_slot_in_both_versions() -> None:
-    """Settlers read them directly from storage."""
+def test_balances_are_in_the_same_storage_slot_in_both_vault_versions() -> None:
+    """Settlers read balances directly from storage."""
     places = [
         entry["slot"]
         for name in ("Vault", "VaultV2")
@@ -127,7 +127,7 @@ def test_storage_variables_do_not_overlap(name: str) -> None:
 
 
 def test_npm_lock_file_names_no_registry() -> None:
-    """Each machine configures its own."""
+    """Each machine configures its own npm registry."""
     lock = json.loads((FOLDER / "package-lock.json").read_text())
 
     assert [name for name, entry in lock["packages"].items() if "resolved" in entry] == []

@@ -20,7 +20,7 @@ needs_node = pytest.mark.skipif(
 @pytest.mark.slow
 @needs_node
 def test_forge_tests_pass_and_the_gas_snapshots_match() -> None:
-    """The adversary's thefts must all have failed."""
+    # The adversary's thefts must all have failed.
     code, text = run_tests()
 
     assert code == 0, text
@@ -94,7 +94,7 @@ def test_committed_artefacts_match_the_compiled_sources() -> None:
 @pytest.mark.slow
 @needs_node
 def test_forge_tests_detect_a_planted_bug(tmp_path: Path) -> None:
-    """The bug lets a pause be renewed at once."""
+    # The bug lets a pause be renewed at once.
     toolchain.install()
     trial.copy_sources(tmp_path)
     bug = next(mutant for mutant in trial.MUTANTS if mutant.name == "pause-renewed")

@@ -62,8 +62,7 @@ def test_javascript_client_detects_missing_events_from_heartbeats(
 def test_javascript_client_accepts_a_repeated_depth_snapshot(
     javascript: str, tmp_path: Path
 ) -> None:
-    """The node treats the client as a slow reader, and sends a snapshot instead of the change."""
-
+    # The node treats the client as a slow reader, and sends a snapshot instead of the change.
     async def run() -> None:
         async with single_node() as node:
             trading = asyncio.ensure_future(trade(javascript, tmp_path, node.port))

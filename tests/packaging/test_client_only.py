@@ -84,7 +84,7 @@ def test_client_package_trades_without_compiled_modules_or_wallet_extra(packages
 
 
 def test_client_package_warns_when_the_full_package_is_also_installed(packages: Path) -> None:
-    """They share files, so uninstalling one breaks the other."""
+    """The two packages share files, so uninstalling one breaks the other."""
     assert python(packages, "-c", "import quorumbook").stderr == ""
     other = packages / "quorumbook-0.1.0.dist-info"
     other.mkdir()

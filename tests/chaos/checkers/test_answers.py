@@ -78,8 +78,8 @@ def test_answer_with_one_wrong_bit_is_detected(wanted: tuple[int, int]) -> None:
     assert f"as of index {last}" in finding.what
 
 
-def test_stale_answer_with_a_later_index_is_detected() -> None:
-    """A deposed leader would answer like this."""
+def test_checker_detects_a_stale_read_that_claims_a_later_log_index() -> None:
+    """A deposed leader would answer with stale data."""
     _, log = busy_run()
     reads = reads_of(log, lambda _subject, _number, index, truth: (index + 1, truth))
 
@@ -87,7 +87,7 @@ def test_stale_answer_with_a_later_index_is_detected() -> None:
 
 
 def test_answers_that_cannot_be_compared_are_not_counted() -> None:
-    """These are unanswered reads, other subjects, and answers from before the log's start."""
+    """The checker skips unanswered reads, other query types, and reads older than the log."""
     _, log = busy_run()
     reads = reads_of(log, lambda _subject, _number, index, _truth: (index, b"wrong"))
     depth = encode_query(0, messages.DEPTH, 1, 0, messages.LINEARIZABLE, 0, 0)

@@ -210,14 +210,14 @@ def test_node_with_a_different_genesis_is_detected(tmp_path: Path, nodes: list[P
     assert judgement.found == {SOUND: 1}
 
 
-def test_empty_history_is_a_finding(tmp_path: Path, nodes: list[Path]) -> None:
+def test_checker_reports_an_empty_history_as_a_failure(tmp_path: Path, nodes: list[Path]) -> None:
     assert judge([], nodes).found == {LOOKED: 1}
     (tmp_path / "broken").write_text("{}\n")
     with pytest.raises(ValueError, match="line 1 is no operation"):
         judge([tmp_path / "broken"], nodes)
 
 
-def test_judgement_gives_the_operation_counts_for_the_report(
+def test_checker_result_has_the_operation_counts_for_the_report(
     tmp_path: Path, nodes: list[Path]
 ) -> None:
     history = recorded(tmp_path, altered(50, filled=HISTORY[50].filled + 1))

@@ -97,7 +97,7 @@ def test_surplus_of_one_micro_usdc_is_detected(kind: int, offset: int) -> None:
     assert CONSERVED in findings.found
 
 
-def test_undecodable_state_pages_are_a_finding() -> None:
+def test_checker_reports_undecodable_state_pages_as_a_failure() -> None:
     pages = state_pages()
     key = next(key for key in sorted(pages) if int.from_bytes(key[:2], "big") == ACCOUNT)
     pages[key] = pages[key][:-1]

@@ -300,14 +300,14 @@ def test_refused_sequence_number_may_be_reused() -> None:
     ],
     ids=["returned before invoked", "never returned", "ok with a code", "ok at no index"],
 )
-def test_inconsistent_history_is_a_finding(fields: dict[str, int]) -> None:
+def test_checker_reports_an_inconsistent_history_as_a_failure(fields: dict[str, int]) -> None:
     log = trading_log([order(8)])
     history = replaced(history_of(log), 8, **fields)
 
     assert judged(history, log).found == {SOUND: 1}
 
 
-def test_checking_no_operations_is_a_finding() -> None:
+def test_order_check_fails_if_there_are_no_operations_to_check() -> None:
     history, log = busy_run(5)
 
     assert judged([], log).found == {LOOKED: 1}
@@ -370,7 +370,6 @@ def comparisons_and_steps(count: int) -> tuple[int, int]:
 
 
 def test_order_check_needs_n_log_n_comparisons() -> None:
-    """Comparisons are counted, not timed."""
     for count in (1_000, 4_000, 16_000):
         compared, steps = comparisons_and_steps(count)
 
@@ -379,7 +378,7 @@ def test_order_check_needs_n_log_n_comparisons() -> None:
 
 
 def test_checker_reads_log_and_history_only_once() -> None:
-    """Both may be streams."""
+    """The log and the history may be streams."""
     history, log = busy_run()
 
     findings = check_sequence_order(iter(history), iter(log), GENESIS)

@@ -58,7 +58,7 @@ def explains(order: list[Call], model: Model) -> bool:
     return True
 
 
-def test_search_finds_an_order_that_a_greedy_checker_misses() -> None:
+def test_linearizability_search_finds_an_order_that_a_greedy_checker_misses() -> None:
     """Two overlapping writes take effect in the opposite order of their replies."""
     calls = [write(1, 0, 10), write(2, 0, 20), read(2, 11, 12), read(1, 21, 22)]
     reordered = [write(1, 0, 20), write(2, 0, 10), read(1, 21, 22), read(1, 30, 31)]
@@ -116,7 +116,7 @@ def test_compare_and_set_results_determine_the_order_of_writes() -> None:
     assert search([*swaps, read(3, 101, 102)], Register()).answer is Answer.NO
 
 
-def test_search_that_exceeds_its_bound_is_a_finding() -> None:
+def test_linearizability_search_fails_when_it_exceeds_its_limit() -> None:
     calls = [write(value, 0, 1_000) for value in range(14)] + [read(99, 1_001, 1_002)]
     findings = Findings()
 
@@ -127,7 +127,7 @@ def test_search_that_exceeds_its_bound_is_a_finding() -> None:
     assert findings.counts["states searched"] == 500
 
 
-def test_search_visits_each_configuration_once() -> None:
+def test_linearizability_search_visits_each_configuration_once() -> None:
     """Twelve overlapping equal writes have 12! orders but at most 2^12 configurations."""
     calls = [write(1, 0, 1_000) for _ in range(12)] + [read(2, 1_001, 1_002)]
 
@@ -137,7 +137,7 @@ def test_search_visits_each_configuration_once() -> None:
     assert outcome.states <= 1 << 12
 
 
-def test_search_is_linear_for_a_long_history_of_few_clients() -> None:
+def test_linearizability_search_takes_linear_time_for_a_long_history_of_few_clients() -> None:
     rng = random.Random(5)
     calls, state = [], None
     for at in range(10_000):
@@ -153,7 +153,7 @@ def test_search_is_linear_for_a_long_history_of_few_clients() -> None:
     assert outcome.states <= 10_001
 
 
-def test_search_without_calls_is_a_finding() -> None:
+def test_linearizability_search_fails_on_an_empty_history() -> None:
     findings = Findings()
     check_calls([], Register(), findings)
 
@@ -176,7 +176,9 @@ register_calls = st.one_of(
 
 
 @given(calls=st.lists(register_calls, max_size=5))
-def test_search_agrees_with_brute_force_on_small_histories(calls: list[Call]) -> None:
+def test_linearizability_search_agrees_with_brute_force_on_small_histories(
+    calls: list[Call],
+) -> None:
     expected = Answer.YES if exists_by_trying(calls, Register()) else Answer.NO
 
     assert search(calls, Register()).answer is expected

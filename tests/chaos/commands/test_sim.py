@@ -232,7 +232,7 @@ def lives(process: int) -> bool:
     [(signal.SIGINT, 130), (signal.SIGTERM, 143), (signal.SIGHUP, 129), (signal.SIGKILL, -9)],
 )
 def test_no_worker_outlives_the_simulation(tmp_path: Path, number: int, code: int) -> None:
-    """This holds for every signal, also for SIGKILL and when SIGINT is ignored."""
+    """Workers end after any signal, even SIGKILL, and also when SIGINT is ignored."""
     json_file = tmp_path / "r.json"
     words = ["--seeds", "0:1000000000000", "--processes", "2", "--json", str(json_file)]
     running = subprocess.Popen(

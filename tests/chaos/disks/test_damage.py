@@ -136,7 +136,7 @@ def test_damage_changes_only_the_named_file_and_can_be_undone(folder: Path) -> N
         assert contents(folder) == sound
 
 
-def test_equal_seeds_give_equal_damage(folder: Path) -> None:
+def test_same_seed_injects_the_same_file_damage(folder: Path) -> None:
     first = damage_node(folder, Random(5))
     first.undo()
 

@@ -80,7 +80,7 @@ def test_folder_of_a_killed_run_is_removed_by_the_next_run() -> None:
 
 
 def test_run_in_another_container_keeps_its_folder() -> None:
-    """Its process id means nothing in this PID namespace."""
+    """The other container's process ID means nothing in this PID namespace."""
     if subprocess.run([*ELSEWHERE, "true"], check=False, capture_output=True).returncode:
         pytest.skip("no PID namespaces for this user")
     with started([*ELSEWHERE, *OWN]) as run:

@@ -53,7 +53,7 @@ class FailingRound:
 @pytest.mark.parametrize(
     "error", [RoundFailedError("no leader"), ToolFailedError("mkfs: oh"), ValueError("a bug")]
 )
-def test_real_run_reports_the_rounds_before_an_error(
+def test_chaos_run_reports_the_rounds_completed_before_an_error(
     error: Exception, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     tidied = []

@@ -145,7 +145,7 @@ async def test_unexpected_node_exit_is_a_violation_at_once(rig: Rig) -> None:
 
 
 @played
-async def test_fault_excuses_only_the_exits_that_it_declares(rig: Rig) -> None:
+async def test_injected_fault_permits_only_the_node_exits_that_it_declares(rig: Rig) -> None:
     await rig.served(refuse("InvariantError: oh", FAIL_STOPPED))
     with rig.cluster.unavailable(3, ends=(KILLED,)):
         await rig.node.kill()
@@ -159,7 +159,7 @@ async def test_fault_excuses_only_the_exits_that_it_declares(rig: Rig) -> None:
 
 
 @played
-async def test_fault_does_not_excuse_an_earlier_exit(rig: Rig) -> None:
+async def test_node_exit_before_an_injected_fault_is_still_a_violation(rig: Rig) -> None:
     await rig.served()
     await rig.node.kill()
     with pytest.raises(UnsuitableError), rig.cluster.unavailable(3, ends=(KILLED,)):

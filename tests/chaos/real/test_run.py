@@ -94,7 +94,7 @@ def kept(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[RunReport, 
     shutil.rmtree(folder)
 
 
-def test_run_without_root_passes_and_lists_the_skipped_faults(
+def test_chaos_run_without_root_passes_and_lists_the_skipped_faults(
     kept: tuple[RunReport, int, Path],
 ) -> None:
     report, code, _ = kept
@@ -157,7 +157,7 @@ def test_lost_command_without_a_loss_record_is_a_violation(
     assert [violation.invariant for violation in timeline.violations] == [LOSSES]
 
 
-def test_kept_rounds_of_several_runs_get_separate_folders(tmp_path: Path) -> None:
+def test_saved_rounds_of_several_chaos_runs_get_separate_folders(tmp_path: Path) -> None:
     kept = []
     for _ in range(3):
         kept.append(new_folder(tmp_path, "round-1"))
@@ -166,7 +166,7 @@ def test_kept_rounds_of_several_runs_get_separate_folders(tmp_path: Path) -> Non
     assert [folder.name for folder in kept] == ["round-1", "round-1-2", "round-1-3"]
 
 
-def test_run_in_network_namespaces_passes(tmp_path: Path) -> None:
+def test_chaos_run_in_network_namespaces_passes(tmp_path: Path) -> None:
     lacking = Capabilities().missing_reason((NETWORK, VOLUMES))
     if lacking:
         pytest.skip(f"no namespaces or disks: {lacking}")

@@ -67,7 +67,7 @@ def test_same_seed_gives_the_same_schedule() -> None:
     assert drawn("11", 120) != drawn("12", 120)
 
 
-def test_active_fault_kind_is_postponed() -> None:
+def test_fault_schedule_postpones_a_fault_kind_that_is_still_active() -> None:
     schedule = Schedule("3", KINDS[:2])
     first = schedule.draw()
     assert first is not None
@@ -77,7 +77,7 @@ def test_active_fault_kind_is_postponed() -> None:
     assert schedule.draw(frozenset({first.kind.name, second.kind.name})) is None
 
 
-def test_unsuitable_fault_is_retried_after_all_others() -> None:
+def test_fault_that_cannot_be_injected_now_is_retried_after_all_others() -> None:
     schedule = Schedule("5", ONCE[:5])
     cycle = [next_of(schedule) for _ in range(5)]
     schedule = Schedule("5", ONCE[:5])
@@ -87,7 +87,7 @@ def test_unsuitable_fault_is_retried_after_all_others() -> None:
     assert names == [*(one.kind.name for one in cycle[1:]), cycle[0].kind.name]
 
 
-def test_unsuitable_fault_is_retried_only_once_per_cycle() -> None:
+def test_fault_that_cannot_be_injected_now_is_retried_only_once_per_cycle() -> None:
     schedule = Schedule("5", ONCE[:4])
     never = ONCE[0].name
     counted: Counter[str] = Counter()
@@ -102,7 +102,7 @@ def test_unsuitable_fault_is_retried_only_once_per_cycle() -> None:
 
 
 def test_damage_lock_is_released_when_the_fault_was_unsuitable() -> None:
-    """It stays held when the fault failed."""
+    """The lock stays held when the fault failed."""
     cluster = ClusterNodes(
         cast("NodeProcess", SimpleNamespace(number=number, pid=0)) for number in (1, 2, 3)
     )

@@ -144,7 +144,7 @@ def test_ticker_or_book_that_differs_from_the_log_is_detected(cluster: Cluster) 
         markets.received_market_data(queues)
 
 
-def test_readers_are_served_during_failovers(cluster: Cluster) -> None:
+def test_simulated_read_clients_are_served_during_failovers(cluster: Cluster) -> None:
     del cluster  # It keeps the logs quiet.
     result = run_case(Case(12))
 

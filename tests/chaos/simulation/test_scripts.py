@@ -27,7 +27,7 @@ def quiet() -> Iterator[None]:
 
 
 @pytest.mark.parametrize("name", SCRIPTS)
-def test_every_script_finishes_without_a_violation(name: str) -> None:
+def test_every_scripted_fault_scenario_finishes_without_a_violation(name: str) -> None:
     for seed in range(8):
         result = run_case(Case(seed, SCRIPTS[name].nodes, script=name))
 
@@ -51,7 +51,7 @@ def test_entry_of_an_old_term_is_not_committed_by_counting_replicas() -> None:
     }
 
 
-def test_script_requires_its_number_of_nodes() -> None:
+def test_scripted_fault_scenario_requires_its_number_of_nodes() -> None:
     for more in (["--seeds", "0"], ["--nodes", "5", "--faults", "kill"]):
         assert CliRunner().invoke(command, ["--script", "figure-8", *more]).exit_code == 2
     refused = CliRunner().invoke(command, ["--script", "figure-8", "--seeds", "0"])

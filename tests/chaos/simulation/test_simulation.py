@@ -79,7 +79,7 @@ def trace_in_process(seed: int, **environment: str) -> str:
 @pytest.mark.slow
 @pytest.mark.integration
 def test_same_seed_gives_the_same_trace() -> None:
-    """Also with another hash seed, and both compiled and interpreted."""
+    """The trace depends neither on Python's hash seed nor on whether the code is compiled."""
     here = run_case(Case(12)).trace_hash
 
     assert run_case(Case(12)).trace_hash == here

@@ -144,7 +144,7 @@ def test_feed_freshness_reflects_missing_heartbeats_and_disconnection(name: str)
 
 @with_single_node(limits=FAST_LIMITS)
 async def test_unrecoverable_gap_in_an_all_markets_subscription_raises(node: SingleNode) -> None:
-    """It resumes after the last event received, so an earlier lost event cannot be replayed."""
+    """The subscription resumes after its last event, so it cannot replay an earlier lost one."""
     await set_up_market(node)
     async with relayed(node) as (relay, client, gaps):
         following = await client.market_data.market()

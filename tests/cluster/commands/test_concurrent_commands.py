@@ -87,7 +87,7 @@ def test_up_starts_without_one_damaged_node_but_needs_a_majority(tmp_path: Path)
 
 
 def test_failed_first_start_leaves_no_files(tmp_path: Path, data: Path) -> None:
-    """The error names the process that holds the port."""
+    """The start fails because a port is in use, and the error names the process that uses it."""
     base = free_base_port()
     with socket.create_server(("127.0.0.1", base + 21)):
         refused = begin("up", "--detach", "--data", str(data), "--base-port", str(base))

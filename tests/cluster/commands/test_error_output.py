@@ -78,7 +78,7 @@ def test_ctrl_c_during_imports_exits_without_a_traceback() -> None:
 
 
 def test_main_module_exposes_the_click_app() -> None:
-    """Tools for click programs look for it there."""
+    """Tools for click programs look for the app in `__main__`."""
     assert program.app is app
 
 
@@ -101,7 +101,7 @@ def test_exception_without_a_message_still_gets_a_reason() -> None:
 
 
 def test_exit_code_set_by_a_command_is_kept() -> None:
-    """`settlement reconcile` sets one when it finds a difference."""
+    """`settlement reconcile` sets an exit code when it finds a difference."""
     program = (
         "import click; from quorumbook.cluster.app import app, main;"
         "ending = lambda: click.get_current_context().exit(3);"

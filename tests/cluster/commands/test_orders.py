@@ -52,7 +52,6 @@ def test_orders_are_placed_previewed_and_amended_in_a_market_created_like_anothe
 def test_shares_split_merge_convert_and_unite_commands_update_positions(
     make_cluster: Callable[[str], Terminal],
 ) -> None:
-    """Also covers an owner's own kill switch, and a redeem before the resolution."""
     qb = make_cluster("cluster")
     qb("account", "create", "alice", "--mode", "hold", "--deposit", "100")
     event = str(qb("event", "create", "Who wins?")["event"])

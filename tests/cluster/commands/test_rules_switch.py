@@ -48,7 +48,7 @@ def test_rules_switch_is_refused_until_every_node_supports_the_rules(
 
 
 def test_new_cluster_starts_with_the_newest_rules(tmp_path: Path) -> None:
-    """Those rules must be released, because users' logs will contain them."""
+    """The newest rules must be released, because users' logs will contain them."""
     qb = Terminal(tmp_path / "new")
     try:
         qb("up", "--detach", "--base-port", str(free_base_port()))
@@ -58,7 +58,7 @@ def test_new_cluster_starts_with_the_newest_rules(tmp_path: Path) -> None:
 
 
 def test_saved_logs_of_rules_2_replay_to_the_same_digests(tmp_path: Path) -> None:
-    """The files of the next release will contain such logs, and can replace these."""
+    # The files of the next release will contain such logs, and can replace these.
     files, installed = Release(RELEASES / "rules-2"), Installed(tmp_path / "installed")
     unpack(files.archive("histories"), tmp_path / "histories")
     for name, nodes in files.read("expected")["histories"].items():

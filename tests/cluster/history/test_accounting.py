@@ -89,7 +89,6 @@ def test_holdings_derived_from_events_match_the_engine_after_every_log_entry(
 def test_holdings_derived_from_events_match_the_engine_with_a_vault(
     setting: Setting, seed: int, ending: list[Step]
 ) -> None:
-    """Covers withdrawals paid by batches, and exits."""
     flow = setting.start(BoundPair(setting.genesis(), 60, 1_000_000))
     for _ in flow.run([*dense_steps(seed, 100), *ending]):
         pass

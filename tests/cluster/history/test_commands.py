@@ -68,7 +68,7 @@ def test_history_tables_show_shares_usdc_and_order_status(run: Run) -> None:
 
 
 def test_profit_command_supports_average_cost_and_fifo(run: Run) -> None:
-    """With fees of 2% of p(1-p): 0.48 for each purchase, and 0.21 for the sale."""
+    # With fees of 2% of p(1-p): 0.48 for each purchase, and 0.21 for the sale.
     (position,) = run_json(run, "profit", "1")
     assert position["profit"] == 35_000_000 - 210_000 - 25_240_000
     (sale,) = run_json(run, "profit", "1", "--fifo")

@@ -216,7 +216,7 @@ def test_read_only_user_needs_no_grant_on_tables_added_by_an_upgrade(
 def test_history_works_with_other_server_defaults(
     postgresql: PostgresqlServer, tmp_path: Path
 ) -> None:
-    """Another schema, time zone and isolation level, and a publication for logical replication."""
+    # Another schema, time zone and isolation level, and a publication for logical replication.
     address = postgresql.create_database("defaults")
     settings = (
         'search_path = "Past Events"',

@@ -112,7 +112,7 @@ def test_csv_text_that_looks_like_a_formula_is_escaped(text: str) -> None:
 
 
 def test_csv_ids_longer_than_15_digits_are_written_as_text() -> None:
-    """Spreadsheets would round them."""
+    """Spreadsheets would round longer numbers."""
     fill = FillRecord(1, 10**18, 1, 0, 1, 10**15 - 1, 2470830511193023799, 1, 1, 1, 1, 1, 1, 1)
     found = dict(
         zip(csv_text.head(FillRecord), csv_text.cells(fill, decimal_comma=False), strict=True)

@@ -30,7 +30,7 @@ def gains(history: History) -> list[float]:
 
 
 def test_profit_of_a_round_trip_is_proceeds_minus_cost(tmp_path: Path) -> None:
-    """100 shares for 40, sold for 55: 15."""
+    # 100 shares for 40, sold for 55: 15.
     exchange = Exchange(tmp_path)
     exchange.trade(BUY_YES, 100, 0.40)
     exchange.trade(SELL_YES, 100, 0.55)
@@ -40,11 +40,9 @@ def test_profit_of_a_round_trip_is_proceeds_minus_cost(tmp_path: Path) -> None:
 
 
 def test_partial_sale_realizes_different_profit_by_average_cost_and_fifo(tmp_path: Path) -> None:
-    """100 at 0.40 and 100 at 0.60 average 0.50, so selling 50 at 0.70 realizes 10.
-
-    By FIFO the 50 cost 0.40, which realizes 15. The other 150 cost 75 on average, and are worth 105
-    at the last price.
-    """
+    # 100 at 0.40 and 100 at 0.60 average 0.50, so selling 50 at 0.70 realizes 10. By FIFO the 50
+    # cost 0.40, which realizes 15. The other 150 cost 75 on average, and are worth 105 at the last
+    # price.
     exchange = Exchange(tmp_path)
     exchange.trade(BUY_YES, 100, 0.40)
     exchange.trade(BUY_YES, 100, 0.60)
@@ -58,7 +56,7 @@ def test_partial_sale_realizes_different_profit_by_average_cost_and_fifo(tmp_pat
 
 
 def test_fifo_splits_a_sale_across_two_purchases(tmp_path: Path) -> None:
-    """150 sold at 0.70: 100 x 0.30 of the first and 50 x 0.10 of the second purchase."""
+    # 150 sold at 0.70: 100 x 0.30 of the first and 50 x 0.10 of the second purchase.
     exchange = Exchange(tmp_path)
     exchange.trade(BUY_NO, 100, 0.40)
     exchange.trade(BUY_NO, 100, 0.60)
@@ -69,7 +67,7 @@ def test_fifo_splits_a_sale_across_two_purchases(tmp_path: Path) -> None:
 
 
 def test_profit_includes_fees(tmp_path: Path) -> None:
-    """2% of p(1-p) for each share at 0.50: 0.50 for 100. Bought and sold at 0.50, that is -1."""
+    # 2% of p(1-p) for each share at 0.50: 0.50 for 100. Bought and sold at 0.50, that is -1.
     exchange = Exchange(tmp_path, taker_fee_bps=200)
     exchange.trade(BUY_YES, 100, 0.50)
     exchange.trade(SELL_YES, 100, 0.50)
@@ -81,7 +79,7 @@ def test_profit_includes_fees(tmp_path: Path) -> None:
 
 
 def test_automatic_merge_of_yes_and_no_realizes_profit(tmp_path: Path) -> None:
-    """YES at 0.40 and NO at 0.50 merge into 1: 100 x 0.10. Each side is credited with 0.50."""
+    # YES at 0.40 and NO at 0.50 merge into 1: 100 x 0.10. Each side is credited with 0.50.
     exchange = Exchange(tmp_path, mode=AccountMode.NET)
     exchange.trade(BUY_YES, 100, 0.40)
     exchange.trade(BUY_NO, 100, 0.50)
@@ -91,7 +89,7 @@ def test_automatic_merge_of_yes_and_no_realizes_profit(tmp_path: Path) -> None:
 
 
 def test_split_gives_each_side_a_cost_of_one_half(tmp_path: Path) -> None:
-    """100 NO sold at 0.45 realize -5. Then YES wins: 100 - 50 = 50."""
+    # 100 NO sold at 0.45 realize -5. Then YES wins: 100 - 50 = 50.
     exchange = Exchange(tmp_path)
     exchange.execute(c.Split(ME, 1, 100 * SHARE))
     exchange.trade(SELL_NO, 100, 0.45)
@@ -103,7 +101,7 @@ def test_split_gives_each_side_a_cost_of_one_half(tmp_path: Path) -> None:
 
 
 def test_manual_merge_realizes_profit(tmp_path: Path) -> None:
-    """100 YES cost 30 and 40 NO cost 24. Merging 40 pairs pays 40 for a cost of 12 + 24."""
+    # 100 YES cost 30 and 40 NO cost 24. Merging 40 pairs pays 40 for a cost of 12 + 24.
     exchange = Exchange(tmp_path)
     exchange.trade(BUY_YES, 100, 0.30)
     exchange.trade(BUY_NO, 40, 0.60)
@@ -115,7 +113,7 @@ def test_manual_merge_realizes_profit(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize(("price", "expected"), [(10_000, 60), (0, -40)])
 def test_resolution_realizes_payout_minus_cost(tmp_path: Path, price: int, expected: int) -> None:
-    """100 YES for 40 are worth 100 or nothing."""
+    # 100 YES for 40 are worth 100 or nothing.
     exchange = Exchange(tmp_path)
     exchange.trade(BUY_YES, 100, 0.40)
     exchange.execute(c.MarketClose(1))
@@ -126,7 +124,7 @@ def test_resolution_realizes_payout_minus_cost(tmp_path: Path, price: int, expec
 
 
 def test_void_market_realizes_one_half_per_share(tmp_path: Path) -> None:
-    """100 YES bought for 40 realize 10, and 50 NO bought for 35 realize -10."""
+    # 100 YES bought for 40 realize 10, and 50 NO bought for 35 realize -10.
     exchange = Exchange(tmp_path)
     exchange.trade(BUY_YES, 100, 0.40)
     exchange.trade(BUY_NO, 50, 0.70)
@@ -138,10 +136,8 @@ def test_void_market_realizes_one_half_per_share(tmp_path: Path) -> None:
 
 
 def test_conversion_moves_the_cost_to_the_new_positions(tmp_path: Path) -> None:
-    """100 NO of A for 80 become 100 YES of B and of C, which have cost 40 each: no profit yet.
-
-    Those of B are sold at 0.30: -10. Those of C at 0.45: 5.
-    """
+    # 100 NO of A for 80 become 100 YES of B and of C, which have cost 40 each: no profit yet. Those
+    # of B are sold at 0.30: -10. Those of C at 0.45: 5.
     exchange = Exchange(tmp_path, markets=3)
     exchange.trade(BUY_NO, 100, 0.80)
     exchange.execute(Convert(ME, 1, 100 * SHARE, (0,)))
@@ -153,10 +149,8 @@ def test_conversion_moves_the_cost_to_the_new_positions(tmp_path: Path) -> None:
 
 
 def test_conversion_that_pays_cash_realizes_profit(tmp_path: Path) -> None:
-    """100 NO of A for 45 and of B for 50 convert to 100 in cash and YES of C at no cost.
-
-    The profit is 5, less a fee of 0.01 per share.
-    """
+    # 100 NO of A for 45 and of B for 50 convert to 100 in cash and YES of C at no cost. The profit
+    # is 5, less a fee of 0.01 per share.
     exchange = Exchange(tmp_path, markets=3, conversion_fee_bps=100)
     exchange.trade(BUY_NO, 100, 0.45, market=1)
     exchange.trade(BUY_NO, 100, 0.50, market=2)
@@ -169,7 +163,7 @@ def test_conversion_that_pays_cash_realizes_profit(tmp_path: Path) -> None:
 
 
 def test_merge_of_all_outcomes_realizes_profit(tmp_path: Path) -> None:
-    """100 YES of A, B and C for 20, 30 and 40 are 100 together: 10."""
+    # 100 YES of A, B and C for 20, 30 and 40 are 100 together: 10.
     exchange = Exchange(tmp_path, markets=3)
     for market, price in ((1, 0.20), (2, 0.30), (3, 0.40)):
         exchange.trade(BUY_YES, 100, price, market=market)
@@ -180,10 +174,8 @@ def test_merge_of_all_outcomes_realizes_profit(tmp_path: Path) -> None:
 
 
 def test_sale_keeps_the_average_cost_and_a_later_purchase_changes_it(tmp_path: Path) -> None:
-    """A sale leaves the average alone: 200 for 80, 100 sold at 0.50: 10; 100 more for 60.
-
-    Then 200 have cost 100. Sold at 0.45 they bring 90: -10.
-    """
+    # A sale leaves the average alone: 200 for 80, 100 sold at 0.50: 10; 100 more for 60. Then 200
+    # have cost 100. Sold at 0.45 they bring 90: -10.
     exchange = Exchange(tmp_path)
     exchange.trade(BUY_YES, 200, 0.40)
     exchange.trade(SELL_YES, 100, 0.50)

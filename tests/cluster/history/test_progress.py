@@ -14,7 +14,7 @@ def clock(monkeypatch: pytest.MonkeyPatch) -> list[float]:
 
 
 def test_recorder_that_keeps_up_has_no_lag(clock: list[float]) -> None:
-    """Under load the exchange is always ahead, but no entry waits long."""
+    """Under load the recorder is always a little behind, but no log entry waits long."""
     progress = Progress()
     for second in range(100):
         clock.append(float(second))

@@ -118,7 +118,7 @@ async def test_restarted_and_concurrent_recorders_record_each_event_once(node: S
 
 @with_single_node(limits=BRISK)
 async def test_recorder_can_start_while_others_trade(node: SingleNode) -> None:
-    """It does not wait for a pause before it records private events."""
+    """The recorder does not wait for a pause before it records private events."""
     with TemporaryDirectory() as folder:
         file = Path(folder) / "history.db"
         await set_up_market(node)
@@ -145,7 +145,7 @@ async def test_recorder_can_start_while_others_trade(node: SingleNode) -> None:
 async def test_recorder_catches_up_on_a_large_backlog_without_reconnecting(
     node: SingleNode,
 ) -> None:
-    """It reads no faster than it can write."""
+    """The recorder reads no faster than it can write."""
     with TemporaryDirectory() as folder, pytest.MonkeyPatch.context() as patch:
         patch.setattr(event_stream, "WAITING_MOST", 20_000)
         patch.setattr(following, "WRITE_BYTES", 20_000)

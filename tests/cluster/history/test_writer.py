@@ -43,7 +43,7 @@ def recorded_holdings(database: Database) -> dict[int, Holdings]:
 def test_recorded_holdings_match_the_engine(
     address: str, seed: int, known_most: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """This holds for any transaction size, after restarts, and when the cache overflows."""
+    """Holdings match for any transaction size, after restarts, and when the cache overflows."""
     monkeypatch.setattr(history_writer, "KNOWN_MOST", known_most)
     database = open_database(address)
     random = Random(seed)

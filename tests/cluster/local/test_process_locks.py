@@ -145,7 +145,7 @@ def test_process_listening_on_an_address_is_found_for_ipv4_and_ipv6() -> None:
 
 
 def test_process_description_omits_its_arguments(tmp_path: Path) -> None:
-    """They may contain secrets."""
+    """Command-line arguments may contain secrets."""
     script = tmp_path / "book"
     script.write_text("print(flush=True); input()")
     words = [sys.executable, str(script), "--password", "secret"]

@@ -75,7 +75,7 @@ def test_node_is_rolled_back_when_the_new_version_does_not_start(old: Old, tmp_p
 
 
 def test_upgrade_stops_when_another_node_dies(old: Old, tmp_path: Path) -> None:
-    """Restarting more nodes would lose the majority."""
+    """With one node dead, restarting another would lose the majority."""
     new = install(tmp_path / "new")
     with _upgrading(new, old.data) as (upgrade, number):
         lost = number % 3 + 1

@@ -16,7 +16,7 @@ named = pytest.mark.parametrize("dashboard", DASHBOARDS, ids=lambda one: one.nam
 
 @named
 def test_dashboard_file_is_up_to_date(dashboard: Dashboard) -> None:
-    """Regenerate it with `python -m quorumbook.cluster.monitoring.grafana`."""
+    """Regenerate the dashboard with `python -m quorumbook.cluster.monitoring.grafana`."""
     assert (FOLDER / file_name(dashboard)).read_text() == as_json(dashboard)
 
 

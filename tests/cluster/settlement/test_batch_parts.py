@@ -242,10 +242,10 @@ def test_settlers_continue_after_a_batch_settled_in_parts(
 
 
 @pytest.mark.parametrize("is_finished", [False, True])
-def test_theft_in_parts_raises_an_alarm_and_is_undone(
+def test_theft_through_partial_batches_raises_an_alarm_and_is_undone(
     sealed: tuple[Development, ModelVenue], tmp_path: Path, *, is_finished: bool
 ) -> None:
-    """This holds even if the real batch has settled afterwards, so that all digests match."""
+    """The theft is detected even if the real batch settles afterwards and all digests match."""
     development, venue = sealed
     alice, bob = account_of(development, ALICE), account_of(development, BOB)
     theft = Payload(cash=((alice, -60 * USDC), (bob, 60 * USDC)), withdrawals=((bob, 60 * USDC),))

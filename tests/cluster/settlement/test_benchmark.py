@@ -5,7 +5,7 @@ from tests.benchmarks.settlement import cost_in_version_2, figures_of
 from tests.benchmarks.settler_pace import Pace
 
 
-def test_sustained_rate_is_bounded_by_the_tightest_limit() -> None:
+def test_sustained_settlement_rate_is_bounded_by_the_tightest_limit() -> None:
     cost = cost_in_version_2(PING_PONG, 5_000)
     slow, fast = Pace(0.25, 0.25), Pace(10, 10)
 

@@ -145,7 +145,7 @@ def test_winner_is_paid_after_a_freeze_at_the_prices_that_operators_sign(qb: Ter
 
 
 @pytest.mark.timeout(300)
-def test_funded_cluster_refuses_a_vault_and_still_restarts(
+def test_cluster_that_already_holds_funds_refuses_to_bind_a_vault_and_still_restarts(
     make_cluster: Callable[[str], Terminal],
 ) -> None:
     cluster = make_cluster("funded")
@@ -162,7 +162,7 @@ def test_funded_cluster_refuses_a_vault_and_still_restarts(
 
 
 @pytest.mark.timeout(300)
-def test_bound_cluster_refuses_accounts_that_the_vault_could_not_pay(
+def test_cluster_with_a_vault_refuses_accounts_that_the_vault_could_not_pay(
     make_cluster: Callable[[str], Terminal],
 ) -> None:
     """With a manually bound vault, owners open accounts by depositing.

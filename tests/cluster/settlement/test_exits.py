@@ -123,7 +123,7 @@ def test_owners_recover_all_funds_when_the_exchange_is_gone(chain_url: str, tmp_
 
 
 def test_quorum_can_settle_prices_in_a_frozen_vault(chain_url: str, tmp_path: Path) -> None:
-    """The winner is paid in full at once, instead of getting half after a month."""
+    """Winners are paid in full at once. Without prices they would get half, a month later."""
     development = Development(chain_url)
     for owner in (4, 5):
         development.deposit(owner, 100 * USDC)

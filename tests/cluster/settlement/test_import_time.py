@@ -21,7 +21,7 @@ assert eth_keyfile.keyfile.curve_order == curve_order
 
 
 def test_bls_curve_is_imported_only_on_demand() -> None:
-    """Runs in a new process, because other tests may have imported the curve here."""
+    # Runs in a new process, because other tests may have imported the curve here.
     result = subprocess.run(
         [sys.executable, "-c", _CHECKS], capture_output=True, text=True, check=False
     )

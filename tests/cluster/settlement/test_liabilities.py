@@ -58,8 +58,8 @@ def test_altered_inclusion_proof_is_refused() -> None:
             wrong.owed(tree.root)
 
 
-def test_negative_or_overflowing_sum_is_refused() -> None:
-    """Either could hide a liability."""
+def test_liability_proof_with_a_negative_or_overflowing_sum_is_refused() -> None:
+    """A negative or overflowing sum could hide a liability."""
     left = leaf(1, owner(1), 2**63)
     for right in (leaf(2, owner(2), 2**63), (bytes(32), -1)):
         with pytest.raises(InclusionError):

@@ -85,8 +85,6 @@ async def chain_through(
 def test_dead_slow_and_wrong_chain_rpc_nodes_are_skipped(
     development: Development,
 ) -> None:
-    """The working node is tried first afterwards."""
-
     async def main() -> None:
         slow = FaultyNode(development.url, eth_getBlockByNumber="nothing")
         wrong = FaultyNode(development.url, eth_chainId="0x1")

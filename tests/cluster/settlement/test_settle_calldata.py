@@ -119,7 +119,7 @@ def test_cli_reads_batches_from_nonstandard_or_relayed_calldata(
 
 
 def test_vault_refuses_a_header_with_dirty_high_bits(development: Development) -> None:
-    """Readers therefore need not mask them."""
+    """The vault checks the unused high bits, so code that reads calldata need not mask them."""
     header, payload = development.next_header(), write(Payload())
     signatures = development.sign(header, payload)
     data = calldata(header, payload, signatures, ENCODINGS["no padding"])

@@ -178,7 +178,7 @@ def test_deposits_are_not_credited_when_the_fee_owner_differs() -> None:
     assert world.alarms() == {"wrong_owner"}
 
 
-def test_foreign_batches_raise_an_alarm_before_the_next_batch_is_sealed(
+def test_unknown_batches_on_chain_raise_an_alarm_before_the_exchange_creates_its_next_batch(
     world: SettlementWorld,
 ) -> None:
     """A thief may wait for a quiet hour and settle many batches at once."""
@@ -193,10 +193,10 @@ def test_foreign_batches_raise_an_alarm_before_the_next_batch_is_sealed(
     assert world.venue.settled() == (1, 1, 1)
 
 
-def test_foreign_batch_alarm_stays_when_the_exchange_seals_the_same_number(
+def test_unknown_batch_alarm_stays_on_after_the_exchange_creates_a_batch_with_that_number(
     world: SettlementWorld,
 ) -> None:
-    """The alarm must not change to one that blames a diverged node."""
+    # The alarm must not change to one that blames a diverged node.
     world.run(40)
     world.steal()
     world.run(3)
@@ -209,7 +209,7 @@ def test_foreign_batch_alarm_stays_when_the_exchange_seals_the_same_number(
     assert world.venue.settled() == (1, 1, 1)
 
 
-def test_foreign_batch_alarm_clears_when_a_reorg_removes_the_batch(world: SettlementWorld) -> None:
+def test_unknown_batch_alarm_clears_when_a_reorg_removes_the_batch(world: SettlementWorld) -> None:
     world.run(40)
     world.steal()
     world.run(1)
@@ -233,7 +233,7 @@ def test_flood_of_inbox_entries_is_processed_quickly() -> None:
 
 
 def test_settler_keeps_its_ledger_while_its_rpc_node_lies() -> None:
-    """It keeps working on verified batches, and does not reread the history afterwards."""
+    """The settler keeps working on verified batches, and does not reread the history afterwards."""
     world = SettlementWorld()
     world.deposit(1, 1_000_000)
     world.run(6)

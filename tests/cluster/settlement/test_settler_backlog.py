@@ -58,7 +58,9 @@ def test_settlers_take_turns_again_after_the_backlog(world: SettlementWorld) -> 
 
 
 @pytest.mark.parametrize("dead", range(3))
-def test_dead_settler_costs_at_most_one_time_slot(world: SettlementWorld, dead: int) -> None:
+def test_dead_settler_delays_settlement_by_at_most_one_turn(
+    world: SettlementWorld, dead: int
+) -> None:
     world.loops[dead].kill()
     world.run(ENOUGH_S)
 
@@ -148,7 +150,7 @@ def send_only_in_time_slots(submitter: BatchSubmitter, monkeypatch: pytest.Monke
 
 
 @pytest.mark.parametrize("old", [1, 2])
-def test_backlog_settles_during_an_upgrade(
+def test_backlog_of_batches_settles_during_an_upgrade(
     world: SettlementWorld, monkeypatch: pytest.MonkeyPatch, old: int
 ) -> None:
     for settler in world.settlers[:old]:

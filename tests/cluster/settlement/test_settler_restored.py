@@ -50,7 +50,7 @@ def test_restored_replica_signs_again_without_a_settler_restart(world: Settlemen
 
 
 def test_restored_replica_signs_the_pending_batch(world: SettlementWorld) -> None:
-    """Its earlier signature was for a different batch with the same number."""
+    """Before the restore, the replica signed a different batch with the same number."""
     world.run(40)
     world.loops[0].kill()
     world.exchanges[1].diverged = True
@@ -93,7 +93,10 @@ def test_restored_batch_may_have_a_lower_inbox_cursor_than_the_refused_one(
 
 
 def test_restored_replica_signs_again_after_missing_several_batches(world: SettlementWorld) -> None:
-    """Its old ledger would refuse those batches. That must not raise an alarm."""
+    """The replica's outdated ledger would refuse the missed batches.
+
+    That must not raise an alarm.
+    """
     world.run(40)
     world.exchanges[1].diverged = True
     world.venue.seal_batch()

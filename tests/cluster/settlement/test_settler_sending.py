@@ -56,7 +56,7 @@ def test_batch_not_on_chain_after_ten_minutes_is_logged(
 def test_refused_batch_alarm_stays_on_during_the_turns_of_other_settlers(
     world: SettlementWorld, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Otherwise it would be on a third of the time, and a one-minute alert rule would miss it."""
+    """If only the sending settler raised the alarm, a one-minute alert rule would miss it."""
 
     async def refuse(*_batch: object) -> bytes:
         raise RefusedError("no transaction can be so large")

@@ -64,7 +64,7 @@ def test_geth_keystore_opens_only_with_the_right_password_file(tmp_path: Path) -
 
 @pytest.mark.integration
 def test_remote_signer_refuses_conflicting_batches_even_after_a_restart(tmp_path: Path) -> None:
-    """It signs the same batch again, but no other with that number, and no fork."""
+    """The signer signs the same batch again, but no other with that number, and no fork."""
     address = KeySigner(make_key(tmp_path / "key")).address
     second = batch_after(FIRST)
     with process(tmp_path) as remote:
@@ -96,7 +96,7 @@ def test_gap_in_the_signing_record_accepts_only_a_batch_that_links_both_ends(
 
 @pytest.mark.integration
 def test_signer_socket_is_open_to_the_group_only_in_a_setgid_folder(tmp_path: Path) -> None:
-    """This lets a settler run as another user."""
+    """Group access lets a settler run as another user."""
     make_key(tmp_path / "key")
     for folder, mode in ((0o700, 0o600), (0o2750, 0o660)):
         tmp_path.chmod(folder)

@@ -94,7 +94,7 @@ class Responders:
 
 
 @pytest.mark.slow
-def test_runbook_beats_a_thief_who_keeps_proposing_keys(
+def test_theft_runbook_recovers_the_funds_while_the_thief_keeps_proposing_keys(
     chain_url: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)

@@ -34,7 +34,7 @@ def check(development: Development, operators: Operators) -> None:
     development.run(lambda chain: RotationWatcher(chain, file).step())
 
 
-def test_unannounced_proposal_raises_its_own_alarm_until_it_is_vetoed(
+def test_unannounced_signer_key_proposal_raises_an_alarm_until_it_is_vetoed(
     chain_url: str, tmp_path: Path
 ) -> None:
     development = Development(chain_url, version=2)
@@ -63,7 +63,7 @@ def test_unannounced_proposal_raises_its_own_alarm_until_it_is_vetoed(
 
 
 @pytest.mark.parametrize("version", [pytest.param(1, marks=pytest.mark.slow), 2])
-def test_announcement_covers_one_proposal_only(
+def test_key_rotation_announcement_covers_only_one_key_proposal(
     chain_url: str, tmp_path: Path, version: int
 ) -> None:
     """A thief could otherwise restart the one-day delay by proposing the same keys again."""

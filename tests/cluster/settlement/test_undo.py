@@ -162,7 +162,7 @@ def test_undo_file_is_reproducible_while_the_inbox_grows(chain_url: str, tmp_pat
 def test_undo_pays_cash_for_an_event_with_one_falsely_resolved_outcome(
     chain_url: str, tmp_path: Path
 ) -> None:
-    """The thief creates complete sets, resolves one outcome, and spends the payout."""
+    # The thief creates complete sets, resolves one outcome, and spends the payout.
     development = Development(chain_url, version=2)
     for owner in (ALICE, BOB, THIEF):
         development.deposit(owner, 100 * USDC)
@@ -194,8 +194,10 @@ def test_undo_pays_cash_for_an_event_with_one_falsely_resolved_outcome(
     assert development.vault.functions.positionOf(thief, 8).call() == 0
 
 
-def test_loss_above_all_cash_is_taken_from_positions(chain_url: str, tmp_path: Path) -> None:
-    """The thief has closed the positions, and was paid from their collateral."""
+def test_undo_takes_a_loss_that_exceeds_all_cash_from_positions(
+    chain_url: str, tmp_path: Path
+) -> None:
+    # The thief has closed the positions, and was paid from their collateral.
     development = Development(chain_url)
     for owner, amount in ((ALICE, 50), (BOB, 50), (THIEF, 1)):
         development.deposit(owner, amount * USDC)
@@ -283,7 +285,9 @@ def deposit_stolen_money(development: Development, folder: Path) -> int:
     raises=AssertionError,
     reason="waits for version 3 of the vault: in version 2, a deposit refills the daily limit",
 )
-def test_thief_keeps_one_daily_limit_at_most(chain_url: str, tmp_path: Path) -> None:
+def test_thief_keeps_at_most_one_daily_withdrawal_limit_after_an_undo(
+    chain_url: str, tmp_path: Path
+) -> None:
     development = Development(chain_url, version=2)
     limit = deposit_stolen_money(development, tmp_path)
 
@@ -292,7 +296,9 @@ def test_thief_keeps_one_daily_limit_at_most(chain_url: str, tmp_path: Path) -> 
     assert 1_000 * USDC - cash(development, ALICE) <= limit * 1.01
 
 
-def test_excluded_deposits_limit_the_loss_to_what_has_left(chain_url: str, tmp_path: Path) -> None:
+def test_undo_that_excludes_the_thiefs_deposits_loses_only_the_withdrawn_amount(
+    chain_url: str, tmp_path: Path
+) -> None:
     development = Development(chain_url, version=2)
     limit = deposit_stolen_money(development, tmp_path)
     anybody = Owner(development, BOB, tmp_path)
@@ -314,7 +320,7 @@ def test_excluded_deposits_limit_the_loss_to_what_has_left(chain_url: str, tmp_p
 def test_undo_takes_only_the_shortfall_from_an_excluded_deposit(
     chain_url: str, tmp_path: Path
 ) -> None:
-    """The signatures come from files here, as they must for more than 1,008 batches."""
+    # The signatures come from files here, as they must for more than 1,008 batches.
     development = Development(chain_url, version=2)
     development.deposit(ALICE, 100 * USDC)
     settle(development, Payload())

@@ -71,8 +71,10 @@ def test_empty_markets_created_by_the_thief_add_nothing_to_the_undo() -> None:
 
 
 @pytest.mark.parametrize("theft", [THEFT, locked(5_000, 10_000, ALICE)], ids=["cash", "market"])
-def test_first_batch_restores_large_amounts_and_ends_the_exit(theft: Payload) -> None:
-    """This holds however many markets contain small amounts."""
+def test_first_undo_batch_restores_the_largest_stolen_amounts_and_ends_the_thiefs_exit(
+    theft: Payload,
+) -> None:
+    # This holds however many markets contain small amounts.
     later = [*(locked(market, 1, BOB) for market in range(1_000, 1_500)), theft]
     first, *others = undo([], later)
     vault = vault_after([*later, first])
@@ -83,8 +85,8 @@ def test_first_batch_restores_large_amounts_and_ends_the_exit(theft: Payload) ->
     assert THIEF in dict(first.withdrawals)
 
 
-def test_money_hidden_in_another_outcome_is_recovered() -> None:
-    """The thief closes all positions in one outcome, and locks all money in the next one."""
+def test_undo_recovers_stolen_money_hidden_in_another_outcome() -> None:
+    # The thief closes all positions in one outcome, and locks all money in the next one.
     paid = ((ALICE, -50 * USDC), (BOB, -50 * USDC))
     traded = Payload(
         begun=(PoolBegun(0, (7, 8)),),

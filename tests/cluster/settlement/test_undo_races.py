@@ -48,7 +48,7 @@ def test_undo_send_fails_if_another_batch_settled_after_undo_prepare(
     assert "has settled other batches" in refusal
 
 
-def test_returning_withdrawals_continues_when_another_caller_returned_one_first(
+def test_undo_skips_a_queued_withdrawal_that_another_caller_already_returned(
     funded: Development, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     for amount in (30 * USDC, 20 * USDC):
@@ -71,7 +71,7 @@ def test_returning_withdrawals_continues_when_another_caller_returned_one_first(
 
 
 def test_proof_and_reconcile_work_after_an_undo(funded: Development, tmp_path: Path) -> None:
-    """The thief uses parts, a position that no batch paid out, and a deposit after the cursor."""
+    # The thief uses parts, a position that no batch paid out, and a deposit after the cursor.
     begun, moved = (PoolBegun(0, (7,)),), bought(7, THIEF_ACCOUNT, ALICE_ACCOUNT, 100)
     paid = ((ALICE_ACCOUNT, -USDC),)
     position = Payload(begun=begun, moved=moved, prices=((7, 10_000),), cash=paid)

@@ -133,8 +133,8 @@ def test_old_inbox_entries_are_found_under_every_log_range_limit(
     assert chain.counts.total() < calls_most
 
 
-def test_interrupted_entry_search_resumes_where_it_failed() -> None:
-    """Otherwise it would never finish with a node that fails every sixth request."""
+def test_interrupted_search_for_vault_inbox_entries_resumes_where_it_failed() -> None:
+    """Otherwise the search would never finish with a node that fails every sixth request."""
     chain = LongChain(10_000, "", "missing trie node")
     node = Provider(chain.answer)
     node.before = lambda _: CannedResponse("", 502) if len(node.requests) % 6 == 0 else None

@@ -101,7 +101,7 @@ def test_one_guardian_call_returns_all_withdrawals_after_a_batch(
     assert balance(development, BOB) == 0
 
 
-def test_claim_refused_as_too_early_stays_queued(
+def test_withdrawal_claimed_too_early_stays_queued(
     development: Development, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The delay also counts blocks, and Arbitrum may produce few in ten minutes."""
@@ -143,7 +143,7 @@ def test_keys_proposed_by_the_guardian_cannot_be_replaced_and_are_installed(
     assert settled == 2
 
 
-def test_prices_after_a_freeze_are_final_three_days_later(
+def test_settlement_prices_proposed_in_a_frozen_vault_are_final_after_three_days(
     development: Development, tmp_path: Path
 ) -> None:
     """The same command proposes them, and makes them final when it is repeated."""
@@ -212,7 +212,7 @@ def test_owner_can_request_an_exit_again_after_a_completed_one(
     assert owner("exit")["freeze_at"] >= first["freeze_at"] + DAY
 
 
-def test_move_transfers_all_balances_to_the_successor_vault(
+def test_vault_migration_transfers_all_balances_to_the_successor_vault(
     development: Development, tmp_path: Path
 ) -> None:
     """Guardian and quorum announce the move. It begins two weeks later; anybody can finish it."""
@@ -257,7 +257,7 @@ def test_vault_reader_splits_many_calls_into_small_requests(
         assert found.call_each("cashOf", []) == []
 
 
-def test_move_from_version_1_pays_all_owners_who_then_deposit_again(
+def test_migration_from_vault_version_1_pays_all_owners_who_then_deposit_again(
     chain_url: str, tmp_path: Path
 ) -> None:
     """Version 1 cannot move balances. An operator freezes it, and one command pays all owners."""

@@ -115,10 +115,10 @@ def test_deposits_key_bindings_and_exits_are_read_from_the_inbox_in_order(
     assert ["0x" + entry.owner.hex() for entry in entries] == [owner.lower() for owner in owners]
 
 
-def test_entries_in_distant_blocks_are_returned_over_several_calls(
+def test_vault_inbox_entries_in_distant_blocks_are_returned_over_several_calls(
     development: Development,
 ) -> None:
-    """This keeps each call short."""
+    """Reading a limited range of blocks keeps each call short."""
     first = development.vault.functions.progress().call()[3] + 1
     for _ in range(5):
         development.deposit(4, 1_000_000)
@@ -257,7 +257,7 @@ def test_batch_that_would_revert_is_not_sent(development: Development) -> None:
 
 
 def test_stuck_transaction_is_replaced_at_a_higher_fee(development: Development) -> None:
-    """Both have the same nonce, so only one can execute."""
+    """Both transactions have the same nonce, so only one can execute."""
     header = development.next_header()
     signatures = development.sign(header, EMPTY)
     development.ask("evm_setIntervalMining", 0)
@@ -307,7 +307,7 @@ def test_batch_is_sent_only_while_the_gas_price_is_within_the_cap(
 def test_new_process_replaces_a_pending_transaction_of_an_earlier_one(
     development: Development,
 ) -> None:
-    """It does not know the earlier fee, so it raises its own until the node accepts."""
+    """The new process does not know the earlier fee, so it raises its own until accepted."""
     header = development.next_header()
     signatures = development.sign(header, EMPTY)
     development.ask("evm_setIntervalMining", 0)

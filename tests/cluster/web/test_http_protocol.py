@@ -82,7 +82,7 @@ def test_request_bodies_are_read_despite_an_upgrade_offer(venue: Venue, offer: b
 
 
 def test_head_requests_absolute_urls_and_half_closed_connections_are_served(venue: Venue) -> None:
-    """Monitors, proxies and netcat use these."""
+    # Monitors, proxies and netcat use these.
     with connected(venue.url) as connection:
         connection.socket.sendall(TIME.replace(b"GET", b"HEAD"))
         status, headers = connection.head()
@@ -141,7 +141,7 @@ def test_request_with_a_truncated_body_does_not_run(venue: Venue) -> None:
 
 @pytest.mark.slow
 def test_unfinished_request_on_a_reused_connection_is_refused(venue: Venue) -> None:
-    """It would otherwise hold the connection forever."""
+    """The unfinished request would otherwise hold the connection forever."""
     with connected(venue.url) as connection:
         assert connection.answer(TIME)[0] == 200
         status, answer = connection.answer(TIME[:-2])

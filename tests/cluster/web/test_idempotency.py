@@ -72,7 +72,7 @@ def close_many_orders(client: Browser, market: int) -> None:
 def test_replayed_signed_order_does_not_run_again(
     venue: Venue, second_url: str, first_headers: dict[str, str]
 ) -> None:
-    """This holds in either process, and when unsigned headers are changed."""
+    """The replay is detected by either web process, even when unsigned headers are changed."""
     client = program(venue)
     signed = SignedRequest(
         client, "POST", "/v1/orders", {**ORDER, "market": venue.market, "price": "0.01"}
@@ -112,7 +112,7 @@ def test_amendment_and_cancel_all_do_not_run_again_in_another_process(
 
 
 def test_identical_orders_with_different_signatures_all_run(venue: Venue, second_url: str) -> None:
-    """This holds even if all were signed before the first was sent."""
+    """The orders run even if all were signed before the first was sent."""
     client = program(venue)
     signed: dict[str, SignedRequest] = {}
     while len(signed) < 4:
@@ -197,7 +197,6 @@ def test_retry_gets_the_original_response_after_the_market_closes(
 def test_different_requests_with_the_same_key_or_id_are_not_repeats(
     venue: Venue, second_url: str
 ) -> None:
-    """They differ in the query, the price or the size."""
     alice, market = venue.trader(), venue.open_market("Different")
     order = {**ORDER, "market": market}
     alice("DELETE", f"/v1/orders?market={venue.market}", Idempotency_Key="cancel")
@@ -217,14 +216,14 @@ def test_different_requests_with_the_same_key_or_id_are_not_repeats(
 
 
 def test_random_client_order_ids_are_exact_in_javascript(venue: Venue) -> None:
-    """Tools that show them as JSON numbers would round larger ones."""
+    """Tools that show IDs as JSON numbers would round those above 53 bits."""
     order = {**ORDER, "market": venue.market, "price": "0.01", "time_in_force": "ioc"}
     results = venue.trader()("POST", "/v1/orders/batch", {"orders": [order] * 10}).json["results"]
     assert max(int(one["client_order_id"]) for one in results) < 1 << 53
 
 
 def test_responses_are_cached_for_the_whole_window_unless_a_status_is_unknown() -> None:
-    """Other requests do not evict them."""
+    """Other requests do not evict cached responses."""
     now, runs = [0.0], []
 
     async def send(idempotency: Idempotency, key: str, answer: bytes = b"{}") -> None:

@@ -121,7 +121,7 @@ def test_maker_and_taker_amounts_convert_to_price_and_size() -> None:
 def test_invalid_amounts_are_rejected_with_a_reason(
     changes: dict[str, str], kind: OrderType, why: str
 ) -> None:
-    """They are never rounded to terms that the user did not sign."""
+    """Amounts are never rounded to terms that the user did not sign."""
     order = read({**FIRST, **changes})
     with pytest.raises(Problem, match=why):
         read_terms(order, bytes(32), Token(7, is_yes=True), 100, kind, post_only=False)

@@ -64,7 +64,7 @@ def change(socket: ClientConnection, **request: object) -> list[Json]:
 def test_trade_message_shows_the_takers_side_to_both_parties(
     venue: Venue, traders: Traders
 ) -> None:
-    """In the stream and in the list, for a mint, a transfer and a merge."""
+    # In the stream and in the list, for a mint, a transfer and a merge.
     (alice, bob), market = traders, venue.open_market("Sides")
     yes, no = tokens(alice, market)
     steps = [
@@ -202,7 +202,7 @@ def test_invalid_channel_message_is_refused(
 def test_market_channel_sends_all_documented_events(
     venue: Venue, traders: Traders, operator: SyncClient
 ) -> None:
-    """Three of them are sent only with `custom_feature_enabled`."""
+    """Three of the events are sent only with `custom_feature_enabled`."""
     (alice, bob), market = traders, venue.open_market("Events")
     yes, no = tokens(alice, market)
     with (

@@ -75,7 +75,7 @@ def test_json_depth_ignores_brackets_in_strings_and_long_flat_lists() -> None:
 
 @pytest.mark.integration
 def test_id_with_thousands_of_digits_is_not_found(venue: Venue) -> None:
-    """Python refuses to convert such a number."""
+    """Python refuses to convert a string with thousands of digits to an integer."""
     for path in ("orders/", "orders/by-client-id/", "markets/", "events/"):
         assert venue.reader("GET", f"/v1/{path}{'9' * 5_000}").status == 404
 

@@ -147,7 +147,10 @@ def test_history_that_diverged_in_a_restore_is_not_served_even_without_a_recorde
 def test_rows_of_release_12dd9f1_are_adopted_only_by_their_own_account_or_market(
     restored: Restored, tmp_path: Path, *, has_history: bool
 ) -> None:
-    """Those rows hold only numeric IDs. The history or the nodes' events identify the owner."""
+    """Database rows of that release hold only numeric IDs.
+
+    The history or the nodes' events identify the owner.
+    """
     data, file = restored.terminal.data, tmp_path / "released.db"
     with closing(open_database(file)) as old, closing(open_database(history_address(data))) as new:
         old.migrate(SCHEMA, MIGRATIONS[:2])

@@ -69,7 +69,6 @@ def test_book_stream_sends_a_snapshot_and_then_consecutive_updates(venue: Venue)
 
 
 def test_trade_and_ticker_streams_report_a_fill(venue: Venue) -> None:
-    """A later subscriber gets the earlier trades."""
     alice, bob, market = venue.trader(), venue.trader(), venue.open_market("Traded")
     with stream(alice) as public:
         public.send(op="subscribe", channel="trades", market=market)

@@ -75,7 +75,7 @@ def test_fragments_are_joined_with_control_frames_between_them(venue: Venue, pat
 def test_invalid_message_gets_one_error_and_the_connection_stays_open(
     venue: Venue, path: str
 ) -> None:
-    """Deep JSON, a character that is split between fragments, and binary fragments."""
+    # Deep JSON, a character that is split between fragments, and binary fragments.
     ping, pong = PINGS[path]
     with opened(venue, path) as connection:
         for message in (

@@ -23,7 +23,7 @@ def audit_lines(qb: Terminal, node: int, event: str, book: str = "acts") -> list
 def test_every_node_logs_each_admin_command_once_despite_crashes(
     make_cluster: Callable[[str], Terminal], tmp_path: Path
 ) -> None:
-    """One node is killed twice. Afterwards, `audit verify` detects an edited line."""
+    # One node is killed twice. Afterwards, `audit verify` detects an edited line.
     qb = make_cluster("cluster")
     qb("account", "create", "alice", "--deposit", "100")
     qb("node", "kill", "2")

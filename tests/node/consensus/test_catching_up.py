@@ -45,7 +45,7 @@ def test_node_that_lost_its_disk_does_not_vote_until_caught_up() -> None:
 
 
 def test_recovering_follower_does_not_count_for_a_quorum() -> None:
-    """It may have acknowledged other entries before it lost its disk."""
+    """The follower may have acknowledged other entries before it lost its disk."""
     harness = GuardHarness()
     harness.win_election()
     harness.sync()

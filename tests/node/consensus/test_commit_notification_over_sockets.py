@@ -10,8 +10,7 @@ pytestmark = pytest.mark.integration
 
 
 def test_leader_applies_an_entry_before_sending_the_commit_index(tmp_path: Path) -> None:
-    """A heartbeat may carry the index earlier, so the test needs only one such entry of 20."""
-
+    # A heartbeat may carry the index earlier, so the test needs only one such entry of 20.
     async def scenario(cluster: ThreeReplicas) -> None:
         leader = await cluster.leader()
         peers = leader.replica.guard.peers.values()

@@ -138,7 +138,7 @@ def test_one_node_with_a_wrong_member_list_does_not_block_the_election(tmp_path:
 def test_node_refuses_to_start_with_a_changed_member_list(
     tmp_path: Path,
 ) -> None:
-    """It may hold entries that a majority of the old list has, but no majority of the new one."""
+    """Entries stored on a majority of the old members may not be on a majority of the new."""
 
     async def play() -> None:
         async with divided(tmp_path) as cluster:

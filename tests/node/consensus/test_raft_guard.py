@@ -295,7 +295,7 @@ def test_leader_without_a_quorum_steps_down_and_keeps_its_term() -> None:
 
 
 def test_node_with_a_skewed_clock_campaigns_last_and_transfers_leadership() -> None:
-    """It must be able to win, because it may be the only node with the complete log."""
+    """The node must be able to win, because it may be the only node with the complete log."""
     harness = GuardHarness()
     harness.guard.election.is_second_choice = lambda: True
     harness.advance_time(1.0)

@@ -36,7 +36,7 @@ def driver_with_agent() -> tuple[VenueDriver, int]:
 
 
 def test_kill_switch_job_ends_if_its_key_was_deleted() -> None:
-    """The key's orders are cancelled and a new agent replaces it before the job starts."""
+    # The key's orders are cancelled and a new agent replaces it before the job starts.
     driver, _ = driver_with_agent()
     bot = driver.open_session(ONE)
     driver.execute(c.Place(1, 1, Intent.BUY_YES, 4_000, 10, 1), bot)
@@ -54,7 +54,7 @@ def test_kill_switch_job_ends_if_its_key_was_deleted() -> None:
 
 
 def test_key_expiry_is_limited_per_log_entry() -> None:
-    """Three keys expire at once. Each is revoked together with the 16 agents that it granted."""
+    # Three keys expire at once. Each is revoked together with the 16 agents that it granted.
     driver = VenueDriver(genesis(sweep_items_per_group=16))
     ends = driver.venue.stamp_ns + 3_600 * SECOND_NS
     for owner in (1, 2, 3):
@@ -153,7 +153,7 @@ def test_snapshot_with_key_numbers_out_of_order_is_refused() -> None:
 
 
 def test_creating_agents_is_rate_limited_per_owner() -> None:
-    """Key numbers are never reused, so an owner gets a burst of 16 and then one per second."""
+    """An owner may create 16 agents at once, then one per second: key numbers are not reused."""
     driver, owner = driver_with_agent()
     driver.step_ns = 1
     codes = []

@@ -128,7 +128,7 @@ def test_at_most_one_large_auction_opens_per_log_entry() -> None:
 
 
 def test_expired_orders_do_not_affect_the_auction_price() -> None:
-    """More orders have expired than one log entry can close."""
+    # More orders have expired than one log entry can close.
     driver = VenueDriver(genesis(sweep_items_per_group=BUDGET))
     for number in (1, 2):
         driver.execute(c.AccountOpen(address_of(number), key_of(number)))
@@ -176,7 +176,7 @@ def test_kill_switch_after_the_auction_price_is_set_does_not_prevent_fills(
 def test_account_stopped_during_an_auction_fills_all_orders_or_none(
     driver: VenueDriver, groups: int
 ) -> None:
-    """The kill switch is set at varying times, with other jobs before and after the auction's."""
+    # The kill switch is set at varying times, with other jobs before and after the auction's.
     driver.execute(c.AccountOpen(address_of(4), key_of(4)))
     driver.execute(c.Deposit(4, 10**12, 4))
     for account in (2, 4):
@@ -193,7 +193,7 @@ def test_account_stopped_during_an_auction_fills_all_orders_or_none(
 
 
 def test_auction_started_and_ended_in_one_log_entry_opens_once() -> None:
-    """The market has more orders in order groups than one log entry can close."""
+    # The market has more orders in order groups than one log entry can close.
     driver = VenueDriver(genesis(sweep_items_per_group=BUDGET))
     driver.execute(c.AccountOpen(address_of(1), key_of(1)))
     driver.execute(c.Deposit(1, 10**12, 1))
@@ -213,7 +213,7 @@ def test_auction_started_and_ended_in_one_log_entry_opens_once() -> None:
 
 
 def test_due_timers_run_before_the_auction_price_is_set(driver: VenueDriver) -> None:
-    """More dead man's switches are due than one entry can run. The last one cancels all asks."""
+    # More dead man's switches are due than one entry can run. The last one cancels all asks.
     ends = driver.venue.stamp_ns + 3_600 * 10**9
     for account in range(4, 4 + 3 * BUDGET):
         driver.execute(c.AccountOpen(address_of(account), key_of(account)))
@@ -280,7 +280,7 @@ def test_kill_switch_or_pause_stops_uncrossing(
 def test_order_that_set_the_auction_price_cannot_avoid_its_fills(
     leaves: c.Command | None, code: Code, rest: int
 ) -> None:
-    """Many one-lot orders stretch the uncrossing over several entries, leaving time to cancel."""
+    # Many one-lot orders stretch the uncrossing over several entries, leaving time to cancel.
     driver = VenueDriver(genesis(sweep_items_per_group=BUDGET))
     for number in (1, 2, 3, 4):
         driver.execute(c.AccountOpen(address_of(number), key_of(number)))

@@ -105,7 +105,7 @@ def test_cancel_all_does_not_affect_later_orders() -> None:
 
 
 def test_repeated_cancel_all_queues_at_most_two_jobs() -> None:
-    """One runs and one waits, so other jobs do not have to wait for hundreds."""
+    """One cancel-all job runs and one waits, so other jobs do not have to wait for hundreds."""
     driver = prepared()
     driver.execute(c.Configure(Limit.CANCELS_PER_COMMAND, 1))
     driver.apply_commands([c.buy_yes(1, 1, 4_000, 1, 100 + n) for n in range(3 * ORDERS)])
@@ -123,7 +123,7 @@ def test_repeated_cancel_all_queues_at_most_two_jobs() -> None:
 
 
 def test_dead_mans_switch_and_kill_switch_of_one_account_share_a_job() -> None:
-    """Both trigger while another account's job runs. A restored venue behaves the same."""
+    # Both trigger while another account's job runs. A restored venue behaves the same.
     driver = prepared()
     driver.apply_commands([c.buy_yes(1, 1, 4_000, 1, 100 + n) for n in range(5 * ORDERS)])
     driver.execute(c.buy_yes(2, 1, 100, 1, 1))

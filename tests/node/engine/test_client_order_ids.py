@@ -17,7 +17,7 @@ def test_distinct_client_order_ids_have_distinct_hashes(ids: list[int]) -> None:
 
 
 def test_zero_and_negative_client_order_ids_are_never_found() -> None:
-    """A cancel may contain any number."""
+    """A cancel may contain any number as its client order ID."""
     names = ClientOrderIds()
     names.take(1, None)
     assert names.has(1)

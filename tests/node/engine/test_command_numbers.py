@@ -73,7 +73,7 @@ def scanned(data: bytes) -> FrameScanner:
 
 @pytest.mark.parametrize("rules", CLIENT_NUMBERS)
 def test_released_rules_know_only_their_own_commands(rules: int) -> None:
-    """No command has 1,000 bytes, so a known one is MALFORMED and none is executed."""
+    # No command has 1,000 bytes, so a known one is MALFORMED and none is executed.
     driver = VenueDriver(genesis(rules_version=rules))
     for session, known in ((driver.operator, CLIENT_NUMBERS[rules]), (0, LEADER_NUMBERS)):
         for kind in (*range(-1, 130), 255, 256, 32_767):

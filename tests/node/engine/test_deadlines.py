@@ -11,7 +11,7 @@ steps = st.lists(st.tuples(numbers, st.integers(1, 9)), max_size=120)
 
 @given(steps)
 def test_timer_heap_returns_the_earliest_timer(steps: list[tuple[int, int]]) -> None:
-    """Each step removes the timer with that number if it is in the heap, and adds it if not."""
+    # Each step removes the timer with that number if it is in the heap, and adds it if not.
     deadlines = TimerHeap()
     held: dict[int, Timer] = {}
     for number, due_ns in steps:

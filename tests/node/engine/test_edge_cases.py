@@ -61,7 +61,7 @@ def test_cancel_all_succeeds_in_markets_where_the_account_has_no_position(
     assert driver.execute(c.CancelAll(1, event=1)).filled == 0
 
 
-def test_checkpoint_of_many_order_groups_takes_many_steps() -> None:
+def test_checkpoint_of_many_order_groups_is_computed_incrementally() -> None:
     driver = prepared(order_groups_per_account=1_024)
     driver.apply_commands([o.OrderGroupSet(1, number, 1) for number in range(1, 201)])
     frozen = driver.venue.freeze()
@@ -95,7 +95,7 @@ def test_checkpoint_excludes_changes_made_after_it_began() -> None:
 
 
 def test_maker_rebate_is_credited_in_the_vault() -> None:
-    """The driver compares the venue's ledger with the vault's after each batch."""
+    # The driver compares the venue's ledger with the vault's after each batch.
     venue = bound()
     schedule = venue.execute(r.ScheduleCreate(taker_bps=1_000, rebate_bps=5_000)).result
     venue.execute(r.ScheduleAssign(1, schedule))

@@ -92,7 +92,7 @@ def test_short_book_scans_count_against_the_work_quota(makers: int, most: int) -
 
 @pytest.mark.parametrize("lots", [1, 2], ids=["that-fill", "that-find-too-little"])
 def test_skipped_pending_cancels_count_against_the_takers_work_quota(lots: int) -> None:
-    """Six orders each scan 900 cancelled orders and one live order. The seventh is rate limited."""
+    # Six orders each scan 900 cancelled orders and one live order. The seventh is rate limited.
     driver = prepared(cancels_per_command=1, open_orders_per_account=6_000)
     prices = range(3_000, 2_300, -100)
     for number, price in enumerate(prices[:6]):
@@ -117,7 +117,7 @@ def test_order_that_reaches_the_fill_limit_counts_fully_against_the_work_quota()
 
 
 def test_post_only_order_counts_twice_against_the_work_quota() -> None:
-    """It scans the cancelled orders once to check for a match and once to remove them."""
+    """A post-only order scans cancelled orders twice: to check for a match and to remove them."""
     driver = prepared(cancels_per_command=1, open_orders_per_account=6_000)
     prices = (3_000, 2_900, 2_800, 2_700)
     for number, price in enumerate(prices):
@@ -131,7 +131,10 @@ def test_post_only_order_counts_twice_against_the_work_quota() -> None:
 
 
 def test_cancel_all_for_an_event_is_subject_to_the_work_quota() -> None:
-    """It may visit hundreds of positions. A cancel-all for the whole account is still accepted."""
+    """A cancel-all for an event may visit hundreds of positions.
+
+    A cancel-all for the whole account is still accepted.
+    """
     driver = prepared()
     driver.apply_commands([c.buy_yes(2, 1, 3_000, 1, number) for number in range(1, MAKERS + 1)])
     driver.execute(c.buy_yes(1, 1, 2_000, 1, 99))
@@ -259,7 +262,7 @@ def test_auction_excludes_orders_mass_cancelled_in_the_same_log_entry() -> None:
 
 
 def test_kill_switch_cannot_be_lifted_until_subaccount_orders_are_closed() -> None:
-    """A disconnect has already queued a job for the parent account's own orders."""
+    # A disconnect has already queued a job for the parent account's own orders.
     driver = prepared(sweep_items_per_group=BUDGET, cancels_per_command=1)
     owner = driver.open_session(key_of(1))
     driver.execute(a.SubaccountOpen(1), owner)

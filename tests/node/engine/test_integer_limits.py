@@ -128,7 +128,7 @@ def test_extreme_fee_schedule_values_are_rejected(extreme: int) -> None:
 
 
 def test_orders_can_lock_and_release_half_the_maximum_supply() -> None:
-    """The orders go to the engine alone, in large log entries. One by one they take a minute."""
+    # The orders go to the engine alone, in large log entries. One by one they take a minute.
     pair, first, _ = rich_pair(1_000, 1_000)
     engine = pair.engine
     codes = []
@@ -175,7 +175,7 @@ def test_deposit_beyond_the_maximum_supply_is_rejected() -> None:
 
 @pytest.mark.parametrize("extreme", [I64_MAX, -I64_MAX - 1, 2**32, 2**32 + 1, -(2**32), 2**48, -1])
 def test_extreme_64_bit_fields_are_rejected(extreme: int) -> None:
-    """Some of the values would look valid if they were truncated to 32 bits."""
+    # Some of the values would look valid if they were truncated to 32 bits.
     pair, first, _ = rich_pair(0, 0)
     pair.execute(c.Configure(Limit.LOTS_PER_ORDER, 1_000))
     pair.execute(c.Configure(Limit.DEPOSIT_AMOUNT, 1_000))
@@ -199,7 +199,7 @@ def test_extreme_64_bit_fields_are_rejected(extreme: int) -> None:
 
 @pytest.mark.parametrize("extreme", [I32_MAX, -I32_MAX - 1, -1, 2**16 + 1])
 def test_extreme_32_bit_fields_are_rejected(extreme: int) -> None:
-    """One of the values would look valid if it were truncated to 16 bits."""
+    # One of the values would look valid if it were truncated to 16 bits.
     pair, _, _ = rich_pair(0, 0)
     for command in (
         c.buy_yes(extreme, 1, 5_000, 1, 2),
@@ -243,7 +243,7 @@ def test_agent_allow_list_with_a_negative_entry_is_rejected() -> None:
 
 @pytest.mark.parametrize("extreme", [0, 6, -1, 2**15 - 1, -(2**15), 256 + 1])
 def test_invalid_intent_and_time_in_force_are_rejected(extreme: int) -> None:
-    """One of the values would look valid if it were truncated to 8 bits."""
+    # One of the values would look valid if it were truncated to 8 bits.
     pair, first, _ = rich_pair(0, 0)
     assert pair.try_execute(c.Place(1, 1, extreme, 1, 1, 1), first).code == Code.INTENT_INVALID
     assert (

@@ -41,10 +41,7 @@ def order_at(number: int, price: int, owner: Position, *, bids: bool) -> Order:
 def test_best_and_next_prices_match_a_linear_search(
     middle: int | None, steps: list[tuple[int, bool, int, bool]], probes: list[int]
 ) -> None:
-    """Each level is also in arrival order.
-
-    Without a `middle` the book may cross, as in auctions.
-    """
+    # Each level is also in arrival order. Without a `middle` the book may cross, as in auctions.
     book, owner = OrderBook(), position()
     resting: list[Order] = []
     for number, (price, rests, pick, bids_here) in enumerate(steps, start=1):

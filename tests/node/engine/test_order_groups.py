@@ -94,7 +94,7 @@ def test_jobs_with_nothing_to_do_count_against_the_work_budget(driver: VenueDriv
 
 
 def test_deleted_order_group_is_kept_until_its_orders_are_cancelled(driver: VenueDriver) -> None:
-    """Its number can be reused at once. The older orders are still cancelled."""
+    """The group's number can be reused at once. The older orders are still cancelled."""
     groups = driver.venue.state.registers.order_groups
     _, applied = driver.try_execute(o.OrderGroupSet(1, 1, 0))
     assert groups.get(1, 1) is not None

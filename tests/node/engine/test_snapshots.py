@@ -266,7 +266,7 @@ def test_stepping_a_finished_checkpoint_changes_nothing() -> None:
 
 @pytest.mark.parametrize("touch_first", [True, False])
 def test_driver_detects_a_page_changed_before_it_is_marked_dirty(touch_first: bool) -> None:
-    """The test driver runs this check on every log entry."""
+    # The test driver runs this check on every log entry.
     state: Any = busy_venue().venue.state
     account = state.account(1)
 

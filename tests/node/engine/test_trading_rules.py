@@ -46,7 +46,7 @@ def closed(applied: Applied) -> int:
 
 
 def test_tick_size_change_cancels_a_limited_number_of_orders_per_log_entry() -> None:
-    """36 of 40 levels are off the new grid. A level that stays also counts as one item of work."""
+    # 36 of 40 levels are off the new grid. A level that stays also counts as one item of work.
     driver = prepared()
     for number in range(1, 41):
         driver.execute(c.buy_yes(1, 1, 4_000 + number, 1, number))
@@ -186,7 +186,7 @@ def preview_of_buy(driver: VenueDriver, self_trade: int) -> tuple[int, int, int]
 
 
 def test_preview_applies_each_self_trade_prevention_mode() -> None:
-    """The book has 3 lots of another account, then an own order, then 4 more lots."""
+    # The book has 3 lots of another account, then an own order, then 4 more lots.
     driver = prepared()
     for account, price, lots, number in ((2, 5_000, 3, 1), (1, 4_900, 5, 2), (2, 4_800, 4, 3)):
         driver.execute(c.buy_no(account, 1, price, lots, number))
@@ -206,7 +206,7 @@ def test_preview_stops_where_the_circuit_breaker_would_halt_the_market() -> None
 
 
 def test_reopening_markets_is_limited_per_log_entry() -> None:
-    """Timers get 12 of the budget's 16 items. A quarter is reserved for background jobs."""
+    # Timers get 12 of the budget's 16 items. A quarter is reserved for background jobs.
     driver = prepared()
     for market in range(2, 21):
         driver.execute(c.MarketCreate(1))
@@ -237,7 +237,7 @@ def test_reopening_markets_is_limited_per_log_entry() -> None:
     ids=lambda command: type(command).__name__,
 )
 def test_checkpoint_after_a_rule_change_includes_all_changed_state(command: c.Command) -> None:
-    """That includes the sequence number of the feed that published the change."""
+    """The checkpoint includes the sequence number of the feed that published the change."""
     driver = prepared()
     driver.checkpoint()
     driver.execute(command)

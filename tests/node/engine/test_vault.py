@@ -101,7 +101,7 @@ def test_inbox_dispute_event_does_not_depend_on_the_order_of_reports() -> None:
 
 
 def test_conversion_fee_is_credited_to_the_fee_owner_in_the_vault() -> None:
-    """The driver compares the venue's ledger with the vault's after each batch."""
+    # The driver compares the venue's ledger with the vault's after each batch.
     venue = bound(markets=3, exclusive=True, conversion_fee_bps=50)
     trade(venue, 100)
     before = venue.venue.account(1).cash_free
@@ -113,7 +113,7 @@ def test_conversion_fee_is_credited_to_the_fee_owner_in_the_vault() -> None:
 
 
 def test_replica_can_repeat_or_correct_an_inbox_report() -> None:
-    """Its last report counts. Repeating a report does not count as a second dispute."""
+    """The replica's last report counts. Repeating a report does not count as a second dispute."""
     venue = bound()
     vault = venue.venue.state.vault
     entry = venue.vault.deposit(address_of(2), 5)
@@ -171,7 +171,7 @@ def test_deposit_to_a_subaccount_address_is_not_credited_to_the_subaccount() -> 
     assert following.restored().checkpoint() == following.checkpoint()
 
 
-def test_binding_a_key_revokes_the_old_one_even_if_the_new_one_is_taken() -> None:
+def test_binding_a_key_revokes_the_old_one_even_if_another_account_has_the_new_one() -> None:
     """Otherwise a thief could keep a stolen key valid by binding the owner's new key first."""
     venue = bound()
     stolen, fresh = b"stolen".ljust(32, b"."), b"fresh".ljust(32, b".")
@@ -248,7 +248,7 @@ def test_timer_postpones_a_batch_while_too_many_are_pending() -> None:
 
 
 def test_no_batch_is_sealed_without_changes() -> None:
-    """A rejected withdrawal leaves the batch timer running."""
+    # A rejected withdrawal leaves the batch timer running.
     venue = bound()
     venue.execute(a.WithdrawRequest(2, 5))
     venue.execute(a.WithdrawReject(1))
@@ -282,8 +282,8 @@ def test_replica_keys_are_limited_to_the_vaults_32_signers() -> None:
     )
 
 
-def test_final_batches_are_deleted_in_bounded_steps() -> None:
-    """The last one is kept, because it records how much of the log is final."""
+def test_finalized_settlement_batches_are_deleted_incrementally() -> None:
+    """The last final batch is kept, because it records how much of the log is final."""
     venue = bound(batch_gas=1)
     for number in range(1, 101):
         trade(venue, 1, name=number)

@@ -119,8 +119,8 @@ def test_vault_version_is_set_by_a_majority_of_replicas() -> None:
     assert venue.restored().checkpoint() == venue.checkpoint()
 
 
-def test_batch_pays_as_many_exits_as_fit() -> None:
-    """It therefore takes far more exits to delay one of them for three days."""
+def test_settlement_batch_pays_as_many_vault_exits_as_fit() -> None:
+    """Paying many exits per batch makes it hard to delay an exit until the vault can be frozen."""
     venue = bound(accounts=500)
     for number in range(1, 501):
         venue.report_entry(venue.vault.request_exit(address_of(number)))
@@ -146,8 +146,8 @@ def test_exit_of_an_owner_with_many_subaccounts_uses_one_withdrawal() -> None:
     assert venue.restored().checkpoint() == venue.checkpoint()
 
 
-def test_conversion_in_a_large_event_creates_the_pool_in_a_separate_batch() -> None:
-    """One batch for both would need 20 million gas before any payment."""
+def test_first_share_conversion_in_a_large_event_is_settled_in_two_vault_batches() -> None:
+    """Creating the collateral pool and converting in one batch would need 20 million gas."""
     venue = bound(accounts=3, markets_per_event=420, batch_gas=1_500_000)
     venue.execute(c.EventCreate(exclusive=1))
     venue.apply_commands(c.MarketCreate(1) for _ in range(420))

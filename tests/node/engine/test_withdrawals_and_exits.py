@@ -9,7 +9,7 @@ from tests.support.commands.vault import InboxSeen, VaultSeen
 from tests.support.engine.venue_driver import address_of
 
 
-def test_batch_pays_the_64_longest_waiting_owners() -> None:
+def test_settlement_batch_pays_the_withdrawals_of_the_64_longest_waiting_owners() -> None:
     venue = bound(accounts=66)
     venue.apply_commands(
         [a.WithdrawRequest(number, 1) for _ in range(2) for number in range(1, 67)]

@@ -78,7 +78,7 @@ async def test_follower_redirects_traders_and_serves_readers(node: SingleNode) -
 async def test_node_without_a_leader_disconnects_subscribers_but_answers_queries(
     node: SingleNode,
 ) -> None:
-    """Its feeds would be silent, which a subscriber would mistake for a quiet market."""
+    """The node's feeds would be silent, which a subscriber would mistake for a quiet market."""
     await set_up_market(node)
     follower = await RawClient.connect_reader(node.port, TRADERS[0])
     follower.send(encode_subscribe(1, messages.MARKET_DATA, 1, 0, 0, 0))

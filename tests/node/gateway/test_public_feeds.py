@@ -241,7 +241,7 @@ def test_unsubscribe_removes_pending_depth_snapshots() -> None:
     assert reader.on_writable == {}
 
 
-def test_heartbeats_rotate_through_streams_that_do_not_fit_in_one() -> None:
+def test_heartbeats_report_subscriptions_round_robin_when_one_heartbeat_cannot_hold_all() -> None:
     view = SimpleNamespace(stream_sequence=lambda _, stream: 10 * stream)
     feeds = Feeds(Clock(), GatewayLimits(), view, None, GatewayCounters())  # type: ignore[arg-type]
     connection: Any = Follower(Clock())

@@ -44,8 +44,8 @@ def test_finder_returns_admin_commands_and_skips_trading_commands() -> None:
         (group(RECORDS[0][:14] + b"\x01" + RECORDS[0][15:] + RECORDS[4]), [1]),
     ],
 )
-def test_finder_stops_at_a_malformed_record_as_the_engine_does(
+def test_admin_command_search_stops_at_a_malformed_record_as_the_engine_does(
     data: bytes, places: list[int]
 ) -> None:
-    """A record with flags is an unknown command, and is skipped."""
+    # A record with flags is an unknown command, and is skipped.
     assert [place for place, _ in ActFinder().find(data)] == places

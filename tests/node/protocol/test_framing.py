@@ -176,7 +176,7 @@ def test_sequence_gap_is_refused_once_with_the_sequence_to_resend() -> None:
 
 
 def test_scanner_passes_resent_commands_to_the_log() -> None:
-    """The engine answers them with the original replies."""
+    """The engine answers resent commands with the original replies."""
     frames = place_frames(4)
     one = scanner(next_sequence=3)
     one.feed(b"".join(frames))

@@ -123,7 +123,7 @@ def test_subscription_to_stream_zero_gets_the_whole_feed_in_log_order() -> None:
 
 
 def test_router_reports_session_and_key_events_without_subscribers() -> None:
-    """The gateway itself needs them."""
+    """The gateway itself needs session and key events."""
     router = EventRouter()
     opened, revoked = event(events.SESSION_OPENED, 0, 1), event(events.KEY_REVOKED, 0, 3)
     group = opened + event(events.CONFIGURED, 0, 2) + event(events.FILL, 1, 1) + revoked

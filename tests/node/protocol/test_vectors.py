@@ -12,6 +12,6 @@ def test_protocol_vectors_file_is_up_to_date() -> None:
 
 
 def test_every_documented_layout_has_a_test_vector() -> None:
-    """The event header has none of its own, because every event vector includes it."""
+    """The event header has no test vector of its own, because every event vector includes it."""
     names = {one["name"] for one in json.loads(VECTORS.read_text())["vectors"]}
     assert {one.name for one in sections()} - names == {"Event header"}

@@ -89,7 +89,7 @@ def test_archive_continues_after_a_restart_without_duplicates(tmp_path: Path) ->
     archive_of(journal).close()
 
 
-def test_archive_is_reset_when_it_would_have_a_gap(tmp_path: Path) -> None:
+def test_event_archive_is_reset_when_it_would_have_a_gap(tmp_path: Path) -> None:
     """The node stops before archiving up to its snapshot, or installs a peer's snapshot."""
     journal = opened(tmp_path / "events", 0)
     fill(journal, 1_000)

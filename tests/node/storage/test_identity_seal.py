@@ -27,7 +27,7 @@ def directory(tmp_path: Path) -> DataDirectory:
 
 
 @pytest.mark.parametrize("name", ["genesis.bin", "cluster.key"])
-def test_seal_detects_a_flipped_bit_in_the_genesis_or_cluster_key(
+def test_identity_checksum_detects_a_flipped_bit_in_the_genesis_or_cluster_key(
     directory: DataDirectory, name: str
 ) -> None:
     file = directory.root / name
@@ -48,8 +48,10 @@ def test_identity_check_names_a_missing_cluster_key(directory: DataDirectory) ->
 
 
 @pytest.mark.parametrize("left", [b"", b"QBIDENT1", bytes(76)])
-def test_damaged_identity_seal_is_rewritten(directory: DataDirectory, left: bytes) -> None:
-    """A damaged seal does not mean that the sealed files changed, so the node still starts."""
+def test_damaged_checksum_of_the_node_identity_files_is_rewritten(
+    directory: DataDirectory, left: bytes
+) -> None:
+    """A damaged checksum does not mean that the files changed, so the node still starts."""
     sound = directory.identity_seal.read_bytes()
     directory.identity_seal.write_bytes(left)
     require_identity(directory)
@@ -57,19 +59,23 @@ def test_damaged_identity_seal_is_rewritten(directory: DataDirectory, left: byte
     assert directory.identity_seal.read_bytes() == sound
 
 
-def test_sealing_again_does_not_accept_a_changed_key(directory: DataDirectory) -> None:
+def test_rewriting_the_identity_checksum_does_not_accept_a_changed_cluster_key(
+    directory: DataDirectory,
+) -> None:
     directory.cluster_key.write_bytes(bytes(32))
     seal_identity(directory)
     with pytest.raises(IdentityChangedError):
         require_identity(directory)
 
 
-def test_identity_seal_is_private_and_does_not_contain_the_key(directory: DataDirectory) -> None:
+def test_identity_checksum_file_is_private_and_does_not_contain_the_cluster_key(
+    directory: DataDirectory,
+) -> None:
     assert directory.cluster_key.read_bytes() not in directory.identity_seal.read_bytes()
     assert directory.identity_seal.stat().st_mode & 0o777 == 0o600
 
 
-def test_sealing_during_a_key_rotation_does_not_prevent_the_next_start(
+def test_writing_the_identity_checksum_during_a_key_rotation_does_not_prevent_a_restart(
     directory: DataDirectory, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def replace_late(file: Path, content: bytes) -> None:

@@ -38,7 +38,7 @@ def replace_child(monkeypatch: pytest.MonkeyPatch, directory: Path, script: str)
         ("echo 'no module named node' >&2; exit 1", "could not run.*node"),
     ],
 )
-def test_crashed_probe_process_is_not_reported_as_damage(
+def test_crash_of_the_snapshot_check_process_is_not_reported_as_damage(
     script: str, reason: str, snapshot: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """An operator should not rebuild a node because memory ran out or the install is broken."""
@@ -49,7 +49,7 @@ def test_crashed_probe_process_is_not_reported_as_damage(
     assert "--recover" not in str(caught.value)
 
 
-def test_probe_timeout_is_not_reported_as_damage(
+def test_snapshot_check_timeout_is_not_reported_as_damage(
     snapshot: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     replace_child(monkeypatch, tmp_path, "exec sleep 600")
@@ -59,7 +59,7 @@ def test_probe_timeout_is_not_reported_as_damage(
         probe.probe_file(snapshot)
 
 
-def test_probe_without_enough_memory_or_a_file_exits_as_unchecked(
+def test_snapshot_check_without_enough_memory_or_a_file_exits_as_unchecked(
     snapshot: Path, capfd: pytest.CaptureFixture[str]
 ) -> None:
     limits = f"ulimit -v 700000; exec {sys.executable} -m quorumbook.node.storage.probe {snapshot}"

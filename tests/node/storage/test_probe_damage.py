@@ -107,7 +107,7 @@ def _bits(size: int, count: int) -> Iterator[tuple[int, int]]:
         yield rng.randrange(size), rng.randrange(8)
 
 
-def test_probe_report_of_a_valid_snapshot_matches_its_metadata(
+def test_check_report_of_a_valid_snapshot_matches_its_metadata(
     snapshot: tuple[Path, SnapshotMeta],
 ) -> None:
     directory, meta = snapshot
@@ -119,8 +119,8 @@ def test_probe_report_of_a_valid_snapshot_matches_its_metadata(
     assert report.ledger_digest == meta.ledger_digest.hex()
 
 
-def test_probe_detects_any_flipped_bit_in_a_sealed_file(copied: Path) -> None:
-    """1,000 random bits, free space included, and a sample of both root pages."""
+def test_snapshot_check_detects_any_flipped_bit_in_a_checksummed_file(copied: Path) -> None:
+    """The test flips 1,000 random bits, free space included, and some bits of both root pages."""
     prober = Prober(copied)
     size = copied.stat().st_size
     try:
@@ -136,7 +136,7 @@ def test_probe_detects_any_flipped_bit_in_a_sealed_file(copied: Path) -> None:
     assert prober.crashes == 0
 
 
-def test_probe_detects_a_truncated_snapshot(copied: Path) -> None:
+def test_snapshot_check_detects_a_truncated_file(copied: Path) -> None:
     size = copied.stat().st_size
     cuts = [1, 100, 4_095, 4_096, 4_097, size // 2, size - 8_192, size - 4_096, size - 10, size]
     for sealed in (True, False):
@@ -156,10 +156,10 @@ def test_probe_detects_a_truncated_snapshot(copied: Path) -> None:
         assert prober.crashes == 0
 
 
-def test_flipped_bit_in_an_unsealed_file_is_detected_or_harmless(
+def test_flipped_bit_in_a_snapshot_without_a_checksum_is_detected_or_harmless(
     snapshot: tuple[Path, SnapshotMeta], copied: Path
 ) -> None:
-    """An interrupted commit leaves the file unsealed."""
+    """An interrupted commit leaves the file without a checksum."""
     break_seal(copied, snapshot[1].index, snapshot[1].index + 100)
     sound = probe_file(copied)
     prober = Prober(copied)
@@ -200,10 +200,10 @@ def test_snapshot_can_be_copied_and_probed_while_the_store_is_open(
     store.close()
 
 
-def test_install_refuses_a_copy_that_was_damaged_before_it_was_hashed(
+def test_snapshot_install_refuses_a_copy_that_was_damaged_before_it_was_hashed(
     snapshot: tuple[Path, SnapshotMeta], copied: Path, tmp_path: Path
 ) -> None:
-    """Its size and hash match, so only the probe can detect the damage."""
+    """The snapshot copy's size and hash match, so only the probe can detect the damage."""
     donor = SnapshotStore(copied.parent)
     path, digest, size = donor.copy()
     donor.close()

@@ -125,7 +125,7 @@ def test_snapshot_file_does_not_stay_resident_after_a_read_or_commit(tmp_path: P
     assert resident_bytes(store.path) < 1_000_000
 
 
-def test_new_store_has_no_snapshot_and_passes_the_probe(tmp_path: Path) -> None:
+def test_new_snapshot_store_is_empty_and_passes_the_integrity_check(tmp_path: Path) -> None:
     store = open_store(tmp_path)
 
     assert store.latest() is None
@@ -133,7 +133,7 @@ def test_new_store_has_no_snapshot_and_passes_the_probe(tmp_path: Path) -> None:
     assert probe(store.path).index == 0
 
 
-def test_commit_updates_adds_and_deletes_only_the_given_pages(tmp_path: Path) -> None:
+def test_snapshot_commit_updates_adds_and_deletes_only_the_given_pages(tmp_path: Path) -> None:
     store, pages = filled(tmp_path)
     changed, added, gone = page(1, 3, fill=2), page(2, 1), min(pages)
 
@@ -145,7 +145,9 @@ def test_commit_updates_adds_and_deletes_only_the_given_pages(tmp_path: Path) ->
     assert probe(store.path).index == 11
 
 
-def test_commit_with_a_wrong_index_genesis_or_page_count_changes_nothing(tmp_path: Path) -> None:
+def test_snapshot_commit_with_a_wrong_index_genesis_or_page_count_changes_nothing(
+    tmp_path: Path,
+) -> None:
     store, pages = filled(tmp_path)
     extra = page(9, 9)
 
@@ -169,7 +171,7 @@ def test_lmdb_map_grows_until_the_snapshot_fits(tmp_path: Path) -> None:
     assert dict(store.pages()) == pages
 
 
-def test_commit_to_a_full_map_fails_and_its_changes_go_into_the_next_commit(
+def test_snapshot_commit_to_a_full_lmdb_map_fails_and_its_changes_go_into_the_next_commit(
     tmp_path: Path,
 ) -> None:
     store = open_store(tmp_path, first_map_size=1 << 18, most_map_size=1 << 18)
@@ -245,7 +247,7 @@ def test_snapshot_copy_is_refused_if_it_would_fill_the_disk(
     assert sorted(tmp_path.iterdir()) == there
 
 
-def test_commit_does_not_use_the_disk_space_reserved_for_the_journal(
+def test_snapshot_commit_does_not_use_the_disk_space_reserved_for_the_journal(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     store, pages = filled(tmp_path)
@@ -264,7 +266,9 @@ def test_commit_does_not_use_the_disk_space_reserved_for_the_journal(
     assert dict(store.pages()) == pages | large
 
 
-def test_copy_with_a_wrong_size_or_hash_is_refused_without_opening_it(tmp_path: Path) -> None:
+def test_snapshot_copy_with_a_wrong_size_or_hash_is_refused_without_being_opened(
+    tmp_path: Path,
+) -> None:
     store, pages = filled(tmp_path / "a")
 
     def must_not_be_called(path: Path) -> None:
@@ -283,7 +287,7 @@ def test_copy_with_a_wrong_size_or_hash_is_refused_without_opening_it(tmp_path: 
     assert store.latest() == meta_for(10, pages)
 
 
-def test_copy_of_another_cluster_or_an_older_index_is_refused(tmp_path: Path) -> None:
+def test_snapshot_copy_of_another_cluster_or_an_older_index_is_refused(tmp_path: Path) -> None:
     store, _ = filled(tmp_path / "a")
     old = store.copy()
     (tmp_path / "b").mkdir()
@@ -315,7 +319,7 @@ def test_commit_older_than_an_installed_snapshot_is_ignored(tmp_path: Path) -> N
     assert other.latest() == store.latest()
 
 
-def test_copies_and_reads_are_consistent_during_concurrent_commits(tmp_path: Path) -> None:
+def test_snapshot_copies_and_reads_are_consistent_during_concurrent_commits(tmp_path: Path) -> None:
     store, pages = filled(tmp_path)
     reached = threading.Event()
     failures: list[BaseException] = []
@@ -380,7 +384,7 @@ def test_snapshot_metadata_with_a_wrong_count_and_a_valid_checksum_is_refused(co
         decode_meta(bytes(body) + checksum.to_bytes(4, "little"))
 
 
-def test_page_damaged_after_startup_is_refused_when_read(tmp_path: Path) -> None:
+def test_snapshot_page_damaged_after_startup_is_refused_when_read(tmp_path: Path) -> None:
     store, pages = filled(tmp_path)
     store.close()
     value = pages[max(pages)]

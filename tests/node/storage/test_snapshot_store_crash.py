@@ -63,7 +63,7 @@ def check_whole(directory: Path, allowed: set[int]) -> int:
 
 
 def test_kill_at_every_durable_step_of_a_commit_leaves_a_complete_snapshot(tmp_path: Path) -> None:
-    """Before and after each fsync, rename and unlink of our own, over three commits."""
+    # Before and after each fsync, rename and unlink of our own, over three commits.
     reached = 0
     for kill_at in range(1, 25):
         acknowledged, killed = run(tmp_path, "commit", kill_at)

@@ -29,7 +29,9 @@ def small_disk(tmp_path: Path) -> Iterator[Path]:
     run(["umount", "--lazy", str(mounted)], check=True)
 
 
-def test_commits_that_failed_on_a_full_disk_catch_up_when_space_is_freed(small_disk: Path) -> None:
+def test_snapshot_commits_that_failed_on_a_full_disk_catch_up_when_space_is_freed(
+    small_disk: Path,
+) -> None:
     store = open_store(small_disk)
     for _ in range(5):
         commit_next(store)
@@ -59,7 +61,7 @@ def test_commits_that_failed_on_a_full_disk_catch_up_when_space_is_freed(small_d
     assert inspect(small_disk / "state.lmdb", digests).index == index
 
 
-def test_disk_filling_up_during_a_copy_leaves_no_partial_file(
+def test_disk_filling_up_during_a_snapshot_copy_leaves_no_partial_file(
     small_disk: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     store = open_store(small_disk)

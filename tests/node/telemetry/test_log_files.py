@@ -38,7 +38,7 @@ uvloop.run(wait())
 @pytest.mark.integration
 @pytest.mark.parametrize("number", [signal.SIGHUP, signal.SIGUSR1])
 def test_signal_after_a_rename_reopens_the_log(tmp_path: Path, number: int) -> None:
-    """This is how logrotate rotates a log."""
+    """The logrotate tool renames a log file and then sends a signal."""
     log = tmp_path / LOG_FILE
     command = [sys.executable, "-c", NODE, str(tmp_path)]
     with subprocess.Popen(

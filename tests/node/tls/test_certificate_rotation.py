@@ -170,8 +170,11 @@ def test_missing_certificates_are_issued_and_existing_ones_kept(deployment: Depl
     assert (deployment.folder(1) / FOLDER / PEERS).read_bytes() == kept
 
 
-def test_missing_authority_is_not_replaced_by_a_new_one(deployment: Deployment) -> None:
-    """Its key may be stored elsewhere. Other nodes would refuse a new authority's certificates."""
+def test_missing_certificate_authority_is_not_replaced_by_a_new_one(deployment: Deployment) -> None:
+    """The certificate authority's key may be stored elsewhere.
+
+    Other nodes would refuse a new authority's certificates.
+    """
     kept = deployment.root / "authority"
     kept.rename(deployment.root / "elsewhere")
     for file in (deployment.folder(2) / FOLDER).iterdir():

@@ -157,7 +157,7 @@ def test_deposit_into_a_known_account_leaves_the_root_unchanged() -> None:
     assert publisher.publish() == root
 
 
-def test_later_date_of_a_pool_changes_the_root() -> None:
+def test_postponing_the_date_of_a_collateral_pool_changes_the_state_root() -> None:
     publisher = Publisher()
     publisher.netting.apply_payload(Payload(begun=(PoolBegun(1_000, (7,)),)))
     before = publisher.publish()
@@ -185,7 +185,7 @@ def test_payload_that_the_ledger_refuses_is_not_published() -> None:
 
 
 def test_pool_stays_in_the_tree_until_its_last_position_is_paid() -> None:
-    """The last position has lost, so the pool is empty one batch before it leaves."""
+    # The last position has lost, so the pool is empty one batch before it leaves.
     publisher, credited = Publisher(), {2: 10**6, 3: 10**6}
     for account, amount in credited.items():
         publisher.enter(account, amount)

@@ -58,7 +58,7 @@ def test_chunks_have_at_most_90_000_bytes(size: int, count: int) -> None:
     assert join(chunks) == body
 
 
-def test_missing_misplaced_and_foreign_chunks_are_named() -> None:
+def test_error_names_missing_misplaced_and_unrelated_state_chunks() -> None:
     content = bytes(2 * ROOM + 9)
     one, two, three = cut(Body(5, False, content))
     for chunks, problem in (
@@ -103,8 +103,8 @@ def test_malformed_body_is_refused_with_its_place_and_reason(content: str, probl
         decode(cut(Body(1, False, bytes.fromhex(content))))
 
 
-def test_damaged_chunk_never_gives_the_same_root() -> None:
-    """Every bit is flipped, and every byte is removed, doubled and made the last."""
+def test_damaged_state_tree_chunk_never_gives_the_same_root_hash() -> None:
+    # Every bit is flipped, and every byte is removed, doubled and made the last.
     (first,), tree = encode(FIRST), first_tree()
     (chunk,) = encode(
         second(
@@ -127,7 +127,7 @@ def test_damaged_chunk_never_gives_the_same_root() -> None:
                 rebuild([[first], [damaged]], root)
 
 
-def test_random_bytes_are_refused_or_canonical() -> None:
+def test_state_decoder_accepts_random_bytes_only_if_they_are_a_canonical_encoding() -> None:
     random, accepted = Random(1), 0
     for _ in range(2_000):
         content = bytearray(join(encode(FIRST)).content)

@@ -40,6 +40,8 @@ def test_settled_market_owes_only_what_is_not_paid_yet() -> None:
         ({"prices": {10: 6_000, 11: 3_999, 12: 0}}, "add up to 9999"),
     ],
 )
-def test_state_that_owes_another_amount_is_refused(changes: dict[str, Any], problem: str) -> None:
+def test_solvency_check_refuses_a_state_whose_liabilities_differ_from_the_expected_total(
+    changes: dict[str, Any], problem: str
+) -> None:
     with pytest.raises(SolvencyError, match=problem):
         check_solvency(first_tree(**changes).state, CREDITED, WITHDRAWN)

@@ -57,7 +57,7 @@ def test_account_that_never_traded_has_a_leaf_with_its_cash() -> None:
     assert proof.leaf == AccountLeaf(bytes.fromhex("00000001 00000000 0000000000000000"))
 
 
-def test_wrong_proofs_are_invalid() -> None:
+def test_state_tree_rejects_wrong_merkle_proofs() -> None:
     tree = first_tree()
     root, (account,), pool = tree.root(), tree.prove_account(2), tree.prove_pool(10)
     assert isinstance(account.leaf, AccountLeaf)
@@ -128,7 +128,7 @@ EMPTIED = {"removed_pools": frozenset((7,)), "amounts": {7: {2: -10, 3: 10}}}
         ({**EMPTIED, "prices": {7: 1}}, "unknown or removed"),
     ],
 )
-def test_difference_that_does_not_fit_changes_nothing(
+def test_inapplicable_state_diff_leaves_the_state_tree_unchanged(
     sections: dict[str, Any], problem: str
 ) -> None:
     tree = first_tree()
@@ -140,7 +140,7 @@ def test_difference_that_does_not_fit_changes_nothing(
     assert (vars(tree.state), tree.root()) == before
 
 
-def test_whole_state_replaces_all_that_came_before() -> None:
+def test_full_state_replaces_all_earlier_contents_of_the_state_tree() -> None:
     whole = Difference(sequence=9, is_whole=True, new_accounts=(0, 0), new_pools={3: (3,)})
     later = Difference(sequence=10, accounts_before=2, prices={3: 1})
     tree = first_tree()
@@ -153,7 +153,7 @@ def test_whole_state_replaces_all_that_came_before() -> None:
     assert list(rebuilt.state.pools) == [3]
 
 
-def test_rebuild_refuses_missing_batches() -> None:
+def test_state_tree_rebuild_fails_if_batches_are_missing() -> None:
     tree, chunks = first_tree(), encode(second(amounts={0: {1: 1, 2: -1}}))
     tree.apply(chunks)
 
@@ -183,7 +183,7 @@ def test_state_of_several_chunks_is_rebuilt() -> None:
         EMPTIED,
     ],
 )
-def test_each_section_alone_updates_the_root(sections: dict[str, Any]) -> None:
+def test_each_section_of_a_state_diff_alone_updates_the_root_hash(sections: dict[str, Any]) -> None:
     tree = first_tree()
     before = tree.root()
     tree.apply(encode(second(**sections)))

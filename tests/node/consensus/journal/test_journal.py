@@ -310,7 +310,7 @@ def flipped_at_the_end(disk: SimulatedDisk, name: str, end: int) -> bool:
 
 
 def test_damage_to_the_last_entry_of_a_closed_journal_is_refused() -> None:
-    """`close` writes one more flush, so damage to the last entry cannot look like a torn write."""
+    """Closing the journal adds a flush, so a damaged last entry cannot look like a torn write."""
     disk = SimulatedDisk(Random(1))
     journal = filled(disk, 3)
     end = len(disk.read(FIRST))

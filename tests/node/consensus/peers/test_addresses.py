@@ -95,7 +95,7 @@ def test_ipv6_wildcard_listener_accepts_ipv4_peers(tmp_path: Path) -> None:
 def test_peer_name_is_resolved_again_and_every_address_is_tried(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """The first address never responds. Later the node moves to a third address."""
+    # The first address never responds. Later the node moves to a third address.
     names = {"one.test": ["127.0.0.2", "127.0.0.1"]}
     look_up = socket.getaddrinfo
 
