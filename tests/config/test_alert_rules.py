@@ -88,7 +88,7 @@ def test_every_alert_has_a_promtool_test_case() -> None:
 
 
 def test_every_alert_but_one_is_triggered_in_a_cluster_test() -> None:
-    """The exception needs a journal of 1 GB, which takes a minute to write."""
+    """QuorumbookNoSnapshots needs a journal of 1 GB, which takes a minute to write."""
     folder = Path(__file__).parent
     tests = [folder / "test_alert_delivery.py", *folder.glob("*_alerts.py")]
     text = "".join(file.read_text() for file in tests)

@@ -88,7 +88,7 @@ def test_connection_may_send_all_its_subscriptions_at_once(venue: Venue) -> None
 
 @pytest.mark.integration
 def test_resume_from_an_unknown_sequence_gets_a_snapshot(venue: Venue) -> None:
-    """This happens after a restore. Without a snapshot the client would miss events."""
+    """A restored cluster has lower sequence numbers: the client would otherwise miss events."""
     with stream(venue.reader) as own:
         own.send(op="subscribe", channel="account", after=10**9)
         assert own.next()["type"] == "snapshot"

@@ -58,7 +58,7 @@ def test_public_polymarket_client_trades(venue: Venue, clients: Environment, nam
 
 @pytest.mark.soak
 def test_nautilus_trader_parses_every_message(venue: Venue, request: pytest.FixtureRequest) -> None:
-    """Its packages take about 1 GB. `test_polymarket_streams` checks the same fields."""
+    """Only in `make soak`, because nautilus_trader needs about 1 GB of packages."""
     interpreter = find_interpreter("3.12", "3.13")
     if interpreter is None:
         pytest.skip("nautilus_trader needs Python 3.12 or newer")
