@@ -25,8 +25,10 @@ test: build
 	$(PYTEST) -m 'not slow and not soak' --durations 15 $(TESTS)
 
 # Long fault runs, installations and the contracts' own tests. `.ci/run` calls it.
+# It names their files, because collecting all tests takes 20 seconds.
 test-slow: build
-	$(PYTEST) -m 'slow and not soak' --durations 15 $(TESTS)
+	$(PYTEST) -m 'slow and not soak' --durations 15 \
+	  $(or $(TESTS),$(shell grep -rl --include 'test_*.py' 'mark\.slow' tests | sort))
 
 # The tests that need no process, socket or chain. The engine's properties alone would take a minute.
 quick: build

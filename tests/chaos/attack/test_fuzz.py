@@ -198,6 +198,7 @@ def test_saved_fuzz_input_can_be_replayed(tmp_path: Path) -> None:
     assert "kept its promises" in result.output
 
 
+@pytest.mark.soak
 def test_coverage_guided_fuzzing_counts_its_executions(tmp_path: Path) -> None:
     if not coverage_guided.is_installed():
         pytest.skip("atheris is not installed: `pip install atheris`")

@@ -133,8 +133,7 @@ def test_power_loss_check_takes_a_compacted_prefix_from_another_node(
     assert inspect_survivors(nodes, GENESIS, history).findings == []
 
 
-@pytest.mark.slow
-@pytest.mark.integration
+@pytest.mark.soak
 def test_power_loss_run_detects_a_missing_fdatasync(tmp_path: Path) -> None:
     lacking = Capabilities().missing_reason((VOLUMES,))
     if lacking:

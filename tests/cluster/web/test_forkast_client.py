@@ -17,7 +17,7 @@ from tests.support.web.public_clients.environment import (
 PACKAGES = ("forkast-py-client==0.3.0",)
 PROGRAM = ROOT / "tests/support/web/public_clients" / "forkast_program.py"
 PAGE = ROOT / "docs" / "traders" / "forkast.md"
-pytestmark = [pytest.mark.slow, needs_clients]
+pytestmark = [pytest.mark.soak, needs_clients]
 
 
 @pytest.fixture(scope="module")

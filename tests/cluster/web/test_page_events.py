@@ -32,6 +32,8 @@ HAS_LINE: Final = """() => {
 }"""
 """Whether the chosen answer's line is in more than half of the chart's columns."""
 COVERED: Final = """() => {
+  for (const animation of document.getAnimations()) // A ticket that slides in is partly off screen.
+    if (animation.effect.getTiming().iterations !== Infinity) animation.finish();
   const inFront = document.querySelector(':popover-open') ?? document;
   return [...inFront.querySelectorAll('button, .button, select, .choice label, h2 a, nav a')]
     .filter((control) => control.checkVisibility({ visibilityProperty: true }))

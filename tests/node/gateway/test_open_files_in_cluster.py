@@ -14,7 +14,7 @@ from quorumbook.cluster.local.deployment import Plan, create_deployment
 from quorumbook.cluster.local.processes import stop_all
 from tests.support.terminal import Terminal, settle
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 OPEN_FILES = 256
 CLIENTS = 300

@@ -18,7 +18,7 @@ from tests.support.commands.frames import split_frames
 from tests.support.small_disk import small_disk_at
 from tests.support.terminal import Terminal, running_cluster, settle
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture
