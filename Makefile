@@ -41,13 +41,13 @@ test-pure: build
 
 # How many lines and branches of the rules the scenarios and single examples reach, without any chance: in two
 # processes, about equally long.
-SLOWEST := tests/node/engine/test_snapshots.py
+SLOWEST := $(addprefix tests/node/engine/test_,snapshots.py vault.py vault_rules_2.py auctions.py)
 COVERED := QUORUMBOOK_PURE=1 $(BIN)/python -m coverage run --parallel-mode -m pytest
 coverage: build
 	$(BIN)/python -m coverage erase
 	$(COVERED) -p no:cacheprovider $(SLOWEST) & slowest=$$!; \
 	$(COVERED) tests/node/engine tests/node/domain tests/node/protocol/test_document.py \
-	  --ignore $(SLOWEST) --ignore tests/node/engine/properties \
+	  $(addprefix --ignore ,$(SLOWEST)) --ignore tests/node/engine/properties \
 	  --deselect tests/node/engine/test_integer_limits.py::test_price_level_with_a_thousand_largest_orders_does_not_overflow; \
 	others=$$?; \
 	wait $$slowest && exit $$others

@@ -166,6 +166,7 @@ def test_saved_rounds_of_several_chaos_runs_get_separate_folders(tmp_path: Path)
     assert [folder.name for folder in kept] == ["round-1", "round-1-2", "round-1-3"]
 
 
+@pytest.mark.soak
 def test_chaos_run_in_network_namespaces_passes(tmp_path: Path) -> None:
     lacking = Capabilities().missing_reason((NETWORK, VOLUMES))
     if lacking:
