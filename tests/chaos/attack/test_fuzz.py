@@ -21,6 +21,8 @@ from quorumbook.chaos.report.run_report import from_json
 from quorumbook.node._pure import build_form
 from quorumbook.node.protocol.stream import NodeStream
 
+pytestmark = pytest.mark.integration
+
 TARGETS = all_targets()
 CORPUS = (b"first message", b"second", bytes(range(64)))
 

@@ -22,6 +22,8 @@ from quorumbook.chaos.real.network.link import (
     merge,
 )
 
+pytestmark = pytest.mark.integration
+
 _ADDRESSES = 34
 _TCP_HEADER = 20
 

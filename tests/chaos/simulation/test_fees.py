@@ -11,6 +11,8 @@ from quorumbook.chaos.workloads.registry import OPERATOR, TRADER
 from quorumbook.chaos.workloads.workload import Workload
 from quorumbook.node.domain import commands
 
+pytestmark = pytest.mark.integration
+
 OFTEN = {
     commands.REPLACE: 8,
     commands.AMEND: 8,

@@ -23,6 +23,8 @@ from quorumbook.node.protocol import messages
 from quorumbook.node.protocol.command_frames import CommandFrames
 from quorumbook.node.protocol.refusals import STATE_REPLACED
 
+pytestmark = pytest.mark.integration
+
 HEADER = struct.Struct("<ihhqiiqq")
 
 

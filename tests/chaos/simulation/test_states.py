@@ -11,6 +11,8 @@ from quorumbook.chaos.simulation.invariants.registry import INVARIANTS
 from quorumbook.chaos.simulation.invariants.venue import SnapshotsRestore
 from quorumbook.chaos.simulation.world import ViolationError
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.fixture
 def cluster() -> Iterator[Cluster]:

@@ -1,5 +1,6 @@
 """Simulated clusters in which nodes support different trading rules, and then switch."""
 
+import pytest
 import structlog
 
 from quorumbook.chaos.simulation import quiet_logs
@@ -7,6 +8,8 @@ from quorumbook.chaos.simulation.cluster import Cluster
 from quorumbook.chaos.simulation.invariants.rules import RulesAreSupported
 from quorumbook.chaos.simulation.seed_run import Case, run_case
 from quorumbook.node.domain.groups import GROUP_RULES_VERSION, NEWEST_RULES, RULES_VERSION
+
+pytestmark = pytest.mark.integration
 
 UPGRADED = 6
 """A seed in which nodes are upgraded while clients trade."""

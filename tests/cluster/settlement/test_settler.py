@@ -15,6 +15,8 @@ from quorumbook.cluster.settlement.settler.batch_verifier import BatchVerifier
 from quorumbook.cluster.settlement.settler.venue_client import VenueBooks
 from tests.support.reference_model.settlement import SettlementWorld, begun_world
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.fixture
 def world() -> SettlementWorld:

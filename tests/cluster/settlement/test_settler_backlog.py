@@ -9,6 +9,8 @@ from quorumbook.cluster.settlement.settler.batch_submitter import BatchSubmitter
 from tests.benchmarks.settler_pace import default_world
 from tests.support.reference_model.settlement import SettlementWorld
 
+pytestmark = pytest.mark.integration
+
 BACKLOG = 60
 ENOUGH_S = 110
 """Virtual time for the backlog. One batch in each settler's time slot would need twice as long."""

@@ -11,6 +11,8 @@ from quorumbook.cluster.settlement.settler.metrics import PREFIX, GasPrice, Sett
 from tests.support.paths import ROOT
 from tests.support.reference_model.settlement import SettlementWorld, begun_world
 
+pytestmark = pytest.mark.integration
+
 
 def read(port: int, accept: str) -> tuple[str, str]:
     """Return the type and the text of a settler's metrics."""

@@ -8,6 +8,8 @@ from quorumbook.cluster.settlement.alarms import BatchRefusedAlarm
 from quorumbook.cluster.settlement.settler.batch_verifier import BatchVerifier
 from tests.support.reference_model.settlement import SettlementWorld, begun_world
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.fixture
 def world() -> SettlementWorld:

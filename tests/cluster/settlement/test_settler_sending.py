@@ -7,6 +7,8 @@ import pytest
 from quorumbook.cluster.settlement.chain.vault_chain import RefusedError
 from tests.support.reference_model.settlement import SettlementWorld, begun_world
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.fixture
 def world() -> SettlementWorld:
