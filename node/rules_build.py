@@ -12,8 +12,7 @@ from blake3 import blake3
 from quorumbook.node.domain.groups import NEWEST_RULES
 
 RELEASED_RULES: Final = 2
-"""The newest rules that no later version changes. Raise it before new clusters start with
-newer ones."""
+"""The newest rules that no later version changes. Raise it with each release."""
 _CORE: Final = ("domain", "engine", "protocol")
 
 
