@@ -237,7 +237,7 @@ settings_of_flows = st.builds(
     conversion_fee_bps=st.sampled_from((0, 7, 1_000)),
     group_lots=st.sampled_from((0, 5, 12, 40)),
     called=st.sampled_from((0, 0, 1, 2)),
-    rules_version=st.sampled_from((1, 2, 2)),
+    rules_version=st.sampled_from((1, 2, 3)),
     has_subaccount=st.booleans(),
 )
 
