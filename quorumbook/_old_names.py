@@ -26,11 +26,21 @@ _CLIENT_FOLDERS = {
     "resend session signatures threaded_call tls window_turns",
 }
 _PROTOCOL = "node.protocol"
+_SETTLEMENT = "cluster.settlement"
+_OLD_VAULTS = {
+    "ledger": "batch_parts liabilities remainder restoring",
+    "settler": "part_verifier",
+}
 MOVED = {
     f"{_PROTOCOL}.acts": f"{_PROTOCOL}.admin_commands",
     **{
         f"client.{module}": f"client.{folder}.{module}"
         for folder, modules in _CLIENT_FOLDERS.items()
+        for module in modules.split()
+    },
+    **{
+        f"{_SETTLEMENT}.{folder}.{module}": f"{_SETTLEMENT}.old_vaults.{module}"
+        for folder, modules in _OLD_VAULTS.items()
         for module in modules.split()
     },
 }

@@ -11,8 +11,8 @@ from quorumbook.client.record_types.vault_records import (
 )
 from quorumbook.cluster.settlement.chain.vault_chain import RefusedError
 from quorumbook.cluster.settlement.ledger.ledger import Ledger
-from quorumbook.cluster.settlement.ledger.liabilities import Liabilities
 from quorumbook.cluster.settlement.ledger.vault_balances import CASH
+from quorumbook.cluster.settlement.old_vaults.liabilities import Liabilities
 from quorumbook.cluster.settlement.reconciling import compare_venue
 from quorumbook.cluster.settlement.settler.venue_client import VenueBooks
 from quorumbook.node.gateway.queries.venue_reads import VenueReads

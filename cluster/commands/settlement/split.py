@@ -22,7 +22,7 @@ from quorumbook.cluster.commands.settlement.vault_options import signer_option
 if TYPE_CHECKING:
     from quorumbook.cluster.settlement.chain.vault_chain import Chain
     from quorumbook.cluster.settlement.ledger.payload import Payout
-    from quorumbook.cluster.settlement.procedures.splitting import Split
+    from quorumbook.cluster.settlement.old_vaults.splitting import Split
     from quorumbook.cluster.settlement.settler.venue_client import VenueClient
 
 _PART_GAS: Final = 8_000_000
@@ -43,14 +43,14 @@ def payouts(*, file: Path) -> Result:
     """
 
     async def work(chain: "Chain", exchange: "VenueClient") -> "tuple[Payout, ...]":
-        from quorumbook.cluster.settlement.procedures import splitting
+        from quorumbook.cluster.settlement.old_vaults import splitting
 
         return await splitting.payouts_of_next(chain, exchange)
 
     with file_errors_explained():
         found = with_chain(file, work)
     with opened_by_settler(file) as own:
-        from quorumbook.cluster.settlement.procedures import splitting
+        from quorumbook.cluster.settlement.old_vaults import splitting
 
         paid = splitting.pay_out(own, found)
     return Result({"paid": paid}, f"{paid} positions of the next batch are paid out")
@@ -89,7 +89,7 @@ def prepare(*, parts: Path, gas: int, file: Path) -> Result:
     """
 
     async def work(chain: "Chain", exchange: "VenueClient") -> "Split":
-        from quorumbook.cluster.settlement.procedures import splitting
+        from quorumbook.cluster.settlement.old_vaults import splitting
 
         return await splitting.prepare(chain, exchange, gas)
 
@@ -114,7 +114,7 @@ def sign(*, parts: Path, where: str) -> Result:
 
     Example: quorumbook settlement split sign parts.json --key file:signer.key
     """
-    from quorumbook.cluster.settlement.procedures.splitting import Split
+    from quorumbook.cluster.settlement.old_vaults.splitting import Split
 
     signature = sign_file(parts, Split, where)
     return Result({"signature": signature}, signature)
@@ -132,7 +132,7 @@ def send(*, parts: Path, signatures: tuple[str, ...], file: Path) -> Result:
 
     Example: quorumbook settlement split send parts.json --signature 0x... --config settler.toml
     """
-    from quorumbook.cluster.settlement.procedures import splitting
+    from quorumbook.cluster.settlement.old_vaults import splitting
     from quorumbook.cluster.settlement.procedures.multisig_message import read_message
 
     with file_errors_explained(), opened_by_settler(file) as own:

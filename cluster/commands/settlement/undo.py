@@ -26,7 +26,7 @@ from quorumbook.cluster.output.console import usdc
 from quorumbook.config.text_files import TextFileError, read_text
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.settlement.procedures.undoing import Deposit
+    from quorumbook.cluster.settlement.old_vaults.undoing import Deposit
 
 _file = click.argument("file", type=click.Path(dir_okay=False, path_type=Path))
 
@@ -53,7 +53,7 @@ def give_back(*, access: Access) -> Result:
 
     Example: quorumbook settlement undo return --key wallet.key
     """
-    from quorumbook.cluster.settlement.procedures import undoing
+    from quorumbook.cluster.settlement.old_vaults import undoing
 
     with access.opened() as own:
         count = undoing.give_back(own)
@@ -120,7 +120,7 @@ def prepare(
     Example: quorumbook settlement undo prepare undo.json --after 1207 --vault 0x...
     """
     from quorumbook.cluster.settlement.alarms import Alarm
-    from quorumbook.cluster.settlement.procedures import undoing
+    from quorumbook.cluster.settlement.old_vaults import undoing
     from quorumbook.cluster.settlement.procedures.multisig_message import write_message
 
     named, calls = prices_by_market(prices), _read_calls(calls_file) if calls_file else ()
@@ -184,7 +184,7 @@ def sign(*, file: Path, where: str) -> Result:
 
     Example: quorumbook settlement undo sign undo.json --key file:next.key
     """
-    from quorumbook.cluster.settlement.procedures.undoing import Undo
+    from quorumbook.cluster.settlement.old_vaults.undoing import Undo
 
     signature = sign_file(file, Undo, where)
     return Result({"signature": signature}, signature)
@@ -202,7 +202,7 @@ def send(*, file: Path, signatures: tuple[str, ...], access: Access) -> Result:
 
     Example: quorumbook settlement undo send undo.json --signature 0x... --signature 0x...
     """
-    from quorumbook.cluster.settlement.procedures import undoing
+    from quorumbook.cluster.settlement.old_vaults import undoing
     from quorumbook.cluster.settlement.procedures.multisig_message import read_message
 
     with file_errors_explained(), access.opened() as own:

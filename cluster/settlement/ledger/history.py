@@ -20,7 +20,7 @@ from quorumbook.cluster.settlement.chain.vault_chain import (
 )
 from quorumbook.cluster.settlement.ledger.ledger import EntryError, Ledger
 from quorumbook.cluster.settlement.ledger.payload import Payload, read
-from quorumbook.cluster.settlement.ledger.restoring import settle_and_redeem
+from quorumbook.cluster.settlement.old_vaults.restoring import settle_and_redeem
 
 ENTRIES_AT_ONCE: Final = 1_000
 BATCHES_AT_ONCE: Final = 100

@@ -20,10 +20,10 @@ from quorumbook.cluster.settlement.chain.vault_chain import (
     RefusedError,
     VaultSettings,
 )
-from quorumbook.cluster.settlement.ledger.liabilities import Liabilities
 from quorumbook.cluster.settlement.ledger.payload import Amounts, Payload, read
 from quorumbook.cluster.settlement.ledger.pools import Market, Pool, Pools, held
 from quorumbook.cluster.settlement.ledger.vault_balances import CASH, Undo, VaultBalances
+from quorumbook.cluster.settlement.old_vaults.liabilities import Liabilities
 
 FEE_ACCOUNT: Final = 1
 

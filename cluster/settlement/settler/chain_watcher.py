@@ -18,8 +18,8 @@ from quorumbook.cluster.settlement.chain.typed_data import entry_hash
 from quorumbook.cluster.settlement.chain.vault_chain import Chain, Depth, Entry, Progress
 from quorumbook.cluster.settlement.ledger.history import ENTRIES_AT_ONCE
 from quorumbook.cluster.settlement.ledger.payload import Payload
+from quorumbook.cluster.settlement.old_vaults.part_verifier import PartVerifier
 from quorumbook.cluster.settlement.settler.batch_verifier import BatchVerifier, check_vault
-from quorumbook.cluster.settlement.settler.part_verifier import PartVerifier
 from quorumbook.cluster.settlement.settler.venue_client import VenueClient
 from quorumbook.node.domain.vault_commands import INBOX_AHEAD
 

@@ -15,7 +15,6 @@ from quorumbook.cluster.settlement.alarms import Alarm, BatchInPartsAlarm, Forei
 from quorumbook.cluster.settlement.chain.vault_chain import Header
 from quorumbook.cluster.settlement.chain.vault_wallet import opened
 from quorumbook.cluster.settlement.chain.web3_chain import Web3Chain
-from quorumbook.cluster.settlement.ledger.batch_parts import divide
 from quorumbook.cluster.settlement.ledger.history import next_entries
 from quorumbook.cluster.settlement.ledger.ledger import Ledger, Totals
 from quorumbook.cluster.settlement.ledger.payload import (
@@ -27,8 +26,9 @@ from quorumbook.cluster.settlement.ledger.payload import (
     read,
     write,
 )
-from quorumbook.cluster.settlement.ledger.remainder import NotInBatchError, remainder
-from quorumbook.cluster.settlement.procedures import splitting
+from quorumbook.cluster.settlement.old_vaults import splitting
+from quorumbook.cluster.settlement.old_vaults.batch_parts import divide
+from quorumbook.cluster.settlement.old_vaults.remainder import NotInBatchError, remainder
 from quorumbook.cluster.settlement.procedures.multisig_message import (
     MessageFileError,
     write_message,

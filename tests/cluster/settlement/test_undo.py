@@ -12,8 +12,8 @@ from quorumbook.cluster.settlement.chain import wallet
 from quorumbook.cluster.settlement.chain.vault_wallet import opened
 from quorumbook.cluster.settlement.ledger.ledger import Ledger, Totals
 from quorumbook.cluster.settlement.ledger.payload import MarketMoved, Payload, PoolBegun, PoolMoved
-from quorumbook.cluster.settlement.ledger.restoring import Restoration, share
-from quorumbook.cluster.settlement.procedures import undoing
+from quorumbook.cluster.settlement.old_vaults import undoing
+from quorumbook.cluster.settlement.old_vaults.restoring import Restoration, share
 from quorumbook.cluster.settlement.procedures.multisig_message import MessageFileError
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.cluster.settlement.test_exits import DAY, USDC, Owner, account_of, settle

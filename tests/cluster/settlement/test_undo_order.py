@@ -9,8 +9,6 @@ from random import Random
 import pytest
 
 from quorumbook.cluster.settlement.chain.vault_chain import RefusedError
-from quorumbook.cluster.settlement.ledger import restore_order
-from quorumbook.cluster.settlement.ledger.batch_parts import growth
 from quorumbook.cluster.settlement.ledger.ledger import Ledger, Totals
 from quorumbook.cluster.settlement.ledger.payload import (
     MarketMoved,
@@ -20,9 +18,10 @@ from quorumbook.cluster.settlement.ledger.payload import (
     PoolMoved,
     read,
 )
-from quorumbook.cluster.settlement.ledger.restoring import Restoration
 from quorumbook.cluster.settlement.ledger.vault_balances import CASH
-from quorumbook.cluster.settlement.procedures import undoing
+from quorumbook.cluster.settlement.old_vaults import restore_order, undoing
+from quorumbook.cluster.settlement.old_vaults.batch_parts import growth
+from quorumbook.cluster.settlement.old_vaults.restoring import Restoration
 
 USDC = 1_000_000
 FEES, ALICE, BOB, THIEF = ACCOUNTS = (1, 2, 3, 4)

@@ -11,7 +11,7 @@ from quorumbook.cluster.settlement.alarms import BatchInPartsAlarm, ForeignParts
 from quorumbook.cluster.settlement.chain.vault_chain import Chain, ChainError, Depth, Progress
 from quorumbook.cluster.settlement.ledger.history import settled_parts
 from quorumbook.cluster.settlement.ledger.payload import Payload, read
-from quorumbook.cluster.settlement.ledger.remainder import NotInBatchError, remainder
+from quorumbook.cluster.settlement.old_vaults.remainder import NotInBatchError, remainder
 from quorumbook.cluster.settlement.settler.batch_verifier import BatchVerifier
 from quorumbook.cluster.settlement.settler.venue_client import VenueClient
 

@@ -20,7 +20,6 @@ from quorumbook.cluster.settlement.chain.vault_chain import (
 from quorumbook.cluster.settlement.chain.vault_reader import VaultReader
 from quorumbook.cluster.settlement.chain.vault_wallet import VaultWallet
 from quorumbook.cluster.settlement.chain.withdrawal_queue import cancelled, queued, queued_after
-from quorumbook.cluster.settlement.ledger.batch_parts import divide, estimated_gas
 from quorumbook.cluster.settlement.ledger.history import (
     applied_payloads,
     applied_since,
@@ -31,7 +30,12 @@ from quorumbook.cluster.settlement.ledger.history import (
 )
 from quorumbook.cluster.settlement.ledger.ledger import Ledger
 from quorumbook.cluster.settlement.ledger.payload import Payload, write
-from quorumbook.cluster.settlement.ledger.restoring import PricesNeededError, Restoration, listed
+from quorumbook.cluster.settlement.old_vaults.batch_parts import divide, estimated_gas
+from quorumbook.cluster.settlement.old_vaults.restoring import (
+    PricesNeededError,
+    Restoration,
+    listed,
+)
 from quorumbook.cluster.settlement.procedures.exits import LEFT, return_withdrawal
 from quorumbook.cluster.settlement.procedures.multisig_message import (
     MessageFileError,

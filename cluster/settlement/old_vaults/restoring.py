@@ -4,7 +4,6 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from copy import deepcopy
 
-from quorumbook.cluster.settlement.ledger.batch_parts import divided, growth
 from quorumbook.cluster.settlement.ledger.ledger import FEE_ACCOUNT, Ledger
 from quorumbook.cluster.settlement.ledger.payload import (
     Amounts,
@@ -14,8 +13,9 @@ from quorumbook.cluster.settlement.ledger.payload import (
     PoolMoved,
 )
 from quorumbook.cluster.settlement.ledger.pools import PRICE_SCALE
-from quorumbook.cluster.settlement.ledger.restore_order import Step, in_rounds
 from quorumbook.cluster.settlement.ledger.vault_balances import CASH
+from quorumbook.cluster.settlement.old_vaults.batch_parts import divided, growth
+from quorumbook.cluster.settlement.old_vaults.restore_order import Step, in_rounds
 
 
 class PricesNeededError(Exception):

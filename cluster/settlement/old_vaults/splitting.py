@@ -7,7 +7,6 @@ from quorumbook.client.record_types.vault_records import WholeBatch
 from quorumbook.cluster.settlement.chain.typed_data import after_all_parts, part_digest
 from quorumbook.cluster.settlement.chain.vault_chain import Chain, RefusedError
 from quorumbook.cluster.settlement.chain.vault_wallet import VaultWallet
-from quorumbook.cluster.settlement.ledger.batch_parts import divide
 from quorumbook.cluster.settlement.ledger.history import (
     complete,
     new_ledger,
@@ -16,7 +15,8 @@ from quorumbook.cluster.settlement.ledger.history import (
     take_settled,
 )
 from quorumbook.cluster.settlement.ledger.payload import Payload, Payout, read, write
-from quorumbook.cluster.settlement.ledger.remainder import NotInBatchError, remainder
+from quorumbook.cluster.settlement.old_vaults.batch_parts import divide
+from quorumbook.cluster.settlement.old_vaults.remainder import NotInBatchError, remainder
 from quorumbook.cluster.settlement.procedures.multisig_message import (
     MessageFileError,
     MessageSeries,
