@@ -133,6 +133,9 @@ class BlockingAdministration(Blocking[Administration]):
     set_circuit_breaker = blocking(Administration.set_circuit_breaker)
     name_fee_account = blocking(Administration.name_fee_account)
     set_rules = blocking(Administration.set_rules)
+    protect = blocking(Administration.protect)
+    join_vote = blocking(Administration.join_vote)
+    withdraw_votes = blocking(Administration.withdraw_votes)
     checkpoint = blocking(Administration.checkpoint)
 
     # Names of version 0.1.0.
@@ -178,6 +181,8 @@ class BlockingQueries(Blocking[Queries]):
     subaccounts = blocking(Queries.subaccounts)
     depth = blocking(Queries.depth)
     treasury = blocking(Queries.treasury)
+    protection = blocking(Queries.protection)
+    votes = blocking(Queries.votes)
     status = blocking(Queries.status)
 
     # Names of version 0.1.0.

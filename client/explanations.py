@@ -22,7 +22,10 @@ EXPLANATIONS: Final[dict[Code, str]] = {
     Code.WINDOW_OUT_OF_RANGE: "the window must be between 16 replies and the venue's limit",
     Code.KEY_EXISTS: "this key is registered already; create another one",
     Code.TOO_MANY_KEYS: "the venue has reached its limit of keys",
-    Code.ROLE_INVALID: "there is no such role, or it needs an account",
+    Code.ROLE_INVALID: (
+        "there is no such role, or it needs an account; reader, stopper and creator need "
+        "`config rules 3`"
+    ),
     Code.LAST_OPERATOR_KEY: "this is the last operator's key; grant another one first",
     Code.AGENT_EXPIRED: "the agent has expired; its owner can extend it or cancel its orders",
     Code.AGENT_ACTION_NOT_ALLOWED: "agents may not do that; use the owner's key",
@@ -49,6 +52,11 @@ EXPLANATIONS: Final[dict[Code, str]] = {
     Code.DOMAIN_INVALID: "the wallet signed for another cluster or chain",
     Code.REGISTRATION_EXPIRED: "the wallet's signature has expired; sign again",
     Code.NONCE_USED: "the wallet has signed with a higher nonce; use a larger one",
+    Code.QUORUM_TOO_SMALL: "a protected exchange needs quorums of 2 operators and 2 resolvers",
+    Code.TOO_FEW_OPERATORS: "too few operators' keys would be left; grant another one first",
+    Code.TOO_FEW_REPLICAS: "a protected exchange needs 2 replicas' keys; grant another one first",
+    Code.TOO_MANY_VOTES: "256 votes of this key are waiting; wait for the others, or withdraw them",
+    Code.VOTES_MISSING: "the vote is counted; other operators must send the same within an hour",
     Code.ACCOUNT_LEAVING: (
         "the owner is exiting the vault; deposits and trading wait until that is done"
     ),

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from quorumbook.client.arguments import checked
 from quorumbook.client.errors import QueryRefusedError
 from quorumbook.client.previews import Preview, parse_preview
-from quorumbook.client.record_types import life_records, owner_records, records
+from quorumbook.client.record_types import key_records, life_records, owner_records, records
 from quorumbook.client.record_types.key_records import KeyRecord, parse_keys
 from quorumbook.client.streams.book_view import BookView
 from quorumbook.client.units import (
@@ -263,6 +263,16 @@ class Queries:
         """Return the keys of an account, including those of agents and revoked ones."""
         answer = await self._listed(messages.KEYS, account, 0, linearizable)
         return parse_keys(answer.records)
+
+    async def protection(self, *, linearizable: bool = True) -> key_records.ProtectionRecord:
+        """Return how many operators must agree; 0 if the exchange is not protected."""
+        answer = await self._reader.ask(messages.PROTECTION, linearizable=linearizable)
+        return key_records.parse_protection(answer.records)
+
+    async def votes(self, *, linearizable: bool = True) -> list[key_records.VoteRecord]:
+        """Return the votes of operators that wait for a quorum."""
+        answer = await self._reader.ask_all(messages.VOTES, 0, linearizable=linearizable)
+        return key_records.parse_votes(answer.records)
 
     async def withdrawals(
         self, account: int | None = None, *, linearizable: bool = True

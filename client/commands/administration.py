@@ -28,6 +28,7 @@ from quorumbook.node.domain.terms import (
 
 if TYPE_CHECKING:
     from quorumbook.client.commands.order_entry import CommandSender
+    from quorumbook.client.record_types.key_records import VoteRecord
     from quorumbook.client.replies import Reply
     from quorumbook.node.domain.limits import Limit
 
@@ -293,6 +294,23 @@ class Administration:
         The leader refuses while a node is missing or does not support them.
         """
         return await self._sender.execute(lambda f: f.rules_set(version))
+
+    async def protect(self, operators: int = 2) -> Reply:
+        """Protect the exchange for good, or change its quorum. That many operators must call this.
+
+        From then on, a command that needs them all is rejected with VOTES_MISSING until the last
+        one has sent it.
+        """
+        return await self._sender.execute(lambda f: f.protect(operators))
+
+    async def join_vote(self, vote: VoteRecord) -> Reply:
+        """Send the command of another operator's vote, from `queries.votes()`."""
+        body = vote.body[: vote.length]
+        return await self._sender.execute(lambda f: f.repeat(vote.command, body))
+
+    async def withdraw_votes(self) -> Reply:
+        """Withdraw all waiting votes of this key."""
+        return await self._sender.execute(lambda f: f.votes_withdraw())
 
     async def checkpoint(self) -> Reply:
         """Make every node take a snapshot at this command's log index, which is `result`."""

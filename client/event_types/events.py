@@ -79,6 +79,7 @@ Event = (
     | vault_events.BatchCut
     | vault_events.BatchDisputed
     | vault_events.BatchesSettled
+    | venue_events.ProtectionSet
     | OtherEvent
 )
 
@@ -139,6 +140,7 @@ _BODIES: dict[int, tuple[type[Event], Struct]] = {
     vault_layout.BATCH_CUT: (vault_events.BatchCut, formats.BATCH_CUT),
     vault_layout.BATCH_DISPUTED: (vault_events.BatchDisputed, formats.BATCH_DISPUTED),
     vault_layout.BATCHES_SETTLED: (vault_events.BatchesSettled, formats.BATCHES_SETTLED),
+    layout.PROTECTION_SET: (venue_events.ProtectionSet, formats.PROTECTION_SET),
 }
 
 

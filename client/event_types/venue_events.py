@@ -282,3 +282,13 @@ class RulesChanged(NamedTuple):
     header: Header
     version: int
     """The rules that apply from the next log entry on."""
+
+
+class ProtectionSet(NamedTuple):
+    """Protection has begun or is complete, or the quorum of operators has changed."""
+
+    header: Header
+    operators: int
+    """As in PROTECT."""
+    complete: int
+    """1 once the keys that operators had granted for accounts are revoked."""

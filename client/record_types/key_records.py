@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from quorumbook.client.display import prints
 from quorumbook.client.formats import records as formats
@@ -31,6 +31,51 @@ class KeyRecord(NamedTuple):
     """Time at which the key ends, if it has rights."""
 
 
+class ProtectionRecord(NamedTuple):
+    """Whether the exchange is protected."""
+
+    operators: int
+    """How many operators must agree; 0 if the exchange is not protected."""
+    complete: bool
+    """True unless `complete` is 0.
+
+    1 once the keys that operators had granted for accounts are revoked.
+    """
+
+
+class VoteRecord(NamedTuple):
+    """An operator's vote for a command that waits for other operators."""
+
+    number: int
+    """256 times the key's number, and a slot."""
+    key: int
+    """Number of the operator's key."""
+    command: int
+    """Type of the command."""
+    expiry_ns: int
+    """Time at which the vote ends."""
+    topic: int
+    """The stop, pause or halt that the command is about, or 0; a new one deletes the vote."""
+    length: int
+    """Length of the command's body."""
+    body: bytes
+    """The command after its sequence, filled with zeros."""
+
+
 def parse_keys(records: bytes) -> list[KeyRecord]:
     """Read KEY records."""
     return list(map(KeyRecord._make, formats.KEY.iter_unpack(records)))
+
+
+def _protection(fields: tuple[Any, ...]) -> ProtectionRecord:
+    return ProtectionRecord(operators=fields[0], complete=fields[1] != 0)
+
+
+def parse_protection(record: bytes) -> ProtectionRecord:
+    """Read one PROTECTION record."""
+    return _protection(formats.PROTECTION.unpack(record))
+
+
+def parse_votes(records: bytes) -> list[VoteRecord]:
+    """Read VOTE records."""
+    return list(map(VoteRecord._make, formats.VOTE.iter_unpack(records)))

@@ -51,6 +51,11 @@ class Code(IntEnum):
     DOMAIN_INVALID = 130
     REGISTRATION_EXPIRED = 131
     NONCE_USED = 132
+    QUORUM_TOO_SMALL = 133
+    TOO_FEW_OPERATORS = 134
+    TOO_FEW_REPLICAS = 135
+    TOO_MANY_VOTES = 136
+    VOTES_MISSING = 137
 
     # The vault with the venue's money.
     ACCOUNT_LEAVING = 140

@@ -82,6 +82,8 @@ _SENDERS: Final[dict[int, int]] = {
     commands.SESSION_GONE: LEADER,
     commands.RESUME: LEADER,
     commands.KEY_REGISTER: LEADER,
+    commands.PROTECT: OPERATOR,
+    commands.VOTES_WITHDRAW: OPERATOR,
 }
 COMMAND_SENDERS: Final[list[int]] = [
     _SENDERS.get(kind, 0) for kind in range(commands.MAX_COMMAND + 1)
@@ -90,6 +92,8 @@ COMMAND_SENDERS: Final[list[int]] = [
 
 _SINCE: Final[dict[int, int]] = {
     commands.AMEND_WITH_EXPIRY: 2,
+    commands.PROTECT: 3,
+    commands.VOTES_WITHDRAW: 3,
 }
 COMMAND_SINCE: Final[list[int]] = [_SINCE.get(kind, 1) for kind in range(commands.MAX_COMMAND + 1)]
 """The first rules that have a command, by its number. Older rules reject it as unknown."""

@@ -73,6 +73,8 @@ COMMAND_SIZES: Final[dict[int, int]] = {
     commands.SESSION_GONE: commands.SESSION_GONE_SIZE,
     commands.RESUME: commands.RESUME_SIZE,
     commands.KEY_REGISTER: commands.REGISTER_SIZE,
+    commands.PROTECT: commands.PROTECT_SIZE,
+    commands.VOTES_WITHDRAW: commands.VOTES_WITHDRAW_SIZE,
 }
 
 CLIENT_COMMAND_SIZES: Final[list[int]] = [

@@ -75,3 +75,5 @@ class CommandType(IntEnum):
     SESSION_GONE = commands.SESSION_GONE
     RESUME = commands.RESUME
     KEY_REGISTER = commands.KEY_REGISTER
+    PROTECT = commands.PROTECT
+    VOTES_WITHDRAW = commands.VOTES_WITHDRAW

@@ -441,6 +441,18 @@ GUARDS_SET_WINDOW: Final = 32  # i64
 GUARDS_SET_PAUSE: Final = 40  # i64
 GUARDS_SET_SIZE: Final = 48
 
+PROTECT: Final = 84
+"""Protects the exchange for good, or changes its quorum of operators.
+
+That many operators must send it.
+"""
+PROTECT_OPERATORS: Final = 16  # i32
+PROTECT_SIZE: Final = 24
+
+VOTES_WITHDRAW: Final = 85
+"""Withdraws all votes of the sender that wait for other operators."""
+VOTES_WITHDRAW_SIZE: Final = 16
+
 SESSION_OPEN: Final = 64
 """Opens a session."""
 SESSION_OPEN_PUBLIC_KEY: Final = 16  # bytes 32

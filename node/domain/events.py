@@ -388,6 +388,12 @@ RULES_CHANGED: Final = 241
 RULES_CHANGED_VERSION: Final = 40  # i32
 RULES_CHANGED_SIZE: Final = 48
 
+PROTECTION_SET: Final = 254
+"""Protection has begun or is complete, or the quorum of operators has changed."""
+PROTECTION_SET_OPERATORS: Final = 40  # i32
+PROTECTION_SET_COMPLETE: Final = 44  # i32
+PROTECTION_SET_SIZE: Final = 48
+
 EVENT_HEADER_SIZE: Final = 40
 """The body of an event begins here."""
 FIRST_PRIVATE_EVENT: Final = 160
@@ -457,3 +463,4 @@ class EventType(IntEnum):
     BATCH_CUT = vault_events.BATCH_CUT
     BATCH_DISPUTED = vault_events.BATCH_DISPUTED
     BATCHES_SETTLED = vault_events.BATCHES_SETTLED
+    PROTECTION_SET = PROTECTION_SET

@@ -299,6 +299,23 @@ KEY_RIGHTS: Final = 48  # i64
 KEY_EXPIRY: Final = 56  # i64
 KEY_SIZE: Final = 64
 
+PROTECTION: Final = 50
+"""Whether the exchange is protected."""
+PROTECTION_OPERATORS: Final = 0  # i32
+PROTECTION_COMPLETE: Final = 4  # i32
+PROTECTION_SIZE: Final = 8
+
+VOTE: Final = 51
+"""An operator's vote for a command that waits for other operators."""
+VOTE_NUMBER: Final = 0  # i64
+VOTE_KEY: Final = 8  # i32
+VOTE_COMMAND: Final = 12  # i32
+VOTE_EXPIRY: Final = 16  # i64
+VOTE_TOPIC: Final = 24  # i64
+VOTE_LENGTH: Final = 32  # i32
+VOTE_BODY: Final = 40  # bytes 128
+VOTE_SIZE: Final = 168
+
 SESSION: Final = 9
 """A session of a client."""
 SESSION_NUMBER: Final = 0  # i32
@@ -378,6 +395,13 @@ FILLS_PER_PREVIEW: Final = 4_000
 
 MOST_ATTESTATIONS: Final = 16
 """The slots of a RESOLUTION record. Those after `count` are 0."""
+
+VOTE_BODY_MOST: Final = 128
+"""The longest body of a command that needs votes."""
+VOTES_PER_KEY: Final = 256
+"""The most votes of one operator that can wait."""
+VOTE_SECONDS: Final = 3_600
+"""How long a vote waits."""
 
 PAGE_SHIFT: Final = 6
 """A page holds 64 records."""

@@ -178,6 +178,9 @@ BROKER: Final = 2
 OPERATOR: Final = 3
 RESOLVER: Final = 4
 REPLICA: Final = 5
+READER: Final = 6
+STOPPER: Final = 7
+CREATOR: Final = 8
 
 
 class Role(IntEnum):
@@ -186,6 +189,9 @@ class Role(IntEnum):
     TRADER: its own account and its subaccounts. BROKER: orders of any account. OPERATOR: also
     administration. RESOLVER: only attestations and disputes about how markets resolve. REPLICA:
     only reports of a replica's settler about the vault, and signatures of batches.
+
+    Since rules 3, READER: reads everything and sends nothing. STOPPER: stops trading and lifts
+    nothing. CREATOR: creates markets and sets them up. `role_table` has the details.
     """
 
     TRADER = TRADER
@@ -193,6 +199,9 @@ class Role(IntEnum):
     OPERATOR = OPERATOR
     RESOLVER = RESOLVER
     REPLICA = REPLICA
+    READER = READER
+    STOPPER = STOPPER
+    CREATOR = CREATOR
 
 
 TRANSFER: Final = 1

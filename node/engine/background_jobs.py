@@ -15,6 +15,7 @@ from quorumbook.node.domain.terms import (
     IOC,
     PAUSE_ACCOUNT,
 )
+from quorumbook.node.engine.authority.protection import process_granted_keys
 from quorumbook.node.engine.markets.auction import process_auction
 from quorumbook.node.engine.markets.payouts import pay_out
 from quorumbook.node.engine.matching.order_groups import process_group
@@ -32,6 +33,7 @@ from quorumbook.node.engine.records.background_job import (
     PURGE_KEY,
     REDEEM_MARKET,
     REGRID_MARKET,
+    REVOKE_GRANTED,
     STOP_MARKET,
     UNCROSS_MARKET,
     BackgroundJob,
@@ -106,6 +108,8 @@ def run_job(state: State, job: BackgroundJob, budget: i64) -> i64:
     account = account_of_job(state, job)
     if account is not None:
         return process_account(state, job, account, budget)
+    if job.kind == REVOKE_GRANTED:
+        return process_granted_keys(state, job, budget)
     if job.kind == EXIT_VAULT:
         return process_exit(state, job, budget)
     if job.kind >= PURGE_ACCOUNT:

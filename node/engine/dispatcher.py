@@ -5,12 +5,13 @@ from __future__ import annotations
 from librt.strings import read_i64_le
 from mypy_extensions import i64
 
-from quorumbook.node.domain import command_senders, rights, terms, vault_commands
+from quorumbook.node.domain import command_senders, rights, role_table, terms, vault_commands
 from quorumbook.node.domain import commands as layout
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.engine import venue_settings
 from quorumbook.node.engine.accounts import accounts, agents, cancel_on_disconnect, keys
 from quorumbook.node.engine.accounts.accounts import deposit, open_account
+from quorumbook.node.engine.authority import limited_commands, protection, votes
 from quorumbook.node.engine.markets import (
     auction,
     complete_sets,
@@ -62,38 +63,54 @@ class Dispatcher:
         granter = None if key.agent is None else key.agent.granter
         if granter is not None and 0 < granter.expiry_ns <= self.state.stamp_ns:
             return Code.KEY_REVOKED
-        sender: i64 = command_senders.ACCOUNT
-        if kind > layout.MERGE_OUTCOMES:  # Orders have lower numbers, and skip the look-up.
-            sender = command_senders.COMMAND_SENDERS[kind]
-        if sender == command_senders.ACCOUNT:
-            if key.role >= terms.RESOLVER:
-                return Code.NOT_PERMITTED
-            return self.act_for_account(kind, session, frame, offset)
-        if sender == command_senders.RESOLVER:
-            return self.resolve(kind, key, frame, offset)
-        if sender == command_senders.REPLICA:
-            return self.settle_vault(kind, key, frame, offset)
-        return self.administer(kind, key, frame, offset)
+        cell: i64 = self.state.role_cells[kind << role_table.ROLE_BITS | key.role]
+        if cell == role_table.YES:
+            if kind <= layout.MERGE_OUTCOMES:  # Orders have these numbers, and skip the look-up.
+                return self.act_for_account(kind, session, frame, offset)
+            return self.route(kind, session, frame, offset)
+        if cell == role_table.NO or cell == role_table.APPROVED:
+            return Code.NOT_PERMITTED
+        if key.kill_switch is not None:
+            return Code.KEY_STOPPED
+        if cell == role_table.VOTE:
+            return self.vote(kind, key, frame, offset)
+        code = limited_commands.check_limited(self.state, key, kind, frame, offset)
+        if code is Code.NOT_PERMITTED and cell == role_table.LIMITED_OR_VOTE:
+            return self.vote(kind, key, frame, offset)
+        if code is Code.OK:
+            code = self.administer(kind, key, frame, offset)
+        if code is Code.OK and kind == layout.PAUSE:
+            limited_commands.cancel_halted_orders(self.state, frame, offset)
+        return code
 
-    def resolve(self, kind: i64, key: Key, frame: bytes, offset: i64) -> Code:
-        """Execute an attestation or a dispute, by a resolver or by an operator for one."""
-        is_operator = key.role == terms.OPERATOR
-        code = check_role(key, terms.OPERATOR if is_operator else terms.RESOLVER)
-        if code is not Code.OK:
-            return code
+    def route(self, kind: i64, session: Session, frame: bytes, offset: i64) -> Code:
+        """Execute a command that the key's role may send."""
+        key = session.key
+        sender: i64 = command_senders.COMMAND_SENDERS[kind]
+        if sender == command_senders.ACCOUNT:
+            return self.act_for_account(kind, session, frame, offset)
+        if key.kill_switch is not None:
+            return Code.KEY_STOPPED
+        if sender == command_senders.REPLICA:
+            return batch_confirmations.execute_replica_command(
+                self.state, kind, key, frame, offset, self.result
+            )
         if kind == layout.DISPUTE:
             return resolution.dispute(self.state, key, frame, offset)
-        require(kind == layout.ATTEST, "a resolver's command without a handler")
-        return resolution.attest(self.state, frame, offset)
+        if kind == layout.ATTEST:
+            return resolution.attest(self.state, frame, offset)
+        return self.administer(kind, key, frame, offset)
 
-    def settle_vault(self, kind: i64, key: Key, frame: bytes, offset: i64) -> Code:
-        """Execute a replica's report about the vault."""
-        code = check_role(key, terms.REPLICA)
-        if code is not Code.OK:
-            return code
-        return batch_confirmations.execute_replica_command(
-            self.state, kind, key, frame, offset, self.result
-        )
+    def vote(self, kind: i64, key: Key, frame: bytes, offset: i64) -> Code:
+        """Count an operator's vote for a command, and execute it if the quorum is complete."""
+        state = self.state
+        code = protection.check_vote(state, kind, frame, offset)
+        if code is Code.OK:
+            code = votes.cast(state, key, kind, frame, offset, self.result)
+        if code is Code.OK:
+            code = self.administer(kind, key, frame, offset)
+            votes.use_up(state, kind, votes.body_of(frame, offset), code)
+        return code
 
     def act_for_account(self, kind: i64, session: Session, frame: bytes, offset: i64) -> Code:
         """Execute a command for an account, if the sender may act for it now."""
@@ -102,7 +119,7 @@ class Dispatcher:
         account = read_i64_le(frame, offset + layout.ACCOUNT) & 0xFFFFFFFF
         if account != key.account and not accounts.acts_for(state, key, account):
             return Code.NOT_PERMITTED
-        if kind >= layout.SUBACCOUNT_OPEN and not may_manage(key, kind):
+        if kind == layout.WITHDRAW_REQUEST and 0 < key.rights < rights.WITHDRAW:
             return Code.NOT_PERMITTED
         if needs_admission(state, key):
             # Permission is checked before the rate limit; `check_permission` rejects agents.
@@ -189,21 +206,29 @@ class Dispatcher:
             return agents.set_agent(state, key, frame, offset, result)
         if kind == layout.AGENT_REVOKE:
             return agents.revoke_agent(state, key, frame, offset, result)
-        if kind == layout.STOP:
-            return kill_switch.activate_kill_switch(state, key, frame, offset, result)
-        if kind == layout.STOP_LIFT:
-            code = kill_switch.lift_kill_switch(state, key, frame, offset, result)
-            if code is Code.OK and key.role == terms.OPERATOR:
-                batch_confirmations.count_anew(state)  # Replicas report everything only once.
-            return code
+        if kind == layout.STOP or kind == layout.STOP_LIFT:
+            return self.restrict(kind, key, frame, offset)
         require(kind == layout.DEADLINE_SET, "an account's command without a handler")
         return cancel_on_disconnect.set_dead_mans_switch(state, frame, offset, result)
 
+    def restrict(self, kind: i64, key: Key, frame: bytes, offset: i64) -> Code:
+        """Find the handler of a kill switch, a pause or a halt."""
+        state = self.state
+        if kind == layout.STOP_LIFT:
+            code = kill_switch.lift_kill_switch(state, key, frame, offset, self.result)
+            if code is Code.OK and key.role == terms.OPERATOR:
+                batch_confirmations.count_anew(state)  # Replicas report everything only once.
+            return code
+        if kind == layout.STOP:
+            code = kill_switch.activate_kill_switch(state, key, frame, offset, self.result)
+        elif kind == layout.PAUSE:
+            code = trading_pauses.set_pause(state, frame, offset)
+        else:
+            code = lifecycle.halt_market(state, frame, offset)
+        return votes.forget_older(state, kind, frame, offset, code)
+
     def administer(self, kind: i64, key: Key, frame: bytes, offset: i64) -> Code:
         """Find the handler of an operator's command. A bound vault replaces some of them."""
-        code = check_role(key, terms.OPERATOR)
-        if code is not Code.OK:
-            return code
         if self.state.vault is not None and batch_confirmations.is_vaults(kind):
             return Code.VAULT_BOUND
         state = self.state
@@ -242,6 +267,11 @@ class Dispatcher:
             return venue_settings.configure(state, frame, offset, result)
         if kind == layout.RULES_SET:
             return venue_settings.set_rules(state, frame, offset, result)
+        if kind == layout.PROTECT:
+            return protection.protect(state, frame, offset, result)
+        if kind == layout.VOTES_WITHDRAW:
+            result.value = state.protection.votes.drop_key(key.number)
+            return Code.OK
         if kind == vault_commands.VAULT_BIND:
             return batch_confirmations.bind(state, frame, offset, result)
         if kind == layout.CHECKPOINT:
@@ -250,16 +280,16 @@ class Dispatcher:
             return Code.OK
         if kind == layout.MARKET_OPEN:
             return opening.open_market(state, frame, offset)
-        if kind == layout.MARKET_HALT:
-            return lifecycle.halt_market(state, frame, offset)
+        if kind == layout.MARKET_HALT or kind == layout.PAUSE:
+            return self.restrict(kind, key, frame, offset)
+        if kind == layout.STOP or kind == layout.STOP_LIFT:
+            return self.restrict(kind, key, frame, offset)
         if kind == layout.MARKET_CLOSE:
             return lifecycle.close_market(state, frame, offset, result)
         if kind == layout.AUCTION_CALL:
             return auction.schedule_auction(state, frame, offset)
         if kind == layout.MARKET_TIMES:
             return trading_hours.set_market_times(state, frame, offset)
-        if kind == layout.PAUSE:
-            return trading_pauses.set_pause(state, frame, offset)
         if kind == layout.OUTCOME_NAME:
             return outcomes.name_outcome(state, frame, offset)
         if kind == layout.MARKET_RESOLVE:
@@ -272,20 +302,3 @@ class Dispatcher:
             return resolution.propose(state, frame, offset)
         require(kind == layout.DECIDE, "an operator's command without a handler")
         return resolution.decide(state, frame, offset)
-
-
-def check_role(key: Key, role: i64) -> Code:
-    """Check that a key has a role, and that no kill switch is on."""
-    if key.role != role:
-        return Code.NOT_PERMITTED
-    return Code.OK if key.kill_switch is None else Code.KEY_STOPPED
-
-
-def may_manage(key: Key, kind: i64) -> bool:
-    """Return whether a key may send a command that is not about orders.
-
-    A broker's key moves no money, and sends no command with a higher number unless it is listed.
-    """
-    if kind == layout.WITHDRAW_REQUEST and 0 < key.rights < rights.WITHDRAW:
-        return False
-    return key.role != terms.BROKER or layout.DEADLINE_SET < kind <= layout.ON_DISCONNECT

@@ -1,8 +1,8 @@
 """Who is connected: every connection of this node, counted in all, by address and by key.
 
 When the node is full, the connection that has waited longest without a login closes to make room
-for a new one. A few places are kept for operators and settlers, who must get in when traders have
-taken all others.
+for a new one. A few places are kept for operators, stoppers and settlers, who must get in when
+traders have taken all others.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from quorumbook.node.gateway.gateway_limits import GatewayLimits
     from quorumbook.node.gateway.interfaces import KeyView
 
-_PRIVILEGED: Final = frozenset({terms.OPERATOR, terms.REPLICA})
+_PRIVILEGED: Final = frozenset({terms.OPERATOR, terms.STOPPER, terms.REPLICA})
 
 
 def origin(address: str) -> str:

@@ -254,3 +254,22 @@ class AdminFrames(OwnerFrames):
         write_i32_le(out, as_i32(move))
         write_i64_le(out, window_ns)
         write_i64_le(out, pause_ns)
+
+    def protect(self, operators: i64) -> None:
+        """Write the command PROTECT.
+
+        Protects the exchange for good, or changes its quorum of operators. That many operators must
+        send it.
+
+        - `operators`: how many operators must agree: at least 2, and fewer than there are
+        """
+        out = self._begin(commands.PROTECT_SIZE, commands.PROTECT)
+        write_i32_le(out, as_i32(operators))
+        write_i32_le(out, 0)
+
+    def votes_withdraw(self) -> None:
+        """Write the command VOTES_WITHDRAW.
+
+        Withdraws all votes of the sender that wait for other operators.
+        """
+        self._begin(commands.VOTES_WITHDRAW_SIZE, commands.VOTES_WITHDRAW)

@@ -20,6 +20,10 @@ class CommandFrames(OrderFrames):
     incomplete frame.
     """
 
+    def repeat(self, kind: i64, body: bytes) -> None:
+        """Write a command from its type and the bytes after its sequence, as a vote stores them."""
+        self._begin(commands.COMMAND_BODY + len(body), kind).write(body)
+
     def amend(
         self,
         account: i64,

@@ -270,6 +270,8 @@ BOUNDS: Final = 31
 AGENTS: Final = 32
 SUBACCOUNTS: Final = 33
 MARKET_TIMERS: Final = 34
+PROTECTION: Final = 40
+VOTES: Final = 41
 
 LAST_MESSAGE: Final = 277
 
@@ -355,6 +357,8 @@ class Subject(IntEnum):
     AGENTS = AGENTS
     SUBACCOUNTS = SUBACCOUNTS
     MARKET_TIMERS = MARKET_TIMERS
+    PROTECTION = PROTECTION
+    VOTES = VOTES
 
 
 class MessageType(IntEnum):

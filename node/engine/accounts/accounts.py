@@ -39,7 +39,7 @@ def acts_for(state: State, key: Key, number: i64) -> bool:
     agent's key for none.
     """
     if key.role != terms.TRADER:
-        return True
+        return key.role == terms.BROKER or key.role == terms.OPERATOR
     account = state.account(number)
     if account is None or key.agent is not None:
         return False

@@ -31,7 +31,8 @@ def grant_key(state: State, frame: bytes, offset: i64, result: CommandResult) ->
         return Code.TOO_MANY_KEYS
     if role == terms.REPLICA and state.registers.replica_count >= MOST_REPLICAS:
         return Code.TOO_MANY_KEYS
-    if role < terms.TRADER or role > terms.REPLICA:
+    last: i64 = terms.CREATOR if state.rules_version >= 3 else terms.REPLICA
+    if role < terms.TRADER or role > last:
         return Code.ROLE_INVALID
     if role == terms.TRADER:
         if state.account(account) is None:
@@ -75,6 +76,8 @@ def revoke(state: State, key: Key) -> None:
     state.touch(key.page)
     if key.role == terms.OPERATOR and key.kill_switch is None:
         state.operator_count -= 1
+    if key.role == terms.OPERATOR:
+        state.protection.votes.drop_key(key.number)
     if key.role == terms.REPLICA:
         state.registers.replica_count -= 1
     key.revoked = 1

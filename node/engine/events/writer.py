@@ -364,6 +364,11 @@ class EventWriter(VaultWriter):
         out = self._venue(layout.RULES_CHANGED_SIZE, layout.RULES_CHANGED)
         write_i64_le(out, version)
 
+    def protection_set(self, operators: i64, complete: i64) -> None:
+        """Announce the quorum of operators, and whether the protection is complete."""
+        out = self._venue(layout.PROTECTION_SET_SIZE, layout.PROTECTION_SET)
+        write_pair(out, operators, complete)
+
     def pause_set(self, scope: i64, subject: i64, level: i64) -> None:
         """Announce the pause level of one scope."""
         out = self._venue(layout.PAUSE_SET_SIZE, layout.PAUSE_SET)

@@ -48,6 +48,8 @@ STOP_VENUE: Final = 14
 
 The cursor is the last finished market.
 """
+REVOKE_GRANTED: Final = 20
+"""Revoke the keys that operators have granted for accounts. The cursor is the last key visited."""
 
 
 class BackgroundJob(Record):

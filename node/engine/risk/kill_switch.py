@@ -1,7 +1,8 @@
 """The kill switch of a key, an account, a market or the whole venue.
 
 It cancels working orders and rejects commands that add risk. Cancels are never rejected. An
-operator's kill switch on an owner's account also covers its subaccounts.
+operator's kill switch on an owner's account also covers its subaccounts. A stopper's counts as an
+operator's.
 """
 
 from __future__ import annotations
@@ -66,6 +67,8 @@ def activate_kill_switch(
     stop.reason = reason
     stop.by = sender.number
     stop.reference = read_i64_le(frame, offset + layout.STOP_REFERENCE)
+    if scope == terms.SCOPE_KEY and is_operators_key(state, subject):
+        state.protection.votes.drop_key(subject)
     stop.job = cancel_stopped_orders(state, scope, subject, was_operators(state, stop))
     state.writer.stopped(events.STOPPED, number, reason, stop.by, stop.reference)
     publish_kill_switch(state, stop, reason)
@@ -147,12 +150,12 @@ def may_take_over(state: State, sender: Key, stop: KillSwitch) -> bool:
     """Return whether a sender's kill switch replaces one that somebody could lift.
 
     An operator's replaces an owner's, and an owner's replaces the one that a key has activated for
-    itself.
+    itself. In a protected exchange an owner's stays, because operators could lift their own.
     """
     if stop.number == number_in(terms.SCOPE_KEY, stop.by):
         return stop.by != sender.number
-    if sender.role == terms.OPERATOR:
-        return not was_operators(state, stop)
+    if stops_for_venue(sender):
+        return not state.is_protected and not was_operators(state, stop)
     # Otherwise a key that may only trade could activate it first, and lift it against its owner's
     # will.
     by = state.keys[stop.by]
@@ -160,8 +163,19 @@ def may_take_over(state: State, sender: Key, stop: KillSwitch) -> bool:
 
 
 def was_operators(state: State, stop: KillSwitch) -> bool:
-    """Return whether an operator has activated it."""
+    """Return whether an operator or a stopper has activated it."""
     key = state.keys[stop.by]
+    return key is not None and stops_for_venue(key)
+
+
+def stops_for_venue(key: Key) -> bool:
+    """Return whether a key's kill switches are the venue's, and not an owner's."""
+    return key.role == terms.OPERATOR or key.role == terms.STOPPER
+
+
+def is_operators_key(state: State, number: i64) -> bool:
+    """Return whether the key with this number is an operator's."""
+    key = state.key(number)
     return key is not None and key.role == terms.OPERATOR
 
 
@@ -187,7 +201,7 @@ def check_stop(state: State, sender: Key, account: i64, scope: i64, subject: i64
 
     An owner may for its account and keys, an agent for itself.
     """
-    if sender.role != terms.OPERATOR:
+    if not stops_for_venue(sender):
         if scope == terms.SCOPE_ACCOUNT:
             if subject != account:
                 return Code.NOT_PERMITTED

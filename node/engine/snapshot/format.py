@@ -30,6 +30,8 @@ RECORD_SIZES: dict[int, int] = {
     records.STOP: records.STOP_SIZE,
     records.RECENT_IDS: records.RECENT_IDS_SIZE,
     records.WALLET: records.WALLET_SIZE,
+    records.PROTECTION: records.PROTECTION_SIZE,
+    records.VOTE: records.VOTE_SIZE,
     records.TIMES: records.TIMES_SIZE,
     records.PAUSE: records.PAUSE_SIZE,
     records.RESOLUTION: records.RESOLUTION_SIZE,

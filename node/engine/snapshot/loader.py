@@ -29,6 +29,7 @@ from quorumbook.node.engine.records.timer import DEAD_MANS_SWITCH, Timer
 from quorumbook.node.engine.snapshot.format import RECORD_SIZES, NewerRulesError, SnapshotError
 from quorumbook.node.engine.snapshot.load_fees import Agreements
 from quorumbook.node.engine.snapshot.load_markets import load_life
+from quorumbook.node.engine.snapshot.load_protection import load_protection
 from quorumbook.node.engine.snapshot.load_restrictions import (
     load_account_settings,
     load_recent_ids,
@@ -86,6 +87,8 @@ class Loader:
             self.load_order(value, offset)
         elif kind == records.POSITION:
             self.load_position(value, offset)
+        elif kind == records.PROTECTION or kind == records.VOTE:
+            load_protection(self.state, kind, value, offset)
         elif kind >= vault_records.VAULT:
             load_vault_record(self.state, kind, value, offset)
         elif kind >= records.KINSHIP:

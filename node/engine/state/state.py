@@ -8,7 +8,7 @@ from librt.strings import BytesWriter, write_i64_le
 from librt.vecs import vec
 from mypy_extensions import i64
 
-from quorumbook.node.domain import records
+from quorumbook.node.domain import records, role_table
 from quorumbook.node.domain.genesis import Genesis
 from quorumbook.node.domain.identifiers import SEQUENCE_BITS
 from quorumbook.node.domain.limits import LIMIT_COUNT
@@ -39,6 +39,7 @@ from quorumbook.node.engine.records.pages import Page, Pages, PageTable, Record
 from quorumbook.node.engine.records.partitioned_dict import PartitionedDict
 from quorumbook.node.engine.records.position import Position
 from quorumbook.node.engine.records.price_window import PriceWindow
+from quorumbook.node.engine.records.protection import Protection
 from quorumbook.node.engine.records.restrictions import (
     KillSwitch,
     Pause,
@@ -93,7 +94,7 @@ class Registers:
 class State(Record):
     """All that `apply` reads and writes; as a record the VENUE one: neither money nor orders."""
 
-    def __init__(self, genesis: Genesis, chain_digest: bytes) -> None:
+    def __init__(self, genesis: Genesis, chain_digest: bytes) -> None:  # noqa: PLR0915 - fields
         """Create the state before the first log entry, without keys: see `Venue` and `restore`."""
         self.chain_digest: bytes = chain_digest
         self.log_index: i64 = 0
@@ -143,6 +144,10 @@ class State(Record):
         # None until a vault is bound; then whether its next batch must be sealed at once.
         self.vault: Vault | None = None
         self.batch_due: bool = False
+        self.protection: Protection = Protection(self.pages)
+        # Derived from it, for the path of an order.
+        self.is_protected: bool = False
+        self.role_cells: bytes = role_table.CELLS
         self.registers: Registers = Registers(self.pages)
         self.life_pages: LifePages = LifePages(self.pages)
         # The extra work that this group's commands have caused; not saved, see `work_quotas`.
@@ -349,6 +354,12 @@ class State(Record):
         if market is not None:
             market.kill_switch = stop
         return market is not None
+
+    def set_protected(self) -> None:
+        """Store the record of protection, and use the roles of a protected exchange."""
+        self.protection.page = self.protection.table.put(0, self.protection)
+        self.is_protected = True
+        self.role_cells = role_table.PROTECTED_CELLS
 
     def add_event(self, event: Event) -> None:
         """Index an event."""

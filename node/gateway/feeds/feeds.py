@@ -7,7 +7,7 @@ from functools import partial
 from itertools import islice
 from typing import TYPE_CHECKING, Final
 
-from quorumbook.node.domain import terms
+from quorumbook.node.domain.role_table import READ_EVERYTHING
 from quorumbook.node.gateway.feeds.initial_book import InitialBook
 from quorumbook.node.gateway.feeds.initial_depth import InitialDepth
 from quorumbook.node.gateway.feeds.initial_orders import InitialOrders
@@ -112,13 +112,13 @@ class Feeds:
     def _may_follow(self, connection: ClientConnection, feed: int, stream: int) -> bool:
         """Return whether the key may read the stream.
 
-        A trader's key may read executions of its own accounts, and all markets. Brokers and
-        operators may read everything.
+        A trader's key may read executions of its own accounts, and all markets. Some roles may
+        read everything.
         """
         key = connection.key
         if key is None or feed not in _FEEDS:
             return False
-        if feed in _PUBLIC or key.role in {terms.BROKER, terms.OPERATOR}:
+        if feed in _PUBLIC or key.role in READ_EVERYTHING:
             return True
         return feed == messages.EXECUTIONS and self._view.acts_for(key, stream)
 

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Final
 
 from quorumbook.node.domain import commands, terms
 from quorumbook.node.domain.commands import FRAME_TYPE
+from quorumbook.node.domain.role_table import READ_EVERYTHING
 from quorumbook.node.gateway.barrier_tasks import BarrierTasks
 from quorumbook.node.gateway.interfaces import BarrierLostError, QueryResult
 from quorumbook.node.gateway.queries.owner_reads import SUBJECTS as OF_OWNERS
@@ -42,6 +43,8 @@ _OWN: Final = frozenset(
     }
 )
 """Subjects of one account: `number` is the account."""
+_OF_STOPPERS: Final = frozenset({messages.STOPS, messages.PAUSES, messages.KEYS})
+"""What is stopped, and the numbers of the keys that could be."""
 _OF_REPLICAS: Final = frozenset(SUBJECTS) - {messages.VAULT, messages.BATCHES}
 """Queries of settlers. They reveal whose money has moved."""
 
@@ -147,18 +150,20 @@ class Queries:
     def _may_ask(self, connection: ClientConnection, question: Query) -> bool:
         """Return whether the key may read this: its own accounts, and public data.
 
-        Brokers and operators may read everything.
+        Some roles may read everything, and a stopper what is stopped.
         """
         key = connection.key
         if key is None:
             return False
-        if key.role in {terms.BROKER, terms.OPERATOR}:
+        if key.role in READ_EVERYTHING:
+            return True
+        if key.role == terms.STOPPER and question.subject in _OF_STOPPERS:
             return True
         if question.subject in _OWN:
             return self._view.acts_for(key, question.number)
         if question.subject in _OF_REPLICAS:
             return key.role == terms.REPLICA
-        return question.subject != messages.ACCOUNTS
+        return question.subject not in {messages.ACCOUNTS, messages.VOTES}
 
     def _check(self, connection: ClientConnection, question: Query) -> tuple[int, int]:
         if not question.is_known:

@@ -29,6 +29,7 @@ from quorumbook.node.engine.venue import Venue
 from quorumbook.node.gateway.interfaces import Depth, KeyView, QueryResult, SessionView
 from quorumbook.node.gateway.queries.owner_reads import SUBJECTS as OF_OWNERS
 from quorumbook.node.gateway.queries.owner_reads import find_of_owner
+from quorumbook.node.gateway.queries.protection_reads import find_of_protection
 from quorumbook.node.gateway.queries.restriction_reads import concerns, pauses_after, stops_after
 from quorumbook.node.gateway.queries.vault_reads import SUBJECTS, find_of_vault
 from quorumbook.node.protocol import messages
@@ -192,6 +193,8 @@ class VenueReads:
         if subject in OF_OWNERS:
             state = self._venue.state
             return find_of_owner(state, subject, number, identifier, cursor, most_bytes)
+        if subject in {messages.PROTECTION, messages.VOTES}:
+            return find_of_protection(self._venue.state, subject, cursor, most_bytes)
         if subject in _SIZES:
             record = self._one(subject, number, identifier)
             return (

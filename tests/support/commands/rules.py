@@ -95,3 +95,26 @@ class GuardsSet(Command):
         """Return the frame's bytes after the sequence number."""
         prices = (self.market, self.reference, self.band, self.move)
         return struct.pack("<iiiiqq", *prices, self.window_ns, self.pause_ns)
+
+
+@dataclass(frozen=True)
+class Protect(Command):
+    """Vote to protect the exchange with a quorum of operators."""
+
+    kind = 84
+    operators: int = 2
+
+    def body(self) -> bytes:
+        """Return the frame's bytes after the sequence number."""
+        return struct.pack("<i4x", self.operators)
+
+
+@dataclass(frozen=True)
+class VotesWithdraw(Command):
+    """Withdraw the sender's waiting votes."""
+
+    kind = 85
+
+    def body(self) -> bytes:
+        """Return the frame's bytes after the sequence number."""
+        return b""

@@ -59,6 +59,8 @@ RECORDS = {
     Subject.BOUNDS: "BOUNDS",
     Subject.AGENTS: "AGENT",
     Subject.SUBACCOUNTS: "KINSHIP",
+    Subject.PROTECTION: "PROTECTION",
+    Subject.VOTES: "VOTE",
     Subject.VAULT: "VAULT",
     Subject.BATCHES: "BATCH",
     Subject.HOLDERS: "HOLDER",

@@ -85,7 +85,8 @@ class ModelKeys(ModelRisk):
     def _keygrant(self, command: c.KeyGrant) -> Outcome:
         require(command.public_key not in self.keys, Code.KEY_EXISTS)
         require(len(self.keys) < self.limits[Limit.KEYS], Code.TOO_MANY_KEYS)
-        require(command.role in list(Role), Code.ROLE_INVALID)
+        last = Role.CREATOR if self.rules >= 3 else Role.REPLICA
+        require(Role.TRADER <= command.role <= last, Code.ROLE_INVALID)
         trades = command.role == Role.TRADER
         require(not trades or command.account in self.accounts, Code.UNKNOWN_ACCOUNT)
         number = self.add_key(command.public_key)

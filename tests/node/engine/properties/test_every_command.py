@@ -125,12 +125,13 @@ class Tour:
 def test_engine_and_reference_model_accept_a_command_of_every_kind() -> None:
     """Vault commands are left out because they have their own model.
 
-    REDEEM is left out because payouts are never delayed here.
+    Protection needs a vault. REDEEM is left out because payouts are never delayed here.
     """
     tour = Tour()
     tour.trade()
     tour.own()
     tour.end()
     tour.pair.check()
-    others = {c.Redeem.kind, *range(VAULT_BIND, VAULT_SEEN + 1)}
+    others = {c.Redeem.kind, r.Protect.kind, r.VotesWithdraw.kind}
+    others |= {*range(VAULT_BIND, VAULT_SEEN + 1)}
     assert set(COMMAND_SIZES) - others == tour.accepted

@@ -1,0 +1,1 @@
+"""Who may do what: the limits of narrow roles, the votes of operators, and protection."""

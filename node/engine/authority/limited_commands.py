@@ -1,0 +1,75 @@
+"""The forms of a command that take no money, which a stopper, a creator or one operator may send.
+
+They restrict trading, or set up a market in which nobody has traded yet.
+"""
+
+from __future__ import annotations
+
+from mypy_extensions import i64
+
+from quorumbook.node.domain import commands as layout
+from quorumbook.node.domain import terms
+from quorumbook.node.domain.codes import Code
+from quorumbook.node.engine.records.account import subaccounts_of
+from quorumbook.node.engine.records.fields import i32_at, number_in
+from quorumbook.node.engine.records.session import Key
+from quorumbook.node.engine.risk import trading_pauses
+from quorumbook.node.engine.risk.order_purge import purge_account
+from quorumbook.node.engine.state.state import State
+
+
+def check_limited(state: State, sender: Key, kind: i64, frame: bytes, offset: i64) -> Code:
+    """Return OK for a limited form, NOT_PERMITTED for another, or why the command is invalid."""
+    if kind == layout.STOP:
+        return check_stop(state, sender, frame, offset)
+    if kind == layout.PAUSE:
+        return check_pause(state, frame, offset)
+    market = state.market(i32_at(frame, offset + layout.COMMAND_BODY))
+    if market is None:
+        return Code.UNKNOWN_MARKET
+    if market.state == terms.CREATED:
+        return Code.OK
+    # Nobody may change a closed market or open an open one, so that needs no votes either.
+    if not market.is_alive or (kind == layout.MARKET_OPEN and market.state == terms.OPEN):
+        return Code.MARKET_STATE_INVALID
+    return Code.NOT_PERMITTED
+
+
+def check_stop(state: State, sender: Key, frame: bytes, offset: i64) -> Code:
+    """Check that a kill switch leaves the keys alone that count for a quorum."""
+    if i32_at(frame, offset + layout.STOP_SCOPE) != terms.SCOPE_KEY:
+        return Code.OK
+    key = state.key(i32_at(frame, offset + layout.STOP_SUBJECT))
+    if key is None:
+        return Code.UNKNOWN_KEY
+    if key.role == terms.TRADER or key.role == terms.BROKER:
+        return Code.OK
+    is_narrow = key.role == terms.READER or key.role == terms.STOPPER or key.role == terms.CREATOR
+    return Code.OK if is_narrow and sender.role == terms.OPERATOR else Code.NOT_PERMITTED
+
+
+def check_pause(state: State, frame: bytes, offset: i64) -> Code:
+    """Check that a pause is at least as strict as the one that it replaces."""
+    scope = i32_at(frame, offset + layout.PAUSE_SCOPE)
+    subject = i32_at(frame, offset + layout.PAUSE_SUBJECT)
+    level = i32_at(frame, offset + layout.PAUSE_LEVEL)
+    code = trading_pauses.check_subject(state, scope, subject)
+    if code is not Code.OK:
+        return code
+    pause = state.life_pages.pauses_by_number.get(number_in(scope, subject))
+    return Code.OK if pause is None or level >= pause.level else Code.NOT_PERMITTED
+
+
+def cancel_halted_orders(state: State, frame: bytes, offset: i64) -> None:
+    """Cancel the orders of an account that one key has halted with this PAUSE.
+
+    Its owner cannot cancel them, so the key's thief could wait for news and trade against them.
+    """
+    is_halt = i32_at(frame, offset + layout.PAUSE_LEVEL) == terms.PAUSE_HALTED
+    if not is_halt or i32_at(frame, offset + layout.PAUSE_SCOPE) != terms.PAUSE_ACCOUNT:
+        return
+    owner = state.account(i32_at(frame, offset + layout.PAUSE_SUBJECT))
+    assert owner is not None
+    for account in [owner, *subaccounts_of(owner)]:
+        if account.order_count > 0:
+            purge_account(state, account, terms.CLOSE_BY_PAUSE)

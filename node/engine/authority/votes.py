@@ -1,0 +1,104 @@
+"""Operators vote by sending the same command. The one that completes the quorum executes it."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from blake3 import blake3
+from librt.strings import read_i64_be
+from mypy_extensions import i64
+
+from quorumbook.node.domain import commands as layout
+from quorumbook.node.domain import records
+from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
+from quorumbook.node.engine.records.fields import i32_at, number_in
+from quorumbook.node.engine.records.protection import Vote, command_bytes
+from quorumbook.node.engine.records.session import Key
+from quorumbook.node.engine.state.command_result import CommandResult
+from quorumbook.node.engine.state.state import State
+
+PAUSE_TOPICS: Final = 8
+"""Added to the scope of a pause, to tell it from that of a kill switch."""
+HALT_TOPICS: Final = 16
+
+
+def body_of(frame: bytes, offset: i64) -> bytes:
+    """Return a command without its header, which differs between senders."""
+    return frame[offset + layout.COMMAND_BODY : offset + i32_at(frame, offset)]
+
+
+def cast(
+    state: State, key: Key, kind: i64, frame: bytes, offset: i64, result: CommandResult
+) -> Code:
+    """Count an operator's vote; return OK if it completes the quorum.
+
+    Otherwise `result` is the command's id, and `filled` the number of missing votes.
+    """
+    votes = state.protection.votes
+    body = body_of(frame, offset)
+    missing = state.protection.quorum - 1
+    if kind == layout.PROTECT:  # The new quorum must vote too, which proves that its keys work.
+        missing = max(missing, i32_at(frame, offset + layout.PROTECT_OPERATORS) - 1)
+    for vote in votes.of_command(kind, body):
+        if vote.key == key.number or vote.expiry_ns <= state.stamp_ns:
+            votes.drop(vote)
+        else:
+            missing -= 1
+    if missing <= 0:
+        return Code.OK
+    number = free_slot(state, key)
+    if number == 0:
+        return Code.TOO_MANY_VOTES
+    expiry_ns = state.stamp_ns + records.VOTE_SECONDS * NANOSECONDS_PER_SECOND
+    votes.add(Vote(number, kind, body, topic_of(kind, frame, offset), expiry_ns))
+    result.value = read_i64_be(blake3(command_bytes(kind, body)).digest(), 0) & 0x7FFFFFFFFFFFFFFF
+    result.filled = missing
+    return Code.VOTES_MISSING
+
+
+def free_slot(state: State, key: Key) -> i64:
+    """Return the number for a key's next vote, 0 if all its votes still wait."""
+    votes = state.protection.votes
+    for slot in range(records.VOTES_PER_KEY):
+        number = key.number * records.VOTES_PER_KEY + slot
+        vote = votes.by_number.get(number)
+        if vote is None:
+            return number
+        if vote.expiry_ns <= state.stamp_ns:
+            votes.drop(vote)
+            return number
+    return 0
+
+
+def use_up(state: State, kind: i64, body: bytes, code: Code) -> None:
+    """Delete the votes for a command that had its quorum, unless it only has to wait for a job."""
+    if code is not Code.STOP_SWEEPING and code is not Code.MARKET_SWEEPING:
+        for vote in state.protection.votes.of_command(kind, body):
+            state.protection.votes.drop(vote)
+
+
+def topic_of(kind: i64, frame: bytes, offset: i64) -> i64:
+    """Return the restriction that a valid command sets or lifts, 0 for none."""
+    first = offset + layout.COMMAND_BODY
+    if kind == layout.STOP or kind == layout.STOP_LIFT:
+        scope = i32_at(frame, offset + layout.STOP_SCOPE)
+        return number_in(scope, i32_at(frame, offset + layout.STOP_SUBJECT))
+    if kind == layout.PAUSE:
+        scope = PAUSE_TOPICS + i32_at(frame, offset + layout.PAUSE_SCOPE)
+        return number_in(scope, i32_at(frame, offset + layout.PAUSE_SUBJECT))
+    if kind == layout.MARKET_HALT or kind == layout.MARKET_OPEN:
+        return number_in(HALT_TOPICS, i32_at(frame, first))
+    if kind == layout.AUCTION_CALL or kind == layout.MARKET_TIMES:
+        return number_in(HALT_TOPICS, i32_at(frame, first))
+    return 0
+
+
+def forget_older(state: State, kind: i64, frame: bytes, offset: i64, code: Code) -> Code:
+    """Delete the votes to lift a restriction that was just set, and return `code`.
+
+    They were cast before its cause, and a thief could complete them.
+    """
+    if code is Code.OK:
+        state.protection.votes.drop_topic(topic_of(kind, frame, offset))
+    return code

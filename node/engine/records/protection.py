@@ -1,0 +1,111 @@
+"""The protection of an exchange, and the votes of its operators that wait for a quorum."""
+
+from __future__ import annotations
+
+from librt.strings import BytesWriter, write_i64_le
+from mypy_extensions import i64
+
+from quorumbook.node.domain import records
+from quorumbook.node.engine.records.fields import write_pair
+from quorumbook.node.engine.records.pages import Page, Pages, PageTable, Record
+
+
+class Vote(Record):
+    """One operator's vote for a command. Its number is `key * VOTES_PER_KEY + slot`."""
+
+    def __init__(self, number: i64, kind: i64, body: bytes, topic: i64, expiry_ns: i64) -> None:
+        """Create a vote. `topic` names the restriction that the command would lift, or is 0."""
+        self.number: i64 = number
+        self.kind: i64 = kind
+        self.body: bytes = body
+        self.topic: i64 = topic
+        self.expiry_ns: i64 = expiry_ns
+
+    @property
+    def key(self) -> i64:
+        """Return the number of the operator's key."""
+        return self.number // records.VOTES_PER_KEY
+
+    def encode(self, out: BytesWriter) -> None:
+        """Append the record's bytes."""
+        write_i64_le(out, self.number)
+        write_pair(out, self.key, self.kind)
+        write_i64_le(out, self.expiry_ns)
+        write_i64_le(out, self.topic)
+        write_pair(out, len(self.body), 0)
+        out.write(self.body)
+        out.write(b"\x00" * (records.VOTE_BODY_MOST - len(self.body)))
+
+
+def command_bytes(kind: i64, body: bytes) -> bytes:
+    """Return what votes for the same command have in common: its type in one byte, and its body."""
+    return bytes([kind]) + body
+
+
+class Votes:
+    """All stored votes. An expired one counts for nothing, and stays until its slot is needed."""
+
+    def __init__(self, pages: Pages) -> None:
+        """Start with none."""
+        self.table: PageTable = PageTable(pages, records.VOTE)
+        self.by_number: dict[int, Vote] = {}
+        # The order within these lists differs after a restore, so nothing may depend on it.
+        self.by_command: dict[bytes, list[Vote]] = {}
+        self.by_topic: dict[int, list[Vote]] = {}
+
+    def add(self, vote: Vote) -> None:
+        """Index a vote whose slot is free."""
+        self.table.put(vote.number, vote)
+        self.by_number[vote.number] = vote
+        self.by_command.setdefault(command_bytes(vote.kind, vote.body), []).append(vote)
+        if vote.topic != 0:
+            self.by_topic.setdefault(vote.topic, []).append(vote)
+
+    def drop(self, vote: Vote) -> None:
+        """Delete a vote."""
+        self.table.drop(vote.number)
+        del self.by_number[vote.number]
+        command = command_bytes(vote.kind, vote.body)
+        self.by_command[command].remove(vote)
+        if len(self.by_command[command]) == 0:
+            del self.by_command[command]
+        if vote.topic != 0:
+            self.by_topic[vote.topic].remove(vote)
+            if len(self.by_topic[vote.topic]) == 0:
+                del self.by_topic[vote.topic]
+
+    def of_command(self, kind: i64, body: bytes) -> list[Vote]:
+        """Return the votes for a command, as a list of the caller's own."""
+        return list(self.by_command.get(command_bytes(kind, body), []))
+
+    def drop_topic(self, topic: i64) -> None:
+        """Delete the votes to lift a restriction."""
+        while topic in self.by_topic:
+            self.drop(self.by_topic[topic][0])
+
+    def drop_key(self, key: i64) -> i64:
+        """Delete the votes of a key; return how many there were."""
+        count: i64 = 0
+        for slot in range(records.VOTES_PER_KEY):
+            vote = self.by_number.get(key * records.VOTES_PER_KEY + slot)
+            if vote is not None:
+                self.drop(vote)
+                count += 1
+        return count
+
+
+class Protection(Record):
+    """How many operators must agree. The record is on no page until the exchange is protected."""
+
+    def __init__(self, pages: Pages) -> None:
+        """Start unprotected."""
+        self.quorum: i64 = 0
+        # 1 once the keys that operators had granted for accounts are revoked.
+        self.complete: i64 = 0
+        self.votes: Votes = Votes(pages)
+        self.table: PageTable = PageTable(pages, records.PROTECTION)
+        self.page: Page | None = None
+
+    def encode(self, out: BytesWriter) -> None:
+        """Append the record's bytes."""
+        write_pair(out, self.quorum, self.complete)

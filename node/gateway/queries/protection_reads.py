@@ -1,0 +1,21 @@
+"""Whether the exchange is protected, and which votes of operators wait."""
+
+from quorumbook.node.domain import records
+from quorumbook.node.engine.queries import record_bytes
+from quorumbook.node.engine.state.state import State
+from quorumbook.node.gateway.interfaces import QueryResult
+from quorumbook.node.protocol import messages
+
+
+def find_of_protection(state: State, subject: int, cursor: int, most_bytes: int) -> QueryResult:
+    """Return the record of protection, or the waiting votes with numbers above `cursor`."""
+    if subject == messages.PROTECTION:
+        return QueryResult(records.PROTECTION_SIZE, 1, record_bytes(state.protection), 0)
+    waiting = [
+        vote
+        for number, vote in sorted(state.protection.votes.by_number.items())
+        if number > cursor and vote.expiry_ns > state.stamp_ns
+    ]
+    page = waiting[: max(1, most_bytes // records.VOTE_SIZE)]
+    last = page[-1].number if len(page) < len(waiting) else 0
+    return QueryResult(records.VOTE_SIZE, len(page), b"".join(map(record_bytes, page)), last)
