@@ -48,6 +48,29 @@ class DelimitedText:
         """Return the separator of thousands in such a file, "" if it is unknown."""
         return _THOUSANDS.get(self._heading.delimiter, "")
 
+    @property
+    def heading(self) -> tuple[int, list[str]]:
+        """Return the line that names the columns, and all names in it."""
+        return self._heading.line, self._heading.names
+
+    def whole_rows(self) -> Iterator[tuple[int, list[str]]]:
+        """Yield the first line and all fields of each row that is not empty or another heading.
+
+        Raises DelimitedTextError for a row that does not fit under the names.
+        """
+        reader = csv.reader(
+            self._lines, delimiter=self._heading.delimiter, skipinitialspace=True, strict=True
+        )
+        line = self._heading.line + 1
+        try:
+            for fields in reader:
+                row = [field.strip() for field in self._completed(fields, least=1)]
+                if row and [*map(_name, row)] != self._heading.names:
+                    yield line, row
+                line = self._heading.line + reader.line_num + 1
+        except csv.Error as error:
+            raise DelimitedTextError(line, str(error)) from error
+
     def rows(self) -> Iterator[tuple[int, list[str]]]:
         """Yield the line and the fields of each row that is not empty, without blanks around them.
 
@@ -64,11 +87,11 @@ class DelimitedText:
         except csv.Error as error:
             raise DelimitedTextError(self._heading.line + reader.line_num, str(error)) from error
 
-    def _completed(self, fields: list[str]) -> list[str]:
+    def _completed(self, fields: list[str], least: int = 2) -> list[str]:
         """Return a row with a field for each name, none if it is empty; csv.Error if it is none."""
         width = len(self._heading.names)
         filled = [field for field in fields if field.strip()]
-        if len(filled) == 1:
+        if 0 < len(filled) < least:
             raise csv.Error(
                 f"{filled[0]!r} is alone in its row: remove what is no part of the table"
             )
@@ -77,7 +100,7 @@ class DelimitedText:
                 f"{len(fields)} values stand under {width} names; a value that contains "
                 f"{self._heading.delimiter!r} needs quotes"
             )
-        return fields + [""] * (width - len(fields)) if filled else []
+        return (fields + [""] * width)[:width] if filled else []
 
 
 def _heading(text: str, columns: Sequence[str]) -> _Heading:
@@ -100,5 +123,9 @@ def _heading(text: str, columns: Sequence[str]) -> _Heading:
 
 def _names(line: str, delimiter: str) -> list[str]:
     """Return the fields of a line in lower case, with underscores for blanks and hyphens."""
-    fields = next(csv.reader([line], delimiter=delimiter), [])
-    return ["_".join(re.split(r"[\s_-]+", field.strip().casefold())) for field in fields]
+    fields = next(csv.reader([line], delimiter=delimiter, skipinitialspace=True), [])
+    return [*map(_name, fields)]
+
+
+def _name(field: str) -> str:
+    return "_".join(re.split(r"(?:[\s_]|-(?!\d))+", field.strip().casefold()))

@@ -1,0 +1,125 @@
+"""Reads the values of single cells. Each function raises ValueError with the reason."""
+
+import re
+from decimal import Decimal
+from typing import Final
+
+from quorumbook.cluster.parsing.written_numbers import written_number
+from quorumbook.cluster.parsing.written_times import written_duration
+from quorumbook.node.domain.records import MOST_ATTESTATIONS
+from quorumbook.node.domain.units import (
+    BPS_SCALE,
+    MAX_SUPPLY,
+    MICRO_USDC_PER_USDC,
+    NANOSECONDS_PER_SECOND,
+    PRICE_SCALE,
+)
+
+_YES: Final = {"yes", "y", "true", "t", "1", "x", "\u2713", "ja", "wahr", "oui", "vrai", "s\u00ed"}
+_NO: Final = {"no", "n", "false", "f", "0", "nein", "falsch", "non", "faux", "falso"}
+_TIES: Final = {"yes": PRICE_SCALE, "no": 0, "half": PRICE_SCALE // 2}
+_DOLLARS: Final = re.compile(r"^(?:us\$|usdc?|\$)\s*|\s*(?:usdc?|\$)$", re.IGNORECASE)
+_HUNDREDTHS: Final = re.compile(r"\s*(?:%|\u00a2|c|cents?)$", re.IGNORECASE)
+_BPS: Final = re.compile(r"\s*bps?$", re.IGNORECASE)
+_CHALLENGE_DAYS_MAX: Final = 30
+_FRACTION_MAX: Final = Decimal("0.1")
+"""A fee of 0.5 is more likely half a percent than half of the trade."""
+_NOISE: Final = Decimal("1e-9")
+"""Spreadsheets write results of formulas like 0.30000000000000004."""
+
+
+def read_flag(text: str) -> bool:
+    """Return yes or no."""
+    if text.casefold() not in _YES | _NO:
+        raise ValueError(f"{text!r} is neither yes nor no")
+    return text.casefold() in _YES
+
+
+def read_tie(text: str) -> int:
+    """Return what YES pays in a tie."""
+    if text.casefold() not in _TIES:
+        raise ValueError(f"{text!r} is not yes, no or half")
+    return _TIES[text.casefold()]
+
+
+def read_number(text: str, thousands: str) -> Decimal:
+    """Return a number, which may have a dollar sign."""
+    return written_number(_DOLLARS.sub("", text), thousands)
+
+
+def read_money(text: str, thousands: str) -> int:
+    """Return an amount in micro-USDC."""
+    micro = _whole(read_number(text, thousands) * MICRO_USDC_PER_USDC, text, "0.000001")
+    if not 0 <= micro <= MAX_SUPPLY:
+        raise ValueError(f"{text!r} is not in 0..{MAX_SUPPLY // MICRO_USDC_PER_USDC:,} USDC")
+    return micro
+
+
+def read_price(text: str) -> int:
+    """Return a starting price. A spreadsheet's 1/3 is rounded."""
+    units = round(_fraction(text) * PRICE_SCALE)
+    if not 0 < units < PRICE_SCALE:
+        raise ValueError(f"{text!r} is not between 0 and 1; prices are like 0.4 or 40%")
+    return units
+
+
+def read_tick(text: str) -> int:
+    """Return a tick. As at the command line, a whole number counts units of 0.0001."""
+    number = _fraction(text)
+    units = _whole(number if number >= 1 else number * PRICE_SCALE, text, "0.0001")
+    if units <= 0 or PRICE_SCALE // 2 % units:
+        raise ValueError(f"{text!r} does not divide 0.5; ticks are like 0.01 or 0.001")
+    return units
+
+
+def read_fees(text: str) -> tuple[int, int]:
+    """Return the taker's fee, and after a slash the maker's, in basis points."""
+    taker, _, maker = text.partition("/")
+    return _fee(taker.strip()), _fee(maker.strip()) if maker else 0
+
+
+def read_span(text: str) -> int:
+    """Return a duration of whole seconds."""
+    span_ns = written_duration(text)
+    if span_ns % NANOSECONDS_PER_SECOND:
+        raise ValueError(f"{text!r} is not a whole number of seconds")
+    return span_ns
+
+
+def read_challenge(text: str) -> int:
+    """Return a challenge window."""
+    span_ns = read_span(text)
+    if span_ns > _CHALLENGE_DAYS_MAX * 86_400 * NANOSECONDS_PER_SECOND:
+        raise ValueError(f"{text!r} is longer than {_CHALLENGE_DAYS_MAX} days")
+    return span_ns
+
+
+def read_quorum(text: str) -> int:
+    """Return a number of resolvers."""
+    count = _whole(written_number(text, ""), text, "1")
+    if not 1 <= count <= MOST_ATTESTATIONS:
+        raise ValueError(f"{text!r} is not in 1..{MOST_ATTESTATIONS}")
+    return count
+
+
+def _fee(text: str) -> int:
+    number = _fraction(_BPS.sub("", text))
+    if _HUNDREDTHS.search(text) or (number <= _FRACTION_MAX and not _BPS.search(text)):
+        number *= BPS_SCALE
+    elif number != int(number):
+        raise ValueError(f"{text!r} can be read in two ways; write it like 0.5% or 50 bps")
+    bps = _whole(number, text, "0.01%")
+    if not 0 <= bps <= BPS_SCALE:
+        raise ValueError(f"{text!r} is not in 0..100%")
+    return bps
+
+
+def _fraction(text: str) -> Decimal:
+    digits = _HUNDREDTHS.sub("", text)
+    return read_number(digits, "") / (1 if digits == text else 100)
+
+
+def _whole(number: Decimal, text: str, step: str) -> int:
+    if abs(number - round(number)) > _NOISE:
+        raise ValueError(f"{text!r} is not a multiple of {step}")
+    return round(number)

@@ -1,0 +1,178 @@
+"""The columns of rows and series, which mean the same in CSV and TOML."""
+
+import re
+import tomllib
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from datetime import UTC, date, tzinfo
+from decimal import Decimal
+from pathlib import Path
+from typing import Final, NamedTuple, TypeVar
+from unicodedata import normalize
+
+from quorumbook.cluster.markets import cells
+from quorumbook.cluster.markets.model import Place, Terms, Texts
+from quorumbook.cluster.markets.source import check_source, parse_source
+from quorumbook.cluster.parsing.titles import check_title, name_key
+from quorumbook.cluster.parsing.written_times import (
+    in_zone,
+    nanoseconds_of,
+    written_time,
+    written_zone,
+)
+
+_T = TypeVar("_T")
+SHARED: Final = (
+    *("category", "description", "rules", "source", "picture", "tick", "fees", "challenge"),
+    *("quorum", "price", "liquidity", "above", "ties", "timezone"),
+)
+TIMES: Final = ("opens", "closes", "starts")
+OF_ROWS: Final = ("event", "market", "exclusive", *TIMES, *SHARED)
+OF_SERIES: Final = ("name", "title", "period", "rule", "lead", "ahead", "first", "last", *SHARED)
+ADDRESSES: Final = ("https://", "http://")
+_LINE_MAX: Final = 500
+_TEXT_MAX: Final = 20_000
+_SHEET_ERROR: Final = re.compile(r"#(?:N/A|REF!|VALUE!|NAME\?|DIV/0!|NUM!|ERROR!|#{3,})")
+_NOTHING: Final = {"-", "\u2013", "\u2014", "n/a", "na", "null", "nan", "never"}
+_TEXTS: Final = {"event", "market", "name", "title", "category"}
+"""Here, NA may be North America."""
+
+
+class Customs(NamedTuple):
+    """How one file writes its values."""
+
+    folder: Path
+    notes: list[str]
+    """Collects what was assumed about the file."""
+    thousands: str = ""
+    day_first: bool | None = None
+    zones: Mapping[str, tzinfo] = {}
+    """By column, from headings such as `closes (ET)`."""
+
+
+@dataclass(frozen=True, slots=True)
+class Row:
+    """The cells of a market or a series. Its methods raise MarketsFileError."""
+
+    values: Mapping[str, object]
+    place: Place
+    customs: Customs
+
+    def text(self, column: str, most: int = _TEXT_MAX) -> str:
+        """Return a cell as text, "" if it is empty."""
+        value = self.values.get(column, "")
+        if isinstance(value, dict | list):
+            raise self.place.error(column, "this takes one value, not a table or a list")
+        text = value.isoformat() if isinstance(value, date) else str(value).strip()
+        if _SHEET_ERROR.fullmatch(text):
+            raise self.place.error(column, f"{text} is an error of the spreadsheet")
+        if "\0" in text:
+            raise self.place.error(column, "the text has a character with the number 0")
+        if len(text) > most:
+            raise self.place.error(column, f"it has {len(text):,} characters; it may have {most:,}")
+        return "" if column not in _TEXTS and text.casefold() in _NOTHING else text
+
+    def read(self, column: str, reader: Callable[[str], _T], default: _T) -> _T:
+        """Return what `reader` finds in a cell, or `default` if it is empty."""
+        text = self.text(column)
+        try:
+            return reader(text) if text else default
+        except ValueError as error:
+            raise self.place.error(column, str(error)) from error
+
+    def title(self, column: str) -> str:
+        """Return a title, which must be there, as one line."""
+        title = " ".join(normalize("NFC", self.text(column)).split())
+        if not name_key(title):
+            raise self.place.error(column, "it is empty")
+        self.read(column, lambda _: check_title(title), None)
+        return title
+
+    def zone(self) -> tzinfo | None:
+        """Return the time zone, if the row or the file names one."""
+        return self.read("timezone", written_zone, None)
+
+    def time(self, column: str) -> int:
+        """Return a time in ns, 0 for none."""
+
+        def read(text: str) -> int:
+            moment = written_time(text, day_first=self.customs.day_first)
+            zone = self.zone() or self.customs.zones.get(column)
+            if moment.tzinfo is None and zone is None:
+                self.customs.notes.append(
+                    "times without a zone are read as UTC; `timezone` in the file names another"
+                )
+            return nanoseconds_of(in_zone(moment, zone or UTC))
+
+        return self.read(column, read, 0)
+
+    def thresholds(self) -> tuple[Decimal, ...]:
+        """Return the numbers of `above`."""
+        given = self.values.get("above")
+        if not isinstance(given, list):
+            given = [given] if self.text("above") else []
+        try:
+            numbers = [self._number(one).normalize() for one in given]
+        except ValueError as error:
+            raise self.place.error("above", str(error)) from error
+        return tuple(dict.fromkeys(Decimal(f"{one:f}") for one in numbers))
+
+    def terms(self) -> Terms:
+        """Return how the market trades and resolves."""
+        usual, thousands = Terms(), self.customs.thousands
+        return Terms(
+            self.read("tick", cells.read_tick, usual.tick),
+            *self.read("fees", cells.read_fees, (0, 0)),
+            challenge_ns=self.read("challenge", cells.read_challenge, usual.challenge_ns),
+            quorum=self.read("quorum", cells.read_quorum, usual.quorum),
+            price=self.read("price", cells.read_price, None),
+            liquidity=self.read("liquidity", lambda text: cells.read_money(text, thousands), 0),
+        )
+
+    def source(self, *, needs_start: bool = False) -> Mapping[str, object] | None:
+        """Return the source that resolvers read; None if `source` is only a text for people."""
+        table = self._source_table()
+        if table is None:
+            return None
+        table = {key: value for key, value in table.items() if key not in {"name", "link"}}
+        try:
+            check_source(table, needs_start=needs_start)
+        except ValueError as error:
+            raise self.place.error("source", str(error)) from error
+        return table
+
+    def texts(self) -> Texts:
+        """Return what the catalogue shows."""
+        if (source := self.source()) is None:
+            name = self.text("source", _LINE_MAX)
+            link = name if name.startswith(ADDRESSES) and " " not in name else ""
+        else:
+            table, parsed = self._source_table() or {}, parse_source(source)
+            name, link = str(table.get("name", parsed.label)), str(table.get("link", parsed.link))
+            if link and not link.startswith(ADDRESSES):
+                raise self.place.error("source", "its link begins with https:// or http://")
+        picture = self.text("picture")
+        if picture and not picture.startswith(ADDRESSES):
+            path = Path(picture.removeprefix("file://").replace("\\", "/")).expanduser()
+            picture = str(self.customs.folder / path)
+        category = self.text("category", _LINE_MAX)
+        return Texts(category, self.text("description"), self.text("rules"), name, link, picture)
+
+    def _source_table(self) -> Mapping[str, object] | None:
+        value = self.values.get("source")
+        if isinstance(value, dict):
+            return value
+        return self.read("source", _inline_table, None)
+
+    def _number(self, value: object) -> Decimal:
+        if isinstance(value, Decimal) and value.is_finite():
+            return value
+        return cells.read_number(str(value), self.customs.thousands)
+
+
+def _inline_table(text: str) -> Mapping[str, object] | None:
+    """Return the table in a cell such as `{ chainlink = "0x..." }`; None for other text."""
+    if not text.startswith("{"):
+        return None
+    table: Mapping[str, object] = tomllib.loads(f"source = {text}", parse_float=Decimal)["source"]
+    return table

@@ -1,0 +1,80 @@
+"""Finds the numbers of a file's markets in a running cluster."""
+
+from typing import Final, NamedTuple
+
+from quorumbook.client.queries import Queries
+from quorumbook.client.record_types.records import MarketRecord
+from quorumbook.cluster.markets.file import MarketsFile
+from quorumbook.cluster.markets.model import EventPlan, MarketPlan
+from quorumbook.cluster.parsing.titles import name_key
+from quorumbook.node.domain.terms import MarketState
+
+_SETTLED: Final = (MarketState.RESOLVED, MarketState.VOIDED)
+_SINGLY_MAX: Final = 100
+"""More new markets than this are read as one list."""
+
+
+class Listed(NamedTuple):
+    """A market of the file that exists."""
+
+    number: int
+    event_number: int
+    plan: MarketPlan
+    event: EventPlan
+
+
+class Directory:
+    """The markets of a file, rows and series, that were not settled when they were read."""
+
+    def __init__(self, file: MarketsFile) -> None:
+        """Start empty; `refresh` reads."""
+        self.listed: Final[dict[int, Listed]] = {}
+        self._rows = {
+            (name_key(event.name), name_key(market.name)): (market, event)
+            for event in file.events
+            for market in event.markets
+        }
+        self._series = {one.name: one for one in file.series}
+        self._newest: MarketRecord | None = None
+
+    async def refresh(self, queries: Queries) -> None:
+        """Add the markets that were created since the last call. Raises ClientError."""
+        if self._newest is None or not _is_same(
+            self._newest, await queries.market(self._newest.number)
+        ):
+            await self._read_all(queries)  # After a restore, numbers go to other markets.
+            return
+        for _ in range(_SINGLY_MAX):
+            market = await queries.market(self._newest.number + 1)
+            event = market and await queries.event(market.event)
+            if market is None or event is None:
+                return
+            self._add(market, event.name)
+            self._newest = market
+        await self._read_all(queries)
+
+    def forget(self, number: int) -> None:
+        """Drop a market that is settled."""
+        self.listed.pop(number, None)
+
+    async def _read_all(self, queries: Queries) -> None:
+        markets = await queries.markets()
+        names = {one.number: one.name for one in await queries.events()}
+        self.listed.clear()
+        for market in markets:
+            self._add(market, names.get(market.event, ""))
+        self._newest = max(markets, key=lambda one: one.number, default=None)
+
+    def _add(self, market: MarketRecord, event_name: str) -> None:
+        if market.state in _SETTLED:
+            return
+        found = self._rows.get((name_key(event_name), name_key(market.name)))
+        series = self._series.get(event_name.partition(" ")[0])
+        if found is None and series and (event := series.event_named(event_name, market.name)):
+            found = next(one for one in event.markets if one.name == market.name), event
+        if found is not None:
+            self.listed[market.number] = Listed(market.number, market.event, *found)
+
+
+def _is_same(known: MarketRecord, found: MarketRecord | None) -> bool:
+    return found is not None and (found.event, found.name) == (known.event, known.name)

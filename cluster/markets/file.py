@@ -1,0 +1,202 @@
+"""Reads a markets file: CSV with a row for each market, or TOML with rows and series."""
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import astuple, dataclass, field, replace
+from datetime import UTC
+from pathlib import Path
+from typing import Final
+
+from quorumbook.cluster.markets import cells
+from quorumbook.cluster.markets.columns import Row
+from quorumbook.cluster.markets.model import (
+    HOUR_NS,
+    EventPlan,
+    MarketPlan,
+    MarketsFileError,
+    Rule,
+    Texts,
+)
+from quorumbook.cluster.markets.series import Series
+from quorumbook.cluster.markets.tables import read_tables
+from quorumbook.cluster.parsing.titles import check_title, log_name, name_key
+from quorumbook.cluster.parsing.typed_names import plain_name
+from quorumbook.node.domain.identifiers import NAME_SIZE
+from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
+
+_SERIES_NAME: Final = re.compile(r"[a-z0-9][a-z0-9-]{0,23}")
+_UNKNOWN_PLACEHOLDER: Final = re.compile(r"\{(?!(?:start|end|above)[:}])\w+(?::[^{}]*)?\}")
+_PERIODS_AHEAD_MAX: Final = 1_000
+_PERIOD_DAYS_MAX: Final = 366
+_ERRORS_MAX: Final = 10
+_SAMPLE_NS: Final = 1_790_121_600 * NANOSECONDS_PER_SECOND
+"""A Wednesday in September, so a title has the longest names of a day and a month."""
+
+
+@dataclass(frozen=True, slots=True)
+class MarketsFile:
+    """All that a file says."""
+
+    path: Path
+    """Absolute."""
+    events: tuple[EventPlan, ...] = ()
+    series: tuple[Series, ...] = ()
+    resolvers: Mapping[str, object] = field(default_factory=dict)
+    maker: Mapping[str, object] = field(default_factory=dict)
+    notes: tuple[str, ...] = ()
+    """What was assumed about the file, or not used."""
+
+
+def read_markets_file(path: Path) -> MarketsFile:
+    """Return the content of a file. Raises MarketsFileError, which names the first bad rows."""
+    tables = read_tables(path)
+    if not tables.rows and not tables.series:
+        raise MarketsFileError(f"{path} has no markets")
+    errors: list[str] = []
+    grouped: dict[str, list[tuple[Row, MarketPlan]]] = {}
+    for row in tables.rows:
+        try:
+            grouped.setdefault(name_key(row.title("event")), []).append((row, _market(row)))
+        except MarketsFileError as error:
+            errors.append(str(error))
+    if errors:
+        distinct = list(dict.fromkeys(errors))
+        more = len(distinct) - _ERRORS_MAX
+        raise MarketsFileError(
+            "; ".join(distinct[:_ERRORS_MAX]) + (f"; and {more} more rows" if more > 0 else "")
+        )
+    events = tuple(_event(rows) for rows in grouped.values())
+    series: dict[str, Series] = {}
+    for row in tables.series:
+        one = _series(row)
+        if series.setdefault(one.name, one) is not one:
+            raise row.place.error("name", f"line {series[one.name].place.line} has this name too")
+    notes = tuple(dict.fromkeys(tables.notes))
+    return MarketsFile(
+        path.absolute(), events, tuple(series.values()), tables.resolvers, tables.maker, notes
+    )
+
+
+def _market(row: Row) -> MarketPlan:
+    title = row.title("market")
+    opens, closes, starts = row.time("opens"), row.time("closes"), row.time("starts")
+    if closes and closes <= opens:
+        raise row.place.error("closes", "it is not after `opens`")
+    if closes and starts > closes:
+        raise row.place.error("starts", "it is after `closes`")
+    above, rule = row.thresholds(), None
+    source = row.source(needs_start=not above)
+    if len(above) > 1:
+        raise row.place.error("above", "a market has one threshold; write a row for each")
+    if above and source is None:
+        raise row.place.error("above", "it needs a `source` that resolvers can read")
+    if source is not None:
+        if not closes:
+            raise row.place.error("closes", "resolvers read the source at this time; give one")
+        if not above and not (starts or opens):
+            raise row.place.error("above", "give a threshold, or `starts` to compare two times")
+        tie = row.read("ties", cells.read_tie, 0 if above else cells.read_tie("yes"))
+        rule = Rule(source, above[0] if above else None, tie, starts or opens, closes)
+    name = log_name(plain_name(title))
+    return MarketPlan(name, title, row.terms(), opens, closes, starts, row.texts(), rule, row.place)
+
+
+def _event(rows: Sequence[tuple[Row, MarketPlan]]) -> EventPlan:
+    first = rows[0][0]
+    exclusive: bool | None = None
+    seen: dict[str, Row] = {}
+    for row, market in rows:
+        if (other := seen.setdefault(name_key(market.title), row)) is not row:
+            raise row.place.error("market", f"line {other.place.line} has this market too")
+        own = row.read("exclusive", cells.read_flag, exclusive)
+        if exclusive is not None and own != exclusive:
+            raise row.place.error("exclusive", "an earlier row of this event says otherwise")
+        exclusive = own
+    if exclusive and len(rows) == 1:
+        raise first.place.error(
+            "exclusive", "the only market of an exclusive event could only resolve to YES"
+        )
+    # What the first row says is about the whole event, unless another row says something else.
+    columns = zip(*(astuple(market.texts) for _, market in rows), strict=True)
+    shared = Texts(*(texts[0] if set(texts) <= {texts[0], ""} else "" for texts in columns))
+    category = next((one.texts.category for _, one in rows if one.texts.category), "")
+    markets = tuple(replace(market, texts=_completed(market.texts, shared)) for _, market in rows)
+    title = first.title("event")
+    texts = replace(shared, category=category)
+    return EventPlan(log_name(plain_name(title)), title, bool(exclusive), markets, texts)
+
+
+def _completed(own: Texts, shared: Texts) -> Texts:
+    pairs = zip(astuple(own), astuple(shared), strict=True)
+    return Texts(*(text or usual for text, usual in pairs))
+
+
+def _series(row: Row) -> Series:
+    name, period_ns = row.title("name"), row.read("period", cells.read_span, 0)
+    if not _SERIES_NAME.fullmatch(name):
+        raise row.place.error("name", "write up to 24 small letters, digits and hyphens")
+    if not 0 < period_ns <= _PERIOD_DAYS_MAX * 24 * HOUR_NS:
+        raise row.place.error("period", "give one from 1s to 366d, such as 5m or 1h")
+    usual_ahead = max(3 * period_ns, min(HOUR_NS // 4, 30 * period_ns))
+    series = Series(
+        name,
+        row.title("title"),
+        period_ns,
+        up_or_down=row.read("rule", _is_up_or_down, default=False),
+        above=row.thresholds(),
+        tie_price=row.read("ties", cells.read_tie, None),
+        source=row.source(needs_start=not row.thresholds()),
+        terms=row.terms(),
+        texts=row.texts(),
+        lead_ns=row.read("lead", cells.read_span, 0),
+        ahead_ns=row.read("ahead", cells.read_span, usual_ahead),
+        first_ns=row.time("first"),
+        last_ns=row.time("last"),
+        zone=row.zone() or UTC,
+        place=row.place,
+    )
+    _check_series(series)
+    _check_texts(series)
+    return series
+
+
+def _is_up_or_down(text: str) -> bool:
+    words = re.findall(r"[a-z]+", text.casefold())
+    if words not in (["up", "or", "down"], ["up", "down"], ["above"]):
+        raise ValueError(f'{text!r} is not "up or down"; for a threshold, give `above`')
+    return words != ["above"]
+
+
+def _check_series(series: Series) -> None:
+    error = series.place.error
+    if series.up_or_down and series.above:
+        raise error("above", '"up or down" compares with the start of the period; remove one')
+    if series.source is not None and not series.up_or_down and not series.above:
+        raise error("rule", 'resolvers need rule = "up or down", or a threshold in `above`')
+    if series.first_ns % NANOSECONDS_PER_SECOND:
+        raise error("first", "it is not a whole second")
+    if series.last_ns and series.last_ns < series.first_ns:
+        raise error("last", "it is before `first`")
+    if not series.ahead_ns:
+        raise error("ahead", "markets must be created before they open")
+    if series.ahead_ns + series.lead_ns > _PERIODS_AHEAD_MAX * series.period_ns:
+        column = "ahead" if series.ahead_ns > series.lead_ns else "lead"
+        raise error(column, f"it is more than {_PERIODS_AHEAD_MAX:,} periods")
+
+
+def _check_texts(series: Series) -> None:
+    error, texts = series.place.error, series.texts
+    templates = {"title": series.title, "description": texts.description, "rules": texts.rules}
+    for column, text in templates.items():
+        if found := _UNKNOWN_PLACEHOLDER.search(text):
+            raise error(column, f"{found[0]} is not {{start}}, {{end}} or {{above}}")
+        if "{above" in text and not series.above:
+            raise error(column, "it has {above}, but the series has no `above`")
+    try:
+        sample = series.event(_SAMPLE_NS)
+        for title in (sample.title, *(one.title for one in sample.markets)):
+            check_title(title)
+    except ValueError as reason:
+        raise error("title", str(reason)) from reason
+    if any(len(market.name) > NAME_SIZE for market in sample.markets):
+        raise error("name", "it is too long for these thresholds; shorten it")

@@ -1,0 +1,121 @@
+"""What a markets file says. Times are in ns, prices in units of 0.0001, money in micro-USDC."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from decimal import Decimal
+from typing import Final
+
+from blake3 import blake3
+
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
+
+HOUR_NS: Final = 3_600 * NANOSECONDS_PER_SECOND
+
+
+class MarketsFileError(DeploymentError):
+    """A markets file cannot be used; the message names the line and the column."""
+
+
+@dataclass(frozen=True, slots=True)
+class Place:
+    """Where a row or a series stands in its file."""
+
+    file: str = ""
+    line: int = 0
+    lines: Mapping[str, int] = field(default_factory=dict)
+    """In TOML, each column has a line of its own."""
+
+    def of(self, column: str) -> str:
+        """Return the place of a cell as messages name it."""
+        return f"{self.file}, line {self.lines.get(column, self.line)}, column {column}"
+
+    def error(self, column: str, reason: str) -> MarketsFileError:
+        """Return the error for a cell."""
+        return MarketsFileError(f"{self.of(column)}: {reason}")
+
+
+@dataclass(frozen=True, slots=True)
+class Texts:
+    """What the catalogue shows besides the title."""
+
+    category: str = ""
+    description: str = ""
+    rules: str = ""
+    source: str = ""
+    source_url: str = ""
+    picture: str = ""
+    """An absolute path, or an address."""
+
+
+@dataclass(frozen=True, slots=True)
+class Terms:
+    """How a market trades and resolves."""
+
+    tick: int = 100
+    taker_fee_bps: int = 0
+    maker_fee_bps: int = 0
+    challenge_ns: int = HOUR_NS
+    quorum: int = 0
+    """How many resolvers must agree; 0 for the exchange's limit."""
+    price: int | None = None
+    """Where the market maker starts."""
+    liquidity: int = 0
+    """The most that the market maker may lose; with 0 it stays away."""
+
+
+@dataclass(frozen=True, slots=True)
+class Rule:
+    """YES wins if the source's value at `end_ns` is above the threshold, and NO if it is below."""
+
+    source: Mapping[str, object]
+    above: Decimal | None
+    """The threshold. With None, it is the source's value at `start_ns`."""
+    tie_price: int
+    """What YES pays if the value equals the threshold."""
+    start_ns: int
+    end_ns: int
+
+
+@dataclass(frozen=True, slots=True)
+class Period:
+    """One period of a series."""
+
+    series: str
+    start_ns: int
+    end_ns: int
+
+
+@dataclass(frozen=True, slots=True)
+class MarketPlan:
+    """A market as it should be. A time of 0 is none."""
+
+    name: str
+    """Its name in the log, by which it is found within its event."""
+    title: str
+    terms: Terms = Terms()
+    opens_ns: int = 0
+    closes_ns: int = 0
+    starts_ns: int = 0
+    texts: Texts = Texts()
+    rule: Rule | None = None
+    """None if no resolver reads a source for it."""
+    place: Place = field(default_factory=Place, compare=False)
+
+
+@dataclass(frozen=True, slots=True)
+class EventPlan:
+    """An event as it should be."""
+
+    name: str
+    """Its name in the log, by which it is found."""
+    title: str
+    exclusive: bool
+    markets: tuple[MarketPlan, ...]
+    texts: Texts = Texts()
+    period: Period | None = None
+
+
+def evidence_hash(text: str) -> bytes:
+    """Return what stands in the log for the evidence of a result."""
+    return blake3(text.encode()).digest()

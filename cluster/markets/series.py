@@ -1,0 +1,166 @@
+"""A series: a template that gives an event for each period.
+
+The names in the log say all that resolving needs: `btc 2027-01-01T14:00:00Z/1h >100000`. So
+markets that exist still resolve as they were sold after the template's period or threshold changed.
+"""
+
+import re
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field, replace
+from datetime import UTC, datetime, timedelta, tzinfo
+from decimal import Decimal
+from typing import Final
+
+from quorumbook.cluster.markets.model import (
+    HOUR_NS,
+    EventPlan,
+    MarketPlan,
+    Period,
+    Place,
+    Rule,
+    Terms,
+    Texts,
+)
+from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.parsing.written_times import (
+    duration_text,
+    moment_of,
+    nanoseconds_of,
+    written_duration,
+)
+from quorumbook.node.domain.units import PRICE_SCALE
+
+_DAY_NS: Final = 24 * HOUR_NS
+_MONDAY: Final = datetime(1970, 1, 5, tzinfo=UTC)
+_EVENT_NAME: Final = re.compile(r"(\S+) (\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ)/([1-9]\d{0,8}[smhd])")
+_MARKET_END: Final = re.compile(r" up| >(0|-?(?:0(?=\.)|[1-9]\d*)(?:\.\d+)?)|")
+_PLACEHOLDER: Final = re.compile(r"\{(start|end|above)(?::([^{}]*))?\}")
+_TIES: Final = {0: "NO wins", PRICE_SCALE: "YES wins", PRICE_SCALE // 2: "both sides pay 0.50"}
+
+
+@dataclass(frozen=True, slots=True)
+class Series:
+    """A template. Its texts may contain {start}, {end} and {above}."""
+
+    name: str
+    title: str
+    period_ns: int
+    up_or_down: bool = False
+    above: tuple[Decimal, ...] = ()
+    """The thresholds; each has its market."""
+    tie_price: int | None = None
+    source: Mapping[str, object] | None = None
+    terms: Terms = field(default_factory=Terms)
+    texts: Texts = field(default_factory=Texts)
+    lead_ns: int = 0
+    """How long before its period a market opens."""
+    ahead_ns: int = 0
+    """How long before it opens a market is created."""
+    first_ns: int = 0
+    """When the first period starts."""
+    last_ns: int = 0
+    """No period starts later."""
+    zone: tzinfo = UTC
+    place: Place = field(default_factory=Place, compare=False)
+
+    def starts(self, from_ns: int, until_ns: int) -> Iterator[int]:
+        """Yield the starts of the periods that end after `from_ns` and start by `until_ns`."""
+        origin = self.first_ns or nanoseconds_of(
+            _MONDAY.replace(tzinfo=UTC if self.period_ns % _DAY_NS else self.zone)
+        )
+        count = max(0, (from_ns - origin) // self.period_ns - 1)
+        while (start := self._later(origin, count * self.period_ns)) <= until_ns:
+            if self.last_ns and start > self.last_ns:
+                return
+            if self._later(start, self.period_ns) > from_ns:
+                yield start
+            count += 1
+
+    def event(self, start_ns: int) -> EventPlan:
+        """Return the event of the period that starts then."""
+        name = f"{self.name} {at_text(start_ns)}/{duration_text(self.period_ns)}"
+        period = Period(self.name, start_ns, self._later(start_ns, self.period_ns))
+        markets = tuple(self._market(name, period, one) for one in self.above or [None])
+        if len(markets) == 1:
+            return EventPlan(name, markets[0].title, False, markets, markets[0].texts, period)  # noqa: FBT003
+        texts = replace(self.texts, **self._filled(period, None, ("description", "rules")))
+        return EventPlan(name, self._fill(self.title, period, None), False, markets, texts, period)  # noqa: FBT003
+
+    def event_named(self, name: str, market: str | None = None) -> EventPlan | None:
+        """Return the event with a name in the log, if it is of this series.
+
+        With the name of one of its markets, the event has that market, also if the template no
+        longer has.
+        """
+        found = _EVENT_NAME.fullmatch(name)
+        if found is None or found[1] != self.name:
+            return None
+        try:
+            start_ns = nanoseconds_of(datetime.fromisoformat(found[2]))
+        except ValueError:
+            return None
+        then = replace(self, period_ns=written_duration(found[3]))
+        event = then.event(start_ns)
+        if market is None or any(one.name == market for one in event.markets):
+            return event
+        end = _MARKET_END.fullmatch(market.removeprefix(name)) if market.startswith(name) else None
+        if end is None:
+            return None
+        above = (Decimal(end[1]),) if end[1] else ()
+        return replace(then, up_or_down=end[0] == " up", above=above).event(start_ns)
+
+    def _later(self, time_ns: int, span_ns: int) -> int:
+        """Add to a time. Periods of whole days keep their hour when the clocks change."""
+        if self.period_ns % _DAY_NS:
+            return time_ns + span_ns
+        return nanoseconds_of(moment_of(time_ns, self.zone) + timedelta(span_ns // _DAY_NS))
+
+    def _market(self, event: str, period: Period, above: Decimal | None) -> MarketPlan:
+        compares = self.up_or_down or above is not None
+        tie = self.tie_price
+        if tie is None:
+            tie = PRICE_SCALE if self.up_or_down else 0
+        texts = replace(self.texts, **self._filled(period, above, ("description", "rules")))
+        if compares and not texts.rules:
+            texts = replace(texts, rules=self._usual_rules(period, above, tie))
+        title = self._fill(self.title, period, above)
+        if len(self.above) > 1 and "{above" not in self.title:
+            title = f"Above {above:,f}"
+        end = " up" if self.up_or_down else "" if above is None else f" >{above:f}"
+        rule = None
+        if self.source is not None and compares:
+            rule = Rule(self.source, above, tie, period.start_ns, period.end_ns)
+        return MarketPlan(
+            event + end,
+            title,
+            self.terms,
+            opens_ns=period.start_ns - self.lead_ns,
+            closes_ns=period.end_ns,
+            texts=texts,
+            rule=rule,
+            place=self.place,
+        )
+
+    def _usual_rules(self, period: Period, above: Decimal | None, tie: int) -> str:
+        mark = f"its value at {at_text(period.start_ns)}" if above is None else f"{above:,f}"
+        return (
+            f"YES wins if the value of {self.texts.source or 'the source'} at "
+            f"{at_text(period.end_ns)} is above {mark}, and NO wins if it is below. If they are "
+            f"equal, {_TIES[tie]}. If the source fails, the result is delayed."
+        )
+
+    def _filled(
+        self, period: Period, above: Decimal | None, names: tuple[str, ...]
+    ) -> dict[str, str]:
+        return {name: self._fill(getattr(self.texts, name), period, above) for name in names}
+
+    def _fill(self, text: str, period: Period, above: Decimal | None) -> str:
+        usual = "%Y-%m-%d %H:%M:%S %Z" if self.period_ns % (HOUR_NS // 60) else "%Y-%m-%d %H:%M %Z"
+
+        def value(found: re.Match[str]) -> str:
+            if found[1] == "above":
+                return "___" if above is None else format(above, found[2] or ",f")
+            time_ns = period.start_ns if found[1] == "start" else period.end_ns
+            return moment_of(time_ns, self.zone).strftime(found[2] or usual)
+
+        return _PLACEHOLDER.sub(value, text)

@@ -1,0 +1,191 @@
+"""Finds the rows of a markets file, in CSV or in TOML."""
+
+import re
+import tomllib
+from collections.abc import Collection, Mapping
+from datetime import tzinfo
+from decimal import Decimal
+from difflib import get_close_matches
+from pathlib import Path
+from typing import Final, NamedTuple
+
+from quorumbook.cluster.markets.columns import OF_ROWS, OF_SERIES, TIMES, Customs, Row
+from quorumbook.cluster.markets.model import MarketsFileError, Place
+from quorumbook.cluster.parsing.delimited_text import DelimitedText, DelimitedTextError
+from quorumbook.cluster.parsing.written_times import day_comes_first, written_zone
+from quorumbook.config.text_files import TextFileError, decode
+
+_WORKBOOKS: Final = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")
+_NOT_WESTERN: Final = re.compile(
+    r"[^\x00-\x7f]{4}|[a-z][\u00c0-\u00de\u0152\u0160\u0178\u017d]|[a-z][\u00a1-\u00b3\u00b5-\u00bf][a-z]"
+    r"|[\u00c2\u00c3][^\x00-\x7f]|\u00e2\u20ac|\x00"
+)
+"""What other code pages and damaged UTF-8 look like when they are read as Windows-1252."""
+_TOML_TABLE: Final = re.compile(r"^\s*\[\[\s*(?:markets|series)\s*\]\]", re.MULTILINE)
+_HEADER: Final = re.compile(r"\s*(\[\[?)\s*([\w-]+)(?:\.([\w-]+))?[\w.-]*\s*\]\]?\s*(?:#.*)?")
+_KEY: Final = re.compile(r"\s*\"?([\w-]+)\"?(?:\.[\w.-]+)?\s*=")
+_SECTIONS: Final = ("markets", "series", "defaults", "timezone", "resolvers", "maker")
+_REMARK: Final = re.compile(r"(.*?)_?[(\[](.*)[)\]]")
+_OTHER_NAMES: Final = {"image": "picture", "time_zone": "timezone", "fee": "fees"}
+_UNITS: Final = {
+    "price": {"%", "\u00a2", "cents"},
+    "tick": {"%", "\u00a2", "cents"},
+    "fees": {"%", "bps"},
+    "challenge": {"s", "seconds", "min", "minutes", "h", "hours", "days"},
+}
+"""Units that a heading may give to the numbers below it."""
+_NOT_MERGED: Final = ("market", "price", "above")
+"""These differ between the markets of an event, so an empty cell does not repeat the one above."""
+
+
+class Tables(NamedTuple):
+    """The content of a file, before its cells are read."""
+
+    rows: list[Row]
+    series: list[Row]
+    notes: list[str]
+    resolvers: Mapping[str, object] = {}
+    maker: Mapping[str, object] = {}
+
+
+def read_tables(file: Path) -> Tables:
+    """Return the rows of a file. Raises MarketsFileError."""
+    notes: list[str] = []
+    text = _text(file, notes)
+    customs = Customs(file.absolute().parent, notes)
+    if file.suffix.lower() == ".toml" or _TOML_TABLE.search(text):
+        return _toml_tables(text, str(file), customs)
+    try:
+        return Tables(_csv_rows(text, str(file), customs), [], notes)
+    except DelimitedTextError as error:
+        raise MarketsFileError(f"{file}, line {error.line}: {error}") from error
+
+
+def _text(file: Path, notes: list[str]) -> str:
+    try:
+        content = file.read_bytes()
+    except OSError as error:
+        raise MarketsFileError(f"{file} cannot be read: {error.strerror}") from error
+    if content.startswith(_WORKBOOKS):
+        raise MarketsFileError(f"{file} is a workbook; save the table as CSV")
+    try:
+        return decode(content, str(file))
+    except TextFileError as error:
+        text = content.decode("cp1252", errors="replace")  # Excel's plain "CSV" on Windows.
+        if "\ufffd" in text or _NOT_WESTERN.search(text):
+            raise MarketsFileError(str(error)) from error
+        notes.append("the file is not UTF-8 and is read as Windows-1252")
+        return decode(text.encode(), str(file))
+
+
+def _csv_rows(text: str, file: str, customs: Customs) -> list[Row]:
+    table = DelimitedText(text, ("event", "market"))
+    heading, names = table.heading
+    columns, units, zones = _columns(names, Place(file, heading))
+    lines = list(table.whole_rows())
+    for index, name in enumerate(names):
+        if index not in columns and any(fields[index] for _, fields in lines):
+            customs.notes.append(f"the column {name or index + 1} is not used")
+    found = [
+        (line, {name: fields[index] for index, name in columns.items() if fields[index]})
+        for line, fields in lines
+    ]
+    order = day_comes_first(values.get(name, "") for _, values in found for name in TIMES)
+    customs = customs._replace(thousands=table.thousands, day_first=order, zones=zones)
+    rows = []
+    merged: dict[str, str] = {}
+    for line, values in found:
+        for name, unit in units.items():
+            if values.get(name, "")[-1:].isdigit():
+                values[name] += unit
+        # A spreadsheet saves merged cells as one value above empty cells.
+        whole = values if "event" in values else merged | values
+        merged = {name: value for name, value in whole.items() if name not in _NOT_MERGED}
+        rows.append(Row(whole, Place(file, line), customs))
+    return rows
+
+
+def _columns(
+    names: list[str], place: Place
+) -> tuple[dict[int, str], dict[str, str], dict[str, tzinfo]]:
+    """Return the known columns by position, and the units and zones that their headings name."""
+    columns: dict[int, str] = {}
+    units, zones = {}, {}
+    for index, written in enumerate(names):
+        remarked = _REMARK.fullmatch(written)
+        name, remark = remarked.groups() if remarked else (written, "")
+        name = _OTHER_NAMES.get(name, name)
+        if name not in OF_ROWS:
+            if similar := get_close_matches(name, set(OF_ROWS) - set(names), 1, 0.78):
+                raise place.error(written, f"there is no such column; is it {similar[0]}?")
+            continue
+        if name in columns.values():
+            raise place.error(name, "it is there twice")
+        columns[index] = name
+        if remark and name in TIMES:
+            try:
+                zones[name] = written_zone(remark)
+            except ValueError as error:
+                raise place.error(name, str(error)) from error
+        elif remark in _UNITS.get(name, ()):
+            units[name] = remark
+    return columns, units, zones
+
+
+def _toml_tables(text: str, file: str, customs: Customs) -> Tables:
+    try:
+        document = tomllib.loads(text, parse_float=Decimal)
+    except tomllib.TOMLDecodeError as error:
+        raise MarketsFileError(f"{file} is not valid TOML: {error}") from error
+    places = _places(text, file)
+    top = places[""][0]
+    _require_known(document, _SECTIONS, top)
+    for name in ("defaults", "resolvers", "maker"):
+        if not isinstance(document.setdefault(name, {}), dict):
+            raise top.error(name, f"write it as a table: [{name}]")
+    of_defaults = places.get("defaults", [top])[0]
+    _require_known(document["defaults"], {*OF_ROWS, *OF_SERIES}, of_defaults)
+    defaults = {"timezone": document.get("timezone", ""), **document["defaults"]}
+
+    def rows(name: str, columns: Collection[str]) -> list[Row]:
+        tables = document.get(name, [])
+        if not isinstance(tables, list) or not all(isinstance(one, dict) for one in tables):
+            raise top.error(name, f"begin each entry with [[{name}]]")
+        own = places.get(name) or [Place(file, top.lines.get(name, 1))] * len(tables)
+        found = []
+        for values, place in zip(tables, own, strict=False):
+            _require_known(values, columns, place)
+            lines = {**top.lines, **of_defaults.lines, **place.lines}
+            found.append(Row(defaults | values, Place(file, place.line, lines), customs))
+        return found
+
+    markets, series = rows("markets", OF_ROWS), rows("series", OF_SERIES)
+    return Tables(markets, series, customs.notes, document["resolvers"], document["maker"])
+
+
+def _require_known(table: Mapping[str, object], known: Collection[str], place: Place) -> None:
+    for name in table:
+        if name not in known:
+            similar = get_close_matches(name.lower(), known, 1)
+            hint = f"is it {similar[0]}?" if similar else f"there are {', '.join(sorted(known))}"
+            raise place.error(name, f"there is no such key here; {hint}")
+
+
+def _places(text: str, file: str) -> dict[str, list[Place]]:
+    """Return the lines of the tables of a valid document and of their keys; tomllib has none."""
+    top: dict[str, int] = {}
+    places = {"": [Place(file, 1, top)]}
+    lines, is_in_text = top, False
+    for number, line in enumerate(text.split("\n"), start=1):
+        if not is_in_text and (header := _HEADER.fullmatch(line)):
+            top.setdefault(header[2], number)
+            if header[3]:
+                lines[header[3]], lines = number, {}
+            else:
+                lines = {}
+                places.setdefault(header[2], []).append(Place(file, number, lines))
+        elif not is_in_text and (key := _KEY.match(line)):
+            lines.setdefault(key[1], number)
+        if not line.lstrip().startswith("#") and (line.count('"""') + line.count("'''")) % 2:
+            is_in_text = not is_in_text
+    return places

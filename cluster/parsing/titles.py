@@ -1,0 +1,35 @@
+"""Titles of events and markets, and the short names that stand for them in the log."""
+
+from typing import Final
+
+from blake3 import blake3
+
+from quorumbook.cluster.parsing.typed_names import plain_name
+from quorumbook.node.domain.identifiers import NAME_SIZE
+
+TITLE_CHARACTERS_MAX: Final = 300
+
+
+def check_title(title: str) -> None:
+    """Raise ValueError if a title is too long or not text."""
+    if len(title) > TITLE_CHARACTERS_MAX:
+        raise ValueError(
+            f"the title has {len(title)} characters; it may have {TITLE_CHARACTERS_MAX}"
+        )
+    try:
+        title.encode()
+    except UnicodeEncodeError:
+        raise ValueError(f"{title!r} is not UTF-8") from None
+
+
+def name_key(name: str) -> str:
+    """Return the form in which names and titles are compared."""
+    return plain_name(name).casefold()
+
+
+def log_name(title: str) -> str:
+    """Return the name in the log: the title if it fits, or else its beginning and its hash."""
+    if len(title.encode()) <= NAME_SIZE:
+        return title
+    end = f"... #{blake3(name_key(title).encode()).hexdigest(length=4)}"
+    return plain_name(title).encode()[: NAME_SIZE - len(end)].decode(errors="ignore").rstrip() + end
