@@ -1,6 +1,6 @@
 """What is deployed, committed: interface, bytecode and storage layout.
 
-The vaults of both versions, and the USDC of development chains, which anybody may mint.
+The vaults of all versions, and the USDC of development chains, which anybody may mint.
 
 The bytecode has no metadata, so it depends on the sources and the compiler and nothing else.
 """
@@ -12,8 +12,15 @@ from typing import Any, Final
 from quorumbook.contracts.toolchain import FOLDER, ToolchainError, forge_or_explain, install
 
 SOURCES: Final = ("src", "test/MockUsdc.sol")
-CONTRACTS: Final = ("Vault", "VaultV2", "VaultV2Extension", "MockUsdc")
-EXTENSIONS: Final = {"VaultV2": "VaultV2Extension"}
+CONTRACTS: Final = (
+    "Vault",
+    "VaultV2",
+    "VaultV2Extension",
+    "VaultV3",
+    "VaultV3Extension",
+    "MockUsdc",
+)
+EXTENSIONS: Final = {"VaultV2": "VaultV2Extension", "VaultV3": "VaultV3Extension"}
 """A contract that runs another one's code on its own storage has that one's functions, too."""
 ARTEFACTS: Final = FOLDER / "artifacts"
 RUNTIME_SIZE_MAX: Final = 24_576

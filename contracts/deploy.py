@@ -32,9 +32,15 @@ USDC: Final = {
 }
 """Circle's USDC by chain: Arbitrum One, and its test chain Sepolia."""
 DEVELOPMENT_CHAINS: Final = frozenset({1_337, 31_337})
-_CODE: Final = {1: "Vault", 2: "VaultV2"}
+DEFAULT_VERSION: Final = 2
+"""Of new vaults."""
+WITHDRAWAL_DELAY_S: Final = 600
+"""The delay of versions 1 and 2. Version 3 takes a shorter one only on a development chain."""
+_WITHDRAWAL_DELAY_MAX_S: Final = 7 * 86_400
+_SETS_DELAY_SINCE: Final = 3
+_CODE: Final = {1: "Vault", 2: "VaultV2", 3: "VaultV3"}
 """Artefacts by the vault's version."""
-_ARBITRUM_BLOCKS: Final = 2_400
+_ARBITRUM_BLOCKS_PER_S: Final = 4
 _ARB_SYS: Final = to_checksum_address(f"0x{100:040x}")
 """Every Arbitrum chain has code there, and no other."""
 _WORD: Final = 32
@@ -65,6 +71,8 @@ class Terms(NamedTuple):
     signers: tuple[ChecksumAddress, ...]
     version: int = 1
     """Of the contract; its constructor does not take this."""
+    withdrawal_delay: int = WITHDRAWAL_DELAY_S
+    """In seconds."""
 
 
 class Deployed(NamedTuple):
@@ -146,8 +154,26 @@ def deploy_vault(web3: Web3, payer: LocalAccount, terms: Terms) -> Deployed:
         raise DeploymentRefusedError("signers must be different and ascending")
     if not len(terms.signers) < 2 * terms.threshold <= 2 * len(terms.signers):
         raise DeploymentRefusedError("the threshold must be more than half of the signers")
-    *arguments, version = terms
+    _check_delay(web3, terms)
+    *arguments, version, delay = terms
+    if version >= _SETS_DELAY_SINCE:
+        arguments.append(delay)
     return _deploy(web3, payer, _contract(web3, _CODE[version]).constructor(*arguments))
+
+
+def _check_delay(web3: Web3, terms: Terms) -> None:
+    delay = terms.withdrawal_delay
+    if terms.version < _SETS_DELAY_SINCE and delay != WITHDRAWAL_DELAY_S:
+        raise DeploymentRefusedError(
+            f"version {terms.version} always delays withdrawals by ten minutes: "
+            "another delay needs --vault-version 3"
+        )
+    if delay > _WITHDRAWAL_DELAY_MAX_S:
+        raise DeploymentRefusedError("the withdrawal delay must be at most seven days")
+    if delay < WITHDRAWAL_DELAY_S and web3.eth.chain_id not in DEVELOPMENT_CHAINS:
+        raise DeploymentRefusedError(
+            "the withdrawal delay must be ten minutes or more, except on a development chain"
+        )
 
 
 def _deploy(web3: Web3, payer: LocalAccount, constructor: ContractConstructor) -> Deployed:
@@ -198,9 +224,9 @@ def _outcome_unknown(transaction: HexBytes, *kinds: type[Exception]) -> Iterator
 
 
 def version_at(web3: Web3, vault: str | None) -> int:
-    """Return the version whose code a vault has; the newest for other code, or for no vault."""
+    """Return the version whose code a vault has; the default for other code, or for no vault."""
     code = bytes(web3.eth.get_code(address(vault))) if vault else b""
-    return next((one for one, name in _CODE.items() if is_committed(name, code)), max(_CODE))
+    return next((one for one, name in _CODE.items() if is_committed(name, code)), DEFAULT_VERSION)
 
 
 def compare(web3: Web3, vault: Deployed, terms: Terms) -> Iterator[Finding]:
@@ -213,7 +239,7 @@ def compare(web3: Web3, vault: Deployed, terms: Terms) -> Iterator[Finding]:
     if not is_right:
         return
     if name in artefacts.EXTENSIONS:
-        yield from _compare_extension(web3, vault, name)
+        yield from _compare_extension(web3, vault, terms)
     contract = _contract(web3, "Vault", vault.address)
     call = contract.functions
     yield Finding("USDC", found := call.usdc().call(), found == terms.usdc)
@@ -240,12 +266,21 @@ def compare(web3: Web3, vault: Deployed, terms: Terms) -> Iterator[Finding]:
     yield Finding("signers", " ".join(signers), tuple(signers) == terms.signers)
 
 
-def _compare_extension(web3: Web3, vault: Deployed, name: str) -> Iterator[Finding]:
+def _compare_extension(web3: Web3, vault: Deployed, terms: Terms) -> Iterator[Finding]:
+    name = _CODE[terms.version]
     call = _contract(web3, name, vault.address).functions
     extension = call.extension().call()
     is_right = is_committed(artefacts.EXTENSIONS[name], bytes(web3.eth.get_code(extension)))
     yield Finding("code of its extension", extension, is_right)
-    blocks = _ARBITRUM_BLOCKS if web3.eth.get_code(_ARB_SYS) else 0
+    if terms.version >= _SETS_DELAY_SINCE:
+        found = call.WITHDRAWAL_DELAY().call()
+        yield Finding("withdrawal delay, seconds", found, found == terms.withdrawal_delay)
+        # The extension has copies of these, and pays by them after a freeze.
+        own = _contract(web3, name, extension).functions
+        copies = (own.usdc().call(), own.leastCap().call())
+        yield Finding("USDC of its extension", copies[0], copies[0] == terms.usdc)
+        yield Finding("least cap of its extension", copies[1], copies[1] == terms.least_cap)
+    blocks = _ARBITRUM_BLOCKS_PER_S * terms.withdrawal_delay if web3.eth.get_code(_ARB_SYS) else 0
     found = call.withdrawalBlocks().call()
     yield Finding("blocks before a payment", found, found == blocks)
 

@@ -75,7 +75,7 @@ def _short(text: str) -> str:
 def _errors() -> dict[bytes, tuple[str, list[str]]]:
     """Return the errors that the vault and its libraries have, and those of tokens, by selector."""
     found: dict[bytes, tuple[str, list[str]]] = {}
-    for contract in ("MockUsdc", "Vault", "VaultV2"):
+    for contract in ("MockUsdc", "Vault", "VaultV2", "VaultV3"):
         abi: list[dict[str, Any]] = json.loads(artefacts.committed(contract).read_text())["abi"]
         for entry in abi:
             if entry["type"] == "error":

@@ -50,13 +50,13 @@ abstract contract Ledger {
     error BadOwner();
 
     /// @notice Return an account's cash in micro-USDC.
-    function cashOf(uint32 account) public view returns (uint64) {
+    function cashOf(uint32 account) public view virtual returns (uint64) {
         // Cash is never negative and has 63 bits. forge-lint: disable-next-line(unsafe-typecast)
         return uint64(uint256(_lane(CASH, account)));
     }
 
     /// @notice Return an account's net position in a market, in lots.
-    function positionOf(uint32 account, uint32 market) public view returns (int64) {
+    function positionOf(uint32 account, uint32 market) public view virtual returns (int64) {
         if (market == CASH) return 0;
         // A lane has 64 bits. forge-lint: disable-next-line(unsafe-typecast)
         return int64(_lane(market, account));

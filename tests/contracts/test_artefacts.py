@@ -13,7 +13,7 @@ ADDRESS_BYTES = 20
 WORD_BYTES = 32
 
 
-PARTS = ("Vault", "VaultV2", "VaultV2Extension")
+PARTS = ("Vault", "VaultV2", "VaultV2Extension", "VaultV3", "VaultV3Extension")
 
 
 def vault(name: str = "Vault") -> dict[str, Any]:
@@ -82,11 +82,12 @@ def test_vault_version_2_has_every_function_of_version_1() -> None:
     assert functions("VaultV2") >= {"cancelWithdrawals", "proposePrices", "announceMove", "move"}
 
 
-def test_vault_version_2_and_its_extension_contract_share_a_storage_layout() -> None:
+@pytest.mark.parametrize(("name", "extension"), artefacts.EXTENSIONS.items())
+def test_vault_and_its_extension_contract_share_a_storage_layout(name: str, extension: str) -> None:
     """The vault runs the extension's code on its own storage."""
-    storage = vault("VaultV2")["storage"]
+    storage = vault(name)["storage"]
 
-    assert storage == vault("VaultV2Extension")["storage"][: len(storage)]
+    assert storage == vault(extension)["storage"][: len(storage)]
 
 
 def test_balances_are_in_the_same_storage_slot_in_both_vault_versions() -> None:

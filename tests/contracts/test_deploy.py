@@ -84,6 +84,39 @@ def test_deploy_command_deploys_and_verifies_a_vault(development: Development) -
     assert json.loads(checked.output.splitlines()[0])["verified"] is False
 
 
+def test_version_3_takes_its_withdrawal_delay_at_deployment(development: Development) -> None:
+    terms = development.terms
+    people = ["--guardian", terms.guardian, "--fee-owner", terms.fee_owner, "--usdc", terms.usdc]
+    words = ["settlement", "deploy", "--rpc", development.url, "--signer", terms.signers[0]]
+    arguments, short = [*words, *people, "--json"], ["--withdrawal-delay", "20"]
+
+    result = CliRunner().invoke(app, [*arguments, *short, "--vault-version", "3"])
+
+    assert result.exit_code == 0, result.output
+    output = json.loads(result.output)
+    place = ["--check", output["vault"], "--block", str(output["block"])]
+    assert CliRunner().invoke(app, [*arguments, *place, *short]).exit_code == 0
+    assert CliRunner().invoke(app, [*arguments, *place]).exit_code == 1
+    settings = development.settings(vault=bytes.fromhex(output["vault"][2:]))
+    while development.web3.eth.get_block("finalized")["number"] < output["block"]:
+        development.ask("evm_mine")
+    assert development.run(lambda chain: chain.terms(), settings).version == 3
+
+
+@pytest.mark.parametrize(
+    ("version", "delay", "reason"),
+    [(2, 20, "needs --vault-version 3"), (3, 599, "ten minutes or more"), (3, 10**6, "seven days")],
+)
+def test_withdrawal_delay_that_the_vault_cannot_have_is_refused(
+    development: Development, monkeypatch: pytest.MonkeyPatch, version: int, delay: int, reason: str
+) -> None:
+    monkeypatch.setattr(deploy, "DEVELOPMENT_CHAINS", frozenset())
+    terms = development.terms._replace(version=version, withdrawal_delay=delay)
+
+    with pytest.raises(deploy.DeploymentRefusedError, match=reason):
+        deploy.deploy_vault(development.web3, development.accounts[0], terms)
+
+
 class LosingAnswers(FaultyNode):
     """Forwards every call, but returns an invalid response for one method."""
 

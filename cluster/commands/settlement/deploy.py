@@ -206,7 +206,7 @@ def signer(*, socket: Path, where: str, record: Path, as_json: bool) -> None:
     type=click.IntRange(1),
     default=1,
     show_default=True,
-    help="Smallest deposit, and smallest balance that can force an exit, in USDC.",
+    help="Smallest deposit, in USDC. Before version 3, an exit needs this balance, too.",
 )
 @click.option(
     "--least-cap",
@@ -217,8 +217,17 @@ def signer(*, socket: Path, where: str, record: Path, as_json: bool) -> None:
 )
 @click.option(
     "--vault-version",
-    type=click.IntRange(1, 2),
-    help="Version of the contract: by default 2, or with --check the one that is found.",
+    type=click.IntRange(1, 3),
+    help="Version of the contract: by default 2, or with --check the one that is found. "
+    "Version 3 keeps up with matching only under trading rules 3.",
+)
+@click.option(
+    "--withdrawal-delay",
+    type=click.IntRange(0),
+    default=600,
+    show_default=True,
+    help="Seconds that a withdrawal waits, so that the guardian can stop a theft. Only version 3 "
+    "takes another value, and less than 600 only on a development chain.",
 )
 @json_option
 def deploy(  # noqa: PLR0913 - each option is an argument
@@ -235,6 +244,7 @@ def deploy(  # noqa: PLR0913 - each option is an argument
     least_amount: int,
     least_cap: int,
     vault_version: int | None,
+    withdrawal_delay: int,
     as_json: bool,
 ) -> None:
     """Deploy the vault and check that its code and settings are the expected ones.
@@ -258,6 +268,7 @@ def deploy(  # noqa: PLR0913 - each option is an argument
             threshold=len(signers) // 2 + 1 if threshold is None else threshold,
             signers=deployment.ascending(signers),
             version=vault_version or deployment.version_at(chain, existing),
+            withdrawal_delay=withdrawal_delay,
         )
         if payer is None:
             vault = deployment.Deployed(deployment.address(existing or ""), block)

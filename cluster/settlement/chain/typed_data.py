@@ -24,6 +24,7 @@ _ROTATION_V2: Final = keccak(
 )
 _PART: Final = keccak(b"Part(bytes32 batch,bytes32 previous,bool isLast,bytes32 payloadHash)")
 _MOVE: Final = keccak(b"Move(address successor,uint40 deadline)")
+_MOVE_V3: Final = keccak(b"Move(address successor,uint64 number,uint40 deadline)")
 
 
 def domain_separator(chain_id: int, vault: bytes) -> bytes:
@@ -101,6 +102,11 @@ def after_all_parts(batch: bytes) -> bytes:
 def move_digest(domain: bytes, successor: bytes, deadline: int) -> bytes:
     """Return what keys in force sign to announce that balances move to another vault."""
     return _digest(domain, _MOVE + successor.rjust(32, b"\0") + _word(deadline))
+
+
+def move_digest_v3(domain: bytes, successor: bytes, number: int, deadline: int) -> bytes:
+    """Return the same for version 3 of the vault, which counts the announcements."""
+    return _digest(domain, _MOVE_V3 + successor.rjust(32, b"\0") + _word(number) + _word(deadline))
 
 
 def entry_hash(

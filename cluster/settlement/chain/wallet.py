@@ -26,7 +26,9 @@ class DeployedVault(NamedTuple):
     fee_owner: str
 
 
-def deploy_development_vault(url: str, signers: Sequence[str], version: int) -> DeployedVault:
+def deploy_development_vault(
+    url: str, signers: Sequence[str], version: int, withdrawal_delay: int | None = None
+) -> DeployedVault:
     """Put USDC that anybody may mint, and a vault of a version, on a development chain."""
     from quorumbook.contracts import deploy
     from quorumbook.contracts.devchain.accounts import development_keys
@@ -44,6 +46,8 @@ def deploy_development_vault(url: str, signers: Sequence[str], version: int) -> 
             signers=deploy.ascending(signers),
             version=version,
         )
+        if withdrawal_delay is not None:
+            terms = terms._replace(withdrawal_delay=withdrawal_delay)
         vault = deploy.deploy_vault(web3, payer, terms)
         # So much that it never has to be asked for again.
         usdc, most = Interface("MockUsdc"), (1 << 256) - 1

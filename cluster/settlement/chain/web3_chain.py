@@ -116,8 +116,10 @@ class Web3Chain:
         if self._version == 0:
             where = view.at(None)
             (answer,) = await view.node.provider.ask([("eth_getCode", [self._vault, where])])
-            says_version = vault_interface(2).selector("VERSION") in output_of(answer)
-            self._version = 2 if says_version else 1
+            version = 1
+            if vault_interface(2).selector("VERSION") in output_of(answer):
+                ((version,),) = await view.read(self._vault, ("VERSION",), version=2)
+            self._version = version
         return self._version
 
     async def proposed_keys(self) -> ProposedKeys | None:

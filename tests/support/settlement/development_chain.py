@@ -94,7 +94,8 @@ class Development:
         )
         self.deployed = deploy.deploy_vault(self.web3, payer, self.terms)
         self.usdc = self._contract("MockUsdc", usdc)
-        self.vault = self._contract("Vault", self.deployed.address)  # what both versions have
+        # Version 2 has every function of version 1.
+        self.vault = self._contract("VaultV3" if version == 3 else "Vault", self.deployed.address)
 
     def _contract(self, name: str, address: str) -> Any:
         abi = json.loads(artefacts.committed(name).read_text())["abi"]

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+pragma solidity 0.8.37;
+
+import {Guardian} from "../Guardian.sol";
+import {IUsdc} from "../IUsdc.sol";
+import {Quorum} from "../Quorum.sol";
+import {LatePricesV3} from "./LatePricesV3.sol";
+import {MigrationV3} from "./MigrationV3.sol";
+import {VaultStateV3} from "./VaultStateV3.sol";
+
+/// @title VaultV3Extension: exits, and all that follows a freeze
+/// @notice `VaultV3` runs this code on its own storage and with its own money. Called directly, it works on storage of its
+/// own, which holds nothing; it has the vault's keys and guardian there, so that nobody else has a part in it.
+contract VaultV3Extension is LatePricesV3, MigrationV3 {
+    constructor(
+        IUsdc usdc_,
+        address guardian_,
+        uint64 leastAmount_,
+        uint64 leastCap_,
+        uint8 threshold_,
+        address[] memory signers
+    ) Quorum(threshold_, signers) Guardian(guardian_) VaultStateV3(usdc_, leastAmount_, leastCap_) {}
+}
