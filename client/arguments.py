@@ -21,6 +21,7 @@ from quorumbook.node.domain.identifiers import (
     NAME_SIZE,
     OUTCOMES_SIZE,
     PUBLIC_KEY_SIZE,
+    RULES_HASH_SIZE,
 )
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.rights import Rights
@@ -57,6 +58,7 @@ _SIZES = {
     "fee_owner": ADDRESS_SIZE,
     "owner": ADDRESS_SIZE,
     "public_key": PUBLIC_KEY_SIZE,
+    "rules_hash": RULES_HASH_SIZE,
     "signature": CHAIN_SIGNATURE_SIZE,
     "value": CHAIN_VALUE_SIZE,
     "vault": ADDRESS_SIZE,
@@ -206,6 +208,8 @@ def _rule(name: str, kind: str, *, is_wide: bool) -> Rule:
     if kind == "bytes":
         size = _SIZES[name]
         return Rule(lambda value: isinstance(value, bytes) and len(value) == size, f"{size} bytes")
+    if kind == "str" and name == "key":
+        return Rule(lambda value: isinstance(value, str) and bool(value), "a text")
     if kind == "str":
         return Rule(_is_name, f"a text of at most {NAME_SIZE} bytes in UTF-8")
     if kind == "bool":

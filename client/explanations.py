@@ -148,6 +148,8 @@ EXPLANATIONS: Final[dict[Code, str]] = {
         "an auction accepts only orders that can rest, and none of an order group"
     ),
     Code.MARKET_UNCROSSING: "the auction is trading right now; retry in a moment",
+    Code.TERMS_INVALID: "the challenge window must be at most 30 days, and the quorum at most 16",
+    Code.CREATION_KEY_INVALID: "the key of an event or market must be above 0",
     Code.FEE_SHAPE_INVALID: "there is no such fee formula",
     Code.REBATE_OUT_OF_RANGE: "the rebate must be from 0 to 10,000 basis points of the taker's fee",
     Code.FEE_CAP_OUT_OF_RANGE: "the cap must be 0 for none, or an amount that an order could cost",

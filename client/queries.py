@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from quorumbook.client.arguments import checked
 from quorumbook.client.errors import QueryRefusedError
+from quorumbook.client.market_rules import key_number
 from quorumbook.client.previews import Preview, parse_preview
 from quorumbook.client.record_types import key_records, life_records, owner_records, records
 from quorumbook.client.record_types.key_records import KeyRecord, parse_keys
@@ -199,6 +200,28 @@ class Queries:
         """Return all events."""
         answer = await self._reader.ask_all(messages.EVENTS, linearizable=linearizable)
         return records.parse_events(answer.records)
+
+    async def event_by_key(
+        self, key: str, *, linearizable: bool = True
+    ) -> records.EventRecord | None:
+        """Return the event that was created with a key, or None."""
+        found = await self._one(messages.EVENT_BY_KEY, 0, key_number(key), linearizable)
+        return records.parse_events(found)[0] if found else None
+
+    async def market_by_key(
+        self, key: str, *, linearizable: bool = True
+    ) -> records.MarketRecord | None:
+        """Return the market that was created with a key, or None."""
+        found = await self._one(messages.MARKET_BY_KEY, 0, key_number(key), linearizable)
+        return records.parse_markets(found)[0] if found else None
+
+    async def market_terms(
+        self, market: MarketId, *, linearizable: bool = True
+    ) -> life_records.TermsRecord | None:
+        """Return a market's challenge window, quorum and hash of its rules, if it exists."""
+        market = await self._reader.names.market(market)
+        found = await self._one(messages.MARKET_TERMS, market, 0, linearizable)
+        return life_records.parse_terms(found) if found else None
 
     async def fee_schedules(self, *, linearizable: bool = True) -> list[records.ScheduleRecord]:
         """Return all fee schedules."""

@@ -93,6 +93,24 @@ def outcome_name(frames: CommandFrames, random: Random, known: Knowledge) -> Non
     frames.outcome_name(known.markets + random.randint(0, OUTCOMES), "outcome")
 
 
+def event_create_once(frames: CommandFrames, random: Random, known: Knowledge) -> None:
+    """Create an event with one of a few keys, so that most exist already."""
+    del known
+    frames.event_create_once(terms.INDEPENDENT, "once", random.randint(1, 3))
+
+
+def market_create_once(frames: CommandFrames, random: Random, known: Knowledge) -> None:
+    """Create a market with one of a few keys, in an event that may not exist."""
+    del known
+    frames.market_create_once(OUTCOMES_EVENT + 1, 100, 0, 0, "once", random.randint(1, 3))
+
+
+def market_terms(frames: CommandFrames, random: Random, known: Knowledge) -> None:
+    """Set the terms of a market that may not have opened."""
+    market = known.markets + random.randint(1, OUTCOMES + CLOSED + 2)
+    frames.market_terms(market, random.choice((-1, 0, 1)), random.randint(0, 2), EVIDENCE)
+
+
 EVIDENCE = bytes(EVIDENCE_SIZE)
 
 

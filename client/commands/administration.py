@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, NamedTuple
 
 from quorumbook.client.arguments import check_fields, checked
+from quorumbook.client.market_rules import key_number
 from quorumbook.client.units import (
     EventId,
     MarketId,
@@ -16,6 +17,7 @@ from quorumbook.client.units import (
     price_units,
 )
 from quorumbook.node.domain import commands
+from quorumbook.node.domain.identifiers import RULES_HASH_SIZE
 from quorumbook.node.domain.terms import (
     AccountMode,
     EventKind,
@@ -84,15 +86,23 @@ class Administration:
         check_fields(bounds, TradingLimits, "bounds")
         return await self._sender.execute(lambda f: f.bounds_set(scope, subject, *bounds))
 
-    async def create_event(self, name: str, *, exclusive: bool, augmented: bool = False) -> Reply:
+    async def create_event(
+        self, name: str, *, exclusive: bool, augmented: bool = False, key: str | None = None
+    ) -> Reply:
         """Create an event, which groups markets; `result` is its number.
 
         In an `exclusive` event exactly one market wins. In an `augmented` one, the first market is
         "Other", and further markets can be created with the name "" and named later.
+
+        A `key` creates at most one event, ever. If that exists, `result` is its number and `filled`
+        is 1. Keys need rules 3.
         """
         kind = EventKind.EXCLUSIVE if exclusive else EventKind.INDEPENDENT
         if augmented:
             kind = EventKind.AUGMENTED
+        if key is not None:
+            once = key_number(key)
+            return await self._sender.execute(lambda f: f.event_create_once(kind, name, once))
         return await self._sender.execute(lambda f: f.event_create(kind, name))
 
     async def create_market(
@@ -103,12 +113,37 @@ class Administration:
         tick: Price = 1,
         taker_fee_bps: int = 0,
         maker_fee_bps: int = 0,
+        key: str | None = None,
     ) -> Reply:
-        """Create a market in an event; `result` is its number."""
+        """Create a market in an event; `result` is its number.
+
+        A `key` creates at most one market, in whichever event: see `create_event`.
+        """
         event = await self._sender.names.event(event)
         units = price_units(tick, "tick")
+        fields = (event, units, taker_fee_bps, maker_fee_bps, name)
+        if key is not None:
+            once = key_number(key)
+            return await self._sender.execute(lambda f: f.market_create_once(*fields, once))
+        return await self._sender.execute(lambda f: f.market_create(*fields))
+
+    async def set_market_terms(
+        self,
+        market: MarketId,
+        *,
+        challenge_seconds: int | None = None,
+        quorum: int | None = None,
+        rules_hash: bytes = bytes(RULES_HASH_SIZE),
+    ) -> Reply:
+        """Set how a market is resolved, before it opens. Needs rules 3.
+
+        None leaves the challenge window or the resolvers' quorum to the exchange's limits.
+        `quorumbook.client.market_rules.rules_hash` computes the hash from the text of the rules.
+        """
+        market = await self._sender.names.market(market)
+        seconds = -1 if challenge_seconds is None else challenge_seconds
         return await self._sender.execute(
-            lambda f: f.market_create(event, units, taker_fee_bps, maker_fee_bps, name)
+            lambda f: f.market_terms(market, seconds, quorum or 0, rules_hash)
         )
 
     async def open_market(self, market: MarketId) -> Reply:
@@ -175,8 +210,9 @@ class Administration:
     async def propose_resolution(self, market: MarketId, price: Price, evidence: bytes) -> Reply:
         """Propose the resolution of a closed market. It is final if nobody disputes it in time.
 
-        In an exclusive event, a price of "1" means that the market has won the event. `evidence` is
-        a hash of 32 bytes.
+        In an exclusive event, a price of "1" means that the market has won the event. Under
+        rules 3, that replaces an undisputed proposal of another winner. `evidence` is a hash of 32
+        bytes.
         """
         market = await self._sender.names.market(market)
         units = price_units(price)

@@ -55,6 +55,7 @@ Event = (
     | public_events.ResolutionDisputed
     | public_events.Attested
     | public_events.MarketStopSet
+    | public_events.MarketTermsSet
     | venue_events.AccountOpened
     | venue_events.EventCreated
     | venue_events.KeyGranted
@@ -116,6 +117,7 @@ _BODIES: dict[int, tuple[type[Event], Struct]] = {
     layout.RESOLUTION_DISPUTED: (public_events.ResolutionDisputed, formats.RESOLUTION_DISPUTED),
     layout.ATTESTED: (public_events.Attested, formats.ATTESTED),
     layout.MARKET_STOP_SET: (public_events.MarketStopSet, formats.MARKET_STOP_SET),
+    layout.MARKET_TERMS_SET: (public_events.MarketTermsSet, formats.MARKET_TERMS_SET),
     layout.ACCOUNT_OPENED: (venue_events.AccountOpened, formats.ACCOUNT_OPENED),
     layout.EVENT_CREATED: (venue_events.EventCreated, formats.EVENT_CREATED),
     layout.KEY_GRANTED: (venue_events.KeyGranted, formats.KEY_GRANTED),

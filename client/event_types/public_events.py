@@ -283,3 +283,15 @@ class MarketStopSet(NamedTuple):
     header: Header
     reason: int
     """A value of `StopReason`; 0 if the stop was lifted."""
+
+
+class MarketTermsSet(NamedTuple):
+    """A market has its own challenge window, quorum and hash of its rules."""
+
+    header: Header
+    challenge_seconds: int
+    """As in MARKET_TERMS."""
+    quorum: int
+    """As in MARKET_TERMS."""
+    rules_hash: bytes
+    """As in MARKET_TERMS."""

@@ -24,6 +24,28 @@ class TimesRecord(NamedTuple):
     """Start of the game; 0 for none, or if it has started."""
 
 
+class TermsRecord(NamedTuple):
+    """How a market is resolved.
+
+    An answer has the window and the quorum that apply now, also if the market has none of its own.
+    """
+
+    market: int
+    """Number of the market."""
+    challenge_seconds: int
+    """Challenge window."""
+    quorum: int
+    """Resolvers that must attest the same."""
+    archived: bool
+    """True unless `archived` is 0: 1 once the market is archived."""
+    key: int
+    """As in MARKET_CREATE_ONCE, 0 for none."""
+    closed_at_ns: int
+    """Time at which the market closed; 0 before that, or if it closed under rules 1 or 2."""
+    rules_hash: bytes
+    """As in MARKET_TERMS."""
+
+
 class TimersRecord(NamedTuple):
     """When a market opens again after its circuit breaker, and when its auction begins; or 0."""
 
@@ -106,6 +128,23 @@ def _times(fields: tuple[Any, ...]) -> TimesRecord:
 def parse_times(record: bytes) -> TimesRecord:
     """Read one TIMES record."""
     return _times(formats.TIMES.unpack(record))
+
+
+def _terms(fields: tuple[Any, ...]) -> TermsRecord:
+    return TermsRecord(
+        market=fields[0],
+        challenge_seconds=fields[1],
+        quorum=fields[2],
+        archived=fields[3] != 0,
+        key=fields[4],
+        closed_at_ns=fields[5],
+        rules_hash=fields[7],
+    )
+
+
+def parse_terms(record: bytes) -> TermsRecord:
+    """Read one TERMS record."""
+    return _terms(formats.TERMS.unpack(record))
 
 
 def parse_timers(record: bytes) -> TimersRecord:

@@ -129,6 +129,8 @@ class Code(IntEnum):
     RESOLUTION_PENDING = 333
     MARKET_IN_AUCTION = 334
     MARKET_UNCROSSING = 335
+    TERMS_INVALID = 336
+    CREATION_KEY_INVALID = 337
 
     # Fees and trading rules of a market.
     FEE_SHAPE_INVALID = 350

@@ -82,6 +82,9 @@ _SENDERS: Final[dict[int, int]] = {
     commands.SESSION_GONE: LEADER,
     commands.RESUME: LEADER,
     commands.KEY_REGISTER: LEADER,
+    commands.EVENT_CREATE_ONCE: OPERATOR,
+    commands.MARKET_CREATE_ONCE: OPERATOR,
+    commands.MARKET_TERMS: OPERATOR,
     commands.PROTECT: OPERATOR,
     commands.VOTES_WITHDRAW: OPERATOR,
 }
@@ -92,6 +95,9 @@ COMMAND_SENDERS: Final[list[int]] = [
 
 _SINCE: Final[dict[int, int]] = {
     commands.AMEND_WITH_EXPIRY: 2,
+    commands.EVENT_CREATE_ONCE: 3,
+    commands.MARKET_CREATE_ONCE: 3,
+    commands.MARKET_TERMS: 3,
     commands.PROTECT: 3,
     commands.VOTES_WITHDRAW: 3,
 }

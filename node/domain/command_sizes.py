@@ -73,6 +73,9 @@ COMMAND_SIZES: Final[dict[int, int]] = {
     commands.SESSION_GONE: commands.SESSION_GONE_SIZE,
     commands.RESUME: commands.RESUME_SIZE,
     commands.KEY_REGISTER: commands.REGISTER_SIZE,
+    commands.EVENT_CREATE_ONCE: commands.EVENT_CREATE_ONCE_SIZE,
+    commands.MARKET_CREATE_ONCE: commands.MARKET_CREATE_ONCE_SIZE,
+    commands.MARKET_TERMS: commands.MARKET_TERMS_SIZE,
     commands.PROTECT: commands.PROTECT_SIZE,
     commands.VOTES_WITHDRAW: commands.VOTES_WITHDRAW_SIZE,
 }

@@ -75,5 +75,8 @@ class CommandType(IntEnum):
     SESSION_GONE = commands.SESSION_GONE
     RESUME = commands.RESUME
     KEY_REGISTER = commands.KEY_REGISTER
+    EVENT_CREATE_ONCE = commands.EVENT_CREATE_ONCE
+    MARKET_CREATE_ONCE = commands.MARKET_CREATE_ONCE
+    MARKET_TERMS = commands.MARKET_TERMS
     PROTECT = commands.PROTECT
     VOTES_WITHDRAW = commands.VOTES_WITHDRAW

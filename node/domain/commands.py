@@ -346,6 +346,14 @@ ATTEST_PUBLIC_KEY: Final = 64  # bytes 32
 ATTEST_SIGNATURE: Final = 96  # bytes 64
 ATTEST_SIZE: Final = 160
 
+MARKET_TERMS: Final = 74
+"""Sets how a market is resolved, while it is CREATED."""
+MARKET_TERMS_MARKET: Final = 16  # i32
+MARKET_TERMS_CHALLENGE_SECONDS: Final = 20  # i32
+MARKET_TERMS_QUORUM: Final = 24  # i32
+MARKET_TERMS_RULES_HASH: Final = 32  # bytes 32
+MARKET_TERMS_SIZE: Final = 64
+
 RULES_SET: Final = 31
 """Switches the venue to newer trading rules, from the next log entry on."""
 RULES_SET_VERSION: Final = 16  # i32
@@ -379,6 +387,24 @@ MARKET_CREATE_TAKER_FEE_BPS: Final = 24  # i32
 MARKET_CREATE_MAKER_FEE_BPS: Final = 28  # i32
 MARKET_CREATE_NAME: Final = 32  # text 64
 MARKET_CREATE_SIZE: Final = 96
+
+EVENT_CREATE_ONCE: Final = 72
+"""Creates an event unless one has this key.
+
+`result` is its number, and `filled` is 1 if it existed.
+"""
+# As in EVENT_CREATE: exclusive, name.
+EVENT_CREATE_ONCE_KEY: Final = 88  # i64
+EVENT_CREATE_ONCE_SIZE: Final = 96
+
+MARKET_CREATE_ONCE: Final = 73
+"""Creates a market unless one has this key.
+
+`result` is its number, and `filled` is 1 if it existed.
+"""
+# As in MARKET_CREATE: event, tick, taker_fee_bps, maker_fee_bps, name.
+MARKET_CREATE_ONCE_KEY: Final = 96  # i64
+MARKET_CREATE_ONCE_SIZE: Final = 104
 
 KEY_GRANT: Final = 41
 """Grants a key a role; `result` is the key's number."""

@@ -270,6 +270,13 @@ MARKET_STOP_SET: Final = 208
 MARKET_STOP_SET_REASON: Final = 40  # i64
 MARKET_STOP_SET_SIZE: Final = 48
 
+MARKET_TERMS_SET: Final = 209
+"""A market has its own challenge window, quorum and hash of its rules."""
+MARKET_TERMS_SET_CHALLENGE_SECONDS: Final = 40  # i32
+MARKET_TERMS_SET_QUORUM: Final = 44  # i32
+MARKET_TERMS_SET_RULES_HASH: Final = 48  # bytes 32
+MARKET_TERMS_SET_SIZE: Final = 80
+
 ACCOUNT_OPENED: Final = 224
 """An account was opened. `mode` is its `AccountMode`, `address` its owner."""
 ACCOUNT_OPENED_ACCOUNT: Final = 40  # i32
@@ -439,6 +446,7 @@ class EventType(IntEnum):
     RESOLUTION_DISPUTED = RESOLUTION_DISPUTED
     ATTESTED = ATTESTED
     MARKET_STOP_SET = MARKET_STOP_SET
+    MARKET_TERMS_SET = MARKET_TERMS_SET
     ACCOUNT_OPENED = ACCOUNT_OPENED
     EVENT_CREATED = EVENT_CREATED
     KEY_GRANTED = KEY_GRANTED

@@ -24,3 +24,4 @@ NAME_SIZE: Final = 64
 OUTCOMES_SIZE: Final = 128
 """One bit an outcome of an event, by its ordinal, lowest first."""
 DIGEST_SIZE: Final = 32
+RULES_HASH_SIZE: Final = 32

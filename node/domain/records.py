@@ -206,6 +206,27 @@ TIMES_STARTS_AT: Final = 24  # i64
 TIMES_WATERMARK: Final = 32  # i64
 TIMES_SIZE: Final = 40
 
+TERMS: Final = 44
+"""How a market is resolved.
+
+An answer has the window and the quorum that apply now, also if the market has none of its own.
+"""
+TERMS_MARKET: Final = 0  # i32
+TERMS_CHALLENGE_SECONDS: Final = 4  # i32
+TERMS_QUORUM: Final = 8  # i32
+TERMS_ARCHIVED: Final = 12  # i32
+TERMS_KEY: Final = 16  # i64
+TERMS_CLOSED_AT: Final = 24  # i64
+TERMS_BATCH: Final = 32  # i64
+TERMS_RULES_HASH: Final = 40  # bytes 32
+TERMS_SIZE: Final = 72
+
+EVENT_KEY: Final = 45
+"""The key with which an event was created. The record number is the event's."""
+EVENT_KEY_EVENT: Final = 0  # i64
+EVENT_KEY_KEY: Final = 8  # i64
+EVENT_KEY_SIZE: Final = 16
+
 # TIMERS: When a market opens again after its circuit breaker, and when its auction begins; or 0.
 TIMERS_REOPENS_AT: Final = 0  # i64
 TIMERS_CALLS_AT: Final = 8  # i64

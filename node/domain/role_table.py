@@ -83,6 +83,9 @@ ROWS: Final[dict[int, Row]] = {
     # New markets.
     commands.EVENT_CREATE: _CREATE,
     commands.MARKET_CREATE: _CREATE,
+    commands.EVENT_CREATE_ONCE: _CREATE,
+    commands.MARKET_CREATE_ONCE: _CREATE,
+    commands.MARKET_TERMS: _SET_UP,
     commands.SCHEDULE_CREATE: _CREATE,
     commands.SCHEDULE_ASSIGN: _SET_UP,
     commands.GRID_SET: _SET_UP,

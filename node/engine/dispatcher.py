@@ -15,7 +15,9 @@ from quorumbook.node.engine.authority import limited_commands, protection, votes
 from quorumbook.node.engine.markets import (
     auction,
     complete_sets,
+    creation,
     lifecycle,
+    market_terms,
     opening,
     outcome_conversion,
     outcomes,
@@ -24,7 +26,6 @@ from quorumbook.node.engine.markets import (
     trading_hours,
     trading_rules,
 )
-from quorumbook.node.engine.markets.creation import create_event, create_market
 from quorumbook.node.engine.matching import circuit_breaker, order_groups
 from quorumbook.node.engine.orders import cancel, quote
 from quorumbook.node.engine.orders.amend import amend
@@ -252,9 +253,15 @@ class Dispatcher:
             batch_confirmations.count_anew(state)
             return code
         if kind == layout.EVENT_CREATE:
-            return create_event(state, frame, offset, result)
+            return creation.create_event(state, frame, offset, result)
         if kind == layout.MARKET_CREATE:
-            return create_market(state, frame, offset, result)
+            return creation.create_market(state, frame, offset, result)
+        if kind == layout.EVENT_CREATE_ONCE:
+            return creation.create_event_once(state, frame, offset, result)
+        if kind == layout.MARKET_CREATE_ONCE:
+            return creation.create_market_once(state, frame, offset, result)
+        if kind == layout.MARKET_TERMS:
+            return market_terms.set_terms(state, frame, offset)
         if kind == layout.SCHEDULE_CREATE:
             return trading_rules.create_schedule(state, frame, offset, result)
         if kind == layout.SCHEDULE_ASSIGN:

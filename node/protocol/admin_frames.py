@@ -98,6 +98,53 @@ class AdminFrames(OwnerFrames):
         write_i32_le(out, as_i32(maker_fee_bps))
         out.write(pad_name(name))
 
+    def event_create_once(self, exclusive: i64, name: str, key: i64) -> None:
+        """Write the command EVENT_CREATE_ONCE.
+
+        Creates an event unless one has this key; `result` is its number, and `filled` is 1 if it
+        existed.
+
+        - `exclusive`: 0 independent markets; 1 exclusive: one market wins; 2 augmented: exclusive,
+          the first market is Other, and others can be named later
+        - `name`: the name in UTF-8
+        - `key`: above 0; no two events ever have the same
+        """
+        out = self._begin(commands.EVENT_CREATE_ONCE_SIZE, commands.EVENT_CREATE_ONCE)
+        write_i32_le(out, as_i32(exclusive))
+        write_i32_le(out, 0)
+        out.write(pad_name(name))
+        write_i64_le(out, key)
+
+    def market_create_once(
+        self,
+        event: i64,
+        tick: i64,
+        taker_fee_bps: i64,
+        maker_fee_bps: i64,
+        name: str,
+        key: i64,
+    ) -> None:
+        """Write the command MARKET_CREATE_ONCE.
+
+        Creates a market unless one has this key; `result` is its number, and `filled` is 1 if it
+        existed.
+
+        - `event`: number of the event
+        - `tick`: prices are multiples of the tick, which divides 5,000
+        - `taker_fee_bps`: taker fee of a SHAPED schedule, see SCHEDULE_CREATE; up to the venue's
+          `fee_bps`
+        - `maker_fee_bps`: maker fee, likewise
+        - `name`: the name in UTF-8
+        - `key`: above 0; no two markets ever have the same
+        """
+        out = self._begin(commands.MARKET_CREATE_ONCE_SIZE, commands.MARKET_CREATE_ONCE)
+        write_i32_le(out, as_i32(event))
+        write_i32_le(out, as_i32(tick))
+        write_i32_le(out, as_i32(taker_fee_bps))
+        write_i32_le(out, as_i32(maker_fee_bps))
+        out.write(pad_name(name))
+        write_i64_le(out, key)
+
     def key_grant(self, role: i64, account: i64, public_key: bytes) -> None:
         """Write the command KEY_GRANT.
 

@@ -222,3 +222,27 @@ class LifecycleFrames(VaultFrames):
         out.write(evidence)
         out.write(public_key)
         out.write(signature)
+
+    def market_terms(
+        self,
+        market: i64,
+        challenge_seconds: i64,
+        quorum: i64,
+        rules_hash: bytes,
+    ) -> None:
+        """Write the command MARKET_TERMS.
+
+        Sets how a market is resolved, while it is CREATED.
+
+        - `market`: number of the market
+        - `challenge_seconds`: challenge window, 0 to 2,592,000; -1 for the limit CHALLENGE_SECONDS
+        - `quorum`: resolvers that must attest the same, 1 to 16; 0 for the limit RESOLVER_QUORUM
+        - `rules_hash`: SHA-256 of the text of the market's rules, 0 for none
+        """
+        assert len(rules_hash) == 32
+        out = self._begin(commands.MARKET_TERMS_SIZE, commands.MARKET_TERMS)
+        write_i32_le(out, as_i32(market))
+        write_i32_le(out, as_i32(challenge_seconds))
+        write_i32_le(out, as_i32(quorum))
+        write_i32_le(out, 0)
+        out.write(rules_hash)

@@ -7,7 +7,8 @@ from typing import Final, NamedTuple
 import structlog
 
 from quorumbook.client import Client, ClientError
-from quorumbook.client.record_types.life_records import ResolutionRecord, TimesRecord
+from quorumbook.client.errors import QueryRefusedError
+from quorumbook.client.record_types.life_records import ResolutionRecord, TermsRecord, TimesRecord
 from quorumbook.client.record_types.records import (
     EventRecord,
     MarketRecord,
@@ -17,6 +18,7 @@ from quorumbook.client.record_types.records import (
 from quorumbook.client.streams.tickers import Ticker, TickerFeed
 from quorumbook.cluster.web.venue.closing_times import CLOSED_STATES, ClosingTimes
 from quorumbook.cluster.web.venue.past import Past
+from quorumbook.node.protocol import refusals
 
 _log = structlog.get_logger()
 LISTS_SECONDS: Final = 10.0
@@ -33,6 +35,8 @@ class Details(NamedTuple):
     rules: RulesRecord | None
     times: TimesRecord | None
     resolution: ResolutionRecord | None
+    terms: TermsRecord | None = None
+    """None while a node of an older version answers."""
 
 
 class Markets:
@@ -130,19 +134,29 @@ class Markets:
         if kept is not None and self._clock() - kept[0] < DETAILS_SECONDS:
             return kept[1]
         queries, state = self._client.queries, self.state(market)
-        rules, times, resolution = await asyncio.gather(
+        rules, times, resolution, terms = await asyncio.gather(
             queries.rules(market, linearizable=False),
             queries.market_times(market, linearizable=False),
             queries.resolution(market, linearizable=False),
+            self._terms(market),
         )
         if self.state(market) in CLOSED_STATES:
-            times = TimesRecord(market, 0, await self._closings.of(market), 0)
+            closed_at_ns = terms.closed_at_ns if terms else 0
+            times = TimesRecord(market, 0, closed_at_ns or await self._closings.of(market), 0)
         elif times is not None:
             self._closings.note_schedule(market, times.closes_at_ns)
-        found = Details(rules, times, resolution)
+        found = Details(rules, times, resolution, terms)
         if state == self.state(market):
             self._details[market] = self._clock(), found
         return found
+
+    async def _terms(self, market: int) -> TermsRecord | None:
+        try:
+            return await self._client.queries.market_terms(market, linearizable=False)
+        except QueryRefusedError as error:
+            if error.reason != refusals.SUBJECT_UNKNOWN:
+                raise
+            return None
 
     def state(self, market: int) -> int:
         """Return the newest state of a market; 0 for an unknown market."""

@@ -85,7 +85,8 @@ class TickerView(msgspec.Struct, frozen=True):
 class MarketView(msgspec.Struct, frozen=True):
     """A market. `result` is what a YES share pays, once that is final.
 
-    For a market that no longer trades, `closes_at` is when it was closed.
+    For a market that no longer trades, `closes_at` is when it was closed. A proposed result can
+    be disputed for `challenge_seconds`. `rules_hash` is the SHA-256 of its rules, from the log.
     """
 
     id: int
@@ -112,6 +113,9 @@ class MarketView(msgspec.Struct, frozen=True):
     closes_at: int | None
     result: str | None
     proposal: Proposal | None
+    challenge_seconds: int | None
+    resolver_quorum: int | None
+    rules_hash: str | None
     fee: Fee
     category: str
     description: str
@@ -231,7 +235,7 @@ def market_view(known: Known) -> MarketView:
     record, event, ticker, details, schedule, about, change = known
     newest = ticker or record
     state = newest.state
-    rules, times = details.rules, details.times
+    rules, times, terms = details.rules, details.times, details.terms
     return MarketView(
         id=record.number,
         event=record.event,
@@ -257,6 +261,9 @@ def market_view(known: Known) -> MarketView:
         closes_at=time_ms(times.closes_at_ns) if times else None,
         result=price_text(record.price) if record.state in _FINAL else None,
         proposal=_proposal(details.resolution),
+        challenge_seconds=terms.challenge_seconds if terms else None,
+        resolver_quorum=terms.quorum if terms else None,
+        rules_hash=terms.rules_hash.hex() if terms and any(terms.rules_hash) else None,
         fee=_fee(record, schedule),
         category=about.category,
         description=about.description,

@@ -270,6 +270,14 @@ class EventWriter(VaultWriter):
         out = self._public(layout.OUTCOME_NAMED_SIZE, layout.OUTCOME_NAMED, market)
         out.write(market.name)
 
+    def market_terms_set(
+        self, market: Market, challenge_seconds: i64, quorum: i64, rules_hash: bytes
+    ) -> None:
+        """Publish a market's own challenge window, quorum and hash of its rules."""
+        out = self._public(layout.MARKET_TERMS_SET_SIZE, layout.MARKET_TERMS_SET, market)
+        write_pair(out, challenge_seconds & 0xFFFFFFFF, quorum)
+        out.write(rules_hash)
+
     def resolution_proposed(self, market: Market, resolution: Resolution) -> None:
         """Publish a proposed resolution, and when it becomes final if nobody disputes it."""
         size = layout.RESOLUTION_PROPOSED_SIZE

@@ -9,9 +9,10 @@ from quorumbook.node.domain import commands as layout
 from quorumbook.node.domain import limits, terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.identifiers import NAME_SIZE
+from quorumbook.node.engine.markets.market_terms import terms_of
 from quorumbook.node.engine.markets.trading_rules import enter_schedule, is_tick
 from quorumbook.node.engine.records.fee_schedule import FeeSchedule
-from quorumbook.node.engine.records.market import Event, Market
+from quorumbook.node.engine.records.market import Event, EventKey, Market
 from quorumbook.node.engine.records.market_rules import MarketRules
 from quorumbook.node.engine.state.command_result import CommandResult
 from quorumbook.node.engine.state.state import State
@@ -81,3 +82,45 @@ def create_market(state: State, frame: bytes, offset: i64, result: CommandResult
     state.writer.market_created(market)
     result.value = market.number
     return Code.OK
+
+
+def create_event_once(state: State, frame: bytes, offset: i64, result: CommandResult) -> Code:
+    """Create an event, or find the one that was created with this key."""
+    key = read_i64_le(frame, offset + layout.EVENT_CREATE_ONCE_KEY)
+    if key <= 0:
+        return Code.CREATION_KEY_INVALID
+    result.value = state.life_pages.events_by_key.first(key)
+    if result.value != 0:
+        result.filled = 1
+        return Code.OK
+    code = create_event(state, frame, offset, result)
+    if code is Code.OK:
+        event = state.event(result.value)
+        assert event is not None
+        set_event_key(state, event, key)
+        state.life_pages.events_by_key.add(key, event.number)
+    return code
+
+
+def set_event_key(state: State, event: Event, key: i64) -> None:
+    """Store the key of an event."""
+    event.key = key
+    state.life_pages.event_keys.put(event.number, EventKey(event.number, key))
+
+
+def create_market_once(state: State, frame: bytes, offset: i64, result: CommandResult) -> Code:
+    """Create a market, or find the one that was created with this key."""
+    key = read_i64_le(frame, offset + layout.MARKET_CREATE_ONCE_KEY)
+    if key <= 0:
+        return Code.CREATION_KEY_INVALID
+    result.value = state.life_pages.markets_by_key.first(key)
+    if result.value != 0:
+        result.filled = 1
+        return Code.OK
+    code = create_market(state, frame, offset, result)
+    if code is Code.OK:
+        market = state.market(result.value)
+        assert market is not None
+        terms_of(state, market).key = key
+        state.life_pages.markets_by_key.add(key, market.number)
+    return code

@@ -12,9 +12,8 @@ from mypy_extensions import i64
 from quorumbook.node.domain import commands as layout
 from quorumbook.node.domain import terms
 from quorumbook.node.domain.codes import Code
-from quorumbook.node.domain.limits import CHALLENGE_SECONDS
 from quorumbook.node.domain.units import PRICE_SCALE
-from quorumbook.node.engine.markets import resolution_record, trading_hours
+from quorumbook.node.engine.markets import market_terms, resolution_record, trading_hours
 from quorumbook.node.engine.matching.circuit_breaker import begin_anew, is_halted_by_circuit_breaker
 from quorumbook.node.engine.records.background_job import CLOSE_MARKET, REDEEM_MARKET, BackgroundJob
 from quorumbook.node.engine.records.market import Market
@@ -133,8 +132,11 @@ def has_trading_rival(market: Market) -> bool:
 
 
 def check_pending(state: State, markets: list[Market]) -> Code:
-    """Check that an operator may settle markets directly: nothing is proposed or has to be."""
-    if state.limits[CHALLENGE_SECONDS] > 0:
+    """Check that an operator may settle markets directly: nothing is proposed or has to be.
+
+    They are one market, or all outcomes of an exclusive event.
+    """
+    if market_terms.challenge_seconds(state, markets[0].pool()) > 0:
         return Code.RESOLUTION_PENDING
     for market in markets:
         resolution = market.resolution

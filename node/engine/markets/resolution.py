@@ -11,12 +11,12 @@ from librt.strings import read_i64_le
 from mypy_extensions import i64
 
 from quorumbook.node.domain import commands as layout
-from quorumbook.node.domain import limits, terms
+from quorumbook.node.domain import terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.identifiers import EVIDENCE_SIZE, PUBLIC_KEY_SIZE
 from quorumbook.node.domain.records import MOST_ATTESTATIONS
 from quorumbook.node.domain.units import PRICE_SCALE
-from quorumbook.node.engine.markets import resolution_record
+from quorumbook.node.engine.markets import market_terms, resolution_record
 from quorumbook.node.engine.markets.lifecycle import check_pending, check_settlement, settle_now
 from quorumbook.node.engine.markets.outcomes import check_winner, settle_event
 from quorumbook.node.engine.records.market import Market
@@ -42,6 +42,8 @@ def propose(state: State, frame: bytes, offset: i64) -> Code:
     if resolution is not None and resolution.is_over(state.stamp_ns):
         return Code.RESOLUTION_PENDING
     resolution_record.begin_window(state, market, price, frame[start : start + EVIDENCE_SIZE])
+    if state.rules_version >= 3 and names_winner(market, price):
+        resolution_record.overrule_rivals(state, market)
     return Code.OK
 
 
@@ -147,7 +149,7 @@ def attest(state: State, frame: bytes, offset: i64) -> Code:
     if code is not Code.OK:
         return code
     agreeing = resolution_record.count_agreeing(state, market, price, evidence) + 1
-    quorum: i64 = state.limits[limits.RESOLVER_QUORUM]
+    quorum = market_terms.resolver_quorum(state, market.pool())
     resolution = market.resolution
     decides = agreeing >= quorum and resolution is not None and resolution.stage == terms.DISPUTED
     if decides:

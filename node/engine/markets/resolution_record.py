@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from mypy_extensions import i64
 
-from quorumbook.node.domain import limits, terms
+from quorumbook.node.domain import terms
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
+from quorumbook.node.engine.markets.market_terms import challenge_seconds
 from quorumbook.node.engine.records.market import Market
 from quorumbook.node.engine.records.resolution import Attestation, Resolution
 from quorumbook.node.engine.records.timer import FINALITY
@@ -37,10 +38,27 @@ def begin_window(state: State, market: Market, price: i64, evidence: bytes) -> N
     A running window is never shortened, not even by a change of the limit.
     """
     resolution = resolution_of(state, market)
-    window: i64 = state.limits[limits.CHALLENGE_SECONDS]
+    window = challenge_seconds(state, market.pool())
     ends_at = state.stamp_ns + window * NANOSECONDS_PER_SECOND
     resolution.final_at = max(resolution.final_at, ends_at)
     set_proposal(state, market, price, evidence)
+
+
+def overrule_rivals(state: State, winner: Market) -> None:
+    """Propose 0 for each other outcome that has an undisputed proposal, until the winner is final.
+
+    None of them is final earlier, so the winner can be corrected again.
+    """
+    winning = winner.resolution
+    assert winning is not None
+    for market in winner.event.markets:
+        resolution = market.resolution
+        if market is winner or resolution is None or resolution.stage != terms.PROPOSED:
+            continue
+        if resolution.round == 0 and not resolution.is_over(state.stamp_ns):
+            state.touch(resolution.page)
+            resolution.final_at = max(resolution.final_at, winning.final_at)
+            set_proposal(state, market, 0, winning.evidence)
 
 
 def set_proposal(state: State, market: Market, price: i64, evidence: bytes) -> None:

@@ -8,6 +8,7 @@ from mypy_extensions import i64
 from quorumbook.node.domain import commands as layout
 from quorumbook.node.domain import terms
 from quorumbook.node.domain.codes import Code
+from quorumbook.node.engine.markets.market_terms import terms_of
 from quorumbook.node.engine.records.background_job import CANCEL_AT_GAME_START
 from quorumbook.node.engine.records.market import Market
 from quorumbook.node.engine.records.market_rules import MarketTimes
@@ -88,6 +89,11 @@ def opened(state: State, market: Market) -> None:
 
 def closed(state: State, market: Market) -> None:
     """Delete the times of a market that has closed, automatically or by command."""
+    if state.rules_version >= 3 and market.is_alive:
+        closed_at = state.stamp_ns
+        if market.times is not None and market.times.are_over(closed_at):
+            closed_at = market.times.closes_at  # It has accepted no order since then.
+        terms_of(state, market).closed_at = closed_at
     set_times(state, market, 0, 0, 0)
     if market.times is not None:
         delete_times(state, market)

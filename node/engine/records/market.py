@@ -10,7 +10,7 @@ from mypy_extensions import i64
 from quorumbook.node.domain.terms import AUCTION, CLOSED, CREATED, INDEPENDENT, RESOLVED, VOIDED
 from quorumbook.node.domain.units import MAX_SUPPLY
 from quorumbook.node.engine.records.fields import write_pair
-from quorumbook.node.engine.records.market_rules import MarketRules, MarketTimes
+from quorumbook.node.engine.records.market_rules import MarketRules, MarketTerms, MarketTimes
 from quorumbook.node.engine.records.order_book import BookSide, OrderBook
 from quorumbook.node.engine.records.order_group import Membership
 from quorumbook.node.engine.records.pages import Page, Record
@@ -52,6 +52,20 @@ NOBODY: Final = BookSide(True)
 """A side that is always empty."""
 
 
+class EventKey(Record):
+    """The key with which an event was created."""
+
+    def __init__(self, event: i64, key: i64) -> None:
+        """Store a key above 0."""
+        self.event: i64 = event
+        self.key: i64 = key
+
+    def encode(self, out: BytesWriter) -> None:
+        """Append the record's bytes."""
+        write_i64_le(out, self.event)
+        write_i64_le(out, self.key)
+
+
 class Event(Record):
     """A group of markets.
 
@@ -64,6 +78,8 @@ class Event(Record):
         self.kind: i64 = kind
         self.is_exclusive: bool = kind != INDEPENDENT
         self.name: bytes = name
+        # With which it was created, 0 for none.
+        self.key: i64 = 0
         self.settled: i64 = 0
         self.price_sum: i64 = 0
         self.started: i64 = 0
@@ -141,6 +157,7 @@ class Market(Record):
         # price.
         self.positions: list[Position] = []
         self.times: MarketTimes | None = None
+        self.terms: MarketTerms | None = None
         self.pause: Pause | None = None
         self.resolution: Resolution | None = None
         # None unless the vault knows the market.

@@ -1,15 +1,22 @@
-"""A market's trading rules (fees, tick size, limits) and its trading hours."""
+"""A market's trading rules (fees, tick size, limits), its trading hours and its terms."""
 
 from __future__ import annotations
 
-from librt.strings import BytesWriter, read_i64_le, write_i64_le
-from mypy_extensions import i64
+from typing import Final
+
+from librt.strings import BytesWriter, read_i64_le, write_i32_le, write_i64_le
+from mypy_extensions import i32, i64
 
 from quorumbook.node.domain import records
+from quorumbook.node.domain.identifiers import RULES_HASH_SIZE
 from quorumbook.node.domain.units import PRICE_SCALE
 from quorumbook.node.engine.records.fee_schedule import FeeSchedule
 from quorumbook.node.engine.records.fields import i32_at, write_pair
 from quorumbook.node.engine.records.pages import Page, Record
+
+NO_WINDOW: Final = -1
+"""A market has no challenge window of its own. 0 is one."""
+NO_RULES_HASH: Final = bytes(RULES_HASH_SIZE)
 
 
 class MarketRules(Record):
@@ -101,3 +108,37 @@ class MarketTimes(Record):
         write_i64_le(out, self.closes_at)
         write_i64_le(out, self.starts_at)
         write_i64_le(out, self.watermark)
+
+
+class MarketTerms(Record):
+    """How a market is resolved, its key, and when it closed. Only rules 3 create this record."""
+
+    def __init__(self, market: i64) -> None:
+        """Create terms that leave everything to the venue's limits, and are on no page yet."""
+        self.market: i64 = market
+        self.challenge_seconds: i64 = NO_WINDOW
+        self.quorum: i64 = 0
+        self.key: i64 = 0
+        self.closed_at: i64 = 0
+        # Of the first market of a pool: the batch with its last payouts.
+        self.batch: i64 = 0
+        # Only in the answer to a query: an archived market has no such record.
+        self.archived: i64 = 0
+        self.rules_hash: bytes = NO_RULES_HASH
+        self.page: Page | None = None
+
+    def has(self, challenge_seconds: i64, quorum: i64, rules_hash: bytes) -> bool:
+        """Return whether these are the terms."""
+        if self.challenge_seconds != challenge_seconds or self.quorum != quorum:
+            return False
+        return self.rules_hash == rules_hash
+
+    def encode(self, out: BytesWriter) -> None:
+        """Append the record's bytes."""
+        write_i32_le(out, i32(self.market))
+        write_i32_le(out, i32(self.challenge_seconds))
+        write_pair(out, self.quorum, self.archived)
+        write_i64_le(out, self.key)
+        write_i64_le(out, self.closed_at)
+        write_i64_le(out, self.batch)
+        out.write(self.rules_hash)

@@ -35,6 +35,8 @@ RECORD_SIZES: dict[int, int] = {
     records.TIMES: records.TIMES_SIZE,
     records.PAUSE: records.PAUSE_SIZE,
     records.RESOLUTION: records.RESOLUTION_SIZE,
+    records.TERMS: records.TERMS_SIZE,
+    records.EVENT_KEY: records.EVENT_KEY_SIZE,
     vault_records.VAULT: vault_records.VAULT_SIZE,
     vault_records.HOLDER: vault_records.HOLDER_SIZE,
     vault_records.LANE: vault_records.LANE_SIZE,

@@ -1,4 +1,4 @@
-"""Loads the trading hours, pauses and resolutions of markets."""
+"""Loads the trading hours, terms, keys, pauses and resolutions of markets."""
 
 from __future__ import annotations
 
@@ -7,7 +7,9 @@ from mypy_extensions import i64
 
 from quorumbook.node.domain import records
 from quorumbook.node.domain.codes import Code
-from quorumbook.node.domain.identifiers import EVIDENCE_SIZE
+from quorumbook.node.domain.identifiers import EVIDENCE_SIZE, RULES_HASH_SIZE
+from quorumbook.node.engine.markets.creation import set_event_key
+from quorumbook.node.engine.markets.market_terms import terms_of
 from quorumbook.node.engine.records.fields import i32_at, scope_of, subject_of
 from quorumbook.node.engine.records.market import Market
 from quorumbook.node.engine.records.market_rules import MarketTimes
@@ -24,6 +26,10 @@ def load_life(state: State, kind: i64, value: bytes, offset: i64) -> None:
     """
     if kind == records.TIMES:
         load_times(state, value, offset)
+    elif kind == records.TERMS:
+        load_terms(state, value, offset)
+    elif kind == records.EVENT_KEY:
+        load_event_key(state, value, offset)
     elif kind == records.PAUSE:
         load_pause(state, value, offset)
     else:
@@ -48,6 +54,29 @@ def load_times(state: State, value: bytes, offset: i64) -> None:
     times.watermark = read_i64_le(value, offset + records.TIMES_WATERMARK)
     times.page = state.life_pages.times.put(market.number, times)
     market.times = times
+
+
+def load_terms(state: State, value: bytes, offset: i64) -> None:
+    """Load a TERMS record."""
+    terms = terms_of(state, market_of(state, i32_at(value, offset + records.TERMS_MARKET)))
+    terms.challenge_seconds = i32_at(value, offset + records.TERMS_CHALLENGE_SECONDS)
+    terms.quorum = i32_at(value, offset + records.TERMS_QUORUM)
+    terms.key = read_i64_le(value, offset + records.TERMS_KEY)
+    terms.closed_at = read_i64_le(value, offset + records.TERMS_CLOSED_AT)
+    terms.batch = read_i64_le(value, offset + records.TERMS_BATCH)
+    start = offset + records.TERMS_RULES_HASH
+    terms.rules_hash = value[start : start + RULES_HASH_SIZE]
+    if terms.key != 0:
+        state.life_pages.markets_by_key.add(terms.key, terms.market)
+
+
+def load_event_key(state: State, value: bytes, offset: i64) -> None:
+    """Load an EVENT_KEY record."""
+    event = state.event(read_i64_le(value, offset + records.EVENT_KEY_EVENT))
+    if event is None:
+        raise SnapshotError("a key's event is missing")
+    set_event_key(state, event, read_i64_le(value, offset + records.EVENT_KEY_KEY))
+    state.life_pages.events_by_key.add(event.key, event.number)
 
 
 def load_pause(state: State, value: bytes, offset: i64) -> None:

@@ -89,6 +89,8 @@ class Loader:
             self.load_position(value, offset)
         elif kind == records.PROTECTION or kind == records.VOTE:
             load_protection(self.state, kind, value, offset)
+        elif kind == records.TERMS or kind == records.EVENT_KEY:
+            load_life(self.state, kind, value, offset)
         elif kind >= vault_records.VAULT:
             load_vault_record(self.state, kind, value, offset)
         elif kind >= records.KINSHIP:

@@ -33,6 +33,7 @@ from quorumbook.node.engine.records.background_job import JobQueue
 from quorumbook.node.engine.records.fee_schedule import FeeSchedule, no_fees
 from quorumbook.node.engine.records.fields import number_in, scope_of, subject_of, write_pair
 from quorumbook.node.engine.records.market import Event, Market
+from quorumbook.node.engine.records.number_index import NumberIndex
 from quorumbook.node.engine.records.order import Order, Orders
 from quorumbook.node.engine.records.order_group import OrderGroups
 from quorumbook.node.engine.records.pages import Page, Pages, PageTable, Record
@@ -55,7 +56,7 @@ from quorumbook.node.engine.records.withdrawal import Withdrawals
 
 
 class LifePages:
-    """Times of markets, pauses, and resolutions that are on their way."""
+    """Times, terms and keys of markets and events, pauses, and pending resolutions."""
 
     def __init__(self, pages: Pages) -> None:
         """Start with none, and report changes to `pages`."""
@@ -63,6 +64,11 @@ class LifePages:
         self.pauses_by_number: dict[int, Pause] = {}
         self.pauses: PageTable = PageTable(pages, records.PAUSE)
         self.resolutions: PageTable = PageTable(pages, records.RESOLUTION)
+        self.terms: PageTable = PageTable(pages, records.TERMS)
+        self.event_keys: PageTable = PageTable(pages, records.EVENT_KEY)
+        # Derived: every event and market that was ever created with a key.
+        self.events_by_key: NumberIndex = NumberIndex()
+        self.markets_by_key: NumberIndex = NumberIndex()
 
 
 class Registers:

@@ -11,6 +11,7 @@ from quorumbook.node.domain import limits, records
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import LIMIT_COUNT
 from quorumbook.node.engine.accounts.sessions import eviction_candidates
+from quorumbook.node.engine.markets.market_terms import terms_in_force
 from quorumbook.node.engine.queries import (
     clearing_bytes,
     depth_bytes,
@@ -239,6 +240,13 @@ class VenueReads:
         if subject in _OF_MARKETS:
             market = venue.market(number)
             return None if market is None else _OF_MARKETS[subject](market)
+        if subject == messages.MARKET_TERMS:
+            market = venue.market(number)
+            return None if market is None else terms_in_force(venue.state, market)
+        if subject == messages.MARKET_BY_KEY:
+            return venue.market(venue.state.life_pages.markets_by_key.first(identifier))
+        if subject == messages.EVENT_BY_KEY:
+            return venue.event(venue.state.life_pages.events_by_key.first(identifier))
         if subject == messages.EVENT:
             return venue.event(number)
         if subject == messages.TREASURY:
@@ -423,6 +431,9 @@ _SIZES: Final = {
     messages.MARKET_TIMES: records.TIMES_SIZE,
     messages.RESOLUTION: records.RESOLUTION_SIZE,
     messages.EVENT: records.EVENT_SIZE,
+    messages.MARKET_TERMS: records.TERMS_SIZE,
+    messages.MARKET_BY_KEY: records.MARKET_SIZE,
+    messages.EVENT_BY_KEY: records.EVENT_SIZE,
     messages.TREASURY: records.TREASURY_SIZE,
     messages.STATUS: _VENUE_SIZE,
     messages.ORDER: records.ORDER_SIZE,

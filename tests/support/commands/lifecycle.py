@@ -3,7 +3,7 @@
 import struct
 from dataclasses import dataclass
 
-from tests.support.commands.basic import Command
+from tests.support.commands.basic import Command, EventCreate, MarketCreate
 
 
 @dataclass(frozen=True)
@@ -156,3 +156,43 @@ class Attest(Command):
         """Return the frame's bytes after the sequence number."""
         head = struct.pack("<iiii", self.market, self.turn, self.price, 0)
         return head + self.evidence + self.public_key + bytes(64)
+
+
+@dataclass(frozen=True)
+class EventCreateOnce(EventCreate):
+    """Create an event unless one has the key."""
+
+    kind = 72
+    key: int = 1
+
+    def body(self) -> bytes:
+        """Return the frame's bytes after the sequence number."""
+        return super().body() + struct.pack("<q", self.key)
+
+
+@dataclass(frozen=True)
+class MarketCreateOnce(MarketCreate):
+    """Create a market unless one has the key."""
+
+    kind = 73
+    key: int = 1
+
+    def body(self) -> bytes:
+        """Return the frame's bytes after the sequence number."""
+        return super().body() + struct.pack("<q", self.key)
+
+
+@dataclass(frozen=True)
+class MarketTerms(Command):
+    """Set a market's challenge window, quorum and hash of its rules."""
+
+    kind = 74
+    market: int
+    challenge_seconds: int = -1
+    quorum: int = 0
+    rules_hash: bytes = bytes(32)
+
+    def body(self) -> bytes:
+        """Return the frame's bytes after the sequence number."""
+        numbers = (self.market, self.challenge_seconds, self.quorum)
+        return struct.pack("<iii4x32s", *numbers, self.rules_hash)

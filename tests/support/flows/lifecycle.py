@@ -75,4 +75,19 @@ attestations = st.builds(
     evidence=evidences,
 )
 resolutions = st.one_of(proposals, attestations, attestations, disputes, decisions)
-lives = st.one_of(timings, calls, pauses, relief, conversions, conversions, unions, names)
+terms = st.builds(
+    life.MarketTerms,
+    market=st.sampled_from((3, 3, 4, 1, 9)),
+    challenge_seconds=st.sampled_from((-1, 0, 1, 3, -2)),
+    quorum=st.sampled_from((0, 0, 1, 2, 17)),
+    rules_hash=evidences,
+)
+keys = st.sampled_from((1, 1, 2, 0))
+creations = st.one_of(
+    terms,
+    st.builds(life.EventCreateOnce, key=keys),
+    st.builds(life.MarketCreateOnce, event=st.sampled_from((1, 2)), key=keys),
+)
+lives = st.one_of(
+    timings, calls, pauses, relief, conversions, conversions, unions, names, creations
+)

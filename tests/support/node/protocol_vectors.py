@@ -51,6 +51,7 @@ RECORDS = {
     Subject.CLEARING: "CLEARING",
     Subject.MARKET_TIMES: "TIMES",
     Subject.MARKET_TIMERS: "TIMERS",
+    Subject.MARKET_TERMS: "TERMS",
     Subject.RESOLUTION: "RESOLUTION",
     Subject.PAUSES: "PAUSE",
     Subject.STOPS: "STOP",

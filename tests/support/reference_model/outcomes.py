@@ -164,5 +164,31 @@ class ModelOutcomes(ModelLifecycle):
         """Reject a direct resolution if a proposal exists or is required."""
         known = self.resolutions.get(market.number)
         waits = known is not None and known.stage != ResolutionStage.ATTESTING
-        needs = self.limits[Limit.CHALLENGE_SECONDS] > 0
+        needs = self._window(market) > 0
         require(not waits and not needs, Code.RESOLUTION_PENDING)
+
+    def _window(self, market: ModelMarket) -> int:
+        longest = max(one.terms[0] for one in pool_of(market))
+        return longest if longest >= 0 else self.limits[Limit.CHALLENGE_SECONDS]
+
+    def _quorum(self, market: ModelMarket) -> int:
+        return max(one.terms[1] for one in pool_of(market)) or self.limits[Limit.RESOLVER_QUORUM]
+
+    def _marketterms(self, command: life.MarketTerms) -> Outcome:
+        require(command.market in self.markets, Code.UNKNOWN_MARKET)
+        market = self.markets[command.market]
+        require(market.state == MarketState.CREATED, Code.MARKET_STATE_INVALID)
+        window, quorum = command.challenge_seconds, command.quorum
+        require(-1 <= window <= 30 * 86_400 and 0 <= quorum <= 16, Code.TERMS_INVALID)
+        has_started = any(one.state != MarketState.CREATED for one in pool_of(market))
+        if has_started and (window, quorum, command.rules_hash) != market.terms:
+            require(window in (-1, self._window(market)), Code.EVENT_STARTED)
+            require(quorum in (0, self._quorum(market)), Code.EVENT_STARTED)
+            window, quorum = max(window, market.terms[0]), max(quorum, market.terms[1])
+        market.terms = (window, quorum, command.rules_hash)
+        return Outcome(Code.OK)
+
+
+def pool_of(market: ModelMarket) -> list[ModelMarket]:
+    """Return a market, or all outcomes of its exclusive event."""
+    return market.event.markets if market.event.exclusive else [market]

@@ -136,6 +136,7 @@ class ModelEvent:
     number: int
     exclusive: EventKind
     markets: list["ModelMarket"] = field(default_factory=list)
+    key: int = 0
 
     @property
     def is_decided(self) -> bool:
@@ -173,6 +174,9 @@ class ModelMarket:
     prices: list[tuple[int, int]] = field(default_factory=list)
     """Of fills: the eighth of a window in which each was, and the price."""
     reopens_ns: int = 0
+    terms: tuple[int, int, bytes] = (-1, 0, bytes(32))
+    """Its own challenge window, quorum and hash of its rules."""
+    key: int = 0
     is_named: bool = True
     calls_at_ns: int = 0
     opens_at_ns: int = 0

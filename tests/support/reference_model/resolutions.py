@@ -3,7 +3,6 @@
 from functools import partial
 
 from quorumbook.node.domain.codes import Code
-from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import MarketState, ResolutionStage
 from tests.support.commands import lifecycle as life
 from tests.support.engine.venue_driver import SECOND_NS
@@ -32,6 +31,14 @@ class ModelResolutions(ModelOutcomes):
         require(known.turn == 0, Code.RESOLUTION_DISPUTED)
         require(not self._has_ended(known), Code.RESOLUTION_PENDING)
         self._begin_window(market, command.price, command.evidence)
+        if self.rules >= 3 and self._names_winner(market, command.price):
+            for other in market.event.markets:
+                rival = self.resolutions.get(other.number, ModelResolution())
+                is_open = rival.stage == ResolutionStage.PROPOSED and not self._has_ended(rival)
+                if other is not market and is_open and rival.turn == 0:
+                    final_at_ns = self.resolutions[market.number].final_at_ns
+                    rival.final_at_ns = max(rival.final_at_ns, final_at_ns)
+                    self._set_proposal(other, 0, command.evidence)
         return Outcome(Code.OK)
 
     def _proposable(self, number: int, price: int) -> ModelMarket:
@@ -53,7 +60,7 @@ class ModelResolutions(ModelOutcomes):
         return sum(other.price for other in market.event.markets if other.state in SETTLED)
 
     def _begin_window(self, market: ModelMarket, price: int, evidence: bytes) -> None:
-        known, window = self._resolution(market.number), self.limits[Limit.CHALLENGE_SECONDS]
+        known, window = self._resolution(market.number), self._window(market)
         known.final_at_ns = max(known.final_at_ns, self.now_ns + window * SECOND_NS)
         self._set_proposal(market, price, evidence)
 
@@ -104,7 +111,7 @@ class ModelResolutions(ModelOutcomes):
         agreeing = [
             key for key in attestations if attestations[key] == word and key in self.resolvers
         ]
-        enough = len(agreeing) >= self.limits[Limit.RESOLVER_QUORUM]
+        enough = len(agreeing) >= self._quorum(market)
         if enough and known.stage == ResolutionStage.DISPUTED:
             self._require_final(market, command.price)
             known.words = attestations

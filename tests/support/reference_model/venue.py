@@ -17,6 +17,7 @@ from quorumbook.node.domain.terms import (
 )
 from quorumbook.node.domain.units import MAX_SUPPLY
 from tests.support.commands import basic as c
+from tests.support.commands import lifecycle as life
 from tests.support.reference_model.auctions import ModelAuctions
 from tests.support.reference_model.book import WHOLE, ModelSchedule
 from tests.support.reference_model.owners import ModelOwners
@@ -133,6 +134,24 @@ class ModelVenue(ModelAuctions, ModelOwners, ModelResolutions):
         self.markets[number].is_named = is_named
         event.markets.append(self.markets[number])
         return Outcome(Code.OK, number)
+
+    def _eventcreateonce(self, command: life.EventCreateOnce) -> Outcome:
+        require(command.key > 0, Code.CREATION_KEY_INVALID)
+        for event in self.events.values():
+            if event.key == command.key:
+                return Outcome(Code.OK, event.number, 1)
+        outcome = self._eventcreate(command)
+        self.events[len(self.events)].key = command.key
+        return outcome
+
+    def _marketcreateonce(self, command: life.MarketCreateOnce) -> Outcome:
+        require(command.key > 0, Code.CREATION_KEY_INVALID)
+        for market in self.markets.values():
+            if market.key == command.key:
+                return Outcome(Code.OK, market.number, 1)
+        outcome = self._marketcreate(command)
+        self.markets[len(self.markets)].key = command.key
+        return outcome
 
     def _marketresolve(self, command: c.MarketResolve) -> Outcome:
         market = self._market(command.market)

@@ -5,8 +5,11 @@ from __future__ import annotations
 import struct
 from typing import TYPE_CHECKING, Any
 
+from quorumbook.client.record_types.life_records import parse_terms
 from quorumbook.node.domain.terms import ResolutionStage
 from quorumbook.node.engine.queries import clearing_bytes
+from quorumbook.node.gateway.queries.venue_reads import VenueReads
+from quorumbook.node.protocol.messages import Subject
 from tests.support.engine.venue_driver import SECOND_NS
 from tests.support.scenarios.amounts import TIME_DIGITS, price, shares, show
 from tests.support.scenarios.lifecycle_statements import LEVEL_NAMES, scope_of, subject_of
@@ -57,3 +60,22 @@ def resolution_of(transcript: Transcript, market: str) -> str:
         return f"{price(known.price)} is final at {known.final_at // SECOND_NS}"
     word = ResolutionStage(known.stage).name.lower()
     return f"{word} in round {known.round}, attested by {len(known.attestations)}"
+
+
+def terms_of(transcript: Transcript, market: str) -> str:
+    """Describe the terms of a market, as a query answers them."""
+    number = transcript.names.market(market)
+    answer = VenueReads(transcript.driver.venue).find(Subject.MARKET_TERMS, number, 0, 0, 1_000)
+    assert answer is not None
+    terms = parse_terms(answer.records)
+    parts = [f"window {terms.challenge_seconds}", f"quorum {terms.quorum}"]
+    if any(terms.rules_hash):
+        parts.append("rules " + terms.rules_hash.rstrip(b"\0").decode())
+    if terms.closed_at_ns:
+        parts.append(f"closed at {terms.closed_at_ns // SECOND_NS}")
+    return ", ".join(parts)
+
+
+def number_of(transcript: Transcript, what: str, name: str) -> str:
+    """Describe the number of an event or a market."""
+    return str((transcript.names.events if what == "event" else transcript.names.markets)[name])

@@ -125,6 +125,28 @@ def _attest(names: Names, speaker: str, match: re.Match[str]) -> Meaning:
     return Meaning(command)
 
 
+@sentence(r"creates event (?P<name>\w+|\"\") with key (?P<key>-?\d+)")
+def _create_event_once(names: Names, _: str, match: re.Match[str]) -> Meaning:
+    name = match["name"].strip('"')
+    return Meaning(life.EventCreateOnce(name.encode(), key=int(match["key"])), names.events, name)
+
+
+@sentence(r"creates market (?P<name>\w+) in (?P<event>\w+) with key (?P<key>-?\d+)")
+def _create_market_once(names: Names, _: str, match: re.Match[str]) -> Meaning:
+    event, name = names.events.get(match["event"], NOBODY), match["name"]
+    command = life.MarketCreateOnce(event, 100, name=name.encode(), key=int(match["key"]))
+    return Meaning(command, names.markets, name)
+
+
+@sentence(
+    r"sets the terms of (?P<market>\w+):(?: window (?P<window>-?\d+))?"
+    r"(?: quorum (?P<quorum>-?\d+))?(?: rules (?P<rules>\w+))?"
+)
+def _set_terms(names: Names, _: str, match: re.Match[str]) -> Meaning:
+    terms = (int(match["window"] or -1), int(match["quorum"] or 0), evidence_of(match["rules"]))
+    return Meaning(life.MarketTerms(names.market(match["market"]), *terms))
+
+
 def evidence_of(word: str | None) -> bytes:
     """Return a hash that a word stands for."""
     return (word or "").encode().ljust(32, b"\0")

@@ -25,8 +25,10 @@ from tests.support.scenarios import (  # noqa: F401  (more sentences)
 from tests.support.scenarios.amounts import TIME_DIGITS, parse, price, shares, usdc
 from tests.support.scenarios.lifecycle_questions import (
     clearing_of,
+    number_of,
     pause_of,
     resolution_of,
+    terms_of,
     times_of,
 )
 from tests.support.scenarios.outcome_text import OutcomeText
@@ -334,6 +336,8 @@ QUESTIONS: list[tuple[re.Pattern[str], Callable[..., str]]] = [
     (re.compile(r"vault"), vault_of),
     (re.compile(r"batch (\d+)"), batch_of),
     (re.compile(r"times of (\w+)"), times_of),
+    (re.compile(r"terms of (\w+)"), terms_of),
+    (re.compile(r"number of (event|market) (\w+)"), number_of),
     (re.compile(r"clearing of (\w+)"), clearing_of),
     (re.compile(r"resolution of (\w+)"), resolution_of),
     (re.compile(r"pause of (venue|event|market|account)(?: (\w+))?"), pause_of),

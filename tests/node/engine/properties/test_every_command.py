@@ -120,6 +120,11 @@ class Tour:
         self.execute(c.Configure(Limit.CHALLENGE_SECONDS, 0), c.MarketCreate(1, 100))
         self.execute(c.MarketClose(4), c.MarketResolve(4, 0), c.MarketCreate(1, 100))
         self.execute(c.MarketClose(5), c.MarketVoid(5))
+        if self.pair.model.rules < 3:
+            self.execute(r.RulesSet(3))
+        event = self.execute(life.EventCreateOnce(key=7), life.EventCreateOnce(key=7))
+        market = self.execute(life.MarketCreateOnce(event), life.MarketCreateOnce(event))
+        self.execute(life.MarketTerms(market, 60, 1))
 
 
 def test_engine_and_reference_model_accept_a_command_of_every_kind() -> None:
