@@ -1,7 +1,7 @@
-"""No single key of the exchange should take an owner's cash in the vault. Today some can.
+"""No single key of a protected exchange takes an owner's cash in the vault.
 
-The owner never signs or sends anything. The batches are the exchange's own, so every settler signs
-them and none has an alarm. docs/auditors/security.md lists these keys.
+The owner never signs or sends anything. The batches are the exchange's own, so every settler would
+sign them without an alarm. docs/auditors/security.md lists all keys.
 """
 
 import pytest
@@ -9,25 +9,15 @@ import pytest
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import Intent, Role
 from tests.node.engine.test_vault import wait
-from tests.node.engine.test_vault_rules_2 import CASH, bound
 from tests.support.commands import accounts as a
 from tests.support.commands import basic as c
 from tests.support.commands.vault import InboxSeen
+from tests.support.engine.protected_venue import CASH, KEYS, ProtectedVenue, protected
 from tests.support.engine.vault_venue import REPLICAS, BoundVenue
 from tests.support.engine.venue_driver import address_of, key_of
 from tests.support.reference_model.vault_contract import DEPOSITED
 
 VICTIM, ACCOMPLICE = 2, 3
-WEB = b"web".ljust(32, b".")
-
-
-def exchange() -> BoundVenue:
-    """Return an exchange with default limits, a vault, one market, and 1,000 USDC for each."""
-    venue: BoundVenue = bound(accounts=3)
-    venue.execute(c.EventCreate())
-    venue.execute(c.MarketCreate(1))
-    venue.execute(c.MarketOpen(1))
-    return venue
 
 
 def cash_in_vault(venue: BoundVenue, account: int) -> int:
@@ -48,34 +38,21 @@ def drain(venue: BoundVenue, session: int | None) -> None:
     wait(venue)
 
 
-@pytest.mark.xfail(
-    raises=AssertionError,
-    reason="waits for trading rules 3: a broker needs the owner's approval, with a budget",
-)
 def test_broker_key_cannot_take_an_owners_cash() -> None:
-    venue = exchange()
-    venue.execute(c.KeyGrant(WEB, Role.BROKER))
-    drain(venue, venue.open_session(WEB))
+    venue = protected()
+    drain(venue, venue.open_session(KEYS[Role.BROKER]))
     assert cash_in_vault(venue, VICTIM) == CASH
 
 
-@pytest.mark.xfail(
-    raises=AssertionError,
-    reason="waits for trading rules 3: operators do not trade for accounts",
-)
 def test_operator_key_cannot_take_an_owners_cash() -> None:
-    venue = exchange()
+    venue = protected()
     drain(venue, None)
     assert cash_in_vault(venue, VICTIM) == CASH
 
 
-@pytest.mark.xfail(
-    raises=AssertionError,
-    reason="waits for trading rules 3: a change of replicas' keys takes several operators",
-)
 def test_operator_key_cannot_forge_a_deposit() -> None:
     """After a forged entry the exchange's inbox is not the vault's, and no batch settles again."""
-    venue = exchange()
+    venue = protected()
     venue.vault, state = None, venue.venue.state  # The model of the vault would object.
     assert state.vault is not None
     cursor = state.vault.inbox_cursor
@@ -88,3 +65,10 @@ def test_operator_key_cannot_forge_a_deposit() -> None:
         entry = (cursor + 1, DEPOSITED, ACCOMPLICE, address_of(ACCOMPLICE), CASH.to_bytes(32))
         venue.try_execute(InboxSeen(*entry, bytes(32)), session)
     assert venue.cash(ACCOMPLICE)[0] == CASH, "a deposit was credited that nobody has made"
+
+
+@pytest.mark.parametrize("role", [Role.BROKER, Role.OPERATOR])
+def test_without_protection_one_key_takes_an_owners_cash(role: Role) -> None:
+    venue = ProtectedVenue()
+    drain(venue, venue.open_session(KEYS[role]))
+    assert cash_in_vault(venue, VICTIM) < CASH // 100

@@ -36,7 +36,9 @@ class OutcomeText:
         """Return the outcome of a single command."""
         if reply.code != Code.OK:
             code = reply.code.name
-            if reply.result > QUOTE_LEGS:
+            if reply.code == Code.VOTES_MISSING:
+                code += f", {reply.filled} more"
+            elif reply.result > QUOTE_LEGS:
                 code += f" for {seconds(-(-reply.result // 10**6) * 10**6)}"
             elif reply.result:
                 code += f" in leg {reply.result}"

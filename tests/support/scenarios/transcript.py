@@ -33,6 +33,7 @@ from tests.support.scenarios.lifecycle_questions import (
 )
 from tests.support.scenarios.outcome_text import OutcomeText
 from tests.support.scenarios.preview_questions import preview_of
+from tests.support.scenarios.protection_statements import cast_votes, protect
 from tests.support.scenarios.statements import NOBODY, Meaning, Names, meaning
 from tests.support.scenarios.vault_questions import (
     batch_of,
@@ -327,6 +328,8 @@ QUESTIONS: list[tuple[re.Pattern[str], Callable[..., str]]] = [
         ),
         let_key,
     ),
+    (re.compile(r"the exchange is protected"), protect),
+    (re.compile(r"(\w+) has cast (\d+) votes"), cast_votes),
     (re.compile(r"a vault is bound"), bind_vault),
     (re.compile(r"(\w+) deposits (\S+) on chain"), deposit_on_chain),
     (re.compile(r"(\w+) binds (?:its key|the key of (\w+)) on chain"), bind_key),

@@ -1,0 +1,168 @@
+"""Every cell of the table of roles and commands, as the engine answers it.
+
+The table is written out again here. Each command is sent with a body of zeros after its first
+number, so most fail later for another reason than their sender.
+"""
+
+import pytest
+
+from quorumbook.node.domain import records, role_table
+from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.command_sizes import CLIENT_COMMAND_SIZES
+from quorumbook.node.domain.command_types import CommandType
+from quorumbook.node.domain.commands import COMMAND_BODY
+from quorumbook.node.domain.terms import PauseLevel, PauseScope, Role, Scope
+from tests.support.commands import accounts as a
+from tests.support.commands import basic as c
+from tests.support.commands import lifecycle as life
+from tests.support.commands import rules as r
+from tests.support.engine.protected_venue import KEYS, ProtectedVenue
+
+EXPECTED = """
+PLACE                trader broker operator     | trader
+PLACE_WITH_TERMS     trader broker operator     | trader
+AMEND                trader broker operator     | trader
+AMEND_WITH_EXPIRY    trader broker operator     | trader
+REPLACE              trader broker operator     | trader
+QUOTE                trader broker operator     | trader
+SPLIT                trader broker operator     | trader
+MERGE                trader broker operator     | trader
+REDEEM               trader broker operator     | trader
+CONVERT              trader broker operator     | trader
+MERGE_OUTCOMES       trader broker operator     | trader
+ORDER_GROUP_SET      trader broker operator     | trader
+ORDER_GROUP_RESET    trader broker operator     | trader
+ORDER_GROUP_TRIGGER  trader broker operator     | trader
+CANCEL               trader broker operator     | trader broker operator
+CANCEL_ALL           trader broker operator     | trader broker operator
+REDUCE               trader broker operator     | trader broker operator
+ON_DISCONNECT        trader broker operator     | trader broker operator
+SUBACCOUNT_OPEN      trader operator            | trader
+TRANSFER             trader operator            | trader
+WITHDRAW_REQUEST     trader operator            | trader
+AGENT_SET            trader operator            | trader
+DEADLINE_SET         trader operator            | trader
+AGENT_REVOKE         trader operator            | trader operator
+STOP                 trader operator stopper    | trader operator stopper
+STOP_LIFT            trader operator            | trader votes
+PAUSE                operator stopper           | operator stopper
+MARKET_HALT          operator stopper           | operator stopper
+EVENT_CREATE         operator creator           | operator creator
+MARKET_CREATE        operator creator           | operator creator
+SCHEDULE_CREATE      operator creator           | operator creator
+SCHEDULE_ASSIGN      operator creator           | operator creator
+GRID_SET             operator creator           | operator creator
+GUARDS_SET           operator creator           | operator creator
+AUCTION_CALL         operator creator           | operator creator
+MARKET_TIMES         operator creator           | operator creator
+MARKET_OPEN          operator creator           | operator creator
+ATTEST               operator resolver          | operator resolver
+DISPUTE              operator resolver stopper  | operator resolver stopper
+OUTCOME_NAME         operator                   | votes
+MARKET_CLOSE         operator                   | votes
+MARKET_RESOLVE       operator                   | votes
+MARKET_VOID          operator                   | votes
+EVENT_RESOLVE        operator                   | votes
+PROPOSE              operator                   | votes
+DECIDE               operator                   | votes
+KEY_GRANT            operator                   | votes
+KEY_REVOKE           operator                   | votes
+CONFIGURE            operator                   | votes
+BOUNDS_SET           operator                   | votes
+RULES_SET            operator                   | votes
+WITHDRAW_REJECT      operator                   | votes
+PROTECT              votes                      | votes
+VOTES_WITHDRAW       operator                   | operator
+CHECKPOINT           operator                   | operator
+ACCOUNT_OPEN         operator                   |
+DEPOSIT              operator                   |
+WITHDRAW_CONFIRM     operator                   |
+FEE_ACCOUNT_NAME     operator                   |
+VAULT_BIND           operator                   |
+INBOX_SEEN           replica                    | replica
+BATCH_SIGN           replica                    | replica
+VAULT_SEEN           replica                    | replica
+"""
+"""Who may send each command: without protection | with it. No owner has approved the broker."""
+
+ROWS = {line.split()[0]: line.split(maxsplit=1)[1] for line in EXPECTED.strip().splitlines()}
+COMMANDS = {kind.name: kind for kind in CommandType if CLIENT_COMMAND_SIZES[kind]}
+OWN = 2
+"""The trader's account. It is also the number of a market that has not opened."""
+VALID: dict[str, c.Command] = {
+    "TRANSFER": a.Transfer(OWN, OWN, 1, 1),
+    "STOP": a.Stop(OWN, Scope.ACCOUNT, OWN),
+    "PAUSE": life.Pause(PauseScope.MARKET, 1, PauseLevel.POST_ONLY),
+    "KEY_REVOKE": c.KeyRevoke(KEYS[Role.BROKER]),
+    "PROTECT": r.Protect(2),
+}
+"""Commands whose sender is judged by more than their first number."""
+SET_UP = (
+    "SCHEDULE_ASSIGN",
+    "GRID_SET",
+    "GUARDS_SET",
+    "AUCTION_CALL",
+    "MARKET_TIMES",
+    "MARKET_OPEN",
+)
+
+
+@pytest.fixture(scope="module", params=[False, True], ids=["unprotected", "protected"])
+def venue(request: pytest.FixtureRequest) -> ProtectedVenue:
+    made = ProtectedVenue()
+    made.execute(c.MarketCreate(1))
+    made.execute(a.Stop(0, Scope.MARKET, 1))
+    return made.protect() if request.param else made
+
+
+def answer(venue: ProtectedVenue, role: Role, command: c.Command) -> Code:
+    """Return the code that a command gets from a copy of the venue."""
+    copy = venue.restored()
+    return copy.try_execute(command, copy.open_session(KEYS[role], window=16))[0].code
+
+
+def sample(name: str, role: Role, first: int = OWN) -> c.Command:
+    if name == "STOP_LIFT":
+        own = role is Role.TRADER
+        return a.StopLift(OWN, Scope.ACCOUNT, OWN) if own else a.StopLift(0, Scope.MARKET, 1)
+    kind = COMMANDS[name]
+    return VALID.get(name) or c.Shaped(kind, CLIENT_COMMAND_SIZES[kind], first)
+
+
+def test_every_command_of_clients_has_a_row() -> None:
+    assert set(role_table.ROWS) == set(COMMANDS.values())
+    assert set(ROWS) == set(COMMANDS)
+
+
+def test_every_role_has_a_column() -> None:
+    assert set(KEYS) == set(Role)
+    assert max(Role) < 1 << role_table.ROLE_BITS
+
+
+@pytest.mark.parametrize("name", ROWS)
+def test_only_the_roles_in_its_row_may_send_a_command(venue: ProtectedVenue, name: str) -> None:
+    allowed = set()
+    for role in Role:
+        code = answer(venue, role, sample(name, role))
+        assert code not in {Code.MALFORMED, Code.UNKNOWN_COMMAND}
+        if code == Code.VOTES_MISSING:
+            assert role is Role.OPERATOR
+            allowed.add("votes")
+        elif code != Code.NOT_PERMITTED:
+            allowed.add(role.name.lower())
+    assert allowed == set(ROWS[name].split("|")[venue.venue.state.is_protected].split())
+
+
+@pytest.mark.parametrize("name", SET_UP)
+def test_market_that_has_opened_is_not_set_up_by_one_key(name: str) -> None:
+    venue = ProtectedVenue().protect()
+    venue.execute(c.MarketHalt(1))
+    command = sample(name, Role.CREATOR, first=1)
+    assert answer(venue, Role.CREATOR, command) == Code.NOT_PERMITTED
+    assert answer(venue, Role.OPERATOR, command) == Code.VOTES_MISSING
+
+
+def test_every_command_that_needs_votes_fits_into_a_vote() -> None:
+    for kind, row in role_table.ROWS.items():
+        if {role_table.VOTE, role_table.LIMITED_OR_VOTE} & {*(row.cells | row.protected).values()}:
+            assert CLIENT_COMMAND_SIZES[kind] - COMMAND_BODY <= records.VOTE_BODY_MOST
