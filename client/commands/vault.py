@@ -40,9 +40,14 @@ class Vault:
         self._sender = sender
         self._reader = reader
 
-    async def bind(self, chain_id: int, vault: bytes, fee_owner: bytes) -> Reply:
-        """Bind the venue to a vault, for all deposits and withdrawals. Only before any deposit."""
-        return await self._sender.execute(lambda f: f.vault_bind(chain_id, vault, fee_owner))
+    async def bind(self, chain_id: int, vault: bytes, fee_owner: bytes, version: int = 0) -> Reply:
+        """Bind the venue to a vault, for all deposits and withdrawals. Only before any deposit.
+
+        `version` is that of the vault's contract. With 0, and before rules 3, the venue learns it
+        from the first signatures.
+        """
+        bound = (chain_id, vault, fee_owner, version)
+        return await self._sender.execute(lambda f: f.vault_bind(*bound))
 
     async def report_inbox_entry(
         self, index: int, kind: int, holder: int, owner: bytes, value: bytes, entry_hash: bytes
@@ -75,6 +80,24 @@ class Vault:
         """Return a batch with its signatures and payload, or None if it is not stored."""
         found = await self._found(messages.BATCH, sequence, linearizable=False)
         return vault_records.parse_batch(found) if found else None
+
+    async def pieces(self, sequence: int) -> list[bytes] | None:
+        """Return the payloads that come before a batch's own, with version 3 of the vault.
+
+        None if they are not stored: they are deleted once the batch is posted.
+        """
+        payloads: list[bytes] = []
+        while found := await self._found(
+            messages.PIECE, sequence, linearizable=False, number=len(payloads)
+        ):
+            record, payload = vault_records.parse_piece(found)
+            if record.deleted:
+                break
+            if payload:
+                payloads.append(payload)
+            if len(payloads) >= record.pieces:
+                return payloads
+        return None
 
     async def batches(self) -> list[vault_records.BatchRecord]:
         """Return the sealed batches that are not final yet, and the last final one."""
@@ -124,9 +147,11 @@ class Vault:
     async def _all(self, subject: int, number: int = 0) -> bytes:
         return (await self._reader.ask_all(subject, number, linearizable=False)).records
 
-    async def _found(self, subject: int, identifier: int, *, linearizable: bool) -> bytes:
+    async def _found(
+        self, subject: int, identifier: int, *, linearizable: bool, number: int = 0
+    ) -> bytes:
         try:
-            answer = await self._reader.ask(subject, 0, identifier, linearizable=linearizable)
+            answer = await self._reader.ask(subject, number, identifier, linearizable=linearizable)
         except QueryRefusedError as error:
             if error.reason == refusals.NOT_FOUND:
                 return b""

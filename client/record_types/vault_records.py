@@ -33,7 +33,7 @@ class VaultRecord(NamedTuple):
     fees: int
     """Fees for the vault's account 1 since the last sealed batch."""
     gas: int
-    """Estimated gas of the next batch."""
+    """Estimated gas of the next batch; its estimated bytes if it consists of pieces."""
     lanes: int
     """Number of net positions that have changed since the last sealed batch."""
     lanes_made: int
@@ -43,7 +43,8 @@ class VaultRecord(NamedTuple):
     disputes: int
     """How often two replicas reported different things."""
     version: int = 0
-    """Version of the contract, once a majority of replicas has named it in BATCH_SIGN.
+    """Version of the contract, from VAULT_BIND or once a majority of replicas has named it in
+    BATCH_SIGN.
 
     0 under rules 1.
     """
@@ -170,6 +171,24 @@ class ReportedEntryRecord(NamedTuple):
     """As in INBOX_SEEN."""
 
 
+class PiecesRecord(NamedTuple):
+    """The pieces that come before a batch's own payload, with version 3 of the vault.
+
+    The record number is the batch's sequence.
+    """
+
+    sequence: int
+    """Sequence of the batch."""
+    pieces: int
+    """Number of pieces."""
+    lanes: int
+    """Number of changed net positions in them."""
+    size: int
+    """Size of all of them."""
+    deleted: int
+    """1 once a majority of replicas has seen the batch posted."""
+
+
 def _vault(fields: tuple[Any, ...]) -> VaultRecord:
     return VaultRecord(
         chain_id=fields[0],
@@ -235,3 +254,8 @@ def parse_batch(record: bytes) -> WholeBatch:
     payload_at = formats.BATCH.size + batch.signatures * formats.SIGNATURE.size
     signatures = formats.SIGNATURE.iter_unpack(record[formats.BATCH.size : payload_at])
     return WholeBatch(batch, list(map(SignatureRecord._make, signatures)), record[payload_at:])
+
+
+def parse_piece(record: bytes) -> tuple[PiecesRecord, bytes]:
+    """Read an answer to PIECE."""
+    return PiecesRecord._make(formats.PIECES.unpack_from(record)), record[formats.PIECES.size :]

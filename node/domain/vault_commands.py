@@ -9,6 +9,7 @@ VAULT_BIND: Final = 60
 VAULT_BIND_CHAIN_ID: Final = 16  # i64
 VAULT_BIND_VAULT: Final = 24  # bytes 20
 VAULT_BIND_FEE_OWNER: Final = 48  # bytes 20
+VAULT_BIND_VERSION: Final = 68  # i32
 VAULT_BIND_SIZE: Final = 72
 
 INBOX_SEEN: Final = 61

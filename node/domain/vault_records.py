@@ -118,5 +118,28 @@ SIGHTING_VALUE: Final = 40  # bytes 32
 SIGHTING_HASH: Final = 72  # bytes 32
 SIGHTING_SIZE: Final = 104
 
+PIECES: Final = 39
+"""The pieces that come before a batch's own payload, with version 3 of the vault.
+
+The record number is the batch's sequence.
+"""
+PIECES_SEQUENCE: Final = 0  # i64
+PIECES_COUNT: Final = 8  # i64
+PIECES_LANES: Final = 16  # i64
+PIECES_BYTES: Final = 24  # i64
+PIECES_DELETED: Final = 32  # i64
+PIECES_RECORDS: Final = 40  # records
+PIECES_SIZE: Final = 40
+
+PIECE: Final = 40
+"""A part of a piece: its size as i64, then its payload.
+
+The page number is the batch's sequence << 24 plus the piece's index.
+"""
+PIECE_BYTES: Final = 0  # bytes 1024
+PIECE_SIZE: Final = 1024
+
+PIECES_SHIFT: Final = 24
+"""A batch has fewer than 2 to the power of this many pieces."""
 SLOTS_SHIFT: Final = 6
 """A batch has one page of slots for signatures, and a replica one for reported entries."""

@@ -38,6 +38,7 @@ from quorumbook.node.engine.records.order_request import OrderRequest
 from quorumbook.node.engine.records.session import Key, Session
 from quorumbook.node.engine.risk.trading_pauses import pause_after_failover
 from quorumbook.node.engine.settlement.batch_builder import seal_batch
+from quorumbook.node.engine.settlement.position_changes import note_new_rules
 from quorumbook.node.engine.snapshot.checkpoint import Checkpoint, StateTree, split_key
 from quorumbook.node.engine.snapshot.loader import Loader
 from quorumbook.node.engine.state.command_result import CommandResult
@@ -149,7 +150,9 @@ class Venue:
         self.apply_records(group, end, current)
         run_jobs(state, budget)
         self.mark_checkpoint(end)
-        state.rules_version = state.next_rules
+        if state.rules_version != state.next_rules:
+            state.rules_version = state.next_rules
+            note_new_rules(state)
         self.replies = self.out.getvalue()
         self.events = writer.out.getvalue()
         chain = blake3(state.chain_digest)

@@ -8,7 +8,7 @@ from mypy_extensions import i64
 from quorumbook.node.domain import commands as layout
 from quorumbook.node.domain import groups, limits
 from quorumbook.node.domain.codes import Code
-from quorumbook.node.engine.settlement.gas_budget import stays_within
+from quorumbook.node.engine.settlement.batch_confirmations import allows_limit
 from quorumbook.node.engine.settlement.position_changes import update_backlog
 from quorumbook.node.engine.state import ledger
 from quorumbook.node.engine.state.command_result import CommandResult
@@ -39,8 +39,7 @@ def configure(state: State, frame: bytes, offset: i64, result: CommandResult) ->
     bounds = limits.LIMIT_RANGES[number]
     if value < bounds.least or value > bounds.most:
         return Code.LIMIT_OUT_OF_RANGE
-    widest = state.registers.widest_event
-    if state.vault is not None and not stays_within(state.limits, widest, number, value):
+    if not allows_limit(state, number, value):
         return Code.BATCH_TOO_LARGE
     state.limits[number] = value
     update_backlog(state)

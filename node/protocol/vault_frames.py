@@ -12,7 +12,7 @@ from quorumbook.node.protocol.frame_buffer import FrameBuffer, as_i32
 class VaultFrames(FrameBuffer):
     """Writes these commands for `CommandFrames`, which inherits them."""
 
-    def vault_bind(self, chain_id: i64, vault: bytes, fee_owner: bytes) -> None:
+    def vault_bind(self, chain_id: i64, vault: bytes, fee_owner: bytes, version: i64 = 0) -> None:
         """Write the command VAULT_BIND.
 
         Binds the venue to its vault contract.
@@ -20,6 +20,8 @@ class VaultFrames(FrameBuffer):
         - `chain_id`: chain of the vault
         - `vault`: address of the vault
         - `fee_owner`: fee owner's address, with which the vault was deployed
+        - `version`: version of the vault's contract, 0 to learn it from BATCH_SIGN. Read from rules
+          3 on
         """
         assert len(vault) == 20
         assert len(fee_owner) == 20
@@ -28,7 +30,7 @@ class VaultFrames(FrameBuffer):
         out.write(vault)
         write_i32_le(out, 0)
         out.write(fee_owner)
-        write_i32_le(out, 0)
+        write_i32_le(out, as_i32(version))
 
     def inbox_seen(
         self,
@@ -76,7 +78,7 @@ class VaultFrames(FrameBuffer):
         - `sequence`: sequence of the batch
         - `digest`: EIP-712 digest of the batch's header
         - `signature`: r, s, v
-        - `vault_version`: version of the vault's contract, 0 if unknown. Only rules 2 read it
+        - `vault_version`: version of the vault's contract, 0 if unknown. Read from rules 2 on
         """
         assert len(digest) == 32
         assert len(signature) == 65

@@ -12,7 +12,7 @@ from quorumbook.node.engine.records.market import Market, Pooled
 from quorumbook.node.engine.records.pages import Page, Pages, PageTable, Record
 from quorumbook.node.engine.records.replica_report import ReplicaReport
 from quorumbook.node.engine.records.vault_account import PositionChange, SlotGroup, VaultAccount
-from quorumbook.node.engine.records.vault_batch import Batch
+from quorumbook.node.engine.records.vault_batch import Batch, PiecePage, Pieces
 
 QUAD_SHIFT: Final = 2
 """Four accounts share one storage slot of the vault."""
@@ -27,7 +27,7 @@ class Vault(Record):
         """Bind a vault without deposits."""
         self.chain_id: i64 = chain_id
         self.address: bytes = address
-        # Of the contract, once a majority of replicas has named it with a batch.
+        # Of the contract, once the operator or a majority of replicas has named it.
         self.version: i64 = 0
         self.inbox_cursor: i64 = 0
         self.inbox_hash: bytes = b"\x00" * 32
@@ -42,12 +42,16 @@ class Vault(Record):
         self.is_behind: bool = False
         # The fees of vault account 1 since the last batch.
         self.fees: i64 = 0
+        # Estimated gas of the next batch; with pieces, estimated bytes of the next piece.
         self.gas: i64 = 0
         self.lanes_made: i64 = 0
         self.disputes: i64 = 0
         # By the vault's numbers, which are dense; slot 0 is never used.
         self.accounts: list[VaultAccount | None] = [None]
         self.batches: dict[int, Batch] = {}
+        # By batch, of those that have any, and the bytes of all stored pieces; derived.
+        self.pieces: dict[int, Pieces] = {}
+        self.piece_bytes: i64 = 0
         self.witnesses: dict[int, ReplicaReport] = {}
         # The contents of the next batch: accounts, number of position changes, pools, prices and
         # dates; derived.
@@ -64,6 +68,7 @@ class Vault(Record):
         self.lane_pages: PageTable = PageTable(pages, vault_records.LANE)
         self.pool_pages: PageTable = PageTable(pages, vault_records.POOL)
         self.batch_pages: PageTable = PageTable(pages, vault_records.BATCH)
+        self.pieces_pages: PageTable = PageTable(pages, vault_records.PIECES)
         self.signature_pages: PageTable = PageTable(pages, vault_records.SIGNATURE)
         self.sighting_pages: PageTable = PageTable(pages, vault_records.SIGHTING)
         self.witness_pages: PageTable = PageTable(pages, vault_records.REPLICA)
@@ -91,8 +96,10 @@ class Vault(Record):
         write_i64_le(out, self.final)
         write_i64_le(out, self.oldest)
         write_i64_le(out, self.fees)
-        write_i64_le(out, self.gas)
-        write_i64_le(out, self.lanes_changed)
+        # Clients read from these two whether a change waits for the next batch.
+        sealed = self.pieces.get(self.sequence + 1)
+        write_i64_le(out, self.gas + (0 if sealed is None else sealed.size))
+        write_i64_le(out, self.lanes_changed + (0 if sealed is None else sealed.lanes))
         write_i64_le(out, self.lanes_made)
         write_i64_le(out, len(self.accounts) - 1)
         write_i64_le(out, self.disputes)
@@ -146,3 +153,15 @@ class Vault(Record):
         """Index a batch."""
         batch.page = self.batch_pages.put(batch.sequence, batch)
         self.batches[batch.sequence] = batch
+
+    def add_pieces(self, pieces: Pieces) -> None:
+        """Index the record of a batch's pieces."""
+        pieces.page = self.pieces_pages.put(pieces.sequence, pieces)
+        self.pieces[pieces.sequence] = pieces
+
+    def store_piece(self, pieces: Pieces, content: bytes) -> PiecePage:
+        """Add the page of a batch's next piece. The caller touches it."""
+        page = PiecePage(pieces.sequence, len(pieces.stored), content)
+        pieces.stored.append(page)
+        self.piece_bytes += len(content)
+        return page

@@ -2,12 +2,23 @@
 
 from __future__ import annotations
 
-from librt.strings import BytesWriter, write_i32_le, write_i64_le
+from typing import Final
+
+from librt.strings import BytesWriter, read_i64_le, write_i32_le, write_i64_le
 from mypy_extensions import i32, i64
 
-from quorumbook.node.domain.vault_records import PAYLOAD, PAYLOAD_SIZE
+from quorumbook.node.domain.vault_records import (
+    PAYLOAD,
+    PAYLOAD_SIZE,
+    PIECE,
+    PIECE_SIZE,
+    PIECES_SHIFT,
+)
 from quorumbook.node.engine.records.fields import write_pair
 from quorumbook.node.engine.records.pages import Page, Record
+
+PIECE_START: Final = 8
+"""Offset of the payload in a piece's page."""
 
 
 class PayloadPage(Page):
@@ -76,3 +87,54 @@ class Batch(Record):
         out.write(self.inbox_hash)
         out.write(self.state_digest)
         write_pair(out, self.payload_size, len(self.signatures))
+
+
+class PiecePage(Page):
+    """One piece of a batch: its size, its payload, and zeros up to a multiple of 1 KiB.
+
+    It keeps its encoding, so that deleting thousands of pieces during a checkpoint copies nothing.
+    """
+
+    def __init__(self, sequence: i64, index: i64, content: bytes) -> None:
+        """Store an encoded piece."""
+        super().__init__(PIECE, (sequence << PIECES_SHIFT) | index)
+        self.content: bytes = content
+
+    def encode(self) -> bytes:
+        """Return the parts; b"" once the piece was deleted."""
+        return self.content
+
+    def payload(self) -> bytes:
+        """Return the piece without its size and padding."""
+        return self.content[PIECE_START : PIECE_START + read_i64_le(self.content, 0)]
+
+
+def encode_piece(payload: bytes) -> bytes:
+    """Return the content of a piece's page."""
+    out = BytesWriter()
+    write_i64_le(out, len(payload))
+    out.write(payload)
+    out.write(b"\x00" * (-len(out) % PIECE_SIZE))
+    return out.getvalue()
+
+
+class Pieces(Record):
+    """The pieces before a batch's own payload. The record is kept for as long as the batch."""
+
+    def __init__(self, sequence: i64) -> None:
+        """Start without pieces."""
+        self.sequence: i64 = sequence
+        self.count: i64 = 0
+        self.lanes: i64 = 0
+        self.size: i64 = 0
+        self.is_deleted: bool = False
+        self.stored: list[PiecePage] = []
+        self.page: Page | None = None
+
+    def encode(self, out: BytesWriter) -> None:
+        """Append the record's bytes."""
+        write_i64_le(out, self.sequence)
+        write_i64_le(out, self.count)
+        write_i64_le(out, self.lanes)
+        write_i64_le(out, self.size)
+        write_i64_le(out, 1 if self.is_deleted else 0)

@@ -1,7 +1,8 @@
 """Builds the next batch from what has changed since the last one.
 
 A timer starts it. A batch that is full is sealed at once, between two fills, payouts or commands,
-so one log entry may seal several.
+so one log entry may seal several. With version 3 of the vault, what is full becomes a piece, and
+only the timer closes the batch.
 """
 
 from __future__ import annotations
@@ -13,7 +14,7 @@ from mypy_extensions import i64
 
 from quorumbook.node.domain import terms
 from quorumbook.node.domain.codes import Code
-from quorumbook.node.domain.limits import BATCHES_PENDING
+from quorumbook.node.domain.limits import BATCH_SECONDS, BATCHES_PENDING
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 from quorumbook.node.engine.records.market import BEGUN, PRICED
 from quorumbook.node.engine.records.timer import BATCH_SEAL
@@ -46,6 +47,7 @@ from quorumbook.node.engine.settlement.batch_payload import (
 )
 from quorumbook.node.engine.settlement.exits import withdraw_fees, withdraw_if_exiting
 from quorumbook.node.engine.settlement.gas_budget import (
+    BYTES_OF_PAYMENT,
     CHANGES_GAS,
     MOST_BYTES,
     MOST_REQUESTS,
@@ -54,8 +56,8 @@ from quorumbook.node.engine.settlement.gas_budget import (
     POOL_GAS,
     most_payments,
 )
+from quorumbook.node.engine.settlement.pieces import PAYMENTS_A_BATCH, add_piece, has_pieces
 from quorumbook.node.engine.settlement.position_changes import (
-    batches_waiting,
     remove_position_change,
     schedule_batch,
     update_backlog,
@@ -73,27 +75,62 @@ def seal_batch_on_timer(state: State) -> None:
     """Seal the next batch, unless too many wait for the chain: then try again later."""
     vault = state.vault
     assert vault is not None
-    if batches_waiting(state) >= state.limits[BATCHES_PENDING]:
+    most: i64 = state.limits[BATCHES_PENDING]
+    has_room = vault.sequence - vault.final < most
+    if has_pieces(state, vault):
+        # Otherwise `resume_batches` sets the timer. A slow chain makes batches longer, not more.
+        if has_room and vault.posted == vault.sequence and has_changes(state, vault):
+            close_batch(state, vault)
+    elif not has_room:
         schedule_batch(state)
-    elif (
-        vault.lanes_changed
-        + len(vault.priced)
-        + len(vault.postponed)
-        + len(state.registers.withdrawals.open)
-        > 0
-    ):
-        seal_batch(state)
+    elif has_changes(state, vault):
+        close_batch(state, vault)
+
+
+def has_changes(state: State, vault: Vault) -> bool:
+    """Return whether anything waits for the next batch."""
+    changes = vault.lanes_changed + len(vault.priced) + len(vault.postponed)
+    return changes + len(state.registers.withdrawals.open) > 0 or vault.sequence + 1 in vault.pieces
+
+
+def resume_batches(state: State, vault: Vault) -> None:
+    """Set the timer again if it has run out while the last batch was not posted, or not final."""
+    if not has_changes(state, vault):
+        return
+    seconds: i64 = state.limits[BATCH_SECONDS]
+    pause_ns = seconds * NANOSECONDS_PER_SECOND
+    if len(state.registers.withdrawals.open) >= MOST_WITHDRAWALS:
+        pause_ns = min(pause_ns, NEXT_PAYOUT_NS)
+    due_ns = max(state.stamp_ns + 1, vault.batches[vault.sequence].stamp_ns + pause_ns)
+    timer = state.timers.get(BATCH_SEAL, 0)
+    if timer is None or timer.due_ns > due_ns:
+        state.timers.set(BATCH_SEAL, 0, due_ns)
 
 
 def seal_batch(state: State) -> None:
-    """Build a batch of everything that came before in the log."""
+    """Seal the changes since the last batch or piece, because no more fit."""
     vault = state.vault
     assert vault is not None
+    if not has_pieces(state, vault):
+        close_batch(state, vault)
+        return
+    state.touch(vault.page)
+    state.batch_due = False
+    lanes = vault.lanes_changed
+    payload = build_payload(state, vault, pays=False)
+    require(len(payload) <= MOST_BYTES, "a piece is too large for an answer")
+    add_piece(state, vault, payload, lanes)
+    update_backlog(state)
+    schedule_batch(state)
+
+
+def close_batch(state: State, vault: Vault) -> None:
+    """Build a batch of everything that came before in the log."""
     state.touch(vault.page)
     if state.rules_version >= 2 and vault.gas > CHANGES_GAS and len(vault.beginning) > 0:
         begin_pools_first(state, vault)
     state.batch_due = False
-    payload = build_payload(state, vault)
+    payload = build_payload(state, vault, pays=True)
     state.timers.set(BATCH_SEAL, 0, 0)
     add_batch(state, vault, payload)
     waiting: i64 = len(state.registers.withdrawals.open)
@@ -144,8 +181,11 @@ def mark_begun(state: State, vault: Vault) -> None:
     vault.beginning = []
 
 
-def build_payload(state: State, vault: Vault) -> bytes:
-    """Return the payload of all changes, and start to collect the next ones."""
+def build_payload(state: State, vault: Vault, *, pays: bool) -> bytes:
+    """Return the payload of all changes, and start to collect the next ones.
+
+    It has withdrawals if it `pays`.
+    """
     out = BytesWriter()
     gas = vault.gas
     postponed = vault.postponed
@@ -164,12 +204,22 @@ def build_payload(state: State, vault: Vault) -> bytes:
             bring_up_to_date(state, vault, position_change)
         vault_account.changed = []
     delete_changes(state, vault)
-    most: i64 = MOST_WITHDRAWALS
-    if state.rules_version >= 2:
-        most = most_payments(gas, len(out) + BYTES_OF_DATE * len(postponed) + 2 * BYTES_OF_COUNT)
-    write_withdrawals(out, pay_withdrawals(state, most))
+    size: i64 = len(out) + BYTES_OF_DATE * len(postponed) + 2 * BYTES_OF_COUNT
+    amounts: dict[int, int] = {}
+    if pays:
+        amounts = pay_withdrawals(state, room_for_payments(state, vault, gas, size))
+    write_withdrawals(out, amounts)
     write_new_dates(out, postponed, state.stamp_ns)
     return out.getvalue()
+
+
+def room_for_payments(state: State, vault: Vault, gas: i64, size: i64) -> i64:
+    """Return how many vault accounts a batch can pay besides changes of so much gas and bytes."""
+    if has_pieces(state, vault):
+        return min(PAYMENTS_A_BATCH, (MOST_BYTES - size) // BYTES_OF_PAYMENT)  # Rounds down.
+    if state.rules_version >= 2:
+        return most_payments(gas, size)
+    return MOST_WITHDRAWALS
 
 
 def collect_cash_changes(state: State, vault: Vault) -> list[VaultAccount]:

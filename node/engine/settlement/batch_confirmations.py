@@ -16,13 +16,20 @@ from quorumbook.node.engine.records.fields import i32_at
 from quorumbook.node.engine.records.session import Key
 from quorumbook.node.engine.records.vault import Vault
 from quorumbook.node.engine.records.vault_batch import Batch, Signature
-from quorumbook.node.engine.settlement.gas_budget import fits
+from quorumbook.node.engine.settlement.batch_builder import resume_batches
+from quorumbook.node.engine.settlement.gas_budget import fits, stays_within
 from quorumbook.node.engine.settlement.inbox import (
     consume_agreed_entries,
     delete_revoked,
     open_vault_account,
     record_inbox_entry,
     report_of,
+)
+from quorumbook.node.engine.settlement.pieces import (
+    ROOT_VERSION,
+    WIDEST_EVENT,
+    delete_pieces,
+    has_pieces,
 )
 from quorumbook.node.engine.settlement.position_changes import update_backlog
 from quorumbook.node.engine.state import ledger
@@ -64,12 +71,19 @@ def bind(state: State, frame: bytes, offset: i64, result: CommandResult) -> Code
         return Code.VAULT_BOUND
     if chain_id < 1 or address == nobody or fee_owner == nobody or fee_owner == address:
         return Code.VAULT_INVALID
+    version: i64 = 0
+    if state.rules_version >= 3:
+        version = i32_at(frame, offset + vault_commands.VAULT_BIND_VERSION)
+    if version < 0 or version > ROOT_VERSION:
+        return Code.VAULT_INVALID
     if state.treasury.deposits != 0:
         return Code.ALREADY_FUNDED
     widest: i64 = max(state.registers.widest_event, state.limits[limits.MARKETS_PER_EVENT])
-    if not fits(state.limits[limits.BATCH_GAS], widest):
+    gas: i64 = state.limits[limits.BATCH_GAS]
+    if not (widest <= WIDEST_EVENT if version == ROOT_VERSION else fits(gas, widest)):
         return Code.BATCH_TOO_LARGE
     vault = Vault(state.pages, chain_id, address)
+    vault.version = version
     state.vault = vault
     account = open_vault_account(state, vault, fee_owner).account
     state.touch(state.treasury_page)
@@ -129,6 +143,8 @@ def learn_version(state: State, vault: Vault, batch: Batch, version: i64) -> Non
     if count >= majority(state):
         state.touch(vault.page)
         vault.version = version
+        if has_pieces(state, vault):
+            update_backlog(state)
 
 
 def majority(state: State) -> i64:
@@ -176,9 +192,13 @@ def update_confirmations(state: State, vault: Vault) -> None:
     posted = max(safe, seen_by_most(state, [report.posted for report in witnesses]))
     if posted != vault.posted or safe != vault.safe or final != vault.final:
         state.touch(vault.page)
+        for sequence in range(vault.posted + 1, posted + 1):
+            delete_pieces(state, vault, sequence)
         vault.posted = posted
         vault.safe = safe
         vault.final = final
+        if has_pieces(state, vault) and posted == vault.sequence:
+            resume_batches(state, vault)
         update_backlog(state)
         state.writer.batches_settled(vault)
 
@@ -210,8 +230,21 @@ def delete_batch(state: State, vault: Vault, batch: Batch) -> None:
         vault.signature_pages.drop((batch.sequence << SLOTS_SHIFT) | signature.place)
     state.touch(batch.payload)
     batch.payload.payload = b""
+    if batch.sequence in vault.pieces:
+        vault.pieces_pages.drop(batch.sequence)
+        del vault.pieces[batch.sequence]
     vault.batch_pages.drop(batch.sequence)
     del vault.batches[batch.sequence]
+
+
+def allows_limit(state: State, number: i64, value: i64) -> bool:
+    """Return whether every batch or piece fits with one limit at another value."""
+    vault = state.vault
+    if vault is None:
+        return True
+    if has_pieces(state, vault):
+        return number != limits.MARKETS_PER_EVENT or value <= WIDEST_EVENT
+    return stays_within(state.limits, state.registers.widest_event, number, value)
 
 
 def count_anew(state: State) -> None:

@@ -26,6 +26,7 @@ from quorumbook.node.engine.records.vault_account import (
     SlotGroup,
     vault_account_of,
 )
+from quorumbook.node.engine.settlement.batch_payload import BYTES_OF_DATE
 from quorumbook.node.engine.settlement.gas_budget import (
     DATE_GAS,
     ENTRY_GAS,
@@ -39,6 +40,18 @@ from quorumbook.node.engine.settlement.gas_budget import (
     USED_WORD_GAS,
     WORD_GAS,
     full_at,
+)
+from quorumbook.node.engine.settlement.pieces import (
+    BYTES_OF_ENTRY,
+    BYTES_OF_MOVED_MARKET,
+    BYTES_OF_MOVED_POOL,
+    BYTES_OF_NEW_MARKET,
+    BYTES_OF_NEW_POOL,
+    BYTES_OF_PAYOUT,
+    BYTES_OF_PRICE,
+    bytes_of_full_piece,
+    has_pieces,
+    most_piece_bytes,
 )
 from quorumbook.node.engine.state.invariants import require
 from quorumbook.node.engine.state.state import State
@@ -121,6 +134,28 @@ def add_to_batch(state: State, vault: Vault, position_change: PositionChange, to
     state.touch(vault.page)
     state.touch(position_change.page)
     position_change.state = to
+    if has_pieces(state, vault):
+        add_bytes(state, vault, bytes_of_change(vault, position_change))
+    else:
+        add_gas(state, vault, gas_of_change(state, vault, position_change))
+    vault.carry(position_change)
+
+
+def bytes_of_change(vault: Vault, position_change: PositionChange) -> i64:
+    """Return the most bytes that one more position adds to a piece."""
+    size: i64 = BYTES_OF_ENTRY
+    if len(position_change.vault_account.changed) == 0:
+        size += BYTES_OF_ENTRY
+    market = position_change.market
+    if market.key not in vault.markets_changed:
+        size += BYTES_OF_MOVED_MARKET
+        if market.first_of_pool().key not in vault.pools_changed:
+            size += BYTES_OF_MOVED_POOL
+    return size
+
+
+def gas_of_change(state: State, vault: Vault, position_change: PositionChange) -> i64:
+    """Return the gas for one more position in a batch, and mark its storage slots as counted."""
     strict = state.rules_version >= 2
     gas: i64 = LANE_GAS
     if strict:
@@ -132,8 +167,7 @@ def add_to_batch(state: State, vault: Vault, position_change: PositionChange, to
     vault_account = position_change.vault_account
     if len(vault_account.changed) == 0:
         gas += gas_of_cash(vault, vault_account.slot_group, ENTRY_GAS if strict else LANE_GAS)
-    vault.carry(position_change)
-    add_gas(state, vault, gas)
+    return gas
 
 
 def gas_of_entry(vault: Vault, market: Market) -> i64:
@@ -164,6 +198,21 @@ def add_gas(state: State, vault: Vault, gas: i64) -> None:
         state.batch_due = True
 
 
+def add_bytes(state: State, vault: Vault, size: i64) -> None:
+    """Add bytes to the next piece; the vault's page is touched. Seal it at once when it is full."""
+    vault.gas += size
+    if vault.gas >= bytes_of_full_piece(state):
+        state.batch_due = True
+
+
+def add_cost(state: State, vault: Vault, gas: i64, size: i64) -> None:
+    """Add a change's bytes to the next piece, or its gas to the next batch."""
+    if has_pieces(state, vault):
+        add_bytes(state, vault, size)
+    else:
+        add_gas(state, vault, gas)
+
+
 def gas_of_full_batch(state: State) -> i64:
     """Return the gas at which a batch is sealed at once."""
     if state.rules_version >= 2:
@@ -189,7 +238,8 @@ def begin_pool(state: State, vault: Vault, market: Market) -> None:
         vault.add_pooled(one, first.number, BEGINS)
         if one.is_settled:
             record_final_price(state, one)
-    add_gas(state, vault, POOL_GAS * (len(markets) + 1))
+    size = BYTES_OF_NEW_POOL + BYTES_OF_NEW_MARKET * len(markets)
+    add_cost(state, vault, POOL_GAS * (len(markets) + 1), size)
 
 
 def record_final_price(state: State, market: Market) -> None:
@@ -200,7 +250,8 @@ def record_final_price(state: State, market: Market) -> None:
         schedule_batch(state)
         state.touch(vault.page)
         vault.priced.append(market)
-        add_gas(state, vault, FINAL_PRICE_GAS if state.rules_version >= 2 else PRICE_GAS)
+        gas: i64 = FINAL_PRICE_GAS if state.rules_version >= 2 else PRICE_GAS
+        add_cost(state, vault, gas, BYTES_OF_PRICE)
 
 
 def note_new_date(state: State, market: Market) -> None:
@@ -221,7 +272,7 @@ def note_new_date(state: State, market: Market) -> None:
     state.touch(pooled.page)
     pooled.is_postponed = True
     vault.postponed.append(first)
-    add_gas(state, vault, DATE_GAS)
+    add_cost(state, vault, DATE_GAS, BYTES_OF_DATE)
 
 
 def note_fees(state: State, amount: i64) -> None:
@@ -269,7 +320,7 @@ def note_payout(state: State, position: Position) -> None:
         position_change.state = PAID
     if state.rules_version >= 2:
         state.touch(vault.page)
-        add_gas(state, vault, PAYOUT_GAS)
+        add_cost(state, vault, PAYOUT_GAS, BYTES_OF_PAYOUT)
 
 
 def update_backlog(state: State) -> None:
@@ -279,11 +330,27 @@ def update_backlog(state: State) -> None:
     changes.
     """
     vault = state.vault
+    if vault is None:
+        return
+    vault.is_behind = is_backlog_over(state, vault, 1)
+    full = bytes_of_full_piece(state) if has_pieces(state, vault) else gas_of_full_batch(state)
+    if state.rules_version >= 2 and vault.gas >= full:
+        state.batch_due = True  # A limit is lower than before.
+
+
+def note_new_rules(state: State) -> None:
+    """Measure the backlog as the new rules do, because a restored venue would."""
+    vault = state.vault
     if vault is not None:
-        most: i64 = state.limits[BATCHES_PENDING]
-        vault.is_behind = vault.sequence - vault.final > most
-        if state.rules_version >= 2 and vault.gas >= gas_of_full_batch(state):
-            state.batch_due = True  # A limit is lower than before.
+        vault.is_behind = is_backlog_over(state, vault, 1)
+
+
+def is_backlog_over(state: State, vault: Vault, times: i64) -> bool:
+    """Return whether more pieces or batches wait for the chain than a multiple of the limit."""
+    if has_pieces(state, vault):
+        return vault.piece_bytes > times * most_piece_bytes(state)
+    most: i64 = state.limits[BATCHES_PENDING]
+    return vault.sequence - vault.final > times * most
 
 
 def is_far_behind(state: State) -> bool:
@@ -292,14 +359,8 @@ def is_far_behind(state: State) -> bool:
     Orders run first in each group, and this limit leaves room for background jobs. Otherwise,
     somebody who trades with itself could block payouts, and after them the exits of owners.
     """
-    most: i64 = state.limits[BATCHES_PENDING]
-    return batches_waiting(state) > 2 * most
-
-
-def batches_waiting(state: State) -> i64:
-    """Return how many batches are not final on the chain, 0 without a vault."""
     vault = state.vault
-    return 0 if vault is None else vault.sequence - vault.final
+    return vault is not None and is_backlog_over(state, vault, 2)
 
 
 def remove_position_change(vault: Vault, position_change: PositionChange) -> None:

@@ -46,6 +46,8 @@ RECORD_SIZES: dict[int, int] = {
     vault_records.SIGNATURE: vault_records.SIGNATURE_SIZE,
     vault_records.REPLICA: vault_records.REPLICA_SIZE,
     vault_records.SIGHTING: vault_records.SIGHTING_SIZE,
+    vault_records.PIECES: vault_records.PIECES_SIZE,
+    vault_records.PIECE: vault_records.PIECE_SIZE,
 }
 
 

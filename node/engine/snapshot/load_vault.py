@@ -23,7 +23,7 @@ from quorumbook.node.engine.records.vault_account import (
     VaultAccount,
     mark_exiting,
 )
-from quorumbook.node.engine.records.vault_batch import Batch, PayloadPage, Signature
+from quorumbook.node.engine.records.vault_batch import Batch, PayloadPage, Pieces, Signature
 from quorumbook.node.engine.settlement.position_changes import update_backlog
 from quorumbook.node.engine.snapshot.format import SnapshotError
 from quorumbook.node.engine.state.state import State
@@ -47,6 +47,8 @@ def load_vault_record(state: State, kind: i64, value: bytes, offset: i64) -> Non
         load_batch(vault, value, offset)
     elif kind == vault_records.SIGNATURE:
         load_signature(vault, value, offset)
+    elif kind == vault_records.PIECES:
+        load_pieces(vault, value, offset)
     elif kind == vault_records.SIGHTING:
         load_reported_entry(vault, value, offset)
     else:
@@ -157,6 +159,27 @@ def load_payload(state: State, sequence: i64, value: bytes) -> None:
     state.pages.touch(batch.payload)
 
 
+def load_pieces(vault: Vault, value: bytes, offset: i64) -> None:
+    """Load a PIECES record; its pieces follow."""
+    pieces = Pieces(read_i64_le(value, offset + vault_records.PIECES_SEQUENCE))
+    pieces.count = read_i64_le(value, offset + vault_records.PIECES_COUNT)
+    pieces.lanes = read_i64_le(value, offset + vault_records.PIECES_LANES)
+    pieces.size = read_i64_le(value, offset + vault_records.PIECES_BYTES)
+    pieces.is_deleted = read_i64_le(value, offset + vault_records.PIECES_DELETED) != 0
+    vault.add_pieces(pieces)
+    if pieces.sequence > vault.sequence:
+        vault.gas -= pieces.size  # The VAULT record has the sum.
+
+
+def load_piece(state: State, number: i64, value: bytes) -> None:
+    """Load the page with a piece."""
+    vault = state.vault
+    pieces = None if vault is None else vault.pieces.get(number >> vault_records.PIECES_SHIFT)
+    if vault is None or pieces is None:
+        raise SnapshotError("a piece's batch is missing")
+    state.pages.touch(vault.store_piece(pieces, value))
+
+
 def load_signature(vault: Vault, value: bytes, offset: i64) -> None:
     """Load a SIGNATURE record."""
     batch = vault.batches.get(read_i64_le(value, offset + vault_records.SIGNATURE_SEQUENCE))
@@ -224,6 +247,9 @@ def is_whole(state: State) -> bool:
             account.vault_account.job = job.number
     for batch in vault.batches.values():
         if len(batch.payload.payload) != batch.payload_size:
+            return False
+    for pieces in vault.pieces.values():
+        if len(pieces.stored) != (0 if pieces.is_deleted else pieces.count):
             return False
     for vault_account in vault.accounts:
         if vault_account is not None:

@@ -37,7 +37,12 @@ from quorumbook.node.engine.snapshot.load_restrictions import (
     seat_order,
 )
 from quorumbook.node.engine.snapshot.load_sessions import load_key, load_replies, load_session
-from quorumbook.node.engine.snapshot.load_vault import is_whole, load_payload, load_vault_record
+from quorumbook.node.engine.snapshot.load_vault import (
+    is_whole,
+    load_payload,
+    load_piece,
+    load_vault_record,
+)
 from quorumbook.node.engine.state.ledger import count_held
 from quorumbook.node.engine.state.state import State
 
@@ -75,6 +80,9 @@ class Loader:
             return
         if kind == vault_records.PAYLOAD:
             load_payload(self.state, number, value)
+            return
+        if kind == vault_records.PIECE:
+            load_piece(self.state, number, value)
             return
         offset: i64 = 0
         while offset < len(value):

@@ -8,10 +8,11 @@ from quorumbook.node.domain.records import PAGE_SHIFT, PAGE_SLOTS
 from quorumbook.node.engine.queries import record_bytes
 from quorumbook.node.engine.records.pages import PageTable, Record
 from quorumbook.node.engine.records.vault import Vault
+from quorumbook.node.engine.records.vault_batch import Pieces
 from quorumbook.node.gateway.interfaces import QueryResult
 from quorumbook.node.protocol import messages
 
-SUBJECTS: Final = range(messages.VAULT, messages.REPLICAS + 1)
+SUBJECTS: Final = frozenset({*range(messages.VAULT, messages.REPLICAS + 1), messages.PIECE})
 _MOST_PAGES: Final = 1_024
 """Pages of position changes that one answer reads."""
 
@@ -29,6 +30,8 @@ def find_of_vault(
         return QueryResult(vault_records.VAULT_SIZE, 1, record_bytes(vault), 0)
     if subject == messages.BATCH:
         return _batch(vault, identifier)
+    if subject == messages.PIECE:
+        return _piece(vault, identifier, number)
     if subject == messages.LANES:
         return _lanes(vault.lane_pages, vault.lanes_made, cursor, most_bytes)
     if subject == messages.HOLDERS:
@@ -63,6 +66,17 @@ def _batch(vault: Vault, sequence: int) -> QueryResult | None:
     if batch is None:
         return None
     whole = record_bytes(batch) + _joined(batch.signatures) + batch.payload.payload
+    return QueryResult(len(whole), 1, whole, 0)
+
+
+def _piece(vault: Vault, sequence: int, index: int) -> QueryResult | None:
+    """Return one record: the pieces of a sealed batch, and one of them if it is stored."""
+    if sequence not in vault.batches:
+        return None
+    pieces = vault.pieces.get(sequence) or Pieces(sequence)
+    whole = record_bytes(pieces)
+    if 0 <= index < len(pieces.stored):
+        whole += pieces.stored[index].payload()
     return QueryResult(len(whole), 1, whole, 0)
 
 

@@ -14,10 +14,11 @@ class VaultBind(Command):
     chain_id: int = 412_346
     vault: bytes = b"vault".ljust(20, b".")
     fee_owner: bytes = b"house".ljust(20, b".")
+    version: int = 0
 
     def body(self) -> bytes:
         """Return the frame's bytes after the sequence number."""
-        return struct.pack("<q20s4x20s4x", self.chain_id, self.vault, self.fee_owner)
+        return struct.pack("<q20s4x20si", self.chain_id, self.vault, self.fee_owner, self.version)
 
 
 @dataclass(frozen=True)

@@ -38,8 +38,9 @@ class BoundPair(VenuePair):
     engine: BoundVenue
     driver = BoundVenue
 
-    def __init__(self, start: Genesis, seconds: int, gas: int) -> None:
-        """Start both with small batches."""
+    def __init__(self, start: Genesis, seconds: int, gas: int, version: int = 1) -> None:
+        """Start both with small batches, for a version of the vault."""
+        self.version = version
         super().__init__(start)
         self.execute(c.Configure(Limit.BATCH_SECONDS, seconds))
         self.execute(c.Configure(Limit.BATCH_GAS, gas))
@@ -49,7 +50,7 @@ class BoundPair(VenuePair):
         number = len(self.model.accounts) + 1
         self.execute(c.AccountOpen(address_of(number), key_of(number), mode))
         if number == 1:
-            assert self.engine.bind(address_of(1)) == 1
+            assert self.engine.bind(address_of(1), self.version) == 1
             self.model.is_bound, self.model.fee_account = True, 1
             for key in REPLICAS:  # Like resolvers, they have no account.
                 self.model.resolvers.append(key)

@@ -26,11 +26,13 @@ class BoundVenue(VenueDriver):
         """Make the venue; nothing is bound yet."""
         self.vault: VaultModel | None = None
         self.replicas: list[int] = []
+        self.pieces_applied = 0  # of the open batch
         super().__init__(start, window, step_ns)
 
     def bind(self, fee_owner: bytes = VaultBind().fee_owner, version: int = 1) -> int:
         """Bind a new vault and grant three replica keys. Return the fee owner's account."""
-        account = self.execute(VaultBind(fee_owner=fee_owner)).result
+        named = version if version >= 3 else 0
+        account = self.execute(VaultBind(fee_owner=fee_owner, version=named)).result
         self.vault = VaultModel(version=version)
         assert self.vault.open(fee_owner) == 1
         for key in REPLICAS:
@@ -45,6 +47,7 @@ class BoundVenue(VenueDriver):
             for event in applied.events:
                 if event.kind == EventType.BATCH_CUT:
                     self.settle(int.from_bytes(event.body[:8], "little"))
+            self.apply_pieces(self.vault.sequence + 1)
             check_ledgers(self.venue.state, self.vault)
         return applied
 
@@ -54,8 +57,24 @@ class BoundVenue(VenueDriver):
         state: Any = self.venue.state
         batch = state.vault.batches[sequence]
         payload = batch.payload.payload
+        self.apply_pieces(sequence)
+        self.pieces_applied = 0
         self.vault.settle(sequence, batch.log_index, batch.inbox_cursor, payload)
         self.vault.check_pools()
+
+    def pieces(self, sequence: int) -> list[bytes]:
+        """Return the stored pieces of a batch."""
+        state: Any = self.venue.state
+        found = state.vault.pieces.get(sequence)
+        return [] if found is None else [page.payload() for page in found.stored]
+
+    def apply_pieces(self, sequence: int) -> None:
+        """Have the model check a batch's new pieces, as a settler's ledger does."""
+        assert self.vault is not None
+        for payload in self.pieces(sequence)[self.pieces_applied :]:
+            self.vault.apply(payload)
+            self.vault.check_pools()
+            self.pieces_applied += 1
 
     def report_entry(self, entry: Entry, replicas: int = 2) -> Applied:
         """Let some replicas report an inbox entry; return the result of the last report."""

@@ -190,6 +190,9 @@ def records(transcript: Transcript, full: set[str]) -> Iterator[tuple[str, bytes
     batch = reads.find(Subject.BATCH, 0, 1, 0, 10_000)
     if batch is not None and int.from_bytes(batch.records[BATCH_SIGNATURES:BATCH_SIZE], "little"):
         yield "SIGNATURE record", batch.records[BATCH_SIZE : BATCH_SIZE + SIGNATURE_SIZE]
+    piece = reads.find(Subject.PIECE, 0, 1, 0, 10_000)
+    if piece is not None:
+        yield "PIECES record", piece.records
 
 
 def session_layer() -> Iterator[tuple[str, bytes]]:

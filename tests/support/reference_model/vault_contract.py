@@ -135,6 +135,10 @@ class VaultModel:
         if not self.cursor <= cursor <= len(self.inbox):
             raise RefusedError("BadInbox")
         self.sequence, self.log_index, self.cursor = sequence, log_index, cursor
+        self.apply(payload)
+
+    def apply(self, payload: bytes) -> None:
+        """Apply a batch's payload or a piece, or refuse it."""
         reader = Reader(payload)
         self._begin_pools(reader)
         locked = self._move_positions(reader)

@@ -17,9 +17,9 @@ if TYPE_CHECKING:
     from tests.support.scenarios.transcript import Transcript
 
 
-def bind_vault(transcript: Transcript) -> str:
+def bind_vault(transcript: Transcript, version: str | None) -> str:
     """Bind a vault; house gets the fees, and r1, r2 and r3 are replicas."""
-    transcript.names.accounts["house"] = transcript.driver.bind()
+    transcript.names.accounts["house"] = transcript.driver.bind(version=int(version or 1))
     for number, session in enumerate(transcript.driver.replicas, start=1):
         transcript.sessions[f"r{number}"] = session
     return "ok"
@@ -95,7 +95,10 @@ def batch_of(transcript: Transcript, sequence: str) -> str:
     vault = transcript.driver.venue.state.vault
     assert vault is not None
     batch = vault.batches.get(int(sequence))
-    return "none" if batch is None else read_batch(transcript, batch.payload.payload)
+    if batch is None:
+        return "none"
+    payloads = [*transcript.driver.pieces(batch.sequence), batch.payload.payload]
+    return "; ".join(read_batch(transcript, payload) for payload in payloads)
 
 
 def read_batch(transcript: Transcript, payload: bytes) -> str:

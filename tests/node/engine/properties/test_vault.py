@@ -22,17 +22,31 @@ from tests.support.reference_model.vault_contract import Entry
 busy_flows = st.builds(dense_steps, st.integers(0, 2**32), st.integers(20, 120))
 any_flows = st.one_of(busy_flows, flows)
 seconds = st.sampled_from((1, 3, 10, 60, 3_600))
-gas = st.sampled_from((1, 100_000, 300_000, 8_000_000))
+gas = st.sampled_from((1, 100_000, 300_000, 8_000_000, 20_000))
+versions = st.sampled_from((1, 3))
 
 # Each flow also runs the vault model, so these tests run half as many flows.
 
 
 @settings(max_examples=FEWER)
-@given(setting=settings_of_flows, period=seconds, most=gas, steps=any_flows, ending=endings)
+@given(
+    setting=settings_of_flows,
+    period=seconds,
+    most=gas,
+    steps=any_flows,
+    ending=endings,
+    version=versions,
+)
 def test_vault_accepts_every_batch_and_does_not_change_trading(
-    setting: Setting, period: int, most: int, steps: list[FlowStep], ending: list[FlowStep]
+    setting: Setting,
+    period: int,
+    most: int,
+    steps: list[FlowStep],
+    ending: list[FlowStep],
+    *,
+    version: int,
 ) -> None:
-    flow = setting.start(BoundPair(setting.genesis(), period, most))
+    flow = setting.start(BoundPair(setting.genesis(), period, most, version))
     for _ in flow.run(steps + ending):
         pass
     flow.pair.check()
@@ -148,13 +162,13 @@ class Chain:
 
 
 @settings(max_examples=FEWER)
-@given(setting=settings_of_flows, most=gas, steps=busy_flows, then=actions)
+@given(setting=settings_of_flows, most=gas, steps=busy_flows, then=actions, version=versions)
 def test_ledgers_agree_and_exits_are_paid_after_any_chain_activity(
-    setting: Setting, most: int, steps: list[FlowStep], then: list[Action]
+    setting: Setting, most: int, steps: list[FlowStep], then: list[Action], version: int
 ) -> None:
     """Exits, wrong reports, returned payments, redemptions and restarts happen during payouts."""
     setting = replace(setting, challenge_seconds=0, called=0, guards=None)
-    flow = setting.start(BoundPair(setting.genesis(), 3, most))
+    flow = setting.start(BoundPair(setting.genesis(), 3, most, version))
     for _ in flow.run(steps):
         pass
     engine = flow.pair.engine
