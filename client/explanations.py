@@ -53,6 +53,10 @@ EXPLANATIONS: Final[dict[Code, str]] = {
     Code.REGISTRATION_EXPIRED: "the wallet's signature has expired; sign again",
     Code.NONCE_USED: "the wallet has signed with a higher nonce; use a larger one",
     Code.QUORUM_TOO_SMALL: "a protected exchange needs quorums of 2 operators and 2 resolvers",
+    Code.TERMS_TOO_WEAK: (
+        "a creator cannot give a market a shorter challenge window or a smaller quorum than the "
+        "exchange's"
+    ),
     Code.TOO_FEW_OPERATORS: "too few operators' keys would be left; grant another one first",
     Code.TOO_FEW_REPLICAS: "a protected exchange needs 2 replicas' keys; grant another one first",
     Code.TOO_MANY_VOTES: "256 votes of this key are waiting; wait for the others, or withdraw them",

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import click
 
+from quorumbook.cluster.local.own_key import KEY_VARIABLE, chosen_key
 from quorumbook.cluster.local.ownership import owners_kept
 from quorumbook.cluster.output.failure import (
     FAILED,
@@ -50,6 +51,8 @@ _COMMANDS = {
     "log": "inspect a node's journal offline",
     "audit": "read and verify the audit logs: connections and admin commands",
     "keys": "create, show and rotate keys and certificates; grant roles",
+    "protect": "let no single key take a user's money; cannot be undone",
+    "votes": "show and join commands that wait for more operators",
     "config": "check a node's configuration, change limits of the venue",
 }
 
@@ -106,15 +109,28 @@ def _print_version(ctx: click.Context, _: click.Parameter, wanted: bool) -> None
     callback=_print_version,
     help="Show the version and whether the core is compiled or pure.",
 )
-def app() -> None:
+@click.option(
+    "--as",
+    "own_key",
+    metavar="KEY",
+    envvar=KEY_VARIABLE,
+    show_envvar=True,
+    help="Use this key instead of operator.key: its name in the cluster's folder, or its file.",
+)
+@click.pass_context
+def app(ctx: click.Context, own_key: str | None) -> None:
     """Operate a Quorumbook cluster: three or five nodes that replicate one log.
 
     Example: quorumbook up --detach && quorumbook status
     """
+    ctx.with_resource(chosen_key(own_key))
 
 
 def main() -> None:
-    """Run the command line; exit with 0 for success, 1 for a failure, 2 for wrong usage."""
+    """Run the command line; exit with 0 for success, 1 for a failure, 2 for wrong usage.
+
+    A command whose vote waits for other operators exits with 3.
+    """
     try:
         with owners_kept(_named_paths()):
             sys.exit(app.main(standalone_mode=False))  # The command may have set the code.

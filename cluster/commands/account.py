@@ -6,7 +6,7 @@ from typing import Any
 import click
 from blake3 import blake3
 
-from quorumbook.client import Client, RejectedError
+from quorumbook.client import Client, ClientError, RejectedError
 from quorumbook.client.record_types.records import AccountRecord
 from quorumbook.cluster.commands.account_withdrawals import COMMANDS
 from quorumbook.cluster.commands.options.data_folder import data_option
@@ -29,9 +29,13 @@ from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.times import at_text
 from quorumbook.cluster.settlement.embedded import bound_vault, owner_address
 from quorumbook.cluster.settlement.embedded import deposit as deposit_by_vault
-from quorumbook.cluster.settlement.procedures.wallet_registration import wallet_address
+from quorumbook.cluster.settlement.procedures.wallet_registration import (
+    open_by_wallet,
+    wallet_address,
+)
 from quorumbook.cluster.venue.clients import OPERATOR
 from quorumbook.cluster.venue.holdings import Holdings, accounts_of_owner, last_transfer
+from quorumbook.cluster.venue.roles import protection_of
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.identifiers import ADDRESS_SIZE
 from quorumbook.node.domain.rights import Rights
@@ -77,7 +81,8 @@ def create(name: str, mode: str, amount: int, wallet: Path | None, *, data: Path
     """Open an account for the key NAME.
 
     The key is created if it does not exist. If the venue has a vault, a wallet key is created too:
-    its address owns the account and receives all withdrawals.
+    its address owns the account and receives all withdrawals. In a protected exchange the deposit
+    opens the account, and the wallet registers the key.
 
     Example: quorumbook account create alice --deposit 1000
     """
@@ -88,6 +93,11 @@ def create(name: str, mode: str, amount: int, wallet: Path | None, *, data: Path
             address = wallet_address(wallet)
         else:
             address = owner_address(data, name) if settled else _made_up(public)
+
+    if settled and read(data, protection_of).operators:
+        with failures_explained(ClientError):
+            number = open_by_wallet(data, name, wallet, amount, AccountMode[mode.upper()])
+        return _created(number, name, public, amount)
 
     async def work(client: Client) -> int:
         if not settled and await client.vault.state(linearizable=True) is not None:
@@ -112,6 +122,10 @@ def create(name: str, mode: str, amount: int, wallet: Path | None, *, data: Path
     number = trade(data, work)
     if amount and settled:
         _deposit_on_chain(data, address, amount)
+    return _created(number, name, public, amount)
+
+
+def _created(number: int, name: str, public: bytes, amount: int) -> Result:
     return Result(
         {"account": number, "name": name, "public_key": public.hex(), "deposited": amount},
         f"account {number} of {name}, with {usdc(amount)} USDC",

@@ -14,8 +14,10 @@ from quorumbook.cluster.local.deployment import Deployment, holds_cluster, open_
 from quorumbook.cluster.local.status import poll_status
 from quorumbook.cluster.monitoring import file_checks, machine_checks
 from quorumbook.cluster.monitoring.finding import Finding
+from quorumbook.cluster.monitoring.protection_checks import check_protection
 from quorumbook.cluster.output.console import FAILED, print_json, print_table
 from quorumbook.cluster.output.version import installed_version
+from quorumbook.cluster.settlement.embedded import bound_vault
 from quorumbook.config import ConfigError, load_profile
 
 
@@ -24,7 +26,7 @@ from quorumbook.config import ConfigError, load_profile
 @data_option
 @json_option
 def command(*, data: Path, as_json: bool) -> None:
-    """Check the clock, the disk, limits, versions and who can read the keys, and change nothing.
+    """Check the clock, the disk, limits, versions, keys and protection, and change nothing.
 
     Run it on each machine, before the first start and whenever something is slow; without a
     cluster in the folder, it checks the machine alone. It writes to the disk for up to 3 seconds.
@@ -66,6 +68,9 @@ def _findings(root: Path) -> Iterator[Finding]:
         found = f"no answer from node {', '.join(silent)}"
         yield Finding("nodes", "warning", found, "`quorumbook node start N` starts a node")
     yield file_checks.check_versions(statuses, installed_version())
+    if any(one.role == "leader" and one.ready for one in statuses):
+        vault = bound_vault(root)
+        yield from check_protection(deployment, is_development=bool(vault and vault.usdc))
 
 
 def _connections(deployment: Deployment | None) -> int:

@@ -264,6 +264,9 @@ def register(
 def grant(name: str, role: str, *, data: Path) -> Result:
     """Give a key the role ROLE.
 
+    A reader reads everything. A stopper stops trading, and lifts nothing. A creator creates and
+    opens markets. A broker trades for accounts. A resolver attests results. A replica is a settler.
+
     NAME is the name of a key in the cluster's folder, or the 64 hexadecimal digits of a public key.
 
     Example: quorumbook keys grant oracle resolver
@@ -300,7 +303,7 @@ def revoke(name: str, *, data: Path) -> Result:
 def _in_folder(data: Path) -> list[tuple[str, str, str]]:
     """Return the name, public key and file of each key in the cluster's folder."""
     root = open_deployment(data).root
-    files = [root / "operator.key", *sorted((root / "keys").glob("*.key"))]
+    files = [*root.glob("operator.key"), *sorted((root / "keys").glob("*.key"))]
     return [(file.stem, bytes(read_key(file).verify_key).hex(), str(file)) for file in files]
 
 

@@ -77,6 +77,8 @@ def stop(**said: Any) -> Result:  # noqa: ANN401 - the options of `_act_options`
     risk lift`. SUBJECT is a number, or the name of an account, a key or a market. `quorumbook
     account keys` and `quorumbook keys roles` list the numbers of keys.
 
+    A stopper's key is enough. A machine without operator.key uses keys/stopper.key.
+
     An owner can lift a kill switch that the owner activated (--by), and can withdraw meanwhile.
 
     Example: quorumbook risk stop account alice --reason risk --reference 4711

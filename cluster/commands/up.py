@@ -51,6 +51,7 @@ from quorumbook.cluster.settlement.embedded import (
     discard_unbound,
     settlement_folders,
 )
+from quorumbook.cluster.venue.roles import RULES, protect_cluster
 from quorumbook.cluster.web.processes import find_web
 from quorumbook.config import profile_names
 from quorumbook.node.domain.groups import NEWEST_RULES, RULES_VERSION
@@ -121,6 +122,12 @@ _LOOK_EVERY_SECONDS = 0.25
     "postgresql://...",
 )
 @click.option(
+    "--protect",
+    is_flag=True,
+    help="Protect the exchange for good, with two of three operators whose keys are all in this "
+    "folder. Implies --chain dev.",
+)
+@click.option(
     "--detach",
     is_flag=True,
     help="Return as soon as a leader accepts commands; `quorumbook down` stops the cluster.",
@@ -139,6 +146,7 @@ def command(  # noqa: PLR0913 - each option is an argument
     signers: tuple[str, ...],
     web: bool,
     history: str | None,
+    protect: bool,
     detach: bool,
     data: Path,
     as_json: bool,
@@ -160,8 +168,10 @@ def command(  # noqa: PLR0913 - each option is an argument
             with locked(data):
                 if web and not _is_given("chain") and not holds_cluster(data):
                     chain = DEVELOPMENT  # Users of the web page need money to trade with.
+                if protect and chain == NONE:
+                    chain = _chain_to_protect(rules)
                 wish = SettlementOptions(chain, vault, signers)
-                beside = Beside(history, web=web)
+                beside = Beside(history, web=web, protect=protect)
                 deployment, leader, started = _up(data, plan, wish, beside)
         except OSError as error:
             raise DeploymentError(f"{error.strerror}: {error.filename or data}") from error
@@ -176,6 +186,7 @@ class Beside(NamedTuple):
     history: str | None
     """The database, "" for the usual one, None for no wish."""
     web: bool
+    protect: bool = False
 
     def check(self, deployment: Deployment) -> None:
         """Raise DeploymentError for a database that is asked for and cannot be used."""
@@ -274,6 +285,8 @@ def _start(
         leader = await_leader(deployment, needed=started)
         complete(deployment, wish)
         beside.start(deployment)
+        if beside.protect:  # Last, so that one operator can set everything up.
+            protect_cluster(deployment)
     except BaseException:
         with undisturbed():
             stop_side_processes(deployment.root)
@@ -281,6 +294,15 @@ def _start(
             stop_nodes(deployment, numbers)
         raise
     return leader, started
+
+
+def _chain_to_protect(rules: int) -> str:
+    """Return the chain for --protect where none is named; a usage error if it cannot work."""
+    if _is_given("chain"):
+        raise click.UsageError("--protect needs a vault: leave `--chain none` out")
+    if rules < RULES:
+        raise click.UsageError(f"--protect needs --rules {RULES} or newer")
+    return DEVELOPMENT
 
 
 def _is_given(option: str) -> bool:

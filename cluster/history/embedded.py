@@ -12,9 +12,7 @@ from pathlib import Path
 from typing import Final
 
 from quorumbook.client import (
-    Client,
     ClientError,
-    RejectedError,
 )
 from quorumbook.client.history import History
 from quorumbook.client.history.database import (
@@ -34,8 +32,8 @@ from quorumbook.cluster.local.side_processes import SideProcess, running, start
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.times import at_text
-from quorumbook.cluster.venue.clients import trade
-from quorumbook.node.domain.codes import Code
+from quorumbook.cluster.venue.clients import read
+from quorumbook.cluster.venue.roles import grant_role, has_rules
 from quorumbook.node.domain.terms import Role
 
 KEY: Final = "history"
@@ -86,19 +84,11 @@ def require_database(deployment: Deployment, address: str = "") -> None:
 def start_history(deployment: Deployment, address: str = "") -> None:
     """Start a recorder, unless it runs; keep `address` for it, if one is given.
 
-    A leader must take commands: the recorder's key may read everything, for which it is a broker's.
+    A leader must take commands: the recorder's key is a reader's, or a broker's under older rules.
     """
     root = deployment.root
     key = ensure_key(deployment.key_file(KEY))
-
-    async def grant(client: Client) -> None:
-        try:
-            await client.admin.grant_key(Role.BROKER, bytes(key.verify_key))
-        except RejectedError as error:
-            if error.code is not Code.KEY_EXISTS:
-                raise
-
-    trade(root, grant)
+    grant_role(root, Role.READER if read(root, has_rules) else Role.BROKER, bytes(key.verify_key))
     make_folder(root / FOLDER)
     if address:
         replace(root / FOLDER / ADDRESS_FILE, address.encode() + b"\n")

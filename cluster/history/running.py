@@ -41,7 +41,7 @@ _log = structlog.get_logger()
 
 
 class Source(NamedTuple):
-    """The exchange to record: any of its nodes, and the key of a broker."""
+    """The exchange to record: any of its nodes, and the key of a reader or a broker."""
 
     nodes: list[Address]
     key: SigningKey

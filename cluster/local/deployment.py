@@ -21,6 +21,7 @@ from typing import Final
 from nacl.signing import SigningKey
 
 from quorumbook.cluster.local.folder_lock import locked
+from quorumbook.cluster.local.own_key import own_key_file
 from quorumbook.cluster.local.ownership import keep_owner_of_new_cluster
 from quorumbook.cluster.local.process_table import lock_holder
 from quorumbook.cluster.local.secret_files import create, sync_folder
@@ -141,7 +142,7 @@ class Deployment:
 
     def operator_key(self) -> SigningKey:
         """Return the operator's key."""
-        return read_key(self.root / "operator.key")
+        return read_key(own_key_file(self.root))
 
     def key_file(self, name: str) -> Path:
         """Return where the key of that name is or would be."""

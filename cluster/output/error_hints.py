@@ -18,7 +18,11 @@ ADVICE: Final = {
     Code.AGENT_EXPIRED: "`quorumbook risk agent --expires` gives it more time",
     Code.KEY_REVOKED: "`quorumbook keys init` creates another key",
     Code.LAST_OPERATOR_KEY: "`quorumbook keys grant` makes another key an operator first",
-    Code.NOT_PERMITTED: "`quorumbook keys grant` gives roles",
+    Code.NOT_PERMITTED: "`quorumbook keys roles` shows each key's role. In a protected exchange, "
+    "only an account's own keys act for it",
+    Code.QUORUM_TOO_SMALL: "`quorumbook config limits` shows resolver_quorum",
+    Code.TOO_FEW_OPERATORS: "`quorumbook keys grant NAME operator` adds one",
+    Code.TOO_MANY_VOTES: "`quorumbook votes withdraw` withdraws them",
     Code.ACCOUNT_STOPPED: _STOPS,
     Code.KEY_STOPPED: _STOPS,
     Code.MARKET_STOPPED: _STOPS,

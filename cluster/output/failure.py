@@ -10,11 +10,17 @@ from typing import Final
 from quorumbook.cluster.output.visible_text import visible
 
 FAILED: Final = 1
+VOTE_COUNTED: Final = 3
+"""The exit code of a command that waits for other operators."""
 INTERRUPTED: Final = "interrupted"
 
 
 class DeploymentError(Exception):
     """A cluster on this machine is not in the expected state; the message says what to do."""
+
+
+class VotesMissingError(DeploymentError):
+    """An operator's vote was counted; the message says what the next operator types."""
 
 
 def wants_json() -> bool:
@@ -28,7 +34,8 @@ def report_failure(message: str, exit_code: int = FAILED) -> None:
     if wants_json():
         text = json.dumps({"error": message, "exit_code": exit_code})
     else:
-        text = message if message == INTERRUPTED else f"Error: {visible(message)}"
+        is_error = message != INTERRUPTED and exit_code != VOTE_COUNTED
+        text = f"Error: {visible(message)}" if is_error else visible(message)
     print(text, file=sys.stderr)
 
 

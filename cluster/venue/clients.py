@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Awaitable, Callable
+from contextlib import suppress
 from pathlib import Path
 from typing import Final, TypeVar
 
@@ -15,9 +16,12 @@ from quorumbook.client.errors import (
 )
 from quorumbook.client.transport.connection import Address
 from quorumbook.cluster.local.deployment import open_deployment, read_key
+from quorumbook.cluster.local.own_key import own_key_file
 from quorumbook.cluster.local.status import why_unserved
 from quorumbook.cluster.output.error_hints import advised
-from quorumbook.cluster.output.failure import DeploymentError, reason_of
+from quorumbook.cluster.output.failure import DeploymentError, VotesMissingError, reason_of
+from quorumbook.cluster.venue.votes import id_text, waiting_commands
+from quorumbook.node.domain.codes import Code
 
 _T = TypeVar("_T")
 OPERATOR: Final = "operator"
@@ -43,7 +47,8 @@ def read(data: Path, work: Callable[[Client], Awaitable[_T]], key: str = OPERATO
 def _run(data: Path, key: str, work: Callable[[Client], Awaitable[_T]], *, opened: bool) -> _T:
     async def run() -> _T:
         deployment = open_deployment(data)
-        file = deployment.root / "operator.key" if key == OPERATOR else deployment.key_file(key)
+        is_own = key == OPERATOR
+        file = own_key_file(deployment.root, sends=opened) if is_own else deployment.key_file(key)
         if not file.exists():
             raise DeploymentError(
                 f"there is no key {key!r}; `quorumbook account create {key}` makes one"
@@ -54,6 +59,10 @@ def _run(data: Path, key: str, work: Callable[[Client], Awaitable[_T]], *, opene
             if opened:
                 await client.open()
             return await work(client)
+        except RejectedError as error:
+            if error.code is Code.VOTES_MISSING:
+                raise VotesMissingError(await _next_step(client, error)) from error
+            raise
         finally:
             await client.close()
 
@@ -66,3 +75,17 @@ def _run(data: Path, key: str, work: Callable[[Client], Awaitable[_T]], *, opene
         raise DeploymentError("; ".join([str(error), *reasons])) from error
     except ClientError as error:
         raise DeploymentError(reason_of(error)) from error
+
+
+async def _next_step(client: Client, error: RejectedError) -> str:
+    """Return what an operator has voted for, and what the next one types."""
+    name, what, who = id_text(error.result), "", "Another operator"
+    with suppress(ClientError):  # The vote is counted, whether or not this query is answered.
+        for one in await waiting_commands(client):
+            if one.id == name:
+                what = f" for {one.text}"
+                who = who if one.missing == 1 else f"{one.missing} more operators"
+    return (
+        f"Your vote{what} is counted. Nothing has changed yet. {who} must type this within an "
+        f"hour: quorumbook votes join {name}"
+    )

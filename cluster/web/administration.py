@@ -14,6 +14,7 @@ from quorumbook.client.streams.reader import Reader
 from quorumbook.client.timing import ClientTiming
 from quorumbook.client.transport.connection import Address
 from quorumbook.cluster.local.deployment import open_deployment, read_key
+from quorumbook.cluster.local.own_key import own_key_file
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.web.adoption import adopt, read_subjects
 from quorumbook.cluster.web.catalogue import Kind, Subjects, write_entry, write_picture
@@ -152,7 +153,7 @@ def _reader(data: Path) -> Reader:
     deployment = open_deployment(data)
     return Reader(
         [Address(*member.client) for member in deployment.members],
-        read_key(deployment.root / "operator.key"),
+        read_key(own_key_file(deployment.root, sends=False)),
         timing=ClientTiming(reply=5.0),
         random=Random(),
         tls=deployment.client_authorities(),

@@ -13,7 +13,6 @@ from typing import Final
 
 import orjson
 
-from quorumbook.client import Client, RejectedError
 from quorumbook.client.history.location import history_address
 from quorumbook.cluster.local.addresses import in_use
 from quorumbook.cluster.local.deployment import LOCAL_HOST, PORTS_PER_NODE, Deployment, ensure_key
@@ -23,11 +22,10 @@ from quorumbook.cluster.local.side_processes import SideProcess, require, runnin
 from quorumbook.cluster.local.status import TIMEOUT_SECONDS
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.embedded import BoundVault, bound_vault
-from quorumbook.cluster.venue.clients import trade
+from quorumbook.cluster.venue.roles import grant_role
 from quorumbook.cluster.web.processes import FILE
 from quorumbook.cluster.web.settings import load_settings
 from quorumbook.config import Endpoint
-from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import Role
 
 PORT: Final = 100
@@ -44,7 +42,7 @@ def start_web(deployment: Deployment) -> str:
         )
     side_process = prepare_web(deployment)
     key = ensure_key(side_process.folder / "broker.key")
-    trade(deployment.root, lambda client: _grant(client, bytes(key.verify_key)))
+    grant_role(deployment.root, Role.BROKER, bytes(key.verify_key))
     settings = load_settings(side_process.folder / FILE)
     if running(side_process.folder) is None:
         taken = in_use(settings.own)
@@ -109,14 +107,6 @@ def _chain(vault: BoundVault) -> list[str]:
 def _toml(value: object) -> str:
     """Return a text, a list or a boolean, which JSON writes in the same way."""
     return orjson.dumps(value).decode()
-
-
-async def _grant(client: Client, public_key: bytes) -> None:
-    try:
-        await client.admin.grant_key(Role.BROKER, public_key)
-    except RejectedError as error:
-        if error.code is not Code.KEY_EXISTS:
-            raise
 
 
 def _await(side_process: SideProcess, end: Endpoint) -> None:

@@ -56,6 +56,7 @@ class Code(IntEnum):
     TOO_FEW_REPLICAS = 135
     TOO_MANY_VOTES = 136
     VOTES_MISSING = 137
+    TERMS_TOO_WEAK = 138
 
     # The vault with the venue's money.
     ACCOUNT_LEAVING = 140

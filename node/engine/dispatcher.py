@@ -76,7 +76,7 @@ class Dispatcher:
         if cell == role_table.VOTE:
             return self.vote(kind, key, frame, offset)
         code = limited_commands.check_limited(self.state, key, kind, frame, offset)
-        if code is Code.NOT_PERMITTED and cell == role_table.LIMITED_OR_VOTE:
+        if cell == role_table.LIMITED_OR_VOTE and limited_commands.needs_quorum(code):
             return self.vote(kind, key, frame, offset)
         if code is Code.OK:
             code = self.administer(kind, key, frame, offset)

@@ -56,7 +56,7 @@ def source_options(command: Callable[..., None]) -> Callable[..., None]:
         help="A node's address for clients; may be repeated. By default those in --data.",
     )
     key = click.option(
-        "--key", type=file, help="A broker's key. By default keys/history.key in --data."
+        "--key", type=file, help="A reader's key. By default keys/history.key in --data."
     )
     authorities = click.option(
         "--authorities",

@@ -10,11 +10,19 @@ from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.config import ConfigError
 
 
+class VoteCounted(click.ClickException):
+    """Ends a command that has changed nothing yet, so that a script does not go on."""
+
+    exit_code = failure.VOTE_COUNTED
+
+
 @contextmanager
 def failures_explained(*kinds: type[Exception]) -> Iterator[None]:
     """End the program with code 1 and one sentence for a known error, or for one of `kinds`."""
     explained: tuple[type[Exception], ...] = (DeploymentError, ConfigError, OSError, *kinds)
     try:
         yield
+    except failure.VotesMissingError as error:
+        raise VoteCounted(str(error)) from error
     except explained as error:
         raise click.ClickException(failure.reason_of(error)) from error

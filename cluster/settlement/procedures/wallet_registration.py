@@ -2,17 +2,23 @@
 
 import asyncio
 from pathlib import Path
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
+from quorumbook.client.errors import LoginRefusedError
 from quorumbook.client.wallet import KeyRegistry, Registered, Wallet
 from quorumbook.cluster.local.deployment import ensure_key, open_deployment, read_key
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.embedded import bound_vault
+from quorumbook.cluster.settlement.embedded import bound_vault, deposit
 from quorumbook.cluster.settlement.signers.key_signers import make_key
 from quorumbook.cluster.settlement.signers.key_signers import read_key as read_wallet
 from quorumbook.cluster.settlement.signers.signers import SignerError
+from quorumbook.cluster.venue.clients import read
 from quorumbook.node.domain.rights import Rights
+from quorumbook.node.domain.terms import AccountMode
+from quorumbook.node.protocol.refusals import Refusal
 from quorumbook.node.wallet.registration import NO_VAULT
+
+_OWN_KEY_DAYS: Final = 3_650
 
 
 class KeyOptions(NamedTuple):
@@ -52,6 +58,39 @@ def register(data: Path, name: str, file: Path, wish: KeyOptions) -> Registered:
         return await registry.register(said, wallet.sign(said))
 
     return asyncio.run(run())
+
+
+def open_by_wallet(data: Path, name: str, file: Path | None, amount: int, mode: AccountMode) -> int:
+    """Open an account with a deposit on a development chain, and register the key called `name`.
+
+    Return the account's number. Raises DeploymentError, ClientError.
+    """
+    if not amount:
+        raise DeploymentError("in a protected exchange a deposit opens the account: add --deposit")
+    if mode is not AccountMode.NET:
+        raise DeploymentError(
+            "a deposit opens an account in mode net; `quorumbook account subaccount --mode hold` "
+            "adds one in mode hold"
+        )
+    if _is_known(data, name):
+        raise DeploymentError(
+            f"the key {name!r} is registered already. To open another account, choose another "
+            f"NAME; `quorumbook account show {name}` shows this one"
+        )
+    file = file or data / "chain" / f"{name}.key"
+    deposit(data, [wallet_address(file)], amount)
+    return register(data, name, file, KeyOptions(Rights.WITHDRAW, _OWN_KEY_DAYS, 0)).account
+
+
+def _is_known(data: Path, name: str) -> bool:
+    """Return whether the exchange knows the key called `name`, even as a revoked one."""
+    try:
+        read(data, lambda client: client.queries.status(), name)
+    except DeploymentError as error:
+        if not isinstance(error.__cause__, LoginRefusedError):
+            raise
+        return error.__cause__.reason is not Refusal.KEY_UNKNOWN
+    return True
 
 
 def wallet_address(file: Path) -> bytes:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from mypy_extensions import i64
 
 from quorumbook.node.domain import commands as layout
-from quorumbook.node.domain import terms
+from quorumbook.node.domain import limits, terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.engine.records.account import subaccounts_of
 from quorumbook.node.engine.records.fields import i32_at, number_in
@@ -18,8 +18,13 @@ from quorumbook.node.engine.risk.order_purge import purge_account
 from quorumbook.node.engine.state.state import State
 
 
+def needs_quorum(code: Code) -> bool:
+    """Return whether `check_limited` has found a form that a quorum of operators may send."""
+    return code is Code.NOT_PERMITTED or code is Code.TERMS_TOO_WEAK
+
+
 def check_limited(state: State, sender: Key, kind: i64, frame: bytes, offset: i64) -> Code:
-    """Return OK for a limited form, NOT_PERMITTED for another, or why the command is invalid."""
+    """Return OK for a limited form, else why it is none or why the command is invalid."""
     if kind == layout.STOP:
         return check_stop(state, sender, frame, offset)
     if kind == layout.PAUSE:
@@ -28,11 +33,21 @@ def check_limited(state: State, sender: Key, kind: i64, frame: bytes, offset: i6
     if market is None:
         return Code.UNKNOWN_MARKET
     if market.state == terms.CREATED:
-        return Code.OK
+        is_weaker = kind == layout.MARKET_TERMS and has_weaker_terms(state, frame, offset)
+        return Code.TERMS_TOO_WEAK if is_weaker else Code.OK
     # Nobody may change a closed market or open an open one, so that needs no votes either.
     if not market.is_alive or (kind == layout.MARKET_OPEN and market.state == terms.OPEN):
         return Code.MARKET_STATE_INVALID
     return Code.NOT_PERMITTED
+
+
+def has_weaker_terms(state: State, frame: bytes, offset: i64) -> bool:
+    """Return whether a MARKET_TERMS has a shorter window or a smaller quorum than the venue."""
+    seconds = i32_at(frame, offset + layout.MARKET_TERMS_CHALLENGE_SECONDS)
+    if 0 <= seconds < state.limits[limits.CHALLENGE_SECONDS]:
+        return True
+    quorum = i32_at(frame, offset + layout.MARKET_TERMS_QUORUM)
+    return 0 < quorum < state.limits[limits.RESOLVER_QUORUM]
 
 
 def check_stop(state: State, sender: Key, frame: bytes, offset: i64) -> Code:

@@ -47,6 +47,8 @@ def check_vote(state: State, kind: i64, frame: bytes, offset: i64) -> Code:
         return Code.TOO_FEW_OPERATORS if is_needed_operator(state, key) else Code.OK
     if kind == layout.STOP_LIFT:
         return check_lift(state, frame, offset)
+    if kind == layout.MARKET_TERMS and i32_at(frame, offset + layout.MARKET_TERMS_QUORUM) == 1:
+        return Code.QUORUM_TOO_SMALL
     if kind == layout.CONFIGURE:
         is_quorum = i32_at(frame, offset + layout.CONFIGURE_LIMIT) == limits.RESOLVER_QUORUM
         if is_quorum and read_i64_le(frame, offset + layout.CONFIGURE_VALUE) < LEAST_QUORUM:

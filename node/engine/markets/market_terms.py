@@ -85,6 +85,8 @@ def resolver_quorum(state: State, markets: list[Market]) -> i64:
     for market in markets:
         if market.terms is not None:
             largest = max(largest, market.terms.quorum)
+    if largest == 1 and state.is_protected:
+        return 2  # It was set before the protection, which lets no single resolver decide.
     return state.limits[RESOLVER_QUORUM] if largest == 0 else largest
 
 

@@ -43,8 +43,8 @@ _OWN: Final = frozenset(
     }
 )
 """Subjects of one account: `number` is the account."""
-_OF_STOPPERS: Final = frozenset({messages.STOPS, messages.PAUSES, messages.KEYS})
-"""What is stopped, and the numbers of the keys that could be."""
+_OF_STOPPERS: Final = frozenset({messages.STOPS, messages.PAUSES, messages.BOUNDS, messages.KEYS})
+"""What is restricted, and the numbers of the keys that could be."""
 _OF_REPLICAS: Final = SUBJECTS - {messages.VAULT, messages.BATCHES}
 """Queries of settlers. They reveal whose money has moved."""
 

@@ -184,3 +184,19 @@ def command_senders(schema: Schema) -> str:
     since = (f"{number}: {one.since}" for number, one in found.items() if one.since > 1)
     body = _SENDERS.format(senders=_table("_SENDERS", senders), since=_table("_SINCE", since))
     return module("commands", "Who may send each command, and under which rules.", body)
+
+
+def voted_commands(schema: Schema) -> str:
+    """Return the module with the fields of operators' commands, to show a vote in words."""
+    rows = []
+    for one in schema.of_kind("commands"):
+        if one.definition.sender == "operator" or one.prefix == "STOP":
+            for field in one.named_fields:
+                is_time = field.python.endswith("_at_ns")
+                plain = "time" if is_time else "number" if field.is_integer else field.item
+                form = field.definition.enum or plain
+                place = f"{field.offset}, {field.size}"
+                rows.append(f'({one.definition.number}, "{field.name}", {place}, "{form}")')
+    table = one_per_line("FIELDS: Final[list[tuple[int, str, int, int, str]]] = [", rows, "]")
+    body = f'{table}\n"""Command, field, offset, size, and the name of its form or its enum."""'
+    return module("commands", "The fields of the commands that operators can vote for.", body)

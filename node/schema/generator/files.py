@@ -17,6 +17,7 @@ def generated_modules(schema: Schema) -> dict[str, str]:
         "node/domain/command_types.py": constants.command_types(schema),
         **{one.path: encoders.encoders_module(schema, one) for one in outputs.encoders},
         **{one.path: decoders.decoders_module(schema, one) for one in outputs.decoders},
+        "client/formats/voted_commands.py": constants.voted_commands(schema),
         "client/event_types/events.py": decoders.events_module(schema),
         **{
             f"client/formats/{kind}.py": decoders.formats_module(schema, kind)

@@ -11,7 +11,7 @@ from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.command_senders import COMMAND_SENDERS, COMMAND_SINCE
 from quorumbook.node.domain.command_sizes import CLIENT_COMMAND_SIZES, COMMAND_SIZES
 from quorumbook.node.domain.terms import Role
-from quorumbook.node.engine.risk.command_kinds import may_add_risk
+from quorumbook.node.engine.risk.command_kinds import is_forbidden_for_agents, may_add_risk
 from quorumbook.node.protocol import refusals
 from quorumbook.node.protocol.admin_commands import ActFinder
 from quorumbook.node.protocol.encoding import encode_trace_context
@@ -129,7 +129,7 @@ def test_trader_cannot_send_a_new_command_of_another_role(
     assert send(driver, driver.open_session(key_of(1)), NEW) == Code.NOT_PERMITTED
 
 
-def test_new_account_command_type_is_denied_to_brokers_and_agents_by_default(
+def test_new_account_command_type_is_denied_to_everybody_until_it_has_a_row(
     add_command: AddCommand,
 ) -> None:
     add_command(command_senders.ACCOUNT, 2)
@@ -138,6 +138,7 @@ def test_new_account_command_type_is_denied_to_brokers_and_agents_by_default(
     driver.execute(c.KeyGrant(key_of(2), Role.BROKER))
     driver.execute(a.AgentSet(1, key_of(3)), driver.open_session(key_of(1)))
 
-    assert send(driver, driver.open_session(key_of(2)), NEW) == Code.NOT_PERMITTED
-    assert send(driver, driver.open_session(key_of(3)), NEW) == Code.AGENT_ACTION_NOT_ALLOWED
+    for session in (driver.operator, *(driver.open_session(key_of(n)) for n in (1, 2, 3))):
+        assert send(driver, session, NEW) == Code.NOT_PERMITTED
     assert may_add_risk(NEW)
+    assert is_forbidden_for_agents(NEW)

@@ -49,6 +49,9 @@ PAUSE                operator stopper           | operator stopper
 MARKET_HALT          operator stopper           | operator stopper
 EVENT_CREATE         operator creator           | operator creator
 MARKET_CREATE        operator creator           | operator creator
+EVENT_CREATE_ONCE    operator creator           | operator creator
+MARKET_CREATE_ONCE   operator creator           | operator creator
+MARKET_TERMS         operator creator           | operator creator
 SCHEDULE_CREATE      operator creator           | operator creator
 SCHEDULE_ASSIGN      operator creator           | operator creator
 GRID_SET             operator creator           | operator creator
@@ -103,6 +106,7 @@ SET_UP = (
     "GUARDS_SET",
     "AUCTION_CALL",
     "MARKET_TIMES",
+    "MARKET_TERMS",
     "MARKET_OPEN",
 )
 

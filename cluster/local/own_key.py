@@ -1,0 +1,45 @@
+"""Which key a command uses where it needs no account's: that of `--as`, or the machine's."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from typing import Final
+
+from quorumbook.cluster.output.failure import DeploymentError
+
+KEY_VARIABLE: Final = "QUORUMBOOK_AS"
+_SENDING: Final = ("operator.key", "keys/stopper.key")
+_READING: Final = ("operator.key", "keys/reader.key", "keys/stopper.key")
+
+_chosen: list[str | None] = [None]
+
+
+@contextmanager
+def chosen_key(name: str | None) -> Iterator[None]:
+    """Use a key, by its name or its file, for the time of a block."""
+    _chosen.append(name)
+    try:
+        yield
+    finally:
+        _chosen.pop()
+
+
+def own_key_file(root: Path, *, sends: bool = True) -> Path:
+    """Return the file of the key for the cluster in `root`, or raise DeploymentError.
+
+    A machine without the operator's key, such as a node's, uses a stopper's or a reader's.
+    """
+    name = _chosen[-1]
+    if name and name != "operator":
+        is_file = "/" in name or name.endswith(".key")
+        file = Path(name).expanduser() if is_file else root / "keys" / f"{name}.key"
+        if not file.exists():
+            raise DeploymentError(f"there is no key {file}; `quorumbook keys init` creates one")
+        return file
+    for one in _SENDING if sends else _READING:
+        if (root / one).exists():
+            return root / one
+    raise DeploymentError(
+        f"there is no key 'operator' in {root}, and no keys/stopper.key; `quorumbook --as KEY` "
+        "names another key"
+    )

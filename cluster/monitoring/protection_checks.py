@@ -1,0 +1,73 @@
+"""Checks whether one stolen key, or one machine with its keys, could take users' money."""
+
+from collections.abc import Iterator
+from typing import Final, NamedTuple
+
+from quorumbook.client import Client
+from quorumbook.client.record_types.key_records import KeyRecord
+from quorumbook.cluster.local.deployment import Deployment, read_key
+from quorumbook.cluster.monitoring.finding import Finding
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.venue.clients import read
+from quorumbook.cluster.venue.roles import protection_of
+from quorumbook.node.domain.limits import Limit
+from quorumbook.node.domain.terms import Role
+
+LEAST_CHALLENGE_SECONDS: Final = 3_600
+_CHECK: Final = "protection"
+
+
+class Protection(NamedTuple):
+    """What the checks need to know about an exchange."""
+
+    has_vault: bool
+    quorum: int
+    challenge_seconds: int
+    keys: list[KeyRecord]
+
+
+def check_protection(deployment: Deployment, *, is_development: bool) -> list[Finding]:
+    """Ask the running exchange with this machine's key, and return the findings."""
+    try:
+        found = read(deployment.root, _ask)
+    except DeploymentError as error:
+        return [Finding(_CHECK, "warning", f"not checked: {error}", "run it again with --as NAME")]
+    if not found.has_vault or is_development:
+        state = "protected" if found.quorum else "not protected"
+        return [Finding(_CHECK, "ok", f"{state}; no vault holds real money")]
+    files = [*deployment.root.glob("operator.key"), *deployment.root.glob("keys/*.key")]
+    return list(judge(found, {bytes(read_key(file).verify_key) for file in files}))
+
+
+async def _ask(client: Client) -> Protection:
+    has_vault = await client.vault.state(linearizable=True) is not None
+    limits = (await client.queries.status()).limits
+    quorum = (await protection_of(client)).operators
+    return Protection(
+        has_vault, quorum, limits[Limit.CHALLENGE_SECONDS], await client.queries.keys()
+    )
+
+
+def judge(found: Protection, keys_here: set[bytes]) -> Iterator[Finding]:
+    """Yield the findings for an exchange with real money, and the public keys on this machine."""
+    operators = {
+        key.public_key for key in found.keys if key.role == Role.OPERATOR and not key.revoked
+    }
+    if not found.quorum:
+        problem = "one stolen key of a broker or an operator can take any user's cash"
+        yield Finding(_CHECK, "warning", problem, "`quorumbook protect`")
+    elif len(operators & keys_here) >= found.quorum:
+        problem = f"this machine has the keys of {len(operators & keys_here)} operators"
+        yield Finding(_CHECK, "warning", problem, "keep each operator's key on its own machine")
+    elif len(operators) <= found.quorum:
+        problem = f"if one of the {len(operators)} operators loses a key, nobody can replace it"
+        yield Finding(_CHECK, "warning", problem, "`quorumbook keys grant NAME operator`")
+    else:
+        yield Finding(_CHECK, "ok", f"{found.quorum} of {len(operators)} operators must agree")
+    if found.challenge_seconds < LEAST_CHALLENGE_SECONDS:
+        yield Finding(
+            "challenge",
+            "warning",
+            f"a false result is final after {found.challenge_seconds} seconds",
+            f"`quorumbook config limit challenge_seconds {LEAST_CHALLENGE_SECONDS}`",
+        )

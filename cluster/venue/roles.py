@@ -1,0 +1,86 @@
+"""Roles for the programs that `quorumbook up` starts, and the operators of `up --protect`.
+
+DATA/keys/   operator-2.key and operator-3.key, which vote together with DATA/operator.key
+"""
+
+import asyncio
+from collections.abc import Awaitable, Callable
+from pathlib import Path
+from typing import Final
+
+from quorumbook.client import Client
+from quorumbook.client.record_types.key_records import KeyRecord, ProtectionRecord
+from quorumbook.cluster.local.deployment import Deployment, ensure_key, open_deployment, read_key
+from quorumbook.cluster.output.failure import DeploymentError, VotesMissingError
+from quorumbook.cluster.venue.clients import OPERATOR, read, trade
+from quorumbook.node.domain.terms import Role
+
+RULES: Final = 3
+"""The first rules with protection and the roles of readers, stoppers and creators."""
+OTHER_OPERATORS: Final = ("operator-2", "operator-3")
+_ASK_SECONDS: Final = 0.1
+
+
+async def protection_of(client: Client) -> ProtectionRecord:
+    """Return the exchange's protection. Nodes under older rules may not know the query."""
+    if not await has_rules(client):
+        return ProtectionRecord(0, complete=False)
+    return await client.queries.protection()
+
+
+async def has_rules(client: Client) -> bool:
+    """Return whether the rules in force have protection and the narrow roles."""
+    return (await client.queries.status(linearizable=True)).rules_version >= RULES
+
+
+async def require_rules(client: Client, what: str) -> None:
+    """Raise DeploymentError if the rules in force are too old for `what`."""
+    if not await has_rules(client):
+        raise DeploymentError(f"{what} needs rules {RULES}: run `quorumbook config rules {RULES}`")
+
+
+async def await_complete(client: Client) -> None:
+    """Wait until a protected exchange has revoked the keys that operators had granted."""
+    while not (await client.queries.protection()).complete:  # noqa: ASYNC110 - another process
+        await asyncio.sleep(_ASK_SECONDS)
+
+
+def grant_role(root: Path, role: Role, public_key: bytes) -> None:
+    """Give a program's key a role, unless the exchange knows the key. Raises DeploymentError."""
+    if public_key not in _known(root):
+        _agree(root, lambda client: client.admin.grant_key(role, public_key))
+
+
+def protect_cluster(deployment: Deployment) -> None:
+    """Protect a cluster whose three operators are all on this machine, unless it is protected."""
+    root = deployment.root
+    read(root, lambda client: require_rules(client, "--protect"))
+    if not read(root, protection_of).operators:
+        for name in OTHER_OPERATORS:
+            key = ensure_key(deployment.key_file(name))
+            grant_role(root, Role.OPERATOR, bytes(key.verify_key))
+        _agree(root, lambda client: client.admin.protect(2))
+    read(root, await_complete)
+
+
+def _known(root: Path) -> dict[bytes, KeyRecord]:
+    return {key.public_key: key for key in read(root, lambda client: client.queries.keys())}
+
+
+def _agree(root: Path, send: Callable[[Client], Awaitable[object]]) -> None:
+    """Send a command as the operator, and as those of `up --protect` while votes are missing."""
+    deployment, known = open_deployment(root), _known(root)
+    voters = [OPERATOR]
+    for name in OTHER_OPERATORS:
+        file = deployment.key_file(name)
+        key = known.get(bytes(read_key(file).verify_key)) if file.exists() else None
+        if key is not None and key.role == Role.OPERATOR and not key.revoked:
+            voters.append(name)
+    for name in voters:
+        try:
+            trade(root, send, name)
+        except VotesMissingError:
+            if name == voters[-1]:
+                raise
+        else:
+            return

@@ -1,0 +1,97 @@
+"""The commands that wait for more operators, in words that an operator can check."""
+
+from collections import defaultdict
+from collections.abc import Mapping
+from enum import IntEnum
+from typing import Final, NamedTuple
+
+from blake3 import blake3
+
+from quorumbook.client import Client
+from quorumbook.client.formats.voted_commands import FIELDS
+from quorumbook.client.record_types.key_records import KeyRecord, VoteRecord
+from quorumbook.cluster.output.console import price, shares, usdc
+from quorumbook.cluster.output.times import at_text
+from quorumbook.node.domain import commands, terms
+from quorumbook.node.domain.command_types import CommandType
+from quorumbook.node.domain.limits import Limit
+
+_ID_MASK: Final = (1 << 63) - 1
+_PRICES: Final = frozenset({"price", "tick", "edge", "edge_tick", "reference", "band", "move"})
+_WITHOUT_PRICE: Final = frozenset({"MARKET_OPEN", "MARKET_CLOSE", "MARKET_VOID"})
+
+
+class WaitingCommand(NamedTuple):
+    """A command that has votes, but not enough."""
+
+    id: str
+    text: str
+    votes: list[VoteRecord]
+    missing: int
+
+
+def id_text(number: int) -> str:
+    """Return a command's id, which is the result of VOTES_MISSING, as operators type it."""
+    return f"{number:016x}"
+
+
+async def waiting_commands(client: Client) -> list[WaitingCommand]:
+    """Return the commands that wait, the oldest first."""
+    quorum = (await client.queries.protection()).operators
+    keys = {key.public_key: key for key in await client.queries.keys()}
+    grouped: dict[tuple[int, bytes], list[VoteRecord]] = defaultdict(list)
+    for vote in sorted(await client.queries.votes(), key=lambda vote: vote.expiry_ns):
+        grouped[vote.command, vote.body[: vote.length]].append(vote)
+    found = []
+    for (kind, body), votes in grouped.items():
+        needed = max(quorum, int.from_bytes(body[:4], "little") if kind == commands.PROTECT else 0)
+        number = int.from_bytes(blake3(bytes([kind]) + body).digest(8)) & _ID_MASK
+        text = describe(kind, body, keys)
+        found.append(WaitingCommand(id_text(number), text, votes, max(1, needed - len(votes))))
+    return found
+
+
+def describe(kind: int, body: bytes, keys: Mapping[bytes, KeyRecord]) -> str:
+    """Return a command with all fields that have an effect. `keys` are those with a role."""
+    fields = [field[1:] for field in FIELDS if field[0] == kind]
+    if not fields:
+        return f"command {kind}, which this version does not know: {body.hex()}"
+    name = CommandType(kind).name
+    words = []
+    for field, offset, size, form in fields:
+        if not _is_ignored(name, field):
+            raw = body[offset - commands.COMMAND_BODY :][:size]
+            words.append(f"{field} {_value(name, field, form, raw, keys)}")
+    return f"{name} {', '.join(words)}"
+
+
+def _is_ignored(command: str, field: str) -> bool:
+    """Return whether the engine ignores a field of a command that has a quorum."""
+    if field == "account":
+        return command in {"KEY_GRANT", "KEY_REVOKE", "STOP", "STOP_LIFT"}
+    if field == "role":
+        return command == "KEY_REVOKE"
+    return field == "price" and command in _WITHOUT_PRICE
+
+
+def _value(command: str, field: str, form: str, raw: bytes, keys: Mapping[bytes, KeyRecord]) -> str:
+    if form == "text":
+        return repr(raw.rstrip(b"\0").decode(errors="replace"))
+    if form == "bytes":
+        key = keys.get(raw)
+        role = "" if key is None else f" (key {key.number}, {_name(terms.Role, key.role)})"
+        return (raw.hex() if any(raw) else "none") + role
+    number = int.from_bytes(raw, "little", signed=True)
+    if form == "time":
+        return at_text(number) if number > 0 else str(number)
+    if form != "number" or field == "limit":
+        return _name(Limit if field == "limit" else getattr(terms, form, IntEnum), number)
+    if field in _PRICES and not command.startswith("STOP"):
+        return price(number)
+    if field.endswith("_lots"):
+        return f"{shares(number)} shares"
+    return f"{usdc(number)} USDC" if field.endswith("_value") else str(number)
+
+
+def _name(names: type[IntEnum], number: int) -> str:
+    return next((one.name.lower() for one in names if one == number), str(number))
