@@ -2,8 +2,8 @@
 
 import asyncio
 from collections import defaultdict
-from collections.abc import Awaitable, Callable
-from typing import Any, Final, TypeVar
+from collections.abc import Awaitable, Callable, Sequence
+from typing import Any, Final, TypeVar, cast
 
 from quorumbook.cluster.settlement.chain.vault_chain import (
     Batch,
@@ -13,6 +13,7 @@ from quorumbook.cluster.settlement.chain.vault_chain import (
     Header,
     Progress,
     ProposedKeys,
+    RootChain,
     SettledPart,
     VaultSettings,
 )
@@ -21,14 +22,14 @@ _T = TypeVar("_T")
 
 
 class RecentChain:
-    """Implements `Chain` with a cache of another one's answers.
+    """Implements `RootChain` with a cache of another one's answers.
 
     Providers count requests, and most requests of a settler were the same ones three times.
     """
 
     def __init__(self, chain: Chain) -> None:
-        """Cache the answers of `chain`."""
-        self._chain: Final = chain
+        """Cache the answers of `chain`, which is a `RootChain` if its vault has version 3."""
+        self._chain: Final = cast("RootChain", chain)
         self._known: dict[str, Any] = {}
         self._asking: Final = defaultdict[str, asyncio.Lock](asyncio.Lock)
 
@@ -91,3 +92,19 @@ class RecentChain:
         if outcome is not None:
             self.clear()  # The cache may be from before its block.
         return outcome
+
+    async def chunks(self, hashes: Sequence[bytes]) -> list[bytes]:
+        """Return published chunks, as `RootChain` does."""
+        return await self._chain.chunks(hashes)
+
+    async def missing_chunks(self, hashes: Sequence[bytes]) -> list[bytes]:
+        """Return the hashes of chunks that are not published, as `RootChain` does."""
+        return await self._chain.missing_chunks(hashes)
+
+    async def publish(self, chunk: bytes) -> bytes:
+        """Send a chunk, as `RootChain` does."""
+        return await self._chain.publish(chunk)
+
+    async def verify(self, root: bytes, leaf: bytes, path: Sequence[bytes]) -> bool | None:
+        """Have the vault verify a proof, as `RootChain` does."""
+        return await self._chain.verify(root, leaf, path)

@@ -1,5 +1,6 @@
 """What a settler asks of the chain: one vault, read at a depth that the caller names."""
 
+from collections.abc import Sequence
 from typing import Final, Literal, Protocol
 
 import msgspec
@@ -10,6 +11,9 @@ DEPOSITED: Final = 1
 KEY_BOUND: Final = 2
 EXIT_REQUESTED: Final = 3
 RETURNED: Final = 4
+
+ROOT_VERSION: Final = 3
+"""The first version of the vault that stores a root instead of positions."""
 
 
 class Entry(msgspec.Struct, frozen=True):
@@ -148,3 +152,19 @@ class Chain(Protocol):
 
     async def succeeded(self, transaction: bytes) -> bool | None:
         """Return whether a transaction of `settle` has succeeded; None while it is in no block."""
+
+
+class RootChain(Chain, Protocol):
+    """A vault of version 3, whose batches publish their changes in chunks."""
+
+    async def chunks(self, hashes: Sequence[bytes]) -> list[bytes]:
+        """Return the published chunks with these hashes."""
+
+    async def missing_chunks(self, hashes: Sequence[bytes]) -> list[bytes]:
+        """Return those of the hashes whose chunks are not published in the newest block."""
+
+    async def publish(self, chunk: bytes) -> bytes:
+        """Send a chunk, as `settle` sends a batch; `succeeded` takes the returned hash too."""
+
+    async def verify(self, root: bytes, leaf: bytes, path: Sequence[bytes]) -> bool | None:
+        """Return whether the vault accepts the proof of a leaf; None if it has another root."""

@@ -1,6 +1,7 @@
 """The vault on a real chain, read through nodes that may be dead, slow, behind or wrong."""
 
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Awaitable, Callable, Mapping, Sequence
+from functools import partial
 from typing import Final, TypeVar
 
 import msgspec
@@ -9,8 +10,16 @@ from eth_utils.address import to_checksum_address
 
 from quorumbook.cluster.settlement.chain import event_search, typed_data
 from quorumbook.cluster.settlement.chain.batch_sender import BatchSender
-from quorumbook.cluster.settlement.chain.rpc_nodes import BEHIND_MAX, RpcNodes, View, output_of
+from quorumbook.cluster.settlement.chain.root_history import CHUNKS_AT_ONCE, RootHistory
+from quorumbook.cluster.settlement.chain.rpc_nodes import (
+    BEHIND_MAX,
+    BadNodeError,
+    RpcNodes,
+    View,
+    output_of,
+)
 from quorumbook.cluster.settlement.chain.vault_chain import (
+    ROOT_VERSION,
     Batch,
     ChainError,
     Depth,
@@ -34,6 +43,7 @@ A test compares the artefact.
 _LANES_A_WORD: Final = 4
 _LANE_SIZE: Final = 8
 _WORD_SIZE: Final = 32
+_PARTS_VERSION: Final = 2
 Event = TypeVar("Event", Batch, Entry, SettledPart)
 
 
@@ -53,7 +63,7 @@ class Settings(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Web3Chain:
-    """Implements `Chain`. Each call reads one block of one node."""
+    """Implements `RootChain`. Each call reads one block of one node."""
 
     def __init__(self, settings: Settings, sender_key: bytes | None = None) -> None:
         self._settings: Final = settings
@@ -69,6 +79,8 @@ class Web3Chain:
         self._history: Final = VaultHistory(
             settings.chain_id, self._vault, settings.first_block, settings.calls
         )
+        domain = typed_data.domain_separator(settings.chain_id, settings.vault)
+        self._roots: Final = RootHistory(self._vault, domain)
         self._version = 0  # not asked yet
         self._seen: Final[dict[Depth, tuple[bytes, Progress]]] = {}
         self._sender: Final = (
@@ -116,11 +128,16 @@ class Web3Chain:
         if self._version == 0:
             where = view.at(None)
             (answer,) = await view.node.provider.ask([("eth_getCode", [self._vault, where])])
+            if not output_of(answer):
+                raise BadNodeError(f"has no vault at {self._vault}")
             version = 1
             if vault_interface(2).selector("VERSION") in output_of(answer):
                 ((version,),) = await view.read(self._vault, ("VERSION",), version=2)
             self._version = version
         return self._version
+
+    async def _known_version(self) -> int:
+        return self._version or await self._nodes.ask("latest", self._version_of)
 
     async def proposed_keys(self) -> ProposedKeys | None:
         """Return the proposal of signers that waits in the newest block, if there is one."""
@@ -180,7 +197,30 @@ class Web3Chain:
 
     async def batches(self, first: int, last: int) -> list[Batch]:
         """Return settled batches from the chain's history, in the same way as entries."""
-        return await self._read(self._history.batches, first, last)
+        if await self._known_version() < ROOT_VERSION:
+            return await self._read(self._history.batches, first, last)
+        # Not at a final block: an undo may have replaced batches since.
+        return await self._nodes.ask("latest", lambda view: self._roots.batches(view, first, last))
+
+    async def chunks(self, hashes: Sequence[bytes]) -> list[bytes]:
+        """Return the published chunks with these hashes."""
+        chunks: list[bytes] = []
+        while some := hashes[len(chunks) :][:CHUNKS_AT_ONCE]:
+            chunks += await self._nodes.ask("latest", partial(self._roots.chunks, hashes=some))
+        return chunks
+
+    async def missing_chunks(self, hashes: Sequence[bytes]) -> list[bytes]:
+        """Return those of the hashes whose chunks are not published in the newest block."""
+        blocks = await self._nodes.ask("latest", partial(self._roots.published, hashes=hashes))
+        return [one for one, block in zip(hashes, blocks, strict=True) if block == 0]
+
+    async def verify(self, root: bytes, leaf: bytes, path: Sequence[bytes]) -> bool | None:
+        """Return whether the vault accepts the proof of a leaf; None if it has another root."""
+        questions = ("root",), ("verify", leaf, path)
+        (found,), (is_valid,) = await self._nodes.ask(
+            "latest", lambda view: view.read(self._vault, *questions, version=ROOT_VERSION)
+        )
+        return bool(is_valid) if found == root else None
 
     async def part_numbers(self, sequence: int) -> range:
         """Return the numbers of the parts that have settled for a batch; usually there are none."""
@@ -193,7 +233,7 @@ class Web3Chain:
 
     async def _parts_of(self, sequence: int) -> tuple[int, ...]:
         """Return a batch's first and last part, and the withdrawals before them; or zeros."""
-        if (self._version or await self._nodes.ask("latest", self._version_of)) == 1:
+        if await self._known_version() != _PARTS_VERSION:
             return 0, 0, 0
         (found,) = await self._nodes.ask(
             "latest", lambda view: view.read(self._vault, ("partsOf", sequence))
@@ -255,11 +295,16 @@ class Web3Chain:
         If it is sent again while it is pending, it replaces the earlier transaction at a higher
         fee. Raises RefusedError if the vault would revert.
         """
+        fields = msgspec.structs.astuple(header)
+        return await self._send(vault_interface().call("settle", fields, payload, signatures))
+
+    async def publish(self, chunk: bytes) -> bytes:
+        """Send a chunk, as `settle` sends a batch; `succeeded` takes the returned hash too."""
+        return await self._send(vault_interface(ROOT_VERSION).call("publish", chunk))
+
+    async def _send(self, calldata: bytes) -> bytes:
         if self._sender is None:
             raise ChainError("there is no key to send batches with")
-        calldata = vault_interface().call(
-            "settle", msgspec.structs.astuple(header), payload, signatures
-        )
         return await self._sender.send(calldata)
 
     async def succeeded(self, transaction: bytes) -> bool | None:

@@ -1,6 +1,6 @@
 """Making the vault's ledger anew from the chain: its inbox, and the batches that it has settled."""
 
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Callable
 from contextlib import suppress
 from typing import Final
 
@@ -148,8 +148,16 @@ def _settle(ledger: Ledger, batch: Batch) -> None:
         raise OtherBatchAlarm(sequence, digest, batch.digest)
 
 
-async def take_entries(chain: Chain, ledger: Ledger, cursor: int, cursor_hash: bytes) -> None:
+async def take_entries(
+    chain: Chain,
+    ledger: Ledger,
+    cursor: int,
+    cursor_hash: bytes,
+    apply: Callable[[Entry], None] | None = None,
+) -> None:
     """Enter the inbox up to a cursor, if the chain has the history that ends with this hash.
+
+    `apply` passes an entry to the ledger, for callers that must see it too.
 
     Raises ChainError while the chain does not show them, OtherHistoryAlarm if they are others:
     then nothing was entered, and the ledger is as good as before.
@@ -159,7 +167,7 @@ async def take_entries(chain: Chain, ledger: Ledger, cursor: int, cursor_hash: b
         raise OtherHistoryAlarm(cursor)
     for entry in entries:
         try:
-            ledger.apply_entry(entry)
+            (apply or ledger.apply_entry)(entry)
         except (EntryError, RefusedError) as error:  # or an amount that nobody can have
             raise OtherHistoryAlarm(entry.index) from error
     if ledger.inbox[cursor] != cursor_hash:

@@ -94,11 +94,15 @@ class Ledger:
     def restore(self, contents: Contents) -> None:
         """Set all sums, balances, pools and prices."""
         self.totals = contents.totals
-        for asset, lanes in contents.lanes.items():
-            for account, value in lanes.items():
-                self.balances.change(asset, account, value - self.balances.get(asset, account))
+        self.set_balances(contents.lanes)
         self.pools.pools.update(contents.pools)
         self.pools.markets.update(contents.markets)
+
+    def set_balances(self, balances: dict[int, dict[int, int]]) -> None:
+        """Set some balances, by asset and account. Raises RefusedError for cash below 0."""
+        for asset, lanes in balances.items():
+            for account, value in lanes.items():
+                self.balances.change(asset, account, value - self.balances.get(asset, account))
         self._undo.commit()
 
     def account_of(self, owner: bytes) -> int:
@@ -174,11 +178,15 @@ class Ledger:
         """
         self.totals = self._applied(header, payload)
         self._undo.commit()
+        self.advance(header, self.digest(header, payload))
+        return self.last_batch
+
+    def advance(self, header: Header, digest: bytes) -> None:
+        """Make a batch the last one."""
         self.sequence = header.sequence
         self.log_index = header.log_index
         self.inbox_cursor = header.inbox_cursor
-        self.last_batch = self.digest(header, payload)
-        return self.last_batch
+        self.last_batch = digest
 
     def settle_part(self, part: Payload) -> None:
         """Settle a part of a batch. Raises RefusedError if it is not valid; nothing has changed."""

@@ -171,6 +171,12 @@ class Pools:
             self._undo.put(self.pools, known.pool, pool)
         return amount
 
+    def forget(self, number: int) -> None:
+        """Delete a pool with its markets and their positions. This cannot be undone."""
+        for market in self.pools.pop(number).markets:
+            del self.markets[market]
+            self._books.forget(market)
+
     def settled_value(self, account: int, market: int) -> int:
         """Return what an account's position in a settled market pays, in micro-USDC."""
         price = self.markets[market].price

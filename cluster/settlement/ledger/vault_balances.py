@@ -60,6 +60,10 @@ class VaultBalances:
         """Return the books in which anybody has something."""
         return sorted(asset for asset, lanes in self._lanes.items() if lanes)
 
+    def forget(self, asset: int) -> None:
+        """Delete all balances of a market. This cannot be undone."""
+        self._lanes.pop(asset, None)
+
     def change(self, asset: int, account: int, delta: int) -> int:
         """Change one balance, and return by how much its shortfall below 0 grew."""
         lanes = self._lanes.setdefault(asset, {})

@@ -1,4 +1,4 @@
 """The vault's state as a Merkle tree, and the published data from which anybody can rebuild it.
 
-No contract and no settler uses this package yet. ADR 45 has the byte formats.
+Version 3 of the vault stores the root. ADR 45 has the byte formats.
 """

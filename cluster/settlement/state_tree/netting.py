@@ -64,6 +64,8 @@ class Netting:
         )
         for number in self._pools - paid_out:
             self._add_pool(difference, number, before)
+        for number in paid_out:
+            self._ledger.pools.forget(number)  # A ledger that is rebuilt from the tree lacks it.
         self._accounts.clear()
         self._pools.clear()
         return difference

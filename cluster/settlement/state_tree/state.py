@@ -70,7 +70,7 @@ class State:
             self._check_prices(difference, new_markets)
             holders = self._holders_after(difference, new_markets)
             self._check_removed(difference, holders)
-            pools = self._changed_pools(difference, new_markets)
+            pools = self._pools_after(difference, new_markets)
         except DataError as error:
             raise DataError(f"batch {difference.sequence}: {error}") from None
         self.sequence = difference.sequence
@@ -84,6 +84,13 @@ class State:
             for market in self.pools.pop(number).markets:
                 del self.pool_of[market], self.holders[market]
                 self.prices.pop(market, None)
+
+    def changed_pools(self, difference: Difference) -> set[int]:
+        """Return the pools whose leaves a difference has changed, after it was applied."""
+        markets = (*difference.prices, *difference.amounts)
+        return {self.pool_of[market] for market in markets if market in self.pool_of}.union(
+            difference.removed_pools, difference.new_pools, difference.dates, difference.collateral
+        )
 
     def _check_order(self, difference: Difference) -> None:
         if difference.is_whole:
@@ -106,7 +113,7 @@ class State:
                 pool_of[market] = number
         return pool_of
 
-    def _changed_pools(
+    def _pools_after(
         self, difference: Difference, new_markets: dict[int, int]
     ) -> dict[int, PoolState]:
         pools = {number: PoolState(markets) for number, markets in difference.new_pools.items()}

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import Final, NamedTuple
 
 from quorumbook.cluster.settlement.state_tree.chunks import is_whole_state
-from quorumbook.cluster.settlement.state_tree.difference import NUMBER_MAX, DataError
+from quorumbook.cluster.settlement.state_tree.difference import NUMBER_MAX, DataError, Difference
 from quorumbook.cluster.settlement.state_tree.encoding import decode
 from quorumbook.cluster.settlement.state_tree.leaves import (
     AccountLeaf,
@@ -45,8 +45,8 @@ class StateTree:
         self._stale_accounts: set[int] = set()
         self._stale_pools: set[int] = set()
 
-    def apply(self, chunks: Sequence[bytes]) -> None:
-        """Apply the next batch, or raise DataError and change nothing.
+    def apply(self, chunks: Sequence[bytes]) -> Difference:
+        """Apply the next batch and return its changes, or raise DataError and change nothing.
 
         A whole state replaces `state`, and may skip batches. Damaged data can be well-formed, so
         compare `root` with the vault's afterwards.
@@ -65,14 +65,8 @@ class StateTree:
             range(difference.accounts_before + 1, len(self.state.accounts) + 1),
             *difference.amounts.values(),
         )
-        pool_of = self.state.pool_of
-        self._stale_pools.update(
-            difference.removed_pools,
-            difference.new_pools,
-            difference.dates,
-            difference.collateral,
-            (pool_of[m] for m in (*difference.prices, *difference.amounts) if m in pool_of),
-        )
+        self._stale_pools.update(self.state.changed_pools(difference))
+        return difference
 
     def root(self) -> bytes:
         """Return the root. Only what has changed since the last call is hashed again."""

@@ -195,10 +195,10 @@ def test_pool_stays_in_the_tree_until_its_last_position_is_paid() -> None:
         (Payload(prices=((7, 10_000),)), [7]),
         (Payload(payouts=(Payout(7, (2,)),)), [7]),
         (Payload(payouts=(Payout(7, (3,)),)), []),
-        (Payload(payouts=(Payout(7, (3,)),), dates=((7, 2_000),)), []),
     ):
         publisher.netting.apply_payload(payload)
 
         assert publisher.publish() == root_of(publisher.ledger, credited)
         assert list(publisher.tree.state.pools) == pools
         assert sum(check_solvency(publisher.tree.state, credited, 0)) == 2 * 10**6
+    assert publisher.ledger.pools.markets == {}
