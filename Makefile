@@ -77,8 +77,9 @@ docs: $(VENV)/.docs
 	$(BIN)/python -m mkdocs build
 
 # PART=latency measures one part in full; tests/benchmarks/__main__.py has their names.
+# AGAINST=COMMIT compares this checkout with that commit by turns; see tests/benchmarks/by_turns.py.
 bench: build
-	$(BIN)/python -m tests.benchmarks $(PART)
+	$(BIN)/python -m tests.benchmarks$(if $(AGAINST),.by_turns '$(AGAINST)') $(PART)
 
 # See docs/contributors/chaos.md. Real faults need root and some of Debian's tools: what is missing is left out by name.
 chaos: build
@@ -156,6 +157,6 @@ $(VENV)/.test $(VENV)/.developer $(VENV)/.docs: $(VENV)/.%: pyproject.toml | $(V
 $(VENV)/.developer: | $(VENV)/.test
 
 clean:
-	rm -rf $(VENV) $(VENV).log .virtualenv build dist *.egg-info quorumbook*__mypyc*.so .mypy_cache .ruff_cache .pytest_cache .import_linter_cache .hypothesis
+	rm -rf $(VENV) $(VENV).log .virtualenv .builds build dist *.egg-info quorumbook*__mypyc*.so .mypy_cache .ruff_cache .pytest_cache .import_linter_cache .hypothesis
 	find . -name __pycache__ -type d -prune -exec rm -rf {} +
 	find node -name '*.so' -delete

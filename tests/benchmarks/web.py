@@ -39,7 +39,7 @@ CHANGES: Final = 2_000
 RATE: Final = 200
 _NUMBERS: Final = itertools.count(1)
 _TICKS: Final = os.sysconf("SC_CLK_TCK")
-_RATES: Final = "\n[rates]\nreads = 1000000\nwrites = 1000000\n"
+NO_RATE_LIMITS: Final = "\n[rates]\nreads = 1000000\nwrites = 1000000\n"
 
 
 class Stage(NamedTuple):
@@ -124,7 +124,7 @@ def staged() -> Iterator[Stage]:
     """Start everything; nothing of it is left afterwards."""
     with temporary_cluster() as deployment:
         file = prepare_web(deployment).folder / "web.toml"
-        file.write_text(file.read_text() + _RATES)
+        file.write_text(file.read_text() + NO_RATE_LIMITS)
         host, _, port = start_web(deployment).rpartition("/")[2].partition(":")
         process = running(file.parent)
         assert process is not None

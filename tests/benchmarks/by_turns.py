@@ -1,0 +1,173 @@
+"""`make bench AGAINST=COMMIT`: compares this checkout with another build, by turns.
+
+A machine's speed can vary by a third within an hour. So both builds run at once, and take short
+rounds of the same load in the order A B B A. Each pair of rounds gives one ratio. `PART=sdk`
+selects a comparison, and `ROUNDS=50` sets the number of pairs. The last line is everything as JSON.
+"""
+
+import json
+import os
+import subprocess
+import sys
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import AbstractContextManager, contextmanager
+from pathlib import Path
+from statistics import median, quantiles
+from typing import Final, NamedTuple
+
+import uvloop
+
+from quorumbook.cluster.commands.bench import describe
+from quorumbook.cluster.load.benchmark import LOADS, machine
+from quorumbook.cluster.load.flow_generator import generate_flow
+from quorumbook.cluster.load.replaying import replay_flow
+from quorumbook.cluster.local.side_processes import running
+from quorumbook.cluster.output.console import print_table
+from tests.benchmarks import web
+from tests.benchmarks.builds import THIS, Build
+
+Figures = dict[str, float]
+Round = Callable[[], Figures]
+PIPELINED_ROWS: Final = 150_000
+REST_ORDERS: Final = 3_200
+
+
+class Comparison(NamedTuple):
+    """A load. `start` prepares a build for it, and yields what measures one round."""
+
+    start: Callable[[Build], AbstractContextManager[Round]]
+    rounds: int
+
+
+class Ratio(NamedTuple):
+    """A figure of both builds, and this one's over the other's: the median and the quartiles."""
+
+    figure: str
+    other: float
+    this: float
+    ratio: float
+    low: float
+    high: float
+
+
+def open_market(build: Build, data: Path) -> tuple[int, int]:
+    """Return an open market, and alice's account with plenty of cash."""
+    account = build.ask(data, "account", "create", "alice", "--deposit", "100000000")["account"]
+    event = build.ask(data, "event", "create", "Benchmark", "--independent")["event"]
+    return build.ask(data, "market", "create", str(event), "One", "--open")["market"], account
+
+
+@contextmanager
+def sdk(build: Build) -> Iterator[Round]:
+    """Send one order after another, with the build's own client."""
+    with build.cluster() as deployment:
+        market, _ = open_market(build, deployment.root)
+        script = Path(__file__).with_name("sdk_orders.py")
+        with subprocess.Popen(
+            [build.python, "-P", script, deployment.root, str(market)],
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            text=True,
+        ) as client:
+
+            def measure() -> Figures:
+                assert client.stdout is not None
+                print(file=client.stdin, flush=True)
+                return dict(json.loads(client.stdout.readline()))
+
+            yield measure
+
+
+@contextmanager
+def pipelined(build: Build) -> Iterator[Round]:
+    """Send generated orders over eight connections. This checkout makes the load for both."""
+    flow, pace = generate_flow(PIPELINED_ROWS), LOADS[1].pace
+    with build.cluster() as deployment:
+        name = "eight pipelined connections, commands a second"
+        yield lambda: {name: uvloop.run(replay_flow(deployment, flow, pace)).per_second}
+
+
+@contextmanager
+def web_stage(build: Build) -> Iterator[web.Stage]:
+    """Run a cluster with a web process that limits no rate."""
+    with build.cluster("--web", "--chain", "none") as deployment:
+        data = deployment.root
+        market, account = open_market(build, data)
+        key = build.ask(data, "web", "key", "alice")
+        build.ask(data, "down")
+        with (data / "web-1" / "web.toml").open("a") as settings:
+            settings.write(web.NO_RATE_LIMITS)
+        build.ask(data, "up", "--detach", "--web")
+        host, _, port = build.ask(data, "status")["web"][0]["url"].split("/")[2].partition(":")
+        process = running(data / "web-1")
+        assert process is not None
+        secret = (key["id"], key["secret"])
+        yield web.Stage(deployment, host, int(port), process, market, account, secret)
+
+
+@contextmanager
+def rest(build: Build) -> Iterator[Round]:
+    """Send signed orders through the web API, 32 at a time."""
+    with web_stage(build) as stage:
+
+        def measure() -> Figures:
+            began = stage.processor_seconds()
+            uvloop.run(web.send(stage, REST_ORDERS, web.CONNECTIONS))
+            used = stage.processor_seconds() - began
+            build.ask(stage.deployment.root, "order", "cancel", "alice", "--all")
+            return {"REST orders a processor second": REST_ORDERS / used}
+
+        yield measure
+
+
+COMPARISONS: Final = {
+    "sdk": Comparison(sdk, 40),
+    "pipelined": Comparison(pipelined, 10),
+    "rest": Comparison(rest, 10),
+}
+
+
+def take_turns(other: Round, this: Round, rounds: int) -> list[Ratio]:
+    """Return the ratio of each figure. A first round of each warms it up, and does not count."""
+    other(), this()
+    pairs = []
+    for number in range(rounds):
+        if number % 2:
+            own = this()
+            pairs.append((other(), own))
+        else:
+            pairs.append((other(), this()))
+    return [_ratio(name, [(one[name], own[name]) for one, own in pairs]) for name in pairs[0][0]]
+
+
+def _ratio(figure: str, pairs: Sequence[tuple[float, float]]) -> Ratio:
+    low, middle, high = quantiles([own / one for one, own in pairs], n=4, method="inclusive")
+    other, this = (median(side) for side in zip(*pairs, strict=True))
+    return Ratio(figure, other, this, middle, low, high)
+
+
+def main(commit: str, names: Sequence[str]) -> None:
+    """Compare, and print the ratios."""
+    if unknown := [name for name in names if name not in COMPARISONS]:
+        sys.exit(f"no comparison is called {unknown[0]!r}; there are {', '.join(COMPARISONS)}")
+    other, ratios = Build.of(commit), []
+    for build in (other, THIS):
+        print(f"{build.name}: {build.run('--version').strip()}", file=sys.stderr)
+    for name in names or COMPARISONS:
+        start, rounds = COMPARISONS[name]
+        rounds = max(2, int(os.environ.get("ROUNDS") or rounds))
+        print(f"{name}: {rounds} rounds of each build", file=sys.stderr)
+        with start(other) as theirs, start(THIS) as ours:
+            ratios += take_turns(theirs, ours, rounds)
+    rows = [
+        (figure, f"{theirs:,.0f}", f"{ours:,.0f}", f"{ratio:.2f}", f"{low:.2f} to {high:.2f}")
+        for figure, theirs, ours, ratio, low, high in ratios
+    ]
+    columns = ("figure", other.name, THIS.name, "median ratio", "middle half")
+    print_table(describe(machine()), columns, rows)
+    found = [one._asdict() for one in ratios]
+    print(json.dumps({"machine": machine(), "against": other.name, "ratios": found}))
+
+
+if __name__ == "__main__":
+    main(sys.argv[1], sys.argv[2:])
