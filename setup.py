@@ -201,11 +201,14 @@ class BuildWithOldNames(build_py):
     """Add a file that Python reads whenever it starts: it keeps `import client` working."""
 
     def run(self) -> None:
-        """Write `quorumbook-old-names.pth` where the package will be installed."""
+        """Write `quorumbook-old-names.pth` and the commit where the package will be installed."""
         super().run()
         folder = self.build_lib
         if self.editable_mode:  # Nothing is copied from there.
             folder = self.get_finalized_command("install").install_lib
+        else:
+            source = run_path("quorumbook/cluster/output/source_commit.py")
+            Path(folder, source["BUILT_FROM"]).write_text(source["source_commit"](), "ascii")
         Path(folder, "quorumbook-old-names.pth").write_text(OLD_NAMES, encoding="ascii")
 
 

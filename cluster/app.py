@@ -87,10 +87,11 @@ class LazyGroup(click.Group):
 def _print_version(ctx: click.Context, _: click.Parameter, wanted: bool) -> None:  # noqa: FBT001 - click's signature
     if not wanted or ctx.resilient_parsing:
         return
+    from quorumbook.cluster.output.source_commit import source_commit
     from quorumbook.cluster.output.version import installed_version
     from quorumbook.node._pure import build_form
 
-    click.echo(f"quorumbook {installed_version()} ({build_form()})")
+    click.echo(f"quorumbook {installed_version()} commit {source_commit()} ({build_form()})")
     ctx.exit()
 
 
@@ -107,7 +108,7 @@ def _print_version(ctx: click.Context, _: click.Parameter, wanted: bool) -> None
     is_eager=True,
     expose_value=False,
     callback=_print_version,
-    help="Show the version and whether the core is compiled or pure.",
+    help="Show the version, the commit, and whether the core is compiled or pure.",
 )
 @click.option(
     "--as",

@@ -77,11 +77,11 @@ def _recovery(*, quick: bool, times: int | None, seed: int) -> tuple[RunReport, 
     from quorumbook.chaos.measure.cluster import UnusableError
     from quorumbook.chaos.measure.options import Measurement
     from quorumbook.chaos.report.failure import report_failures
-    from quorumbook.chaos.report.source_commit import source_commit
     from quorumbook.chaos.shutdown import until_shutdown
     from quorumbook.client import ClientError
     from quorumbook.cluster.load.flow_setup import FlowSetupError
     from quorumbook.cluster.output.failure import DeploymentError
+    from quorumbook.cluster.output.source_commit import source_commit
     from quorumbook.node._pure import build_form
 
     began = time.monotonic()

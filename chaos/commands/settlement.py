@@ -42,7 +42,7 @@ def command(
     from quorumbook.chaos.measure.settlement import EACH_SECONDS, RATE, soak
     from quorumbook.chaos.report.failure import report_failures
     from quorumbook.chaos.report.publish import publish
-    from quorumbook.chaos.report.source_commit import source_commit
+    from quorumbook.cluster.output.source_commit import source_commit
 
     started, began = datetime.now(UTC).isoformat("T", "seconds"), time.monotonic()
     report = RunReport("settlement", invocation_given(), source_commit(), started)

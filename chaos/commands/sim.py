@@ -16,7 +16,6 @@ from quorumbook.chaos.invocation import invocation_given
 from quorumbook.chaos.report.listener import tolerate_closed_pipe
 from quorumbook.chaos.report.publish import publish
 from quorumbook.chaos.report.run_report import Figure, RunReport
-from quorumbook.chaos.report.source_commit import source_commit
 from quorumbook.chaos.report.target import TARGET_FILE
 from quorumbook.chaos.simulation.campaign import Tally, WorkerDiedError, run_cases
 from quorumbook.chaos.simulation.cases import Cases
@@ -30,6 +29,7 @@ from quorumbook.chaos.simulation.settlement import FAULTS as FAULTS_OF_CHAINS
 from quorumbook.chaos.simulation.timeline import lines, run_recorded
 from quorumbook.chaos.simulation.violation_report import ViolationReporter
 from quorumbook.chaos.workloads.registry import EVERY
+from quorumbook.cluster.output.source_commit import source_commit
 
 _MANY: Final = 500
 """Number of seeds from which on every fault and every invariant must have been exercised."""

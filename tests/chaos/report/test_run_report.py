@@ -15,8 +15,8 @@ from quorumbook.chaos.report.run_report import (
     merge,
 )
 from quorumbook.chaos.report.section import duration
-from quorumbook.chaos.report.source_commit import UNKNOWN
 from quorumbook.chaos.report.table import page_of, print_report
+from quorumbook.cluster.output.source_commit import UNKNOWN
 
 VOID = {"meta"}
 NASTY = "<script>alert('1')</script> & \"quoted\""

@@ -18,8 +18,10 @@ from quorumbook.cluster.commands.options.values import PRICE, SHARES, USDC, owne
 from quorumbook.cluster.commands.risk_agents import changes_of
 from quorumbook.cluster.local.deployment import Plan, create_deployment
 from quorumbook.cluster.output.console import price, shares, usdc
+from quorumbook.cluster.output.source_commit import source_commit
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import TimeInForce
+from tests.support.paths import ROOT
 
 
 def leaves(command: click.Command, path: str) -> Iterator[tuple[str, click.Command]]:
@@ -76,11 +78,12 @@ def test_top_level_help_imports_no_slow_modules() -> None:
     assert done.stdout.strip().splitlines()[-1] == "[]"
 
 
-def test_version_shows_whether_the_core_is_compiled() -> None:
+def test_version_shows_the_commit_and_whether_the_core_is_compiled() -> None:
     code, text = run("--version")
 
     assert code == 0
     assert text.strip().endswith(("(compiled)", "(pure)"))
+    assert f" commit {source_commit(ROOT)} " in text
 
 
 @pytest.mark.parametrize(

@@ -1,4 +1,4 @@
-"""The commit of the running sources, which is needed to reproduce a seed."""
+"""The commit of the running sources. `setup.py` runs this file, so it imports nothing of ours."""
 
 import subprocess
 from pathlib import Path
@@ -6,15 +6,22 @@ from typing import Final
 
 UNKNOWN: Final = "unknown"
 
-_SOURCES: Final = Path(__file__).resolve().parents[2]
+BUILT_FROM: Final = "quorumbook/commit.txt"
+"""A wheel has its commit in this file."""
+
+_SOURCES: Final = next(
+    folder for folder in Path(__file__).resolve().parents if (folder / "quorumbook").is_dir()
+)
 _PATIENCE_SECONDS: Final = 10
 
 
 def source_commit(sources: Path = _SOURCES) -> str:
     """Return the git commit of `sources`, with "+changes" if tracked files differ from it.
 
-    "unknown" if the sources are not in a git work tree, or git is missing or fails.
+    "unknown" if they are neither a wheel's nor in a git work tree, or git is missing or fails.
     """
+    if (sources / BUILT_FROM).is_file():
+        return (sources / BUILT_FROM).read_text("ascii").strip()
     try:
         commit = _git(sources, "rev-parse", "HEAD")
         changed = _git(sources, "status", "--porcelain", "--untracked-files=no")
