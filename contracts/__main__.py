@@ -10,7 +10,7 @@ from quorumbook.contracts import adversary, artefacts
 from quorumbook.contracts.toolchain import FOLDER, ToolchainError, forge, install
 
 SNAPSHOTS: Final = FOLDER / "snapshots" / "VaultV2.json"
-_OF_VERSION_2: Final = "test/v2/*"
+_OF_LATER_VERSIONS: Final = "test/v[23]/*"
 _OF_VERSION_1: Final = "KeysTest|DailyCapTest|PricesTest|InvariantsTest"
 """Tests of what has changed in version 2 of the vault, which passes all others, too."""
 FILLS: Final = "fills: 2,500 among 500 accounts"
@@ -79,7 +79,13 @@ def run_tests(
     arguments = ["test", *(["--match-path", match_path] if match_path else [])]
     results = [forge(arguments, settings=settings)]
     if not match_path:
-        again = ["test", "--no-match-path", _OF_VERSION_2, "--no-match-contract", _OF_VERSION_1]
+        again = [
+            "test",
+            "--no-match-path",
+            _OF_LATER_VERSIONS,
+            "--no-match-contract",
+            _OF_VERSION_1,
+        ]
         results.append(forge(again, settings={**settings, "QUORUMBOOK_VAULT": "VaultV2"}))
     lines = [
         line

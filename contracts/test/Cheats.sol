@@ -6,6 +6,7 @@ interface Vm {
     function sign(uint256 key, bytes32 digest) external returns (uint8 v, bytes32 r, bytes32 s);
     function addr(uint256 key) external returns (address);
     function prank(address sender) external;
+    function roll(uint256 number) external;
     function warp(uint256 time) external;
     function envOr(string calldata name, string calldata value) external returns (string memory);
     function getCode(string calldata contract_) external returns (bytes memory);

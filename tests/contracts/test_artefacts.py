@@ -39,6 +39,13 @@ def test_vault_code_is_within_the_evm_size_limits(name: str) -> None:
     assert len(vault(name)["bytecode"]) // 2 - 1 <= artefacts.INIT_CODE_SIZE_MAX
 
 
+def test_version_3_can_be_deployed_with_32_signers() -> None:
+    """The constructor's arguments count towards the limit, too."""
+    arguments = (8 + 1 + 32) * WORD_BYTES
+
+    assert len(vault("VaultV3")["bytecode"]) // 2 - 1 + arguments <= artefacts.INIT_CODE_SIZE_MAX
+
+
 def test_bytecode_has_no_compiler_metadata() -> None:
     """Without metadata, the bytecode depends only on the sources and the compiler."""
     assert b"solc".hex() not in vault()["bytecode"]

@@ -69,16 +69,22 @@ def test_forge_tests_of_known_vault_defects_fail_only_at_their_assertions(
         pytest.param(
             name,
             marks=pytest.mark.xfail(
-                raises=AssertionError, reason=f"waits for version 3 of the vault: in 2, {cause}"
+                raises=AssertionError, reason=f"only version 3 of the vault passes: in 2, {cause}"
             ),
         )
         for name, cause in OPEN_PROMISES.items()
     ],
 )
-def test_known_vault_defect_is_fixed(
+def test_version_2_keeps_the_promise(
     promises: dict[str, tuple[str, str | None]], name: str
 ) -> None:
     assert promises[name] == ("Success", None)
+
+
+def test_version_3_is_tested_for_each_promise_that_version_2_breaks() -> None:
+    source = (toolchain.FOLDER / "test/v3/PromisesV3.t.sol").read_text()
+
+    assert [name for name in OPEN_PROMISES if f"function {name}()" not in source] == []
 
 
 @pytest.mark.slow

@@ -25,11 +25,11 @@ abstract contract BatchesV3 is WithdrawalsV3 {
         "Batch(uint64 sequence,uint64 logIndex,uint64 inboxCursor,bytes32 inboxHash,bytes32 previous,bytes32 stateDigest,bytes32 liabilitiesRoot,bytes32 payloadHash)"
     );
 
-    /// @notice Arbitrum takes transactions of up to 95,000 bytes.
-    uint256 public constant CHUNK_MAX = 90_000;
+    /// @dev Arbitrum takes transactions of up to 95,000 bytes.
+    uint256 private constant _CHUNK_MAX = 90_000;
 
-    /// @notice A batch with so many withdrawals shows that the exchange works through a backlog: see `freezableAt`.
-    uint256 public constant FULL_ROWS = 256;
+    /// @dev A batch with so many withdrawals shows that the exchange works through a backlog: see `freezableAt`.
+    uint256 private constant _FULL_ROWS = 256;
 
     uint256 private constant _WHOLE_STATE = 1;
 
@@ -60,7 +60,7 @@ abstract contract BatchesV3 is WithdrawalsV3 {
 
     /// @notice Publish a part of a batch's changes as an event. Anybody may; a second call does nothing.
     function publish(bytes calldata chunk) external {
-        if (chunk.length == 0 || chunk.length > CHUNK_MAX) revert BadChunk();
+        if (chunk.length == 0 || chunk.length > _CHUNK_MAX) revert BadChunk();
         // One copy in memory serves the hash and the event: a second one would cost 0.6 gas a byte.
         uint256 data;
         bytes32 hash;
@@ -147,7 +147,7 @@ abstract contract BatchesV3 is WithdrawalsV3 {
         uint256 end = offset + payload.length;
         uint256 kind = _byteAt(offset);
         if (kind > _WHOLE_STATE) revert BadPayload();
-        if (kind == _WHOLE_STATE) (wholeStateBatch, wholeStateBlock) = (_progress.sequence, _block());
+        if (kind == _WHOLE_STATE) wholeStateBatch = _progress.sequence;
         uint256 count;
         (count, offset) = BatchReader.u32(offset + 1);
         if (count > _totals.accounts) revert UnknownAccount(count);
@@ -177,7 +177,7 @@ abstract contract BatchesV3 is WithdrawalsV3 {
     function _queueWithdrawals(uint256 offset) private returns (uint256, uint256 sum) {
         uint256 count;
         (count, offset) = BatchReader.u16(offset);
-        if (count >= FULL_ROWS) _fullBatchAt = uint40(block.timestamp);
+        if (count >= _FULL_ROWS) _fullBatchAt = uint40(block.timestamp);
         uint64 payableFrom = withdrawalBlocks == 0 ? 0 : _block() + withdrawalBlocks;
         uint256 last = 0;
         for (; count != 0; --count) {

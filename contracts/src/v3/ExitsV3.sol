@@ -14,10 +14,10 @@ abstract contract ExitsV3 is Loading {
 
     uint256 public constant EXIT_DELAY = 3 days;
 
-    /// @notice An exit costs only gas, so anybody can request more than the exchange serves in three days. Therefore the
-    /// vault is not frozen within this time of a full batch, until the exit is `EXIT_DELAY_MAX` old.
-    uint256 public constant BACKLOG_DELAY = 1 days;
-    uint256 public constant EXIT_DELAY_MAX = 30 days;
+    /// @dev An exit costs only gas, so anybody can request more than the exchange serves in three days. Therefore the
+    /// vault is not frozen within this time of a full batch, until the exit is `_EXIT_DELAY_MAX` old.
+    uint256 private constant _BACKLOG_DELAY = 1 days;
+    uint256 private constant _EXIT_DELAY_MAX = 30 days;
 
     event ExitRequested(uint32 indexed account, uint40 since);
     event Frozen(uint32 indexed account);
@@ -61,7 +61,7 @@ abstract contract ExitsV3 is Loading {
     function freezableAt(uint32 account) public view returns (uint256) {
         if (!isLeaving(account)) return 0;
         uint256 since = Math.max(_accounts[account].exitAt, _keysChangedAt);
-        return Math.max(since + EXIT_DELAY, Math.min(_fullBatchAt + BACKLOG_DELAY, since + EXIT_DELAY_MAX));
+        return Math.max(since + EXIT_DELAY, Math.min(_fullBatchAt + _BACKLOG_DELAY, since + _EXIT_DELAY_MAX));
     }
 
     /// @dev Take an account's cash off the ledger as far as the limit allows, for the caller to send where it belongs.

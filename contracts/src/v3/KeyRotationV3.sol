@@ -73,13 +73,12 @@ abstract contract KeyRotationV3 is VaultStateV3 {
 
     /// @notice Install the keys that were proposed, once their time has come.
     function rotate() external {
-        Waiting memory waiting = _waiting;
-        if (waiting.readyAt == 0) revert NoRotation();
-        if (block.timestamp < waiting.readyAt) revert TooEarly();
+        if (_waiting.readyAt == 0) revert NoRotation();
+        if (block.timestamp < _waiting.readyAt) revert TooEarly();
         if (_hasExpired()) revert Expired();
-        if (!waiting.isApproved) revert NotApproved();
+        if (!_waiting.isApproved) revert NotApproved();
+        _install(_waiting.threshold, _waiting.signers);
         _endWaiting();
-        _install(waiting.threshold, waiting.signers);
     }
 
     /// @notice Return what the keys in force sign to propose others.

@@ -64,12 +64,11 @@ abstract contract VaultStateV3 is Quorum, Guardian, Ledger, Inbox, ReentrancyGua
     /// @notice When the last batch has settled.
     uint40 public lastBatchAt;
 
-    /// @dev When the last batch with `FULL_ROWS` withdrawals has settled.
+    /// @dev When the last batch that was full of withdrawals has settled.
     uint40 internal _fullBatchAt;
 
-    /// @notice The last batch that has published the whole state, and its block; 0: none has.
+    /// @notice The last batch that has published the whole state; 0: none has.
     uint64 public wholeStateBatch;
-    uint64 public wholeStateBlock;
 
     /// @notice True from the guardian's proposal of keys until the next batch or a veto.
     bool public recovering;

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+pragma solidity 0.8.37;
+
+import {Ledger} from "../../src/Ledger.sol";
+import {AdversaryV3} from "./AdversaryV3.sol";
+
+/// What holds whatever anybody does; and at the end of every run, that everybody gets out with exactly what is theirs.
+/// forge-config: default.invariant.fail-on-revert = true
+contract InvariantsV3Test is AdversaryV3 {
+    struct Target {
+        address addr;
+        bytes4[] selectors;
+    }
+
+    function targetContracts() external view returns (address[] memory targets) {
+        targets = new address[](1);
+        targets[0] = address(this);
+    }
+
+    function targetSelectors() external view returns (Target[] memory targets) {
+        bytes4[10] memory steps = [
+            this.deposit.selector,
+            this.tradeLots.selector,
+            this.withdrawCash.selector,
+            this.askToLeave.selector,
+            this.claimOne.selector,
+            this.returnOne.selector,
+            this.pauseAndCancel.selector,
+            this.passTime.selector,
+            this.forge.selector,
+            this.stealAndUndo.selector
+        ];
+        targets = new Target[](1);
+        targets[0] = Target(address(this), abi.decode(abi.encode(32, steps.length, steps), (bytes4[])));
+    }
+
+    function invariant_the_vault_holds_what_the_exchange_owes() external view {
+        Ledger.Totals memory sums = main.totals();
+        same("balance", usdc.balanceOf(address(main)), uint256(sums.cash) + sums.pending);
+        (uint256 owed, uint256 waiting) = (locked, 0);
+        for (uint32 account = A; account <= T; ++account) {
+            same("credits", main.creditsOf(account), credits[account]);
+            owed += uint256(cash[account]);
+            waiting += withdrawn[account] - usdc.balanceOf(ownerOf(account));
+        }
+        same("cash and collateral", sums.cash, owed);
+        same("pending", sums.pending, waiting);
+    }
+
+    /// The exchange is gone. The market comes to 0.25.
+    function afterInvariant() external {
+        if (!main.isLeaving(C)) exit(CAROL);
+        wait(3 days);
+        more.freeze(C);
+        load(poolOf(7, 1, locked));
+        (bytes memory prices, uint40 deadline) =
+            (abi.encodePacked(uint16(1), uint32(7), uint16(2_500)), type(uint40).max);
+        more.proposePrices(prices, deadline, quorum(more.pricesDigest(prices, deadline)));
+        wait(11 days);
+        more.settlePrices(prices, deadline);
+        for (uint64 id = 1; id <= main.withdrawalCount(); ++id) {
+            attempt(THIEF, abi.encodeCall(main.claim, (id)));
+            returnOne(id, false);
+        }
+        for (uint32 account = A; account <= T; ++account) {
+            load(contents[account]);
+            more.redeem(account, 7);
+            if (main.cashOf(account) != 0) more.escape(account);
+            int256 payout = lots[account] > 0 ? lots[account] * 2_500 : -lots[account] * 7_500;
+            same(
+                "paid", usdc.balanceOf(ownerOf(account)), withdrawn[account] + uint256(cash[account] + payout)
+            );
+        }
+        same("left", usdc.balanceOf(address(main)), 0);
+    }
+}
