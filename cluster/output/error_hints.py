@@ -63,14 +63,17 @@ VAULT_ADVICE: Final = {
     "AlreadyVetoed": "prices can be vetoed once for each set of keys: install other keys",
     "CapReached": "the daily limit for payments is used up; it refills evenly over the day",
     "Expired": "the signatures have a deadline, which has passed: prepare them again",
-    "GuardianProposed": "the guardian has proposed keys, and nobody else can replace them",
+    "GuardianProposed": "the guardian has consented to keys, and nobody else can replace them",
     "IsFrozen": "it is frozen: `quorumbook settlement redeem`, then `quorumbook settlement escape`",
     "IsLeaving": "the owner has requested an exit; deposits are accepted again afterwards, by "
-    "version 2 of the vault only from the owner",
+    "versions 2 and 3 of the vault only from the owner",
     "IsPaused": "the guardian has paused it, for three days at most",
+    "KeysChanging": "the guardian has proposed new keys after a theft; anybody can install them a "
+    "day later, and `quorumbook settlement rotate status` shows when",
     "NoExit": "there is no exit request; `quorumbook settlement exit` makes one",
     "NoMove": "no move was announced: `quorumbook settlement move status` shows the next step",
     "NoRotation": "no new keys are waiting to be installed",
+    "NotApproved": "new keys need the guardian's consent: `quorumbook settlement guardian approve`",
     "NotFrozen": "the venue still pays withdrawals; use `quorumbook settlement exit` to leave",
     "NotGuardian": "`quorumbook settlement guardian show` shows the guardian; with --print, a "
     "command prints the transaction for a multisig wallet",
@@ -79,6 +82,9 @@ VAULT_ADVICE: Final = {
     "guardian pause`",
     "NothingQueued": "the withdrawal was paid or returned already, or never existed; `quorumbook "
     "settlement guardian show` lists the queue",
+    "OtherBatch": "another batch has settled meanwhile; check that it is the exchange's own",
+    "Recovering": "no withdrawal is returned between the guardian's proposal of keys and the next "
+    "batch; `quorumbook settlement guardian return --after` still cancels them",
     "PauseTooSoon": "there must be seven days between two pauses; `quorumbook settlement guardian "
     "show` shows when the next may begin",
     "BetweenParts": "a batch is settling in parts; the vault can be frozen after it, or a day "
