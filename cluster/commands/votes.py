@@ -10,7 +10,6 @@ from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
 from quorumbook.cluster.commands.venue_access import read, trade
 from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.times import at_text
 from quorumbook.cluster.venue.roles import has_rules, protection_of, require_rules
 from quorumbook.cluster.venue.votes import WaitingCommand, waiting_commands
@@ -75,14 +74,14 @@ def join(name: str, *, yes: bool, data: Path) -> Result:
     """
     found = next((one for one in read(data, _waiting) if one.id == name.strip().lower()), None)
     if found is None:
-        raise DeploymentError(
+        raise click.ClickException(
             f"no command {name} waits: it was executed, or its votes have ended; `quorumbook votes "
             "list` shows those that wait"
         )
     if not yes:
         print_lines(*_lines(found), err=True)
         if not sys.stdin.isatty():
-            raise DeploymentError("nobody can be asked here; check the command, and add --yes")
+            raise click.ClickException("nobody can be asked here; check the command, and add --yes")
         click.confirm("Vote for it?", abort=True, err=True)
     index = trade(data, lambda client: client.admin.join_vote(found.votes[0])).log_index
     return Result(

@@ -72,3 +72,10 @@ def test_without_protection_one_key_takes_an_owners_cash(role: Role) -> None:
     venue = ProtectedVenue()
     drain(venue, venue.open_session(KEYS[role]))
     assert cash_in_vault(venue, VICTIM) < CASH // 100
+
+
+def test_leader_can_write_orders_in_an_owners_name() -> None:
+    """Commands in the log are not signed, so protection does not help against a node's thief."""
+    venue = protected()
+    drain(venue, venue.open_session(key_of(VICTIM)))  # Only the leader verifies a login.
+    assert cash_in_vault(venue, VICTIM) < CASH // 100
