@@ -9,6 +9,7 @@ imports only from those below it:
 - markets: creation, trading hours, auctions, fees, tick sizes, complete sets, resolution, payouts
 - matching: price-time priority, order groups, circuit breaker
 - snapshot: checkpoints, and loading them again
+- authority: the limits of narrow roles, votes of operators, protection
 - settlement: the vault's inbox, batches for the chain, withdrawals
 - accounts: accounts, keys, agents, sessions, cancel on disconnect
 - risk: permissions, checks before a trade, rate limits, trading limits, kill switch, pauses

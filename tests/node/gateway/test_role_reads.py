@@ -12,7 +12,7 @@ from quorumbook.node.protocol.fields import field_i16
 from quorumbook.node.protocol.refusals import Refusal
 from tests.support.node.gateway_node import replies, set_up_market, with_single_node
 from tests.support.node.raw_client import RawClient
-from tests.support.node.single_node import SingleNode
+from tests.support.node.single_node import OPERATOR, SingleNode
 
 pytestmark = pytest.mark.integration
 
@@ -44,9 +44,10 @@ async def is_permitted(client: RawClient, request: bytes) -> bool:
 
 @with_single_node()
 async def test_each_role_reads_only_what_it_needs(node: SingleNode) -> None:
-    operator = await set_up_market(node)
+    await set_up_market(node)
+    operator = await RawClient.connect_trader(node.port, OPERATOR)
     keys = {role: SigningKey(bytes([100 + role]) * 32) for role in ROLES}
-    out = CommandFrames(operator.next_sequence)
+    out = CommandFrames(1)
     out.rules_set(3)
     operator.send(out.take())
     await replies(operator, 1)
