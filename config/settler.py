@@ -17,6 +17,7 @@ TIMEOUT_MS: Final = 10_000
 LOGS_RANGE: Final = 10_000
 EVERY_MS: Final = 5_000
 ANNOUNCEMENTS: Final = "announced-keys.txt"
+BATCHES: Final = "batches"
 
 
 class ChainConfig(Struct, frozen=True, forbid_unknown_fields=True):
@@ -55,13 +56,15 @@ class SettlerConfig(Struct, frozen=True, forbid_unknown_fields=True):
     sender: str = ""
     """Who pays for sending them, in the same way but unix; without it others have to."""
     ledger: str = ""
-    """A file that makes the next start shorter; without it all of the chain's history is read."""
+    """With versions 1 and 2 of the vault: a file without which a start reads all their history."""
     every_ms: Milliseconds = EVERY_MS
     """Between two looks at the chain. While nothing happens there they become rarer."""
     http_port: Port | None = None
     """Where metrics are served, at the node's own address."""
     announcements: Name = ANNOUNCEMENTS
     """The file in which `rotate announce` lists the proposals of signers that raise no alarm."""
+    batches: Name = BATCHES
+    """With version 3 of the vault: the folder for batches, from which they are sent again."""
 
 
 def load_settler(file: Path) -> SettlerConfig:
@@ -71,7 +74,8 @@ def load_settler(file: Path) -> SettlerConfig:
     """
     said = read(file)
     said.setdefault("announcements", ANNOUNCEMENTS)
-    for name in ("node", "key", "ledger", "announcements"):
+    said.setdefault("batches", BATCHES)
+    for name in ("node", "key", "ledger", "announcements", "batches"):
         if isinstance(said.get(name), str):
             said[name] = str((file.parent / said[name]).resolve())
     for name in ("signer", "next_signer", "sender"):

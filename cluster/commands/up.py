@@ -111,6 +111,18 @@ _LOOK_EVERY_SECONDS = 0.25
     "pays its gas.",
 )
 @click.option(
+    "--vault-version",
+    type=click.IntRange(1, 3),
+    help="With a development chain: version of a new vault.  [default: 2]",
+)
+@click.option(
+    "--withdrawal-delay",
+    type=click.IntRange(0, 7 * 86_400),
+    metavar="SECONDS",
+    help="With a development chain and version 3: time until a withdrawal can be claimed.  "
+    "[default: 600]",
+)
+@click.option(
     "--web", is_flag=True, help="Also run the web API and the trading page, with --history."
 )
 @click.option(
@@ -144,6 +156,8 @@ def command(  # noqa: PLR0913 - each option is an argument
     chain: str,
     vault: str,
     signers: tuple[str, ...],
+    vault_version: int | None,
+    withdrawal_delay: int | None,
     web: bool,
     history: str | None,
     protect: bool,
@@ -170,7 +184,9 @@ def command(  # noqa: PLR0913 - each option is an argument
                     chain = DEVELOPMENT  # Users of the web page need money to trade with.
                 if protect and chain == NONE:
                     chain = _chain_to_protect(rules)
-                wish = SettlementOptions(chain, vault, signers)
+                wish = SettlementOptions(
+                    chain, vault, signers, vault_version or 0, withdrawal_delay
+                )
                 beside = Beside(history, web=web, protect=protect)
                 deployment, leader, started = _up(data, plan, wish, beside)
         except OSError as error:

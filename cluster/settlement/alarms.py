@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from datetime import UTC, datetime
+from pathlib import Path
 
 
 class Alarm(Exception):  # noqa: N818 - it is raised to be told, and it ends nothing
@@ -31,6 +32,45 @@ class BatchRefusedAlarm(Alarm):
         )
 
 
+class BadDataAlarm(Alarm):
+    """The chunks or the tree of a batch do not give the ledger's state."""
+
+    name = "bad_data"
+
+    def __init__(self, sequence: int, reason: str) -> None:
+        super().__init__(
+            f"the data of batch {sequence} is wrong: {reason}. This is a bug, and after a freeze "
+            "owners might not be able to prove their balances. Keep the settler's folder, pause "
+            "the venue, and run `quorumbook settlement audit`"
+        )
+
+
+class BatchLostAlarm(Alarm):
+    """The chain has dropped a batch whose pieces are deleted, and this settler has no copy."""
+
+    name = "batch_lost"
+
+    def __init__(self, sequence: int) -> None:
+        super().__init__(
+            f"batch {sequence} was posted, but neither the chain nor this settler's files have it. "
+            "Another settler that has its file sends it again, which ends this alarm. If none "
+            "does, copy the folder `batches` from another settler or from a backup"
+        )
+
+
+class BatchNotSavedAlarm(Alarm):
+    """A batch cannot be written to the settler's disk, so it is not signed."""
+
+    name = "batch_not_saved"
+    is_certain = True
+
+    def __init__(self, sequence: int, folder: Path, error: OSError) -> None:
+        super().__init__(
+            f"batch {sequence} cannot be saved in {folder}: {error.strerror}. This settler signs "
+            "nothing until it can: free some space, or correct `batches` in its configuration"
+        )
+
+
 class VaultRefusesAlarm(Alarm):
     """The vault would revert on a batch that enough replicas have signed."""
 
@@ -40,7 +80,8 @@ class VaultRefusesAlarm(Alarm):
         super().__init__(
             f"the vault refuses batch {sequence}, which enough replicas have signed: {refusal}. "
             "BadInbox and BadPrevious mean that this chain has another history than the replicas "
-            "saw: compare this settler's chain nodes with others. If it is too large for a "
+            "saw: compare this settler's chain nodes with others. KeysChanging means that the "
+            "guardian has proposed new signers after a theft. If it is too large for a "
             "transaction, another provider's node may allow more, or `quorumbook settlement "
             "payouts` makes it smaller. Anything else is a rule that venue and vault disagree "
             "about: keep the batch, pause the venue"
@@ -156,6 +197,18 @@ class WrongVaultAlarm(Alarm):
         super().__init__(
             f"the venue is bound to vault 0x{bound[1].hex()} on chain {bound[0]}, this settler "
             f"watches 0x{watched[1].hex()} on chain {watched[0]}: correct its configuration"
+        )
+
+
+class WrongVersionAlarm(Alarm):
+    """The venue was bound with a newer version than the vault has."""
+
+    name = WrongVaultAlarm.name
+
+    def __init__(self, bound: int, version: int) -> None:
+        super().__init__(
+            f"the venue was bound to a vault of version {bound}, and this vault has version "
+            f"{version}: no deposit is credited. Make a new cluster, and bind that one"
         )
 
 

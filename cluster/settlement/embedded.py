@@ -1,7 +1,7 @@
 """Settlement for a cluster on this machine: a vault, and a settler beside each node.
 
 DATA/chain/           vault.json; of a development chain blocks.jsonl or anvil.json, and its log
-DATA/settler-N/       settler.toml, keys (0600), the ledger, and its log
+DATA/settler-N/       settler.toml, keys (0600), the ledger or batches/, and its log
 """
 
 import asyncio
@@ -30,6 +30,7 @@ from quorumbook.cluster.local.side_processes import (
 )
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION
 from quorumbook.cluster.venue.clients import read, trade
 from quorumbook.config import Endpoint
 from quorumbook.config.settler import EVERY_MS
@@ -76,6 +77,10 @@ class SettlementOptions(NamedTuple):
     vault: str = ""
     signers: tuple[str, ...] = ()
     """Where the replicas' keys are, by node: each signs, and pays for gas."""
+    version: int = 0
+    """Of a vault that is deployed here; 0 for the default of the cluster's rules."""
+    withdrawal_delay: int | None = None
+    """Of a vault of version 3 that is deployed here, in seconds."""
 
 
 class BoundVault(msgspec.Struct, frozen=True):
@@ -89,6 +94,8 @@ class BoundVault(msgspec.Struct, frozen=True):
     """Of a development chain: anybody may mint it."""
     chain: str = DEVELOPMENT
     """Which one that is: `dev` or `anvil`."""
+    version: int = 0
+    """Of the contract, if it is known."""
 
 
 def bound_vault(root: Path) -> BoundVault | None:
@@ -108,6 +115,8 @@ def begin(deployment: Deployment, wish: SettlementOptions) -> None:
     """
     known = bound_vault(deployment.root)
     kind = _development_chain(known, wish)
+    if known is None:
+        _check_deployment(wish, kind)
     if known is None and kind is None and wish.chain != NONE:
         _check(deployment, wish)
     if kind and running(deployment.root / "chain") is None:
@@ -138,7 +147,7 @@ def complete(deployment: Deployment, wish: SettlementOptions) -> BoundVault | No
             wish = wish._replace(vault=_vault_address(wish))
         # Once it is on record, the cluster never starts without it.
         read(deployment.root, lambda client: _require_unfunded(client, wish))
-        vault = _found(deployment, kind) if kind else _join(deployment, wish)
+        vault = _found(deployment, kind, wish) if kind else _join(deployment, wish)
         make_folder(deployment.root / "chain")
         replace(_record(deployment.root), msgspec.json.encode(vault))
     settlers = [_settler(deployment, member.number, vault) for member in deployment.members]
@@ -276,7 +285,7 @@ def _await_chain(deployment: Deployment, kind: str) -> None:
             wallet.make_final(_chain_url(deployment))
 
 
-def _found(deployment: Deployment, kind: str) -> BoundVault:
+def _found(deployment: Deployment, kind: str, wish: SettlementOptions) -> BoundVault:
     """Deploy to the development chain, for replicas whose keys are created here."""
     from quorumbook.cluster.settlement.chain import wallet
     from quorumbook.cluster.settlement.signers.key_signers import KeySigner, make_key, read_key
@@ -294,9 +303,22 @@ def _found(deployment: Deployment, kind: str) -> BoundVault:
     rules = read(deployment.root, lambda client: client.queries.status()).rules_version
     with _failures_explained():
         # Rules 2 tell the vault new closing times, which only version 2 understands.
-        version = 2 if rules > 1 else 1
-        vault, usdc, fee_owner = wallet.deploy_development_vault(url, signers, version)
-    return BoundVault(url, CHAIN_ID, vault, fee_owner, usdc, kind)
+        version = wish.version or (2 if rules > 1 else 1)
+        vault, usdc, fee_owner = wallet.deploy_development_vault(
+            url, signers, version, wish.withdrawal_delay
+        )
+    return BoundVault(url, CHAIN_ID, vault, fee_owner, usdc, kind, version)
+
+
+def _check_deployment(wish: SettlementOptions, kind: str | None) -> None:
+    """Raise DeploymentError for an option of a new vault that would have no effect."""
+    if kind is None and (wish.version or wish.withdrawal_delay is not None):
+        raise DeploymentError(
+            "--vault-version and --withdrawal-delay need --chain dev or anvil. On another chain, "
+            "they are options of `quorumbook settlement deploy`"
+        )
+    if wish.withdrawal_delay is not None and wish.version < ROOT_VERSION:
+        raise DeploymentError("--withdrawal-delay needs --vault-version 3")
 
 
 def _check(deployment: Deployment, wish: SettlementOptions) -> None:
@@ -386,7 +408,7 @@ async def _bind(client: Client, vault: BoundVault, keys: list[SigningKey]) -> No
     """Bind the venue to its vault and register its replicas, unless that was done."""
     if await client.vault.state(linearizable=True) is None:
         address, fee_owner = (bytes.fromhex(one[2:]) for one in (vault.vault, vault.fee_owner))
-        await client.vault.bind(vault.chain_id, address, fee_owner)
+        await client.vault.bind(vault.chain_id, address, fee_owner, vault.version)
         if vault.usdc:
             await client.admin.configure(Limit.BATCH_SECONDS, BATCH_SECONDS)
     for key in keys:

@@ -47,6 +47,7 @@ class Methods:
         self._blocks: Final = blocks
         self._depths: Final = depths
         self.mines_by_itself = True
+        self._mines_each_transaction = False
         names: dict[str, Callable[..., Any]] = {
             "web3_clientVersion": lambda: "quorumbook-devchain",
             "net_version": lambda: str(blocks.machine.chain_id),
@@ -73,6 +74,7 @@ class Methods:
             "evm_snapshot": lambda: hex(blocks.keep()),
             "evm_revert": lambda number: blocks.go_back(int(number, 16)),
             "evm_increaseTime": blocks.pass_time,
+            "evm_setAutomine": self._set_automine,
             "evm_setIntervalMining": self._set_interval,
             "anvil_setNextBlockBaseFeePerGas": self._set_base_fee,
             "anvil_reorg": self._reorganise,
@@ -161,7 +163,10 @@ class Methods:
         return hex(_unless_reverted(outcome).gas_used)
 
     def _send(self, raw: str) -> str:
-        return _hex(self._blocks.send(_bytes(raw)))
+        digest = self._blocks.send(_bytes(raw))
+        if self._mines_each_transaction:
+            self._blocks.mine()
+        return _hex(digest)
 
     def _transaction(self, digest: str) -> dict[str, Any] | None:
         found = self._blocks.find(_bytes(digest))
@@ -243,6 +248,9 @@ class Methods:
     def _mine(self) -> str:
         self._blocks.mine()
         return "0x0"
+
+    def _set_automine(self, is_on: object) -> None:
+        self._mines_each_transaction = bool(is_on)
 
     def _set_interval(self, seconds: int) -> None:
         self.mines_by_itself = seconds != 0

@@ -23,6 +23,7 @@ from quorumbook.cluster.commands.venue_access import read, trade
 from quorumbook.cluster.output.console import usdc
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION
 
 if TYPE_CHECKING:
     from quorumbook.cluster.settlement.chain.vault_chain import Chain
@@ -97,11 +98,12 @@ def status(*, data: Path) -> Result:
         "address": "0x" + state.address.hex(),
         "inbox_hash": state.inbox_hash.hex(),
     }
+    unit = "bytes" if state.version >= ROOT_VERSION else "gas"
     rows = [
         ("inbox entries processed", state.inbox_cursor),
         ("last batch", state.sequence),
         ("posted, safe, final", f"{state.posted}, {state.safe}, {state.final}"),
-        ("next batch", f"{state.lanes} position changes, {state.gas:,} gas"),
+        ("next batch", f"{state.lanes} position changes, {state.gas:,} {unit}"),
         ("disputes", state.disputes),
     ]
     return Result(
@@ -161,15 +163,16 @@ def resubmit(*, file: Path) -> Result:
     """
 
     async def work(chain: "Chain", exchange: "VenueClient") -> int:
+        from quorumbook.cluster.settlement.settler.any_verifier import AnyVerifier
         from quorumbook.cluster.settlement.settler.batch_submitter import BatchSubmitter
-        from quorumbook.cluster.settlement.settler.batch_verifier import BatchVerifier
+        from quorumbook.cluster.settlement.settler.settler import PollIntervals
 
         state = await exchange.state()
         if state is None:
             return 0
-        judge = BatchVerifier(chain, exchange)
+        judge = AnyVerifier(chain, exchange)
         await judge.follow(state)
-        sending = BatchSubmitter(chain, exchange, judge, [], turn_s=1)
+        sending = BatchSubmitter(chain, exchange, judge, [], turn_s=PollIntervals().turn_s)
         ready = await sending.ready()
         if ready is None:
             return 0

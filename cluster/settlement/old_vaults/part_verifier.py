@@ -12,8 +12,8 @@ from quorumbook.cluster.settlement.chain.vault_chain import Chain, ChainError, D
 from quorumbook.cluster.settlement.ledger.history import settled_parts
 from quorumbook.cluster.settlement.ledger.payload import Payload, read
 from quorumbook.cluster.settlement.old_vaults.remainder import NotInBatchError, remainder
-from quorumbook.cluster.settlement.settler.batch_verifier import BatchVerifier
 from quorumbook.cluster.settlement.settler.venue_client import VenueClient
+from quorumbook.cluster.settlement.settler.verifier import Verifier
 
 _BEFORE_FIRST_BATCH: Final = bytes(32)
 
@@ -21,7 +21,7 @@ _BEFORE_FIRST_BATCH: Final = bytes(32)
 class PartVerifier:
     """Checks each batch for parts when it settles, and again when it is final."""
 
-    def __init__(self, chain: Chain, exchange: VenueClient, verifier: BatchVerifier) -> None:
+    def __init__(self, chain: Chain, exchange: VenueClient, verifier: Verifier) -> None:
         """Compare with the batches that `verifier` has verified."""
         self._chain: Final = chain
         self._exchange: Final = exchange

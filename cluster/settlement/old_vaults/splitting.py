@@ -24,8 +24,8 @@ from quorumbook.cluster.settlement.procedures.multisig_message import (
     from_hex,
     quorum,
 )
-from quorumbook.cluster.settlement.settler.batch_verifier import check_vault, header_of
 from quorumbook.cluster.settlement.settler.venue_client import VenueClient
+from quorumbook.cluster.settlement.settler.verifier import check_vault, header_of
 
 
 class Part(MultisigMessage, frozen=True, forbid_unknown_fields=True):

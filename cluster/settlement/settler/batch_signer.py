@@ -1,13 +1,20 @@
 """Signing what this node has cut, once it is judged."""
 
+import asyncio
 from collections.abc import Sequence
 from typing import Final
 
 from quorumbook.client.record_types.vault_records import SignatureRecord, VaultRecord, WholeBatch
 from quorumbook.cluster.settlement.alarms import NoSignerAlarm
-from quorumbook.cluster.settlement.chain.vault_chain import Chain, ChainError, VaultSettings
-from quorumbook.cluster.settlement.settler.batch_verifier import BatchVerifier, VerifiedBatch
+from quorumbook.cluster.settlement.chain.vault_chain import (
+    ROOT_VERSION,
+    Chain,
+    ChainError,
+    VaultSettings,
+)
+from quorumbook.cluster.settlement.settler.lateness import Lateness
 from quorumbook.cluster.settlement.settler.venue_client import VenueClient
+from quorumbook.cluster.settlement.settler.verifier import VerifiedBatch, Verifier
 from quorumbook.cluster.settlement.signers.signatures import SignatureError, signer
 from quorumbook.cluster.settlement.signers.signers import Signer, Vault
 
@@ -16,7 +23,7 @@ class BatchSigner:
     """Adds this replica's signature to every batch that the vault has not settled."""
 
     def __init__(
-        self, chain: Chain, exchange: VenueClient, verifier: BatchVerifier, keys: Sequence[Signer]
+        self, chain: Chain, exchange: VenueClient, verifier: Verifier, keys: Sequence[Signer]
     ) -> None:
         """Sign the batches that `verifier` has verified.
 
@@ -32,6 +39,10 @@ class BatchSigner:
         self._ledger = verifier.ledger
         self.signed = 0
         """The last batch that has this replica's signature."""
+        self.unposted: Final = Lateness("batch_not_posted")
+        """How long the oldest batch that is not posted has been that."""
+        self.open_bytes = 0
+        """The size of the batch that the node has not sealed yet, with version 3 of the vault."""
 
     async def step(self, *, withheld: bool) -> None:
         """Verify new batches, and sign them unless they are withheld.
@@ -41,6 +52,10 @@ class BatchSigner:
         state = await self._exchange.state()
         if state is None:
             return
+        waiting = state.posted + 1 if state.posted < state.sequence else 0
+        clock = asyncio.get_running_loop().time
+        self.unposted.update(waiting, clock(), "a majority of settlers has not seen it there")
+        self.open_bytes = state.gas if state.version >= ROOT_VERSION else 0
         await self._verifier.follow(state)
         if withheld or self._verifier.sequence <= state.posted:
             return
@@ -76,7 +91,7 @@ class BatchSigner:
         if any(one.key == number and self._is_mine(one, judged) for one in batch.signatures):
             return
         vault = Vault(state.chain_id, state.address)
-        signature = await self._key.sign(vault, judged.header, batch.payload)
+        signature = await self._key.sign(vault, judged.header, judged.payload or batch.payload)
         assert self._terms is not None
         sequence, version = judged.header.sequence, self._terms.version
         await self._exchange.sign_batch(sequence, judged.digest, signature, version)

@@ -3,7 +3,7 @@
 import asyncio
 from collections.abc import Sequence
 from contextlib import suppress
-from typing import Final, NamedTuple
+from typing import Final, NamedTuple, cast
 
 from quorumbook.client.record_types.vault_records import WholeBatch
 from quorumbook.cluster.settlement.alarms import DissentAlarm, OutvotedAlarm, VaultRefusesAlarm
@@ -11,17 +11,20 @@ from quorumbook.cluster.settlement.chain.vault_chain import (
     Chain,
     ChainError,
     RefusedError,
+    RootChain,
     VaultSettings,
 )
-from quorumbook.cluster.settlement.settler.batch_verifier import BatchVerifier, VerifiedBatch
 from quorumbook.cluster.settlement.settler.lateness import Lateness
 from quorumbook.cluster.settlement.settler.venue_client import VenueClient
+from quorumbook.cluster.settlement.settler.verifier import VerifiedBatch, Verifier
 from quorumbook.cluster.settlement.signers.signatures import SignatureError, signer
+from quorumbook.node.wallet.keccak import keccak
 
-_OVERTAKEN: Final = ("BadSequence", "BadQuorum")
+_OVERTAKEN: Final = ("BadSequence", "BadQuorum", "NotPublished")
 """Errors that mean that another settler has sent the batch.
 
-Or the keys have changed, and the current ones will sign it.
+Or the keys have changed, and the current ones will sign it. Or the chain has dropped a chunk,
+which the next time slot publishes again.
 """
 _HEAD_START: Final = 1 / 3
 """The part of the first time slot that is left to the sender of the batch before."""
@@ -29,6 +32,15 @@ _RECEIPT_PAUSE: Final = 1 / 60
 """The part of a time slot before a receipt is first asked for: by default, one Arbitrum block."""
 _RECEIPT_PAUSE_MAX: Final = 1 / 15
 """The longest pause between two requests for it, which is well within the head start."""
+
+
+class _Publishing(NamedTuple):
+    """How many chunks of a batch were missing when a time slot began, and whose turn it is."""
+
+    digest: bytes = b""
+    slot: int = 0
+    turn: int = 0
+    missing: int = 0
 
 
 class BatchSubmitter:
@@ -43,19 +55,22 @@ class BatchSubmitter:
     no other settler's time slot delays it. Only one transaction for a batch can succeed, so only
     one settler continues. It never has two in flight: each batch is first tried on the state that
     the one before has left, and a lost transaction leaves no gap in the nonces.
+
+    With version 3 of the vault, the sender first publishes the chunks that the vault lacks. It gets
+    one more time slot for as long as the last one has brought a chunk.
     """
 
     def __init__(
         self,
         chain: Chain,
         exchange: VenueClient,
-        verifier: BatchVerifier,
+        verifier: Verifier,
         addresses: Sequence[bytes],
         turn_s: float,
     ) -> None:
         """Use the time slots of the signer at one of `addresses`; each lasts `turn_s` seconds."""
         self._turn_s: Final = turn_s
-        self._chain: Final = chain
+        self._chain: Final = cast("RootChain", chain)  # Only a batch with chunks needs that.
         self._exchange: Final = exchange
         self._verifier: Final = verifier
         self._addresses: Final = addresses
@@ -66,12 +81,15 @@ class BatchSubmitter:
         self._queued = 0  # a batch that was already sealed when the one before it settled
         self._continues = 0  # the batch after one that this settler's transaction has settled
         self._threshold = 1
+        self._publishing = _Publishing()
         self.has_more = False
         """Whether the last step has settled a batch, and the next one is waiting."""
         self.late: Final = Lateness()
         """How long the next batch has been signed and is not on the chain."""
         self.sent = 0
-        """How many transactions were sent."""
+        """How many batches were sent."""
+        self.published_bytes = 0
+        """The size of all chunks that were sent."""
 
     async def step(self) -> None:
         """Send the next batch if it is ready and this is our time slot.
@@ -91,15 +109,30 @@ class BatchSubmitter:
             return
         sequence = ready.judged.header.sequence
         self.late.update(sequence, clock(), self._failure)
-        turn = int(self.late.seconds // self._turn_s)  # how many settlers have had their time
-        if self._is_due(sequence, turn, ready.terms) and self._last != (sequence, turn):
+        slot = int(self.late.seconds // self._turn_s)
+        turn = await self._turn(ready.judged, slot)
+        if self._is_due(sequence, turn, ready.terms) and self._last != (sequence, slot):
             transaction = await self._try(ready)
-            self._last = sequence, turn  # sent again, it costs a higher fee
+            self._last = sequence, slot  # sent again, it costs a higher fee
             if transaction is not None and self._verifier.sequence > sequence:
-                self.has_more = await self._succeeds(transaction)
+                rest = self._turn_s - self.late.seconds % self._turn_s
+                self.has_more = await self._succeeds(transaction, rest)
             self._continues = sequence + 1 if self.has_more else 0
         if ready.dissent:
             raise DissentAlarm(sequence, ready.dissent)
+
+    async def _turn(self, batch: VerifiedBatch, slot: int) -> int:
+        """Return how many settlers have had their time for a batch."""
+        if len(batch.chunks) <= 1:
+            return slot
+        known = self._publishing
+        if known.digest != batch.digest or slot < known.slot:
+            known = self._publishing = _Publishing(batch.digest, missing=len(batch.chunks))
+        if slot > known.slot:
+            missing = len(await self._chain.missing_chunks([keccak(one) for one in batch.chunks]))
+            turn = known.turn if missing < known.missing else known.turn + 1
+            known = self._publishing = _Publishing(batch.digest, slot, turn, missing)
+        return known.turn
 
     def _is_due(self, sequence: int, turn: int, terms: VaultSettings) -> bool:
         """Return whether this settler is the one to send a batch now."""
@@ -123,13 +156,13 @@ class BatchSubmitter:
         self._refused, self._failure = 0, ""
         return transaction
 
-    async def _succeeds(self, transaction: bytes) -> bool:
-        """Wait for a transaction's receipt until the time slot ends; return whether it succeeded.
+    async def _succeeds(self, transaction: bytes, seconds: float) -> bool:
+        """Wait some seconds for a transaction's receipt; return whether it succeeded.
 
-        The answer only decides who sends the next batch. What has settled is read from the vault.
+        The answer only decides what is sent next. What has settled is read from the vault.
         """
         clock = asyncio.get_running_loop().time
-        end = clock() + self._turn_s - self.late.seconds % self._turn_s
+        end = clock() + seconds
         pause = _RECEIPT_PAUSE * self._turn_s
         while clock() + pause < end:
             await asyncio.sleep(pause)
@@ -178,7 +211,7 @@ class BatchSubmitter:
                 raise DissentAlarm(sequence, others)
             return None
         together = b"".join(signatures[: terms.threshold])
-        return Ready(judged, batch.payload, together, terms, others)
+        return Ready(judged, judged.payload or batch.payload, together, terms, others)
 
     async def _note_queued(self, sequence: int, *, has_advanced: bool) -> None:
         """Note whether the sender of the batch before may be about to send this one.
@@ -195,6 +228,7 @@ class BatchSubmitter:
         """
         header = ready.judged.header
         try:
+            await self._publish(ready.judged.chunks)
             transaction = await self._chain.settle(header, ready.payload, ready.signatures)
         except RefusedError as error:
             if error.name not in _OVERTAKEN:
@@ -202,6 +236,18 @@ class BatchSubmitter:
             return None
         self.sent += 1
         return transaction
+
+    async def _publish(self, chunks: Sequence[bytes]) -> None:
+        """Publish the chunks that the vault lacks, one after the other. Raises ChainError."""
+        for number, chunk in enumerate(chunks, 1):
+            # Asked for each: another settler may be sending them too.
+            if await self._chain.missing_chunks([keccak(chunk)]):
+                transaction = await self._chain.publish(chunk)
+                self.published_bytes += len(chunk)
+                if not await self._succeeds(transaction, self._turn_s):
+                    raise ChainError(
+                        f"chunk {number} of {len(chunks)} was sent, and is in no block"
+                    )
 
     def _rank(self, terms: VaultSettings) -> int:
         ranks = [terms.signers.index(one) for one in self._addresses if one in terms.signers]

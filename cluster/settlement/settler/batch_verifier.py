@@ -1,4 +1,4 @@
-"""Whether a batch of this node is one that the vault takes, and what it is signed as."""
+"""Whether a batch of this node is one that a vault of version 1 or 2 takes, and its digest."""
 
 from pathlib import Path
 from typing import Final
@@ -6,24 +6,18 @@ from typing import Final
 import msgspec
 import structlog
 
-from quorumbook.client.record_types.vault_records import BatchRecord, VaultRecord
-from quorumbook.cluster.settlement.alarms import OtherBatchAlarm, OtherHistoryAlarm, WrongVaultAlarm
-from quorumbook.cluster.settlement.chain.vault_chain import Chain, Header, Progress, VaultSettings
+from quorumbook.client.record_types.vault_records import VaultRecord
+from quorumbook.cluster.settlement.alarms import OtherBatchAlarm, OtherHistoryAlarm
+from quorumbook.cluster.settlement.chain.vault_chain import Chain, Progress
 from quorumbook.cluster.settlement.ledger.history import complete, take_entries, take_settled
 from quorumbook.cluster.settlement.ledger.ledger import Ledger
 from quorumbook.cluster.settlement.ledger.saved_ledger import load, save
 from quorumbook.cluster.settlement.settler.venue_client import VenueClient
+from quorumbook.cluster.settlement.settler.verifier import VerifiedBatch, check_vault, header_of
 
 SAVE_EVERY: Final = 100
 """Batches between two savings of the ledger."""
 _log = structlog.get_logger()
-
-
-class VerifiedBatch(msgspec.Struct, frozen=True):
-    """A batch that may be signed: all that is missing is its payload."""
-
-    header: Header
-    digest: bytes
 
 
 class BatchVerifier:
@@ -150,23 +144,3 @@ class BatchVerifier:
             save(ledger, self._file)
         except OSError as error:
             _log.warning("ledger_not_saved", reason=str(error))
-
-
-def check_vault(state: VaultRecord, terms: VaultSettings) -> None:
-    """Raise WrongVaultAlarm if the venue is bound to another vault than the one that is watched."""
-    bound, watched = (state.chain_id, state.address), (terms.chain_id, terms.vault)
-    if bound != watched:
-        raise WrongVaultAlarm(bound, watched)
-
-
-def header_of(record: BatchRecord, previous: bytes) -> Header:
-    """Return a batch's header without the root, which the ledger has after it."""
-    return Header(
-        sequence=record.sequence,
-        log_index=record.log_index,
-        inbox_cursor=record.inbox_cursor,
-        inbox_hash=record.inbox_hash,
-        previous=previous,
-        state_digest=record.state_digest,
-        liabilities_root=bytes(32),
-    )

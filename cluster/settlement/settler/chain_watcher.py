@@ -15,12 +15,18 @@ from quorumbook.cluster.settlement.alarms import (
     WrongOwnerAlarm,
 )
 from quorumbook.cluster.settlement.chain.typed_data import entry_hash
-from quorumbook.cluster.settlement.chain.vault_chain import Chain, Depth, Entry, Progress
+from quorumbook.cluster.settlement.chain.vault_chain import (
+    ROOT_VERSION,
+    Chain,
+    Depth,
+    Entry,
+    Progress,
+)
 from quorumbook.cluster.settlement.ledger.history import ENTRIES_AT_ONCE
 from quorumbook.cluster.settlement.ledger.payload import Payload
 from quorumbook.cluster.settlement.old_vaults.part_verifier import PartVerifier
-from quorumbook.cluster.settlement.settler.batch_verifier import BatchVerifier, check_vault
 from quorumbook.cluster.settlement.settler.venue_client import VenueClient
+from quorumbook.cluster.settlement.settler.verifier import Verifier, check_vault
 from quorumbook.node.domain.vault_commands import INBOX_AHEAD
 
 _HURRY_S: Final = 5.0
@@ -35,7 +41,7 @@ class ChainWatcher:
     """Reports inbox entries once they are deep enough, and the progress of batches."""
 
     def __init__(
-        self, chain: Chain, exchange: VenueClient, verifier: BatchVerifier, depth: Depth
+        self, chain: Chain, exchange: VenueClient, verifier: Verifier, depth: Depth
     ) -> None:
         """Report entries of blocks that are `depth`."""
         self._chain: Final = chain
@@ -43,7 +49,7 @@ class ChainWatcher:
         self._verifier: Final = verifier
         self._parts: Final = PartVerifier(chain, exchange, verifier)
         self._depth: Final = depth
-        self._is_right_vault = False
+        self._version = 0  # of the vault, once it is known to be the right one
         self._foreign = 0  # the first batch that was settled before the venue had sealed it
         self._told: dict[int, bytes] = {}  # entries by index: the hash that was reported
         self._told_progress: tuple[int, int, int] | None = None
@@ -56,9 +62,11 @@ class ChainWatcher:
         state = await self._exchange.state()
         if state is None:
             return
-        if not self._is_right_vault:  # Entries do not name their vault.
-            await self._check_vault(state)
-            self._is_right_vault = True
+        if not self._version:  # Entries do not name their vault.
+            self._version = await self._check_vault(state)
+        # Nodes delete the pieces of posted batches. So a majority must have saved them by then.
+        saved = max(self._verifier.sequence, state.posted)
+        last = min(state.sequence, saved) if self._version >= ROOT_VERSION else state.sequence
         seen = await self._look()
         left: dict[Progress, Payload | None] = {}
         for progress in dict.fromkeys(seen.values()):
@@ -69,7 +77,7 @@ class ChainWatcher:
                 self._compare(progress)
         await self._check_cut(state, seen["latest"].sequence)
         await self._parts.check_settled(state, seen)
-        await self._tell_progress(state, seen)
+        await self._tell_progress(last, seen)
         await self._tell_entries(state, seen[self._depth].inbox_count)
         if seen["latest"].frozen:
             raise FrozenAlarm
@@ -91,14 +99,15 @@ class ChainWatcher:
         self._final = seen["finalized"]
         return seen
 
-    async def _check_vault(self, state: VaultRecord) -> None:
-        """Check that the venue was bound to this vault, with the right fee owner."""
+    async def _check_vault(self, state: VaultRecord) -> int:
+        """Check that the venue was bound to this vault and fee owner; return the version."""
         terms = await self._chain.terms()
         check_vault(state, terms)
         if state.inbox_cursor == 0:  # There are no other accounts yet.
             house = (await self._exchange.books()).holders[0]
             if house.owner != terms.fee_owner:
                 raise WrongOwnerAlarm(house.owner, terms.fee_owner)
+        return terms.version
 
     def _compare(self, progress: Progress) -> None:
         """Compare with the batches of this node.
@@ -125,9 +134,9 @@ class ChainWatcher:
             raise ForeignBatchAlarm(settled, self._foreign - 1)
         self._foreign = 0
 
-    async def _tell_progress(self, state: VaultRecord, seen: dict[Depth, Progress]) -> None:
+    async def _tell_progress(self, last: int, seen: dict[Depth, Progress]) -> None:
         # A chain node may be behind another one, and this replica's node behind the chain.
-        posted = min(seen["latest"].sequence, state.sequence)
+        posted = min(seen["latest"].sequence, last)
         safe = min(seen["safe"].sequence, posted)
         self.progress = progress = posted, safe, min(seen["finalized"].sequence, safe)
         if self._told_progress is None:

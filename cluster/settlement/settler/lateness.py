@@ -10,9 +10,11 @@ _log = structlog.get_logger()
 
 
 class Lateness:
-    """Times the next batch from the moment at which enough replicas have signed it."""
+    """Times the next batch from the moment at which it is first named."""
 
-    def __init__(self) -> None:
+    def __init__(self, event: str = "batch_not_on_chain") -> None:
+        """Log `event` for a batch that is late."""
+        self._event: Final = event
         self._sequence = 0
         self._since = 0.0
         self._is_told = False
@@ -35,7 +37,7 @@ class Lateness:
         if self.seconds >= LATE_S and not self._is_told:
             self._is_told = True
             _log.error(
-                "batch_not_on_chain",
+                self._event,
                 sequence=sequence,
                 minutes=int(self.seconds // 60),  # rounds down
                 reason=reason or "it was sent, and no block has it",

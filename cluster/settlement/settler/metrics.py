@@ -111,6 +111,7 @@ class SettlerMetrics(Collector):
         steps = {
             "judged": settler.verifier.sequence,
             "signed": settler.signer.signed,
+            "proven": settler.proofs.proven,
             "posted": posted,
             "safe": safe,
             "final": final,
@@ -120,6 +121,11 @@ class SettlerMetrics(Collector):
         yield batches
         yield CounterMetricFamily(
             f"{PREFIX}_sent", "Batches that this settler has sent", value=settler.submitter.sent
+        )
+        yield CounterMetricFamily(
+            f"{PREFIX}_published_bytes",
+            "Size of the chunks that this settler has sent",
+            value=settler.submitter.published_bytes,
         )
         yield GaugeMetricFamily(
             f"{PREFIX}_owed_micro_usdc",
@@ -134,6 +140,16 @@ class SettlerMetrics(Collector):
             f"{PREFIX}_batch_waiting_seconds",
             "How long the next batch has been fully signed without being on the chain; 0 for none",
             value=self._settler.submitter.late.seconds,
+        )
+        yield GaugeMetricFamily(
+            f"{PREFIX}_batch_unposted_seconds",
+            "How long the next batch has waited to be posted, signed or not; 0 for none",
+            value=self._settler.signer.unposted.seconds,
+        )
+        yield GaugeMetricFamily(
+            f"{PREFIX}_open_batch_bytes",
+            "Size of the pieces of the batch that is not closed yet",
+            value=self._settler.signer.open_bytes,
         )
         yield GaugeMetricFamily(
             f"{PREFIX}_gas_price_wei",

@@ -12,7 +12,9 @@ from quorumbook.client import Client, load_key
 from quorumbook.cluster.local.deployment import GENESIS_CLUSTER_ID
 from quorumbook.cluster.settlement.chain.web3_chain import Settings, Web3Chain
 from quorumbook.cluster.settlement.log_rotation import reopen_on_signal
+from quorumbook.cluster.settlement.settler.batch_files import BatchFiles
 from quorumbook.cluster.settlement.settler.metrics import GasPrice, SettlerMetrics, serve
+from quorumbook.cluster.settlement.settler.root_verifier import Resources
 from quorumbook.cluster.settlement.settler.settler import PollIntervals, Settler
 from quorumbook.cluster.settlement.settler.venue_client import SdkVenueClient
 from quorumbook.cluster.settlement.signers.key_signers import open_signer, private_key
@@ -32,7 +34,18 @@ async def run(config: SettlerConfig) -> None:
         ledger = Path(config.ledger) if config.ledger else None
         pace = PollIntervals(every_s=config.every_ms / 1_000)
         announcements = Path(config.announcements)
-        settler = Settler(chain, exchange, signers, config.chain.depth, pace, ledger, announcements)
+        # In a thread, so that sessions and health checks go on during a large batch.
+        resources = Resources(BatchFiles(Path(config.batches)), asyncio.to_thread)
+        settler = Settler(
+            chain,
+            exchange,
+            signers,
+            config.chain.depth,
+            pace,
+            ledger,
+            announcements,
+            resources=resources,
+        )
         if config.http_port is not None:
             price = GasPrice(lambda: chain.gas_price, config.chain.fee_max)
             metrics = SettlerMetrics(settler, _cluster_id(Path(node.data)), price)

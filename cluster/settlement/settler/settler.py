@@ -12,10 +12,12 @@ from quorumbook.client.errors import ClientError
 from quorumbook.cluster.settlement.alarms import Alarm
 from quorumbook.cluster.settlement.chain.recent_chain import RecentChain
 from quorumbook.cluster.settlement.chain.vault_chain import Chain, ChainError, Depth
+from quorumbook.cluster.settlement.settler.any_verifier import AnyVerifier
 from quorumbook.cluster.settlement.settler.batch_signer import BatchSigner
 from quorumbook.cluster.settlement.settler.batch_submitter import BatchSubmitter
-from quorumbook.cluster.settlement.settler.batch_verifier import BatchVerifier
 from quorumbook.cluster.settlement.settler.chain_watcher import ChainWatcher
+from quorumbook.cluster.settlement.settler.proof_check import ProofCheck
+from quorumbook.cluster.settlement.settler.root_verifier import Resources
 from quorumbook.cluster.settlement.settler.rotation_watcher import RotationWatcher
 from quorumbook.cluster.settlement.settler.venue_client import VenueClient
 from quorumbook.cluster.settlement.signers.signers import Signer, SignerError
@@ -41,11 +43,10 @@ class PollIntervals(msgspec.Struct, frozen=True):
 
 
 class Settler:
-    """Runs four tasks beside one node, each at its own interval.
+    """Runs five tasks beside one node, each at its own interval.
 
     So a dead chain node delays no signature. Each task checks the current state and does what is
-    missing. Everything that it stores can be rebuilt from the chain and the node, so it may be
-    killed at any time.
+    missing. It saves a batch before it signs it, so it may be killed at any time.
     """
 
     def __init__(
@@ -57,25 +58,31 @@ class Settler:
         pace: PollIntervals | None = None,
         ledger: Path | None = None,
         announcements: Path | None = None,
+        *,
+        resources: Resources | None = None,
     ) -> None:
         """Sign with the one of `keys` that the vault accepts now.
 
         Report entries once they are `depth`. `ledger` is a file that may be lost: it makes the next
         start faster. `announcements` is the file with the proposals of signers that are expected.
+        Version 3 of the vault uses `resources` in place of `ledger`.
         """
         self._pace: Final = pace or PollIntervals()
         chain = self._chain = RecentChain(chain)
-        self.verifier: Final = BatchVerifier(chain, exchange, ledger)
+        self.verifier: Final = AnyVerifier(chain, exchange, ledger, resources)
         self.signer: Final = BatchSigner(chain, exchange, self.verifier, keys)
         self.watcher: Final = ChainWatcher(chain, exchange, self.verifier, depth)
         addresses = [key.address for key in keys]
         self.submitter: Final = BatchSubmitter(
             chain, exchange, self.verifier, addresses, self._pace.turn_s
         )
+        self.proofs: Final = ProofCheck(chain, self.verifier)
         self._rotations: Final = RotationWatcher(chain, announcements)
         self.alarms: Final[dict[str, Alarm]] = {}
         """The active alarms, by task."""
-        self.troubles: Final[dict[str, int]] = {"watch": 0, "sign": 0, "send": 0, "keys": 0}
+        self.troubles: Final[dict[str, int]] = dict.fromkeys(
+            ("watch", "sign", "send", "prove", "keys"), 0
+        )
         """How often a duty got no answer."""
         self._doubted: Final = set[str]()
         """Duties whose last answered look raised an alarm."""
@@ -87,12 +94,16 @@ class Settler:
             group.create_task(self._repeat("watch", self._watch, self._pace.every_s))
             group.create_task(self._repeat("sign", self._sign, node_s))
             group.create_task(self._repeat("send", self.submitter.step, node_s))
+            group.create_task(self._repeat("prove", self._prove, self._pace.every_s))
             # A task of its own: neither another alarm nor a node that is down may hide this one.
             group.create_task(self._repeat("keys", self._rotations.step, self._pace.every_s_max))
 
     async def _watch(self) -> None:
         self._chain.clear()  # The other tasks use what is read now.
         await self.watcher.step()
+
+    async def _prove(self) -> None:
+        await self.proofs.step(self.watcher.progress[0])
 
     async def _sign(self) -> None:
         others = [alarm for duty, alarm in self.alarms.items() if duty != "sign"]

@@ -45,6 +45,9 @@ class VenueClient(Protocol):
     async def batch(self, sequence: int) -> WholeBatch | None:
         """Return a batch with its signatures and payload; None when it is not there."""
 
+    async def pieces(self, sequence: int) -> list[bytes] | None:
+        """Return the payloads before a batch's own; None when they are deleted."""
+
     async def reported_entries(self) -> list[ReportedEntryRecord]:
         """Return this key's reports of entries that were not processed yet."""
 
@@ -110,6 +113,10 @@ class SdkVenueClient:
     async def batch(self, sequence: int) -> WholeBatch | None:
         """Return a batch with its signatures and payload; None when it is not there."""
         return await self._questions.vault.batch(sequence)
+
+    async def pieces(self, sequence: int) -> list[bytes] | None:
+        """Return the payloads before a batch's own; None when they are deleted."""
+        return await self._questions.vault.pieces(sequence)
 
     async def reported_entries(self) -> list[ReportedEntryRecord]:
         """Return this key's reports of entries that were not processed yet."""

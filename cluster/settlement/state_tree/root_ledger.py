@@ -1,14 +1,14 @@
 """A ledger with its tree: it turns the engine's pieces into batches for version 3 of the vault."""
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterable
 from typing import Final
 
 import msgspec
 
 from quorumbook.cluster.settlement.chain.vault_chain import Entry, Header, VaultSettings
 from quorumbook.cluster.settlement.ledger.ledger import Ledger, Totals
-from quorumbook.cluster.settlement.ledger.payload import Payload
+from quorumbook.cluster.settlement.ledger.payload import Amounts, Payload
 from quorumbook.cluster.settlement.ledger.pools import Market, Pool
 from quorumbook.cluster.settlement.ledger.vault_balances import CASH
 from quorumbook.cluster.settlement.state_tree import root_payload
@@ -81,7 +81,7 @@ class RootLedger:
         """Consume the next entry of the inbox. Raises EntryError if it is not that."""
         self._netting.apply_entry(entry)
 
-    def seal(self, header: Header, pieces: Sequence[Payload]) -> SealedBatch:
+    def seal(self, header: Header, pieces: Iterable[Payload]) -> SealedBatch:
         """Check and net the pieces of the next batch, whose header lacks only the root.
 
         The inbox must be exactly at the header's cursor. Only the last piece may have withdrawals.
@@ -91,14 +91,16 @@ class RootLedger:
         ledger = self.ledger
         ledger.check(header)
         assert header.inbox_cursor == ledger.inbox_count
-        if any(piece.withdrawals for piece in pieces[:-1]):
-            raise DataError("a piece before the last one has withdrawals")
+        withdrawals: Amounts = ()
         for piece in pieces:
+            if withdrawals:
+                raise DataError("a piece before the last one has withdrawals")
             self._netting.apply_payload(piece)
+            withdrawals = piece.withdrawals
         chunks, is_whole = self._chunks(self._netting.close(self.tree.state))
         payments = tuple(
             Payment(account, amount, ends_exit=ledger.balances.get(CASH, account) == 0)
-            for account, amount in (pieces[-1].withdrawals if pieces else ())
+            for account, amount in withdrawals
         )
         hashes = tuple(map(keccak, chunks))
         payload = root_payload.write(RootPayload(is_whole, len(ledger.owners), hashes, payments))

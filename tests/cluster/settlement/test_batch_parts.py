@@ -34,8 +34,8 @@ from quorumbook.cluster.settlement.procedures.multisig_message import (
     write_message,
 )
 from quorumbook.cluster.settlement.reconciling import reconcile_vault
-from quorumbook.cluster.settlement.settler.batch_verifier import header_of
 from quorumbook.cluster.settlement.settler.settler import Settler
+from quorumbook.cluster.settlement.settler.verifier import header_of
 from quorumbook.cluster.settlement.signers.key_signers import KeySigner
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.cluster.settlement.test_batch_gas import CASH, OWNERS, MeteredVenue, steps

@@ -157,6 +157,9 @@ class ModelExchange:
             return batch._replace(record=batch.record._replace(state_digest=b"?" * 32))
         return batch
 
+    async def pieces(self, sequence: int) -> list[bytes] | None:
+        return None if await self.batch(sequence) is None else []
+
     async def reported_entries(self) -> list[ReportedEntryRecord]:
         return list(self._answer().reported[self.number].values())
 

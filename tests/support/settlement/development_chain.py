@@ -51,11 +51,11 @@ def command(kind: str, port: int) -> list[str]:
 
 
 @contextmanager
-def running(kind: str) -> Iterator[str]:
-    """Run a chain and yield its URL."""
+def running(kind: str, *options: str) -> Iterator[str]:
+    """Run a chain, with more options for its command, and yield its URL."""
     port = free_base_port()
     # Discard the output: a chain that logs each request would block on a full pipe.
-    process = subprocess.Popen(command(kind, port), stdout=subprocess.DEVNULL)
+    process = subprocess.Popen([*command(kind, port), *options], stdout=subprocess.DEVNULL)
     url = f"http://127.0.0.1:{port}"
     try:
         while not Web3(HTTPProvider(url)).is_connected():

@@ -1,0 +1,172 @@
+"""Settlers with version 3 of the vault, between the real engine and a real chain."""
+
+import asyncio
+import shutil
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from quorumbook.cluster.settlement.state_tree import chunks, root_ledger
+from quorumbook.cluster.settlement.state_tree.leaves import AccountLeaf
+from quorumbook.cluster.settlement.state_tree.tree import Proof, StateTree
+from quorumbook.node.engine.records.vault_batch import encode_piece
+from tests.support.commands.accounts import WithdrawRequest
+from tests.support.settlement.root_settlers import OWNERS, RootSettlers, quiet_chain, until
+
+pytestmark = pytest.mark.integration
+
+
+@pytest.fixture(scope="module")
+def url() -> Iterator[str]:
+    with quiet_chain() as found:
+        yield found
+
+
+@pytest.fixture
+def world(url: str, tmp_path: Path) -> RootSettlers:
+    return RootSettlers(url, tmp_path)
+
+
+def alarms(world: RootSettlers, number: int) -> set[str]:
+    return {alarm.name for alarm in world.settlers[number].alarms.values()}
+
+
+def test_fills_payouts_withdrawals_and_exits_settle(world: RootSettlers) -> None:
+    vault = world.chain.vault.functions
+
+    async def main() -> None:
+        async with world.running(0, 1):
+            world.driver.execute(WithdrawRequest(3, 1_000))
+            await world.settle(1, 1, 2)
+            assert world.vault.piece_bytes == 0
+            world.resolve(1, 10_000)
+            world.chain.do(OWNERS[0], vault.requestExit())
+            await until(lambda: world.vault.inbox_cursor == 3)
+            await world.settle()
+            await world.check()
+
+    asyncio.run(main())
+    assert vault.withdrawals(1).call()[:2] == [3, 1_000]
+    assert vault.withdrawals(2).call()[:2] == [2, 10**7 - 15 * 6_000 + 10 * 10_000]
+    assert not vault.isLeaving(2).call()
+
+
+def test_dropped_batch_is_sent_again_from_the_files_of_killed_settlers(world: RootSettlers) -> None:
+    """Its pieces are deleted. A settler without the file alarms until the batch is back."""
+
+    async def main() -> None:
+        async with world.running(0, 1):
+            block = world.chain.web3.eth.block_number
+            await world.settle(1, 2)
+            await world.kill(0, 1)
+            world.drop_blocks_after(block)
+            shutil.rmtree(world.files(1))
+            world.start(1, 2)
+            await until(lambda: alarms(world, 1) == alarms(world, 2) == {"batch_lost"})
+            world.start(0)
+            await until(lambda: world.vault.posted == 1)
+            await world.kill(0)
+            await world.settle(1, 3)
+            await world.check()
+
+    asyncio.run(main())
+
+
+@pytest.mark.slow
+def test_settler_with_an_empty_folder_continues_from_the_last_whole_state(
+    world: RootSettlers, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(root_ledger, "_DIFFERENCES_A_STATE", 2)  # Every second batch is whole.
+
+    async def main() -> None:
+        async with world.running(0, 1):
+            for market in (1, 2, 3):
+                await world.settle(market)
+            world.finalize()
+            await until(lambda: world.vault.final == 3)
+            await until(lambda: len(list(world.files(0).iterdir())) == 2)
+            await world.kill(0, 1)
+            (world.files(1) / "0000000003.batch").write_bytes(b"damaged")
+            world.resolve(1, 0)
+            world.start(1, 2)
+            await world.settle(2)
+            await world.check()
+            assert min(world.files(2).iterdir()).name == "0000000002.batch"
+
+    asyncio.run(main())
+
+
+@pytest.mark.slow
+def test_another_settler_publishes_the_chunks_that_the_chain_has_lost(
+    world: RootSettlers, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(chunks, "_ROOM", 15)
+    monkeypatch.setattr(chunks, "CHUNK_MAX", 15 + chunks._HEADER.size)
+
+    async def main() -> None:
+        async with world.running(0, 1, 2):
+            block = world.chain.web3.eth.block_number
+            await world.settle(1, 2, 3)
+            await world.check()
+            assert len(world.settlers[0].verifier.verified[1].chunks) >= 3
+            await world.kill(1)  # The batch is this one's turn.
+            world.drop_blocks_after(block + 1)
+            await until(lambda: world.chain.vault.functions.progress().call()[0] == 1)
+            await until(lambda: world.vault.posted == 1)
+            await world.settle(1)
+            await world.check()
+
+    asyncio.run(main())
+
+
+@pytest.mark.slow
+def test_nothing_is_signed_that_is_not_saved_or_creates_money(world: RootSettlers) -> None:
+    world.files(0).touch()  # A file in the place of the folder.
+
+    async def main() -> None:
+        async with world.running(0, 1):
+            world.trade(1)
+            world.close_batch()
+            await until(lambda: alarms(world, 0) == {"batch_not_saved"})
+            await until(lambda: world.vault.batches[1].signatures)
+            assert len(world.vault.batches[1].signatures) == 1
+            world.files(0).unlink()
+            await until(lambda: world.vault.posted == 1)
+            world.trade(1)
+            (piece,) = world.vault.pieces[2].stored
+            price = (-30_000).to_bytes(8, "big", signed=True)
+            piece.content = encode_piece(piece.payload().replace(price, (1).to_bytes(8, "big")))
+            world.close_batch()
+            await until(lambda: alarms(world, 0) == alarms(world, 1) == {"batch_refused"})
+            assert world.vault.batches[2].signatures == []
+
+    asyncio.run(main())
+
+
+@pytest.mark.slow
+def test_proof_that_the_vault_rejects_raises_an_alarm(
+    world: RootSettlers, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    wrong = [Proof(AccountLeaf(bytes(16)), ())]
+    monkeypatch.setattr(StateTree, "prove_account", lambda *_: wrong)
+
+    async def main() -> None:
+        async with world.running(0, 1):
+            await world.settle(1)
+            await until(lambda: alarms(world, 0) == {"bad_data"})
+
+    asyncio.run(main())
+
+
+@pytest.mark.slow
+def test_vault_of_version_3_settles_under_rules_2(url: str, tmp_path: Path) -> None:
+    world = RootSettlers(url, tmp_path, rules=2)
+
+    async def main() -> None:
+        async with world.running(0, 1):
+            await world.settle(1, 2)
+            await world.check()
+            assert (world.vault.sequence, world.vault.version) == (2, 3)
+
+    asyncio.run(main())
