@@ -3,6 +3,7 @@
 import click
 
 from quorumbook.cluster.commands.settlement import (
+    audit,
     deploy,
     exits,
     guardian,
@@ -22,6 +23,7 @@ from quorumbook.cluster.commands.settlement import (
         *deploy.COMMANDS,
         *settler.COMMANDS,
         *exits.COMMANDS,
+        audit.audit,
         guardian.guardian,
         move.move,
         prices.prices,

@@ -4,13 +4,14 @@ Only `claim` with an account's name or number asks the venue. All others work wi
 """
 
 from collections.abc import Callable
-from typing import Any, Final, TypeVar
+from typing import TYPE_CHECKING, Any, Final, TypeVar
 
 import click
 
 from quorumbook.cluster.commands.options.subjects import payee_record
 from quorumbook.cluster.commands.options.values import NUMBER
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.commands.settlement.long_reads import rebuilding
 from quorumbook.cluster.commands.settlement.vault_options import (
     Access,
     access_options,
@@ -19,6 +20,9 @@ from quorumbook.cluster.commands.settlement.vault_options import (
 )
 from quorumbook.cluster.output.console import usdc
 from quorumbook.cluster.output.times import chain_time
+
+if TYPE_CHECKING:
+    from quorumbook.cluster.settlement.procedures.exits import Redeemed
 
 _Command = TypeVar("_Command", bound=Callable[..., Any])
 
@@ -121,28 +125,37 @@ def freeze(*, owner: str | None, access: Access) -> Result:
 def redeem(*, markets: tuple[int, ...], block: int, owner: str | None, access: Access) -> Result:
     """Turn positions in the settled MARKETS into cash in the vault.
 
-    Without MARKETS, the command searches the chain's history for your positions. This needs a chain
-    node that knows the state of old blocks; --block shortens the search. A market that is still not
-    settled 30 days after a freeze, and 30 days after its own date, is first split evenly.
+    Without MARKETS, the command finds your positions in the chain's history. For a vault of version
+    1 or 2, this needs a chain node that knows the state of old blocks; --block shortens the search.
+    A market that is still not settled 30 days after a freeze, and 30 days after its own date, is
+    first split evenly.
 
     Example: quorumbook settlement redeem --key wallet.key
     """
-    with access.opened() as own:
-        from quorumbook.cluster.settlement.procedures import exits
+    with access.opened() as own, rebuilding() as show:
+        from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION
+        from quorumbook.cluster.settlement.procedures import exits, proven_exits
+        from quorumbook.cluster.settlement.procedures.loading import Loader
 
         whose = address(owner) if owner else own.address
-        named = markets or exits.markets_of(own, whose, block)
-        found = exits.redeem(own, whose, named)
-    text = []
-    for one in found:
-        if one.open_until is None:
-            state = f"{usdc(one.paid)} USDC, now cash in the vault"
-        elif one.open_until == 0:
-            state = "open; the venue has yet to settle it"
+        if own.version < ROOT_VERSION:
+            found = exits.redeem(own, whose, markets or exits.markets_of(own, whose, block))
+        elif own.call("frozenAt") == 0:
+            return Result([], "not needed until a freeze: batches pay settled positions out")
         else:
-            state = f"open; it can be split evenly {_when(one.open_until)}"
-        text.append(f"market {one.market}: {state}")
+            found = proven_exits.redeem(own, whose, markets, Loader(own, show, block), show)
+    text = [_position_text(one) for one in found]
     return Result([one._asdict() for one in found], *(text or ["there are no positions"]))
+
+
+def _position_text(position: "Redeemed") -> str:
+    if position.open_until is None:
+        state = f"{usdc(position.paid)} USDC, now cash in the vault"
+    elif position.open_until == 0:
+        state = "open; the venue has yet to settle it"
+    else:
+        state = f"open; `redeem` can split it evenly {_when(position.open_until)}"
+    return f"market {position.market}: {state}"
 
 
 @click.command("escape", short_help="withdraw everything from a frozen vault")
@@ -152,16 +165,32 @@ def redeem(*, markets: tuple[int, ...], block: int, owner: str | None, access: A
 def escape(*, owner: str | None, access: Access) -> Result:
     """Withdraw all cash and pending withdrawals from a frozen vault to the owner's address.
 
-    There is no delay and no daily limit. You can repeat it after `redeem`.
+    For a vault of version 3, this also proves the account and redeems its settled positions. That
+    version keeps its daily limit for up to 14 days. You can repeat the command at any time.
 
     Example: quorumbook settlement escape --key wallet.key
     """
-    with access.opened() as own:
-        from quorumbook.cluster.settlement.procedures import exits
+    with access.opened() as own, rebuilding() as show:
+        from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION
+        from quorumbook.cluster.settlement.procedures import exits, proven_exits
+        from quorumbook.cluster.settlement.procedures.loading import Loader
 
         whose = address(owner) if owner else own.address
-        paid = exits.escape(own, whose)
-    return Result({"paid": paid}, f"{usdc(paid)} USDC paid to 0x{whose.hex()}")
+        if own.version < ROOT_VERSION:
+            paid = exits.escape(own, whose)
+            return Result({"paid": paid}, f"{usdc(paid)} USDC paid to 0x{whose.hex()}")
+        found = proven_exits.escape(own, whose, Loader(own, show), show)
+    record: dict[str, object] = {"paid": found.paid}
+    text = [f"{usdc(found.paid)} USDC paid to 0x{whose.hex()}"]
+    if found.left:
+        record |= {"left": found.left, "limit_ends_at": found.limit_ends_at}
+        text.append(
+            f"{usdc(found.left)} USDC wait for the daily limit: repeat this as it refills. There "
+            f"is no limit {_when(found.limit_ends_at)}"
+        )
+    if found.open_markets:
+        record["open_markets"] = [one._asdict() for one in found.open_markets]
+    return Result(record, *text, *map(_position_text, found.open_markets))
 
 
 def _when(seconds: int) -> str:

@@ -9,6 +9,7 @@ from quorumbook.client import Client
 from quorumbook.cluster.commands.options.values import NUMBER, PRICE
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.commands.settlement.long_reads import rebuilding
 from quorumbook.cluster.commands.settlement.vault_options import (
     Access,
     access_options,
@@ -59,8 +60,8 @@ def prepare(*, file: Path, named: tuple[tuple[int, int], ...], access: Access) -
     )
 
     known = prices_by_market(named) or read(access.data, _resolved)
-    with failures_explained(MessageFileError), access.open_reader() as vault:
-        made = final_prices.prepare(vault, known)
+    with failures_explained(MessageFileError), access.open_reader() as vault, rebuilding() as show:
+        made = final_prices.prepare(vault, known, show)
         write_message(file, made)
     return Result(msgspec.structs.asdict(made), f"{file}: prices of {len(made.prices)} markets")
 
@@ -108,8 +109,8 @@ def sign(*, file: Path, where: str) -> Result:
 def settle(*, file: Path, signatures: tuple[str, ...], access: Access) -> Result:
     """Send the prices in FILE to the vault, with the signatures of a quorum. They become final.
 
-    Version 2 of the vault waits three days first: then run the command again, without signatures.
-    Owners can then use `redeem` and `escape`.
+    Versions 2 and 3 of the vault wait three days first: then run the command again, without
+    signatures. Owners can then use `redeem` and `escape`.
 
     Example: quorumbook settlement prices settle prices.json --signature 0x... --signature 0x...
     """
@@ -119,9 +120,9 @@ def settle(*, file: Path, signatures: tuple[str, ...], access: Access) -> Result
         read_message,
     )
 
-    with failures_explained(MessageFileError), access.opened() as own:
+    with failures_explained(MessageFileError), access.opened() as own, rebuilding() as show:
         found = read_message(file, final_prices.Prices)
-        ready_at = final_prices.settle(own, found, signatures)
+        ready_at = final_prices.settle(own, found, signatures, show)
     if ready_at:
         when = chain_time(ready_at)
         record = {"settled": [], "ready_at": ready_at}

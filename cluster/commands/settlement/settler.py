@@ -12,6 +12,7 @@ from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.commands.settlement.long_reads import root_proof
 from quorumbook.cluster.commands.settlement.settler_options import config_option, with_chain
 from quorumbook.cluster.commands.settlement.vault_options import (
     Access,
@@ -199,6 +200,7 @@ def proof(*, account: str, block: int, access: Access) -> Result:
     Example: quorumbook settlement proof 17 --vault 0x...
     """
     from quorumbook.cluster.settlement.alarms import Alarm
+    from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION
     from quorumbook.cluster.settlement.ledger.history import settled_ledger
 
     async def work(chain: "Chain") -> dict[str, object]:
@@ -218,7 +220,10 @@ def proof(*, account: str, block: int, access: Access) -> Result:
         }
 
     with failures_explained(Alarm), access.open_reader() as vault:
-        told = vault.read_history(work, block)
+        if vault.version >= ROOT_VERSION:
+            told = root_proof(vault, account, block)
+        else:
+            told = vault.read_history(work, block)
     cash, owed = int(str(told["cash"])), int(str(told["owed"]))
     return Result(
         told,

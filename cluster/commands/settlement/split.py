@@ -1,11 +1,13 @@
 """What helps if a batch is too large for a transaction: `settlement payouts` and `split`."""
 
+import asyncio
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 import click
 import msgspec
 
+from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
 from quorumbook.cluster.commands.settlement.settler_options import (
     config_option,
@@ -18,16 +20,35 @@ from quorumbook.cluster.commands.settlement.signed_files import (
     sign_file,
 )
 from quorumbook.cluster.commands.settlement.vault_options import signer_option
+from quorumbook.config import load_settler
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.settlement.chain.vault_chain import Chain
+    from quorumbook.cluster.settlement.chain.vault_chain import Chain, VaultSettings
     from quorumbook.cluster.settlement.ledger.payload import Payout
-    from quorumbook.cluster.settlement.old_vaults.splitting import Split
     from quorumbook.cluster.settlement.settler.venue_client import VenueClient
 
 _PART_GAS: Final = 8_000_000
 """A quarter of what Arbitrum allows for a transaction."""
+_NOT_NEEDED: Final = "not needed: with version 3 of the vault, every batch fits into a transaction"
 _parts = click.argument("parts", type=click.Path(dir_okay=False, path_type=Path))
+
+
+def _root_vault(file: Path) -> "VaultSettings | None":
+    """Return a settler's vault if it stores a root, and so has no parts. The node is not asked."""
+    from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION, ChainError
+    from quorumbook.cluster.settlement.settler.running import open_chain
+    from quorumbook.cluster.settlement.signers.signers import SignerError
+
+    async def ask() -> "VaultSettings":
+        chain = open_chain(load_settler(file))
+        try:
+            return await chain.terms()
+        finally:
+            await chain.close()
+
+    with failures_explained(ChainError, SignerError):
+        terms = asyncio.run(ask())
+    return terms if terms.version >= ROOT_VERSION else None
 
 
 @click.command("payouts", short_help="make a batch smaller by its payouts")
@@ -47,6 +68,8 @@ def payouts(*, file: Path) -> Result:
 
         return await splitting.payouts_of_next(chain, exchange)
 
+    if _root_vault(file):
+        return Result({"paid": 0}, _NOT_NEEDED)
     with file_errors_explained():
         found = with_chain(file, work)
     with opened_by_settler(file) as own:
@@ -61,8 +84,8 @@ def split() -> None:
     """Settle a batch in parts, if it needs more gas than a transaction may have.
 
     Run the commands in this order: prepare and sign (each operator), send. Settlers then send the
-    batch itself. Version 1 of the vault cannot do this. See "A batch that is too large" in
-    docs/on-call/settlement.md.
+    batch itself. Version 1 of the vault cannot do this, and version 3 does not need it. See "A
+    batch that is too large" in docs/exchange/old-vaults.md.
 
     Example: quorumbook settlement split prepare parts.json --config settler.toml
     """
@@ -87,17 +110,24 @@ def prepare(*, parts: Path, gas: int, file: Path) -> Result:
 
     Example: quorumbook settlement split prepare parts.json --config settler.toml
     """
+    from quorumbook.cluster.settlement.old_vaults.splitting import Split
 
-    async def work(chain: "Chain", exchange: "VenueClient") -> "Split":
+    async def work(chain: "Chain", exchange: "VenueClient") -> Split:
         from quorumbook.cluster.settlement.old_vaults import splitting
 
         return await splitting.prepare(chain, exchange, gas)
 
     from quorumbook.cluster.settlement.procedures.multisig_message import write_message
 
+    terms = _root_vault(file)
     with file_errors_explained():
-        made = with_chain(file, work)
+        if terms:  # A file without parts, which `sign` and `send` take.
+            made = Split(terms.chain_id, f"0x{terms.vault.hex()}", 0, "0x", "0x", ())
+        else:
+            made = with_chain(file, work)
         write_message(parts, made)
+    if terms:
+        return Result(msgspec.structs.asdict(made), _NOT_NEEDED)
     return Result(
         msgspec.structs.asdict(made),
         f"{parts}: batch {made.sequence}, parts: {len(made.payloads)}",
@@ -135,6 +165,8 @@ def send(*, parts: Path, signatures: tuple[str, ...], file: Path) -> Result:
     from quorumbook.cluster.settlement.old_vaults import splitting
     from quorumbook.cluster.settlement.procedures.multisig_message import read_message
 
+    if _root_vault(file):
+        return Result({"sent": 0}, _NOT_NEEDED)
     with file_errors_explained(), opened_by_settler(file) as own:
         found = read_message(parts, splitting.Split)
         sent = splitting.send(own, found, signatures)

@@ -9,6 +9,7 @@ import click
 from quorumbook.cluster.commands.options.values import NUMBER, PRICE
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.commands.settlement.long_reads import rebuilding
 from quorumbook.cluster.commands.settlement.signed_files import (
     file_errors_explained,
     series_signature_options,
@@ -23,10 +24,11 @@ from quorumbook.cluster.commands.settlement.vault_options import (
     signer_option,
 )
 from quorumbook.cluster.output.console import usdc
+from quorumbook.cluster.output.progress import Progress
 from quorumbook.config.text_files import TextFileError, read_text
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.settlement.old_vaults.undoing import Deposit
+    from quorumbook.cluster.settlement.procedures.undoing import Deposit
 
 _file = click.argument("file", type=click.Path(dir_okay=False, path_type=Path))
 
@@ -49,13 +51,17 @@ def undo() -> None:
 def give_back(*, access: Access) -> Result:
     """Return all withdrawals that the guardian has cancelled to their owners' cash in the vault.
 
-    Anybody may do this: --key only pays the gas.
+    Anybody may do this: --key only pays the gas. After a theft from a vault of version 3 it is not
+    needed, because the undo takes them back.
 
     Example: quorumbook settlement undo return --key wallet.key
     """
-    from quorumbook.cluster.settlement.old_vaults import undoing
+    from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION
+    from quorumbook.cluster.settlement.procedures import undoing
 
     with access.opened() as own:
+        if own.version >= ROOT_VERSION and own.call("recovering") and not own.call("frozenAt"):
+            return Result({"returned": 0}, "not needed: the undo takes cancelled withdrawals back")
         count = undoing.give_back(own)
     return Result({"returned": count}, f"withdrawals that are cash in the vault again: {count}")
 
@@ -94,7 +100,7 @@ def give_back(*, access: Access) -> Result:
     "calls_file",
     type=click.Path(exists=True, dir_okay=False, path_type=Path),
     help="A file with calls of the vault's `settle` that the chain node does not show: the "
-    "calldata in hex, one call a line.",
+    "calldata in hex, one call a line. Version 3 of the vault needs none.",
 )
 @block_option
 @place_options
@@ -113,20 +119,26 @@ def prepare(
 ) -> Result:
     """Write to FILE the batches that restore all balances as of a correct batch.
 
-    Deposits since then are listed, and kept unless you exclude them. Owners who wait for an exit
-    get it. If money is missing, all owners lose the same part of their cash. With the same options
-    and --inbox, each operator gets the same file.
+    Deposits since then are listed, and kept unless you exclude them. If money is missing, all
+    owners lose the same part of their cash. With the same options and --inbox, each operator gets
+    the same file. For a vault of version 3 it is one batch, with the whole state.
 
     Example: quorumbook settlement undo prepare undo.json --after 1207 --vault 0x...
     """
     from quorumbook.cluster.settlement.alarms import Alarm
-    from quorumbook.cluster.settlement.old_vaults import undoing
+    from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION
+    from quorumbook.cluster.settlement.old_vaults import undoing as old_undoing
+    from quorumbook.cluster.settlement.procedures import undoing, whole_state_undo
     from quorumbook.cluster.settlement.procedures.multisig_message import write_message
 
     named, calls = prices_by_market(prices), _read_calls(calls_file) if calls_file else ()
     choices = undoing.Choices(after, named, frozenset(excluded), inbox, without_queued)
     with file_errors_explained(), failures_explained(Alarm), access.open_reader() as vault:
-        made, deposits = undoing.prepare(vault, choices, block, calls)
+        if vault.version < ROOT_VERSION:
+            made, deposits = old_undoing.prepare(vault, choices, block, calls)
+        else:
+            with rebuilding() as show:
+                made, deposits = whole_state_undo.prepare(vault, choices, block, show)
         write_message(file, made)
     digest = made.messages[-1].digest.hex()
     return Result(
@@ -135,11 +147,13 @@ def prepare(
             "lost": made.lost,
             "inbox": made.inbox,
             "digest": digest,
+            "exchange_goes_on": bool(made.resumes),
             "deposits": [one._asdict() for one in deposits],
         },
         f"{file}: restores the balances after batch {after}; batches to send: {len(made.batches)}",
         *_deposit_text(deposits, after, made.lost),
         f"missing: {usdc(made.lost)} USDC",
+        f"the exchange {'goes on' if made.resumes else 'cannot go on'} with this vault",
         f"other operators get the same file with the same options and --inbox {made.inbox}",
         f"digest of the last batch: {digest}",
     )
@@ -184,7 +198,7 @@ def sign(*, file: Path, where: str) -> Result:
 
     Example: quorumbook settlement undo sign undo.json --key file:next.key
     """
-    from quorumbook.cluster.settlement.old_vaults.undoing import Undo
+    from quorumbook.cluster.settlement.procedures.undoing import Undo
 
     signature = sign_file(file, Undo, where)
     return Result({"signature": signature}, signature)
@@ -202,9 +216,9 @@ def send(*, file: Path, signatures: tuple[str, ...], access: Access) -> Result:
 
     Example: quorumbook settlement undo send undo.json --signature 0x... --signature 0x...
     """
-    from quorumbook.cluster.settlement.old_vaults import undoing
+    from quorumbook.cluster.settlement.procedures import undoing
     from quorumbook.cluster.settlement.procedures.multisig_message import read_message
 
-    with file_errors_explained(), access.opened() as own:
-        sent = undoing.send(own, read_message(file, undoing.Undo), signatures)
+    with file_errors_explained(), access.opened() as own, Progress() as show:
+        sent = undoing.send(own, read_message(file, undoing.Undo), signatures, show)
     return Result({"sent": sent}, f"batches sent: {sent}; all have settled")

@@ -16,7 +16,7 @@ from quorumbook.cluster.settlement.chain.event_search import (
 from quorumbook.cluster.settlement.chain.rpc_nodes import BadNodeError, View
 from quorumbook.cluster.settlement.chain.settle_calldata import find_batch, possible_batches
 from quorumbook.cluster.settlement.chain.typed_data import domain_separator, entry_hash
-from quorumbook.cluster.settlement.chain.vault_chain import Batch, Entry, SettledPart
+from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION, Batch, Entry, SettledPart
 from quorumbook.cluster.settlement.chain.vault_interface import vault_interface
 from quorumbook.contracts.json_rpc import NodeError
 
@@ -147,16 +147,15 @@ class VaultHistory:
         self._signers[key_set] = events[0].block, signers
         return signers
 
-    async def withdrawals(self, view: View, batch: int) -> int:
+    async def withdrawals(self, view: View, batch: int, version: int = 1) -> int:
         """Return how many withdrawals all batches up to one have queued, if the next has no parts.
 
         The vault counts them: payloads, which a contract may have hidden, are not needed.
         """
-        events = await self._settled.find(view, batch + 1, batch + 1)
-        if not events:
+        block = await self._block_of(view, batch + 1, version)
+        if block is None:
             ((count,),) = await view.read(self._vault, ("withdrawalCount",))
             return int(count)
-        block = events[0].block
         ((count,),) = await view.read(self._vault, ("withdrawalCount",), block=block)
         (answer,) = await view.node.provider.ask(
             [logs_question(self._vault, range(block, block + 1))]
@@ -170,6 +169,17 @@ class VaultHistory:
             ):
                 newer = 0  # Several batches may have settled in that block.
         return int(count) - newer
+
+    async def _block_of(self, view: View, batch: int, version: int) -> int | None:
+        """Return the block of a batch, if it has settled."""
+        if version < ROOT_VERSION:
+            events = await self._settled.find(view, batch, batch)
+            return events[0].block if events else None
+        # After an undo that went back, older events have the same numbers.
+        ((last, *_),), (block,) = await view.read(
+            self._vault, ("progress",), ("settledIn", batch), version=version
+        )
+        return int(block) if batch <= last else None
 
 
 def _hex(content: bytes) -> str:

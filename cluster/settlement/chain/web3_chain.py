@@ -10,6 +10,7 @@ from eth_utils.address import to_checksum_address
 
 from quorumbook.cluster.settlement.chain import event_search, typed_data
 from quorumbook.cluster.settlement.chain.batch_sender import BatchSender
+from quorumbook.cluster.settlement.chain.funds import Funds, read_funds
 from quorumbook.cluster.settlement.chain.root_history import CHUNKS_AT_ONCE, RootHistory
 from quorumbook.cluster.settlement.chain.rpc_nodes import (
     BEHIND_MAX,
@@ -245,7 +246,12 @@ class Web3Chain:
         first_part, _, before = await self._parts_of(batch + 1)
         if first_part:
             return before
-        return await self._nodes.ask("latest", lambda view: self._history.withdrawals(view, batch))
+        counting = partial(self._history.withdrawals, batch=batch, version=self._version)
+        return await self._nodes.ask("latest", counting)
+
+    async def funds(self) -> Funds:
+        """Return what the vault holds and owes in the newest block."""
+        return await self._nodes.ask("latest", partial(read_funds, vault=self._vault))
 
     async def events_since(self, name: str, seconds: int) -> list[event_search.Event]:
         """Return the vault's events of one kind from a time on, in seconds since 1970."""

@@ -2,6 +2,7 @@
 
 from typing import NamedTuple
 
+from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION
 from quorumbook.cluster.settlement.chain.vault_reader import ASKED_AT_ONCE, VaultReader
 
 
@@ -29,7 +30,11 @@ def queued(vault: VaultReader) -> list[Queued]:
         told = zip(numbers, vault.call_each("withdrawals", numbers), strict=True)
         # Version 2 of the vault also has a block from which on it is payable.
         waiting = [Queued(number, *fields[:3]) for number, fields in told]
-        found = [one for one in waiting if one.amount] + found
+        waiting = [one for one in waiting if one.amount]
+        if vault.version >= ROOT_VERSION:  # An undo leaves the amounts of void ones in place.
+            void = vault.call_each("isVoid", (one.number for one in waiting))
+            waiting = [one for one, (is_void,) in zip(waiting, void, strict=True) if not is_void]
+        found = waiting + found
         pending -= sum(one.amount for one in waiting)
         last = numbers.start - 1
     return found

@@ -4,7 +4,8 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from copy import deepcopy
 
-from quorumbook.cluster.settlement.ledger.ledger import FEE_ACCOUNT, Ledger
+from quorumbook.cluster.settlement.ledger.ledger import Ledger
+from quorumbook.cluster.settlement.ledger.loss_sharing import divide_cash
 from quorumbook.cluster.settlement.ledger.payload import (
     Amounts,
     MarketMoved,
@@ -138,14 +139,8 @@ class Restoration:
         received = self._withdrawn - returned
         # The ledger has all returns as cash, but those of later batches were never owed.
         owed = self._owed() - (self._withdrawn & returned)
-        first = owed - (excluded or Counter())
-        missing = (first - received).total() - available
-        if missing >= 0:
-            cash = share(available, first, received)
-        else:
-            cash = first - received
-            cash += share(-missing, owed - received - cash, Counter())
-        return max(missing, 0), in_rounds(steps, has, cash, leaving)
+        missing, cash = divide_cash(available, owed, received, excluded or Counter())
+        return missing, in_rounds(steps, has, cash, leaving)
 
     def _payouts(self) -> Iterator[Step]:
         """Yield the payouts of settled positions, each with its price if the vault lacks that."""
@@ -204,25 +199,3 @@ def settle_and_redeem(ledger: Ledger, payload: Payload) -> dict[tuple[int, int],
 def listed(markets: Iterable[int]) -> str:
     """Return the numbers of markets for a message."""
     return ", ".join(map(str, markets))
-
-
-def share(available: int, owed: Counter[int], received: Counter[int]) -> Counter[int]:
-    """Divide cash so that each account ends with the same fraction of what it is owed.
-
-    What an account has `received` already counts, and one that has received more gets nothing.
-    If there is more than is owed, the fee account gets the rest.
-    """
-    cash = owed - received
-    if available < cash.total():
-        accounts = set(cash)
-        while True:
-            total = sum(owed[account] for account in accounts)
-            pot = available + sum(received[account] for account in accounts)
-            overpaid = {one for one in accounts if received[one] * total > owed[one] * pot}
-            if not overpaid:
-                break
-            accounts -= overpaid
-        # Rounds down.
-        cash = Counter({one: owed[one] * pot // total - received[one] for one in accounts})
-    cash[FEE_ACCOUNT] += available - cash.total()
-    return cash

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.settlement.chain.vault_chain import Chain, RefusedError
+from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION, Chain, RefusedError
 from quorumbook.cluster.settlement.chain.vault_wallet import VaultWallet
 from quorumbook.cluster.settlement.chain.wallet import pass_time
 from quorumbook.cluster.settlement.chain.withdrawal_queue import Queued, cancelled, queued
@@ -11,7 +11,7 @@ from quorumbook.cluster.settlement.ledger.history import applied_since
 from quorumbook.contracts.deploy import DeploymentRefusedError
 
 LEFT: Final = (1 << 40) - 1
-"""In place of the time of a request: the owner has left a vault of version 2."""
+"""In place of the time of a request: the owner has left a vault of version 2 or 3."""
 
 
 class Claimed(NamedTuple):
@@ -43,48 +43,56 @@ class Redeemed(NamedTuple):
 
 
 def claim(own: VaultWallet, owner: bytes, *, wait: bool) -> Claimed:
-    """Pay an owner's withdrawals that are due; all of them if the vault is frozen.
+    """Pay an owner's withdrawals that are due; in a frozen vault, all are.
 
     Without `wait`, the clock of a development chain is moved forward.
     """
     is_frozen = own.call("frozenAt") != 0
-    returned = 0 if is_frozen else _return_cancelled(own, owner)
-    waiting, now = _queued(own, owner), own.now()
+    returned = _return_cancelled(own, owner) if _may_return(own, is_frozen=is_frozen) else 0
+    waiting, now = queued_for(own, owner), own.now()
     ahead = max((one.payable_at for one in waiting), default=now) - now
     if ahead > 0 and not wait:
         pass_time(own.web3, ahead + 1)
         now += ahead
-    lacks_blocks = False
+    refusal = ""
     for one in waiting:
-        if one.payable_at > now and not is_frozen:
-            continue
-        room = one.amount if is_frozen else own.call("available")
-        lacks_blocks = room > 0 and not _is_paid(own, one.number)
-        if room < one.amount or lacks_blocks:
-            break  # The remainder can be claimed as the daily limit refills.
-    left = _queued(own, owner)
+        if (one.payable_at <= now or is_frozen) and (refusal := _pay(own, one.number)):
+            break
+    left = queued_for(own, owner)
     paid = sum(one.amount for one in waiting) - sum(one.amount for one in left)
-    return Claimed(paid, left, returned, lacks_blocks)
+    return Claimed(paid, left, returned, lacks_blocks=refusal == "TooEarly")
 
 
-def _is_paid(own: VaultWallet, withdrawal: int) -> bool:
-    """Pay a withdrawal; return whether that was possible.
+def _pay(own: VaultWallet, withdrawal: int) -> str:
+    """Pay a withdrawal; return "", or the vault's reason why not all of it is paid.
 
-    On Arbitrum, version 2 of the vault counts the chain's blocks besides the time.
+    The remainder can be claimed as the daily limit refills. On Arbitrum, the vault counts the
+    chain's blocks besides the time.
     """
     try:
         own.transact("claim", withdrawal)
     except RefusedError as error:
-        if error.name != "TooEarly":
+        if error.name not in {"TooEarly", "CapReached"}:
             raise
-        return False
-    return True
+        return error.name
+    ((_, left, *_),) = own.call_each("withdrawals", [withdrawal])
+    return "CapReached" if left else ""
+
+
+def _may_return(own: VaultWallet, *, is_frozen: bool) -> bool:
+    """Return whether cancelled withdrawals go back into cash now.
+
+    Frozen vaults before version 3 pay them. In version 3, they wait while a theft is undone.
+    """
+    if own.version < ROOT_VERSION:
+        return not is_frozen
+    return is_frozen or not own.call("recovering")
 
 
 def _return_cancelled(own: VaultWallet, owner: bytes) -> int:
     """Have what the guardian has cancelled put back into an owner's cash; return how much it is."""
     numbers = cancelled(own)
-    found = [one for one in _queued(own, owner) if one.number in numbers] if numbers else []
+    found = [one for one in queued_for(own, owner) if one.number in numbers] if numbers else []
     for one in found:
         return_withdrawal(own, one.number)
     return sum(one.amount for one in found)
@@ -102,22 +110,24 @@ def return_withdrawal(own: VaultWallet, number: int) -> None:
 
 def request_exit(own: VaultWallet) -> Exit:
     """Request an exit with all cash, unless there is a request already."""
-    account = _account(own, own.address)
+    account = account_of(own, own.address)
     if own.call("frozenAt") != 0:
         raise RefusedError("IsFrozen")
     if _exit_at(own, account) == 0:
         own.transact("requestExit")
+    if own.version >= ROOT_VERSION:
+        return Exit(account, own.call("freezableAt", account))
     return Exit(account, _exit_at(own, account) + own.call("EXIT_DELAY"))
 
 
 def freeze(own: VaultWallet, owner: bytes) -> None:
     """Stop all batches for good, because an owner's exit was not served in time."""
-    own.transact("freeze", _account(own, owner))
+    own.transact("freeze", account_of(own, owner))
 
 
 def escape(own: VaultWallet, owner: bytes) -> int:
     """Pay an owner's cash and queued withdrawals from a frozen vault; return the amount."""
-    account = _account(own, owner)
+    account = account_of(own, owner)
     if own.call("frozenAt") == 0:
         raise RefusedError("NotFrozen")
     paid: int = own.call("cashOf", account)
@@ -131,7 +141,7 @@ def redeem(own: VaultWallet, owner: bytes, markets: Sequence[int]) -> list[Redee
 
     Markets that are still not settled long after a freeze are split evenly first.
     """
-    account, found = _account(own, owner), []
+    account, found = account_of(own, owner), []
     for market in markets:
         if own.call("positionOf", account, market) == 0:
             continue
@@ -149,7 +159,7 @@ def markets_of(own: VaultWallet, owner: bytes, first_block: int) -> list[int]:
     They are found in the chain's history, so the chain node must know the state of old blocks.
     Raises ChainError.
     """
-    account = _account(own, owner)
+    account = account_of(own, owner)
     return sorted(own.read_history(lambda chain: _traded(chain, account), first_block))
 
 
@@ -170,16 +180,21 @@ def _settle_evenly(own: VaultWallet, market: int) -> int | None:
     pool, _, _, is_settled = own.call("markets", market)
     if is_settled:
         return None
-    frozen_at = own.call("frozenAt")
-    if frozen_at == 0:
+    if own.call("frozenAt") == 0:
         return 0
     _, _, resolve_by, count, _, _ = own.call("pools", pool)
-    vetoed_at = own.call("pricesVetoedAt") if own.version > 1 else 0
-    due: int = max(resolve_by, frozen_at, vetoed_at) + own.call("EVEN_DELAY")
+    due = even_split_at(own, resolve_by)
     if own.now() < due:
         return due
     own.transact("settleEvenly", pool, _members(own, pool, count))
     return None
+
+
+def even_split_at(own: VaultWallet, resolve_by: int) -> int:
+    """Return from when a frozen vault splits a pool with this date evenly, in seconds."""
+    vetoed_at = own.call("pricesVetoedAt") if own.version > 1 else 0
+    due: int = max(resolve_by, own.call("frozenAt"), vetoed_at) + own.call("EVEN_DELAY")
+    return due
 
 
 def _members(own: VaultWallet, pool: int, count: int) -> list[int]:
@@ -193,13 +208,14 @@ def _members(own: VaultWallet, pool: int, count: int) -> list[int]:
     return found
 
 
-def _queued(own: VaultWallet, owner: bytes) -> list[Queued]:
+def queued_for(own: VaultWallet, owner: bytes) -> list[Queued]:
     """Return an owner's withdrawals that are not paid yet."""
     account = own.call("accountOf", owner)
     return [one for one in queued(own) if one.account == account]
 
 
-def _account(own: VaultWallet, owner: bytes) -> int:
+def account_of(own: VaultWallet, owner: bytes) -> int:
+    """Return an owner's account. Raises RefusedError if there is none."""
     account: int = own.call("accountOf", owner)
     if account == 0:
         raise RefusedError("UnknownAccount")

@@ -5,17 +5,19 @@ from contextlib import suppress
 from typing import Final, NamedTuple
 
 from quorumbook.cluster.settlement.chain.typed_data import prices_digest, prices_digest_v2
-from quorumbook.cluster.settlement.chain.vault_chain import RefusedError
+from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION, RefusedError
 from quorumbook.cluster.settlement.chain.vault_interface import vault_interface
 from quorumbook.cluster.settlement.chain.vault_reader import VaultReader
 from quorumbook.cluster.settlement.chain.vault_wallet import VaultWallet
 from quorumbook.cluster.settlement.chain.wallet import call_vault
 from quorumbook.cluster.settlement.ledger.payload import read_prices, write_prices
+from quorumbook.cluster.settlement.procedures.loading import Loader, last_tree
 from quorumbook.cluster.settlement.procedures.multisig_message import (
     MessageFileError,
     MultisigMessage,
     quorum,
 )
+from quorumbook.cluster.settlement.published.batches import Show, show_nothing
 
 _DAYS: Final = 14
 _SECONDS_PER_DAY: Final = 86_400
@@ -50,17 +52,21 @@ class ProposedPrice(NamedTuple):
     ready_at: int
 
 
-def prepare(vault: VaultReader, known: Mapping[int, int]) -> Prices:
+def prepare(vault: VaultReader, known: Mapping[int, int], show: Show = show_nothing) -> Prices:
     """Return the known prices that the vault lacks, for signing.
 
     Raises MessageFileError if it lacks none.
     """
     prices = sorted(known.items())
     told = vault.call_each("markets", (market for market, _ in prices))
+    in_tree: set[int] = set()  # The vault does not know these markets until they are loaded.
+    if vault.version >= ROOT_VERSION:
+        state = last_tree(vault, show).tree.state
+        in_tree = state.pool_of.keys() - state.prices.keys()
     lacking = [
-        price
-        for price, ((pool, _, _, settled),) in zip(prices, told, strict=True)
-        if pool and not settled
+        (market, price)
+        for (market, price), ((pool, _, _, settled),) in zip(prices, told, strict=True)
+        if (pool or market in in_tree) and not settled
     ]
     if not lacking:
         raise MessageFileError(
@@ -70,11 +76,13 @@ def prepare(vault: VaultReader, known: Mapping[int, int]) -> Prices:
     return Prices(vault.chain_id, vault.vault, tuple(lacking), deadline)
 
 
-def settle(own: VaultWallet, prices: Prices, signatures: Sequence[str]) -> int:
+def settle(
+    own: VaultWallet, prices: Prices, signatures: Sequence[str], show: Show = show_nothing
+) -> int:
     """Make signed prices final. Any account can send them; it only pays the gas.
 
-    Version 2 of the vault accepts them as a proposal first. Then this returns when the same call
-    can make them final, in seconds since 1970; otherwise 0.
+    Since version 2, the vault accepts them as a proposal first. Then this returns when the same
+    call can make them final, in seconds since 1970; otherwise 0.
     Raises MessageFileError, RefusedError, SenderBrokeError.
     """
     if (prices.chain_id, prices.vault) != (own.chain_id, own.vault):
@@ -98,6 +106,8 @@ def settle(own: VaultWallet, prices: Prices, signatures: Sequence[str]) -> int:
     ready_at: int = proposed_at + own.call("PRICES_DELAY")
     if own.now() < ready_at:
         return ready_at
+    if own.version >= ROOT_VERSION:
+        Loader(own, show).load_pools(market for market, _ in prices.prices)
     own.transact("settlePrices", prices.payload, prices.deadline)
     return 0
 

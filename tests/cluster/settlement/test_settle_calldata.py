@@ -167,7 +167,7 @@ def hide_theft(development: Development) -> bytes:
 @pytest.mark.slow
 @pytest.mark.xfail(
     raises=AssertionError,
-    reason="waits for version 3 of the vault: in version 2, no event has a batch's payload",
+    reason="in version 2, no event has a batch's payload; published/test_undo.py has version 3",
 )
 def test_undo_reads_a_batch_whose_trace_is_too_large(chain_url: str, tmp_path: Path) -> None:
     development = Development(chain_url, version=2)

@@ -11,9 +11,10 @@ from hypothesis import strategies as st
 from quorumbook.cluster.settlement.chain import wallet
 from quorumbook.cluster.settlement.chain.vault_wallet import opened
 from quorumbook.cluster.settlement.ledger.ledger import Ledger, Totals
+from quorumbook.cluster.settlement.ledger.loss_sharing import share
 from quorumbook.cluster.settlement.ledger.payload import MarketMoved, Payload, PoolBegun, PoolMoved
 from quorumbook.cluster.settlement.old_vaults import undoing
-from quorumbook.cluster.settlement.old_vaults.restoring import Restoration, share
+from quorumbook.cluster.settlement.old_vaults.restoring import Restoration
 from quorumbook.cluster.settlement.procedures.multisig_message import MessageFileError
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.cluster.settlement.test_exits import DAY, USDC, Owner, account_of, settle
@@ -283,7 +284,7 @@ def deposit_stolen_money(development: Development, folder: Path) -> int:
 @pytest.mark.slow
 @pytest.mark.xfail(
     raises=AssertionError,
-    reason="waits for version 3 of the vault: in version 2, a deposit refills the daily limit",
+    reason="in version 2, a deposit refills the daily limit; published/test_undo.py has version 3",
 )
 def test_thief_keeps_at_most_one_daily_withdrawal_limit_after_an_undo(
     chain_url: str, tmp_path: Path

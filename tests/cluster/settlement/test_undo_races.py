@@ -7,7 +7,7 @@ from msgspec.structs import astuple
 
 from quorumbook.cluster.settlement.chain.vault_wallet import VaultWallet, opened
 from quorumbook.cluster.settlement.ledger.payload import Payload, PoolBegun, write
-from quorumbook.cluster.settlement.old_vaults import undoing
+from quorumbook.cluster.settlement.procedures import undoing
 from quorumbook.cluster.settlement.reconciling import reconcile_vault
 from tests.cluster.settlement.test_batch_parts import settle_part
 from tests.cluster.settlement.test_exits import USDC, Owner, account_of, settle

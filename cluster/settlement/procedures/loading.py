@@ -1,0 +1,70 @@
+"""Proves accounts and pools to a frozen vault of version 3, which stores only their root."""
+
+from collections.abc import Iterable
+from functools import cached_property
+from typing import Final
+
+from quorumbook.cluster.settlement.chain.vault_chain import RefusedError
+from quorumbook.cluster.settlement.chain.vault_reader import VaultReader
+from quorumbook.cluster.settlement.chain.vault_wallet import VaultWallet
+from quorumbook.cluster.settlement.published.batches import Show, progress_bar, show_nothing
+from quorumbook.cluster.settlement.published.rebuilding import Rebuilt, rebuilt
+from quorumbook.cluster.settlement.state_tree.state import State
+from quorumbook.cluster.settlement.state_tree.tree import StateTree
+
+
+def last_tree(vault: VaultReader, show: Show = show_nothing, first_block: int = 0) -> Rebuilt:
+    """Return the tree after the vault's last batch. Raises ChainError, DataError."""
+    return vault.read_history(lambda chain: rebuilt(chain, show=show), first_block)
+
+
+class Loader:
+    """Loads what the vault lacks, so an interrupted command can be repeated.
+
+    The tree is rebuilt once, when it is first needed. Everything here may raise ChainError,
+    DataError, RefusedError and InsufficientGasFundsError.
+    """
+
+    def __init__(self, own: VaultWallet, show: Show = show_nothing, first_block: int = 0) -> None:
+        """Send proofs with `own`, which pays the gas."""
+        self._own: Final = own
+        self._show: Final = show
+        self._first_block: Final = first_block
+
+    @cached_property
+    def _tree(self) -> StateTree:
+        if self._own.call("frozenAt") == 0:  # Until then, the root can change.
+            raise RefusedError("NotFrozen")
+        return last_tree(self._own, self._show, self._first_block).tree
+
+    @property
+    def state(self) -> State:
+        """Return the state of the last batch. It does not show what was paid since the freeze."""
+        return self._tree.state
+
+    def load_cash(self, account: int) -> None:
+        """Load an account's first leaf, which has its cash."""
+        if not self._own.call("isCashLoaded", account):
+            self.load_account(account, leaves=1)
+
+    def load_account(self, account: int, leaves: int | None = None) -> None:
+        """Load an account's leaves, by default all. One that is newer than the root has none."""
+        if account not in self.state.accounts:
+            return
+        proofs = self._tree.prove_account(account)[:leaves]
+        for done, (leaf, path) in enumerate(proofs):
+            self._show(progress_bar(f"proving account {account}, leaf", done + 1, len(proofs)))
+            if not self._own.call("isLoaded", leaf.digest()):
+                self._own.transact("loadAccount", *leaf, path)
+
+    def is_loaded(self, market: int) -> bool:
+        """Return whether the vault has a market's pool."""
+        return bool(self._own.call("markets", market)[0])
+
+    def load_pools(self, markets: Iterable[int]) -> None:
+        """Load the pools of markets. Those that the last batch does not have are left out."""
+        for market in markets:
+            if not self.is_loaded(market) and market in self.state.pool_of:
+                self._show(f"proving market {market}")
+                leaf, path = self._tree.prove_pool(self.state.pool_of[market])
+                self._own.transact("loadPool", *leaf, path)

@@ -1,0 +1,188 @@
+"""Checks what a vault of version 3 does not check itself: roots, data and conservation."""
+
+from typing import Final, NamedTuple
+
+from quorumbook.cluster.settlement.chain.funds import Funds
+from quorumbook.cluster.settlement.chain.web3_chain import Web3Chain
+from quorumbook.cluster.settlement.ledger.vault_balances import CASH
+from quorumbook.cluster.settlement.published.batches import (
+    ChangedError,
+    PublishedBatch,
+    Show,
+    batch_at,
+    batches_between,
+    check_order,
+    progress_bar,
+    show_nothing,
+    since_whole_state,
+)
+from quorumbook.cluster.settlement.published.credits import Credits, credit_of
+from quorumbook.cluster.settlement.published.rebuilding import (
+    WrongRootError,
+    apply_chunks,
+    check_root,
+    chunks_of,
+)
+from quorumbook.cluster.settlement.state_tree.difference import DataError
+from quorumbook.cluster.settlement.state_tree.solvency import SolvencyError, check_solvency
+from quorumbook.cluster.settlement.state_tree.state import State
+from quorumbook.cluster.settlement.state_tree.tree import StateTree
+
+BAD_DATA: Final = "bad_data"
+WRONG_ROOT: Final = "wrong_root"
+NOT_CONSERVED: Final = "not_conserved"
+NOT_COVERED: Final = "not_covered"
+KINDS: Final = (BAD_DATA, WRONG_ROOT, NOT_CONSERVED, NOT_COVERED)
+
+
+class Finding(NamedTuple):
+    """A check that has failed."""
+
+    kind: str
+    batch: int
+    reason: str
+
+
+class Audit:
+    """Checks a vault's batches in order. Each `update` goes on from the last checked one."""
+
+    def __init__(
+        self, chain: Web3Chain, *, recent: bool = False, show: Show = show_nothing
+    ) -> None:
+        """Begin at batch 1, or at the last whole state if `recent`."""
+        self._chain: Final = chain
+        self._show: Final = show
+        self._recent: Final = recent
+        self.first = 0
+        """The batch at which the audit has begun; 0 before it has."""
+        self.funds: Funds | None = None
+        """The vault as of the last complete update."""
+        self._failed: dict[str, tuple[Finding, bytes]] = {}  # by kind, with the batch's digest
+        self._uncovered: Finding | None = None
+        self._begin(1)
+
+    def _begin(self, sequence: int) -> None:
+        self._next = sequence
+        self._last: PublishedBatch | None = None
+        self._tree: StateTree | None = StateTree()  # None from bad data to the next whole state
+        self._credits = Credits()
+        self._withdrawn: int | None = 0 if sequence == 1 else None  # None: not known
+        self._is_torn = False
+
+    @property
+    def checked(self) -> int:
+        """Return the last checked batch."""
+        return self._next - 1
+
+    @property
+    def state(self) -> State | None:
+        """Return the state after that batch, if the published data leads to its root."""
+        return self._tree.state if self._tree else None
+
+    @property
+    def findings(self) -> list[Finding]:
+        """Return the first failure of each kind. It stays while the vault has its batch."""
+        found = [finding for finding, _ in [*self._failed.values()]]
+        return [*found, self._uncovered] if self._uncovered else found
+
+    async def update(self) -> None:
+        """Check all batches up to the newest block, and the vault's USDC. Raises ChainError."""
+        try:
+            await self._update()
+        except ChangedError:
+            self._is_torn = True
+            await self._update()
+
+    async def _update(self) -> None:
+        funds = await self._chain.funds()
+        if self.funds is not None and funds.block < self.funds.block:
+            return  # This node is behind the one before. It shows no reorganisation yet.
+        if self.first == 0:
+            # A frozen vault's totals no longer show whether a whole state has created money.
+            if self._recent and not funds.frozen:
+                self._begin(await self._whole_state(funds.sequence))
+            self.first = self._next
+        elif self._is_torn:
+            await self._go_back(funds.sequence)
+        is_new = self._last is None or self.funds is None or not funds.is_same(self.funds)
+        async for batch in batches_between(self._chain, self._next, funds.sequence):
+            self._show(progress_bar("checking batch", batch.sequence, funds.sequence))
+            await self._check(batch)
+        if funds.last_batch != (self._last.continued_as if self._last else bytes(32)):
+            raise ChangedError("the vault's last batch has changed while it was read. Try again")
+        if is_new:
+            reason = await self._lack_of_cover(funds)
+            self._uncovered = Finding(NOT_COVERED, funds.sequence, reason) if reason else None
+        self.funds = funds
+
+    async def _whole_state(self, last: int) -> int:
+        batches = await since_whole_state(self._chain, last, self._show)
+        return batches[0].sequence if batches else 1
+
+    async def _go_back(self, last: int) -> None:
+        """Begin again, early enough: a reorganisation or an undo has replaced batches."""
+        for kind, (finding, digest) in list(self._failed.items()):
+            if (
+                finding.batch > last
+                or (await batch_at(self._chain, finding.batch)).digest != digest
+            ):
+                del self._failed[kind]
+        final = (await self._chain.progress("finalized")).sequence
+        self._begin(await self._whole_state(min(final, last, self.checked)))
+
+    async def _check(self, batch: PublishedBatch) -> None:
+        if self._last is not None:
+            check_order(self._last, batch)
+        if batch.header.inbox_cursor < self._credits.cursor:  # only after an undo
+            self._credits = Credits()
+        await self._credits.advance(self._chain, batch.header.inbox_cursor, self._show)
+        if self._credits.hash != batch.header.inbox_hash:
+            raise ChangedError(f"batch {batch.sequence} has another inbox than was read. Try again")
+        tree = StateTree() if batch.payload.is_whole else self._tree
+        chunks = [one async for one in chunks_of(self._chain, batch)] if tree else []
+        # The chain is not asked from here on, so a batch is checked completely or not at all.
+        self._last, self._next, self._tree = batch, batch.sequence + 1, None
+        if batch.payload.undo is not None:
+            self._withdrawn = None  # The batches that it has replaced cannot be read any more.
+        elif self._withdrawn is not None:
+            self._withdrawn += sum(one.amount for one in batch.payload.payments)
+        if tree is not None:
+            self._check_state(tree, batch, chunks)
+
+    def _check_state(self, tree: StateTree, batch: PublishedBatch, chunks: list[bytes]) -> None:
+        try:
+            apply_chunks(tree, batch, chunks)
+            check_root(tree, batch)
+            self._tree = tree
+            if self._withdrawn is None:  # `_lack_of_cover` compares it with the vault.
+                self._withdrawn = -_held_less_credits(tree.state)
+            check_solvency(tree.state, self._credits.by_account, self._withdrawn)
+            if batch.payload.accounts != len(tree.state.accounts):
+                # After a freeze, the vault pays the deposits of all others without a proof.
+                counts = f"{batch.payload.accounts} accounts, its data {len(tree.state.accounts)}"
+                raise SolvencyError(f"its payload has {counts}")  # noqa: TRY301
+        except DataError as error:
+            self._fail(WRONG_ROOT if isinstance(error, WrongRootError) else BAD_DATA, batch, error)
+        except SolvencyError as error:
+            self._fail(NOT_CONSERVED, batch, f"batch {batch.sequence}: {error}")
+
+    def _fail(self, kind: str, batch: PublishedBatch, reason: object) -> None:
+        self._failed.setdefault(kind, (Finding(kind, batch.sequence, str(reason)), batch.digest))
+
+    async def _lack_of_cover(self, funds: Funds) -> str:
+        """Return why the vault's USDC does not match what it owes; "" if it does."""
+        if funds.held < funds.owed:
+            return f"the vault holds {funds.held} micro-USDC, and its totals are {funds.owed}"
+        if self._tree is None or funds.frozen:  # Payments of a frozen vault are in no batch.
+            return ""
+        later = [credit_of(one) async for one in self._credits.later(self._chain, funds.entries)]
+        owed = _held_less_credits(self._tree.state) + self._credits.by_account.total() + sum(later)
+        if owed != funds.owed - funds.pending:
+            kept = funds.owed - funds.pending
+            return f"accounts and pools have {owed} micro-USDC, and the vault keeps {kept} for them"
+        return ""
+
+
+def _held_less_credits(state: State) -> int:
+    cash = sum(holdings[CASH] for holdings in state.accounts.values())
+    return cash + sum(pool.locked for pool in state.pools.values())

@@ -1,0 +1,108 @@
+"""An audit that follows the chain, with a log, metrics and a health check."""
+
+import asyncio
+import signal
+import time
+from collections.abc import Iterator
+from contextlib import ExitStack, suppress
+from typing import Final
+
+import structlog
+from prometheus_client import ProcessCollector
+from prometheus_client.core import GaugeMetricFamily, Metric
+from prometheus_client.registry import Collector
+
+from quorumbook.cluster.settlement.chain.vault_chain import ChainError
+from quorumbook.cluster.settlement.log_rotation import reopen_on_signal
+from quorumbook.cluster.settlement.published.audit import KINDS, Audit, Finding
+from quorumbook.cluster.settlement.settler.metrics import serve
+
+PREFIX: Final = "quorumbook_vault_audit"
+_OLD_S: Final = 120
+"""A block of this age is not the newest of a chain in use. The guardian has ten minutes to act."""
+_log = structlog.get_logger()
+
+
+class Follower(Collector):
+    """Updates an audit again and again. Prometheus and health checks read it from other threads."""
+
+    def __init__(self, audit: Audit) -> None:
+        """Follow with `audit`, which has not begun."""
+        self._audit: Final = audit
+        self._failure = ""
+        self._logged: list[Finding] = []
+        self._process: Final = ProcessCollector(registry=None)
+
+    async def step(self) -> None:
+        """Check what is new, and log what has changed."""
+        checked, failure = self._audit.checked, ""
+        try:
+            await self._audit.update()
+        except ChainError as error:
+            failure = str(error)
+        if failure and failure != self._failure:
+            _log.warning("chain_unanswered", reason=failure)
+        elif self._failure and not failure:
+            _log.info("chain_answers")
+        self._failure = failure
+        findings = self._audit.findings
+        for one in findings:
+            if one not in self._logged:
+                _log.error("alarm", alarm=one.kind, batch=one.batch, reason=one.reason)
+        for kind in {one.kind for one in self._logged} - {one.kind for one in findings}:
+            _log.info("alarm_ended", alarm=kind)
+        self._logged = findings
+        if self._audit.checked != checked:
+            _log.info("checked", batch=self._audit.checked)
+
+    def blindness(self) -> str:
+        """Return why the audit does not know the vault's present state; "" if it does."""
+        funds = self._audit.funds
+        if self._failure:
+            return self._failure
+        if funds is None:
+            return f"catching up, at batch {self._audit.checked}"
+        age = time.time() - funds.block_time
+        return f"the last checked block is {age:.0f} s old" if age > _OLD_S else ""
+
+    def trouble(self) -> str:
+        """Return the alarms, and why the audit is not up to date; "" if all is well."""
+        reasons = [*(one.kind for one in self._audit.findings), self.blindness()]
+        return ", ".join(filter(None, reasons))
+
+    def describe(self) -> Iterator[Metric]:
+        """Return nothing, so that registering reads no figure."""
+        return iter(())
+
+    def collect(self) -> Iterator[Metric]:
+        """Yield every figure. Each series exists from the start."""
+        alarms = GaugeMetricFamily(f"{PREFIX}_alarm", "1 while a check fails", labels=["alarm"])
+        failing = {one.kind for one in self._audit.findings}
+        for kind in KINDS:
+            alarms.add_metric([kind], kind in failing)
+        yield alarms
+        funds = self._audit.funds
+        for name, text, value in (
+            ("up_to_date", "1 while the newest block is checked", not self.blindness()),
+            ("batch", "Last checked batch", self._audit.checked),
+            ("held_micro_usdc", "USDC that the vault holds", funds.held if funds else 0),
+            ("owed_micro_usdc", "USDC that the vault owes", funds.owed if funds else 0),
+        ):
+            yield GaugeMetricFamily(f"{PREFIX}_{name}", text, value=value)
+        yield from self._process.collect()
+
+
+async def follow(audit: Audit, every_s: float, metrics: tuple[str, int] | None) -> None:
+    """Follow the chain until SIGTERM or SIGINT. Raises OSError if `metrics` cannot be served."""
+    follower, work = Follower(audit), asyncio.current_task()
+    assert work is not None
+    for number in (signal.SIGTERM, signal.SIGINT):
+        asyncio.get_running_loop().add_signal_handler(number, work.cancel)
+    reopen_on_signal()
+    with ExitStack() as ending, suppress(asyncio.CancelledError):
+        if metrics is not None:
+            ending.callback(serve(follower, *metrics, follower.trouble))
+        _log.info("audit_started")
+        while True:
+            await follower.step()
+            await asyncio.sleep(every_s)

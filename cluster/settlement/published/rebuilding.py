@@ -1,0 +1,89 @@
+"""Rebuilds the state and its tree from the chain alone."""
+
+from collections.abc import AsyncIterator
+from typing import NamedTuple
+
+from quorumbook.cluster.settlement.chain.root_history import CHUNKS_AT_ONCE
+from quorumbook.cluster.settlement.chain.vault_chain import RootChain
+from quorumbook.cluster.settlement.published.batches import (
+    PublishedBatch,
+    Show,
+    progress_bar,
+    show_nothing,
+    since_whole_state,
+)
+from quorumbook.cluster.settlement.state_tree.chunks import is_whole_state
+from quorumbook.cluster.settlement.state_tree.difference import DataError
+from quorumbook.cluster.settlement.state_tree.tree import StateTree
+
+
+class WrongRootError(DataError):
+    """The data of a batch is well-formed, but does not lead to the root that was signed."""
+
+
+class Rebuilt(NamedTuple):
+    """The tree after a batch. Before the first batch, it is empty."""
+
+    tree: StateTree
+    batch: PublishedBatch | None
+
+
+async def rebuilt(
+    chain: RootChain, sequence: int | None = None, show: Show = show_nothing
+) -> Rebuilt:
+    """Return the tree after a batch, by default the last one. Reads from the last whole state on.
+
+    Raises ChainError if the chain's nodes fail, and DataError if a quorum has signed bad data.
+    """
+    if sequence is None:
+        sequence = (await chain.progress("latest")).sequence
+    tree, batches = StateTree(), await since_whole_state(chain, sequence, show)
+    if not batches:
+        return Rebuilt(tree, None)
+    # By chunks, because the whole state is much larger than the batches after it.
+    done, total = 0, sum(len(batch.payload.chunks) for batch in batches)
+    for batch in batches:
+        chunks: list[bytes] = []
+        async for chunk in chunks_of(chain, batch):
+            show(progress_bar("rebuilding the state, chunk", done := done + 1, total))
+            chunks.append(chunk)
+        apply_chunks(tree, batch, chunks)
+    show("computing the root")
+    check_root(tree, batches[-1])
+    return Rebuilt(tree, batches[-1])
+
+
+async def chunks_of(chain: RootChain, batch: PublishedBatch) -> AsyncIterator[bytes]:
+    """Yield a batch's chunks, or none if it names one twice: no valid batch does.
+
+    Otherwise one small transaction could make every reader download hundreds of megabytes.
+    """
+    hashes = batch.payload.chunks
+    if len(set(hashes)) == len(hashes):
+        for start in range(0, len(hashes), CHUNKS_AT_ONCE):
+            for chunk in await chain.chunks(hashes[start : start + CHUNKS_AT_ONCE]):
+                yield chunk
+
+
+def apply_chunks(tree: StateTree, batch: PublishedBatch, chunks: list[bytes]) -> None:
+    """Apply a batch's data. Raises DataError; then the tree must not be used any more."""
+    if not chunks:
+        raise DataError(f"batch {batch.sequence} names a chunk twice")
+    if is_whole_state(chunks) != batch.payload.is_whole:
+        raise DataError(f"batch {batch.sequence}: payload and chunks differ in their kind")
+    try:
+        tree.apply(chunks)
+    except DataError as error:
+        is_named = str(error).startswith(f"batch {batch.sequence}")
+        raise DataError(error if is_named else f"batch {batch.sequence}: {error}") from None
+    if tree.state.sequence != batch.sequence:
+        raise DataError(f"batch {batch.sequence} has the data of batch {tree.state.sequence}")
+
+
+def check_root(tree: StateTree, batch: PublishedBatch) -> None:
+    """Raise WrongRootError unless the tree has the batch's root."""
+    if tree.root() != batch.header.liabilities_root:
+        raise WrongRootError(
+            f"batch {batch.sequence} has the root {batch.header.liabilities_root.hex()}, but the "
+            f"published data gives {tree.root().hex()}"
+        )
