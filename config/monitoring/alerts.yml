@@ -1,5 +1,6 @@
 # Alert rules for Prometheus: nodes are the job "quorumbook", settlers "quorumbook-settler",
-# recorders and publishers "quorumbook-history", web processes "quorumbook-web".
+# recorders and publishers "quorumbook-history", web processes "quorumbook-web",
+# the audit of the vault "quorumbook-vault-audit".
 # A process that is down has no series. So critical alerts read ALERTS, and stay until it answers again.
 # severity: critical = act now; warning = act within the working day.
 # docs/exchange/monitoring.md says how to load the rules, and how to make the links open from a pager.
@@ -209,6 +210,23 @@ groups:
         annotations:
           summary: "New signers wait in the vault, and nobody has announced them. Unless the operators have proposed them, call the vault's guardian NOW"
           runbook_url: docs/on-call/stolen-keys.md#when-settlers-alarm-unannounced_keys
+
+      - alert: QuorumbookVaultAuditFails
+        expr: |
+          quorumbook_vault_audit_alarm == 1
+          or on (job, instance, alarm) max without (alertname, alertstate, severity) (ALERTS{alertname="QuorumbookVaultAuditFails", alertstate="firing"}) and on (job, instance) up == 0
+        labels: { severity: critical }
+        annotations:
+          summary: "The vault fails its audit: {{ $labels.alarm }}. Call the vault's guardian NOW: there are ten minutes"
+          runbook_url: docs/on-call/stolen-keys.md#when-the-audit-has-an-alarm
+
+      - alert: QuorumbookVaultNotAudited
+        expr: quorumbook_vault_audit_up_to_date == 0 or up{job="quorumbook-vault-audit"} == 0
+        for: 3m
+        labels: { severity: critical }
+        annotations:
+          summary: "The audit {{ $labels.instance }} does not check the vault's new batches"
+          runbook_url: docs/on-call/stolen-keys.md#when-the-audit-has-an-alarm
 
       - alert: QuorumbookSettlerAlarm
         expr: |

@@ -22,6 +22,11 @@ scrape_configs:
   #   static_configs:
   #     - targets: ["127.0.0.1:7413", "127.0.0.1:7423", "127.0.0.1:7433"]
 
+  # For the vault's guardian: the address after --metrics of `quorumbook settlement audit --follow`.
+  # - job_name: quorumbook-vault-audit
+  #   static_configs:
+  #     - targets: ["127.0.0.1:9102"]
+
   # For a history: the address after --metrics of `quorumbook history record` and `publish`.
   # - job_name: quorumbook-history
   #   static_configs:

@@ -13,6 +13,7 @@ from tests.cluster.monitoring.test_dashboards import queries
 from tests.support.monitoring.alert_stack import Notice, alert_stack
 from tests.support.monitoring.exposition import (
     Series,
+    audit_series,
     history_series,
     parse,
     settler_series,
@@ -48,6 +49,7 @@ def web_series(cluster: Terminal) -> list[Series]:
 
 def test_every_alert_rule_uses_metrics_that_exist(cluster: Terminal) -> None:
     exposed = [*node_series(cluster), *settler_series(), *history_series(), *web_series(cluster)]
+    exposed += audit_series()
     missing = {rule.alert: unmatched(rule.expr, exposed) for rule in read_rules()}
 
     assert {alert: selectors for alert, selectors in missing.items() if selectors} == {}

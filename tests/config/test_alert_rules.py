@@ -47,6 +47,7 @@ def test_critical_alerts_keep_firing_while_their_source_is_down(tmp_path: Path) 
         "QuorumbookDiskFull": ("quorumbook", "quorumbook_disk_free_bytes{", 1e9, 9e9),
         "QuorumbookSettlerAlarm": (_SETTLERS, _ALARM % "no_signer", 1, 0),
         "QuorumbookVaultAttacked": (_SETTLERS, _ALARM % "foreign_batch", 1, 0),
+        "QuorumbookVaultAuditFails": ("audit", "quorumbook_vault_audit_alarm{", 1, 0),
         "QuorumbookUnannouncedKeys": (_SETTLERS, _ALARM % "unannounced_keys", 1, 0),
     }
     tests = []

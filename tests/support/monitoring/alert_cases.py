@@ -111,6 +111,8 @@ CASES: Final[dict[str, Case]] = {
     "QuorumbookUnannouncedKeys": {
         f'quorumbook_settler_alarm{{{_SETTLER},alarm="unannounced_keys"}}': gauge(0, 1)
     },
+    "QuorumbookVaultAuditFails": {'quorumbook_vault_audit_alarm{alarm="wrong_root"}': gauge(0, 1)},
+    "QuorumbookVaultNotAudited": {"quorumbook_vault_audit_up_to_date": gauge(1, 0)},
     "QuorumbookSettlerAlarm": {
         f'quorumbook_settler_alarm{{{_SETTLER},alarm="no_signer"}}': gauge(0, 1)
     },

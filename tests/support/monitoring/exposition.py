@@ -9,6 +9,9 @@ from prometheus_client.registry import Collector
 
 from quorumbook.cluster.history.metrics import PublisherMetrics, RecorderMetrics
 from quorumbook.cluster.history.progress import Progress, PublisherProgress
+from quorumbook.cluster.settlement.chain.web3_chain import Settings, Web3Chain
+from quorumbook.cluster.settlement.published.audit import Audit
+from quorumbook.cluster.settlement.published.following import Follower
 from quorumbook.cluster.settlement.settler.metrics import SettlerMetrics
 from tests.support.reference_model.settlement import SettlementWorld
 
@@ -39,6 +42,17 @@ def settler_series() -> list[Series]:
     registry = CollectorRegistry()
     collector: Collector = SettlerMetrics(SettlementWorld().settlers[0], "c1")
     registry.register(collector)
+    return parse(generate_latest(registry).decode())
+
+
+def audit_series() -> list[Series]:
+    """Return what the audit of a vault exposes before it has asked its chain."""
+    registry = CollectorRegistry()
+    registry.register(
+        Follower(
+            Audit(Web3Chain(Settings(urls=("http://127.0.0.1:1",), chain_id=1, vault=bytes(20))))
+        )
+    )
     return parse(generate_latest(registry).decode())
 
 
