@@ -33,9 +33,9 @@ OF_THE_EXCHANGE = {"settlement status", "pause halted"}
 """These need a cluster, and do not concern the vault."""
 
 
-def runbook() -> list[str]:
+def runbook(page: str = "docs/on-call/stolen-keys.md", heading: str = HEADING) -> list[str]:
     """Return the commands in the section's blocks of code, in order."""
-    section = (ROOT / "docs/on-call/stolen-keys.md").read_text().split(HEADING)[1].split("\n## ")[0]
+    section = (ROOT / page).read_text().split(heading)[1].split("\n## ")[0]
     lines = re.findall(r"^ *quorumbook ([^#\n]+)", section, re.MULTILINE)
     return [line.strip() for line in lines if line.strip() not in OF_THE_EXCHANGE]
 
@@ -61,6 +61,7 @@ class Responders:
 
     def __init__(self, development: Development, folder: Path) -> None:
         self._operators = Operators(development, folder)
+        self.signers = self._operators.signers
         self._place = ["--vault", development.deployed.address]
         self._signatures: list[str] = []
         self._write_key("guardian.key", development_keys()[GUARDIAN])
@@ -70,14 +71,14 @@ class Responders:
         Path(name).touch(mode=0o600)
         Path(name).write_text(key.hex())
 
-    def run(self, line: str) -> None:
+    def run(self, line: str) -> Any:
         """Run a line; one that signs, once for each key that must sign."""
         if " sign " in line:
             is_old = "file:signer.key" in line
             for key in self._operators.old[:2] if is_old else self._operators.new:
                 self._write_key("signer.key" if is_old else "next.key", key)
                 self._signatures.append(self._invoke(line)["signature"])
-            return
+            return None
         signers = [f"0x{one.address.hex()}" for one in self._operators.signers]
         for option, values in (("--signer", signers), ("--signature", self._signatures)):
             given = "".join(f" {option} {value}" for value in values)
@@ -85,7 +86,7 @@ class Responders:
         if "--signature" in line:
             self._signatures = []
         place = [] if " rotate " in line else self._place
-        self._invoke(line.replace("NUMBER", "1"), *place)
+        return self._invoke(line.replace("NUMBER", "1"), *place)
 
     def _invoke(self, line: str, *more: str) -> Any:
         result = CliRunner().invoke(app, [*shlex.split(line), *more, "--json"])
@@ -94,7 +95,7 @@ class Responders:
 
 
 @pytest.mark.slow
-def test_theft_runbook_recovers_the_funds_while_the_thief_keeps_proposing_keys(
+def test_runbook_of_version_2_recovers_the_funds_while_the_thief_keeps_proposing_keys(
     chain_url: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)
@@ -109,7 +110,7 @@ def test_theft_runbook_recovers_the_funds_while_the_thief_keeps_proposing_keys(
     thiefs_wallet("exit")
     responders = Responders(development, tmp_path)
 
-    for line in runbook():
+    for line in [runbook()[0], *runbook("docs/exchange/old-vaults.md", "## Stolen keys")]:
         thief.propose_keys()
         if "rotate finish" in line:
             announced = tmp_path / "announced-keys.txt"
