@@ -168,6 +168,8 @@ class BlockingQueries(Blocking[Queries]):
     markets = blocking(Queries.markets)
     event = blocking(Queries.event)
     events = blocking(Queries.events)
+    archived_markets = blocking(Queries.archived_markets)
+    archived_events = blocking(Queries.archived_events)
     event_by_key = blocking(Queries.event_by_key)
     market_by_key = blocking(Queries.market_by_key)
     market_terms = blocking(Queries.market_terms)

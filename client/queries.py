@@ -181,11 +181,17 @@ class Queries:
         return records.parse_markets(found)[0] if found else None
 
     async def markets(
-        self, event: EventId = 0, *, linearizable: bool = True
+        self, event: EventId = 0, *, archived: bool = True, linearizable: bool = True
     ) -> list[records.MarketRecord]:
-        """Return the markets of an event, or all markets."""
+        """Return the markets of an event, or all markets.
+
+        `archived=False` leaves out those that are paid out for good, which may be very many.
+        """
         event = await self._reader.names.event(event)
-        answer = await self._reader.ask_all(messages.MARKETS, event, linearizable=linearizable)
+        which = 0 if archived else messages.NOT_ARCHIVED
+        answer = await self._reader.ask_all(
+            messages.MARKETS, event, which, linearizable=linearizable
+        )
         return records.parse_markets(answer.records)
 
     async def event(
@@ -196,10 +202,27 @@ class Queries:
         found = await self._one(messages.EVENT, number, 0, linearizable)
         return records.parse_events(found)[0] if found else None
 
-    async def events(self, *, linearizable: bool = True) -> list[records.EventRecord]:
-        """Return all events."""
-        answer = await self._reader.ask_all(messages.EVENTS, linearizable=linearizable)
+    async def events(
+        self, *, archived: bool = True, linearizable: bool = True
+    ) -> list[records.EventRecord]:
+        """Return all events; with `archived=False`, only those that are not archived."""
+        which = 0 if archived else messages.NOT_ARCHIVED
+        answer = await self._reader.ask_all(messages.EVENTS, 0, which, linearizable=linearizable)
         return records.parse_events(answer.records)
+
+    async def archived_markets(
+        self, *, before: int = 0, limit: int = 100, linearizable: bool = True
+    ) -> list[records.MarketRecord]:
+        """Return up to `limit` archived markets, the newest first, with numbers below `before`."""
+        found = await self._archived(messages.ARCHIVED_MARKETS, before, limit, linearizable)
+        return records.parse_markets(found)
+
+    async def archived_events(
+        self, *, before: int = 0, limit: int = 100, linearizable: bool = True
+    ) -> list[records.EventRecord]:
+        """Return archived events, as `archived_markets` does."""
+        found = await self._archived(messages.ARCHIVED_EVENTS, before, limit, linearizable)
+        return records.parse_events(found)
 
     async def event_by_key(
         self, key: str, *, linearizable: bool = True
@@ -365,6 +388,23 @@ class Queries:
             await self._reader.connected()
             account = self._reader.account
         return account
+
+    async def _archived(
+        self,
+        subject: int,
+        cursor: int,
+        limit: int,
+        linearizable: bool,  # noqa: FBT001
+    ) -> bytes:
+        parts = []
+        while limit > 0:
+            answer = await self._reader.ask(
+                subject, 0, limit, cursor=cursor, linearizable=linearizable
+            )
+            parts.append(answer.records)
+            cursor = answer.cursor
+            limit = limit - len(answer.records) // answer.record_size if cursor else 0
+        return b"".join(parts)
 
     async def _listed(
         self,

@@ -132,8 +132,8 @@ class NodeStatus:
         return VenueReading(
             len(state.sessions),
             state.treasury.accounts,
-            state.treasury.events,
-            state.treasury.markets,
+            len(state.archive.current_events),
+            len(state.archive.current_markets),
             self._open_orders(),
             state.commands,
             {Code(number).name: count for number, count in enumerate(venue.rejections) if count},
@@ -146,7 +146,8 @@ class NodeStatus:
         """
         now = self._now()
         if now >= self._count_again_at:
-            markets = self._machine.venue.state.markets
+            state = self._machine.venue.state
+            markets = [state.markets[number] for number in state.archive.current_markets]
             self._orders_counted = sum(one.order_count for one in markets if one is not None)
             self._count_again_at = now + _COUNT_EVERY_SECONDS
         return self._orders_counted

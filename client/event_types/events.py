@@ -56,6 +56,7 @@ Event = (
     | public_events.Attested
     | public_events.MarketStopSet
     | public_events.MarketTermsSet
+    | public_events.MarketArchived
     | venue_events.AccountOpened
     | venue_events.EventCreated
     | venue_events.KeyGranted
@@ -118,6 +119,7 @@ _BODIES: dict[int, tuple[type[Event], Struct]] = {
     layout.ATTESTED: (public_events.Attested, formats.ATTESTED),
     layout.MARKET_STOP_SET: (public_events.MarketStopSet, formats.MARKET_STOP_SET),
     layout.MARKET_TERMS_SET: (public_events.MarketTermsSet, formats.MARKET_TERMS_SET),
+    layout.MARKET_ARCHIVED: (public_events.MarketArchived, formats.MARKET_ARCHIVED),
     layout.ACCOUNT_OPENED: (venue_events.AccountOpened, formats.ACCOUNT_OPENED),
     layout.EVENT_CREATED: (venue_events.EventCreated, formats.EVENT_CREATED),
     layout.KEY_GRANTED: (venue_events.KeyGranted, formats.KEY_GRANTED),

@@ -295,3 +295,12 @@ class MarketTermsSet(NamedTuple):
     """As in MARKET_TERMS."""
     rules_hash: bytes
     """As in MARKET_TERMS."""
+
+
+class MarketArchived(NamedTuple):
+    """A market that is paid out was archived.
+
+    This is the last event of its stream; its pause, kill switch and trading limits have ended.
+    """
+
+    header: Header

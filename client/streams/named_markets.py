@@ -2,16 +2,24 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, TypeVar
 
 from quorumbook.client.errors import ArgumentError
-from quorumbook.client.record_types.records import parse_events, parse_markets
+from quorumbook.client.record_types.records import (
+    EventRecord,
+    MarketRecord,
+    parse_events,
+    parse_markets,
+)
 from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.protocol import messages
 
 if TYPE_CHECKING:
-    from quorumbook.client.streams.answers import Answer
+    from collections.abc import Callable
+
     from quorumbook.client.streams.reader_interfaces import Asker
+
+_Record = TypeVar("_Record", EventRecord, MarketRecord)
 
 
 class NamedMarkets:
@@ -28,12 +36,8 @@ class NamedMarkets:
         if isinstance(market, int):
             return market
         if market not in self._markets:
-            answer = await self._ask("market", market, messages.MARKETS)
-            found = {
-                one.number: f"{one.number} ({MarketState(one.state).name})"
-                for one in parse_markets(answer.records)
-                if one.name == market
-            }
+            named = await self._named("market", market, messages.MARKETS, parse_markets)
+            found = {one.number: f"{one.number} ({MarketState(one.state).name})" for one in named}
             self._markets[market] = _only("market", market, found)
         return self._markets[market]
 
@@ -42,19 +46,22 @@ class NamedMarkets:
         if isinstance(event, int):
             return event
         if event not in self._events:
-            answer = await self._ask("event", event, messages.EVENTS)
-            found = {
-                one.number: str(one.number)
-                for one in parse_events(answer.records)
-                if one.name == event
-            }
+            named = await self._named("event", event, messages.EVENTS, parse_events)
+            found = {one.number: str(one.number) for one in named}
             self._events[event] = _only("event", event, found)
         return self._events[event]
 
-    async def _ask(self, kind: str, name: str, subject: int) -> Answer:
+    async def _named(
+        self, kind: str, name: str, subject: int, parse: Callable[[bytes], list[_Record]]
+    ) -> list[_Record]:
+        """Return the records with a name. The archive is only searched if no other has it."""
         if self._reader is None:
             raise ArgumentError(kind, name, "a number")
-        return await self._reader.ask_all(subject)
+        for which in (messages.NOT_ARCHIVED, 0):
+            answer = await self._reader.ask_all(subject, 0, which)
+            if named := [one for one in parse(answer.records) if one.name == name]:
+                return named
+        return []
 
 
 def _only(kind: str, name: str, found: dict[int, str]) -> int:

@@ -12,7 +12,7 @@ _Feed_contra = TypeVar("_Feed_contra", contravariant=True)
 class Asker(Protocol):
     """Sends queries."""
 
-    async def ask_all(self, subject: int) -> Answer:
+    async def ask_all(self, subject: int, number: int = 0, identifier: int = 0) -> Answer:
         """Return all records of a subject."""
 
 

@@ -74,7 +74,7 @@ def _other(price: int) -> int:
 
 
 class TickerFeed(StateFeed):
-    """The tickers of one market or (0) of all, also over reconnects.
+    """The tickers of one market or (0) of all that are not archived, also over reconnects.
 
     `latest` has the newest ticker of each market. Iteration yields those that have changed; a slow
     program skips the older ones.

@@ -54,6 +54,7 @@ class EventRows:
         self.accounting = accounting
         self.modes: dict[int, int] = {}
         self.markets: dict[int, Market] = {}
+        self._of_event: dict[int, list[int]] = {}
         self.orders: dict[int, OrderRow] = {}
         self.trades: list[tuple[int, ...]] = []
         self.candles: dict[tuple[int, int, int], Candle] = {}
@@ -218,11 +219,14 @@ class EventRows:
 
     def _markets_of(self, event: int, log_index: int) -> list[int]:
         """Return the markets that an event had at a log index, in their order."""
-        return sorted(
-            number
-            for number, market in self.markets.items()
-            if market.event == event and market.log_index <= log_index
-        )
+        numbers = self._of_event.get(event, ())
+        return sorted(one for one in numbers if self.markets[one].log_index <= log_index)
+
+    def add_market(self, number: int, market: Market) -> None:
+        """Remember a market that is new, or recorded already."""
+        if number not in self.markets:
+            self._of_event.setdefault(market.event, []).append(number)
+        self.markets[number] = market
 
     def _transferred(self, event: Event, account: int, frames: bytes, start: int) -> None:
         _, amount, _, _ = formats.TRANSFERRED.unpack_from(frames, start)
@@ -265,7 +269,7 @@ class EventRows:
                 self.market_states.append((market, stamp_ns, log_index, ordinal, state, price))
             elif kind == layout.MARKET_CREATED:
                 event, _, _, _, name = formats.MARKET_CREATED.unpack_from(frames, start)
-                self.markets[market] = created = Market(event, stamp_ns, log_index)
+                self.add_market(market, created := Market(event, stamp_ns, log_index))
                 self.new_markets[market] = market, _text(name), *created
             elif kind == layout.OUTCOME_NAMED:
                 (name,) = formats.OUTCOME_NAMED.unpack_from(frames, start)

@@ -89,7 +89,7 @@ class HistoryWriter:
             rows.modes[account] = mode
         found = transaction.rows("SELECT market, event, stamp_ns, log_index FROM history_markets")
         for market, *created in found:
-            rows.markets[market] = Market(*created)
+            rows.add_market(market, Market(*created))
         sales = transaction.rows(
             "SELECT account, market, order_id, intent, leaves FROM history_orders "
             "WHERE state = 1 AND intent IN (?, ?)",

@@ -29,6 +29,10 @@ from quorumbook.node.domain.identifiers import NAME_SIZE
 from quorumbook.node.domain.records import (
     ACCOUNT,
     ACCOUNT_SIZE,
+    ARCHIVED_EVENT,
+    ARCHIVED_EVENT_SIZE,
+    ARCHIVED_MARKET,
+    ARCHIVED_MARKET_SIZE,
     EVENT,
     EVENT_SIZE,
     GROUP,
@@ -112,6 +116,9 @@ class CanonicalState(NamedTuple):
     vault: VaultRecord | None
     holders: list[VaultAccountRecord]
     lanes: list[PositionChangeRecord]
+    archived_events: int = 0
+    archived_markets: int = 0
+    """How many there are. They hold no money."""
 
 
 class CanonicalStateError(ValueError):
@@ -155,7 +162,13 @@ def read_state(pages: Iterable[tuple[bytes, bytes]]) -> CanonicalState:
         next(iter(_records(by_kind, VAULT, _VAULT, VaultRecord, lambda _: 0)), None),
         _records(by_kind, HOLDER, _HOLDER, VaultAccountRecord, lambda holder: holder.number),
         _records(by_kind, LANE, _LANE, PositionChangeRecord, lambda lane: lane.number),
+        archived_events=_count(by_kind, ARCHIVED_EVENT, ARCHIVED_EVENT_SIZE),
+        archived_markets=_count(by_kind, ARCHIVED_MARKET, ARCHIVED_MARKET_SIZE),
     )
+
+
+def _count(by_kind: dict[int, list[tuple[int, bytes]]], kind: int, size: int) -> int:
+    return sum(len(content) for _, content in by_kind.get(kind, [])) // size
 
 
 _Record = TypeVar("_Record", bound=tuple[object, ...])

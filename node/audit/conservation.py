@@ -110,7 +110,7 @@ def _totals(state: CanonicalState) -> Totals:
         open_orders=len(state.orders),
         open_lots=sum(order.leaves for order in state.orders),
         accounts=len(state.accounts),
-        markets=len(state.markets),
+        markets=len(state.markets) + state.archived_markets,
     )
 
 
@@ -130,10 +130,10 @@ def _check_treasury(state: CanonicalState) -> Iterable[str]:
         )
     for name, counted, listed in (
         ("accounts", treasury.accounts, len(state.accounts)),
-        ("events", treasury.events, len(state.events)),
-        ("markets", treasury.markets, len(state.markets)),
+        ("events", treasury.events, len(state.events) + state.archived_events),
+        ("markets", treasury.markets, len(state.markets) + state.archived_markets),
         ("schedules", treasury.schedules, len(state.schedules)),
-        ("markets", treasury.markets, len(state.rules)),
+        ("markets", treasury.markets, len(state.rules) + state.archived_markets),
     ):
         if counted != listed:
             yield f"the treasury counts {counted} {name}, there are {listed}"

@@ -277,6 +277,13 @@ MARKET_TERMS_SET_QUORUM: Final = 44  # i32
 MARKET_TERMS_SET_RULES_HASH: Final = 48  # bytes 32
 MARKET_TERMS_SET_SIZE: Final = 80
 
+MARKET_ARCHIVED: Final = 210
+"""A market that is paid out was archived.
+
+This is the last event of its stream; its pause, kill switch and trading limits have ended.
+"""
+MARKET_ARCHIVED_SIZE: Final = 40
+
 ACCOUNT_OPENED: Final = 224
 """An account was opened. `mode` is its `AccountMode`, `address` its owner."""
 ACCOUNT_OPENED_ACCOUNT: Final = 40  # i32
@@ -447,6 +454,7 @@ class EventType(IntEnum):
     ATTESTED = ATTESTED
     MARKET_STOP_SET = MARKET_STOP_SET
     MARKET_TERMS_SET = MARKET_TERMS_SET
+    MARKET_ARCHIVED = MARKET_ARCHIVED
     ACCOUNT_OPENED = ACCOUNT_OPENED
     EVENT_CREATED = EVENT_CREATED
     KEY_GRANTED = KEY_GRANTED

@@ -411,6 +411,45 @@ WALLET_ACCOUNT: Final = 0  # i64
 WALLET_NONCE: Final = 8  # i64
 WALLET_SIZE: Final = 16
 
+ARCHIVE: Final = 46
+"""What is left of the archived markets together. It exists once there is one."""
+ARCHIVE_WIDEST_EVENT: Final = 0  # i64
+ARCHIVE_SIZE: Final = 8
+
+ARCHIVED_EVENT: Final = 47
+"""An event whose markets are all archived."""
+ARCHIVED_EVENT_NUMBER: Final = 0  # i32
+ARCHIVED_EVENT_EXCLUSIVE: Final = 4  # i32
+ARCHIVED_EVENT_MARKETS: Final = 8  # i32
+ARCHIVED_EVENT_PRICE_SUM: Final = 12  # i32
+ARCHIVED_EVENT_KEY: Final = 16  # i64
+ARCHIVED_EVENT_NAME: Final = 24  # text 64
+ARCHIVED_EVENT_SIZE: Final = 88
+
+ARCHIVED_MARKET: Final = 48
+"""A market that is paid out for good. The fields are those of MARKET, RULES and TERMS."""
+ARCHIVED_MARKET_NUMBER: Final = 0  # i32
+ARCHIVED_MARKET_EVENT: Final = 4  # i32
+ARCHIVED_MARKET_SCHEDULE: Final = 8  # i32
+ARCHIVED_MARKET_CHALLENGE_SECONDS: Final = 12  # i32
+ARCHIVED_MARKET_QUORUM: Final = 16  # i16
+ARCHIVED_MARKET_STATE: Final = 18  # i16
+ARCHIVED_MARKET_PRICE: Final = 20  # i16
+ARCHIVED_MARKET_TICK: Final = 22  # i16
+ARCHIVED_MARKET_LAST_PRICE: Final = 24  # i16
+ARCHIVED_MARKET_LAST_SIDE: Final = 26  # i16
+ARCHIVED_MARKET_LOW: Final = 28  # i16
+ARCHIVED_MARKET_HIGH: Final = 30  # i16
+ARCHIVED_MARKET_LAST_LOTS: Final = 32  # i64
+ARCHIVED_MARKET_LAST_FILL: Final = 40  # i64
+ARCHIVED_MARKET_VOLUME: Final = 48  # i64
+ARCHIVED_MARKET_STREAM_SEQUENCE: Final = 56  # i64
+ARCHIVED_MARKET_KEY: Final = 64  # i64
+ARCHIVED_MARKET_CLOSED_AT: Final = 72  # i64
+ARCHIVED_MARKET_RULES_HASH: Final = 80  # bytes 32
+ARCHIVED_MARKET_NAME: Final = 112  # text 64
+ARCHIVED_MARKET_SIZE: Final = 176
+
 FILLS_PER_PREVIEW: Final = 4_000
 """The most fills that one answer lists. The sums count the others, too."""
 

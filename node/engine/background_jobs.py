@@ -16,6 +16,7 @@ from quorumbook.node.domain.terms import (
     PAUSE_ACCOUNT,
 )
 from quorumbook.node.engine.authority.protection import process_granted_keys
+from quorumbook.node.engine.markets.archiving import schedule_archiving
 from quorumbook.node.engine.markets.auction import process_auction
 from quorumbook.node.engine.markets.payouts import pay_out
 from quorumbook.node.engine.matching.order_groups import process_group
@@ -80,6 +81,8 @@ def finish(state: State, job: BackgroundJob) -> None:
         assert market is not None
         state.touch(market.page)
         market.jobs -= 1
+        if job.kind == REDEEM_MARKET and state.next_rules >= 3:
+            schedule_archiving(state, market)
 
 
 def is_of_market(kind: i64) -> bool:
@@ -207,13 +210,13 @@ def process_kill_switch(state: State, job: BackgroundJob, budget: i64) -> i64:
     if job.kind == STOP_MARKET:
         job.cursor = last - 1
     while job.cursor < last and budget > 0:
-        market = state.market(job.cursor + 1)
-        require(market is not None, "a sweep names no market")
-        assert market is not None
+        market = state.market_after(job.cursor)
+        if market is None or market.number > last:  # The remaining ones are archived.
+            return budget
         budget = process_book(state, market, CLOSE_BY_MARKET_STOP, budget)
         if budget == 0:
             return 0
-        job.cursor += 1
+        job.cursor = market.number
         budget -= 1
     return budget
 

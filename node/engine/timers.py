@@ -9,12 +9,15 @@ from mypy_extensions import i64
 from quorumbook.node.domain.limits import SWEEP_ITEMS_PER_GROUP
 from quorumbook.node.engine.accounts.wallet_keys import expire_on_time
 from quorumbook.node.engine.background_jobs import has_runnable_job, run_jobs
+from quorumbook.node.engine.markets import archiving
 from quorumbook.node.engine.markets.auction import start_auction_on_timer
 from quorumbook.node.engine.markets.lifecycle import close_on_time, reopen
 from quorumbook.node.engine.markets.opening import open_on_time
 from quorumbook.node.engine.markets.resolution import final_on_time, names_winner
 from quorumbook.node.engine.markets.trading_hours import start_on_time
 from quorumbook.node.engine.records.timer import (
+    ARCHIVE_SEARCH,
+    ARCHIVING,
     AUCTION_START,
     BATCH_SEAL,
     CIRCUIT_BREAKER_END,
@@ -85,6 +88,10 @@ def count_items(state: State, timer: Timer) -> i64:
         require(key is not None, "a key expires that is forgotten")
         assert key is not None
         return 1 + len(agents_of(state, key.account))
+    if timer.kind == ARCHIVING:
+        return archiving.count_archiving(state, timer.subject)
+    if timer.kind == ARCHIVE_SEARCH:
+        return archiving.SEARCHED_AT_ONCE
     market = state.market(timer.subject) if timer.kind == FINALITY else None
     if market is None or market.resolution is None:
         return 1
@@ -106,6 +113,10 @@ def run_timer(state: State, timer: Timer) -> None:
         start_on_time(state, timer.subject)
     elif timer.kind == FINALITY:
         final_on_time(state, timer.subject)
+    elif timer.kind == ARCHIVING:
+        archiving.archive_on_time(state, timer.subject)
+    elif timer.kind == ARCHIVE_SEARCH:
+        archiving.search_on_time(state, timer.subject)
     elif timer.kind == AUCTION_START:
         start_auction_on_timer(state, timer.subject)
     elif timer.kind == FAILOVER_PAUSE_END:

@@ -30,6 +30,7 @@ from quorumbook.node.engine.accounts.sessions import find_session, open_session,
 from quorumbook.node.engine.accounts.wallet_keys import check_registration, is_registered, register
 from quorumbook.node.engine.background_jobs import has_runnable_job, run_jobs
 from quorumbook.node.engine.dispatcher import Dispatcher
+from quorumbook.node.engine.markets.archived_records import unpack_event, unpack_market
 from quorumbook.node.engine.orders.preview import Preview, preview
 from quorumbook.node.engine.records.account import Account
 from quorumbook.node.engine.records.fields import write_pair
@@ -389,12 +390,14 @@ class Venue:
         return self.state.account(number)
 
     def market(self, number: i64) -> Market | None:
-        """Return a market, or None."""
-        return self.state.market(number)
+        """Return a market, a copy of an archived one, or None."""
+        found = self.state.market(number)
+        return unpack_market(self.state, number) if found is None else found
 
     def event(self, number: i64) -> Event | None:
-        """Return an event, or None."""
-        return self.state.event(number)
+        """Return an event, a copy of an archived one, or None."""
+        found = self.state.event(number)
+        return unpack_event(self.state, number) if found is None else found
 
 
 def restore(genesis: Genesis, pages: Iterable[tuple[bytes, bytes]]) -> Venue:

@@ -8,6 +8,7 @@ from mypy_extensions import i64
 from quorumbook.node.domain import commands as layout
 from quorumbook.node.domain import groups, limits
 from quorumbook.node.domain.codes import Code
+from quorumbook.node.engine.markets.archiving import begin_search
 from quorumbook.node.engine.settlement.batch_confirmations import allows_limit
 from quorumbook.node.engine.settlement.position_changes import update_backlog
 from quorumbook.node.engine.state import ledger
@@ -58,6 +59,8 @@ def set_rules(state: State, frame: bytes, offset: i64, result: CommandResult) ->
         state.unknown_rules = version  # This program must not go on: see `Machine`.
     if version <= state.next_rules or version > groups.NEWEST_RULES:
         return Code.RULES_INVALID
+    if state.next_rules < 3 <= version:
+        begin_search(state)
     state.next_rules = version
     state.writer.rules_changed(version)
     result.value = state.log_index

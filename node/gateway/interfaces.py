@@ -1,6 +1,6 @@
 """What the gateway needs from the rest of the node; the composition root provides it."""
 
-from collections.abc import Awaitable, Callable, Iterator
+from collections.abc import Awaitable, Callable, Iterator, Sequence
 from typing import NamedTuple, Protocol
 
 from quorumbook.node.domain.codes import Code
@@ -118,8 +118,12 @@ class VenueView(Protocol):
         """Return all levels of a market."""
 
     @property
-    def market_count(self) -> int:
-        """How many markets there are; they are numbered from 1."""
+    def current_markets(self) -> Sequence[int]:
+        """The numbers of the markets that are not archived, in ascending order."""
+
+    @property
+    def archived_sequence(self) -> int:
+        """How many events the streams of all archived markets had together."""
 
     def ticker(self, market: int) -> bytes:
         """Return a TICKER of a market that exists, as of now."""

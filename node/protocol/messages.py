@@ -206,6 +206,8 @@ NEWEST_FEED: Final = 4  # i32
 NEWEST_STREAM_SEQUENCE: Final = 8  # i64
 NEWEST_SIZE: Final = 16
 
+NOT_ARCHIVED: Final = 1
+"""As the `id` of MARKETS or EVENTS: leave out the archived ones."""
 FIRST_MESSAGE: Final = 256
 """The lowest type of a message."""
 REDIRECT_HOST_SIZE: Final = 64
@@ -276,6 +278,8 @@ VOTES: Final = 41
 MARKET_TERMS: Final = 44
 EVENT_BY_KEY: Final = 45
 MARKET_BY_KEY: Final = 46
+ARCHIVED_EVENTS: Final = 47
+ARCHIVED_MARKETS: Final = 48
 
 LAST_MESSAGE: Final = 277
 
@@ -367,6 +371,8 @@ class Subject(IntEnum):
     MARKET_TERMS = MARKET_TERMS
     EVENT_BY_KEY = EVENT_BY_KEY
     MARKET_BY_KEY = MARKET_BY_KEY
+    ARCHIVED_EVENTS = ARCHIVED_EVENTS
+    ARCHIVED_MARKETS = ARCHIVED_MARKETS
 
 
 class MessageType(IntEnum):

@@ -190,8 +190,20 @@ SCALARS: Final = (
         lambda now: now.venue.sessions,
     ),
     Scalar("quorumbook_accounts", _GAUGE, "Accounts", "", lambda now: now.venue.accounts),
-    Scalar("quorumbook_events", _GAUGE, "Events", "", lambda now: now.venue.events),
-    Scalar("quorumbook_markets", _GAUGE, "Markets", "", lambda now: now.venue.markets),
+    Scalar(
+        "quorumbook_events",
+        _GAUGE,
+        "Events that are not archived",
+        "",
+        lambda now: now.venue.events,
+    ),
+    Scalar(
+        "quorumbook_markets",
+        _GAUGE,
+        "Markets that are not archived",
+        "",
+        lambda now: now.venue.markets,
+    ),
     Scalar(
         "quorumbook_open_orders", _GAUGE, "Resting orders", "", lambda now: now.venue.open_orders
     ),

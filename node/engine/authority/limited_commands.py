@@ -29,9 +29,10 @@ def check_limited(state: State, sender: Key, kind: i64, frame: bytes, offset: i6
         return check_stop(state, sender, frame, offset)
     if kind == layout.PAUSE:
         return check_pause(state, frame, offset)
-    market = state.market(i32_at(frame, offset + layout.COMMAND_BODY))
+    number = i32_at(frame, offset + layout.COMMAND_BODY)
+    market = state.market(number)
     if market is None:
-        return Code.UNKNOWN_MARKET
+        return state.no_market(number, Code.MARKET_STATE_INVALID)
     if market.state == terms.CREATED:
         is_weaker = kind == layout.MARKET_TERMS and has_weaker_terms(state, frame, offset)
         return Code.TERMS_TOO_WEAK if is_weaker else Code.OK

@@ -278,6 +278,10 @@ class EventWriter(VaultWriter):
         write_pair(out, challenge_seconds & 0xFFFFFFFF, quorum)
         out.write(rules_hash)
 
+    def market_archived(self, market: Market) -> None:
+        """Publish the last event of a market."""
+        self._public(layout.MARKET_ARCHIVED_SIZE, layout.MARKET_ARCHIVED, market)
+
     def resolution_proposed(self, market: Market, resolution: Resolution) -> None:
         """Publish a proposed resolution, and when it becomes final if nobody disputes it."""
         size = layout.RESOLUTION_PROPOSED_SIZE

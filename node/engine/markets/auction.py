@@ -73,10 +73,11 @@ _LOOKS_MOST: Final = 100
 
 def schedule_auction(state: State, frame: bytes, offset: i64) -> Code:
     """Begin the call phase of a new or halted market at a time of the log: 0 is now, -1 never."""
-    market = state.market(read_i64_le(frame, offset + layout.AUCTION_CALL_MARKET) & 0xFFFFFFFF)
+    number = read_i64_le(frame, offset + layout.AUCTION_CALL_MARKET) & 0xFFFFFFFF
+    market = state.market(number)
     begins_at = read_i64_le(frame, offset + layout.AUCTION_CALL_BEGINS_AT)
     if market is None:
-        return Code.UNKNOWN_MARKET
+        return state.no_market(number, Code.MARKET_STATE_INVALID)
     if not can_be_called(market):
         return Code.MARKET_STATE_INVALID
     if not market.is_named:

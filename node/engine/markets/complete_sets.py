@@ -35,9 +35,10 @@ def split(state: State, frame: bytes, offset: i64) -> Code:
         return Code.SPLIT_IN_NET_MODE
     if kill_switch_of(state, account) is not None:
         return Code.ACCOUNT_STOPPED
-    market = state.market((ids >> 32) & 0xFFFFFFFF)
+    number = (ids >> 32) & 0xFFFFFFFF
+    market = state.market(number)
     if market is None:
-        return Code.UNKNOWN_MARKET
+        return state.no_market(number, Code.MARKET_NOT_OPEN)
     if market.state != terms.OPEN and market.state != terms.AUCTION:
         return Code.MARKET_NOT_OPEN
     code = check_pause(state, account, market, terms.PAUSE_CANCEL_ONLY)
@@ -74,9 +75,10 @@ def merge(state: State, key: Key, frame: bytes, offset: i64) -> Code:
     account = state.account(ids & 0xFFFFFFFF)
     if account is None:
         return Code.UNKNOWN_ACCOUNT
-    market = state.market((ids >> 32) & 0xFFFFFFFF)
+    number = (ids >> 32) & 0xFFFFFFFF
+    market = state.market(number)
     if market is None:
-        return Code.UNKNOWN_MARKET
+        return state.no_market(number, Code.MARKET_STATE_INVALID)
     if key.agent is not None and not allows_market(key.agent, market):
         return Code.AGENT_MARKET_NOT_ALLOWED
     if market.is_settled:

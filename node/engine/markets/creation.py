@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Final
+
 from librt.strings import read_i64_le
 from mypy_extensions import i64
 
@@ -9,13 +11,17 @@ from quorumbook.node.domain import commands as layout
 from quorumbook.node.domain import limits, terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.identifiers import NAME_SIZE
-from quorumbook.node.engine.markets.market_terms import terms_of
+from quorumbook.node.engine.markets.archived_records import unpack_event
 from quorumbook.node.engine.markets.trading_rules import enter_schedule, is_tick
 from quorumbook.node.engine.records.fee_schedule import FeeSchedule
-from quorumbook.node.engine.records.market import Event, EventKey, Market
+from quorumbook.node.engine.records.market import Event, Market
 from quorumbook.node.engine.records.market_rules import MarketRules
 from quorumbook.node.engine.state.command_result import CommandResult
 from quorumbook.node.engine.state.state import State
+from quorumbook.node.engine.state.terms_and_keys import set_event_key, terms_of
+
+LAST_NUMBER: Final[i64] = layout.EVENT_ENTRY - 1
+"""Of a market or an event: an agent's list tells them apart by the next bit."""
 
 
 def create_event(state: State, frame: bytes, offset: i64, result: CommandResult) -> Code:
@@ -23,13 +29,13 @@ def create_event(state: State, frame: bytes, offset: i64, result: CommandResult)
     exclusive = read_i64_le(frame, offset + layout.EVENT_CREATE_EXCLUSIVE) & 0xFFFFFFFF
     start = offset + layout.EVENT_CREATE_NAME
     name = frame[start : start + NAME_SIZE]
-    most: i64 = state.limits[limits.EVENTS]
-    if state.treasury.events >= most:
+    if has_most_events(state):
         return Code.TOO_MANY_EVENTS
     if name[0] == 0:
         return Code.NAME_INVALID
     state.touch(state.treasury_page)
     state.treasury.events += 1
+    state.events.append(None)
     if exclusive > terms.AUGMENTED:
         exclusive = terms.EXCLUSIVE
     event = Event(state.treasury.events, exclusive, name)
@@ -37,6 +43,20 @@ def create_event(state: State, frame: bytes, offset: i64, result: CommandResult)
     state.writer.event_created(event)
     result.value = event.number
     return Code.OK
+
+
+def has_most_events(state: State) -> bool:
+    """Return whether the limit of events is reached. Archived ones do not count."""
+    most: i64 = state.limits[limits.EVENTS]
+    return len(state.archive.current_events) >= most or state.treasury.events == LAST_NUMBER
+
+
+def restore_event(state: State, event: Event) -> None:
+    """Take an independent event out of the archive, because it gets another market."""
+    state.archive.events.drop(event.number)
+    state.add_event(event)
+    if event.key != 0:
+        set_event_key(state, event, event.key)
 
 
 def create_market(state: State, frame: bytes, offset: i64, result: CommandResult) -> Code:
@@ -53,9 +73,13 @@ def create_market(state: State, frame: bytes, offset: i64, result: CommandResult
     maker_fee_bps = (second >> 32) & 0xFFFFFFFF
     event = state.event(first & 0xFFFFFFFF)
     if event is None:
-        return Code.UNKNOWN_EVENT
+        event = unpack_event(state, first & 0xFFFFFFFF)
+        if event is None:
+            return Code.UNKNOWN_EVENT
+        if not event.is_exclusive and has_most_events(state):
+            return Code.TOO_MANY_EVENTS
     most: i64 = state.limits[limits.MARKETS]
-    if state.treasury.markets >= most:
+    if len(state.archive.current_markets) >= most or state.treasury.markets == LAST_NUMBER:
         return Code.TOO_MANY_MARKETS
     most_here: i64 = state.limits[limits.MARKETS_PER_EVENT]
     if len(event.markets) >= most_here:
@@ -74,8 +98,11 @@ def create_market(state: State, frame: bytes, offset: i64, result: CommandResult
     code = enter_schedule(state, schedule, result)
     if code is not Code.OK:
         return code
+    if event.page is None:
+        restore_event(state, event)
     state.touch(state.treasury_page)
     state.treasury.markets += 1
+    state.markets.append(None)
     rules = MarketRules(state.treasury.markets, state.schedules[result.value])
     market = Market(state.treasury.markets, event, tick, rules, name)
     state.add_market(market)
@@ -100,12 +127,6 @@ def create_event_once(state: State, frame: bytes, offset: i64, result: CommandRe
         set_event_key(state, event, key)
         state.life_pages.events_by_key.add(key, event.number)
     return code
-
-
-def set_event_key(state: State, event: Event, key: i64) -> None:
-    """Store the key of an event."""
-    event.key = key
-    state.life_pages.event_keys.put(event.number, EventKey(event.number, key))
 
 
 def create_market_once(state: State, frame: bytes, offset: i64, result: CommandResult) -> Code:

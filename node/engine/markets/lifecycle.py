@@ -28,9 +28,10 @@ def halt_market(state: State, frame: bytes, offset: i64) -> Code:
 
     It blocks the same commands as a market's pause at CANCEL_ONLY, and cancels the same orders.
     """
-    market = state.market(read_i64_le(frame, offset + layout.LIFECYCLE_MARKET) & 0xFFFFFFFF)
+    number = read_i64_le(frame, offset + layout.LIFECYCLE_MARKET) & 0xFFFFFFFF
+    market = state.market(number)
     if market is None:
-        return Code.UNKNOWN_MARKET
+        return state.no_market(number, Code.MARKET_STATE_INVALID)
     # A market that its circuit breaker has halted stays halted after this command.
     if market.state != terms.OPEN and not is_halted_by_circuit_breaker(state, market):
         return Code.MARKET_STATE_INVALID
@@ -41,9 +42,10 @@ def halt_market(state: State, frame: bytes, offset: i64) -> Code:
 
 def close_market(state: State, frame: bytes, offset: i64, result: CommandResult) -> Code:
     """End trading for good and queue a job that cancels the open orders."""
-    market = state.market(read_i64_le(frame, offset + layout.LIFECYCLE_MARKET) & 0xFFFFFFFF)
+    number = read_i64_le(frame, offset + layout.LIFECYCLE_MARKET) & 0xFFFFFFFF
+    market = state.market(number)
     if market is None:
-        return Code.UNKNOWN_MARKET
+        return state.no_market(number, Code.MARKET_STATE_INVALID)
     if not market.is_alive:
         return Code.MARKET_STATE_INVALID
     result.filled = market.order_count
@@ -77,9 +79,10 @@ def void_market(state: State, frame: bytes, offset: i64) -> Code:
 
     This also decides a dispute, once the challenge window that the dispute interrupted has passed.
     """
-    market = state.market(read_i64_le(frame, offset + layout.LIFECYCLE_MARKET) & 0xFFFFFFFF)
+    number = read_i64_le(frame, offset + layout.LIFECYCLE_MARKET) & 0xFFFFFFFF
+    market = state.market(number)
     if market is None:
-        return Code.UNKNOWN_MARKET
+        return state.no_market(number, Code.MARKET_STATE_INVALID)
     if market.state != terms.CLOSED:
         return Code.MARKET_STATE_INVALID
     price = void_price(market)
@@ -151,7 +154,8 @@ def settle_now(state: State, market: Market, price: i64, final_state: i64) -> No
     resolution_record.delete_resolution(state, market)
     state.touch(event.page)
     event.settled += 1
-    event.price_sum += price
+    # An independent event may have any number of markets over time, and the field has 32 bits.
+    event.price_sum = min(event.price_sum + price, 0x7FFFFFFF)
     state.touch(market.page)
     market.price = price
     if state.vault is not None:

@@ -19,19 +19,21 @@ from quorumbook.node.engine.records.fields import i32_at
 from quorumbook.node.engine.records.market import Market
 from quorumbook.node.engine.records.market_rules import NO_WINDOW, MarketTerms
 from quorumbook.node.engine.state.state import State
+from quorumbook.node.engine.state.terms_and_keys import terms_of
 
 LONGEST_WINDOW: Final[i64] = LIMIT_RANGES[CHALLENGE_SECONDS].most
 
 
 def set_terms(state: State, frame: bytes, offset: i64) -> Code:
     """Set a market's terms, before anybody has traded under them."""
-    market = state.market(i32_at(frame, offset + layout.MARKET_TERMS_MARKET))
+    number = i32_at(frame, offset + layout.MARKET_TERMS_MARKET)
+    market = state.market(number)
     seconds = i32_at(frame, offset + layout.MARKET_TERMS_CHALLENGE_SECONDS)
     quorum = i32_at(frame, offset + layout.MARKET_TERMS_QUORUM)
     start = offset + layout.MARKET_TERMS_RULES_HASH
     rules_hash = frame[start : start + RULES_HASH_SIZE]
     if market is None:
-        return Code.UNKNOWN_MARKET
+        return state.no_market(number, Code.MARKET_STATE_INVALID)
     if market.state != CREATED:
         return Code.MARKET_STATE_INVALID
     if seconds < NO_WINDOW or seconds > LONGEST_WINDOW or quorum < 0 or quorum > MOST_ATTESTATIONS:
@@ -54,17 +56,6 @@ def set_terms(state: State, frame: bytes, offset: i64) -> Code:
     state.touch(market.page)
     state.writer.market_terms_set(market, seconds, quorum, rules_hash)
     return Code.OK
-
-
-def terms_of(state: State, market: Market) -> MarketTerms:
-    """Return the market's terms, ready to be changed; create the record if there is none."""
-    terms = market.terms
-    if terms is None:
-        terms = MarketTerms(market.number)
-        terms.page = state.life_pages.terms.put(market.number, terms)
-        market.terms = terms
-    state.touch(terms.page)
-    return terms
 
 
 def challenge_seconds(state: State, markets: list[Market]) -> i64:

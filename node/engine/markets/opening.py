@@ -17,9 +17,10 @@ from quorumbook.node.engine.state.state import State
 
 def open_market(state: State, frame: bytes, offset: i64) -> Code:
     """Open a new or halted market, or end its auction."""
-    market = state.market(read_i64_le(frame, offset + layout.LIFECYCLE_MARKET) & 0xFFFFFFFF)
+    number = read_i64_le(frame, offset + layout.LIFECYCLE_MARKET) & 0xFFFFFFFF
+    market = state.market(number)
     if market is None:
-        return Code.UNKNOWN_MARKET
+        return state.no_market(number, Code.MARKET_STATE_INVALID)
     if market.times is not None and market.times.are_over(state.stamp_ns):
         return Code.MARKET_STATE_INVALID
     return open_now(state, market)

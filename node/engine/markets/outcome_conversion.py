@@ -112,9 +112,10 @@ def convert(state: State, key: Key, frame: bytes, offset: i64, result: CommandRe
         return Code.UNKNOWN_ACCOUNT
     if kill_switch_of(state, account) is not None:
         return Code.ACCOUNT_STOPPED
-    event = state.event((ids >> 32) & 0xFFFFFFFF)
+    number = (ids >> 32) & 0xFFFFFFFF
+    event = state.event(number)
     if event is None:
-        return Code.UNKNOWN_EVENT
+        return state.no_event(number, Code.EVENT_SETTLED)
     count = count_outcomes(event, frame, start)
     code = check_terms(state, account, event, count, lots)
     if code is not Code.OK:
@@ -229,9 +230,10 @@ def merge_outcomes(
     account = state.account(ids & 0xFFFFFFFF)
     if account is None:
         return Code.UNKNOWN_ACCOUNT
-    event = state.event((ids >> 32) & 0xFFFFFFFF)
+    number = (ids >> 32) & 0xFFFFFFFF
+    event = state.event(number)
     if event is None:
-        return Code.UNKNOWN_EVENT
+        return state.no_event(number, Code.EVENT_SETTLED)
     code = check_event(state, account, event, terms.PAUSE_HALTED)
     if code is not Code.OK:
         return code

@@ -18,11 +18,12 @@ from quorumbook.node.engine.state.state import State
 
 def name_outcome(state: State, frame: bytes, offset: i64) -> Code:
     """Name a placeholder, once and before it trades."""
-    market = state.market(read_i64_le(frame, offset + layout.OUTCOME_NAME_MARKET) & 0xFFFFFFFF)
+    number = read_i64_le(frame, offset + layout.OUTCOME_NAME_MARKET) & 0xFFFFFFFF
+    market = state.market(number)
     start = offset + layout.OUTCOME_NAME_NAME
     name = frame[start : start + NAME_SIZE]
     if market is None:
-        return Code.UNKNOWN_MARKET
+        return state.no_market(number, Code.MARKET_STATE_INVALID)
     if name[0] == 0:
         return Code.NAME_INVALID
     if market.state != terms.CREATED:
@@ -41,9 +42,10 @@ def resolve_event(state: State, frame: bytes, offset: i64) -> Code:
     Each must be closed, or never have opened.
     """
     word = read_i64_le(frame, offset + layout.EVENT_RESOLVE_EVENT)
-    event = state.event(word & 0xFFFFFFFF)
+    number = word & 0xFFFFFFFF
+    event = state.event(number)
     if event is None:
-        return Code.UNKNOWN_EVENT
+        return state.no_event(number, Code.EVENT_SETTLED)
     winner = state.market((word >> 32) & 0xFFFFFFFF)
     code = check_winner(event, winner)
     if code is not Code.OK:

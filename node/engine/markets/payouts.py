@@ -27,7 +27,7 @@ def redeem(state: State, frame: bytes, offset: i64, result: CommandResult) -> Co
     number = (ids >> 32) & 0xFFFFFFFF
     market = state.market(number)
     if market is None:
-        return Code.UNKNOWN_MARKET
+        return state.no_market(number, Code.NOTHING_TO_REDEEM)
     if not market.is_settled:
         return Code.MARKET_NOT_RESOLVED
     code = check_pause(state, account, market, terms.PAUSE_HALTED)

@@ -30,9 +30,10 @@ def propose(state: State, frame: bytes, offset: i64) -> Code:
     word = read_i64_le(frame, offset + layout.PROPOSE_MARKET)
     price = (word >> 32) & 0xFFFFFFFF
     start = offset + layout.PROPOSE_EVIDENCE
-    market = state.market(word & 0xFFFFFFFF)
+    number = word & 0xFFFFFFFF
+    market = state.market(number)
     if market is None:
-        return Code.UNKNOWN_MARKET
+        return state.no_market(number, Code.MARKET_STATE_INVALID)
     code = check_proposal(market, price)
     if code is not Code.OK:
         return code
@@ -65,9 +66,10 @@ def resolve_market(state: State, frame: bytes, offset: i64) -> Code:
     """
     word = read_i64_le(frame, offset + layout.LIFECYCLE_MARKET)
     price = (word >> 32) & 0xFFFFFFFF
-    market = state.market(word & 0xFFFFFFFF)
+    number = word & 0xFFFFFFFF
+    market = state.market(number)
     if market is None:
-        return Code.UNKNOWN_MARKET
+        return state.no_market(number, Code.MARKET_STATE_INVALID)
     code = check_final(market, price)
     if code is Code.OK:
         wins = names_winner(market, price)
@@ -79,10 +81,11 @@ def resolve_market(state: State, frame: bytes, offset: i64) -> Code:
 
 def dispute(state: State, key: Key, frame: bytes, offset: i64) -> Code:
     """Dispute a proposal, so that it does not become final automatically."""
-    market = state.market(read_i64_le(frame, offset + layout.DISPUTE_MARKET) & 0xFFFFFFFF)
+    number = read_i64_le(frame, offset + layout.DISPUTE_MARKET) & 0xFFFFFFFF
+    market = state.market(number)
     start = offset + layout.DISPUTE_EVIDENCE
     if market is None:
-        return Code.UNKNOWN_MARKET
+        return state.no_market(number, Code.RESOLUTION_NOT_PROPOSED)
     resolution = market.resolution
     if resolution is None or resolution.stage == terms.ATTESTING:
         return Code.RESOLUTION_NOT_PROPOSED
@@ -99,9 +102,10 @@ def decide(state: State, frame: bytes, offset: i64) -> Code:
     word = read_i64_le(frame, offset + layout.PROPOSE_MARKET)
     price = (word >> 32) & 0xFFFFFFFF
     start = offset + layout.PROPOSE_EVIDENCE
-    market = state.market(word & 0xFFFFFFFF)
+    number = word & 0xFFFFFFFF
+    market = state.market(number)
     if market is None:
-        return Code.UNKNOWN_MARKET
+        return state.no_market(number, Code.MARKET_STATE_INVALID)
     code = check_final(market, price)
     if code is not Code.OK:
         return code
@@ -137,9 +141,10 @@ def attest(state: State, frame: bytes, offset: i64) -> Code:
     evidence = frame[start : start + EVIDENCE_SIZE]
     start = offset + layout.ATTEST_PUBLIC_KEY
     key = state.keys_by_public.get(frame[start : start + PUBLIC_KEY_SIZE])
-    market = state.market(word & 0xFFFFFFFF)
+    number = word & 0xFFFFFFFF
+    market = state.market(number)
     if market is None:
-        return Code.UNKNOWN_MARKET
+        return state.no_market(number, Code.MARKET_STATE_INVALID)
     code = check_proposal(market, price)
     if code is not Code.OK:
         return code

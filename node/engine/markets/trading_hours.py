@@ -8,23 +8,24 @@ from mypy_extensions import i64
 from quorumbook.node.domain import commands as layout
 from quorumbook.node.domain import terms
 from quorumbook.node.domain.codes import Code
-from quorumbook.node.engine.markets.market_terms import terms_of
 from quorumbook.node.engine.records.background_job import CANCEL_AT_GAME_START
 from quorumbook.node.engine.records.market import Market
 from quorumbook.node.engine.records.market_rules import MarketTimes
 from quorumbook.node.engine.records.timer import CLOSING, GAME, OPENING
 from quorumbook.node.engine.settlement.position_changes import note_new_date
 from quorumbook.node.engine.state.state import State
+from quorumbook.node.engine.state.terms_and_keys import terms_of
 
 
 def set_market_times(state: State, frame: bytes, offset: i64) -> Code:
     """Set or clear (0) when a market opens and closes automatically, and when its game starts."""
-    market = state.market(read_i64_le(frame, offset + layout.TIMES_MARKET) & 0xFFFFFFFF)
+    number = read_i64_le(frame, offset + layout.TIMES_MARKET) & 0xFFFFFFFF
+    market = state.market(number)
     opens_at = read_i64_le(frame, offset + layout.TIMES_OPENS_AT)
     closes_at = read_i64_le(frame, offset + layout.TIMES_CLOSES_AT)
     starts_at = read_i64_le(frame, offset + layout.TIMES_STARTS_AT)
     if market is None:
-        return Code.UNKNOWN_MARKET
+        return state.no_market(number, Code.MARKET_STATE_INVALID)
     if not market.is_alive or (opens_at != 0 and market.state == terms.OPEN):
         return Code.MARKET_STATE_INVALID
     if market.times is not None and market.times.are_over(state.stamp_ns):

@@ -61,9 +61,10 @@ def enter_schedule(state: State, schedule: FeeSchedule, result: CommandResult) -
 def assign_schedule(state: State, frame: bytes, offset: i64, result: CommandResult) -> Code:
     """Assign another fee schedule to a market, for orders that arrive from now on."""
     word = read_i64_le(frame, offset + layout.SCHEDULE_ASSIGN_MARKET)
-    market = state.market(word & 0xFFFFFFFF)
+    number = word & 0xFFFFFFFF
+    market = state.market(number)
     if market is None:
-        return Code.UNKNOWN_MARKET
+        return state.no_market(number, Code.MARKET_STATE_INVALID)
     if not market.is_alive:
         return Code.MARKET_STATE_INVALID
     schedule = state.schedule((word >> 32) & 0xFFFFFFFF)
@@ -90,9 +91,10 @@ def set_grid(state: State, frame: bytes, offset: i64, result: CommandResult) -> 
     tick = (first >> 32) & 0xFFFFFFFF
     edge = second & 0xFFFFFFFF
     edge_tick = (second >> 32) & 0xFFFFFFFF
-    market = state.market(first & 0xFFFFFFFF)
+    number = first & 0xFFFFFFFF
+    market = state.market(number)
     if market is None:
-        return Code.UNKNOWN_MARKET
+        return state.no_market(number, Code.MARKET_STATE_INVALID)
     if not is_tick(tick):
         return Code.TICK_INVALID
     if not market.is_alive:

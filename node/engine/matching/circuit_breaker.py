@@ -33,9 +33,10 @@ def set_circuit_breaker(state: State, frame: bytes, offset: i64, result: Command
     reference = (first >> 32) & 0xFFFFFFFF
     band = second & 0xFFFFFFFF
     move = (second >> 32) & 0xFFFFFFFF
-    market = state.market(first & 0xFFFFFFFF)
+    number = first & 0xFFFFFFFF
+    market = state.market(number)
     if market is None:
-        return Code.UNKNOWN_MARKET
+        return state.no_market(number, Code.MARKET_STATE_INVALID)
     if not market.is_alive:
         return Code.MARKET_STATE_INVALID
     if reference > MAX_PRICE:

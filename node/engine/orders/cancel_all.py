@@ -59,7 +59,7 @@ def cancel_in_market(
     """Close the account's orders in one market."""
     market = state.market(number)
     if market is None:
-        return Code.UNKNOWN_MARKET
+        return state.no_market(number, Code.OK)
     code = check_pause(state, account, market, terms.PAUSE_HALTED)
     if code is not Code.OK:
         return code
@@ -75,7 +75,7 @@ def cancel_in_event(
     """Close the account's orders in every market of an event."""
     event = state.event(number)
     if event is None:
-        return Code.UNKNOWN_EVENT
+        return state.no_event(number, Code.OK)
     code = check_halt(state, account, event)
     if code is not Code.OK:
         return code

@@ -57,7 +57,7 @@ def place(state: State, request: OrderRequest, result: CommandResult) -> Code:
         return Code.ACCOUNT_STOPPED
     market = state.market(request.market)
     if market is None:
-        return Code.UNKNOWN_MARKET
+        return state.no_market(request.market, Code.MARKET_NOT_OPEN)
     code = check(state, request, account, market)
     if code is not Code.OK:
         result.value = wait_ns(state, account, market, code)

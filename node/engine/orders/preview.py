@@ -124,7 +124,7 @@ def preview(state: State, request: OrderRequest, key: Key) -> Preview:
         return Preview(Code.ACCOUNT_STOPPED)
     market = state.market(request.market)
     if market is None:
-        return Preview(Code.UNKNOWN_MARKET)
+        return Preview(state.no_market(request.market, Code.MARKET_NOT_OPEN))
     code = check(state, request, account, market)
     seen = Preview(code)
     seen.cash_free = account.cash_free

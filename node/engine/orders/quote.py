@@ -231,7 +231,7 @@ def check_leg(state: State, totals: QuoteTotals, leg: OrderRequest) -> Code:
     account = totals.account
     market = state.market(leg.market)
     if market is None:
-        return Code.UNKNOWN_MARKET
+        return state.no_market(leg.market, Code.MARKET_NOT_OPEN)
     code = check_terms(state, leg, account, market)
     if code is not Code.OK:
         return code

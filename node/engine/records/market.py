@@ -86,6 +86,8 @@ class Event(Record):
         # The total value of an exclusive event's shares, whoever wins, in micro-USDC.
         self.collateral: i64 = 0
         self.markets: list[Market] = []
+        # How many more markets it has in the archive. `settled` does not count them.
+        self.archived: i64 = 0
         # Once all markets are settled: how many of them, from the last one, are known to be paid
         # out. Derived.
         self.paid_out: i64 = 0
@@ -104,7 +106,7 @@ class Event(Record):
     def encode(self, out: BytesWriter) -> None:
         """Append the record's bytes."""
         write_pair(out, self.number, self.kind)
-        write_pair(out, len(self.markets), self.settled)
+        write_pair(out, len(self.markets) + self.archived, self.settled + self.archived)
         write_pair(out, self.price_sum, self.started)
         write_i64_le(out, self.collateral)
         out.write(self.name)

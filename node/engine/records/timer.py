@@ -122,6 +122,10 @@ FINALITY: Final = 12
 """The challenge window of a market's proposal ends."""
 GAME: Final = 13
 """The game that a market is about starts."""
+ARCHIVING: Final = 14
+"""The markets of a pool that is paid out are archived. The subject is the first of them."""
+ARCHIVE_SEARCH: Final = 15
+"""The search for markets that were paid out under older rules continues with this market."""
 DEAD_MANS_SWITCH: Final = 20
 """The dead man's switch of an account fires, because its client has not renewed it."""
 KEY_EXPIRY: Final = 21

@@ -225,7 +225,8 @@ def check_subject(state: State, scope: i64, subject: i64) -> Code:
     if scope == terms.SCOPE_ACCOUNT:
         return Code.UNKNOWN_ACCOUNT if state.account(subject) is None else Code.OK
     if scope == terms.SCOPE_MARKET:
-        return Code.UNKNOWN_MARKET if state.market(subject) is None else Code.OK
+        is_there = state.market(subject) is not None
+        return Code.OK if is_there else state.no_market(subject, Code.MARKET_STATE_INVALID)
     return Code.OK if subject == 0 else Code.STOP_INVALID
 
 

@@ -32,7 +32,7 @@ def set_trading_limits(state: State, frame: bytes, offset: i64, result: CommandR
         limit_account(state, account, wanted)
     else:
         if state.market(subject) is None:
-            return Code.UNKNOWN_MARKET
+            return state.no_market(subject, Code.MARKET_STATE_INVALID)
         state.add_trading_limits(wanted)
     state.writer.bounds_changed(wanted)
     result.value = subject

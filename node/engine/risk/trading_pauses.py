@@ -151,9 +151,11 @@ def check_subject(state: State, scope: i64, subject: i64) -> Code:
     if scope == terms.PAUSE_ACCOUNT:
         return Code.OK if state.account(subject) is not None else Code.UNKNOWN_ACCOUNT
     if scope == terms.PAUSE_EVENT:
-        return Code.OK if state.event(subject) is not None else Code.UNKNOWN_EVENT
+        is_there = state.event(subject) is not None
+        return Code.OK if is_there else state.no_event(subject, Code.EVENT_SETTLED)
     if scope == terms.PAUSE_MARKET:
-        return Code.OK if state.market(subject) is not None else Code.UNKNOWN_MARKET
+        is_there = state.market(subject) is not None
+        return Code.OK if is_there else state.no_market(subject, Code.MARKET_STATE_INVALID)
     return Code.OK if scope == terms.PAUSE_VENUE and subject == 0 else Code.PAUSE_SCOPE_INVALID
 
 
@@ -224,6 +226,8 @@ def process_paused_orders(state: State, job: BackgroundJob, budget: i64) -> i64:
         market = covered_market(state, job, job.cursor >> PLACE_SHIFT)
         if market is None:
             return budget
+        if job.account == terms.PAUSE_VENUE:  # Archived markets leave gaps.
+            job.cursor = max(job.cursor, (market.number - 1) << PLACE_SHIFT)
         place = job.cursor & PLACE_MASK
         if market.flagged == 0 or place >= len(market.positions):
             job.cursor = ((job.cursor >> PLACE_SHIFT) + 1) << PLACE_SHIFT
@@ -248,11 +252,10 @@ def watermark_of(state: State, job: BackgroundJob) -> i64:
 def covered_market(state: State, job: BackgroundJob, place: i64) -> Market | None:
     """Return the market with this index among those that the job's scope covers."""
     if job.account == terms.PAUSE_VENUE:
-        return state.market(place + 1)
+        return state.market_after(place)
     if job.account == terms.PAUSE_EVENT:
         event = state.event(job.market)
-        assert event is not None
-        return event.markets[place] if place < len(event.markets) else None
+        return event.markets[place] if event is not None and place < len(event.markets) else None
     return state.market(job.market) if place == 0 else None
 
 

@@ -8,8 +8,6 @@ from mypy_extensions import i64
 from quorumbook.node.domain import records
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.identifiers import EVIDENCE_SIZE, RULES_HASH_SIZE
-from quorumbook.node.engine.markets.creation import set_event_key
-from quorumbook.node.engine.markets.market_terms import terms_of
 from quorumbook.node.engine.records.fields import i32_at, scope_of, subject_of
 from quorumbook.node.engine.records.market import Market
 from quorumbook.node.engine.records.market_rules import MarketTimes
@@ -17,6 +15,7 @@ from quorumbook.node.engine.records.resolution import Attestation, Resolution
 from quorumbook.node.engine.risk.trading_pauses import change_level, check_subject, pause_of
 from quorumbook.node.engine.snapshot.format import SnapshotError
 from quorumbook.node.engine.state.state import State
+from quorumbook.node.engine.state.terms_and_keys import set_event_key, terms_of
 
 
 def load_life(state: State, kind: i64, value: bytes, offset: i64) -> None:

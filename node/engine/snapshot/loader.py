@@ -27,6 +27,7 @@ from quorumbook.node.engine.records.pages import CLEAN
 from quorumbook.node.engine.records.position import Position
 from quorumbook.node.engine.records.timer import DEAD_MANS_SWITCH, Timer
 from quorumbook.node.engine.snapshot.format import RECORD_SIZES, NewerRulesError, SnapshotError
+from quorumbook.node.engine.snapshot.load_archive import load_archive
 from quorumbook.node.engine.snapshot.load_fees import Agreements
 from quorumbook.node.engine.snapshot.load_markets import load_life
 from quorumbook.node.engine.snapshot.load_protection import load_protection
@@ -83,6 +84,9 @@ class Loader:
             return
         if kind == vault_records.PIECE:
             load_piece(self.state, number, value)
+            return
+        if records.ARCHIVE <= kind <= records.ARCHIVED_MARKET:
+            load_archive(self.state, kind, number, value)
             return
         offset: i64 = 0
         while offset < len(value):
@@ -182,6 +186,11 @@ class Loader:
         treasury.pending = read_i64_le(value, records.TREASURY_PENDING)
         treasury.withdrawals = read_i64_le(value, records.TREASURY_WITHDRAWALS)
         treasury.positions = read_i64_le(value, records.TREASURY_POSITIONS)
+        if max(treasury.events, treasury.markets) > self.state.commands:  # Each took a command.
+            raise SnapshotError(PAGES_MISSING)
+        # Archived events and markets leave gaps.
+        self.state.events.extend([None] * treasury.events)
+        self.state.markets.extend([None] * treasury.markets)
 
     def load_event(self, value: bytes, offset: i64) -> None:
         """Load an EVENT record; its markets are added when they are loaded."""
@@ -195,6 +204,8 @@ class Loader:
         event.price_sum = i32_at(value, offset + records.EVENT_PRICE_SUM)
         event.started = i32_at(value, offset + records.EVENT_STARTED)
         event.collateral = read_i64_le(value, offset + records.EVENT_COLLATERAL)
+        if not 0 < event.number < len(self.state.events):
+            raise SnapshotError(PAGES_MISSING)
         self.state.add_event(event)
 
     def load_market(self, value: bytes, offset: i64) -> None:
@@ -204,6 +215,8 @@ class Loader:
             raise SnapshotError("a market's event is missing")
         start = offset + records.MARKET_NAME
         number = i32_at(value, offset + records.MARKET_NUMBER)
+        if not 0 < number < len(self.state.markets):
+            raise SnapshotError(PAGES_MISSING)
         market = Market(
             number,
             event,
@@ -396,8 +409,8 @@ class Loader:
         treasury = state.treasury
         return (
             len(state.accounts) - 1 == treasury.accounts
-            and len(state.events) - 1 == treasury.events
-            and len(state.markets) - 1 == treasury.markets
+            and len(state.archive.current_events) + state.archive.events.count == treasury.events
+            and len(state.archive.current_markets) + state.archive.markets.count == treasury.markets
             and len(state.schedules) - 1 == treasury.schedules
             and self.sweep_count == state.jobs.tail - state.jobs.head
             and None not in state.jobs.all()

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bisect import bisect_right, insort
 from typing import Any
 
 from librt.strings import BytesWriter, write_i64_le
@@ -9,6 +10,7 @@ from librt.vecs import vec
 from mypy_extensions import i64
 
 from quorumbook.node.domain import records, role_table
+from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.genesis import Genesis
 from quorumbook.node.domain.identifiers import SEQUENCE_BITS
 from quorumbook.node.domain.limits import LIMIT_COUNT
@@ -33,7 +35,6 @@ from quorumbook.node.engine.records.background_job import JobQueue
 from quorumbook.node.engine.records.fee_schedule import FeeSchedule, no_fees
 from quorumbook.node.engine.records.fields import number_in, scope_of, subject_of, write_pair
 from quorumbook.node.engine.records.market import Event, Market
-from quorumbook.node.engine.records.number_index import NumberIndex
 from quorumbook.node.engine.records.order import Order, Orders
 from quorumbook.node.engine.records.order_group import OrderGroups
 from quorumbook.node.engine.records.pages import Page, Pages, PageTable, Record
@@ -53,6 +54,8 @@ from quorumbook.node.engine.records.timer import Timers
 from quorumbook.node.engine.records.treasury import Treasury
 from quorumbook.node.engine.records.vault import Vault
 from quorumbook.node.engine.records.withdrawal import Withdrawals
+from quorumbook.node.engine.state.archive import Archive
+from quorumbook.node.engine.state.number_index import NumberIndex
 
 
 class LifePages:
@@ -123,7 +126,7 @@ class State(Record):
         self.treasury: Treasury = Treasury()
         self.accounts: list[Account | None] = [None]  # By number; slot 0 is never used.
         self.accounts_by_address: PartitionedDict[Account] = PartitionedDict()
-        self.events: list[Event | None] = [None]
+        self.events: list[Event | None] = [None]  # None also for those that are archived.
         self.markets: list[Market | None] = [None]
         self.schedules: list[FeeSchedule] = [no_fees()]
         self.schedules_by_terms: dict[bytes, FeeSchedule] = {}
@@ -156,6 +159,7 @@ class State(Record):
         self.role_cells: bytes = role_table.CELLS
         self.registers: Registers = Registers(self.pages)
         self.life_pages: LifePages = LifePages(self.pages)
+        self.archive: Archive = Archive(self.pages)
         # The extra work that this group's commands have caused; not saved, see `work_quotas`.
         self.work_done: i64 = 0
         self.writer: EventWriter = EventWriter()
@@ -187,16 +191,30 @@ class State(Record):
         return None
 
     def market(self, number: i64) -> Market | None:
-        """Return the market with this number."""
+        """Return the market with this number, unless it is archived."""
         if 0 < number < len(self.markets):
             return self.markets[number]
         return None
 
     def event(self, number: i64) -> Event | None:
-        """Return the event with this number."""
+        """Return the event with this number, unless it is archived."""
         if 0 < number < len(self.events):
             return self.events[number]
         return None
+
+    def no_market(self, number: i64, if_archived: Code) -> Code:
+        """Return the reply to a command for a market that was not found."""
+        return if_archived if 0 < number < len(self.markets) else Code.UNKNOWN_MARKET
+
+    def no_event(self, number: i64, if_archived: Code) -> Code:
+        """Return the reply to a command for an event that was not found."""
+        return if_archived if 0 < number < len(self.events) else Code.UNKNOWN_EVENT
+
+    def market_after(self, number: i64) -> Market | None:
+        """Return the first market with a larger number that is not archived."""
+        current = self.archive.current_markets
+        place = bisect_right(current, number)
+        return self.markets[current[place]] if place < len(current) else None
 
     def schedule(self, number: i64) -> FeeSchedule | None:
         """Return the fee schedule with this number."""
@@ -368,18 +386,22 @@ class State(Record):
         self.role_cells = role_table.PROTECTED_CELLS
 
     def add_event(self, event: Event) -> None:
-        """Index an event."""
+        """Index an event, whose number has its place in `events`."""
         event.page = self.event_pages.put(event.number, event)
-        self.events.append(event)
+        self.events[event.number] = event
+        insort(self.archive.current_events, event.number)
         event.venue_pause = self.venue_pause
 
     def add_market(self, market: Market) -> None:
-        """Index a market and join it to its event."""
+        """Index a market, whose number has its place in `markets`, and join it to its event."""
         self.touch(market.event.page)
         market.page = self.market_pages.put(market.number, market)
-        self.markets.append(market)
+        self.markets[market.number] = market
+        self.archive.current_markets.append(market.number)
         market.event.markets.append(market)
         self.registers.widest_event = max(self.registers.widest_event, len(market.event.markets))
+        if self.archive.page is not None:
+            self.archive.note_widest(self.registers.widest_event)
         market.rules.page = self.registers.rules_pages.put(market.number, market.rules)
 
     def add_price_window(self, market: Market, watch: PriceWindow) -> None:

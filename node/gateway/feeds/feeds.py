@@ -201,6 +201,10 @@ class Feeds:
             ):
                 continue
             record = made.get(key)
+            if feed == messages.TICKERS and stream == 0:
+                # The client compares this with the sum over the tickers that it has received.
+                reached = self._newest_of(key) - self._tickers.left_out(connection)
+                record = encoding.encode_newest(feed, stream, reached)
             if record is None:
                 live = self._live.get(key)  # Tickers have none.
                 reached = live.reached if live is not None else self._newest_of(key)

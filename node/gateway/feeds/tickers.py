@@ -24,6 +24,7 @@ TICKERS_WORTH_A_WRITE: Final = 8
 """Number of tickers that take about as long to build as one write."""
 NOTHING: Final = -(1 << 62)
 """The number before every change."""
+CHANGES_BETWEEN_PURGES: Final = 1_024
 
 
 class Tickers:
@@ -50,9 +51,10 @@ class Tickers:
         self._changes: dict[int, int] = {}
         self._newest = 0
         self._has_all = False
+        self._purge_at = CHANGES_BETWEEN_PURGES
 
     def follow(self, connection: ClientConnection, market: int) -> None:
-        """Send the market's ticker, or those of all, now and after changes."""
+        """Send the market's ticker, or those of all that are not archived, now and on changes."""
         follower = self._followers.get(connection)
         if follower is None:
             follower = _Follower(self._newest)
@@ -63,7 +65,9 @@ class Tickers:
             return
         if not self._has_all:
             self._list_all()
+        self._purge()
         follower.seen = NOTHING
+        follower.left_out = self._view.archived_sequence
         self._schedule()
 
     def unfollow(self, connection: ClientConnection, market: int) -> None:
@@ -78,6 +82,10 @@ class Tickers:
         seen = self._followers[connection].seen
         return seen < (self._newest if market == ALL else self._changes.get(market, NOTHING))
 
+    def left_out(self, connection: ClientConnection) -> int:
+        """Return the events of the markets that were archived before a follower of all began."""
+        return self._followers[connection].left_out
+
     def restart(self) -> None:
         """Clear all changes: a snapshot has replaced the state, and nobody follows."""
         self._changes.clear()
@@ -89,14 +97,28 @@ class Tickers:
             self._newest += 1
             self._changes.pop(market, None)
             self._changes[market] = self._newest
+        if len(self._changes) > self._purge_at:
+            self._purge()
         if changed and self._followers:
             self._schedule()
+
+    def _purge(self) -> None:
+        """Forget the archived markets whose last ticker every follower has got."""
+        if self._view.archived_sequence:
+            seen = min((one.seen for one in self._followers.values()), default=self._newest)
+            current = set(self._view.current_markets)
+            self._changes = {
+                market: change
+                for market, change in self._changes.items()
+                if change > seen or market in current
+            }
+        self._purge_at = 2 * len(self._changes) + CHANGES_BETWEEN_PURGES
 
     def _list_all(self) -> None:
         """Add the markets without a recorded change, as changed before all others."""
         self._has_all = True
-        count = self._view.market_count
-        before = {market: market - count - 1 for market in range(1, count + 1)}
+        markets = self._view.current_markets
+        before = {market: place - len(markets) for place, market in enumerate(markets)}
         for market in self._changes:
             before.pop(market, None)
         self._changes = {**before, **self._changes}
@@ -158,8 +180,9 @@ class Tickers:
 class _Follower:
     """What a connection follows, and the number of the last change that it received."""
 
-    __slots__ = ("markets", "seen")
+    __slots__ = ("left_out", "markets", "seen")
 
     def __init__(self, seen: int) -> None:
         self.markets: dict[int, None] = {}
         self.seen = seen
+        self.left_out = 0

@@ -69,7 +69,8 @@ def _listed(state: State, subject: int, number: int, identifier: int) -> list[Re
         market = state.market(identifier)
         account = state.account(number)
         bounds = None if account is None else account.own_bounds
-        bounds = bounds if market is None else market.trading_limits
+        if 0 < identifier <= state.treasury.markets:
+            bounds = None if market is None else market.trading_limits
         return [] if bounds is None else [bounds]
     if subject == messages.AGENTS:
         keys = agents_of(state, number)

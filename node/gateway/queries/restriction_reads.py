@@ -4,6 +4,7 @@ A number is `scope << 32 | subject`, as in their records. Each account and key m
 over all of them is cut into steps, whether or not it finds any.
 """
 
+from bisect import bisect_left
 from collections.abc import Callable, Iterator, Sequence
 from itertools import chain, islice
 from typing import Final, Protocol, TypeVar
@@ -37,8 +38,8 @@ def pauses_after(state: State, cursor: int, most: int) -> tuple[list[Record], in
     venue = state.venue_pause
     subjects = chain(
         [(venue.number, venue if venue.level else None)] if cursor < venue.number else [],
-        _walk(PauseScope.EVENT, state.events, _pause_of, cursor),
-        _walk(PauseScope.MARKET, state.markets, _pause_of, cursor),
+        _walk(PauseScope.EVENT, state.events, _pause_of, cursor, state.archive.current_events),
+        _walk(PauseScope.MARKET, state.markets, _pause_of, cursor, state.archive.current_markets),
         _walk(PauseScope.ACCOUNT, state.accounts, _pause_of, cursor),
     )
     return _step(subjects, most)
@@ -53,7 +54,7 @@ def stops_after(state: State, cursor: int, most: int) -> tuple[list[Record], int
     subjects = chain(
         _walk(Scope.KEY, state.keys, _stop_of, cursor),
         _walk(Scope.ACCOUNT, state.accounts, _stop_of, cursor),
-        _walk(Scope.MARKET, state.markets, _stop_of, cursor),
+        _walk(Scope.MARKET, state.markets, _stop_of, cursor, state.archive.current_markets),
         [(venue, state.venue_stop)] if cursor < venue else [],
     )
     return _step(subjects, most)
@@ -83,7 +84,13 @@ def bounds_after(state: State, cursor: int, most: int) -> tuple[list[Record], in
     """
     subjects = chain(
         _walk(Scope.ACCOUNT, state.accounts, lambda account: account.own_bounds, cursor),
-        _walk(Scope.MARKET, state.markets, lambda market: market.trading_limits, cursor),
+        _walk(
+            Scope.MARKET,
+            state.markets,
+            lambda market: market.trading_limits,
+            cursor,
+            state.archive.current_markets,
+        ),
     )
     return _step(subjects, most)
 
@@ -102,13 +109,19 @@ def _walk(
     listed: Sequence[_Subject | None],
     restriction: Callable[[_Subject], Record | None],
     cursor: int,
+    numbers: Sequence[int] | None = None,
 ) -> Iterator[tuple[int, Record | None]]:
-    """Yield the number and the restriction of each subject of a scope after `cursor`."""
+    """Yield the number and the restriction of each subject of a scope after `cursor`.
+
+    `numbers` are the ones in use, where `listed` has long gaps.
+    """
     base = scope << SUBJECT_BITS
     first = 1 if cursor < base else (cursor & SUBJECT_MASK) + 1
     if cursor > base | SUBJECT_MASK:
         return
-    for number in range(first, len(listed)):
+    numbers = range(len(listed)) if numbers is None else numbers
+    for place in range(bisect_left(numbers, first), len(numbers)):
+        number = numbers[place]
         subject = listed[number]
         if subject is not None:
             yield base | number, restriction(subject)

@@ -3,7 +3,6 @@
 Canonical records, cut to the size of one answer.
 """
 
-from bisect import bisect_right
 from collections.abc import Callable, Iterator, Sequence
 from typing import Final
 
@@ -28,6 +27,8 @@ from quorumbook.node.engine.records.pages import Record
 from quorumbook.node.engine.records.position import OrderList
 from quorumbook.node.engine.venue import Venue
 from quorumbook.node.gateway.interfaces import Depth, KeyView, QueryResult, SessionView
+from quorumbook.node.gateway.queries.market_reads import SUBJECTS as OF_MARKETS
+from quorumbook.node.gateway.queries.market_reads import find_markets
 from quorumbook.node.gateway.queries.owner_reads import SUBJECTS as OF_OWNERS
 from quorumbook.node.gateway.queries.owner_reads import find_of_owner
 from quorumbook.node.gateway.queries.protection_reads import find_of_protection
@@ -45,7 +46,7 @@ come after bids.
 _CURSOR_MASK: Final = (1 << _CURSOR_SHIFT) - 1
 _ASKS: Final = -(1 << 63)
 _PLACES: Final = 1 << 20
-"""More than there can be markets."""
+"""More than an account can have positions."""
 _GROUPS: Final = limits.LIMIT_RANGES[limits.ORDER_GROUPS_PER_ACCOUNT].most
 """No group of orders has a larger number."""
 _VENUE_SIZE: Final = records.VENUE_LIMITS + 8 * LIMIT_COUNT
@@ -159,9 +160,14 @@ class VenueReads:
         return Depth(found.stream_sequence, depth_bytes(found, 20_000))
 
     @property
-    def market_count(self) -> int:
-        """How many markets there are; they are numbered from 1."""
-        return self._venue.state.treasury.markets
+    def current_markets(self) -> Sequence[int]:
+        """The numbers of the markets that are not archived, in ascending order."""
+        return self._venue.state.archive.current_markets
+
+    @property
+    def archived_sequence(self) -> int:
+        """How many events the streams of all archived markets had together."""
+        return self._venue.state.archive.stream_events
 
     def ticker(self, market: int) -> bytes:
         """Return a TICKER of a market that exists, as of now."""
@@ -191,6 +197,8 @@ class VenueReads:
         if subject in SUBJECTS:
             vault = self._venue.state.vault
             return find_of_vault(vault, subject, number, identifier, cursor, most_bytes)
+        if subject in OF_MARKETS:
+            return find_markets(self._venue, subject, number, identifier, cursor, most_bytes)
         if subject in OF_OWNERS:
             state = self._venue.state
             return find_of_owner(state, subject, number, identifier, cursor, most_bytes)
@@ -213,7 +221,7 @@ class VenueReads:
             return self._order_groups(number, cursor, most_bytes)
         if subject in {messages.PAUSES, messages.STOPS}:
             return self._restrictions(subject, number, cursor, most_bytes)
-        return self._numbered(subject, number, cursor, most_bytes)
+        return self._numbered(subject, cursor, most_bytes)
 
     def preview_registration(self, frame: bytes) -> Code:
         """Return the result that the key registration in a REGISTER would have now."""
@@ -292,22 +300,11 @@ class VenueReads:
         parts = [record_bytes(position) for position in chosen]
         return QueryResult(records.POSITION_SIZE, len(parts), b"".join(parts), first)
 
-    def _numbered(
-        self, subject: int, number: int, cursor: int, most_bytes: int
-    ) -> QueryResult | None:
-        """Return accounts, events, markets or fee schedules with numbers above `cursor`.
-
-        `number` picks an event's markets.
-        """
-        if subject == messages.MARKETS and number:
-            return self._markets_of(number, cursor, most_bytes)
+    def _numbered(self, subject: int, cursor: int, most_bytes: int) -> QueryResult | None:
+        """Return accounts or fee schedules with numbers above `cursor`."""
         state = self._venue.state
         listed: Sequence[Record | None]
-        if subject == messages.MARKETS:
-            listed, size = state.markets, records.MARKET_SIZE
-        elif subject == messages.EVENTS:
-            listed, size = state.events, records.EVENT_SIZE
-        elif subject == messages.ACCOUNTS:
+        if subject == messages.ACCOUNTS:
             listed, size = state.accounts, records.ACCOUNT_SIZE
         elif subject == messages.SCHEDULES:
             listed, size = state.schedules, records.SCHEDULE_SIZE
@@ -318,20 +315,6 @@ class VenueReads:
         parts = [record_bytes(record) for record in listed[first:after] if record is not None]
         return QueryResult(
             size, len(parts), b"".join(parts), after - 1 if after < len(listed) else 0
-        )
-
-    def _markets_of(self, number: int, cursor: int, most_bytes: int) -> QueryResult | None:
-        event = self._venue.event(number)
-        if event is None:
-            return None
-        first = bisect_right(event.markets, cursor, key=lambda market: market.number)
-        after = first + most_bytes // records.MARKET_SIZE  # Rounds down: whole records.
-        chosen = event.markets[first:after]
-        return QueryResult(
-            records.MARKET_SIZE,
-            len(chosen),
-            b"".join(record_bytes(market) for market in chosen),
-            chosen[-1].number if after < len(event.markets) else 0,
         )
 
     def _open_orders(

@@ -163,6 +163,9 @@ class VenuePair:
         """Compare every balance, position, order and depth."""
         engine = self.engine
         treasury = engine.venue.state.treasury
+        archive = engine.venue.state.archive
+        assert archive.current_markets == sorted(self.model.markets)
+        assert archive.current_events == sorted(self.model.events)
         assert (treasury.deposits, treasury.fees) == (self.model.deposits, self.model.fees)
         pending = sum(amount for _, amount in self.model.withdrawals.values())
         assert (treasury.withdrawn, treasury.pending) == (self.model.withdrawn, pending)
@@ -210,8 +213,8 @@ def check_conserved(engine: VenueDriver) -> None:
     state: Any = engine.venue.state
     accounts = state.accounts[1:]
     cash = sum(account.cash_free + account.cash_locked for account in accounts)
-    held = sum(market.collateral for market in state.markets[1:])
-    held += sum(event.collateral for event in state.events[1:])
+    held = sum(market.collateral for market in filter(None, state.markets))
+    held += sum(event.collateral for event in filter(None, state.events))
     assert state.treasury.collateral == held
     treasury = state.treasury
     assert treasury.deposits - treasury.withdrawn == cash + treasury.pending + held + treasury.fees
@@ -225,7 +228,7 @@ def check_conserved(engine: VenueDriver) -> None:
         for position in account.positions.values():
             check_position(position)
         assert account.held_count == sum(one.is_held for one in account.positions.values())
-    for event in state.events[1:]:
+    for event in filter(None, state.events):
         check_shares(event)
 
 
@@ -297,7 +300,7 @@ def check_groups(engine: VenueDriver, model: ModelKeys) -> None:
         mine = [one for one in model.accounts[named[0]].orders.values() if one.group == named[1]]
         assert [one.id for one in orders] == sorted(one.order_id for one in mine)
         assert all(one.membership.group is group for one in orders)
-    for market in state.markets[1:]:
+    for market in filter(None, state.markets):
         ids, member = [], market.grouped
         while member is not None:
             ids.append(member.order.id)

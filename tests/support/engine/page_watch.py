@@ -26,9 +26,11 @@ def pages_of(state: Any) -> list[Page]:
     found: list[Page] = [state.venue_page, state.treasury_page]
     registers = state.registers
     parts = (state, state.orders, registers, registers.withdrawals, registers.order_groups)
+    for table in (state.archive.markets, state.archive.events):
+        found.extend(table.by_number.values())
     vault = [] if state.vault is None else [state.vault]
     found.extend(one.page for one in vault)
-    for part in (*parts, state.life_pages, *vault):
+    for part in (*parts, state.life_pages, state.archive, *vault):
         if type(part) not in _table_names:
             names = [name for name in dir(part) if not name.startswith("__")]
             tables = [name for name in names if isinstance(getattr(part, name), PageTable)]

@@ -42,8 +42,15 @@ class BoundPair(VenuePair):
         """Start both with small batches, for a version of the vault."""
         self.version = version
         super().__init__(start)
+        # The model copies itself for quotes, and a bound method would take the engine along.
+        self.model.waits_for_batch = lambda number: self.is_in_vault(number)  # noqa: PLW0108
         self.execute(c.Configure(Limit.BATCH_SECONDS, seconds))
         self.execute(c.Configure(Limit.BATCH_GAS, gas))
+
+    def is_in_vault(self, number: int) -> bool:
+        """Return whether a batch names a market. None becomes final here."""
+        market = self.engine.venue.market(number)
+        return market is not None and market.pooled is not None
 
     def open_account(self, mode: AccountMode, cash: int) -> Sender:
         """Open the next account and fund it through the vault. The first call binds the vault."""

@@ -151,7 +151,7 @@ def check_ledgers(state: Any, vault: VaultModel) -> None:
         theirs = sum(account.cash_free + account.cash_locked for account in family)
         theirs += sum(requested.get(account, 0) for account in family)
         ours = holder.cash + (bound.fees if holder.number == 1 else 0)
-        for market in state.markets[1:]:
+        for market in filter(None, state.markets):
             held = [account.positions.get(market.number) for account in family]
             yes = sum(one.yes_free + one.yes_locked for one in held if one is not None)
             no = sum(one.no_free + one.no_locked for one in held if one is not None)

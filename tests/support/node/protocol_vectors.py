@@ -181,7 +181,7 @@ def records(transcript: Transcript, full: set[str]) -> Iterator[tuple[str, bytes
             answer = reads.find(subject, number, 0, 0, 10_000)
             if answer is not None and answer.record_count:
                 yield f"{name} record", answer.records[: answer.record_size]
-    for market in range(1, reads.market_count + 1):
+    for market in reads.current_markets:
         yield "TICKER", reads.ticker(market)
         orders = reads.queue(market)
         yield "BOOK_ORDERS", book_frames(market, reads.log_index, 1, 2, orders)

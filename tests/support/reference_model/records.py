@@ -136,6 +136,7 @@ class ModelEvent:
     number: int
     exclusive: EventKind
     markets: list["ModelMarket"] = field(default_factory=list)
+    has_archived: bool = False
     key: int = 0
 
     @property

@@ -18,6 +18,7 @@ from quorumbook.node.domain.terms import (
 from quorumbook.node.domain.units import MAX_SUPPLY
 from tests.support.commands import basic as c
 from tests.support.commands import lifecycle as life
+from tests.support.reference_model.archive import MINUTE_NS, ModelArchive
 from tests.support.reference_model.auctions import ModelAuctions
 from tests.support.reference_model.book import WHOLE, ModelSchedule
 from tests.support.reference_model.owners import ModelOwners
@@ -32,10 +33,9 @@ from tests.support.reference_model.records import (
     RejectedError,
     require,
 )
-from tests.support.reference_model.resolutions import ModelResolutions
 
 
-class ModelVenue(ModelAuctions, ModelOwners, ModelResolutions):
+class ModelVenue(ModelAuctions, ModelOwners, ModelArchive):
     """The rules: commands, checks and matching over the model ledger."""
 
     # ----------------------------------------------------------------------------------------------
@@ -47,7 +47,7 @@ class ModelVenue(ModelAuctions, ModelOwners, ModelResolutions):
             self._permit(command, role, own_account)
             outcome: Outcome = getattr(self, "_" + type(command).__name__.lower())(command)
         except RejectedError as rejection:
-            return Outcome(rejection.code)
+            return Outcome(self._code_if_archived(command, rejection.code))
         return outcome
 
     def begin_group(self, now_ns: int) -> list[Fact]:
@@ -82,7 +82,11 @@ class ModelVenue(ModelAuctions, ModelOwners, ModelResolutions):
             elif market.sweeping:
                 for account in self.accounts.values():
                     self._pay(account, market)
+                if self.next_rules >= 3:
+                    self._note_paid(market)
             market.sweeping = False
+        if self.rules < 3 <= self.next_rules and self.markets:
+            self.searches_at_ns = self.now_ns + MINUTE_NS
         self.rules = self.next_rules
 
     def _accountopen(self, command: c.AccountOpen) -> Outcome:
@@ -110,18 +114,22 @@ class ModelVenue(ModelAuctions, ModelOwners, ModelResolutions):
     def _eventcreate(self, command: c.EventCreate) -> Outcome:
         require(len(self.events) < self.limits[Limit.EVENTS], Code.TOO_MANY_EVENTS)
         require(command.name[:1] not in (b"", b"\0"), Code.NAME_INVALID)
-        number = len(self.events) + 1
-        self.events[number] = ModelEvent(number, kind_of(command.exclusive))
+        number = len(self.all_events) + 1
+        self.events[number] = self.all_events[number] = ModelEvent(
+            number, kind_of(command.exclusive)
+        )
         return Outcome(Code.OK, number)
 
     def _marketcreate(self, command: c.MarketCreate) -> Outcome:
-        require(command.event in self.events, Code.UNKNOWN_EVENT)
-        event = self.events[command.event]
+        require(command.event in self.all_events, Code.UNKNOWN_EVENT)
+        event = self.all_events[command.event]
+        has_room = len(self.events) < self.limits[Limit.EVENTS] or event.number in self.events
+        require(has_room or bool(event.exclusive), Code.TOO_MANY_EVENTS)
         require(len(self.markets) < self.limits[Limit.MARKETS], Code.TOO_MANY_MARKETS)
         require(len(event.markets) < self.limits[Limit.MARKETS_PER_EVENT], Code.EVENT_FULL)
         may_wait = event.exclusive == EventKind.AUGMENTED and bool(event.markets)
         started = any(market.state != MarketState.CREATED for market in event.markets)
-        require(not (event.exclusive and started), Code.EVENT_STARTED)
+        require(not (event.exclusive and (started or event.has_archived)), Code.EVENT_STARTED)
         is_named = command.name[:1] not in (b"", b"\0")
         require(is_named or may_wait, Code.NAME_INVALID)
         require(command.tick in [n for n in range(1, 5_001) if 5_000 % n == 0], Code.TICK_INVALID)
@@ -129,28 +137,29 @@ class ModelVenue(ModelAuctions, ModelOwners, ModelResolutions):
             require(0 <= bps <= self.limits[Limit.FEE_BPS], Code.FEE_OUT_OF_RANGE)
         schedule = ModelSchedule(command.taker_fee_bps, command.maker_fee_bps)
         self._enter(schedule)
-        number = len(self.markets) + 1
+        number = len(self.all_markets) + 1
         self.markets[number] = ModelMarket(number, event, command.tick, schedule)
         self.markets[number].is_named = is_named
         event.markets.append(self.markets[number])
+        self.events[event.number], self.all_markets[number] = event, self.markets[number]
         return Outcome(Code.OK, number)
 
     def _eventcreateonce(self, command: life.EventCreateOnce) -> Outcome:
         require(command.key > 0, Code.CREATION_KEY_INVALID)
-        for event in self.events.values():
+        for event in self.all_events.values():
             if event.key == command.key:
                 return Outcome(Code.OK, event.number, 1)
         outcome = self._eventcreate(command)
-        self.events[len(self.events)].key = command.key
+        self.events[len(self.all_events)].key = command.key
         return outcome
 
     def _marketcreateonce(self, command: life.MarketCreateOnce) -> Outcome:
         require(command.key > 0, Code.CREATION_KEY_INVALID)
-        for market in self.markets.values():
+        for market in self.all_markets.values():
             if market.key == command.key:
                 return Outcome(Code.OK, market.number, 1)
         outcome = self._marketcreate(command)
-        self.markets[len(self.markets)].key = command.key
+        self.markets[len(self.all_markets)].key = command.key
         return outcome
 
     def _marketresolve(self, command: c.MarketResolve) -> Outcome:

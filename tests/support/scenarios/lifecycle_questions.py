@@ -79,3 +79,11 @@ def terms_of(transcript: Transcript, market: str) -> str:
 def number_of(transcript: Transcript, what: str, name: str) -> str:
     """Describe the number of an event or a market."""
     return str((transcript.names.events if what == "event" else transcript.names.markets)[name])
+
+
+def archive_of(transcript: Transcript) -> str:
+    """Describe which markets and events are archived."""
+    state, names = transcript.driver.venue.state, transcript.names
+    markets = [name for name, one in names.markets.items() if state.market(one) is None]
+    events = [f"event {name}" for name, one in names.events.items() if state.event(one) is None]
+    return ", ".join(markets + events) or "empty"

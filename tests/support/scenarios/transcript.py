@@ -24,6 +24,7 @@ from tests.support.scenarios import (  # noqa: F401  (more sentences)
 )
 from tests.support.scenarios.amounts import TIME_DIGITS, parse, price, shares, usdc
 from tests.support.scenarios.lifecycle_questions import (
+    archive_of,
     clearing_of,
     number_of,
     pause_of,
@@ -340,6 +341,7 @@ QUESTIONS: list[tuple[re.Pattern[str], Callable[..., str]]] = [
     (re.compile(r"batch (\d+)"), batch_of),
     (re.compile(r"times of (\w+)"), times_of),
     (re.compile(r"terms of (\w+)"), terms_of),
+    (re.compile(r"archive"), archive_of),
     (re.compile(r"number of (event|market) (\w+)"), number_of),
     (re.compile(r"clearing of (\w+)"), clearing_of),
     (re.compile(r"resolution of (\w+)"), resolution_of),
