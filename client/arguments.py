@@ -51,6 +51,7 @@ _CHOICES: dict[str, type[IntEnum]] = {
 }
 _SIZES = {
     "address": ADDRESS_SIZE,
+    "broker": PUBLIC_KEY_SIZE,
     "cluster_id": CLUSTER_ID_SIZE,
     "digest": CHAIN_VALUE_SIZE,
     "entry_hash": CHAIN_VALUE_SIZE,
@@ -81,6 +82,7 @@ _WIDE = frozenset(
         *("order_id", "order_lots", "order_value", "position_lots", "posted", "replaces", "safe"),
         *("sequence", "spend", "value", "withdrawal"),
         *(
+            "amount",
             "nonce",
             "transfer.number",
             "activate_kill_switch.reference",

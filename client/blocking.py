@@ -72,6 +72,10 @@ class BlockingOrderEntry(Blocking[OrderEntry]):
     merge_outcomes = blocking(OrderEntry.merge_outcomes)
     redeem = blocking(OrderEntry.redeem)
 
+    @wraps(OrderEntry.in_slot, ("__doc__",))
+    def in_slot(self, slot: int) -> BlockingOrderEntry:  # noqa: D102 - it has that of OrderEntry
+        return BlockingOrderEntry(self._client, self._methods.in_slot(slot))
+
 
 class BlockingOrderGroups(Blocking[OrderGroups]):
     """Groups of an account's orders."""
@@ -90,6 +94,9 @@ class BlockingAccounts(Blocking[Accounts]):
     request_withdrawal = blocking(Accounts.request_withdrawal)
     set_agent = blocking(Accounts.set_agent)
     revoke_agent = blocking(Accounts.revoke_agent)
+    approve = blocking(Accounts.approve)
+    end_approval = blocking(Accounts.end_approval)
+    tighten_approval = blocking(Accounts.tighten_approval)
     activate_kill_switch = blocking(Accounts.activate_kill_switch)
     lift_kill_switch = blocking(Accounts.lift_kill_switch)
     set_dead_mans_switch = blocking(Accounts.set_dead_mans_switch)
@@ -184,6 +191,7 @@ class BlockingQueries(Blocking[Queries]):
     withdrawals = blocking(Queries.withdrawals)
     trading_limits = blocking(Queries.trading_limits)
     agents = blocking(Queries.agents)
+    approvals = blocking(Queries.approvals)
     subaccounts = blocking(Queries.subaccounts)
     depth = blocking(Queries.depth)
     treasury = blocking(Queries.treasury)

@@ -73,6 +73,13 @@ EXPLANATIONS: Final[dict[Code, str]] = {
     Code.ENTRY_INVALID: "this is not a valid inbox entry",
     Code.UNKNOWN_BATCH: "there is no such batch, or it was deleted",
     Code.PROGRESS_INVALID: "a batch is posted before it is safe, and safe before it is final",
+    Code.APPROVAL_MISSING: (
+        "no allowance: the owner approves this on the page, or with `quorumbook keys approve`"
+    ),
+    Code.APPROVAL_ENDED: "no allowance: the approval has ended, and the owner can renew it",
+    Code.APPROVAL_SLOT_TAKEN: "this slot has an approval for another account; use a free one",
+    Code.APPROVAL_NOT_ON_CHAIN: "the wallet has neither signed this approval nor bound its hash",
+    Code.UNKNOWN_BROKER: "this is not the key of a broker, or it was revoked",
     Code.UNKNOWN_ACCOUNT: "there is no account with this number",
     Code.ACCOUNT_EXISTS: "this address already has an account",
     Code.TOO_MANY_ACCOUNTS: "the venue has reached its limit of accounts",

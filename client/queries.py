@@ -149,11 +149,12 @@ class Queries:
         flags: int = 0,
         group: int = 0,
         account: int = 0,
+        slot: int = 0,
         linearizable: bool = True,
     ) -> Preview:
         """Return what an order would do if it were executed now. Nothing changes.
 
-        The arguments are those of `orders.place`.
+        The arguments are those of `orders.place`. A broker names the approval's `slot`.
         """
         market = await self._reader.names.market(market)
         price = price_units(price)
@@ -161,6 +162,7 @@ class Queries:
         spend = money_units(spend, "spend")
         owner = await self._own(account)
         frames = CommandFrames(1)
+        frames.slot = slot
         # A client order id that nobody uses: whose own is in use would be told so.
         terms = (owner, market, (1 << 63) - 1, price, intent, time_in_force, lots)
         more = (expiry_ns, accept_by_ns, self_trade, flags, spend, group)
@@ -348,6 +350,13 @@ class Queries:
         """Return the budgets of an account's agents; `keys` has their public keys."""
         answer = await self._listed(messages.AGENTS, account, 0, linearizable)
         return owner_records.parse_agents(answer.records)
+
+    async def approvals(
+        self, account: int = 0, *, linearizable: bool = True
+    ) -> list[owner_records.ApprovalRecord]:
+        """Return what an account and its subaccounts have allowed brokers, also what has ended."""
+        answer = await self._listed(messages.APPROVALS, account, 0, linearizable)
+        return owner_records.parse_approvals(answer.records)
 
     async def subaccounts(
         self, account: int = 0, *, linearizable: bool = True

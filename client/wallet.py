@@ -1,4 +1,4 @@
-"""Registers keys for an account, with a signature of the wallet that owns it.
+"""Registers keys and approves brokers for an account, with a signature of the wallet that owns it.
 
 wallet = Wallet(secret)                            # or any signer of EIP-712 typed data
 registry = KeyRegistry(addresses)
@@ -17,7 +17,8 @@ from typing import Final, NamedTuple, TypeVar
 
 from coincurve import PrivateKey
 
-from quorumbook.client.arguments import checked
+from quorumbook.client.approvals import ApprovalTerms
+from quorumbook.client.arguments import check_fields, checked
 from quorumbook.client.errors import LoginRefusedError, NotRegisteredError
 from quorumbook.client.formats import messages as formats
 from quorumbook.client.keys import read_seed
@@ -28,8 +29,9 @@ from quorumbook.client.transport.leader_finder import LeaderFinder
 from quorumbook.client.transport.tls import Tls
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.rights import Rights
-from quorumbook.node.protocol.encoding import encode_register
+from quorumbook.node.protocol.encoding import encode_approve, encode_register
 from quorumbook.node.protocol.refusals import Refusal
+from quorumbook.node.wallet.approval import Approval
 from quorumbook.node.wallet.registration import NO_VAULT, Registration, SigningDomain
 from quorumbook.node.wallet.signature import V_FIRST, address_of
 
@@ -62,7 +64,7 @@ class Wallet:
         """
         return cls(read_seed(Path(file)))
 
-    def sign(self, said: Registration) -> bytes:
+    def sign(self, said: Registration | Approval) -> bytes:
         """Return the 65 bytes of a signature."""
         signature = self._key.sign_recoverable(said.digest(), hasher=None)
         return signature[:64] + bytes([signature[64] + V_FIRST])
@@ -128,16 +130,40 @@ class KeyRegistry:
             domain, owner, public_key, rights, now_ns + days * _DAY_NS, nonce or now_ns, account
         )
 
-    async def register(self, said: Registration, signature: bytes) -> Registered:
-        """Send a signed registration, and return when the exchange has executed it.
+    async def prepare_approval(
+        self,
+        owner: bytes,
+        terms: ApprovalTerms,
+        *,
+        account: int = 0,
+        vault: tuple[int, bytes] = (0, NO_VAULT),
+        nonce: int = 0,
+    ) -> Approval:
+        """Return what the wallet has to sign, to approve a broker. The options are as in `prepare`.
+
+        A contract wallet calls `bindKey` on the vault with the result's `commitment()` instead, and
+        then registers it with a signature of 65 zeros.
+        """
+        check_fields(terms, ApprovalTerms, "terms")
+        budget = terms.budget_fields()
+        grant = await self.prepare(
+            owner, terms.broker, terms.rights, account=account, vault=vault, nonce=nonce
+        )
+        return Approval(grant._replace(expiry_ns=terms.expiry_ns), *budget)
+
+    async def register(self, said: Registration | Approval, signature: bytes) -> Registered:
+        """Send a signed registration or approval, and return when the exchange has executed it.
 
         You can repeat it after any error: it counts once. After RATE_EXCEEDED, wait before you do.
         Raises NotRegisteredError with the exchange's code, LoginRefusedError if the owner has not
         signed this, or NotConnectedError.
         """
-        if len(signature) == 65 and signature[64] < V_FIRST:  # As some hardware has it.
+        if signature[64] < V_FIRST and any(signature):  # As some hardware has it.
             signature = signature[:64] + bytes([signature[64] + V_FIRST])
-        frame = encode_register(1, said.said(), signature)
+        if isinstance(said, Approval):
+            frame = encode_approve(1, said.body(signature))
+        else:
+            frame = encode_register(1, said.said(), signature)
         try:
             answer = await self._ask(lambda connection: connection.register(frame))
         except LoginRefusedError as error:

@@ -7,7 +7,15 @@ from functools import partial
 from random import Random
 from typing import Final
 
-from quorumbook.chaos.workloads import accounts, expiries, lifecycle, orders, takers, vaults
+from quorumbook.chaos.workloads import (
+    accounts,
+    approvals,
+    expiries,
+    lifecycle,
+    orders,
+    takers,
+    vaults,
+)
 from quorumbook.chaos.workloads.knowledge import Knowledge
 from quorumbook.chaos.workloads.workload import Workload, Write
 from quorumbook.node.domain import commands, terms, vault_commands
@@ -128,6 +136,9 @@ TRADER: Final = (
     Workload(commands.WITHDRAW_REQUEST, 1, accounts.withdraw_request),
     Workload(commands.AGENT_SET, 1, accounts.agent_set),
     Workload(commands.AGENT_REVOKE, 1, accounts.agent_revoke),
+    Workload(commands.APPROVAL_SET, 1, approvals.approval_set),
+    Workload(commands.APPROVAL_END, 1, approvals.approval_end),
+    Workload(commands.APPROVAL_TIGHTEN, 1, approvals.approval_tighten),
     Workload(commands.STOP, 2, accounts.stop(commands.STOP)),
     Workload(commands.STOP_LIFT, 3, accounts.stop(commands.STOP_LIFT)),
     Workload(commands.DEADLINE_SET, 1, accounts.deadline_set),

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import time
 from typing import TYPE_CHECKING, NamedTuple
 
+from quorumbook.client.approvals import ApprovalTerms
 from quorumbook.client.arguments import check_fields, checked
 from quorumbook.node.domain import commands
 from quorumbook.node.domain.terms import AccountMode, Scope, StopReason
@@ -82,6 +84,40 @@ class Accounts:
         """Revoke an agent's key for good. Its orders stay open."""
         owner = self._sender.owner(account)
         return await self._sender.execute(lambda frames: frames.agent_revoke(owner, public_key))
+
+    async def approve(
+        self, terms: ApprovalTerms, *, nonce: int = 0, account: int | None = None
+    ) -> Reply:
+        """Approve a broker, or replace the approval in that slot; `result` is its key's number.
+
+        It ends with this client's key at the latest. `nonce` is the current time in nanoseconds by
+        default. Repeat a call without a reply with the same one: if it was executed, the second is
+        rejected with NONCE_USED, and no money moves.
+        """
+        check_fields(terms, ApprovalTerms, "terms")
+        budget = terms.budget_fields()
+        grant = (self._sender.owner(account), terms.rights, terms.broker, terms.expiry_ns)
+        fields = (*grant, nonce or time.time_ns(), *budget)
+        return await self._sender.execute(lambda frames: frames.approval_set(*fields))
+
+    async def end_approval(self, key: int, *, account: int | None = None) -> Reply:
+        """End the approval with this key number, cancel its orders, and return its cash."""
+        owner = self._sender.owner(account)
+        return await self._sender.execute(lambda frames: frames.approval_end(owner, key))
+
+    async def tighten_approval(
+        self,
+        key: int,
+        *,
+        expiry_ns: int,
+        order_value: int,
+        spend: int,
+        allowed: tuple[int, ...],
+        account: int | None = None,
+    ) -> Reply:
+        """Give an approval other limits. Rejected with AGENT_MAY_ONLY_TIGHTEN if one is higher."""
+        what = (self._sender.owner(account), key, expiry_ns, order_value, spend, allowed)
+        return await self._sender.execute(lambda frames: frames.approval_tighten(*what))
 
     async def activate_kill_switch(
         self,

@@ -214,3 +214,22 @@ class CommandSender:
             return OutcomeUnknownError(sent.sequence, f"no reply within {self._reply_seconds} s")
         except ClientError as error:
             return error
+
+
+class SlotSender(CommandSender):
+    """Sends a broker's commands under the approvals in one slot."""
+
+    def __init__(self, sender: CommandSender, slot: int) -> None:
+        """Share the session of `sender`."""
+        super().__init__(sender._session, sender._waiters, sender._reply_seconds, sender.names)  # noqa: SLF001 - of the base class
+        self._slot = slot
+
+    def _write(self, write: Write) -> int:
+        def write_in_slot(frames: CommandFrames) -> None:
+            frames.slot = self._slot
+            try:
+                write(frames)
+            finally:
+                frames.slot = 0
+
+        return super()._write(write_in_slot)

@@ -8,7 +8,7 @@ from random import Random
 
 from quorumbook.client.arguments import ORDINAL, check_fields, check_kind, checked, rule_of
 from quorumbook.client.commands.batch import NewOrder, QuoteLeg
-from quorumbook.client.commands.command_sender import CommandSender, ReplyWaiters, Write
+from quorumbook.client.commands.command_sender import CommandSender, ReplyWaiters, SlotSender, Write
 from quorumbook.client.errors import ArgumentError, ClientError
 from quorumbook.client.replies import Reply
 from quorumbook.client.units import (
@@ -22,7 +22,7 @@ from quorumbook.client.units import (
     price_units,
 )
 from quorumbook.client.wide_numbers import ID_BITS
-from quorumbook.node.domain.commands import QUOTE_LEGS
+from quorumbook.node.domain.commands import MAX_SLOT, QUOTE_LEGS
 from quorumbook.node.domain.identifiers import OUTCOMES_SIZE
 from quorumbook.node.domain.terms import Intent, SelfTrade, Side, TimeInForce
 
@@ -47,6 +47,12 @@ class OrderEntry:
         """Send with `sender`, and draw client order IDs from `random`."""
         self._sender = sender
         self._random = random
+
+    def in_slot(self, slot: int) -> OrderEntry:
+        """Return these methods for a broker that acts under the owners' approvals in a slot."""
+        if not 0 <= slot <= MAX_SLOT:
+            raise ArgumentError("slot", slot, f"between 0 and {MAX_SLOT}")
+        return OrderEntry(SlotSender(self._sender, slot), self._random)
 
     async def place(  # noqa: PLR0913 - an order has as many terms as it has
         self,

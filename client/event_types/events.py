@@ -75,6 +75,8 @@ Event = (
     | venue_events.RegistrationRefused
     | venue_events.PauseSet
     | venue_events.RulesChanged
+    | venue_events.ApprovalChanged
+    | venue_events.ApprovalAnswered
     | vault_events.VaultBound
     | vault_events.InboxConsumed
     | vault_events.InboxDisputed
@@ -138,6 +140,8 @@ _BODIES: dict[int, tuple[type[Event], Struct]] = {
     layout.REGISTRATION_REFUSED: (venue_events.RegistrationRefused, formats.REGISTRATION_REFUSED),
     layout.PAUSE_SET: (venue_events.PauseSet, formats.PAUSE_SET),
     layout.RULES_CHANGED: (venue_events.RulesChanged, formats.RULES_CHANGED),
+    layout.APPROVAL_CHANGED: (venue_events.ApprovalChanged, formats.APPROVAL_CHANGED),
+    layout.APPROVAL_ANSWERED: (venue_events.ApprovalAnswered, formats.APPROVAL_ANSWERED),
     vault_layout.VAULT_BOUND: (vault_events.VaultBound, formats.VAULT_BOUND),
     vault_layout.INBOX_CONSUMED: (vault_events.InboxConsumed, formats.INBOX_CONSUMED),
     vault_layout.INBOX_DISPUTED: (vault_events.InboxDisputed, formats.INBOX_DISPUTED),

@@ -288,7 +288,7 @@ class Transferred(NamedTuple):
     cash_free: int
     """Free cash afterwards."""
     transfer: int
-    """Id of the transfer; 0 if the venue has moved the cash of an owner who leaves the vault."""
+    """Id of the transfer; 0 if the venue has moved the cash for an approval or an exit."""
 
 
 @prints(state=WithdrawalState)

@@ -292,3 +292,51 @@ class ProtectionSet(NamedTuple):
     """As in PROTECT."""
     complete: int
     """1 once the keys that operators had granted for accounts are revoked."""
+
+
+class ApprovalChanged(NamedTuple):
+    """An approval was set, tightened or ended.
+
+    It has ended if `expiry` is not after the event's time.
+    """
+
+    header: Header
+    key: int
+    """Number of the approval's key."""
+    account: int
+    """Number of the account."""
+    order_value: int
+    """As in AGENT_SET."""
+    spend: int
+    """As in AGENT_SET."""
+    exposure: int
+    """As in AGENT_SET."""
+    expiry_ns: int
+    """As in AGENT_SET."""
+    broker: int
+    """Number of the broker's key."""
+    slot: int
+    """As in APPROVAL_SET."""
+
+
+@prints(code=Code)
+class ApprovalAnswered(NamedTuple):
+    """A wallet's approval was accepted, or rejected for the reason `code`."""
+
+    header: Header
+    key: int
+    """Number of the approval's key, 0 if it was rejected."""
+    code: int
+    """See codes in docs/protocol.md."""
+    owner: bytes
+    """Address of the owner."""
+    account: int
+    """The account as it was signed."""
+    public_key: bytes
+    """Ed25519 key of the broker."""
+    expiry_ns: int
+    """As in REGISTER."""
+    nonce: int
+    """As in REGISTER."""
+    rights: int
+    """As in REGISTER."""

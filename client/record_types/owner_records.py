@@ -95,6 +95,48 @@ class SubaccountRecord(NamedTuple):
     """Id of the last transfer, for an owner."""
 
 
+class ApprovalRecord(NamedTuple):
+    """An approval, with what is used of its budget. Money is in micro-USDC."""
+
+    key: int
+    """Number of the approval's key."""
+    account: int
+    """Account that it trades for."""
+    broker: bytes
+    """Ed25519 key of the broker."""
+    slot: int
+    """As in APPROVAL_SET."""
+    may_withdraw: bool
+    """True unless `may_withdraw` is 0: 1 if the broker may ask for withdrawals."""
+    has_own_account: bool
+    """True unless `own_account` is 0: 1 if the account is its own subaccount."""
+    has_ended: bool
+    """True unless `ended` is 0: 1 if it has expired or was ended."""
+    expiry_ns: int
+    """Time at which it ends, or has ended."""
+    window_ns: int
+    """As in APPROVAL_SET."""
+    order_value: int
+    """As in APPROVAL_SET."""
+    spend: int
+    """As in APPROVAL_SET."""
+    allowed: tuple[int, ...]
+    """As in APPROVAL_SET."""
+    spent: int
+    """What counts as spent now."""
+    reserved: int
+    """What its open orders count."""
+    deposited: int
+    """All that was moved to its own subaccount."""
+    returned: int
+    """All that was moved back."""
+
+    @property
+    def remaining(self) -> int:
+        """What new orders may still cost, in micro-USDC."""
+        return 0 if self.has_ended else max(0, self.spend - self.spent - self.reserved)
+
+
 def parse_withdrawals(records: bytes) -> list[WithdrawalRecord]:
     """Read WITHDRAWAL records."""
     return list(map(WithdrawalRecord._make, formats.WITHDRAWAL.iter_unpack(records)))
@@ -143,6 +185,32 @@ def parse_agents(records: bytes) -> list[AgentRecord]:
 def parse_subaccounts(records: bytes) -> list[SubaccountRecord]:
     """Read KINSHIP records."""
     return list(map(SubaccountRecord._make, formats.KINSHIP.iter_unpack(records)))
+
+
+def _approved(fields: tuple[Any, ...]) -> ApprovalRecord:
+    return ApprovalRecord(
+        key=fields[0],
+        account=fields[1],
+        broker=fields[2],
+        slot=fields[3],
+        may_withdraw=fields[4] != 0,
+        has_own_account=fields[5] != 0,
+        has_ended=fields[6] != 0,
+        expiry_ns=fields[7],
+        window_ns=fields[8],
+        order_value=fields[9],
+        spend=fields[10],
+        allowed=tuple(filter(None, fields[11:19])),
+        spent=fields[19],
+        reserved=fields[20],
+        deposited=fields[21],
+        returned=fields[22],
+    )
+
+
+def parse_approvals(records: bytes) -> list[ApprovalRecord]:
+    """Read APPROVED records."""
+    return list(map(_approved, formats.APPROVED.iter_unpack(records)))
 
 
 BUCKETS: Final = 16

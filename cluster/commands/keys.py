@@ -15,6 +15,7 @@ from quorumbook.cluster.commands.options.subjects import public_key
 from quorumbook.cluster.commands.options.values import NUMBER, is_key_name
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.commands.settlement.approve import approve
 from quorumbook.cluster.commands.venue_access import read, trade
 from quorumbook.cluster.local.deployment import open_deployment, read_key, write_key
 from quorumbook.cluster.local.folder_lock import locked
@@ -254,6 +255,9 @@ def register(
         {"name": name, "rights": rights, **done._asdict()},
         f"{name} has the right to {rights}" if wish.rights else f"{name} is revoked",
     )
+
+
+command.add_command(approve)
 
 
 @command.command("grant", short_help="give a key a role")

@@ -15,7 +15,13 @@ import orjson
 
 from quorumbook.client.history.location import history_address
 from quorumbook.cluster.local.addresses import in_use
-from quorumbook.cluster.local.deployment import LOCAL_HOST, PORTS_PER_NODE, Deployment, ensure_key
+from quorumbook.cluster.local.deployment import (
+    LOCAL_HOST,
+    PORTS_PER_NODE,
+    Deployment,
+    ensure_key,
+    read_key,
+)
 from quorumbook.cluster.local.processes import POLL_SECONDS
 from quorumbook.cluster.local.secret_files import make_folder, replace
 from quorumbook.cluster.local.side_processes import SideProcess, require, running, start
@@ -59,6 +65,14 @@ def start_web(deployment: Deployment) -> str:
 def server_key_file(root: Path) -> Path:
     """Return where the key is that all web processes of a cluster share."""
     return root / "web" / "server.key"
+
+
+def broker_public_key(root: Path) -> bytes:
+    """Return the public key with which a cluster's web process trades. Raises DeploymentError."""
+    file = root / _FOLDER / "broker.key"
+    if not file.exists():
+        raise DeploymentError(f"there is no web process in {root}: name the broker's key")
+    return bytes(read_key(file).verify_key)
 
 
 def prepare_web(deployment: Deployment) -> SideProcess:

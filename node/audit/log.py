@@ -113,7 +113,7 @@ def _commands(group: bytes, end: int) -> tuple[list[dict[str, Any]], int]:
     commands = []
     offset = GROUP_HEADER_SIZE
     while offset + _RECORD.size <= end:
-        session, _, length, kind, _, sequence = _RECORD.unpack_from(group, offset)
+        session, _, length, kind, slot, sequence = _RECORD.unpack_from(group, offset)
         after = offset + RECORD_FRAME + length
         if length < _RECORD.size - RECORD_FRAME or after > end:
             break
@@ -125,6 +125,7 @@ def _commands(group: bytes, end: int) -> tuple[list[dict[str, Any]], int]:
                 "type": CommandType(kind).name if known else kind,
                 "body": group[offset + _RECORD.size : after].hex(),
             }
+            | ({"slot": slot} if slot else {})
         )
         offset = after
     return commands, offset

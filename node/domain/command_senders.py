@@ -87,6 +87,10 @@ _SENDERS: Final[dict[int, int]] = {
     commands.MARKET_TERMS: OPERATOR,
     commands.PROTECT: OPERATOR,
     commands.VOTES_WITHDRAW: OPERATOR,
+    commands.BROKER_APPROVE: LEADER,
+    commands.APPROVAL_SET: ACCOUNT,
+    commands.APPROVAL_END: ACCOUNT,
+    commands.APPROVAL_TIGHTEN: ACCOUNT,
 }
 COMMAND_SENDERS: Final[list[int]] = [
     _SENDERS.get(kind, 0) for kind in range(commands.MAX_COMMAND + 1)
@@ -100,6 +104,10 @@ _SINCE: Final[dict[int, int]] = {
     commands.MARKET_TERMS: 3,
     commands.PROTECT: 3,
     commands.VOTES_WITHDRAW: 3,
+    commands.BROKER_APPROVE: 3,
+    commands.APPROVAL_SET: 3,
+    commands.APPROVAL_END: 3,
+    commands.APPROVAL_TIGHTEN: 3,
 }
 COMMAND_SINCE: Final[list[int]] = [_SINCE.get(kind, 1) for kind in range(commands.MAX_COMMAND + 1)]
 """The first rules that have a command, by its number. Older rules reject it as unknown."""

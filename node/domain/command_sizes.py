@@ -78,6 +78,10 @@ COMMAND_SIZES: Final[dict[int, int]] = {
     commands.MARKET_TERMS: commands.MARKET_TERMS_SIZE,
     commands.PROTECT: commands.PROTECT_SIZE,
     commands.VOTES_WITHDRAW: commands.VOTES_WITHDRAW_SIZE,
+    commands.BROKER_APPROVE: commands.APPROVE_SIZE,
+    commands.APPROVAL_SET: commands.APPROVAL_SET_SIZE,
+    commands.APPROVAL_END: commands.APPROVAL_END_SIZE,
+    commands.APPROVAL_TIGHTEN: commands.APPROVAL_TIGHTEN_SIZE,
 }
 
 CLIENT_COMMAND_SIZES: Final[list[int]] = [

@@ -80,3 +80,7 @@ class CommandType(IntEnum):
     MARKET_TERMS = commands.MARKET_TERMS
     PROTECT = commands.PROTECT
     VOTES_WITHDRAW = commands.VOTES_WITHDRAW
+    BROKER_APPROVE = commands.BROKER_APPROVE
+    APPROVAL_SET = commands.APPROVAL_SET
+    APPROVAL_END = commands.APPROVAL_END
+    APPROVAL_TIGHTEN = commands.APPROVAL_TIGHTEN

@@ -3,9 +3,9 @@
 """The layout of every command: fixed offsets, little-endian, signed integers.
 
 A command frame is `length i32, type i16, flags i16, sequence i64` and a body of fixed size.
-`length` counts the whole frame, itself included; `flags` is 0; `sequence` is the session's client
-sequence. In the log each frame is preceded by the number of the session that sent it. All reserved
-bytes are 0.
+`length` counts the whole frame, itself included; `flags` is 0, or the slot of an approval;
+`sequence` is the session's client sequence. In the log each frame is preceded by the number of the
+session that sent it. All reserved bytes are 0.
 """
 
 from typing import Final
@@ -237,6 +237,40 @@ BOUNDS_SET_ORDER_LOTS: Final = 40  # i64
 BOUNDS_SET_ORDER_VALUE: Final = 48  # i64
 BOUNDS_SET_POSITION_LOTS: Final = 56  # i64
 BOUNDS_SET_SIZE: Final = 64
+
+APPROVAL_SET: Final = 97
+"""Approves a broker with a key of the owner, or changes the approval in that slot.
+
+`result` is the number of the approval's key.
+"""
+# As in FOR_ACCOUNT: account.
+APPROVAL_SET_RIGHTS: Final = 20  # i32
+APPROVAL_SET_BROKER: Final = 24  # bytes 32
+APPROVAL_SET_EXPIRY: Final = 56  # i64
+APPROVAL_SET_NONCE: Final = 64  # i64
+APPROVAL_SET_SLOT: Final = 72  # i32
+APPROVAL_SET_OWN_ACCOUNT: Final = 76  # i32
+APPROVAL_SET_AMOUNT: Final = 80  # i64
+APPROVAL_SET_WINDOW: Final = 88  # i64
+APPROVAL_SET_ORDER_VALUE: Final = 96  # i64
+APPROVAL_SET_SPEND: Final = 104  # i64
+APPROVAL_SET_ALLOWED: Final = 112  # i32[8]
+APPROVAL_SET_SIZE: Final = 144
+
+APPROVAL_END: Final = 98
+"""Ends an approval: cancels its orders, and returns the cash of its own subaccount."""
+# As in FOR_ACCOUNT: account.
+APPROVAL_END_KEY: Final = 20  # i32
+APPROVAL_END_SIZE: Final = 24
+
+APPROVAL_TIGHTEN: Final = 99
+"""Gives an approval limits that allow nothing more than its present ones."""
+# As in APPROVAL_END: account, key.
+APPROVAL_TIGHTEN_EXPIRY: Final = 24  # i64
+APPROVAL_TIGHTEN_ORDER_VALUE: Final = 32  # i64
+APPROVAL_TIGHTEN_SPEND: Final = 40  # i64
+APPROVAL_TIGHTEN_ALLOWED: Final = 48  # i32[8]
+APPROVAL_TIGHTEN_SIZE: Final = 80
 
 MARKET_OPEN: Final = 36
 """Opens a market for trading."""
@@ -514,6 +548,22 @@ REGISTER_CLUSTER_ID: Final = 128  # bytes 16
 REGISTER_SIGNATURE: Final = 144  # bytes 65
 REGISTER_SIZE: Final = 216
 
+BROKER_APPROVE: Final = 96
+"""Sets an approval for which the owner's wallet has signed an APPROVE.
+
+An audit can verify the signature.
+"""
+# As in KEY_REGISTER: owner, account, public_key, expiry, nonce, rights, chain_id, vault,
+# cluster_id, signature.
+APPROVE_SLOT: Final = 216  # i32
+APPROVE_OWN_ACCOUNT: Final = 220  # i32
+APPROVE_AMOUNT: Final = 224  # i64
+APPROVE_WINDOW: Final = 232  # i64
+APPROVE_ORDER_VALUE: Final = 240  # i64
+APPROVE_SPEND: Final = 248  # i64
+APPROVE_ALLOWED: Final = 256  # i32[8]
+APPROVE_SIZE: Final = 288
+
 FRAME_LENGTH: Final = 0
 """Every frame begins with `length i32, type i16, flags i16`."""
 FRAME_TYPE: Final = 4
@@ -535,3 +585,5 @@ QUOTE_LEGS: Final = 8
 
 EVENT_ENTRY: Final = 1 << 30
 """An entry of an agent's list is a market's number, or an event's with this bit."""
+MAX_SLOT: Final = 32_767
+"""The highest slot of an approval."""

@@ -408,6 +408,20 @@ PROTECTION_SET_OPERATORS: Final = 40  # i32
 PROTECTION_SET_COMPLETE: Final = 44  # i32
 PROTECTION_SET_SIZE: Final = 48
 
+APPROVAL_CHANGED: Final = 242
+"""An approval was set, tightened or ended.
+
+It has ended if `expiry` is not after the event's time.
+"""
+# As in AGENT_CHANGED: key, account, order_value, spend, exposure, expiry.
+APPROVAL_CHANGED_BROKER: Final = 80  # i32
+APPROVAL_CHANGED_SLOT: Final = 84  # i32
+APPROVAL_CHANGED_SIZE: Final = 88
+
+APPROVAL_ANSWERED: Final = 243
+"""A wallet's approval was accepted, or rejected for the reason `code`."""
+# As in KEY_REGISTERED: key, code, owner, account, public_key, expiry, nonce, rights.
+
 EVENT_HEADER_SIZE: Final = 40
 """The body of an event begins here."""
 FIRST_PRIVATE_EVENT: Final = 160
@@ -473,6 +487,8 @@ class EventType(IntEnum):
     REGISTRATION_REFUSED = REGISTRATION_REFUSED
     PAUSE_SET = PAUSE_SET
     RULES_CHANGED = RULES_CHANGED
+    APPROVAL_CHANGED = APPROVAL_CHANGED
+    APPROVAL_ANSWERED = APPROVAL_ANSWERED
     VAULT_BOUND = vault_events.VAULT_BOUND
     INBOX_CONSUMED = vault_events.INBOX_CONSUMED
     INBOX_DISPUTED = vault_events.INBOX_DISPUTED

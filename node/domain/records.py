@@ -309,6 +309,25 @@ KINSHIP_SUBACCOUNTS: Final = 12  # i32
 KINSHIP_LAST_TRANSFER: Final = 16  # i64
 KINSHIP_SIZE: Final = 24
 
+# APPROVED: An approval, with what is used of its budget. Money is in micro-USDC.
+APPROVED_KEY: Final = 0  # i32
+APPROVED_ACCOUNT: Final = 4  # i32
+APPROVED_BROKER: Final = 8  # bytes 32
+APPROVED_SLOT: Final = 40  # i32
+APPROVED_MAY_WITHDRAW: Final = 44  # i32
+APPROVED_OWN_ACCOUNT: Final = 48  # i32
+APPROVED_ENDED: Final = 52  # i32
+APPROVED_EXPIRY: Final = 56  # i64
+APPROVED_WINDOW: Final = 64  # i64
+APPROVED_ORDER_VALUE: Final = 72  # i64
+APPROVED_SPEND: Final = 80  # i64
+APPROVED_ALLOWED: Final = 88  # i32[8]
+APPROVED_SPENT: Final = 120  # i64
+APPROVED_COMMITTED: Final = 128  # i64
+APPROVED_DEPOSITED: Final = 136  # i64
+APPROVED_RETURNED: Final = 144  # i64
+APPROVED_SIZE: Final = 152
+
 KEY: Final = 8
 """A key of an account. `rights` are 0 unless a wallet registered it."""
 KEY_NUMBER: Final = 0  # i32
@@ -449,6 +468,19 @@ ARCHIVED_MARKET_CLOSED_AT: Final = 72  # i64
 ARCHIVED_MARKET_RULES_HASH: Final = 80  # bytes 32
 ARCHIVED_MARKET_NAME: Final = 112  # text 64
 ARCHIVED_MARKET_SIZE: Final = 176
+
+APPROVAL: Final = 28
+"""What makes an agent an approval. The record number is the key's."""
+APPROVAL_KEY: Final = 0  # i32
+APPROVAL_BROKER: Final = 4  # i32
+APPROVAL_SLOT: Final = 8  # i32
+APPROVAL_RIGHTS: Final = 12  # i32
+APPROVAL_OWN_ACCOUNT: Final = 16  # i32
+APPROVAL_ENDED: Final = 20  # i32
+APPROVAL_NONCE: Final = 24  # i64
+APPROVAL_DEPOSITED: Final = 32  # i64
+APPROVAL_RETURNED: Final = 40  # i64
+APPROVAL_SIZE: Final = 48
 
 FILLS_PER_PREVIEW: Final = 4_000
 """The most fills that one answer lists. The sums count the others, too."""

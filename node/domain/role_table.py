@@ -71,10 +71,13 @@ ROWS: Final[dict[int, Row]] = {
     # An owner's money and keys.
     commands.SUBACCOUNT_OPEN: _OWNER,
     commands.TRANSFER: _OWNER,
-    commands.WITHDRAW_REQUEST: _OWNER,
+    commands.WITHDRAW_REQUEST: Row({TRADER: YES, BROKER: APPROVED, OPERATOR: YES}, {OPERATOR: NO}),
     commands.AGENT_SET: _OWNER,
     commands.DEADLINE_SET: _OWNER,
     commands.AGENT_REVOKE: Row({TRADER: YES, OPERATOR: YES}, {}),
+    commands.APPROVAL_SET: Row({TRADER: YES}, {}),
+    commands.APPROVAL_TIGHTEN: Row({TRADER: YES, BROKER: YES}, {}),
+    commands.APPROVAL_END: Row({TRADER: YES, BROKER: YES, OPERATOR: YES}, {}),
     # Stopping and starting again.
     commands.STOP: Row({TRADER: YES, OPERATOR: YES, STOPPER: LIMITED}, {OPERATOR: LIMITED_OR_VOTE}),
     commands.STOP_LIFT: Row({TRADER: YES, OPERATOR: YES}, {OPERATOR: VOTE}),

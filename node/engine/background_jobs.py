@@ -15,6 +15,7 @@ from quorumbook.node.domain.terms import (
     IOC,
     PAUSE_ACCOUNT,
 )
+from quorumbook.node.engine.accounts.ended_approvals import return_cash_of
 from quorumbook.node.engine.authority.protection import process_granted_keys
 from quorumbook.node.engine.markets.archiving import schedule_archiving
 from quorumbook.node.engine.markets.auction import process_auction
@@ -74,6 +75,8 @@ def run_jobs(state: State, budget: i64) -> i64:
 def finish(state: State, job: BackgroundJob) -> None:
     """Remove a finished job from the queue."""
     state.jobs.drop_first()
+    if job.kind == PURGE_KEY:
+        return_cash_of(state, state.key(job.account))
     if job.kind >= PURGE_ACCOUNT:
         finish_closing(state, job)
     elif is_of_market(job.kind):

@@ -9,7 +9,7 @@ from quorumbook.node.domain import command_senders, rights, role_table, terms, v
 from quorumbook.node.domain import commands as layout
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.engine import venue_settings
-from quorumbook.node.engine.accounts import accounts, agents, cancel_on_disconnect, keys
+from quorumbook.node.engine.accounts import accounts, agents, approvals, cancel_on_disconnect, keys
 from quorumbook.node.engine.accounts.accounts import deposit, open_account
 from quorumbook.node.engine.authority import limited_commands, protection, votes
 from quorumbook.node.engine.markets import (
@@ -35,6 +35,7 @@ from quorumbook.node.engine.orders.replace import replace
 from quorumbook.node.engine.records.order_request import OrderRequest
 from quorumbook.node.engine.records.session import Key, Session
 from quorumbook.node.engine.risk import kill_switch, trading_limits, trading_pauses, work_quotas
+from quorumbook.node.engine.risk.approved_commands import check_approved, find_approval
 from quorumbook.node.engine.risk.permissions import check_permission, needs_admission
 from quorumbook.node.engine.settlement import batch_confirmations, withdrawals
 from quorumbook.node.engine.settlement.exits import check_vault_permission
@@ -67,9 +68,11 @@ class Dispatcher:
         cell: i64 = self.state.role_cells[kind << role_table.ROLE_BITS | key.role]
         if cell == role_table.YES:
             if kind <= layout.MERGE_OUTCOMES:  # Orders have these numbers, and skip the look-up.
-                return self.act_for_account(kind, session, frame, offset)
+                return self.act_for_account(kind, session, key, frame, offset)
             return self.route(kind, session, frame, offset)
-        if cell == role_table.NO or cell == role_table.APPROVED:
+        if cell == role_table.APPROVED:
+            return self.act_as_approved(kind, session, 0, frame, offset)
+        if cell == role_table.NO:
             return Code.NOT_PERMITTED
         if key.kill_switch is not None:
             return Code.KEY_STOPPED
@@ -84,12 +87,38 @@ class Dispatcher:
             limited_commands.cancel_halted_orders(self.state, frame, offset)
         return code
 
+    def execute_in_slot(
+        self, session: Session, kind: i64, slot: i64, frame: bytes, offset: i64
+    ) -> Code:
+        """Execute a command that names a slot above 0, as if the exchange were protected."""
+        key = session.key
+        if key.role != terms.BROKER:
+            return Code.NOT_PERMITTED
+        cell: i64 = role_table.PROTECTED_CELLS[kind << role_table.ROLE_BITS | terms.BROKER]
+        if cell != role_table.APPROVED or key.revoked != 0:
+            return self.execute(session, kind, frame, offset)
+        return self.act_as_approved(kind, session, slot, frame, offset)
+
+    def act_as_approved(
+        self, kind: i64, session: Session, slot: i64, frame: bytes, offset: i64
+    ) -> Code:
+        """Execute a broker's command in the name of the approval in a slot."""
+        state = self.state
+        account = read_i64_le(frame, offset + layout.ACCOUNT) & 0xFFFFFFFF
+        approval = find_approval(state, session.key, account, slot)
+        if approval is None:
+            return Code.APPROVAL_MISSING if state.rules_version >= 3 else Code.NOT_PERMITTED
+        code = check_approved(state, approval, kind, frame, offset)
+        if code is not Code.OK:
+            return code
+        return self.act_for_account(kind, session, approval.key, frame, offset)
+
     def route(self, kind: i64, session: Session, frame: bytes, offset: i64) -> Code:
         """Execute a command that the key's role may send."""
         key = session.key
         sender: i64 = command_senders.COMMAND_SENDERS[kind]
         if sender == command_senders.ACCOUNT:
-            return self.act_for_account(kind, session, frame, offset)
+            return self.act_for_account(kind, session, key, frame, offset)
         if key.kill_switch is not None:
             return Code.KEY_STOPPED
         if sender == command_senders.REPLICA:
@@ -113,8 +142,13 @@ class Dispatcher:
             votes.use_up(state, kind, votes.body_of(frame, offset), code)
         return code
 
-    def act_for_account(self, kind: i64, session: Session, frame: bytes, offset: i64) -> Code:
-        """Execute a command for an account, if the sender may act for it now."""
+    def act_for_account(
+        self, kind: i64, session: Session, actor: Key, frame: bytes, offset: i64
+    ) -> Code:
+        """Execute a command for an account, if the sender may act for it now.
+
+        `actor` is the key whose budget counts: the sender's, or that of its approval.
+        """
         state = self.state
         key = session.key
         account = read_i64_le(frame, offset + layout.ACCOUNT) & 0xFFFFFFFF
@@ -140,17 +174,17 @@ class Dispatcher:
         if work_quotas.is_over_work_quota(state, account, kind):
             self.result.value = 1  # The client may retry in the next log entry.
             return Code.RATE_EXCEEDED
-        code = self.trade(kind, session, frame, offset)
+        code = self.trade(kind, session, actor, frame, offset)
         if state.work_done - before >= work_quotas.WORTH_NOTING:
             work_quotas.add_work(state, account, state.work_done - before)
         return code
 
-    def trade(self, kind: i64, session: Session, frame: bytes, offset: i64) -> Code:
+    def trade(self, kind: i64, session: Session, key: Key, frame: bytes, offset: i64) -> Code:
         """Find the handler of a command about orders: these few come first, as nearly all are."""
         state = self.state
         result = self.result
         request = self.request
-        request.entered_by = session.key
+        request.entered_by = key
         if kind == layout.PLACE:
             request.read(frame, offset)
             return place(state, request, result)
@@ -166,18 +200,19 @@ class Dispatcher:
         if kind == layout.REDUCE:
             return cancel.reduce(state, frame, offset, result)
         if kind == layout.QUOTE:
-            return quote.quote(state, session.key, frame, offset, result)
+            return quote.quote(state, key, frame, offset, result)
         if kind == layout.CANCEL_ALL:
             return cancel_all(state, frame, offset, result)
         if kind == layout.AMEND_WITH_EXPIRY:
             expiry_ns = read_i64_le(frame, offset + layout.AMEND_WITH_EXPIRY_EXPIRY)
             return amend(state, request, frame, offset, result, expiry_ns)
-        return self.manage_account(kind, session, frame, offset)
+        return self.manage_account(kind, session, key, frame, offset)
 
-    def manage_account(self, kind: i64, session: Session, frame: bytes, offset: i64) -> Code:
+    def manage_account(
+        self, kind: i64, session: Session, key: Key, frame: bytes, offset: i64
+    ) -> Code:
         """Find the handler of an account's other commands."""
         state = self.state
-        key = session.key
         result = self.result
         if kind == layout.ORDER_GROUP_SET:
             return order_groups.set_group(state, key, frame, offset, result)
@@ -207,6 +242,12 @@ class Dispatcher:
             return agents.set_agent(state, key, frame, offset, result)
         if kind == layout.AGENT_REVOKE:
             return agents.revoke_agent(state, key, frame, offset, result)
+        if kind == layout.APPROVAL_SET:
+            return approvals.set_approval(state, key, frame, offset, result)
+        if kind == layout.APPROVAL_END:
+            return approvals.end_approval(state, key, frame, offset)
+        if kind == layout.APPROVAL_TIGHTEN:
+            return approvals.tighten(state, key, frame, offset)
         if kind == layout.STOP or kind == layout.STOP_LIFT:
             return self.restrict(kind, key, frame, offset)
         require(kind == layout.DEADLINE_SET, "an account's command without a handler")

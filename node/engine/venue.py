@@ -24,14 +24,14 @@ from quorumbook.node.domain.command_sizes import (
 from quorumbook.node.domain.genesis import Genesis
 from quorumbook.node.domain.records import PAGE_MASK, PAGE_SHIFT
 from quorumbook.node.domain.units import LATEST_STAMP
-from quorumbook.node.engine.accounts import keys
+from quorumbook.node.engine.accounts import approvals, keys
 from quorumbook.node.engine.accounts.cancel_on_disconnect import handle_disconnect
 from quorumbook.node.engine.accounts.sessions import find_session, open_session, store_reply
 from quorumbook.node.engine.accounts.wallet_keys import check_registration, is_registered, register
 from quorumbook.node.engine.background_jobs import has_runnable_job, run_jobs
 from quorumbook.node.engine.dispatcher import Dispatcher
 from quorumbook.node.engine.markets.archived_records import unpack_event, unpack_market
-from quorumbook.node.engine.orders.preview import Preview, preview
+from quorumbook.node.engine.orders.preview import Preview, preview_in_slot
 from quorumbook.node.engine.records.account import Account
 from quorumbook.node.engine.records.fields import write_pair
 from quorumbook.node.engine.records.market import Event, Market
@@ -188,7 +188,7 @@ class Venue:
             if length < layout.COMMAND_BODY or frame + length > end:
                 return
             state.commands += 1
-            # Flags are 0 in this version: with any set, the type is unknown.
+            # The upper half is the flags: 0, or the slot of an approval.
             kind = word >> 32
             if number == 0:
                 self.apply_internal(group, frame, length, kind, current)
@@ -223,6 +223,8 @@ class Venue:
             code = handle_disconnect(self.state, group, frame)
         elif kind == layout.KEY_REGISTER:
             code = register(self.state, group, frame)
+        elif kind == layout.BROKER_APPROVE:
+            code = approvals.approve(self.state, group, frame)
         else:
             require(kind == layout.RESUME, "a leader's command without a handler")
             code = pause_after_failover(self.state)
@@ -304,7 +306,7 @@ class Venue:
         if not current:
             return Code.RULES_VERSION_MISMATCH
         if kind < 0 or kind > layout.MAX_COMMAND:
-            return Code.UNKNOWN_COMMAND
+            return self.execute_in_slot(session, group, frame, length, kind)
         expected: i64 = FIRST_COMMAND_SIZES[kind]  # Nearly always, this one look-up is enough.
         if expected == 0:
             expected = CLIENT_COMMAND_SIZES[kind]
@@ -313,6 +315,19 @@ class Venue:
         if length != expected:
             return Code.MALFORMED
         return self.dispatcher.execute(session, kind, group, frame)
+
+    def execute_in_slot(
+        self, session: Session, group: bytes, frame: i64, length: i64, type_and_flags: i64
+    ) -> Code:
+        """Check the form of a command with flags. Before rules 3, its type is unknown."""
+        kind = type_and_flags & 0xFFFF
+        slot = type_and_flags >> 16
+        if slot <= 0 or self.state.rules_version < 3 or not self.is_in_rules(kind):
+            return Code.UNKNOWN_COMMAND
+        expected: i64 = CLIENT_COMMAND_SIZES[kind]
+        if length != expected:
+            return Code.UNKNOWN_COMMAND if expected == 0 else Code.MALFORMED
+        return self.dispatcher.execute_in_slot(session, kind, slot, group, frame)
 
     def is_in_rules(self, kind: i64) -> bool:
         """Return whether the rules in force allow a command with this number, if one exists.
@@ -358,20 +373,28 @@ class Venue:
         entered_by = self.state.keys[key]
         if entered_by is None:
             return Preview(Code.KEY_REVOKED)
-        request.entered_by = entered_by
         stamp_ns = self.state.stamp_ns
         self.state.stamp_ns = max(stamp_ns, now_ns)
         try:
-            return preview(self.state, request, entered_by)
+            slot = read_i64_le(frame, offset) >> 48
+            return preview_in_slot(self.state, request, entered_by, slot)
         finally:
             self.state.stamp_ns = stamp_ns
 
     def preview_registration(self, frame: bytes) -> Code:
-        """Return the result that a KEY_REGISTER would have now.
+        """Return the result that a KEY_REGISTER or a BROKER_APPROVE would have now.
 
         The caller has verified the signature.
         """
-        return check_registration(self.state, frame, 0)
+        if len(frame) != layout.APPROVE_SIZE:
+            return check_registration(self.state, frame, 0)
+        if not self.is_in_rules(layout.BROKER_APPROVE):
+            return Code.UNKNOWN_COMMAND
+        return approvals.check_signed(self.state, frame, 0)
+
+    def approval_key(self, frame: bytes) -> Key | None:
+        """Return the key of a BROKER_APPROVE that was executed, and not replaced since."""
+        return approvals.signed_key(self.state, frame, 0)
 
     def is_registered(self, frame: bytes) -> bool:
         """Return whether a KEY_REGISTER is the last that its owner has signed, and is done."""

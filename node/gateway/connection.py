@@ -330,7 +330,7 @@ class Connection(asyncio.Protocol):
         services = self._services
         if kind == messages.LOGIN:
             services.opening.login(self, frame)
-        elif kind == messages.REGISTER:
+        elif kind in {messages.REGISTER, messages.APPROVE}:
             services.registrations.register(self, frame)
         elif kind in {messages.QUERY, messages.PREVIEW}:
             services.queries.ask(self, frame)
@@ -432,6 +432,7 @@ _LOGGING_IN = frozenset(
 _STEPS = {
     messages.LOGIN: handshake.LOGIN_RECEIVED,
     messages.REGISTER: handshake.REGISTRATION_RECEIVED,
+    messages.APPROVE: handshake.REGISTRATION_RECEIVED,
     messages.HEARTBEAT: handshake.HEARTBEAT_RECEIVED,
     messages.LOGOUT: handshake.LOGOUT_RECEIVED,
     messages.SUBSCRIBE: handshake.SUBSCRIPTION_RECEIVED,

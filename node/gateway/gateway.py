@@ -10,7 +10,6 @@ from collections.abc import Callable
 import structlog
 
 from quorumbook.node.domain.commands import FRAME_TYPE
-from quorumbook.node.domain.events import KEY_REGISTERED, REGISTRATION_REFUSED
 from quorumbook.node.gateway.backpressure import Backpressure
 from quorumbook.node.gateway.command_queue import CommandQueue
 from quorumbook.node.gateway.connection import Connection
@@ -25,7 +24,7 @@ from quorumbook.node.gateway.listener import Listener
 from quorumbook.node.gateway.message_turns import MessageTurns
 from quorumbook.node.gateway.queries.queries import Queries
 from quorumbook.node.gateway.refusal_log import RefusalLog
-from quorumbook.node.gateway.registrations import Registrations
+from quorumbook.node.gateway.registrations import ANSWERS, Registrations
 from quorumbook.node.gateway.reply_router import ReplyRouter
 from quorumbook.node.gateway.services import Services
 from quorumbook.node.gateway.session_opening import SessionOpening
@@ -159,7 +158,7 @@ class Gateway:
         self._services.opening.applied()
         if events:
             for event in self._services.feeds.publish(events):
-                if field_i16(event, FRAME_TYPE) in {KEY_REGISTERED, REGISTRATION_REFUSED}:
+                if field_i16(event, FRAME_TYPE) in ANSWERS:
                     self._services.registrations.control(event)
                 else:
                     self._services.opening.control(event)

@@ -142,6 +142,10 @@ class VenueView(Protocol):
         None if the subject does not exist.
         """
 
+    def approval_key(self, frame: bytes) -> KeyView | None:
+        """Return the key of an APPROVE that was executed, and not replaced since."""
+        ...
+
     def preview_registration(self, frame: bytes) -> Code:
         """Return the result that the key registration in a REGISTER would have now."""
 

@@ -1,4 +1,4 @@
-"""Keys that owners register with a signature of their wallet, before anybody has logged in."""
+"""Keys and brokers that owners approve with a signature of their wallet, before any login."""
 
 from __future__ import annotations
 
@@ -12,7 +12,6 @@ from quorumbook.node.domain.commands import (
     REGISTER_NONCE,
     REGISTER_OWNER,
     REGISTER_PUBLIC_KEY,
-    REGISTER_SIGNATURE,
 )
 from quorumbook.node.domain.identifiers import ADDRESS_SIZE, PUBLIC_KEY_SIZE
 from quorumbook.node.gateway.barrier_tasks import BarrierTasks
@@ -20,8 +19,7 @@ from quorumbook.node.gateway.interfaces import BarrierLostError
 from quorumbook.node.protocol import handshake, messages, refusals
 from quorumbook.node.protocol.encoding import encode_key_register, encode_registered
 from quorumbook.node.protocol.fields import field_i16, field_i32, field_i64
-from quorumbook.node.wallet.registration import is_signed_by_owner, read_registration
-from quorumbook.node.wallet.signature import SIGNATURE_SIZE
+from quorumbook.node.wallet.signed_frames import is_authorised, is_well_formed
 
 if TYPE_CHECKING:
     from quorumbook.node.gateway.client_connection import ClientConnection
@@ -31,6 +29,9 @@ if TYPE_CHECKING:
     from quorumbook.node.gateway.refusal_log import RefusalLog
 
 
+ANSWERS: Final = frozenset(
+    {events.KEY_REGISTERED, events.REGISTRATION_REFUSED, events.APPROVAL_ANSWERED}
+)
 WORDS_OF_AN_OWNER: Final = 4
 """That may wait for the log: they go before all orders, and one account must not fill a group."""
 
@@ -73,18 +74,16 @@ class Registrations:
         self._tasks = BarrierTasks()
 
     def register(self, connection: ClientConnection, frame: bytes) -> None:
-        """Accept a REGISTER. It is answered when its result is in the log."""
+        """Accept a REGISTER or an APPROVE. It is answered when its result is in the log."""
         start = REGISTER_PUBLIC_KEY
         connection.public_key = frame[start : start + PUBLIC_KEY_SIZE]
-        said = frame[REGISTER_OWNER:REGISTER_SIGNATURE]
-        rest = frame[REGISTER_SIGNATURE + SIGNATURE_SIZE :]
-        if read_registration(frame).said() != said or any(rest):
-            self._refuse(connection, refusals.MESSAGE_INVALID, messages.REGISTER)
+        if not is_well_formed(frame):
+            self._refuse(connection, refusals.MESSAGE_INVALID, field_i16(frame, FRAME_TYPE))
         elif not self._leadership.ready:
             self._send_to_leader(connection)
         elif len(self._waiting) + len(self._tasks) >= self._limits.openings:
             self._refuse(connection, refusals.NOT_READY, self._limits.openings)
-        elif not is_signed_by_owner(frame):
+        elif not is_authorised(frame):
             self._refuse(connection, refusals.SIGNATURE_INVALID)
         else:
             self._tasks.start(self._admit(connection, frame))
@@ -102,8 +101,8 @@ class Registrations:
         request = field_i64(frame, messages.REGISTER_REQUEST)
         code = self._view.preview_registration(frame)
         if code != Code.OK:
-            if self._view.is_registered(frame):
-                self._answer(connection, request)
+            if self._is_done(frame):
+                self._answer(connection, request, frame)
             else:
                 self._refuse(connection, refusals.KEY_NOT_REGISTERED, code)
             return
@@ -128,21 +127,28 @@ class Registrations:
         if first is None or first.connection.is_closed:
             return
         connection = first.connection
-        is_refused = field_i16(event, FRAME_TYPE) == events.REGISTRATION_REFUSED
+        code = field_i32(event, events.REGISTRATION_CODE)
         # Unless it was just accepted: a client whose connection broke sends the same registration
         # again.
-        if is_refused and not self._view.is_registered(first.frame):
-            code = field_i32(event, events.REGISTRATION_CODE)
+        if code != Code.OK and not self._is_done(first.frame):
             self._refuse(connection, refusals.KEY_NOT_REGISTERED, code)
             return
-        self._answer(connection, first.request)
+        self._answer(connection, first.request, first.frame)
 
-    def _answer(self, connection: ClientConnection, request: int) -> None:
+    def _is_done(self, frame: bytes) -> bool:
+        if len(frame) == messages.APPROVE_SIZE:
+            return self._view.approval_key(frame) is not None
+        return self._view.is_registered(frame)
+
+    def _answer(self, connection: ClientConnection, request: int, frame: bytes) -> None:
         """Confirm that the key has the rights that were signed.
 
         The client may log in with it now.
         """
-        key = self._view.key_by_public(connection.public_key)
+        if len(frame) == messages.APPROVE_SIZE:
+            key = self._view.approval_key(frame)
+        else:
+            key = self._view.key_by_public(connection.public_key)
         # A later command in the same group has revoked the key and reused its slot.
         if key is None:
             self._refuse(connection, refusals.KEY_NOT_REGISTERED, Code.UNKNOWN_KEY)

@@ -65,7 +65,7 @@ class ActFinder:
             length = word & 0xFFFFFFFF
             if length < _LEAST_FRAME or frame + length > end:
                 break
-            kind = word >> 32  # With any flag set it is no command at all.
+            kind = (word >> 32) & 0xFFFF  # The flags are the slot of an approval.
             if 0 < kind <= _LAST_COMMAND and self._acts[kind]:
                 found.append((int(place), int(at)))
             place += 1

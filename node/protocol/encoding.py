@@ -294,6 +294,15 @@ def encode_register(request: int, said: bytes, signature: bytes) -> bytes:
     return out.getvalue()
 
 
+def encode_approve(request: int, body: bytes) -> bytes:
+    """Return an APPROVE. `body` has all fields from the owner on, with the signature."""
+    assert len(body) == messages.APPROVE_SIZE - commands.REGISTER_OWNER
+    out = _begin(messages.APPROVE_SIZE, messages.APPROVE)
+    write_i64_le(out, request)
+    out.write(body)
+    return out.getvalue()
+
+
 def encode_registered(request: int, key: int, account: int, log_index: int) -> bytes:
     """Return a REGISTERED: the log has accepted a key registration."""
     out = _begin(messages.REGISTERED_SIZE, messages.REGISTERED)
@@ -315,11 +324,12 @@ def encode_trace_context(trace_id: bytes, span_id: bytes) -> bytes:
 
 
 def encode_key_register(register: bytes) -> bytes:
-    """Return the log record with which a leader passes on a REGISTER."""
+    """Return the log record with which a leader passes on a REGISTER or an APPROVE."""
+    is_approval = len(register) == messages.APPROVE_SIZE
     out = BytesWriter()
     write_i64_le(out, 0)
-    write_i32_le(out, commands.REGISTER_SIZE)
-    write_i16_le(out, commands.KEY_REGISTER)
+    write_i32_le(out, len(register))
+    write_i16_le(out, commands.BROKER_APPROVE if is_approval else commands.KEY_REGISTER)
     write_i16_le(out, 0)
     write_i64_le(out, 0)
     out.write(register[commands.REGISTER_OWNER :])

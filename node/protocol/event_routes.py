@@ -9,6 +9,7 @@ from librt.strings import BytesWriter, read_i16_le, read_i32_le, read_i64_le, wr
 from mypy_extensions import i64
 
 from quorumbook.node.domain.events import (
+    APPROVAL_ANSWERED,
     EVENT_LOG_INDEX,
     EVENT_ORDINAL,
     EVENT_STREAM,
@@ -137,7 +138,7 @@ class EventRouter:
 def _is_control(kind: i64) -> bool:
     if kind in (SESSION_OPENED, SESSION_REFUSED, SESSION_EVICTED, KEY_REVOKED):
         return True
-    return kind in (KEY_REGISTERED, REGISTRATION_REFUSED)
+    return kind in (KEY_REGISTERED, REGISTRATION_REFUSED, APPROVAL_ANSWERED)
 
 
 def _collect(route: Route, events: bytes, offset: i64, length: i64, touched: list[Route]) -> None:

@@ -32,6 +32,8 @@ class FrameBuffer:
         """Start empty; the first command gets `next_sequence`."""
         self.next_sequence: i64 = next_sequence
         self.count: i64 = 0
+        # The approval under which a broker's next commands are executed.
+        self.slot: i64 = 0
         self._out: BytesWriter = BytesWriter()
 
     def take(self) -> bytes:
@@ -45,7 +47,7 @@ class FrameBuffer:
         out = self._out
         write_i32_le(out, i32(size))
         write_i16_le(out, i16(kind))
-        write_i16_le(out, 0)
+        write_i16_le(out, i16(self.slot))
         write_i64_le(out, self.next_sequence)
         self.next_sequence += 1
         self.count += 1

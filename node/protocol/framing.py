@@ -8,6 +8,7 @@ from typing import Final
 from librt.strings import BytesWriter, read_i16_le, read_i32_le, read_i64_le, write_i64_le
 from mypy_extensions import i64
 
+from quorumbook.node.domain.command_senders import ACCOUNT, COMMAND_SENDERS
 from quorumbook.node.domain.command_sizes import CLIENT_COMMAND_SIZES
 from quorumbook.node.domain.commands import (
     ATTEST,
@@ -53,6 +54,11 @@ COMMAND_START: Final[i64] = COMMAND_SEQUENCE + 8
 
 def _message_sizes() -> list[int]:
     return [CLIENT_MESSAGE_SIZES.get(kind, 0) for kind in range(FIRST_MESSAGE, LAST_MESSAGE + 1)]
+
+
+def _names_slot(kind: i64, flags: i64) -> bool:
+    """Return whether the flags of a frame can be the slot of an approval."""
+    return flags > 0 and kind <= COMMANDS_TO and COMMAND_SENDERS[kind] == ACCOUNT
 
 
 class FrameScanner:
@@ -202,7 +208,7 @@ class FrameScanner:
         if required == 0:
             self._end(FRAME_TYPE_UNKNOWN, kind)
             return False
-        if flags != 0:
+        if flags != 0 and not _names_slot(kind, flags):
             self._end(FRAME_FLAGS_INVALID, flags)
             return False
         if length != required:

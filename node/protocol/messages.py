@@ -200,6 +200,16 @@ REGISTERED_ACCOUNT: Final = 20  # i32
 REGISTERED_LOG_INDEX: Final = 24  # i64
 REGISTERED_SIZE: Final = 32
 
+APPROVE: Final = 278
+"""Approves a broker before any login.
+
+The owner's wallet has signed it. The answer is REGISTERED.
+"""
+# As in BROKER_APPROVE: owner, account, public_key, expiry, nonce, rights, chain_id, vault,
+# cluster_id, signature, slot, own_account, amount, window, order_value, spend, allowed.
+APPROVE_REQUEST: Final = 8  # i64
+APPROVE_SIZE: Final = 288
+
 # NEWEST: The newest event of a stream that the client follows, in a HEARTBEAT.
 NEWEST_STREAM: Final = 0  # i32
 NEWEST_FEED: Final = 4  # i32
@@ -273,6 +283,7 @@ AGENTS: Final = 32
 SUBACCOUNTS: Final = 33
 MARKET_TIMERS: Final = 34
 PIECE: Final = 35
+APPROVALS: Final = 36
 PROTECTION: Final = 40
 VOTES: Final = 41
 MARKET_TERMS: Final = 44
@@ -281,7 +292,7 @@ MARKET_BY_KEY: Final = 46
 ARCHIVED_EVENTS: Final = 47
 ARCHIVED_MARKETS: Final = 48
 
-LAST_MESSAGE: Final = 277
+LAST_MESSAGE: Final = 278
 
 CLIENT_MESSAGE_SIZES: Final[dict[int, int]] = {
     LOGIN: LOGIN_SIZE,
@@ -293,6 +304,7 @@ CLIENT_MESSAGE_SIZES: Final[dict[int, int]] = {
     PREVIEW: PREVIEW_SIZE,
     TRACE_CONTEXT: CONTEXT_SIZE,
     REGISTER: REGISTER_SIZE,
+    APPROVE: APPROVE_SIZE,
 }
 """The messages that a client may send."""
 
@@ -366,6 +378,7 @@ class Subject(IntEnum):
     SUBACCOUNTS = SUBACCOUNTS
     MARKET_TIMERS = MARKET_TIMERS
     PIECE = PIECE
+    APPROVALS = APPROVALS
     PROTECTION = PROTECTION
     VOTES = VOTES
     MARKET_TERMS = MARKET_TERMS
@@ -398,3 +411,4 @@ class MessageType(IntEnum):
     TRACE_CONTEXT = TRACE_CONTEXT
     REGISTER = REGISTER
     REGISTERED = REGISTERED
+    APPROVE = APPROVE

@@ -226,3 +226,99 @@ class OwnerFrames(LifecycleFrames):
         write_i64_le(out, order_lots)
         write_i64_le(out, order_value)
         write_i64_le(out, position_lots)
+
+    def approval_set(  # noqa: PLR0913, PLR0917 - the fields of the frame
+        self,
+        account: i64,
+        rights: i64,
+        broker: bytes,
+        expiry_ns: i64,
+        nonce: i64,
+        slot: i64,
+        own_account: i64,
+        amount: i64,
+        window_ns: i64,
+        order_value: i64,
+        spend: i64,
+        allowed: tuple[int, ...],
+    ) -> None:
+        """Write the command APPROVAL_SET.
+
+        Approves a broker with a key of the owner, or changes the approval in that slot; `result` is
+        the number of the approval's key.
+
+        - `account`: account that the command is for
+        - `rights`: 2 TRADE, or 3 WITHDRAW if the broker may also ask for withdrawals
+        - `broker`: Ed25519 key of the broker
+        - `expiry_ns`: time of the log at which the approval ends
+        - `nonce`: higher than that of the approval in this slot
+        - `slot`: 0 to 32,767; the broker names it in the `flags` of its commands
+        - `own_account`: 1 if the approval has a subaccount of its own, which is opened with it;
+          needs a slot above 0
+        - `amount`: micro-USDC that are moved to that subaccount, once
+        - `window_ns`: 1 s to 366 days
+        - `order_value`: as in AGENT_SET
+        - `spend`: as in AGENT_SET; a sale also counts with its largest fee, and not at all in the
+          approval's own subaccount
+        - `allowed`: as in AGENT_SET
+        """
+        assert len(broker) == 32
+        assert len(allowed) <= 8
+        out = self._begin(commands.APPROVAL_SET_SIZE, commands.APPROVAL_SET)
+        write_i32_le(out, as_i32(account))
+        write_i32_le(out, as_i32(rights))
+        out.write(broker)
+        write_i64_le(out, expiry_ns)
+        write_i64_le(out, nonce)
+        write_i32_le(out, as_i32(slot))
+        write_i32_le(out, as_i32(own_account))
+        write_i64_le(out, amount)
+        write_i64_le(out, window_ns)
+        write_i64_le(out, order_value)
+        write_i64_le(out, spend)
+        for entry in allowed:
+            write_i32_le(out, as_i32(entry))
+        out.write(bytes(4 * (8 - len(allowed))))
+
+    def approval_end(self, account: i64, key: i64) -> None:
+        """Write the command APPROVAL_END.
+
+        Ends an approval: cancels its orders, and returns the cash of its own subaccount.
+
+        - `account`: account that the command is for
+        - `key`: number of the approval's key
+        """
+        out = self._begin(commands.APPROVAL_END_SIZE, commands.APPROVAL_END)
+        write_i32_le(out, as_i32(account))
+        write_i32_le(out, as_i32(key))
+
+    def approval_tighten(
+        self,
+        account: i64,
+        key: i64,
+        expiry_ns: i64,
+        order_value: i64,
+        spend: i64,
+        allowed: tuple[int, ...],
+    ) -> None:
+        """Write the command APPROVAL_TIGHTEN.
+
+        Gives an approval limits that allow nothing more than its present ones.
+
+        - `account`: account that the command is for
+        - `key`: number of the approval's key
+        - `expiry_ns`: as in APPROVAL_SET
+        - `order_value`: as in APPROVAL_SET
+        - `spend`: as in APPROVAL_SET
+        - `allowed`: as in APPROVAL_SET
+        """
+        assert len(allowed) <= 8
+        out = self._begin(commands.APPROVAL_TIGHTEN_SIZE, commands.APPROVAL_TIGHTEN)
+        write_i32_le(out, as_i32(account))
+        write_i32_le(out, as_i32(key))
+        write_i64_le(out, expiry_ns)
+        write_i64_le(out, order_value)
+        write_i64_le(out, spend)
+        for entry in allowed:
+            write_i32_le(out, as_i32(entry))
+        out.write(bytes(4 * (8 - len(allowed))))

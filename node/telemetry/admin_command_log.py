@@ -11,11 +11,12 @@ from quorumbook.node.domain import terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.command_senders import ACCOUNT, COMMAND_SENDERS
 from quorumbook.node.domain.command_types import CommandType
-from quorumbook.node.domain.commands import COMMAND_BODY, KEY_REGISTER, RECORD_FRAME, REGISTER_SIZE
+from quorumbook.node.domain.commands import COMMAND_BODY, RECORD_FRAME
 from quorumbook.node.domain.replies import REPLY_SIZE
 from quorumbook.node.protocol.admin_commands import ActFinder
 from quorumbook.node.telemetry.audit_log import LogRateLimit
-from quorumbook.node.wallet.registration import is_signed_by_owner, read_registration
+from quorumbook.node.wallet.registration import read_registration
+from quorumbook.node.wallet.signed_frames import SIZES, is_authorised
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -87,9 +88,9 @@ class AdminCommandLog:
         self, venue: Venue, group: bytes, place: int, at: int, executed: set[tuple[int, int]]
     ) -> None:
         session, _, length, kind, _, sequence = _RECORD.unpack_from(group, at)
-        if session == 0 and kind == KEY_REGISTER:
+        if session == 0 and kind in SIZES:
             start = at + RECORD_FRAME
-            self._take_registration(venue, group[start : start + length], place)
+            self._take_registration(venue, kind, group[start : start + length], place)
             return
         _, code, _, index, result, _ = _REPLY.unpack_from(venue.replies, place * REPLY_SIZE)
         if index != venue.log_index or code in _SESSIONS or (session, sequence) in executed:
@@ -119,19 +120,20 @@ class AdminCommandLog:
         )
         self._index, self._place = index, place
 
-    def _take_registration(self, venue: Venue, frame: bytes, place: int) -> None:
-        """Log a key registration, and whether the owner's wallet has signed it.
+    def _take_registration(self, venue: Venue, kind: int, frame: bytes, place: int) -> None:
+        """Log a key registration or an approval, and whether the owner's wallet has signed it.
 
         The leader has verified the signature. If a leader did not, all other nodes detect it here.
         """
-        if len(frame) != REGISTER_SIZE:
+        if len(frame) != SIZES[kind]:
             return  # Not executed.
         said = read_registration(frame)
-        is_signed = is_signed_by_owner(frame)
+        is_signed = is_authorised(frame)
         _, code, *_ = _REPLY.unpack_from(venue.replies, place * REPLY_SIZE)
         facts = {
             "index": venue.log_index,
             "place": place,
+            "command": CommandType(kind).name,
             "code": Code(code).name,
             "owner": said.owner.hex(),
             "public_key": said.public_key.hex(),

@@ -3,10 +3,12 @@
 The same bytes stand in a REGISTER message and in the log's KEY_REGISTER, at the same offsets.
 """
 
+from collections.abc import Iterable
 from struct import Struct
 from typing import Any, Final, NamedTuple
 
 from quorumbook.node.domain.commands import REGISTER_OWNER, REGISTER_SIGNATURE, REGISTER_SIZE
+from quorumbook.node.domain.identifiers import ADDRESS_SIZE
 from quorumbook.node.domain.rights import Rights
 from quorumbook.node.wallet.keccak import keccak
 from quorumbook.node.wallet.signature import SIGNATURE_SIZE, SignatureError, signer
@@ -78,52 +80,64 @@ class Registration(NamedTuple):
         Numbers that may exceed 2^53 are decimal text: JavaScript would round them, and sign other
         ones.
         """
-        own = self.domain
-        domain: dict[str, Any] = {"name": NAME, "version": VERSION}
-        if own.chain_id:
-            domain |= {"chainId": _exact(own.chain_id), "verifyingContract": _hex(own.vault)}
-        domain["salt"] = _hex(own.cluster_id.ljust(32, b"\0"))
-        return {
-            "types": {
-                "EIP712Domain": _listed(_VAULT_DOMAIN if own.chain_id else _DOMAIN),
-                "SessionKey": _listed(_SESSION_KEY),
-            },
-            "primaryType": "SessionKey",
-            "domain": domain,
-            "message": {
-                "owner": _hex(self.owner),
-                "account": self.account,
-                "key": _hex(self.public_key),
-                "rights": _right(self.rights),
-                "expiry": str(self.expiry_ns),
-                "nonce": str(self.nonce),
-            },
+        message = {
+            "owner": hex_text(self.owner),
+            "account": self.account,
+            "key": hex_text(self.public_key),
+            "rights": right_name(self.rights),
+            "expiry": str(self.expiry_ns),
+            "nonce": str(self.nonce),
         }
+        return typed_data_of(self.domain, "SessionKey", _SESSION_KEY, message)
 
     def digest(self) -> bytes:
         """Return the 32 bytes that the owner's key signs."""
         content = (
-            _type_hash("SessionKey", _SESSION_KEY),
+            type_hash("SessionKey", _SESSION_KEY),
             self.owner.rjust(32, b"\0"),
-            _word(self.account),
+            word(self.account),
             self.public_key,
-            keccak(_right(self.rights).encode()),
-            _word(self.expiry_ns),
-            _word(self.nonce),
+            keccak(right_name(self.rights).encode()),
+            word(self.expiry_ns),
+            word(self.nonce),
         )
-        return keccak(b"\x19\x01" + separator(self.domain) + keccak(b"".join(content)))
+        return digest_of(self.domain, content)
+
+
+def typed_data_of(
+    own: SigningDomain, name: str, fields: tuple[tuple[str, str], ...], message: dict[str, Any]
+) -> dict[str, Any]:
+    """Return a message of the type with this name and these fields, as wallets take it."""
+    domain: dict[str, Any] = {"name": NAME, "version": VERSION}
+    if own.chain_id:
+        domain |= {"chainId": _exact(own.chain_id), "verifyingContract": hex_text(own.vault)}
+    domain["salt"] = hex_text(own.cluster_id.ljust(32, b"\0"))
+    return {
+        "types": {
+            "EIP712Domain": _listed(_VAULT_DOMAIN if own.chain_id else _DOMAIN),
+            name: _listed(fields),
+        },
+        "primaryType": name,
+        "domain": domain,
+        "message": message,
+    }
+
+
+def digest_of(domain: SigningDomain, words: Iterable[bytes]) -> bytes:
+    """Return what a wallet signs for a message: its type's hash, then its encoded fields."""
+    return keccak(b"\x19\x01" + separator(domain) + keccak(b"".join(words)))
 
 
 def separator(domain: SigningDomain) -> bytes:
     """Return the domain separator, which binds a signature to a cluster and its vault."""
     has_vault = domain.chain_id != 0
     parts = [
-        _type_hash("EIP712Domain", _VAULT_DOMAIN if has_vault else _DOMAIN),
+        type_hash("EIP712Domain", _VAULT_DOMAIN if has_vault else _DOMAIN),
         keccak(NAME.encode()),
         keccak(VERSION.encode()),
     ]
     if has_vault:
-        parts += [_word(domain.chain_id), domain.vault.rjust(32, b"\0")]
+        parts += [word(domain.chain_id), domain.vault.rjust(32, b"\0")]
     parts.append(domain.cluster_id.ljust(32, b"\0"))
     return keccak(b"".join(parts))
 
@@ -139,15 +153,21 @@ def read_registration(frame: bytes) -> Registration:
 def is_signed_by_owner(frame: bytes) -> bool:
     """Return whether the owner in a REGISTER or a KEY_REGISTER has signed it."""
     assert len(frame) == REGISTER_SIZE
-    said = read_registration(frame)
+    return has_signature(frame, read_registration(frame).digest())
+
+
+def has_signature(frame: bytes, digest: bytes) -> bool:
+    """Return whether the signature in a frame is that of the frame's owner, for a digest."""
+    owner = frame[REGISTER_OWNER : REGISTER_OWNER + ADDRESS_SIZE]
     signature = frame[REGISTER_SIGNATURE : REGISTER_SIGNATURE + SIGNATURE_SIZE]
     try:
-        return signer(said.digest(), signature) == said.owner
+        return signer(digest, signature) == owner
     except SignatureError:
         return False
 
 
-def _type_hash(name: str, fields: tuple[tuple[str, str], ...]) -> bytes:
+def type_hash(name: str, fields: tuple[tuple[str, str], ...]) -> bytes:
+    """Return the hash of an EIP-712 type."""
     said = ",".join(f"{kind} {field}" for field, kind in fields)
     return keccak(f"{name}({said})".encode())
 
@@ -156,7 +176,7 @@ def _listed(fields: tuple[tuple[str, str], ...]) -> list[dict[str, str]]:
     return [{"name": field, "type": kind} for field, kind in fields]
 
 
-def _right(rights: int) -> str:
+def right_name(rights: int) -> str:
     """Return the name of a right for people to read; for an unknown one, the number."""
     return _NAMES.get(rights, str(rights))
 
@@ -169,10 +189,11 @@ def _exact(chain_id: int) -> int | str:
     return chain_id if chain_id <= _JAVASCRIPT_MOST else str(chain_id)
 
 
-def _word(number: int) -> bytes:
+def word(number: int) -> bytes:
     """Return 32 bytes. A negative number was never signed, and is encoded as it would be read."""
     return (number & 0xFFFFFFFFFFFFFFFF).to_bytes(32, "big")
 
 
-def _hex(value: bytes) -> str:
+def hex_text(value: bytes) -> str:
+    """Return bytes as wallets write them."""
     return "0x" + value.hex()

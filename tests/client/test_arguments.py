@@ -16,6 +16,7 @@ from quorumbook.client import (
     QuoteLeg,
     Reply,
 )
+from quorumbook.client.approvals import ApprovalTerms
 from quorumbook.client.arguments import rule_of
 from quorumbook.client.commands.accounts import Budget
 from quorumbook.client.commands.administration import TradingLimits
@@ -58,10 +59,12 @@ def largest(command: str, name: str, annotation: str) -> object:
     records = {
         "Attestation": Attestation(OPERATOR, CLUSTER_ID, 1, 1, bytes(32)),
         "TradingLimits": TradingLimits(),
+        "ApprovalTerms": ApprovalTerms(bytes(32), 1, 1),
         "Budget": Budget(allowed=(1,) * 8),
         "Iterable[QuoteLeg]": [leg] * 8,
         "Iterable[NewOrder]": [NewOrder(market=1, intent=Intent.BUY_YES, price=1, lots=1)],
         "Iterable[int]": [1_023],
+        "tuple[int, ...]": (1,) * 8,
     }
     if annotation in records:
         return records[annotation]

@@ -4,7 +4,8 @@ from coincurve import PrivateKey
 
 from quorumbook.cluster.settlement.signers.signatures import address, sign
 from quorumbook.node.domain import rights
-from quorumbook.node.protocol.encoding import encode_register
+from quorumbook.node.protocol.encoding import encode_approve, encode_register
+from quorumbook.node.wallet.approval import Approval
 from quorumbook.node.wallet.registration import Registration, SigningDomain
 
 LATER_NS = 1 << 62
@@ -29,3 +30,9 @@ class Wallet:
         """Return a signed REGISTER, as request 7."""
         registration = Registration(domain, self.address, public_key, right, expiry_ns, nonce)
         return encode_register(7, registration.said(), sign(self.key, registration.digest()))
+
+    def approve(self, domain: SigningDomain, broker: bytes, nonce: int, slot: int = 3) -> bytes:
+        """Return a signed APPROVE with a subaccount and 5 USDC, as request 7."""
+        grant = Registration(domain, self.address, broker, rights.TRADE, LATER_NS, nonce)
+        approval = Approval(grant, slot, 1, 5 * 10**6, 86_400 * 10**9, 10**6, 25 * 10**6, (1, 2))
+        return encode_approve(7, approval.body(sign(self.key, approval.digest())))

@@ -1,10 +1,11 @@
-"""Registers keys with the wallet of an account's owner, for `quorumbook keys register`."""
+"""Registers keys and approves brokers with the wallet of an account's owner."""
 
 import asyncio
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from quorumbook.client.errors import LoginRefusedError
+from quorumbook.client.approvals import ApprovalTerms
+from quorumbook.client.errors import LoginRefusedError, NotRegisteredError
 from quorumbook.client.wallet import KeyRegistry, Registered, Wallet
 from quorumbook.cluster.local.deployment import ensure_key, open_deployment, read_key
 from quorumbook.cluster.output.failure import DeploymentError
@@ -13,6 +14,7 @@ from quorumbook.cluster.settlement.signers.key_signers import make_key
 from quorumbook.cluster.settlement.signers.key_signers import read_key as read_wallet
 from quorumbook.cluster.settlement.signers.signers import SignerError
 from quorumbook.cluster.venue.clients import read
+from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.rights import Rights
 from quorumbook.node.domain.terms import AccountMode
 from quorumbook.node.protocol.refusals import Refusal
@@ -41,8 +43,7 @@ def register(data: Path, name: str, file: Path, wish: KeyOptions) -> Registered:
     own = deployment.key_file(name)
     key = read_key(own) if wish.rights == Rights.REVOKED else ensure_key(own)
     public = bytes(key.verify_key)
-    bound = bound_vault(deployment.root)
-    vault = (bound.chain_id, bytes.fromhex(bound.vault[2:])) if bound else (0, NO_VAULT)
+    vault = _vault_of(deployment.root)
 
     async def run() -> Registered:
         registry = KeyRegistry.local(data)
@@ -58,6 +59,33 @@ def register(data: Path, name: str, file: Path, wish: KeyOptions) -> Registered:
         return await registry.register(said, wallet.sign(said))
 
     return asyncio.run(run())
+
+
+def approve(data: Path, file: Path, terms: ApprovalTerms, account: int, nonce: int) -> Registered:
+    """Approve a broker with the wallet whose key is in `file`.
+
+    Raises DeploymentError, ClientError.
+    """
+    wallet, vault = Wallet(_secret(file)), _vault_of(open_deployment(data).root)
+
+    async def run() -> Registered:
+        registry = KeyRegistry.local(data)
+        approval = await registry.prepare_approval(
+            wallet.address, terms, account=account, vault=vault, nonce=nonce
+        )
+        return await registry.register(approval, wallet.sign(approval))
+
+    try:
+        return asyncio.run(run())
+    except NotRegisteredError as error:
+        if error.code is Code.UNKNOWN_COMMAND:
+            raise DeploymentError("approvals need rules 3: quorumbook config rules 3") from error
+        raise
+
+
+def _vault_of(root: Path) -> tuple[int, bytes]:
+    bound = bound_vault(root)
+    return (bound.chain_id, bytes.fromhex(bound.vault[2:])) if bound else (0, NO_VAULT)
 
 
 def open_by_wallet(data: Path, name: str, file: Path | None, amount: int, mode: AccountMode) -> int:

@@ -70,6 +70,14 @@ def open_subaccount(state: State, frame: bytes, offset: i64, result: CommandResu
     owner = state.account(word & 0xFFFFFFFF)
     if owner is None:
         return Code.UNKNOWN_ACCOUNT
+    code = check_subaccount(state, owner, mode)
+    if code is Code.OK:
+        result.value = add_subaccount(state, owner, mode).number
+    return code
+
+
+def check_subaccount(state: State, owner: Account, mode: i64) -> Code:
+    """Check that an owner may open another subaccount."""
     # An account with an active kill switch opens no subaccounts.
     code = withdrawing_check_leaving(state, owner)
     if code is not Code.OK:
@@ -86,25 +94,30 @@ def open_subaccount(state: State, frame: bytes, offset: i64, result: CommandResu
     most_here: i64 = state.limits[limits.SUBACCOUNTS_PER_OWNER]
     if ordinal > most_here:
         return Code.TOO_MANY_SUBACCOUNTS
-    address = subaccount_address(owner, ordinal)
     # With a vault, anybody may already have deposited for this address.
-    if address in state.accounts_by_address and state.vault is None:
+    if subaccount_address(owner, ordinal) in state.accounts_by_address and state.vault is None:
         return Code.ACCOUNT_EXISTS
+    return Code.OK
+
+
+def add_subaccount(state: State, owner: Account, mode: i64) -> Account:
+    """Open the owner's next subaccount, after `check_subaccount`."""
+    subaccount_link = owner.subaccount_link
     if subaccount_link is None:
         subaccount_link = SubaccountLink(owner, 0, 0)
         state.add_subaccount_link(subaccount_link)
     state.touch(subaccount_link.page)
+    ordinal = subaccount_link.subaccounts + 1
     subaccount_link.subaccounts = ordinal
     state.touch(state.treasury_page)
     state.treasury.accounts += 1
-    account = Account(state.treasury.accounts, mode, address)
+    account = Account(state.treasury.accounts, mode, subaccount_address(owner, ordinal))
     state.add_account(account)
     state.writer.account_opened(account)
     own = SubaccountLink(account, owner.number, ordinal)
     state.add_subaccount_link(own)
     state.writer.subaccount_opened(own)
-    result.value = account.number
-    return Code.OK
+    return account
 
 
 def may_receive(state: State, key: Key, frame: bytes, offset: i64) -> bool:
@@ -143,13 +156,18 @@ def transfer(state: State, key: Key, frame: bytes, offset: i64, result: CommandR
     if giver.cash_free < amount:
         return Code.INSUFFICIENT_FUNDS
     note_transfer(state, giver, number)
+    move(state, giver, taker, amount, number)
+    result.value = number
+    return Code.OK
+
+
+def move(state: State, giver: Account, taker: Account, amount: i64, number: i64) -> None:
+    """Move free cash between two accounts of one owner, and report it to both."""
     state.touch(giver.page)
     state.touch(taker.page)
     ledger.transfer(giver, taker, amount)
     state.writer.transferred(giver, taker.number, -amount, number)
     state.writer.transferred(taker, giver.number, amount, number)
-    result.value = number
-    return Code.OK
 
 
 def check_transfer(state: State, giver: Account, taker: Account, number: i64) -> Code:

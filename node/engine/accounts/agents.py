@@ -13,6 +13,7 @@ from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.identifiers import PUBLIC_KEY_SIZE
 from quorumbook.node.domain.units import MAX_SUPPLY, NANOSECONDS_PER_SECOND
 from quorumbook.node.engine.accounts import keys
+from quorumbook.node.engine.accounts.ended_approvals import end
 from quorumbook.node.engine.accounts.sessions import delete_key
 from quorumbook.node.engine.records.agent import ENTRIES, Agent
 from quorumbook.node.engine.records.fields import i32_at
@@ -21,7 +22,13 @@ from quorumbook.node.engine.records.token_bucket import TOKEN
 from quorumbook.node.engine.risk.work_quotas import charge_owner_quota
 from quorumbook.node.engine.state.command_result import CommandResult
 from quorumbook.node.engine.state.invariants import require
-from quorumbook.node.engine.state.owner_agents import add_agent, agents_of, count_kept, first_over
+from quorumbook.node.engine.state.owner_agents import (
+    add_agent,
+    agents_of,
+    count_kept,
+    drop_approval,
+    first_over,
+)
 from quorumbook.node.engine.state.state import State
 
 RATE_MAX: Final = 1_000_000
@@ -44,16 +51,12 @@ def set_agent(state: State, sender: Key, frame: bytes, offset: i64, result: Comm
     if state.account(number) is None:
         return Code.UNKNOWN_ACCOUNT
     if key is None:
-        agents = agents_of(state, number)
         most: i64 = state.limits[limits.AGENTS_PER_ACCOUNT]
-        if count_kept(state, agents) >= most:
+        if count_kept(state, agents_of(state, number)) >= most:
             return Code.TOO_MANY_AGENTS
-        if len(agents) >= most or has_all_keys(state):
-            if sender.role != terms.OPERATOR:
-                result.value = charge_owner_quota(state, number, TOKEN)
-                if result.value > 0:
-                    return Code.RATE_EXCEEDED
-            delete_ended_agent(state, agents)
+        result.value = make_room(state, number, sender.role != terms.OPERATOR)
+        if result.value > 0:
+            return Code.RATE_EXCEEDED
         granted = keys.grant(state, terms.TRADER, number, public_key)
         key = state.keys[granted]
         assert key is not None
@@ -86,11 +89,31 @@ def has_all_keys(state: State) -> bool:
     return len(state.keys_by_public) >= most
 
 
+def has_key_for(state: State, account: i64) -> bool:
+    """Return whether the venue has a free key for an agent, or an ended agent can give one."""
+    return not has_all_keys(state) or first_over(state, agents_of(state, account)) is not None
+
+
+def make_room(state: State, account: i64, charges: bool) -> i64:
+    """Delete an ended agent if a new one needs its place; return 0, or the time to wait in ns."""
+    agents = agents_of(state, account)
+    most: i64 = state.limits[limits.AGENTS_PER_ACCOUNT]
+    if len(agents) < most and not has_all_keys(state):
+        return 0
+    wait_ns: i64 = charge_owner_quota(state, account, TOKEN) if charges else 0
+    if wait_ns == 0:
+        delete_ended_agent(state, agents)
+    return wait_ns
+
+
 def delete_ended_agent(state: State, agents: list[Key]) -> None:
     """Delete the oldest of an owner's ended agents, with its sessions, to make room for another."""
     key = first_over(state, agents)
     require(key is not None, "no agent gives its place back")
     assert key is not None
+    if key.approval is not None:
+        end(state, key.approval)
+        drop_approval(state, key.approval)
     if key.revoked == 0:
         keys.revoke(state, key)
     state.registers.agents.drop(key.number)
@@ -122,13 +145,11 @@ def check_agent_key(
     if key is None:
         if sender.agent is not None:
             return Code.AGENT_ACTION_NOT_ALLOWED
-        if has_all_keys(state) and first_over(state, agents_of(state, account)) is None:
-            return Code.TOO_MANY_KEYS
-        return Code.OK
+        return Code.OK if has_key_for(state, account) else Code.TOO_MANY_KEYS
     if key.revoked != 0:
         return Code.KEY_REVOKED
     agent = key.agent
-    if agent is None or key.account != account:
+    if agent is None or key.account != account or key.approval is not None:
         return Code.KEY_EXISTS
     if sender.agent is None:
         return Code.OK

@@ -10,6 +10,7 @@ from quorumbook.node.domain import events, limits, terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.identifiers import PUBLIC_KEY_SIZE
 from quorumbook.node.domain.vault_commands import MOST_REPLICAS
+from quorumbook.node.engine.accounts.ended_approvals import end
 from quorumbook.node.engine.records.session import Key
 from quorumbook.node.engine.records.timer import KEY_EXPIRY
 from quorumbook.node.engine.state.command_result import CommandResult
@@ -72,7 +73,13 @@ def revoke_key(state: State, frame: bytes, offset: i64, result: CommandResult) -
 
 
 def revoke(state: State, key: Key) -> None:
-    """Remove the rights of a key and of the agents that it has granted, and publish the event."""
+    """Remove the rights of a key and of the agents that it has granted, and publish the event.
+
+    An approval only ends, so that its owner can renew it.
+    """
+    if key.approval is not None:
+        end(state, key.approval)
+        return
     state.touch(key.page)
     if key.role == terms.OPERATOR and key.kill_switch is None:
         state.operator_count -= 1

@@ -283,7 +283,7 @@ def has_ended(key: Key) -> bool:
 
 
 def expire_on_time(state: State, number: i64) -> None:
-    """Expire a key at its time. Its orders stay."""
+    """Expire a key at its time. Its orders stay, unless it is an approval."""
     key = state.key(number)
     require(key is not None, "a key expires that is forgotten")
     assert key is not None

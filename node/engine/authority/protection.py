@@ -130,7 +130,7 @@ def process_granted_keys(state: State, job: BackgroundJob, budget: i64) -> i64:
 def is_granted_by_operator(state: State, key: Key) -> bool:
     """Return whether a key has its rights from an operator, and not from an owner's wallet."""
     if key.agent is not None:
-        return key.agent.granter is None
+        return key.agent.granter is None and key.approval is None
     if key.role != terms.TRADER:
         return True
     account = state.account(key.account)

@@ -5,14 +5,14 @@ Only the modules of this folder know how an event is laid out.
 
 from __future__ import annotations
 
-from librt.strings import write_i64_le
+from librt.strings import BytesWriter, write_i64_le
 from mypy_extensions import i64
 
 from quorumbook.node.domain import commands
 from quorumbook.node.domain import events as layout
 from quorumbook.node.engine.events.vault_events import VaultWriter
 from quorumbook.node.engine.records.account import Account, SubaccountLink
-from quorumbook.node.engine.records.agent import Agent
+from quorumbook.node.engine.records.agent import Agent, Approval
 from quorumbook.node.engine.records.fields import scope_of, subject_of, write_pair
 from quorumbook.node.engine.records.market import Event, Market
 from quorumbook.node.engine.records.order import Order
@@ -330,7 +330,17 @@ class EventWriter(VaultWriter):
 
     def agent_changed(self, key: Key, agent: Agent) -> None:
         """Announce the new budget of an agent's key."""
-        out = self._venue(layout.AGENT_CHANGED_SIZE, layout.AGENT_CHANGED)
+        self._budget(self._venue(layout.AGENT_CHANGED_SIZE, layout.AGENT_CHANGED), key, agent)
+
+    def approval_changed(self, approval: Approval) -> None:
+        """Announce the new budget of an approval, or its end."""
+        agent = approval.key.agent
+        assert agent is not None
+        out = self._venue(layout.APPROVAL_CHANGED_SIZE, layout.APPROVAL_CHANGED)
+        self._budget(out, approval.key, agent)
+        write_pair(out, approval.broker.number, approval.slot)
+
+    def _budget(self, out: BytesWriter, key: Key, agent: Agent) -> None:
         write_pair(out, key.number, key.account)
         write_i64_le(out, agent.order_value)
         write_i64_le(out, agent.spend)
@@ -361,6 +371,13 @@ class EventWriter(VaultWriter):
     def registration_answer(self, key: i64, code: i64, frame: bytes, offset: i64) -> None:
         """Report the result of a key registration, with all its fields."""
         kind: i64 = layout.KEY_REGISTERED if code == 0 else layout.REGISTRATION_REFUSED
+        self._answer(kind, key, code, frame, offset)
+
+    def approval_answer(self, key: i64, code: i64, frame: bytes, offset: i64) -> None:
+        """Report the result of a wallet's approval."""
+        self._answer(layout.APPROVAL_ANSWERED, key, code, frame, offset)
+
+    def _answer(self, kind: i64, key: i64, code: i64, frame: bytes, offset: i64) -> None:
         out = self._venue(layout.REGISTRATION_SIZE, kind)
         write_pair(out, key, code)
         out.write(frame[offset + commands.REGISTER_OWNER : offset + commands.REGISTER_CHAIN_ID])

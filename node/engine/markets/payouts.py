@@ -8,6 +8,7 @@ from mypy_extensions import i64
 from quorumbook.node.domain import commands as layout
 from quorumbook.node.domain import terms
 from quorumbook.node.domain.codes import Code
+from quorumbook.node.engine.accounts.ended_approvals import return_cash
 from quorumbook.node.engine.records.position import Position
 from quorumbook.node.engine.risk.trading_pauses import check_pause
 from quorumbook.node.engine.settlement.batch_builder import seal_batch
@@ -50,6 +51,7 @@ def pay_out(state: State, position: Position) -> i64:
         note_payout(state, position)
     paid = ledger.redeem(position, state.treasury)
     state.writer.redeemed(position.account, market, yes, no, paid)
+    return_cash(state, position.account)
     withdraw_if_exiting(state, position.account)
     if state.batch_due:
         seal_batch(state)

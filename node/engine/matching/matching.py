@@ -38,7 +38,6 @@ from quorumbook.node.engine.matching.order_groups import (
     most_to_fill,
 )
 from quorumbook.node.engine.records.account import Account, have_one_owner
-from quorumbook.node.engine.records.agent import sale_exposure
 from quorumbook.node.engine.records.market import Market
 from quorumbook.node.engine.records.order import Order
 from quorumbook.node.engine.records.order_book import BookSide, PriceLevel
@@ -46,7 +45,7 @@ from quorumbook.node.engine.records.order_request import OrderRequest
 from quorumbook.node.engine.records.price_window import PriceSpan
 from quorumbook.node.engine.settlement.batch_builder import seal_batch
 from quorumbook.node.engine.settlement.position_changes import record_fill
-from quorumbook.node.engine.state.fees import OrderBudget, affordable
+from quorumbook.node.engine.state.fees import OrderBudget, affordable, sale_cost
 from quorumbook.node.engine.state.ledger import change_collateral, merge_pairs, settle
 from quorumbook.node.engine.state.order_removal import close_quietly, remove_from_book
 from quorumbook.node.engine.state.state import State
@@ -267,7 +266,7 @@ def charge_agent(state: State, order: Order, price: i64, lots: i64, fee: i64) ->
     if order.is_buy:
         agent.spending.add(state.stamp_ns, order.own_price(price) * lots + fee)
     else:
-        agent.spending.add(state.stamp_ns, sale_exposure(order.price, lots))
+        agent.spending.add(state.stamp_ns, sale_cost(entered_by, order.schedule, order.price, lots))
 
 
 def match_kind(maker: Order, taker: Order) -> i64:

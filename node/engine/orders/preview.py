@@ -15,6 +15,7 @@ from quorumbook.node.domain.limits import FILLS_PER_ORDER
 from quorumbook.node.domain.records import FILLS_PER_PREVIEW
 from quorumbook.node.domain.terms import (
     AUCTION,
+    BROKER,
     CLOSE_BY_FILL_LIMIT,
     CLOSE_BY_HALT,
     CLOSE_BY_ORDER_GROUP,
@@ -43,6 +44,7 @@ from quorumbook.node.engine.records.position import Position
 from quorumbook.node.engine.records.price_window import PriceSpan
 from quorumbook.node.engine.records.session import Key
 from quorumbook.node.engine.records.treasury import Treasury
+from quorumbook.node.engine.risk.approved_commands import check_in_force, find_approval
 from quorumbook.node.engine.risk.kill_switch import kill_switch_of
 from quorumbook.node.engine.risk.permissions import preview_permission
 from quorumbook.node.engine.settlement.exits import check_vault_permission
@@ -108,6 +110,20 @@ class Preview:
         write_i64_le(out, self.cash_free)
         out.write(fills)
         return out.getvalue()
+
+
+def preview_in_slot(state: State, request: OrderRequest, key: Key, slot: i64) -> Preview:
+    """Return the result of an order, under the key's approval if it needs one."""
+    request.entered_by = key
+    if slot != 0 or (key.role == BROKER and state.is_protected):
+        approval = find_approval(state, key, request.account, slot)
+        if approval is None:
+            return Preview(Code.APPROVAL_MISSING)
+        code = check_in_force(state, approval)
+        if code is not Code.OK:
+            return Preview(code)
+        request.entered_by = approval.key
+    return preview(state, request, key)
 
 
 def preview(state: State, request: OrderRequest, key: Key) -> Preview:

@@ -20,7 +20,6 @@ from quorumbook.node.engine.orders.cancel import check_removal
 from quorumbook.node.engine.orders.place import check_terms, enter, make_order
 from quorumbook.node.engine.orders.replace import take_out
 from quorumbook.node.engine.records.account import Account
-from quorumbook.node.engine.records.agent import sale_exposure
 from quorumbook.node.engine.records.market import Market
 from quorumbook.node.engine.records.order import Order
 from quorumbook.node.engine.records.order_request import OrderRequest
@@ -33,7 +32,7 @@ from quorumbook.node.engine.risk.pre_trade_checks import (
 )
 from quorumbook.node.engine.state import ledger
 from quorumbook.node.engine.state.command_result import CommandResult
-from quorumbook.node.engine.state.fees import carried, largest_cost
+from quorumbook.node.engine.state.fees import carried, largest_cost, sale_cost
 from quorumbook.node.engine.state.invariants import require
 from quorumbook.node.engine.state.state import State
 
@@ -222,7 +221,8 @@ def find_replaced_orders(
             return code
         totals.leaving.append(order)
         totals.cash += order.cash_locked
-        totals.offers += 0 if order.is_buy else sale_exposure(order.price, order.leaves)
+        if not order.is_buy:
+            totals.offers += sale_cost(entered_by, order.schedule, order.price, order.leaves)
     return Code.OK
 
 
@@ -273,7 +273,7 @@ def check_counts(state: State, totals: QuoteTotals, leg: OrderRequest) -> Code:
 def check_funds(totals: QuoteTotals, leg: OrderRequest, market: Market) -> Code:
     """Check that the account can also lock this leg, and add it to the totals."""
     if not leg.is_buy:
-        totals.offers -= sale_exposure(leg.price, leg.lots)
+        totals.offers -= sale_cost(leg.entered_by, market.rules.schedule, leg.price, leg.lots)
         return Code.OK if totals.shares(leg) >= leg.lots else Code.INSUFFICIENT_SHARES
     needed = largest_cost(market.rules.schedule, leg.price, leg.lots, leg.paid, 0)
     if totals.account.cash_free + totals.cash < needed:

@@ -19,6 +19,7 @@ from quorumbook.node.engine.records.restrictions import (
 )
 
 if TYPE_CHECKING:
+    from quorumbook.node.engine.records.agent import Approval
     from quorumbook.node.engine.records.position import Position
     from quorumbook.node.engine.records.session import Key
     from quorumbook.node.engine.records.vault_account import VaultAccount
@@ -73,6 +74,9 @@ class Account(Record):
         self.work_log_index: i64 = 0
         # Of an owner, for all its accounts, by number; None until there is one.
         self.agents: list[Key] | None = None
+        # Its approvals by `place_of_approval`, and the one that it was opened for; derived.
+        self.approvals: dict[int, Approval] | None = None
+        self.own_approval: Approval | None = None
         # None until it has signed something, as an owner.
         self.wallet: Wallet | None = None
         # None unless it ever had restrictions.

@@ -60,6 +60,38 @@ class Agent(Record):
         self.spending.encode(out)
 
 
+class Approval(Record):
+    """Makes an agent's key an approval: a broker's commands in one slot are executed as its own."""
+
+    def __init__(self, key: Key, broker: Key, slot: i64, own_account: i64) -> None:
+        """Create an approval that is on no page yet."""
+        self.key: Key = key
+        self.broker: Key = broker
+        self.slot: i64 = slot
+        # 1 if the key's account is a subaccount that was opened for it.
+        self.own_account: i64 = own_account
+        self.rights: i64 = 0
+        self.ended: i64 = 0
+        self.nonce: i64 = 0
+        self.deposited: i64 = 0
+        self.returned: i64 = 0
+        self.page: Page | None = None
+
+    def encode(self, out: BytesWriter) -> None:
+        """Append the record's bytes."""
+        write_pair(out, self.key.number, self.broker.number)
+        write_pair(out, self.slot, self.rights)
+        write_pair(out, self.own_account, self.ended)
+        write_i64_le(out, self.nonce)
+        write_i64_le(out, self.deposited)
+        write_i64_le(out, self.returned)
+
+
+def place_of_approval(broker: i64, slot: i64) -> i64:
+    """Return the number under which an account lists an approval."""
+    return broker << 16 | slot
+
+
 def sale_exposure(limit: i64, lots: i64) -> i64:
     """Return the exposure of an agent's sale, at the dearer outcome, in micro-USDC.
 

@@ -156,6 +156,11 @@ class Order(HeapEntry):
         # By priority, because a key may have taken the order over from another one.
         if restrictions is not None and self.priority < restrictions.watermark:
             return restrictions.reason
+        approval = entered_by.approval
+        if approval is not None:
+            restrictions = approval.broker.restrictions
+            if restrictions is not None and self.priority < restrictions.watermark:
+                return restrictions.reason
         member = self.membership
         if member is not None and self.id < member.group.watermark:
             return CLOSE_BY_ORDER_GROUP

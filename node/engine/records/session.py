@@ -9,7 +9,7 @@ from librt.vecs import vec
 from mypy_extensions import i64
 
 from quorumbook.node.domain.records import PAGE_SHIFT, PAGE_SLOTS, WINDOW, WINDOW_PAGE_SHIFT
-from quorumbook.node.engine.records.agent import Agent
+from quorumbook.node.engine.records.agent import Agent, Approval
 from quorumbook.node.engine.records.fields import write_pair
 from quorumbook.node.engine.records.pages import Page, Record
 from quorumbook.node.engine.records.restrictions import KillSwitch, Restrictions
@@ -36,8 +36,11 @@ class Key(Record):
         self.first_order: Order | None = None
         self.last_order: Order | None = None
         self.exposure: i64 = 0
-        # Each is None unless it applies: the agent's budget, the restrictions, the kill switch.
+        # Each is None unless it applies: the budget, the approval, restrictions, the kill switch.
         self.agent: Agent | None = None
+        self.approval: Approval | None = None
+        # Of a broker, how many approvals name it; derived.
+        self.approval_count: i64 = 0
         self.restrictions: Restrictions | None = None
         self.kill_switch: KillSwitch | None = None
         self.page: Page | None = None

@@ -14,8 +14,13 @@ from quorumbook.node.engine.records.session import Key
 
 
 def is_emergency_command(kind: i64) -> bool:
-    """Return whether a command activates a kill switch or revokes an agent."""
-    return kind == layout.STOP or kind == layout.AGENT_REVOKE
+    """Return whether a command activates a kill switch or takes rights from an agent."""
+    return kind == layout.STOP or kind == layout.AGENT_REVOKE or limits_approval(kind)
+
+
+def limits_approval(kind: i64) -> bool:
+    """Return whether a command ends or tightens an approval."""
+    return kind == layout.APPROVAL_END or kind == layout.APPROVAL_TIGHTEN
 
 
 def is_cancel(kind: i64) -> bool:
@@ -47,7 +52,7 @@ def is_owner_privilege(kind: i64) -> bool:
     """Return whether a command moves money, or decides over others' keys or orders."""
     if kind == layout.SUBACCOUNT_OPEN or kind == layout.TRANSFER:
         return True
-    if kind == layout.AGENT_REVOKE or kind == layout.DEADLINE_SET:
+    if kind == layout.AGENT_REVOKE or kind == layout.DEADLINE_SET or limits_approval(kind):
         return True
     return kind == layout.WITHDRAW_REQUEST or kind == layout.AGENT_SET
 
@@ -58,7 +63,7 @@ def may_add_risk(kind: i64) -> bool:
         return kind == layout.CONVERT
     if kind == layout.CANCEL or kind == layout.CANCEL_ALL or kind == layout.REDUCE:
         return False
-    if kind == layout.ORDER_GROUP_TRIGGER:
+    if kind == layout.ORDER_GROUP_TRIGGER or limits_approval(kind):
         return False
     return kind != layout.MERGE_SETS and kind != layout.REDEEM
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from mypy_extensions import i64
 
 from quorumbook.node.domain import rights, terms
-from quorumbook.node.engine.records.account import Account
+from quorumbook.node.engine.records.account import PASSED_PER_ITEM, Account
 from quorumbook.node.engine.records.background_job import PURGE_ACCOUNT, PURGE_KEY, BackgroundJob
 from quorumbook.node.engine.records.position import Position
 from quorumbook.node.engine.records.session import Key, Session
@@ -55,7 +55,7 @@ def purge_session(state: State, session: Session) -> None:
         assert account is not None
         if account.order_count > 0:
             purge_account(state, account, terms.CLOSE_BY_DISCONNECT)
-    elif scope != 0 and key.first_order is not None:
+    elif scope != 0 and (key.first_order is not None or key.approval_count > 0):
         purge_key(state, key, terms.CLOSE_BY_DISCONNECT)
 
 
@@ -82,17 +82,39 @@ def close_older(state: State, position: Position, watermark: i64, reason: i64, b
 
 
 def process_key_purge(state: State, job: BackgroundJob, budget: i64) -> i64:
-    """Close the pending cancels of a key, oldest first; return the rest of the budget."""
+    """Close the pending cancels of a key and its approvals; return the rest of the budget."""
     key = state.keys[job.account]
     if key is None:
         return budget  # Its last order was closed before, and the key was deleted.
     restrictions = state.restrictions_of_key(key)
     watermark = min(restrictions.watermark, job.until)
+    budget = close_of_key(state, key, watermark, restrictions.reason, budget)
+    if key.approval_count == 0:
+        return budget
+    # A broker can have a million approvals. The cursor is the last key that was looked at.
+    passed: i64 = 0
+    while budget > 0 and job.cursor < state.key_count:
+        other = state.key(job.cursor + 1)
+        approval = None if other is None else other.approval
+        if approval is not None and approval.broker is key:
+            budget = close_of_key(state, approval.key, watermark, restrictions.reason, budget)
+            if budget == 0:
+                return 0
+        job.cursor += 1
+        passed += 1
+        if passed == PASSED_PER_ITEM:
+            passed = 0
+            budget -= 1
+    return budget
+
+
+def close_of_key(state: State, key: Key, watermark: i64, reason: i64, budget: i64) -> i64:
+    """Close a key's orders with priorities below a watermark; return the rest of the budget."""
     while budget > 0:
         order = key.first_order
         if order is None or order.priority >= watermark:
             break
-        close(state, order, restrictions.reason)
+        close(state, order, reason)
         budget -= 1
     return budget
 

@@ -13,14 +13,14 @@ from quorumbook.node.domain import limits, terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.commands import EVENT_ENTRY
 from quorumbook.node.engine.records.account import Account
-from quorumbook.node.engine.records.agent import ENTRIES, Agent, sale_exposure
+from quorumbook.node.engine.records.agent import ENTRIES, Agent
 from quorumbook.node.engine.records.market import Market
 from quorumbook.node.engine.records.order import Order
 from quorumbook.node.engine.records.order_request import OrderRequest
 from quorumbook.node.engine.records.position import Position
 from quorumbook.node.engine.records.restrictions import TradingLimits
 from quorumbook.node.engine.records.session import Key
-from quorumbook.node.engine.state.fees import largest_cost
+from quorumbook.node.engine.state.fees import largest_cost, sale_cost
 from quorumbook.node.engine.state.state import State
 
 
@@ -67,7 +67,7 @@ def check_change(state: State, request: OrderRequest, old: Order, lots: i64) -> 
     entered_by = request.entered_by
     if entered_by is not None and entered_by.agent is not None and old.entered_by is not entered_by:
         return Code.AGENT_NOT_ITS_ORDER
-    offered = 0 if old.is_buy else sale_exposure(old.price, old.leaves)
+    offered = 0 if old.is_buy else sale_cost(entered_by, old.schedule, old.price, old.leaves)
     cash = old.cash_locked
     return check_replacing_order(
         state, request, old.account, market, lots, old.leaves, cash, offered
@@ -97,6 +97,9 @@ def check_replacing_order(
     entered_by = request.entered_by
     if entered_by is None or entered_by.agent is None:
         return Code.OK
+    approval = entered_by.approval
+    if approval is not None and approval.own_account != 0 and not request.is_buy:
+        return Code.OK  # It can sell only what it has bought.
     exposure = entered_by.exposure - freed_cash
     offered = entered_by.agent.offered - freed_offers
     return check_agent(state, request, entered_by.agent, exposure, offered, market, lots)
@@ -271,7 +274,7 @@ def check_agent(
     if request.is_buy:
         needed = cash_needed(request, market, lots)
     else:
-        needed = sale_exposure(request.price, lots)
+        needed = sale_cost(request.entered_by, market.rules.schedule, request.price, lots)
     # Open orders may all fill, so they count in advance.
     if agent.spending.total(state.stamp_ns) + exposure + offered + needed > agent.spend:
         return Code.AGENT_SPEND_EXCEEDED

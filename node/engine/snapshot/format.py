@@ -32,6 +32,7 @@ RECORD_SIZES: dict[int, int] = {
     records.WALLET: records.WALLET_SIZE,
     records.PROTECTION: records.PROTECTION_SIZE,
     records.VOTE: records.VOTE_SIZE,
+    records.APPROVAL: records.APPROVAL_SIZE,
     records.TIMES: records.TIMES_SIZE,
     records.PAUSE: records.PAUSE_SIZE,
     records.RESOLUTION: records.RESOLUTION_SIZE,

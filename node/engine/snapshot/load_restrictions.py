@@ -7,7 +7,7 @@ from mypy_extensions import i64
 
 from quorumbook.node.domain import records, terms
 from quorumbook.node.engine.records.account import SubaccountLink
-from quorumbook.node.engine.records.agent import ENTRIES, Agent
+from quorumbook.node.engine.records.agent import ENTRIES, Agent, Approval
 from quorumbook.node.engine.records.client_order_ids import RecentIds
 from quorumbook.node.engine.records.fields import i32_at, scope_of, subject_of
 from quorumbook.node.engine.records.order import Order
@@ -15,7 +15,7 @@ from quorumbook.node.engine.records.restrictions import KillSwitch, TradingLimit
 from quorumbook.node.engine.records.withdrawal import Withdrawal
 from quorumbook.node.engine.snapshot.format import SnapshotError
 from quorumbook.node.engine.state.ledger import change_exposure, change_open
-from quorumbook.node.engine.state.owner_agents import add_agent
+from quorumbook.node.engine.state.owner_agents import add_agent, add_approval
 from quorumbook.node.engine.state.state import State
 
 
@@ -29,6 +29,8 @@ def load_account_settings(state: State, kind: i64, value: bytes, offset: i64) ->
         load_withdrawal(state, value, offset)
     elif kind == records.AGENT:
         load_agent(state, value, offset)
+    elif kind == records.APPROVAL:
+        load_approval(state, value, offset)
     elif kind == records.WALLET:
         load_wallet(state, value, offset)
     elif kind == records.BOUNDS:
@@ -110,6 +112,22 @@ def load_agent(state: State, value: bytes, offset: i64) -> None:
         number += 1
     agent.spending.read(value, offset + records.AGENT_NEWEST)
     add_agent(state, key, agent)
+
+
+def load_approval(state: State, value: bytes, offset: i64) -> None:
+    """Load an APPROVAL record."""
+    key = state.key(i32_at(value, offset + records.APPROVAL_KEY))
+    broker = state.key(i32_at(value, offset + records.APPROVAL_BROKER))
+    if key is None or key.agent is None or broker is None:
+        raise SnapshotError("an approval's budget or broker is missing")
+    slot = i32_at(value, offset + records.APPROVAL_SLOT)
+    approval = Approval(key, broker, slot, i32_at(value, offset + records.APPROVAL_OWN_ACCOUNT))
+    approval.rights = i32_at(value, offset + records.APPROVAL_RIGHTS)
+    approval.ended = i32_at(value, offset + records.APPROVAL_ENDED)
+    approval.nonce = read_i64_le(value, offset + records.APPROVAL_NONCE)
+    approval.deposited = read_i64_le(value, offset + records.APPROVAL_DEPOSITED)
+    approval.returned = read_i64_le(value, offset + records.APPROVAL_RETURNED)
+    add_approval(state, approval)
 
 
 def load_wallet(state: State, value: bytes, offset: i64) -> None:

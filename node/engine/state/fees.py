@@ -21,8 +21,10 @@ from mypy_extensions import i32, i64
 
 from quorumbook.node.domain.terms import FLAT
 from quorumbook.node.domain.units import BPS_SCALE, FEE_SCALE, PRICE_SCALE
+from quorumbook.node.engine.records.agent import sale_exposure
 from quorumbook.node.engine.records.fee_schedule import FeeSchedule
 from quorumbook.node.engine.records.order import Order
+from quorumbook.node.engine.records.session import Key
 
 
 def charge(order: Order, bps: i64, price: i64, lots: i64) -> i64:
@@ -100,6 +102,21 @@ def largest_cost(schedule: FeeSchedule, limit: i64, lots: i64, whole: i64, rest:
         worst = PRICE_SCALE // 2
     per_lot = rate(schedule.shape, schedule.bps_max, worst)
     return cost + fee_of(schedule, per_lot, lots, whole, rest)
+
+
+def sale_cost(key: Key | None, schedule: FeeSchedule, limit: i64, lots: i64) -> i64:
+    """Return what a sale counts towards the budget of a key, open or filled, in micro-USDC.
+
+    An approval bounds what a thief takes, so it also counts the fee. The fee at the limit price is
+    enough: a better price gains more than its fee costs. In its own subaccount, sales are free.
+    """
+    approval = None if key is None else key.approval
+    if approval is None:
+        return sale_exposure(limit, lots)
+    if approval.own_account != 0:
+        return 0
+    per_lot = (rate(schedule.shape, schedule.bps_max, limit) + FEE_SCALE - 1) // FEE_SCALE
+    return sale_exposure(limit, lots) + per_lot * lots
 
 
 def rebate(maker: Order, taker_fee: i64) -> i64:

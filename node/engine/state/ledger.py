@@ -9,12 +9,11 @@ from mypy_extensions import i64
 
 from quorumbook.node.domain.units import PRICE_SCALE
 from quorumbook.node.engine.records.account import Account
-from quorumbook.node.engine.records.agent import sale_exposure
 from quorumbook.node.engine.records.market import Event, Market
 from quorumbook.node.engine.records.order import Order
 from quorumbook.node.engine.records.position import Position
 from quorumbook.node.engine.records.treasury import Treasury
-from quorumbook.node.engine.state.fees import charge, largest_cost
+from quorumbook.node.engine.state.fees import charge, largest_cost, sale_cost
 
 
 def collateral_of(order: Order) -> i64:
@@ -67,7 +66,7 @@ def change_open(order: Order, lots: i64) -> None:
     if entered_by is not None and not order.is_buy:
         agent = entered_by.agent
         if agent is not None:
-            agent.offered += sale_exposure(order.price, lots)
+            agent.offered += sale_cost(entered_by, order.schedule, order.price, lots)
 
 
 def change_exposure(order: Order, amount: i64) -> None:

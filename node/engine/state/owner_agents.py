@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from mypy_extensions import i64
 
-from quorumbook.node.engine.records.agent import Agent
+from quorumbook.node.engine.records.agent import Agent, Approval, place_of_approval
 from quorumbook.node.engine.records.session import Key, Session
 from quorumbook.node.engine.state.state import State
 
@@ -26,6 +26,35 @@ def add_agent(state: State, key: Key, agent: Agent) -> None:
     if owner.agents is None:
         owner.agents = []
     owner.agents.append(key)
+
+
+def add_approval(state: State, approval: Approval) -> None:
+    """Index an approval whose key has its budget."""
+    key = approval.key
+    approval.page = state.registers.approvals.put(key.number, approval)
+    key.approval = approval
+    approval.broker.approval_count += 1
+    account = state.account(key.account)
+    assert account is not None
+    if account.approvals is None:
+        account.approvals = {}
+    account.approvals[place_of_approval(approval.broker.number, approval.slot)] = approval
+    if approval.own_account != 0:
+        account.own_approval = approval
+
+
+def drop_approval(state: State, approval: Approval) -> None:
+    """Remove an approval from every index."""
+    key = approval.key
+    state.registers.approvals.drop(key.number)
+    key.approval = None
+    approval.broker.approval_count -= 1
+    account = state.account(key.account)
+    assert account is not None
+    assert account.approvals is not None
+    del account.approvals[place_of_approval(approval.broker.number, approval.slot)]
+    if approval.own_account != 0:
+        account.own_approval = None
 
 
 def granted_by(state: State, granter: Key) -> list[Key]:
@@ -66,10 +95,17 @@ def count_kept(state: State, agents: list[Key]) -> i64:
 def has_ended(state: State, key: Key) -> bool:
     """Return whether an agent has expired or is revoked, and nothing refers to its key any more.
 
-    An open order or a kill switch refers to it: until they are gone, the key must be known.
+    An open order or a kill switch refers to it: until they are gone, the key must be known. So
+    must an approval whose own subaccount still has something to return.
     """
     agent = key.agent
     assert agent is not None
     if key.revoked == 0 and agent.expiry_ns > state.stamp_ns:
         return False
+    approval = key.approval
+    if approval is not None and approval.own_account != 0:
+        account = state.account(key.account)
+        assert account is not None
+        if account.cash_free > 0 or account.held_count > 0:
+            return False
     return key.first_order is None and key.kill_switch is None

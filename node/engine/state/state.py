@@ -85,6 +85,7 @@ class Registers:
         self.kinships: PageTable = PageTable(pages, records.KINSHIP)
         self.conducts: PageTable = PageTable(pages, records.CONDUCT)
         self.agents: PageTable = PageTable(pages, records.AGENT)
+        self.approvals: PageTable = PageTable(pages, records.APPROVAL)
         self.wallets: PageTable = PageTable(pages, records.WALLET)
         self.bounds: PageTable = PageTable(pages, records.BOUNDS)
         self.schedule_pages: PageTable = PageTable(pages, records.SCHEDULE)

@@ -39,6 +39,7 @@ _OWN: Final = frozenset(
         messages.PREVIEWS,
         messages.PAUSES,
         messages.STOPS,
+        messages.APPROVALS,
         *OF_OWNERS,
     }
 )

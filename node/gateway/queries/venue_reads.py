@@ -27,6 +27,7 @@ from quorumbook.node.engine.records.pages import Record
 from quorumbook.node.engine.records.position import OrderList
 from quorumbook.node.engine.venue import Venue
 from quorumbook.node.gateway.interfaces import Depth, KeyView, QueryResult, SessionView
+from quorumbook.node.gateway.queries.approval_reads import find_approvals
 from quorumbook.node.gateway.queries.market_reads import SUBJECTS as OF_MARKETS
 from quorumbook.node.gateway.queries.market_reads import find_markets
 from quorumbook.node.gateway.queries.owner_reads import SUBJECTS as OF_OWNERS
@@ -199,6 +200,9 @@ class VenueReads:
             return find_of_vault(vault, subject, number, identifier, cursor, most_bytes)
         if subject in OF_MARKETS:
             return find_markets(self._venue, subject, number, identifier, cursor, most_bytes)
+        if subject == messages.APPROVALS:
+            now_ns = max(self._venue.stamp_ns, self._wall_ns())
+            return find_approvals(self._venue.state, number, now_ns, cursor, most_bytes)
         if subject in OF_OWNERS:
             state = self._venue.state
             return find_of_owner(state, subject, number, identifier, cursor, most_bytes)
@@ -224,8 +228,12 @@ class VenueReads:
         return self._numbered(subject, cursor, most_bytes)
 
     def preview_registration(self, frame: bytes) -> Code:
-        """Return the result that the key registration in a REGISTER would have now."""
+        """Return the result that a REGISTER or an APPROVE would have now."""
         return self._venue.preview_registration(frame)
+
+    def approval_key(self, frame: bytes) -> KeyView | None:
+        """Return the key of an APPROVE that was executed, and not replaced since."""
+        return self._venue.approval_key(frame)
 
     def is_registered(self, frame: bytes) -> bool:
         """Return whether a REGISTER is the last that its owner has signed, and is done."""

@@ -40,6 +40,9 @@ ON_DISCONNECT        trader broker operator     | trader broker operator
 SUBACCOUNT_OPEN      trader operator            | trader
 TRANSFER             trader operator            | trader
 WITHDRAW_REQUEST     trader operator            | trader
+APPROVAL_SET         trader                     | trader
+APPROVAL_TIGHTEN     trader broker              | trader broker
+APPROVAL_END         trader broker operator     | trader broker operator
 AGENT_SET            trader operator            | trader
 DEADLINE_SET         trader operator            | trader
 AGENT_REVOKE         trader operator            | trader operator
@@ -152,6 +155,8 @@ def test_only_the_roles_in_its_row_may_send_a_command(venue: ProtectedVenue, nam
         if code == Code.VOTES_MISSING:
             assert role is Role.OPERATOR
             allowed.add("votes")
+        elif code == Code.APPROVAL_MISSING and not name.startswith("APPROVAL"):
+            assert role is Role.BROKER
         elif code != Code.NOT_PERMITTED:
             allowed.add(role.name.lower())
     assert allowed == set(ROWS[name].split("|")[venue.venue.state.is_protected].split())

@@ -33,7 +33,7 @@ async def test_accepted_and_refused_logins_are_audited(node: SingleNode) -> None
     await expect_refusal(forged, forged.login_frame(TRADERS[0], nonce=bytes(32)))
     await wait_until(lambda: node.gateway.counters.connections_open == 2)
     unknown = await RawClient.connect(node.port)
-    await expect_refusal(unknown, struct.pack("<ihhq", 48, 99, 0, 1) + bytes(32))
+    await expect_refusal(unknown, struct.pack("<ihhq", 48, 30, 0, 1) + bytes(32))
     await wait_until(lambda: node.gateway.counters.connections_open == 2)
     await RawClient.connect(node.port)
     await RawClient.connect(node.port)

@@ -48,7 +48,7 @@ async def test_message_burst_is_answered_in_order_without_blocking_other_clients
     assert isinstance(connection, Connection)
     requests = range(4_000)
     burst = b"".join(encode_unsubscribe(one, messages.MARKET_DATA, 1) for one in requests)
-    talker.send(burst + struct.pack("<ihh", 8, 99, 0))
+    talker.send(burst + struct.pack("<ihh", 8, 30, 0))
     await wait_until(lambda: bool(connection._unserved))
     checkpoint = CommandFrames(10)
     checkpoint.checkpoint()

@@ -132,10 +132,10 @@ async def test_incomplete_login_times_out(node: SingleNode) -> None:
 @pytest.mark.parametrize(
     ("noise", "reason"),
     [
-        (struct.pack("<ihhq", 48, 99, 0, 1) + bytes(32), Refusal.FRAME_TYPE_UNKNOWN),
+        (struct.pack("<ihhq", 48, 30, 0, 1) + bytes(32), Refusal.FRAME_TYPE_UNKNOWN),
         (struct.pack("<ihhq", 5, 1, 0, 1), Refusal.FRAME_LENGTH_INVALID),
         (struct.pack("<ihhq", 1 << 20, 1, 0, 1), Refusal.FRAME_LENGTH_INVALID),
-        (struct.pack("<ihhq", 48, 1, 7, 1), Refusal.FRAME_FLAGS_INVALID),
+        (struct.pack("<ihhq", 48, 1, -7, 1), Refusal.FRAME_FLAGS_INVALID),
         (struct.pack("<ihhq", 56, 1, 0, 1), Refusal.FRAME_SIZE_MISMATCH),
         (struct.pack("<ihhq", 48, 1, 0, -1) + bytes(32), Refusal.SEQUENCE_INVALID),
         (b"GET / HTTP/1.1\r\nHost: x\r\n\r\n", Refusal.FRAME_LENGTH_INVALID),

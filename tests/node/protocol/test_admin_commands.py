@@ -41,11 +41,11 @@ def test_finder_returns_admin_commands_and_skips_trading_commands() -> None:
         (group(b"".join(RECORDS))[:-1], [0, 2]),
         (group(b"".join(RECORDS), GROUP_HEADER_SIZE + len(RECORDS[0])), [0]),
         (group(RECORDS[0] + RECORDS[2][:8] + bytes(40)), [0]),
-        (group(RECORDS[0][:14] + b"\x01" + RECORDS[0][15:] + RECORDS[4]), [1]),
+        (group(RECORDS[0][:14] + b"\x01" + RECORDS[0][15:] + RECORDS[4]), [0, 1]),
     ],
 )
 def test_admin_command_search_stops_at_a_malformed_record_as_the_engine_does(
     data: bytes, places: list[int]
 ) -> None:
-    # A record with flags is an unknown command, and is skipped.
+    # A record with flags names the slot of an approval, and is found.
     assert [place for place, _ in ActFinder().find(data)] == places

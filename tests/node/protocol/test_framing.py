@@ -13,6 +13,7 @@ from quorumbook.node.protocol import messages, refusals
 from quorumbook.node.protocol.command_frames import CommandFrames, bytes_of_frames, renumber
 from quorumbook.node.protocol.encoding import (
     encode_answer,
+    encode_approve,
     encode_depth_levels,
     encode_heartbeat,
     encode_login,
@@ -135,7 +136,9 @@ def test_command_is_accepted_only_at_its_exact_size(kind: int) -> None:
         (frame(messages.CHALLENGE, messages.CHALLENGE_SIZE), refusals.FRAME_TYPE_UNKNOWN),
         (frame(messages.ANSWER, 48), refusals.FRAME_TYPE_UNKNOWN),
         (frame(400, 48), refusals.FRAME_TYPE_UNKNOWN),
-        (frame(1, 48, flags=1), refusals.FRAME_FLAGS_INVALID),
+        (frame(1, 48, flags=-1), refusals.FRAME_FLAGS_INVALID),
+        (frame(commands.CHECKPOINT, 16, flags=1), refusals.FRAME_FLAGS_INVALID),
+        (frame(messages.LOGOUT, 16, flags=1), refusals.FRAME_FLAGS_INVALID),
         (frame(1, 48, sequence=0), refusals.SEQUENCE_INVALID),
         (frame(1, 48, sequence=-3), refusals.SEQUENCE_INVALID),
         (frame(messages.LOGIN, 48), refusals.FRAME_SIZE_MISMATCH),
@@ -372,6 +375,7 @@ def test_scanner_accepts_every_encoded_client_message() -> None:
         encode_query(1, 1, 1, 0, 0, 0, 0),
         encode_preview(1, 0, 0, bytes(88)),
         encode_register(1, bytes(128), bytes(65)),
+        encode_approve(1, bytes(272)),
     ]
     one = scanner()
     one.feed(b"".join(sent))

@@ -59,6 +59,7 @@ RECORDS = {
     Subject.WITHDRAWALS: "WITHDRAWAL",
     Subject.BOUNDS: "BOUNDS",
     Subject.AGENTS: "AGENT",
+    Subject.APPROVALS: "APPROVED",
     Subject.SUBACCOUNTS: "KINSHIP",
     Subject.PROTECTION: "PROTECTION",
     Subject.VOTES: "VOTE",
@@ -226,6 +227,7 @@ def session_layer() -> Iterator[tuple[str, bytes]]:
     yield "PREVIEW", encoding.encode_preview(7, messages.LINEARIZABLE, 11, order())
     vault = SigningDomain(cluster_id, 1, bytes(range(20)))
     yield "REGISTER", Wallet(1).register(vault, public, 1_700_000_000_000_000_000)
+    yield "APPROVE", Wallet(1).approve(vault, public, 1_700_000_000_000_000_000)
     yield "REGISTERED", encoding.encode_registered(7, 3, 1, 12)
     yield "TRACE_CONTEXT", encoding.encode_trace_context(bytes(range(16)), bytes(range(16, 24)))
 

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from quorumbook.node.domain.codes import Code
 from tests.support.commands import basic as c
+from tests.support.commands.approvals import InSlot
 from tests.support.scenarios.amounts import shares, usdc
 from tests.support.scenarios.statements import meaning
 
@@ -17,9 +18,10 @@ if TYPE_CHECKING:
 def preview_of(transcript: Transcript, speaker: str, words: str) -> str:
     """Describe what an order would fill, cost and leave resting."""
     command = meaning(transcript.names, speaker, words).command
+    slot, command = (command.slot, command.command) if isinstance(command, InSlot) else (0, command)
     assert isinstance(command, c.Place)
     terms = {field.name: getattr(command, field.name) for field in fields(command)}
-    frame = c.PlaceWithTerms(**terms).frame(0)
+    frame = InSlot(slot, c.PlaceWithTerms(**terms)).frame(0)
     key = transcript.key_number(transcript.names.key(speaker))
     seen = transcript.driver.venue.preview(frame, 0, key)
     if seen.code != Code.OK:

@@ -68,6 +68,7 @@ class Names:
     schedules: dict[str, int] = field(default_factory=dict)
     orders: dict[str, int] = field(default_factory=dict)
     client_orders: dict[str, int] = field(default_factory=dict)
+    approvals: dict[str, bytes] = field(default_factory=dict)
     next_client_order_id: int = 100
     key_number: Callable[[bytes], int] = field(default=lambda _: NOBODY)
     """Tells a key's number; the transcript knows its venue."""
@@ -84,6 +85,8 @@ class Names:
         """Return a public key by its owner's name."""
         if name == "operator":
             return OPERATOR_KEY
+        if name in self.approvals:
+            return self.approvals[name]
         if name in self.accounts:
             return key_of(self.accounts[name])
         return name.encode().ljust(32, b"*")

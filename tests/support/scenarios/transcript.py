@@ -23,6 +23,7 @@ from tests.support.scenarios import (  # noqa: F401  (more sentences)
     vault_statements,
 )
 from tests.support.scenarios.amounts import TIME_DIGITS, parse, price, shares, usdc
+from tests.support.scenarios.approval_statements import APPROVES, approve, budget_of
 from tests.support.scenarios.lifecycle_questions import (
     archive_of,
     clearing_of,
@@ -330,6 +331,8 @@ QUESTIONS: list[tuple[re.Pattern[str], Callable[..., str]]] = [
         let_key,
     ),
     (re.compile(r"a vault(?: of version (\d))? is bound"), bind_vault),
+    (APPROVES, approve),
+    (re.compile(r"budget of (\w+)"), budget_of),
     (re.compile(r"the exchange is protected"), protect),
     (re.compile(r"(\w+) has cast (\d+) votes"), cast_votes),
     (re.compile(r"(\w+) deposits (\S+) on chain"), deposit_on_chain),

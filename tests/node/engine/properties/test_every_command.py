@@ -15,6 +15,7 @@ from quorumbook.node.domain.terms import (
 )
 from quorumbook.node.domain.vault_commands import VAULT_BIND, VAULT_SEEN
 from tests.support.commands import accounts as a
+from tests.support.commands import approvals as p
 from tests.support.commands import basic as c
 from tests.support.commands import lifecycle as life
 from tests.support.commands import orders as o
@@ -130,7 +131,8 @@ class Tour:
 def test_engine_and_reference_model_accept_a_command_of_every_kind() -> None:
     """Vault commands are left out because they have their own model.
 
-    Protection needs a vault. REDEEM is left out because payouts are never delayed here.
+    Approvals have their own test. Protection needs a vault.
+    REDEEM is left out because payouts are never delayed here.
     """
     tour = Tour()
     tour.trade()
@@ -138,5 +140,6 @@ def test_engine_and_reference_model_accept_a_command_of_every_kind() -> None:
     tour.end()
     tour.pair.check()
     others = {c.Redeem.kind, r.Protect.kind, r.VotesWithdraw.kind}
+    others |= {p.BrokerApprove.kind, p.ApprovalSet.kind, p.ApprovalEnd.kind, p.ApprovalTighten.kind}
     others |= {*range(VAULT_BIND, VAULT_SEEN + 1)}
     assert set(COMMAND_SIZES) - others == tour.accepted
