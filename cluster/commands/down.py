@@ -16,7 +16,7 @@ from quorumbook.cluster.local.unreadable_nodes import warn_unreadable
 @data_option
 @prints_result
 def command(*, data: Path) -> Result:
-    """Stop all nodes of the cluster on this machine, with their settlers and development chain.
+    """Stop all nodes of the cluster on this machine, and all programs that `up` has started.
 
     The data stays.
 

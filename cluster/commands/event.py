@@ -5,20 +5,25 @@ from pathlib import Path
 import click
 
 from quorumbook.client import Client
-from quorumbook.client.record_types.records import EventRecord, MarketRecord
+from quorumbook.client.record_types.records import EventRecord
+from quorumbook.cluster.commands.event_results import COMMANDS
 from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.values import NAME, NUMBER
+from quorumbook.cluster.commands.options.final_steps import confirm_market, read_stake, yes_option
+from quorumbook.cluster.commands.options.market_names import EVENT
+from quorumbook.cluster.commands.options.titles import first_texts, keep_texts, read_titles
+from quorumbook.cluster.commands.options.values import NUMBER, TITLE
 from quorumbook.cluster.commands.reporting.output_options import wide_option
 from quorumbook.cluster.commands.reporting.pages import Page, page_options
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.commands.venue_access import read, trade
-from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.market_table import COLUMNS, as_dict, row
+from quorumbook.cluster.parsing.titles import log_name
 from quorumbook.cluster.venue.settled_markets import for_event
 from quorumbook.node.domain.terms import EventKind
+from quorumbook.node.domain.units import PRICE_SCALE
 
 
-@click.group("event", short_help="create, resolve and show events (groups of markets)")
+@click.group("event", short_help="create, close, resolve and show events (groups of markets)")
 def command() -> None:
     """Create, resolve and show events. An event is a group of markets.
 
@@ -26,8 +31,12 @@ def command() -> None:
     """
 
 
+for _one in COMMANDS:
+    command.add_command(_one)
+
+
 @command.command("create", short_help="create an event")
-@click.argument("name", type=NAME)
+@click.argument("name", type=TITLE)
 @click.option(
     "--exclusive/--independent",
     default=True,
@@ -43,27 +52,41 @@ def command() -> None:
 @data_option
 @prints_result
 def create(name: str, *, exclusive: bool, augmented: bool, data: Path) -> Result:
-    """Create an event called NAME.
+    """Create an event called NAME, a title of up to 300 characters.
 
     An exclusive event needs all its markets before the first one opens.
 
     Example: quorumbook event create "Who wins the race?" --exclusive
     """
     kind = {"exclusive": exclusive or augmented, "augmented": augmented}
-    number = trade(data, lambda client: client.admin.create_event(name, **kind)).result
-    return Result({"event": number, "name": name, **kind}, f"event {number}: {name}")
+    texts = first_texts(data, name)
+
+    async def work(client: Client) -> int:
+        number = (await client.admin.create_event(log_name(name), key=None, **kind)).result
+        await keep_texts(data, client, texts, event=number)
+        return number
+
+    number = trade(data, work)
+    return Result(
+        {"event": number, "name": log_name(name), "title": name, **kind}, f"event {number}: {name}"
+    )
 
 
 @command.command("resolve", short_help="resolve an exclusive event to its winner")
-@click.argument("event", type=NUMBER)
+@click.argument("event", type=EVENT)
 @click.argument("winner", type=NUMBER)
+@yes_option
 @data_option
 @prints_result
-def resolve(event: int, winner: int, *, data: Path) -> Result:
+def resolve(event: int, winner: int, *, yes: bool, data: Path) -> Result:
     """Resolve the exclusive EVENT: its market WINNER to YES, all others to NO.
+
+    Positions are paid at once. Markets with a challenge window need `quorumbook event propose`.
 
     Example: quorumbook event resolve 1 3
     """
+    del yes
+    confirm_market(data, winner, "Pay out this result now?", PRICE_SCALE)
     index = trade(
         data, lambda client: for_event(client, event, client.admin.resolve_event(event, winner))
     ).log_index
@@ -74,7 +97,7 @@ def resolve(event: int, winner: int, *, data: Path) -> Result:
 
 
 @command.command("show", short_help="show an event and its markets")
-@click.argument("event", type=NUMBER)
+@click.argument("event", type=EVENT)
 @wide_option
 @data_option
 @prints_result
@@ -83,17 +106,11 @@ def show(event: int, *, data: Path) -> Result:
 
     Example: quorumbook event show 1
     """
-
-    async def work(client: Client) -> tuple[EventRecord, list[MarketRecord]]:
-        found = await client.queries.event(event)
-        if found is None:
-            raise DeploymentError(f"there is no event {event}")
-        return found, await client.queries.markets(event)
-
-    found, markets = read(data, work)
+    found, markets, titles = read(data, lambda client: read_stake(data, client, event))
+    title = titles.of(found)
     return Result(
-        {**_as_dict(found), "markets": [as_dict(one) for one in markets]},
-        Table(COLUMNS, [row(one) for one in markets], f"event {found.number}: {found.name}"),
+        {**_as_dict(found, title), "markets": [as_dict(one, titles.of(one)) for one in markets]},
+        Table(COLUMNS, [row(one, titles.of(one)) for one in markets], f"event {event}: {title}"),
     )
 
 
@@ -107,21 +124,23 @@ def list_events(*, page: Page, data: Path) -> Result:
     Example: quorumbook event list --json
     """
     events = read(data, lambda client: client.queries.events())
-    found = page.of(events, lambda one: one.number)
+    found = list(page.of(events, lambda one: one.number))
+    titles = read_titles(data, found, [])
     rows = [
-        (one.number, one.name, "yes" if one.exclusive else "no", one.markets, one.settled)
+        (one.number, titles.of(one), "yes" if one.exclusive else "no", one.markets, one.settled)
         for one in found
     ]
     return Result(
-        [_as_dict(one) for one in found],
+        [_as_dict(one, titles.of(one)) for one in found],
         Table(("event", "name", "exclusive", "markets", "settled"), rows),
     )
 
 
-def _as_dict(event: EventRecord) -> dict[str, object]:
+def _as_dict(event: EventRecord, title: str) -> dict[str, object]:
     return {
         "event": event.number,
         "name": event.name,
+        "title": title,
         "exclusive": bool(event.exclusive),
         "augmented": event.exclusive == EventKind.AUGMENTED,
         "collateral_micro_usdc": event.collateral,

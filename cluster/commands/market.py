@@ -7,16 +7,20 @@ import click
 
 from quorumbook.client import Client, Reply
 from quorumbook.client.record_types.life_records import TimersRecord, TimesRecord
+from quorumbook.client.record_types.records import MarketRecord
 from quorumbook.cluster.commands.market_settings import COMMANDS
 from quorumbook.cluster.commands.options.amounts import Tick
 from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.market_names import MARKET
+from quorumbook.cluster.commands.options.final_steps import confirm_market, yes_option
+from quorumbook.cluster.commands.options.market_names import EVENT, EVENT_OR_ALL, MARKET
 from quorumbook.cluster.commands.options.renamed_commands import RenamedGroup
 from quorumbook.cluster.commands.options.timestamps import TIME
-from quorumbook.cluster.commands.options.values import FEE_BPS, NAME, NUMBER, NUMBER_OR_ALL, PRICE
+from quorumbook.cluster.commands.options.titles import Titles, first_texts, keep_texts, titles_of
+from quorumbook.cluster.commands.options.values import FEE_BPS, PRICE, TITLE
 from quorumbook.cluster.commands.reporting.output_options import wide_option
 from quorumbook.cluster.commands.reporting.pages import Page, page_options
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.commands.series import import_markets
 from quorumbook.cluster.commands.venue_access import read, trade
 from quorumbook.cluster.output.console import price, shares
 from quorumbook.cluster.output.failure import DeploymentError
@@ -28,10 +32,12 @@ from quorumbook.cluster.output.market_table import (
     guards_text,
     row,
     state_of,
+    terms_dict,
+    terms_text,
     times_text,
 )
 from quorumbook.cluster.output.times import at_text
-from quorumbook.cluster.parsing.typed_names import plain_name
+from quorumbook.cluster.parsing.titles import log_name, name_key
 from quorumbook.cluster.venue.market_rules import MarketTemplate, give_rules, model_of
 from quorumbook.cluster.venue.settled_markets import for_market
 
@@ -40,7 +46,7 @@ from quorumbook.cluster.venue.settled_markets import for_market
     "market",
     cls=RenamedGroup,
     old_names={"call": "auction", "clearing": "auction-price", "guard": "circuit-breaker"},
-    short_help="create, open, halt, close, resolve, void and show markets",
+    short_help="create, import, open, halt, close, resolve and show markets",
 )
 def command() -> None:
     """Create, open, halt, close, resolve and show markets.
@@ -49,13 +55,13 @@ def command() -> None:
     """
 
 
-for _one in COMMANDS:
+for _one in (*COMMANDS, import_markets):
     command.add_command(_one)
 
 
 @command.command("create", short_help="create a market in an event")
-@click.argument("event", type=NUMBER)
-@click.argument("name", type=NAME, required=False)
+@click.argument("event", type=EVENT)
+@click.argument("name", type=TITLE, required=False)
 @click.option(
     "--tick",
     type=Tick(),
@@ -102,20 +108,25 @@ def create(
     at_once: bool,
     data: Path,
 ) -> Result:
-    """Create a market called NAME in EVENT.
+    """Create a market called NAME, a title of up to 300 characters, in EVENT.
 
     Without a NAME, create a placeholder in an augmented event; `quorumbook market name` names it
     later.
 
     Example: quorumbook market create 1 "Red Rum" --tick 0.001 --taker-fee-bps 25
     """
+    title, name = name, name and log_name(name)
+    texts = first_texts(data, title or "")
 
     async def work(client: Client) -> int:
         model = await model_of(client, like) if like else None
         if at_once:
             await _require_rivals(client, event, "its first market", 1)
         fees = {"taker_fee_bps": taker_fee_bps, "maker_fee_bps": maker_fee_bps}
-        number = (await client.admin.create_market(event, name or "", tick=tick, **fees)).result
+        number = (
+            await client.admin.create_market(event, name or "", tick=tick, key=None, **fees)
+        ).result
+        await keep_texts(data, client, texts, market=number)
         if model:
             await give_rules(client, number, model)
         if at_once:
@@ -124,8 +135,8 @@ def create(
 
     number = trade(data, work)
     return Result(
-        {"market": number, "event": event, "name": name, "open": at_once},
-        f"market {number}: {name or 'placeholder'}{', open' if at_once else ''}",
+        {"market": number, "event": event, "name": name, "title": title, "open": at_once},
+        f"market {number}: {title or 'placeholder'}{', open' if at_once else ''}",
     )
 
 
@@ -155,19 +166,22 @@ def halt(market: int, *, data: Path) -> Result:
 
 @command.command("close", short_help="close a market for good and cancel its orders")
 @click.argument("market", type=MARKET)
+@yes_option
 @data_option
 @prints_result
-def close(market: int, *, data: Path) -> Result:
+def close(market: int, *, yes: bool, data: Path) -> Result:
     """Close MARKET for good. Its orders are cancelled.
 
     Example: quorumbook market close 1
     """
+    del yes
+    confirm_market(data, market, "Close this market, and cancel its orders?")
     return _advance(data, market, "closed", lambda client: client.admin.close_market(market))
 
 
 @command.command("name", short_help="name a placeholder of an augmented event")
 @click.argument("market", type=MARKET)
-@click.argument("name", type=NAME)
+@click.argument("name", type=TITLE)
 @data_option
 @prints_result
 def name_outcome(market: int, name: str, *, data: Path) -> Result:
@@ -175,9 +189,16 @@ def name_outcome(market: int, name: str, *, data: Path) -> Result:
 
     Example: quorumbook market name 4 "Red Rum"
     """
-    index = trade(data, lambda client: client.admin.name_outcome(market, name)).log_index
+    texts = first_texts(data, name)
+
+    async def work(client: Client) -> int:
+        reply = await client.admin.name_outcome(market, log_name(name))
+        await keep_texts(data, client, texts, market=market)
+        return reply.log_index
+
+    index = trade(data, work)
     return Result(
-        {"market": market, "name": name, "log_index": index},
+        {"market": market, "name": log_name(name), "title": name, "log_index": index},
         f"market {market} is called {name} as of log index {index}",
     )
 
@@ -233,15 +254,18 @@ def show_clearing(market: int, *, data: Path) -> Result:
 @command.command("resolve", short_help="resolve a closed market to a price")
 @click.argument("market", type=MARKET)
 @click.argument("outcome", type=PRICE)
+@yes_option
 @data_option
 @prints_result
-def resolve(market: int, outcome: int, *, data: Path) -> Result:
+def resolve(market: int, outcome: int, *, yes: bool, data: Path) -> Result:
     """Resolve the closed MARKET at the price OUTCOME of YES: 1 if YES won, 0 if NO won.
 
     Positions are paid at once. In an exclusive event, 1 names the winner and resolves all markets.
 
     Example: quorumbook market resolve 1 1
     """
+    del yes
+    confirm_market(data, market, "Pay out this result now?", outcome)
     return _advance(
         data, market, "resolved", lambda client: client.admin.resolve_market(market, outcome)
     )
@@ -249,13 +273,16 @@ def resolve(market: int, outcome: int, *, data: Path) -> Result:
 
 @command.command("void", short_help="void a closed market")
 @click.argument("market", type=MARKET)
+@yes_option
 @data_option
 @prints_result
-def void(market: int, *, data: Path) -> Result:
+def void(market: int, *, yes: bool, data: Path) -> Result:
     """Void the closed MARKET: it has no winner, and all outcomes are paid the same.
 
     Example: quorumbook market void 1
     """
+    del yes
+    confirm_market(data, market, "Void this market, and pay it out now?")
     return _advance(data, market, "voided", lambda client: client.admin.void_market(market))
 
 
@@ -270,27 +297,40 @@ def show(market: int, *, data: Path) -> Result:
     Example: quorumbook market show 1 --json
     """
 
-    async def work(client: Client) -> tuple[MarketTemplate, TimesRecord, TimersRecord]:
+    async def work(client: Client) -> tuple[MarketTemplate, TimesRecord, TimersRecord, Titles]:
         times = await client.queries.market_times(market) or TimesRecord(market, 0, 0, 0)
         timers = await client.queries.market_timers(market) or TimersRecord()
-        return await model_of(client, market), times, timers
+        model = await model_of(client, market)
+        return model, times, timers, await titles_of(data, client, [model[0]])
 
-    (found, rules, limits), times, timers = read(data, work)
+    (found, rules, limits), times, timers, titles = read(data, work)
+    terms = read(data, lambda client: client.queries.market_terms(market))
+    assert terms is not None
     all_rules = {**rules._asdict(), **times._asdict(), **timers._asdict()}
-    text = [grid_text(found.tick, rules), guards_text(rules), times_text(times, timers)]
+    text = [
+        grid_text(found.tick, rules),
+        guards_text(rules),
+        times_text(times, timers),
+        terms_text(terms),
+    ]
     if any(limits):
         text.append(f"orders and positions are limited: quorumbook risk limits market {market}")
     return Result(
-        {**as_dict(found), **all_rules, "limits": limits._asdict()},
-        Table(COLUMNS, [row(found)]),
+        {
+            **as_dict(found, titles.of(found)),
+            **all_rules,
+            **terms_dict(terms),
+            "limits": limits._asdict(),
+        },
+        Table(COLUMNS, [row(found, titles.of(found))]),
         *text,
     )
 
 
 @command.command("list", short_help="list markets")
-@click.option("--event", type=NUMBER_OR_ALL, default=0, help="Only markets of this event.")
+@click.option("--event", type=EVENT_OR_ALL, default=0, help="Only markets of this event.")
 @click.option("--state", type=click.Choice(STATES), help="Only markets in this state.")
-@click.option("--name", "part", default="", help="Only markets whose name contains this text.")
+@click.option("--name", "part", default="", help="Only markets whose title contains this text.")
 @page_options
 @wide_option
 @data_option
@@ -300,15 +340,21 @@ def list_markets(event: int, state: str | None, part: str, *, page: Page, data: 
 
     Example: quorumbook market list --state open --name rain
     """
-    markets = read(data, lambda client: client.queries.markets(event))
-    text = plain_name(part).casefold()
-    wanted = [
-        one
-        for one in markets
-        if state in {None, state_of(one)} and text in plain_name(one.name).casefold()
-    ]
+
+    async def work(client: Client) -> tuple[list[MarketRecord], Titles]:
+        markets = [
+            one for one in await client.queries.markets(event) if state in {None, state_of(one)}
+        ]
+        return markets, await titles_of(data, client, markets)
+
+    markets, titles = read(data, work)
+    text = name_key(part)
+    wanted = [one for one in markets if not text or text in name_key(titles.of(one))]
     found = page.of(wanted, lambda one: one.number)
-    return Result(map(as_dict, found), Table(COLUMNS, map(row, found)))
+    return Result(
+        (as_dict(one, titles.of(one)) for one in found),
+        Table(COLUMNS, (row(one, titles.of(one)) for one in found)),
+    )
 
 
 async def _open(client: Client, market: int) -> Reply:

@@ -1,4 +1,4 @@
-"""The commands of `quorumbook market` that change a market's times, price grid and circuit breaker.
+"""The commands of `quorumbook market` that change times, terms, price grid and circuit breaker.
 
 The venue sets several values with one command, so these commands read the current values first and
 keep those that you leave out.
@@ -10,18 +10,29 @@ from typing import Final
 import click
 
 from quorumbook.client import Client
-from quorumbook.client.record_types.life_records import TimersRecord, TimesRecord
+from quorumbook.client.market_rules import rules_hash
+from quorumbook.client.record_types.life_records import TermsRecord, TimersRecord, TimesRecord
 from quorumbook.client.record_types.records import RulesRecord
 from quorumbook.cluster.commands.options.changed_options import named_of
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.market_names import MARKET
-from quorumbook.cluster.commands.options.timestamps import TIME_OR_NEVER
+from quorumbook.cluster.commands.options.timestamps import TIME_OR_NEVER, WINDOW
+from quorumbook.cluster.commands.options.titles import first_texts, keep_texts
 from quorumbook.cluster.commands.options.values import PRICE, SECONDS, SHARES, USDC
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
 from quorumbook.cluster.commands.venue_access import trade
 from quorumbook.cluster.output.console import price
-from quorumbook.cluster.output.market_table import grid_text, guards_text, times_text
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.output.market_table import (
+    grid_text,
+    guards_text,
+    terms_dict,
+    terms_text,
+    times_text,
+)
 from quorumbook.cluster.venue.market_rules import give_grid, give_guards, model_of
+from quorumbook.cluster.venue.roles import require_rules
+from quorumbook.node.domain.records import MOST_ATTESTATIONS
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 
@@ -165,4 +176,50 @@ def set_guards(market: int, *, reference: int, data: Path, **chosen: int | None)
     )
 
 
-COMMANDS: Final = (set_times, set_grid, set_guards)
+@click.command("terms", short_help="set challenge window, quorum and rules, before it opens")
+@click.argument("market", type=MARKET)
+@click.option(
+    "--challenge",
+    type=WINDOW,
+    help="How long a proposed result can be corrected or disputed, such as 1h; 0 pays at once.",
+)
+@click.option(
+    "--quorum", type=click.IntRange(1, MOST_ATTESTATIONS), help="How many resolvers must agree."
+)
+@click.option("--rules", help="When YES wins. The catalogue gets the text, and the log its hash.")
+@data_option
+@prints_result
+def set_terms(
+    market: int, *, challenge: int | None, quorum: int | None, rules: str | None, data: Path
+) -> Result:
+    """Set how MARKET is resolved. This is fixed once it opens.
+
+    Settings that you leave out stay as they are.
+
+    Example: quorumbook market terms 1 --challenge 2h --rules "YES wins if it rains in Paris."
+    """
+    named_of({"challenge": challenge, "quorum": quorum, "rules": None if rules is None else 1})
+    texts = first_texts(data, "", rules or "")
+
+    async def work(client: Client) -> tuple[int, TermsRecord]:
+        await require_rules(client, "`market terms`")
+        known = await client.queries.market_terms(market)
+        if known is None:
+            raise DeploymentError(f"there is no market {market}")
+        reply = await client.admin.set_market_terms(
+            market,
+            challenge_seconds=known.challenge_seconds if challenge is None else challenge,
+            quorum=quorum or known.quorum,
+            rules_hash=known.rules_hash if rules is None else rules_hash(rules),
+        )
+        await keep_texts(data, client, {"rules": rules} if texts and rules else {}, market=market)
+        return reply.log_index, await client.queries.market_terms(market) or known
+
+    index, terms = trade(data, work)
+    return Result(
+        {"market": market, **terms_dict(terms), "log_index": index},
+        f"market {market}, as of log index {index}: {terms_text(terms)}",
+    )
+
+
+COMMANDS: Final = (set_times, set_terms, set_grid, set_guards)

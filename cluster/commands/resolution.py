@@ -9,6 +9,7 @@ from nacl.signing import SigningKey
 from quorumbook.client import Client, Reply
 from quorumbook.client.commands.resolving import Attestation
 from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.final_steps import confirm_market, is_asking, yes_option
 from quorumbook.cluster.commands.options.market_names import MARKET
 from quorumbook.cluster.commands.options.values import PRICE
 from quorumbook.cluster.commands.reporting.failures import failures_explained
@@ -19,6 +20,7 @@ from quorumbook.cluster.output.console import price
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.times import at_text
 from quorumbook.cluster.venue.clients import OPERATOR
+from quorumbook.cluster.venue.results import step_for
 from quorumbook.cluster.venue.settled_markets import for_market
 from quorumbook.node.domain.identifiers import EVIDENCE_SIZE
 from quorumbook.node.domain.terms import ResolutionStage
@@ -67,9 +69,10 @@ def command() -> None:
 @click.argument("market", type=MARKET)
 @click.argument("outcome", type=PRICE)
 @evidence_option
+@yes_option
 @data_option
 @prints_result
-def propose(market: int, outcome: int, *, evidence: bytes, data: Path) -> Result:
+def propose(market: int, outcome: int, *, evidence: bytes, yes: bool, data: Path) -> Result:
     """Propose that MARKET resolves to the price OUTCOME of YES.
 
     The proposal is final if nobody disputes it in time. In an exclusive event, 1 means that MARKET
@@ -77,6 +80,8 @@ def propose(market: int, outcome: int, *, evidence: bytes, data: Path) -> Result
 
     Example: quorumbook resolution propose 1 1
     """
+    del yes
+    _confirm_if_final(data, market, outcome)
     return _say(
         data,
         market,
@@ -148,15 +153,18 @@ def dispute(market: int, *, name: str | None, evidence: bytes, data: Path) -> Re
 @click.argument("market", type=MARKET)
 @click.argument("outcome", type=PRICE)
 @evidence_option
+@yes_option
 @data_option
 @prints_result
-def decide(market: int, outcome: int, *, evidence: bytes, data: Path) -> Result:
+def decide(market: int, outcome: int, *, evidence: bytes, yes: bool, data: Path) -> Result:
     """Decide the dispute about MARKET: it resolves to the price OUTCOME of YES.
 
     The decision becomes final when the original dispute period ends.
 
     Example: quorumbook resolution decide 1 0
     """
+    del yes
+    _confirm_if_final(data, market, outcome)
     return _say(
         data,
         market,
@@ -191,6 +199,12 @@ def show(market: int, *, data: Path) -> Result:
         *text,
         Table(("key", "price", "evidence"), rows, "attestations"),
     )
+
+
+def _confirm_if_final(data: Path, market: int, outcome: int) -> None:
+    step = read(data, lambda client: step_for(client, market, outcome)) if is_asking() else None
+    if step is not None and step.is_final:
+        confirm_market(data, market, "Pay out this result now?", outcome)
 
 
 def _resolver(data: Path, name: str) -> SigningKey:

@@ -14,6 +14,7 @@ from quorumbook.cluster.local.deployment import Deployment, open_deployment
 from quorumbook.cluster.local.side_processes import found
 from quorumbook.cluster.local.status import NodeStatus, other_process_at, poll_status
 from quorumbook.cluster.local.unreadable_nodes import warn_unreadable
+from quorumbook.cluster.markets.programs import find_programs
 from quorumbook.cluster.web.processes import find_web, health_of
 
 _DIGITS = 12
@@ -51,6 +52,10 @@ def command(*, data: Path) -> Result:
     trouble = history_trouble(root) if has_history(root) else ""
     if has_history(root):
         text.append(f"history: process {history or '-'}" + (f"; {trouble}" if trouble else ""))
+    programs = find_programs(root)
+    if programs:
+        states = [(name, process or "-", state) for name, process, state in programs]
+        text.append(Table(("", "process", "health"), states, "markets"))
     return Result(
         {
             "leader": leader,
@@ -59,6 +64,7 @@ def command(*, data: Path) -> Result:
             "web": [{**one._asdict(), "health": health[one.name]} for one in web],
             "history": history,
             "history_trouble": trouble or None,
+            "markets": [one._asdict() for one in programs],
         },
         *text,
         failed=not leader,

@@ -7,10 +7,9 @@ import click
 
 from quorumbook.client import ClientError
 from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.market_names import MARKET
+from quorumbook.cluster.commands.options.market_names import EVENT, MARKET
 from quorumbook.cluster.commands.options.subjects import account_number, account_record
 from quorumbook.cluster.commands.options.timestamps import Timestamp
-from quorumbook.cluster.commands.options.values import NUMBER
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.output.console import print_json, print_lines
@@ -181,6 +180,7 @@ def revoke(
 @command.command("describe", short_help="set the texts about an event or a market")
 @click.argument("kind", type=click.Choice(["event", "market"]))
 @click.argument("subject")
+@click.option("--title", help="Title, of up to 300 characters. The name in the log stays.")
 @click.option("--slug", help="Name in the address of its page.")
 @click.option("--category", help="Category under which the page lists it.")
 @click.option("--description", help="Text below the title.")
@@ -199,15 +199,15 @@ def describe(
 ) -> None:
     """Set the texts about an event or a market. Those that you leave out stay as they are.
 
-    SUBJECT is the event's number, or the market's number or name. The texts are shown as plain
-    text.
+    SUBJECT is a number or a title. The texts are shown as plain text. Once trading has begun,
+    traders see what has changed.
 
     Example: quorumbook web describe event 1 --category Weather --source "National Weather Service"
     """
     from quorumbook.cluster.web.administration import describe as write
     from quorumbook.cluster.web.catalogue import CatalogueError, Kind
 
-    accepted: click.ParamType[int] = MARKET if kind == "market" else NUMBER
+    accepted: click.ParamType[int] = MARKET if kind == "market" else EVENT
     number = accepted.convert(subject, None, click.get_current_context())
     changes = {name: text for name, text in texts.items() if text is not None}
     with failures_explained(ClientError, CatalogueError):

@@ -5,11 +5,11 @@ from __future__ import annotations
 import asyncio
 import random
 import signal
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Awaitable, Callable, Iterator, Sequence
 from contextlib import ExitStack, suppress
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Final, NamedTuple, TypeVar
+from typing import TYPE_CHECKING, Final, NamedTuple, Protocol, TypeVar
 
 import structlog
 from nacl.signing import SigningKey
@@ -31,6 +31,8 @@ from quorumbook.cluster.settlement.log_rotation import reopen_on_signal
 from quorumbook.cluster.settlement.settler.metrics import serve
 
 if TYPE_CHECKING:
+    from prometheus_client.core import Metric
+
     from quorumbook.cluster.history.nats_connection import NatsOptions
 
 SILENCE_SECONDS: float = 60.0
@@ -38,6 +40,16 @@ SILENCE_SECONDS: float = 60.0
 _TIMING: Final = ClientTiming(silence=SILENCE_SECONDS)
 _T = TypeVar("_T")
 _log = structlog.get_logger()
+
+
+class Figures(Protocol):
+    """What a long-running program tells Prometheus and health checks."""
+
+    def collect(self) -> Iterator[Metric]:
+        """Yield every figure."""
+
+    def trouble(self) -> str:
+        """Return why the process is not healthy; "" if it is."""
 
 
 class Source(NamedTuple):
@@ -87,7 +99,7 @@ async def run(source: Source, address: str, metrics: Address | None) -> None:
     Raises OSError, and DatabaseError if the database is set up wrongly.
     """
     recorder = Recorder(address, source.reader)
-    await _until_stopped(recorder.run, RecorderMetrics(recorder.progress), metrics)
+    await until_stopped(recorder.run, RecorderMetrics(recorder.progress), metrics)
     _log.info("history_stopped", log_index=recorder.progress.recorded_index)
 
 
@@ -101,16 +113,17 @@ async def run_publisher(
     progress = PublisherProgress()
     work = partial(keep_publishing, database, partial(NatsBroker.opened, server, options), progress)
     try:
-        await _until_stopped(work, PublisherMetrics(progress), metrics)
+        await until_stopped(work, PublisherMetrics(progress), metrics)
     except BrokerSetupError as error:
         raise DeploymentError(str(error)) from error
 
 
-async def _until_stopped(
+async def until_stopped(
     work: Callable[[], Awaitable[None]],
-    figures: RecorderMetrics | PublisherMetrics,
+    figures: Figures,
     metrics: Address | None,
 ) -> None:
+    """Do work until SIGTERM or SIGINT, and serve its metrics and health. Raises OSError."""
     with ExitStack() as ending:
         if metrics is not None:
             ending.callback(serve(figures, *metrics, trouble=figures.trouble))

@@ -24,10 +24,11 @@ def chosen_key(name: str | None) -> Iterator[None]:
         _chosen.pop()
 
 
-def own_key_file(root: Path, *, sends: bool = True) -> Path:
+def own_key_file(root: Path, *, sends: bool = True, preferred: str = "") -> Path:
     """Return the file of the key for the cluster in `root`, or raise DeploymentError.
 
-    A machine without the operator's key, such as a node's, uses a stopper's or a reader's.
+    A machine without the operator's key, such as a node's, uses a stopper's or a reader's. The key
+    named `preferred` comes before all of them, if it exists.
     """
     name = _chosen[-1]
     if name and name != "operator":
@@ -36,7 +37,10 @@ def own_key_file(root: Path, *, sends: bool = True) -> Path:
         if not file.exists():
             raise DeploymentError(f"there is no key {file}; `quorumbook keys init` creates one")
         return file
-    for one in _SENDING if sends else _READING:
+    for one in (
+        *([f"keys/{preferred}.key"] if preferred else []),
+        *(_SENDING if sends else _READING),
+    ):
         if (root / one).exists():
             return root / one
     raise DeploymentError(

@@ -36,7 +36,8 @@ _PROGRAM: Final = (
 Its parent may be killed before it could.
 """
 SETTLEMENT: Final = ("chain", "settler-*")
-OTHERS: Final = ("web-*", "history")
+OF_MARKETS: Final = ("scheduler", "resolver-*", "maker")
+OTHERS: Final = ("web-*", "history", *OF_MARKETS)
 """The folders of side processes, in the cluster's."""
 _children: "Final[list[subprocess.Popen[bytes]]]" = []
 """Processes started by this one. They keep running when it ends."""

@@ -127,6 +127,7 @@ class Row:
             quorum=self.read("quorum", cells.read_quorum, usual.quorum),
             price=self.read("price", cells.read_price, None),
             liquidity=self.read("liquidity", lambda text: cells.read_money(text, thousands), 0),
+            is_challenge_given=bool(self.text("challenge")),
         )
 
     def source(self, *, needs_start: bool = False) -> Mapping[str, object] | None:

@@ -3,7 +3,7 @@
 from typing import Final, NamedTuple
 
 from quorumbook.client.queries import Queries
-from quorumbook.client.record_types.records import MarketRecord
+from quorumbook.client.record_types.records import EventRecord, MarketRecord
 from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.model import EventPlan, MarketPlan
 from quorumbook.cluster.parsing.titles import name_key
@@ -21,6 +21,9 @@ class Listed(NamedTuple):
     event_number: int
     plan: MarketPlan
     event: EventPlan
+    record: MarketRecord
+    """As it was when the market was found."""
+    event_record: EventRecord
 
 
 class Directory:
@@ -49,7 +52,7 @@ class Directory:
             event = market and await queries.event(market.event)
             if market is None or event is None:
                 return
-            self._add(market, event.name)
+            self._add(market, event)
             self._newest = market
         await self._read_all(queries)
 
@@ -58,22 +61,25 @@ class Directory:
         self.listed.pop(number, None)
 
     async def _read_all(self, queries: Queries) -> None:
-        markets = await queries.markets()
-        names = {one.number: one.name for one in await queries.events()}
+        count = (await queries.treasury()).markets
+        newest = await queries.market(count) if count else None
+        markets = await queries.markets(archived=False)
+        events = {one.number: one for one in await queries.events(archived=False)}
         self.listed.clear()
         for market in markets:
-            self._add(market, names.get(market.event, ""))
-        self._newest = max(markets, key=lambda one: one.number, default=None)
+            if market.event in events:
+                self._add(market, events[market.event])
+        self._newest = newest
 
-    def _add(self, market: MarketRecord, event_name: str) -> None:
+    def _add(self, market: MarketRecord, record: EventRecord) -> None:
         if market.state in _SETTLED:
             return
-        found = self._rows.get((name_key(event_name), name_key(market.name)))
-        series = self._series.get(event_name.partition(" ")[0])
-        if found is None and series and (event := series.event_named(event_name, market.name)):
+        found = self._rows.get((name_key(record.name), name_key(market.name)))
+        series = self._series.get(record.name.partition(" ")[0])
+        if found is None and series and (event := series.event_named(record.name, market.name)):
             found = next(one for one in event.markets if one.name == market.name), event
         if found is not None:
-            self.listed[market.number] = Listed(market.number, market.event, *found)
+            self.listed[market.number] = Listed(market.number, market.event, *found, market, record)
 
 
 def _is_same(known: MarketRecord, found: MarketRecord | None) -> bool:

@@ -62,6 +62,8 @@ class Terms:
     """Where the market maker starts."""
     liquidity: int = 0
     """The most that the market maker may lose; with 0 it stays away."""
+    is_challenge_given: bool = field(default=False, compare=False)
+    """If not, the exchange's own window counts where that is longer."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -72,14 +72,18 @@ class Series:
         while (start := self._later(origin, count * self.period_ns)) <= until_ns:
             if self.last_ns and start > self.last_ns:
                 return
-            if self._later(start, self.period_ns) > from_ns:
+            if self.end(start) > from_ns:
                 yield start
             count += 1
+
+    def end(self, start_ns: int) -> int:
+        """Return when the period ends that starts then."""
+        return self._later(start_ns, self.period_ns)
 
     def event(self, start_ns: int) -> EventPlan:
         """Return the event of the period that starts then."""
         name = f"{self.name} {at_text(start_ns)}/{duration_text(self.period_ns)}"
-        period = Period(self.name, start_ns, self._later(start_ns, self.period_ns))
+        period = Period(self.name, start_ns, self.end(start_ns))
         markets = tuple(self._market(name, period, one) for one in self.above or [None])
         if len(markets) == 1:
             return EventPlan(name, markets[0].title, False, markets, markets[0].texts, period)  # noqa: FBT003

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from quorumbook.client.record_types.life_records import TimersRecord, TimesRecord
+from quorumbook.client.record_types.life_records import TermsRecord, TimersRecord, TimesRecord
 from quorumbook.client.record_types.records import MarketRecord, RulesRecord
 from quorumbook.cluster.output.console import price, shares, usdc
 from quorumbook.cluster.output.times import at_text
@@ -30,7 +30,7 @@ def state_of(market: MarketRecord) -> str:
     return MarketState(market.state).name.lower()
 
 
-def as_dict(market: MarketRecord) -> dict[str, Any]:
+def as_dict(market: MarketRecord, title: str = "") -> dict[str, Any]:
     """Return a market as JSON types.
 
     Prices are in units of 0.0001, volume in lots of 0.01 share.
@@ -39,6 +39,7 @@ def as_dict(market: MarketRecord) -> dict[str, Any]:
         "market": market.number,
         "event": market.event,
         "name": market.name,
+        "title": title or market.name,
         "state": state_of(market),
         "tick": market.tick,
         "taker_fee_bps": market.taker_fee_bps,
@@ -53,11 +54,11 @@ def as_dict(market: MarketRecord) -> dict[str, Any]:
     }
 
 
-def row(market: MarketRecord) -> tuple[object, ...]:
+def row(market: MarketRecord, title: str = "") -> tuple[object, ...]:
     """Return a market as a row under COLUMNS."""
     return (
         market.number,
-        market.name,
+        title or market.name,
         state_of(market),
         price(market.last_price) if market.last_price else "-",
         shares(market.volume),
@@ -94,6 +95,22 @@ def guards_text(rules: RulesRecord) -> str:
             f"market for {pause} s"
         )
     return ", ".join(parts) or "no price band and no circuit breaker"
+
+
+def terms_dict(terms: TermsRecord) -> dict[str, Any]:
+    """Return how a market is resolved, as JSON types."""
+    return {
+        "challenge_seconds": terms.challenge_seconds,
+        "resolver_quorum": terms.quorum,
+        "rules_hash": terms.rules_hash.hex() if any(terms.rules_hash) else None,
+    }
+
+
+def terms_text(terms: TermsRecord) -> str:
+    """Return a sentence about how a market is resolved."""
+    window = f"of {terms.challenge_seconds:,} s" if terms.challenge_seconds else "is off"
+    rules = f"; hash of the rules {terms.rules_hash.hex()}" if any(terms.rules_hash) else ""
+    return f"challenge window {window}; quorum of resolvers {terms.quorum}{rules}"
 
 
 def times_text(times: TimesRecord, timers: TimersRecord) -> str:

@@ -17,7 +17,7 @@ from quorumbook.cluster.local.deployment import open_deployment, read_key
 from quorumbook.cluster.local.own_key import own_key_file
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.web.adoption import adopt, read_subjects
-from quorumbook.cluster.web.catalogue import Kind, Subjects, write_entry, write_picture
+from quorumbook.cluster.web.catalogue_tables import Kind, Subjects, write_entry, write_picture
 from quorumbook.cluster.web.embedded import server_key_file
 from quorumbook.cluster.web.http.operations import Access
 from quorumbook.cluster.web.login.local_copy import LocalCopy

@@ -6,68 +6,38 @@ import time
 import unicodedata
 from collections.abc import Awaitable, Callable, Mapping
 from contextlib import suppress
-from enum import Enum
-from functools import lru_cache
-from typing import Final, NamedTuple
+from functools import partial
+from typing import Final
 
-from blake3 import blake3
+import orjson
 
 from quorumbook.client import ClientError
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
+from quorumbook.cluster.web.catalogue_tables import (
+    LOST,
+    CatalogueError,
+    Entry,
+    Key,
+    Kind,
+    Subjects,
+    entries_of,
+    read_entries,
+    write_entry,
+)
 from quorumbook.cluster.web.store import WAIT_SECONDS as STORE_SECONDS
 from quorumbook.cluster.web.store import Store, too_slow
-from quorumbook.cluster.web.views.market_views import About
+from quorumbook.cluster.web.views.about import MS, About, Evidence, SeriesPeriod, TextChange
 
+__all__ = ["LOST", "Catalogue", "CatalogueError", "Kind", "Subjects", "slug_of"]
+
+NEWS_SECONDS: Final = 1.0
+"""How often the entries that have just changed are read."""
 FRESH_SECONDS: Final = 5.0
+"""How often all entries are read: a restored database or a late clock announces no change."""
 WAIT_SECONDS: Final = 1.0
 """How long after its start a reading is waited for."""
-LOST: Final = "lost"
-"""The subject of an entry, or the owner of an API key, that a restore has lost."""
-PICTURE_BYTES_MAX: Final = 2 << 20
-SLUG: Final = re.compile(r"[a-z0-9]+(?:-[a-z0-9]+)*")
 _PICTURE_NAME: Final = re.compile(r"[0-9a-f]{32}")
-_FIELDS: Final = ("slug", "category", "description", "rules", "source", "source_url", "picture")
-_SIGNS: Final = {
-    b"\x89PNG\r\n\x1a\n": "image/png",
-    b"\xff\xd8\xff": "image/jpeg",
-    b"GIF8": "image/gif",
-}
-"""No SVG: a browser would run the scripts in it."""
-
-
-class Kind(Enum):
-    """What an entry is about."""
-
-    EVENT = "event"
-    MARKET = "market"
-
-
-class CatalogueError(ValueError):
-    """An entry cannot be like that; the message says why."""
-
-
-class Subjects(NamedTuple):
-    """Identifies events and markets: after a restore, their numbers may be given to others."""
-
-    cluster: bytes
-    events: Mapping[int, EventRecord]
-    markets: Mapping[int, MarketRecord]
-
-    def of(self, kind: Kind, number: int) -> str:
-        """Return a digest of the cluster and the names; "" if there is no such thing."""
-        if kind is Kind.EVENT:
-            event = self.events.get(number)
-            return _digest(self.cluster, event.name) if event else ""
-        market = self.markets.get(number)
-        if market is None or market.event not in self.events:
-            return ""
-        return _digest(self.cluster, self.events[market.event].name, market.name)
-
-
-@lru_cache(maxsize=1 << 16)
-def _digest(cluster: bytes, *names: str) -> str:
-    return blake3(cluster + "\0".join(names).encode()).hexdigest(length=16)
 
 
 def slug_of(name: str, number: int) -> str:
@@ -77,80 +47,51 @@ def slug_of(name: str, number: int) -> str:
     return "-".join([*words[:12], str(number)])
 
 
-def read_entries(transaction: Transaction) -> dict[tuple[str, int], dict[str, str]]:
-    """Return all entries by kind and number, each with its `subject`."""
-    names = (*_FIELDS, "subject")
-    rows = transaction.rows(f"SELECT kind, number, {', '.join(names)} FROM web_catalogue")  # noqa: S608 - names from the program
-    return {(row[0], row[1]): dict(zip(names, row[2:], strict=True)) for row in rows}
+def _read_news(transaction: Transaction, keys: set[Key], *, is_all: bool) -> dict[Key, Entry]:
+    """Return the entries of `keys`, and those that may be needed besides."""
+    if is_all:
+        others = read_entries(transaction, "slug > ''") | read_entries(transaction, "subject = ''")
+    else:
+        since_ns = time.time_ns() - int((FRESH_SECONDS + NEWS_SECONDS) * 1e9)
+        others = read_entries(transaction, "changed_at > ?", (since_ns,))
+    return others | entries_of(transaction, keys)
 
 
-def write_entry(
-    transaction: Transaction,
-    kind: Kind,
-    number: int,
-    changes: Mapping[str, str],
-    subjects: Subjects | None,
-) -> dict[str, str]:
-    """Change fields of an entry and return all; the others stay. Raises CatalogueError.
-
-    `subjects` is None while the cluster is stopped. Otherwise adopt the entries first.
-    """
-    transaction.lock("web_catalogue")
-    entries = {
-        other: entry
-        for (its_kind, other), entry in read_entries(transaction).items()
-        if its_kind == kind.value
-        and entry["subject"] != LOST
-        and (subjects is None or entry["subject"] == subjects.of(kind, other))
-    }
-    _check(changes)
-    slug = changes.get("slug", "")
-    if slug and any(one["slug"] == slug for other, one in entries.items() if other != number):
-        raise CatalogueError(f"another {kind.value} has the slug {slug!r}")
-    before = entries.get(number, {})
-    entry = {name: changes.get(name, before.get(name, "")) for name in _FIELDS}
-    row: dict[str, object] = {"kind": kind.value, "number": number, **entry}
-    row["subject"] = before.get("subject", "") if subjects is None else subjects.of(kind, number)
-    row["changed_at"] = time.time_ns()
-    # An entry without a subject is adopted by the age of its oldest text.
-    kept = {"changed_at": "web_catalogue.changed_at"} if before and not row["subject"] else {}
-    transaction.upsert(
-        "web_catalogue", list(row), [list(row.values())], key=("kind", "number"), changes=kept
+def _about(entry: Entry, number: int, name: str) -> About:
+    changes = tuple(
+        TextChange(field, one["before"] or (name if field == "title" else ""), one["at_ns"] // MS)
+        for field, one in orjson.loads(entry["changes"] or "{}").items()
     )
-    return entry
-
-
-def _check(changes: Mapping[str, str]) -> None:
-    slug = changes.get("slug", "")
-    if slug and (not SLUG.fullmatch(slug) or slug.rpartition("-")[2].isdigit()):
-        raise CatalogueError(
-            f"{slug!r} is not a slug: small letters, digits and single hyphens, and no number at "
-            "the end"
-        )
-    if any("\0" in text for text in changes.values()):
-        raise CatalogueError("a text has a character with the number 0: remove it")
-    url = changes.get("source_url", "")
-    if url and not url.startswith(("https://", "http://")):
-        raise CatalogueError("the address of a source begins with https:// or http://")
-
-
-def write_picture(transaction: Transaction, content: bytes) -> str:
-    """Keep a picture and return its name. Raises CatalogueError."""
-    if len(content) > PICTURE_BYTES_MAX:
-        raise CatalogueError(f"a picture has up to {PICTURE_BYTES_MAX >> 20} MiB")
-    kind = next((kind for sign, kind in _SIGNS.items() if content.startswith(sign)), None)
-    if content[:4] == b"RIFF" and content[8:12] == b"WEBP":
-        kind = "image/webp"
-    if kind is None:
-        raise CatalogueError("a picture is a PNG, JPEG, GIF or WebP file")
-    name = blake3(content).hexdigest(length=16)
-    if transaction.row("SELECT 1 FROM web_pictures WHERE name = ?", (name,)) is None:
-        transaction.execute("INSERT INTO web_pictures VALUES (?, ?, ?)", (name, kind, content))
-    return name
+    title, picture = entry["title"] or name, entry["picture"]
+    first_title = next((one.before for one in changes if one.field == "title"), title)
+    period = None
+    if entry["series"]:
+        start, end = int(entry["period_start"]), int(entry["period_end"])
+        period = SeriesPeriod(entry["series"], start // MS, end // MS)
+    return About(
+        slug=entry["slug"] or slug_of(first_title, number),  # Links outlast a correction.
+        title=title,
+        category=entry["category"],
+        description=entry["description"],
+        rules=entry["rules"],
+        source=entry["source"],
+        source_url=entry["source_url"],
+        picture=f"/v1/pictures/{picture}" if picture else None,
+        series=period,
+        price_to_beat=entry["price_to_beat"] or None,
+        evidence=tuple(
+            (one["price"], Evidence(digest, one["text"]))
+            for digest, one in orjson.loads(entry["evidence"] or "{}").items()
+        ),
+        changes=changes,
+    )
 
 
 class Catalogue:
-    """All entries, read again every few seconds. While the database fails, the last ones stay."""
+    """The entries of the events and markets that the process holds.
+
+    They are read again every few seconds. While the database fails, the last ones stay.
+    """
 
     def __init__(
         self,
@@ -169,19 +110,37 @@ class Catalogue:
         self._awaited_until = 0.0
         self._picture_turn = asyncio.Lock()
         """Anybody may ask for pictures. They get one of the threads that logins need, too."""
-        self._entries: dict[tuple[str, int], dict[str, str]] = {}
-        self._slugs: dict[tuple[str, str], list[int]] = {}
+        self._all_read_at = float("-inf")
+        self._asked: set[Key] = set()
+        self._sizes = (0, 0, 0, 0)
+        self._entries: dict[Key, Entry] = {}
+        self._abouts: dict[Key, About] = {}
+        self._slugs: dict[tuple[str, str], set[int]] = {}
 
     async def fresh(self) -> None:
-        """Read the entries again if they are old, but wait only briefly for that."""
-        now = self._clock()
-        if now - self._read_at >= FRESH_SECONDS and (not self._reading or self._reading.done()):
-            self._read_at, self._awaited_until = now, now + WAIT_SECONDS
-            self._reading = asyncio.create_task(self._read())
-        if self._reading and not self._reading.done() and now < self._awaited_until:
+        """Read what is old, or new to the process, but wait only briefly for that."""
+        for _ in range(2):  # A reading that had begun may lack what the caller has just loaded.
+            now = self._clock()
+            is_due = now - self._read_at >= NEWS_SECONDS or self._sizes != self._sizes_now()
+            if is_due and (not self._reading or self._reading.done()):
+                self._read_at, self._awaited_until = now, now + WAIT_SECONDS
+                self._sizes = self._sizes_now()
+                self._reading = asyncio.create_task(self._read())
+            if not self._reading or self._reading.done() or now >= self._awaited_until:
+                return
             await asyncio.wait([self._reading], timeout=self._awaited_until - now)
+            if self._sizes == self._sizes_now():
+                return
 
-    async def write(self, kind: Kind, number: int, changes: Mapping[str, str]) -> dict[str, str]:
+    def _sizes_now(self) -> tuple[int, int, int, int]:
+        """Return what changes when the process holds another event or market."""
+        _, events, markets = self._subjects()
+        newest = (
+            next(reversed(one), 0) if isinstance(one, dict) else 0 for one in (events, markets)
+        )
+        return len(events), len(markets), next(newest), next(newest)
+
+    async def write(self, kind: Kind, number: int, changes: Mapping[str, str]) -> Entry:
         """Change fields of an entry and return all. Raises CatalogueError, ClientError."""
         await self._adopt()
         subjects = self._subjects()
@@ -192,19 +151,33 @@ class Catalogue:
         return entry
 
     async def _read(self) -> None:
+        now, subjects = self._clock(), self._subjects()
+        is_all = now - self._all_read_at >= FRESH_SECONDS
+        held = {(Kind.EVENT.value, number) for number in subjects.events}
+        held.update((Kind.MARKET.value, number) for number in subjects.markets)
+        read = partial(_read_news, keys=held if is_all else held - self._asked, is_all=is_all)
         with suppress(ClientError):  # Database and cluster have their own alerts.
-            self._keep(await self._store.read(read_entries))
-            if not all(one["subject"] for one in self._entries.values()):
+            self._keep(found := await self._store.read(read), is_all=is_all)
+            self._asked = held
+            if is_all:
+                self._all_read_at = now
+            if orphans := [key for key, one in found.items() if not one["subject"]]:
                 await self._adopt()
-                self._keep(await self._store.read(read_entries))
+                self._keep(await self._store.read(partial(entries_of, keys=orphans)), is_all=False)
 
-    def _keep(self, entries: dict[tuple[str, int], dict[str, str]]) -> None:
-        self._entries, self._slugs = entries, {}
-        for (kind, number), entry in entries.items():
+    def _keep(self, found: dict[Key, Entry], *, is_all: bool) -> None:
+        before = self._entries
+        if is_all:
+            self._entries, self._slugs = {}, {}
+            self._abouts = {key: one for key, one in self._abouts.items() if key in found}
+        for key, entry in found.items():
+            if entry != before.get(key):
+                self._abouts.pop(key, None)
+            self._entries[key] = entry
             if entry["slug"]:
-                self._slugs.setdefault((kind, entry["slug"]), []).append(number)
+                self._slugs.setdefault((key[0], entry["slug"]), set()).add(key[1])
 
-    def _entry(self, kind: Kind, number: int) -> dict[str, str] | None:
+    def _entry(self, kind: Kind, number: int) -> Entry | None:
         """Return an entry, unless it is about an earlier holder of the number."""
         entry = self._entries.get((kind.value, number))
         if entry and entry["subject"] and entry["subject"] == self._subjects().of(kind, number):
@@ -212,26 +185,33 @@ class Catalogue:
         return None
 
     def about(self, kind: Kind, number: int, name: str) -> About:
-        """Return what is written about an event or a market."""
-        entry = self._entry(kind, number)
+        """Return what is written about an event or a market, which has `name` in the log."""
+        entry, key = self._entry(kind, number), (kind.value, number)
         if entry is None:
-            return About(slug_of(name, number))
-        picture = entry["picture"]
-        return About(
-            slug=entry["slug"] or slug_of(name, number),
-            category=entry["category"],
-            description=entry["description"],
-            rules=entry["rules"],
-            source=entry["source"],
-            source_url=entry["source_url"],
-            picture=f"/v1/pictures/{picture}" if picture else None,
+            return About(slug_of(name, number), name)
+        if key not in self._abouts:
+            self._abouts[key] = _about(entry, number, name)
+        return self._abouts[key]
+
+    def title(self, record: EventRecord | MarketRecord) -> str:
+        """Return the title of an event or a market."""
+        entry = self._entry(
+            Kind.EVENT if isinstance(record, EventRecord) else Kind.MARKET, record.number
         )
+        return (entry and entry["title"]) or record.name
 
     def number(self, kind: Kind, text: str) -> int:
         """Return the number that a number or a slug means, 0 for none."""
+        subjects = self._subjects()
+        past = 0
         for number in self._slugs.get((kind.value, text), ()):
-            if self._entry(kind, number):
+            entry = self._entries[kind.value, number]
+            if entry["slug"] == text and self._entry(kind, number):
                 return number
+            if entry["slug"] == text and entry["subject"] != LOST and not subjects.of(kind, number):
+                past = number  # The process does not hold it, but the caller can load it.
+        if past:
+            return past
         last = text.rpartition("-")[2]
         return int(last) if last.isascii() and last.isdigit() and len(last) < 11 else 0
 

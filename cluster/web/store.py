@@ -69,7 +69,20 @@ def _add_requests(transaction: Transaction) -> None:
     transaction.execute("CREATE INDEX web_requests_by_end ON web_requests (expires_at)")
 
 
-MIGRATIONS: Final = [_create, _add_access, _add_identities, _add_requests]
+def _add_titles(transaction: Transaction) -> None:
+    for column in (
+        *("title", "changes", "evidence"),
+        *("series", "period_start", "period_end", "price_to_beat"),
+    ):
+        transaction.execute(
+            f"ALTER TABLE web_catalogue ADD COLUMN {column} TEXT NOT NULL DEFAULT ''"
+        )
+    for columns in ("changed_at", "slug", "subject", "series, number"):
+        name = columns.partition(",")[0]
+        transaction.execute(f"CREATE INDEX web_catalogue_by_{name} ON web_catalogue ({columns})")
+
+
+MIGRATIONS: Final = [_create, _add_access, _add_identities, _add_requests, _add_titles]
 
 
 def now_ms() -> int:

@@ -23,6 +23,13 @@ class RecordedMarketType(MarketType):
             found = history.markets(until_ns=0)  # Without what was traded, which takes longer.
         return [NamedMarket(one.market, one.name, one.event, one.state) for one in found]
 
+    def titled(
+        self, data: Path, ctx: click.Context, markets: list[NamedMarket]
+    ) -> list[NamedMarket]:
+        """Return the markets as they are: without a node, only their first titles are known."""
+        del data, ctx
+        return markets
+
 
 MARKET: Final = RecordedMarketType(NUMBER)
 MARKET_OR_ALL: Final = RecordedMarketType(NUMBER_OR_ALL)

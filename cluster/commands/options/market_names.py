@@ -1,14 +1,18 @@
-"""The type of arguments and options that name a market, by its number or by its name."""
+"""The types of arguments and options that name a market or an event, by number or by title."""
 
+from contextlib import suppress
 from difflib import get_close_matches
+from functools import partial
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
 import click
 
+from quorumbook.cluster.commands.options.titles import read_titles, titles_of_all
 from quorumbook.cluster.commands.options.values import NUMBER, NUMBER_OR_ALL, owner_of
 from quorumbook.cluster.commands.venue_access import read
 from quorumbook.cluster.output.visible_text import visible
+from quorumbook.cluster.parsing.titles import log_name, name_key
 from quorumbook.cluster.parsing.typed_names import plain_name
 from quorumbook.cluster.venue.clients import OPERATOR
 from quorumbook.node.domain.terms import MarketState
@@ -50,19 +54,76 @@ class MarketType(click.ParamType[int]):
         markets = ctx.meta.get(__name__)
         if markets is None:
             markets = ctx.meta[__name__] = self.markets(ctx.params["data"], ctx)
-        found = [one for one in markets if _printed(one.name) == _printed(value)] or [
-            one for one in markets if _printed(plain_name(one.name)) == _printed(plain_name(value))
-        ]
+        found = _called(value, markets)
+        if not found:  # Only now: a name in the log needs no database.
+            markets = self.titled(ctx.params["data"], ctx, markets)
+            found = _called(value, markets)
         if len(found) != 1:
             self.fail(_explanation(value, found, markets), param, ctx)
         return found[0].number
 
     def markets(self, data: Path, ctx: click.Context) -> list[NamedMarket]:
         """Return all markets of the cluster, read with the key that the command uses."""
-        account = ctx.params.get("account")
-        key = owner_of(account).key if account else OPERATOR
-        found = read(data, lambda client: client.queries.markets(), key)
+        found = read(data, lambda client: client.queries.markets(), _key(ctx))
         return [NamedMarket(one.number, one.name, one.event, one.state) for one in found]
+
+    def titled(
+        self, data: Path, ctx: click.Context, markets: list[NamedMarket]
+    ) -> list[NamedMarket]:
+        """Return the markets with their titles in place of their names."""
+        titles = read(data, partial(titles_of_all, data), _key(ctx))
+        return [one._replace(name=titles.markets.get(one.number, one.name)) for one in markets]
+
+
+class EventType(click.ParamType[int]):
+    """An event's number, or a title that no other event has."""
+
+    name = "event"
+
+    def __init__(self, numbers: click.IntRange) -> None:
+        """Accept `numbers`, and the titles of events."""
+        self._numbers: Final = numbers
+
+    def convert(self, value: Any, param: click.Parameter | None, ctx: click.Context | None) -> int:  # noqa: ANN401
+        """Return the event's number. Only a title needs a query."""
+        if ctx is None or ctx.resilient_parsing or str(value).strip().lstrip("+-").isdigit():
+            return self._numbers.convert(value, param, ctx)
+        data = ctx.params["data"]
+        events = read(data, lambda client: client.queries.events())
+        titles = read_titles(data, events, [])
+        found = [one.number for one in events if is_called(value, one.name, titles.of(one))]
+        if len(found) > 1:
+            numbers = ", ".join(map(str, found[:_CANDIDATES_MAX]))
+            self.fail(
+                f"{len(found)} events are called {value!r}, give a number: {numbers}", param, ctx
+            )
+        if not found:
+            self.fail(f"no event is called {value!r}; see `quorumbook event list`", param, ctx)
+        return found[0]
+
+
+def is_called(text: str, name: str, title: str) -> bool:
+    """Return whether a text is the title of an event or a market, or the one that it had first."""
+    return name_key(text) == name_key(title) or name_key(name) in _names_for(text)
+
+
+def _names_for(text: str) -> set[str]:
+    """Return the names in the log that a title may have got."""
+    with suppress(UnicodeEncodeError):
+        return {name_key(one) for one in (text, log_name(text), log_name(plain_name(text)))}
+    return {name_key(text)}
+
+
+def _called(text: str, markets: list[NamedMarket]) -> list[NamedMarket]:
+    names = {_printed(one) for one in _names_for(text)}
+    return [one for one in markets if _printed(one.name) == _printed(text)] or [
+        one for one in markets if _printed(plain_name(one.name)) in names
+    ]
+
+
+def _key(ctx: click.Context) -> str:
+    account = ctx.params.get("account")
+    return owner_of(account).key if account else OPERATOR
 
 
 def _printed(name: str) -> str:
@@ -100,3 +161,5 @@ def _described(market: NamedMarket) -> str:
 MARKET: Final = MarketType(NUMBER)
 MARKET_OR_ALL: Final = MarketType(NUMBER_OR_ALL)
 """0 means all markets."""
+EVENT: Final = EventType(NUMBER)
+EVENT_OR_ALL: Final = EventType(NUMBER_OR_ALL)

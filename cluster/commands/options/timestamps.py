@@ -8,6 +8,7 @@ from typing import Any, Final
 import click
 
 from quorumbook.cluster.output.times import EPOCH
+from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 _MICROSECOND: Final = timedelta(microseconds=1)
 _YEAR_FIRST: Final = re.compile(r"^(\d{4})[/.](\d{2})[/.](\d{2})")
@@ -69,5 +70,21 @@ class MomentOrNever(Timestamp):
         return 0 if str(value).strip().lower() == "never" else super().convert(value, param, ctx)
 
 
+class Window(click.ParamType[int]):
+    """A challenge window such as 90s or 1h, in seconds."""
+
+    name = "duration"
+
+    def convert(self, value: Any, param: click.Parameter | None, ctx: click.Context | None) -> int:  # noqa: ANN401
+        """Return `value` in seconds."""
+        from quorumbook.cluster.markets.cells import read_challenge
+
+        try:
+            return read_challenge(str(value)) // NANOSECONDS_PER_SECOND
+        except ValueError as error:
+            self.fail(str(error), param, ctx)
+
+
+WINDOW: Final = Window()
 TIME: Final = Timestamp()
 TIME_OR_NEVER: Final = MomentOrNever()

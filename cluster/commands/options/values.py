@@ -5,8 +5,8 @@ from typing import Any, Final, NamedTuple
 import click
 
 from quorumbook.cluster.commands.options.amounts import Amount
+from quorumbook.cluster.parsing.titles import check_title
 from quorumbook.cluster.venue.clients import OPERATOR
-from quorumbook.node.domain.identifiers import NAME_SIZE
 from quorumbook.node.domain.units import (
     BPS_SCALE,
     LOTS_PER_SHARE,
@@ -54,19 +54,19 @@ def is_key_name(text: str) -> bool:
     return text.isascii() and text.replace("-", "").replace("_", "").isalnum()
 
 
-class EntityName(click.ParamType[str]):
-    """The name of an event or a market: 1 to 64 bytes of UTF-8."""
+class Title(click.ParamType[str]):
+    """The title of an event or a market: 1 to 300 characters."""
 
-    name = "name"
+    name = "title"
 
     def convert(self, value: Any, param: click.Parameter | None, ctx: click.Context | None) -> str:  # noqa: ANN401
-        """Return `value`; a usage error if it is too long or not valid text."""
+        """Return `value`; a usage error if it is empty, too long or not valid text."""
         try:
-            size = len(value.encode())
-        except UnicodeEncodeError:
-            self.fail(f"{value!r} is not UTF-8", param, ctx)
-        if not 1 <= size <= NAME_SIZE:
-            self.fail(f"the name has {size} bytes; it must have 1 to {NAME_SIZE}", param, ctx)
+            check_title(value)
+        except ValueError as error:
+            self.fail(str(error), param, ctx)
+        if not value:
+            self.fail("the title is empty", param, ctx)
         return str(value)
 
 
@@ -80,7 +80,7 @@ NUMBER_MAX: Final = (1 << 31) - 1
 PRICE: Final = Amount("price", PRICE_SCALE, PRICE_SCALE)
 SHARES: Final = Amount("shares", LOTS_PER_SHARE, MAX_LOTS)
 USDC: Final = Amount("usdc", MICRO_USDC_PER_USDC, MAX_SUPPLY)
-NAME: Final = EntityName()
+TITLE: Final = Title()
 NUMBER: Final = WholeNumber(1, NUMBER_MAX)
 """The number of an account, an event or a market."""
 NUMBER_OR_ALL: Final = WholeNumber(0, NUMBER_MAX)

@@ -210,6 +210,7 @@ def _token(one: OrderRecord) -> int:
 
 def _row(call: Call, one: OrderRecord, past: PastOrder | None) -> OrderRow:
     market = call.services.markets.markets[one.market]
+    title = call.services.catalogue.title(market)
     side, outcome = SIDES[one.intent]
     return OrderRow(
         orders_id=one.order_id,
@@ -235,7 +236,7 @@ def _row(call: Call, one: OrderRecord, past: PastOrder | None) -> OrderRow:
         user_avatar="",
         market_id=str(one.market),
         market_event_id=market.event,
-        market_title=market.name,
-        market_question=market.name,
+        market_title=title,
+        market_question=title,
         market_image="",
     )

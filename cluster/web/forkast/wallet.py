@@ -177,11 +177,12 @@ async def list_positions(call: Call, query: PositionsQuery) -> PositionRows:
 
 def _rows(services: Services, one: Position) -> Iterator[PositionRow]:
     market = services.markets.markets[one.market]
+    title = services.catalogue.title(market)
     sides = ((Outcome.YES, one.yes, one.yes_locked), (Outcome.NO, one.no, one.no_locked))
     for outcome, amount, locked in sides:
         if amount != "0":
             token = token_of(one.market, outcome)
-            names = (market.name, token, outcome.name.title(), token % 2, str(token))
+            names = (title, token, outcome.name.title(), token % 2, str(token))
             yield PositionRow(one.market, market.event, *names, amount, locked, one.average_price)
 
 

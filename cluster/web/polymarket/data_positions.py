@@ -51,11 +51,6 @@ class Holding(NamedTuple):
         return self.percent_of(self.unrealized)
 
     @property
-    def title(self) -> str:
-        """Return the name of the market."""
-        return self.known.record.name
-
-    @property
     def closes_at_ns(self) -> int:
         """Return when the market closes; 0 for never."""
         times = self.known.details.times
@@ -129,7 +124,7 @@ def market_labels(services: Services, market: int) -> Json:
     parent = services.catalogue.about(Kind.EVENT, record.event, event.name if event else "")
     return {
         "condition_id": condition_text(market),
-        "title": record.name,
+        "title": about.title,
         "slug": about.slug,
         "icon": picture_url(services, about),
         "event_id": str(record.event),

@@ -250,7 +250,7 @@ async def _holdings(
         one
         for one in await read_holdings(call.services, call.account)
         if (markets is None or one.token.market in markets)
-        and title.casefold() in one.title.casefold()
+        and title.casefold() in call.services.catalogue.title(one.known.record).casefold()
     ]
 
 

@@ -25,7 +25,7 @@ from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.venue.markets import Details
 from quorumbook.cluster.web.venue.names import is_named
 from quorumbook.cluster.web.venue.past import DAY_NS
-from quorumbook.cluster.web.views.market_views import About
+from quorumbook.cluster.web.views.about import About
 from quorumbook.node.domain.terms import MarketState, ResolutionStage
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 
@@ -147,8 +147,9 @@ class Row:
 
     def has_words(self, text: str) -> bool:
         """Return whether its texts and the names of its markets have all these words."""
-        names = [self._services.markets.markets[one].name for one in self.markets]
-        own = " ".join([self.record.name, self.about.category, self.about.description, *names])
+        known, title = self._services.markets.markets, self._services.catalogue.title
+        names = [title(known[one]) for one in self.markets]
+        own = " ".join([self.about.title, self.about.category, self.about.description, *names])
         return all(word in own.casefold() for word in text.casefold().split())
 
     def _times(self, name: str) -> Iterable[int]:
@@ -232,7 +233,7 @@ async def find_events(services: Services, query: EventsQuery) -> list[Row]:
     if query.active is None and query.closed is not True and not named:
         rows = [one for one in rows if one.is_active]
     title = query.title_search.casefold()
-    rows = [one for one in rows if title in one.record.name.casefold()]
+    rows = [one for one in rows if title in one.about.title.casefold()]
     ranges = ((query.volume_min, query.volume_max), (query.liquidity_min, query.liquidity_max))
     return await _filter(rows, query, *ranges, is_lookup=bool(named))
 

@@ -24,7 +24,7 @@ async def event_view(services: Services, row: Row) -> Json:
     return {
         **_common(services, row),
         "ticker": row.about.slug,
-        "title": row.record.name,
+        "title": row.about.title,
         "volume": row.lots / SHARE,
         "liquidity": float(money_text(row.liquidity)),
         "startTime": moment_text(row.starts_at_ns),
@@ -42,8 +42,8 @@ async def market_view(services: Services, row: Row) -> Json:
         **_common(services, row),
         "conditionId": condition_text(row.number),
         "questionID": condition_text(row.number),
-        "question": row.record.name,
-        "groupItemTitle": row.record.name,
+        "question": row.about.title,
+        "groupItemTitle": row.about.title,
         "events": [_event_link(row.event)] if row.event else [],
         # These three are texts with JSON in them.
         "outcomes": _text([one.outcome for one in tokens]),
@@ -99,7 +99,7 @@ def _common(services: Services, row: Row) -> Json:
 
 def _event_link(event: Row) -> Json:
     slug = event.about.slug
-    return {"id": str(event.number), "slug": slug, "ticker": slug, "title": event.record.name}
+    return {"id": str(event.number), "slug": slug, "ticker": slug, "title": event.about.title}
 
 
 def _text(items: list[str]) -> str:

@@ -90,7 +90,7 @@ class MarketNews:
             "clob_token_ids": fields["assets_ids"],
             "active": known.record.state != MarketState.CREATED,
             "order_price_min_tick_size": known.tick_text,
-            "group_item_title": known.record.name,
+            "group_item_title": fields["question"],
         }
 
     def _market_resolved(self, known: KnownMarket) -> dict[str, Any]:
@@ -108,12 +108,11 @@ class MarketNews:
         services, record = self._services, known.record
         about = services.catalogue.about(Kind.MARKET, record.number, record.name)
         event = services.markets.events.get(record.event)
-        title = event.name if event else ""
-        parent = services.catalogue.about(Kind.EVENT, record.event, title)
+        parent = services.catalogue.about(Kind.EVENT, record.event, event.name if event else "")
         tokens = [Token(record.number, is_yes=True), Token(record.number, is_yes=False)]
         return {
             "id": str(record.number),
-            "question": record.name,
+            "question": about.title,
             "market": condition_text(record.number),
             "slug": about.slug,
             "description": about.rules or about.description,
@@ -123,7 +122,7 @@ class MarketNews:
                 "id": str(record.event),
                 "ticker": parent.slug,
                 "slug": parent.slug,
-                "title": title,
+                "title": parent.title,
                 "description": parent.rules or parent.description,
             },
             "tags": [one for one in [about.category or parent.category] if one],

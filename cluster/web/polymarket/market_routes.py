@@ -27,7 +27,7 @@ from quorumbook.cluster.web.polymarket.markets import (
 )
 from quorumbook.cluster.web.polymarket.price_routes import best_prices, last_trade
 from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.views.market_views import About
+from quorumbook.cluster.web.views.about import About
 from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 
@@ -161,7 +161,7 @@ async def _market(services: Services, number: int) -> Json:
     return {
         "condition_id": condition_text(number),
         "question_id": condition_text(number),
-        "question": record.name,
+        "question": about.title,
         "market_slug": about.slug,
         "description": about.rules or about.description,
         "tokens": tokens,

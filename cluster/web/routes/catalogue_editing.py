@@ -5,6 +5,7 @@ from typing import Annotated, Final
 import msgspec
 from msgspec import Meta
 
+from quorumbook.cluster.parsing.titles import TITLE_CHARACTERS_MAX
 from quorumbook.cluster.web.catalogue import CatalogueError, Kind
 from quorumbook.cluster.web.http.operations import Access, Call, Operations
 from quorumbook.cluster.web.http.problems import Problem, not_found
@@ -17,6 +18,7 @@ Line = Annotated[str, Meta(max_length=500)]
 class Entry(msgspec.Struct, forbid_unknown_fields=True):
     """What people read about an event or a market, as plain text. Fields that are null stay."""
 
+    title: Annotated[str, Meta(max_length=TITLE_CHARACTERS_MAX)] | None = None
     slug: Line | None = None
     category: Line | None = None
     description: Text | None = None
@@ -28,6 +30,7 @@ class Entry(msgspec.Struct, forbid_unknown_fields=True):
 class Written(msgspec.Struct, frozen=True):
     """The whole entry."""
 
+    title: str
     slug: str
     category: str
     description: str

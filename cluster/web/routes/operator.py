@@ -13,7 +13,6 @@ from quorumbook.cluster.web.http.operations import Access, Call, Operations
 from quorumbook.cluster.web.node_metrics import Measured, measure_nodes, milliseconds
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.settings import endpoint_of
-from quorumbook.cluster.web.venue.markets import Markets
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import MarketState, PauseLevel, PauseScope, Scope
 
@@ -150,7 +149,7 @@ async def _ask(services: Services) -> _Said:
     client = services.exchange.client
     with suppress(ClientError, TimeoutError):
         async with asyncio.timeout(ANSWER_SECONDS):
-            await services.markets.fresh()
+            await services.fresh()
             status, vault, pauses = await asyncio.gather(
                 client.queries.status(), client.vault.state(), _pauses(services, client)
             )
@@ -178,36 +177,37 @@ async def _pauses(services: Services, client: Client) -> list[PauseView]:
     )
     markets = services.markets
     found = [
-        _pause(markets, _PAUSES[one.scope], one.subject, PauseLevel(one.level).name.lower())
+        _pause(services, _PAUSES[one.scope], one.subject, PauseLevel(one.level).name.lower())
         for one in paused
     ]
-    found += [_pause(markets, _STOPS[one.scope], one.subject, "stopped") for one in stopped]
+    found += [_pause(services, _STOPS[one.scope], one.subject, "stopped") for one in stopped]
     found += [
-        _view(markets, "market", one, "cancel_only", f"market open {one}")
+        _view(services, "market", one, "cancel_only", f"market open {one}")
         for one in markets.markets
         if markets.state(one) == MarketState.HALTED
     ]
     return sorted(found, key=lambda one: get_args(_Subject).index(one.what))
 
 
-def _pause(markets: Markets, what: _Subject, number: int, level: str) -> PauseView:
+def _pause(services: Services, what: _Subject, number: int, level: str) -> PauseView:
     if what == "exchange":
         command = "risk lift venue" if level == "stopped" else "pause none"
     elif level == "stopped":
         command = f"risk lift {what} {number}"
     else:
         command = f"pause none --{what} {number}"
-    return _view(markets, what, number, level, command)
+    return _view(services, what, number, level, command)
 
 
-def _view(markets: Markets, what: _Subject, number: int, level: str, command: str) -> PauseView:
+def _view(services: Services, what: _Subject, number: int, level: str, command: str) -> PauseView:
+    markets, title = services.markets, services.catalogue.title
     name, event_name = "" if what == "exchange" else str(number), ""
     if what == "event" and number in markets.events:
-        name = markets.events[number].name
+        name = title(markets.events[number])
     elif what == "market" and number in markets.markets:
         market = markets.markets[number]
         event = markets.events.get(market.event)
-        name, event_name = market.name, event.name if event else ""
+        name, event_name = title(market), title(event) if event else ""
     return PauseView(what, name, level, f"quorumbook {command}", event_name)
 
 

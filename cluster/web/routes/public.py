@@ -44,6 +44,7 @@ class EventsQuery(PageQuery, frozen=True):
 
     search: str = ""
     category: str = ""
+    series: str = ""
     state: Literal["open", "over", "all"] = "open"
     sort: Literal["volume", "closing", "new"] = "volume"
 
@@ -262,7 +263,8 @@ async def show_market(services: Services, number: int) -> MarketView:
     about = services.catalogue.about(Kind.MARKET, number, record.name)
     ticker = markets.tickers.get(number)
     event = markets.events.get(record.event)
-    return market_view(Known(record, event, ticker, details, schedule, about, change))
+    parent = services.catalogue.about(Kind.EVENT, record.event, event.name if event else "")
+    return market_view(Known(record, event, ticker, details, schedule, about, change, parent))
 
 
 async def _market(call: Call) -> int:
@@ -278,6 +280,8 @@ def _matches(services: Services, event: EventRecord, query: EventsQuery, words: 
     about = services.catalogue.about(Kind.EVENT, event.number, event.name)
     if query.category and about.category.casefold() != query.category.casefold():
         return False
+    if query.series and (about.series is None or about.series.name != query.series):
+        return False
     markets = services.markets.of_event.get(event.number, [])
     if query.state != "all":
         states = [services.markets.state(one) for one in markets]
@@ -288,8 +292,8 @@ def _matches(services: Services, event: EventRecord, query: EventsQuery, words: 
             return False
     if not words:
         return True
-    names = [services.markets.markets[one].name for one in markets]
-    text = " ".join([event.name, about.category, about.description, *names]).casefold()
+    names = [services.catalogue.title(services.markets.markets[one]) for one in markets]
+    text = " ".join([about.title, about.category, about.description, *names]).casefold()
     return all(word in text for word in words)
 
 

@@ -8,11 +8,14 @@ from msgspec import Meta
 
 from quorumbook.client.event_types.public_events import Fill
 from quorumbook.client.history.records import TradeRecord
+from quorumbook.client.market_rules import rules_hash
 from quorumbook.client.record_types.life_records import ResolutionRecord
 from quorumbook.client.record_types.records import EventRecord, MarketRecord, ScheduleRecord
 from quorumbook.client.streams.tickers import Ticker
 from quorumbook.cluster.web.venue.closing_times import CLOSED_STATES
 from quorumbook.cluster.web.venue.markets import Details
+from quorumbook.cluster.web.views.about import MS as MS  # noqa: PLC0414 - other views take it from here
+from quorumbook.cluster.web.views.about import About, Evidence, SeriesPeriod, TextChange
 from quorumbook.cluster.web.views.amounts import (
     PRICE_PLACES,
     optional_price,
@@ -21,9 +24,7 @@ from quorumbook.cluster.web.views.amounts import (
     write_amount,
 )
 from quorumbook.node.domain.terms import BID, EventKind, FeeShape, MarketState, ResolutionStage
-from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
-MS: Final = NANOSECONDS_PER_SECOND // 1_000
 SHAPES: Final = {FeeShape.SHAPED: "price_times_complement", FeeShape.FLAT: "price"}
 _SIDES: Final = {0: None, 1: "buy", 2: "sell"}
 _STATES: Final = {int(one): one.name.lower() for one in MarketState}
@@ -34,18 +35,6 @@ _CLOSED_NAMES: Final = frozenset(_STATES[one] for one in CLOSED_STATES)
 Level = Annotated[
     tuple[str, ...], Meta(min_length=2, max_length=2, description="A price, and the shares there")
 ]
-
-
-class About(msgspec.Struct, frozen=True):
-    """What people write about an event or a market: plain text, never markup."""
-
-    slug: str
-    category: str = ""
-    description: str = ""
-    rules: str = ""
-    source: str = ""
-    source_url: str = ""
-    picture: str | None = None
 
 
 class Fee(msgspec.Struct, frozen=True):
@@ -87,6 +76,8 @@ class MarketView(msgspec.Struct, frozen=True):
 
     For a market that no longer trades, `closes_at` is when it was closed. A proposed result can
     be disputed for `challenge_seconds`. `rules_hash` is the SHA-256 of its rules, from the log.
+    `rules_changed` says that its rules, or those of its event, are no longer those with which
+    trading began. `name` is the title; `log_name` is the name in the log, of up to 64 bytes.
     """
 
     id: int
@@ -123,6 +114,12 @@ class MarketView(msgspec.Struct, frozen=True):
     source: str
     source_url: str
     picture: str | None
+    log_name: str
+    rules_changed: bool
+    text_changes: tuple[TextChange, ...]
+    series: SeriesPeriod | None
+    price_to_beat: str | None
+    evidence: Evidence | None
 
 
 class EventView(msgspec.Struct, frozen=True):
@@ -141,6 +138,9 @@ class EventView(msgspec.Struct, frozen=True):
     volume: str
     closes_at: int | None
     markets: list[MarketView]
+    log_name: str
+    text_changes: tuple[TextChange, ...]
+    series: SeriesPeriod | None
 
 
 class Book(msgspec.Struct, frozen=True):
@@ -175,6 +175,7 @@ class Known(NamedTuple):
     about: About
     change: int | None
     """Of the price of YES, in a day."""
+    about_event: About
 
 
 def state_name(state: int) -> str:
@@ -232,16 +233,16 @@ def past_trade(trade: TradeRecord) -> Trade:
 
 def market_view(known: Known) -> MarketView:
     """Return a market as the API shows it."""
-    record, event, ticker, details, schedule, about, change = known
+    record, event, ticker, details, schedule, about, change, about_event = known
     newest = ticker or record
     state = newest.state
     rules, times, terms = details.rules, details.times, details.terms
     return MarketView(
         id=record.number,
         event=record.event,
-        event_name=event.name if event else "",
+        event_name=about_event.title,
         event_kind=_kind(event.exclusive if event else EventKind.INDEPENDENT),
-        name=record.name,
+        name=about.title,
         slug=about.slug,
         state=_STATES[state],
         tick=price_text(record.tick),
@@ -271,6 +272,12 @@ def market_view(known: Known) -> MarketView:
         source=about.source,
         source_url=about.source_url,
         picture=about.picture,
+        log_name=record.name,
+        rules_changed=_have_rules_changed(known),
+        text_changes=about.changes,
+        series=about.series,
+        price_to_beat=about.price_to_beat,
+        evidence=_evidence(known),
     )
 
 
@@ -283,7 +290,7 @@ def event_view(
     closing = [one.closes_at for one in trading or shown if one.closes_at]
     return EventView(
         id=record.number,
-        name=record.name,
+        name=about.title,
         slug=about.slug,
         kind=_kind(record.exclusive),
         category=about.category,
@@ -295,7 +302,29 @@ def event_view(
         volume=shares_text(lots),
         closes_at=max(closing, default=None),
         markets=shown,
+        log_name=record.name,
+        text_changes=about.changes,
+        series=about.series,
     )
+
+
+def _have_rules_changed(known: Known) -> bool:
+    about, parent, terms = known.about, known.about_event, known.details.terms
+    if any(one.field == "rules" for one in (*about.changes, *parent.changes)):
+        return True
+    # The hash also shows a change that was made in the database itself.
+    text = about.rules or parent.rules
+    return bool(text and terms and any(terms.rules_hash) and rules_hash(text) != terms.rules_hash)
+
+
+def _evidence(known: Known) -> Evidence | None:
+    """Return the evidence of the proposal, or the newest that speaks for the final result."""
+    written, pending = known.about.evidence, known.details.resolution
+    if known.record.state == MarketState.RESOLVED:
+        return next((one for price, one in reversed(written) if price == known.record.price), None)
+    if pending is None or pending.stage == ResolutionStage.ATTESTING:
+        return None
+    return next((one for _, one in written if one.hash == pending.evidence.hex()), None)
 
 
 def _kind(kind: int) -> str:

@@ -147,7 +147,7 @@ def test_command_without_a_cluster_exits_1_with_a_clear_error(
         ("depth", "9" * 14),
         ("event", "create", "\udcff bad"),
         ("event", "create", ""),
-        ("market", "create", "1", "x" * 65),
+        ("market", "create", "1", "x" * 301),
         ("market", "create", "1", "x", "--taker-fee-bps", "9" * 12),
         ("order", "cancel", "a", "--market", "1", "--order", "9" * 20),
         ("order", "cancel", "a", "--all", "--market", "1", "--event", "1"),

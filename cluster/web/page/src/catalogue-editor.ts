@@ -31,6 +31,7 @@ export class CatalogueEditor extends View {
       ${keyed(
         `${kind} ${subject.id}`,
         html`<form @submit=${this.#save} @input=${() => (this.note = '')}>
+          <label>Title<input type="text" name="title" maxlength="300" .value=${subject.name} /></label>
           ${(Object.entries(TEXTS) as [keyof typeof TEXTS, string][]).map(
             ([field, name]) =>
               html`<label>${name}<textarea name=${field} rows="4" .value=${subject[field]}></textarea></label>`,

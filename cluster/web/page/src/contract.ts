@@ -39,6 +39,14 @@ export interface Described {
   source: string;
   source_url: string;
   picture: string | null;
+  text_changes: TextChange[];
+  series: { name: string; starts_at: number; ends_at: number } | null;
+}
+
+export interface TextChange {
+  field: 'title' | 'description' | 'rules' | 'source' | 'source_url';
+  before: string;
+  changed_at: number;
 }
 
 export interface Market extends Omit<Ticker, 'market'>, Described {
@@ -55,6 +63,9 @@ export interface Market extends Omit<Ticker, 'market'>, Described {
   result: Decimal | null;
   open_interest: Decimal;
   proposal: { price: Decimal; final_at: number | null; disputed: boolean } | null;
+  rules_changed: boolean;
+  price_to_beat: Decimal | null;
+  evidence: { hash: string; text: string } | null;
   fee: { shape: string; taker_bps: number; maker_bps: number };
 }
 

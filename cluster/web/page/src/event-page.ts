@@ -25,6 +25,7 @@ import './order-book';
 import './order-ticket';
 import type { OrderTicket } from './order-ticket';
 import { entitle, parameter } from './routes';
+import { changesView } from './text-changes';
 import { choice } from './tabs';
 import { View } from './view';
 
@@ -127,6 +128,7 @@ export class EventPage extends View {
               ${rule || (event.kind === 'independent' ? 'YES pays $1.00 if it happens. Otherwise NO pays $1.00.' : 'Exactly one answer wins. Its YES pays $1.00, and so does NO of every other answer.')}
               <a href="#rules">Full rules</a>
             </p>
+            ${changesView(event, market)}
           </section>
           <event-chart .markets=${markets} .chosen=${market}></event-chart>
           ${
@@ -152,7 +154,7 @@ export class EventPage extends View {
               <recent-trades .market=${market}></recent-trades>
             </section>
           </div>
-          ${rulesView(several ? event : { ...market, rules: market.rules || event.rules, source: sourced.source, source_url: sourced.source_url }, market)}
+          ${rulesView({ ...market, rules: rulesOf(event, market), source: sourced.source, source_url: sourced.source_url }, market)}
         </div>
         ${
           isOperator
@@ -282,6 +284,9 @@ export class EventPage extends View {
 
 const sourceView = ({ source, source_url: url }: Described): TemplateResult | string =>
   /^https?:/i.test(url) ? html`<a href=${url} rel="noreferrer nofollow" target="_blank">${source || url}</a>` : source;
+
+const rulesOf = (event: Event, market: Market): string =>
+  [...new Set([event.rules, market.rules])].filter(Boolean).join('\n\n');
 
 function rulesView(texts: Described, market: Market): TemplateResult {
   const withoutTime = isOver(market) ? 'The market is closed.' : 'when the operator closes the market.';

@@ -1,0 +1,105 @@
+"""Titles at the command line. The log has a short name, and the catalogue has the title."""
+
+from collections.abc import Iterable, Mapping
+from contextlib import closing
+from pathlib import Path
+from typing import TYPE_CHECKING, NamedTuple
+
+from quorumbook.client import Client, ClientError
+from quorumbook.client.record_types.records import EventRecord, MarketRecord
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.local.deployment import open_deployment
+from quorumbook.cluster.output.console import print_lines
+from quorumbook.cluster.parsing.titles import log_name
+
+if TYPE_CHECKING:
+    from quorumbook.cluster.markets.texts import CatalogueAccess
+
+
+class Titles(NamedTuple):
+    """The titles that the catalogue has, by number."""
+
+    events: Mapping[int, str]
+    markets: Mapping[int, str]
+
+    def of(self, record: EventRecord | MarketRecord) -> str:
+        """Return the title of an event or a market, or else its name."""
+        known = self.events if isinstance(record, EventRecord) else self.markets
+        return known.get(record.number, record.name)
+
+
+def catalogue_of(data: Path) -> "closing[CatalogueAccess]":
+    """Return the catalogue of the cluster in `data`. Most commands start faster without it."""
+    from quorumbook.client.history.location import history_address
+    from quorumbook.cluster.markets.texts import CatalogueAccess
+
+    return closing(CatalogueAccess(history_address(data)))
+
+
+def read_titles(
+    data: Path, events: Iterable[EventRecord], markets: Iterable[MarketRecord]
+) -> Titles:
+    """Return the titles of events and of markets in them; none while the database fails."""
+    from quorumbook.cluster.web.catalogue_tables import Subjects
+
+    cluster_id = bytes.fromhex(open_deployment(data).cluster_id)
+    subjects = Subjects(
+        cluster_id, {one.number: one for one in events}, {one.number: one for one in markets}
+    )
+    try:
+        with catalogue_of(data) as catalogue:
+            entries = catalogue.entries(subjects)
+    except (ClientError, OSError) as error:
+        print_lines(f"warning: titles are missing: {error}", err=True)
+        entries = {}
+    found: dict[str, dict[int, str]] = {"event": {}, "market": {}}
+    for (kind, number), entry in entries.items():
+        if entry["title"]:
+            found[kind][number] = entry["title"]
+    return Titles(found["event"], found["market"])
+
+
+async def titles_of(data: Path, client: Client, markets: list[MarketRecord]) -> Titles:
+    """Return the titles of markets and of their events."""
+    numbers = {one.event for one in markets}
+    if len(numbers) == 1:
+        events = [one for one in [await client.queries.event(*numbers)] if one]
+    else:
+        events = [one for one in await client.queries.events() if one.number in numbers]
+    return read_titles(data, events, markets)
+
+
+async def titles_of_all(data: Path, client: Client) -> Titles:
+    """Return the titles of all markets."""
+    return await titles_of(data, client, await client.queries.markets())
+
+
+def first_texts(data: Path, title: str, rules: str = "") -> dict[str, str]:
+    """Return what the log cannot hold of a new event or market, once the catalogue can keep it."""
+    texts = {"title": title if log_name(title) != title else "", "rules": rules}
+    if not any(texts.values()):
+        return {}
+    with failures_explained(ClientError):
+        open_deployment(data)
+        with catalogue_of(data) as catalogue:
+            catalogue.prepare()
+    return texts
+
+
+async def keep_texts(
+    data: Path, client: Client, texts: Mapping[str, str], *, event: int = 0, market: int = 0
+) -> None:
+    """Write the first texts of a new event or market, if there are any."""
+    if not texts:
+        return
+    from quorumbook.cluster.web.catalogue_tables import Kind, Subjects, write_entry
+
+    found = await client.queries.market(market) if market else None
+    parent = await client.queries.event(found.event if found else event)
+    assert parent is not None
+    subjects = Subjects(
+        client.cluster_id, {parent.number: parent}, {market: found} if found else {}
+    )
+    kind = Kind.MARKET if market else Kind.EVENT
+    with catalogue_of(data) as catalogue, catalogue.writing() as transaction:
+        write_entry(transaction, kind, market or event, texts, subjects, is_original=True)

@@ -1,0 +1,251 @@
+"""`quorumbook series` and `quorumbook market import`: the commands that create from a file."""
+
+import asyncio
+import time
+from collections.abc import Callable
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+import click
+
+from quorumbook.client import Client, ClientError, RejectedError
+from quorumbook.client.transport.connection import Address
+from quorumbook.cluster.commands.history.recorder import Place, metrics_option
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.titles import catalogue_of
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.output_options import json_option, wide_option
+from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.local.deployment import open_deployment
+from quorumbook.cluster.local.own_key import own_key_file
+from quorumbook.cluster.output.console import price, print_lines, usdc
+from quorumbook.cluster.output.error_hints import advised
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.output.progress import Progress
+from quorumbook.cluster.output.times import at_text
+
+if TYPE_CHECKING:
+    from quorumbook.cluster.markets.importing import Import
+    from quorumbook.cluster.markets.model import EventPlan, MarketPlan
+
+_FILE = click.Path(dir_okay=False, path_type=Path)
+_COLUMNS = (
+    *("line", "event", "market", "closes", "exclusive", "opens"),
+    *("liquidity", "price", "challenge", "fees, bps", "tick"),
+)
+
+
+def creator_options(command: Callable[..., None]) -> Callable[..., None]:
+    """Add the options that name the exchange, and the key that creates markets."""
+    nodes = click.option(
+        "--node",
+        "nodes",
+        type=Place(),
+        multiple=True,
+        help="A node's address for clients; may be repeated. By default those in --data.",
+    )
+    key = click.option(
+        "--key",
+        type=_FILE,
+        help="A creator's key. By default keys/creator.key in --data, or else the operator's.",
+    )
+    authorities = click.option(
+        "--authorities",
+        type=_FILE,
+        help="With --node, if clients must speak TLS: the cluster's authorities.pem.",
+    )
+    return nodes(key(authorities(command)))
+
+
+def _connector(
+    data: Path, nodes: tuple[Address, ...], key: Path | None, authorities: Path | None
+) -> Callable[[], Client]:
+    from quorumbook.client.history.location import history_address
+    from quorumbook.cluster.history.running import find_source
+    from quorumbook.cluster.markets.programs import CREATOR
+
+    if nodes and not data.is_dir() and history_address(data).startswith(str(data)):
+        raise DeploymentError(
+            "titles and rules belong in the database of the web processes: name it in "
+            "QUORUMBOOK_HISTORY"
+        )
+    key = key or own_key_file(data if nodes else open_deployment(data).root, preferred=CREATOR)
+    source = find_source(data, nodes, key, authorities)
+    return lambda: Client(source.nodes, source.key, tls=source.authorities)
+
+
+@click.command("import", short_help="create the markets of a CSV or TOML file")
+@click.argument("file", type=_FILE)
+@click.option("--dry-run", is_flag=True, help="Show what would be created, and create nothing.")
+@creator_options
+@wide_option
+@data_option
+@prints_result
+def import_markets(
+    file: Path,
+    *,
+    dry_run: bool,
+    nodes: tuple[Address, ...],
+    key: Path | None,
+    authorities: Path | None,
+    data: Path,
+) -> Result:
+    """Create the markets in FILE that do not exist yet, and change nothing else.
+
+    FILE is CSV or TOML. The columns `event` and `market` are enough; others are exclusive, opens,
+    closes, starts, timezone, category, description, rules, source, picture, tick, fees, challenge,
+    quorum, price and liquidity. If a row is bad, nothing is created. After an interruption, run it
+    again.
+
+    Example: quorumbook market import markets.csv --dry-run
+    """
+    from quorumbook.cluster.markets.file import read_markets_file
+    from quorumbook.cluster.markets.importing import plan_import, run_import
+
+    async def work(client: Client) -> Result:
+        with catalogue_of(data) as catalogue, Progress() as progress:
+            try:
+                await client.open()
+                planned = await plan_import(client, content, catalogue)
+                new = [(one.plan, market) for one in planned.listings for market in one.missing]
+                summary = planned.summary("would be created" if dry_run else "created")
+                if not dry_run:
+                    await run_import(client, planned, catalogue, progress)
+            except RejectedError as error:
+                raise DeploymentError(f"{advised(error)}. Import again to continue") from error
+            finally:
+                await client.close()
+        if content.series:
+            planned.notes.append("`quorumbook series run` creates the markets of series")
+        return _imported(planned, new, summary, dry_run=dry_run)
+
+    with failures_explained(ClientError):
+        content = read_markets_file(file)
+        return asyncio.run(work(_connector(data, nodes, key, authorities)()))
+
+
+def _imported(
+    planned: "Import", new: "list[tuple[EventPlan, MarketPlan]]", summary: str, *, dry_run: bool
+) -> Result:
+    for note in planned.notes:
+        print_lines(f"note: {note}", err=True)
+    lines = {(event.name, market.name) for event, market in new}
+    markets = [
+        {
+            "event": one.event.number if one.event else None,
+            "market": one.markets[market.name].number if market.name in one.markets else None,
+            "new": (one.plan.name, market.name) in lines,
+            **_as_dict(one.plan, market),
+        }
+        for one in planned.listings
+        for market in one.plan.markets
+    ]
+    record = {"dry_run": dry_run, "new": len(new), "markets": markets, "notes": planned.notes}
+    table = [Table(_COLUMNS, [_row(*one) for one in new])] if new else []
+    return Result(record, *table, summary)
+
+
+def _as_dict(event: "EventPlan", market: "MarketPlan") -> dict[str, object]:
+    terms = market.terms
+    return {
+        "event_title": event.title,
+        "title": market.title,
+        "exclusive": event.exclusive,
+        "opens_at_ns": market.opens_ns or None,
+        "closes_at_ns": market.closes_ns or None,
+        "tick": terms.tick,
+        "taker_fee_bps": terms.taker_fee_bps,
+        "maker_fee_bps": terms.maker_fee_bps,
+        "challenge_ns": terms.challenge_ns,
+        "price": terms.price,
+        "liquidity_micro_usdc": terms.liquidity,
+    }
+
+
+def _row(event: "EventPlan", market: "MarketPlan") -> tuple[object, ...]:
+    from quorumbook.cluster.parsing.written_times import duration_text
+
+    terms = market.terms
+    return (
+        market.place.line,
+        event.title,
+        market.title,
+        at_text(market.closes_ns) if market.closes_ns else "-",
+        "yes" if event.exclusive else "no",
+        at_text(market.opens_ns) if market.opens_ns > time.time_ns() else "now",
+        usdc(terms.liquidity) if terms.liquidity else "-",
+        price(terms.price) if terms.price else "-",
+        duration_text(terms.challenge_ns),
+        f"{terms.taker_fee_bps} / {terms.maker_fee_bps}",
+        price(terms.tick),
+    )
+
+
+@click.group("series", short_help="create a market for each period, from a template")
+def command() -> None:
+    """Create, open and close a market for each period, from the templates in a markets file.
+
+    Example: quorumbook series run markets.toml
+    """
+
+
+@command.command("run", short_help="create the markets of each period until stopped")
+@click.argument("file", type=_FILE)
+@creator_options
+@metrics_option
+@data_option
+@json_option
+def run(
+    file: Path,
+    *,
+    nodes: tuple[Address, ...],
+    key: Path | None,
+    authorities: Path | None,
+    metrics: Address | None,
+    data: Path,
+    as_json: bool,
+) -> None:
+    """Create the markets of the series in FILE ahead of time, until stopped.
+
+    It may be killed at any time, or run twice: no market is created twice. QUORUMBOOK_HISTORY names
+    the database for titles and rules if it is not the one of the cluster in --data.
+
+    Example: quorumbook series run markets.toml --metrics 127.0.0.1:7406
+    """
+    from quorumbook.cluster.history.running import until_stopped
+    from quorumbook.cluster.markets.file import read_markets_file
+    from quorumbook.cluster.markets.scheduler import Scheduler
+    from quorumbook.cluster.settlement.logs import log_to_output
+
+    log_to_output(as_json=as_json)
+    with failures_explained(ClientError), catalogue_of(data) as catalogue:
+        content = read_markets_file(file)
+        if not content.series:
+            raise DeploymentError(f"{file} has no [[series]]")
+        scheduler = Scheduler(content, _connector(data, nodes, key, authorities), catalogue)
+        asyncio.run(until_stopped(scheduler.run, scheduler, metrics))
+
+
+@command.command("show", short_help="show the next periods of a file's series")
+@click.argument("file", type=_FILE)
+@wide_option
+@prints_result
+def show(file: Path) -> Result:
+    """Show the markets of the next three periods of each series in FILE. This needs no cluster.
+
+    Example: quorumbook series show markets.toml
+    """
+    from itertools import islice
+
+    from quorumbook.cluster.markets.file import read_markets_file
+
+    with failures_explained():
+        content = read_markets_file(file)
+    found = [
+        (event, market)
+        for series in content.series
+        for event in map(series.event, islice(series.starts(time.time_ns(), 1 << 63), 3))
+        for market in event.markets
+    ]
+    records = [{**_as_dict(*one), "rules": one[1].texts.rules} for one in found]
+    return Result(records, Table(_COLUMNS, [_row(*one) for one in found]))

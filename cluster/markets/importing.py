@@ -1,0 +1,210 @@
+"""Imports the rows of a markets file: checks all of them, then adds what is missing."""
+
+import asyncio
+import time
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass, field
+
+from quorumbook.client import Client
+from quorumbook.client.record_types.records import EventRecord, StatusRecord
+from quorumbook.cluster.markets import listing as steps
+from quorumbook.cluster.markets.file import MarketsFile
+from quorumbook.cluster.markets.listing import Listing
+from quorumbook.cluster.markets.model import EventPlan, MarketPlan
+from quorumbook.cluster.markets.pictures import load_pictures
+from quorumbook.cluster.markets.source import require_test_money
+from quorumbook.cluster.markets.texts import CatalogueAccess, planned_entry
+from quorumbook.cluster.output.console import usdc
+from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.parsing.titles import name_key
+from quorumbook.cluster.venue.roles import require_rules
+from quorumbook.cluster.web.catalogue_tables import Entry, Key, Kind, Subjects
+from quorumbook.node.domain.limits import Limit
+from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
+
+
+@dataclass(slots=True)
+class Import:
+    """What an import will do."""
+
+    cluster_id: bytes
+    listings: list[Listing]
+    notes: list[str]
+    pictures: dict[str, bytes] = field(default_factory=dict)
+
+    def summary(self, verb: str) -> str:
+        """Return a line that counts the markets. Call it before the import runs."""
+        new = [market for one in self.listings for market in one.missing]
+        parts = [f"markets that exist: {sum(len(one.markets) for one in self.listings):,}"]
+        if unfinished := sum(len(one.unfinished) for one in self.listings):
+            parts.append(f"of them left unfinished by an earlier import: {unfinished:,}")
+        parts.append(f"{verb}: {len(new):,}")
+        if liquidity := sum(one.terms.liquidity for one in new):
+            parts.append(f"the market maker may lose {usdc(liquidity)} USDC in these")
+        return "; ".join(parts)
+
+
+async def plan_import(client: Client, file: MarketsFile, catalogue: CatalogueAccess) -> Import:
+    """Compare a file with the cluster, and change nothing. Raises MarketsFileError."""
+    status = await client.queries.status(linearizable=True)
+    await require_rules(client, "a markets file")
+    listings = [await steps.survey(client, event) for event in file.events]
+    planned = Import(client.cluster_id, listings, list(file.notes))
+    if any(one.event is None for one in listings):
+        await _find_by_title(client, planned, catalogue)
+    entries = await _match_titles(client, planned, catalogue)
+    for one in listings:
+        _check_event(one, status)
+    new = [market for one in listings for market in one.missing]
+    samples = [market for one in file.series for market in one.event(0).markets]
+    await check_terms(client, [*new, *samples], status)
+    await _check_room(client, new, status)
+    planned.notes += _differences(listings, entries)
+    wanted = [market for one in listings for market in _without_picture(one, entries)]
+    planned.pictures, failed = await asyncio.to_thread(load_pictures, [*wanted, *samples])
+    planned.notes += failed
+    return planned
+
+
+async def run_import(
+    client: Client, planned: Import, catalogue: CatalogueAccess, progress: Callable[[str], None]
+) -> None:
+    """Add what is missing. The texts are in the catalogue before a market opens."""
+    await asyncio.to_thread(catalogue.prepare)
+
+    def describe(one: Listing) -> None:
+        with catalogue.writing() as transaction:
+            steps.describe(transaction, planned.cluster_id, one, planned.pictures)
+
+    for count, one in enumerate(planned.listings, start=1):
+        progress(f"event {count:,} of {len(planned.listings):,}: {one.plan.title}")
+        await steps.create(client, one)
+        await asyncio.to_thread(describe, one)
+        await steps.finish(client, one)
+
+
+async def check_terms(client: Client, markets: list[MarketPlan], status: StatusRecord) -> None:
+    """Raise MarketsFileError for terms that this cluster would refuse."""
+    vault, limits = await client.vault.state(), status.limits
+    for market in markets:
+        terms, error = market.terms, market.place.error
+        if max(terms.taker_fee_bps, terms.maker_fee_bps) > limits[Limit.FEE_BPS]:
+            raise error("fees", f"the exchange allows up to {limits[Limit.FEE_BPS]} bps")
+        least_seconds, least_quorum = limits[Limit.CHALLENGE_SECONDS], limits[Limit.RESOLVER_QUORUM]
+        if terms.is_challenge_given and terms.challenge_ns < least_seconds * NANOSECONDS_PER_SECOND:
+            raise error("challenge", f"the exchange needs at least {least_seconds}s")
+        if 0 < terms.quorum < least_quorum:
+            raise error("quorum", f"the exchange needs at least {least_quorum}")
+        try:
+            if market.rule is not None:
+                require_test_money(market.rule.source, vault.chain_id if vault else None)
+        except ValueError as reason:
+            raise error("source", str(reason)) from reason
+
+
+async def _find_by_title(client: Client, planned: Import, catalogue: CatalogueAccess) -> None:
+    """Find the events that were created by hand, or whose title was corrected."""
+    events = {one.number: one for one in await client.queries.events()}
+    entries = await asyncio.to_thread(catalogue.entries, Subjects(planned.cluster_id, events, {}))
+    taken = {one.event.number for one in planned.listings if one.event}
+    named: dict[str, EventRecord] = {}
+    for number, event in events.items():
+        if number not in taken:
+            title = entries.get((Kind.EVENT.value, number), {}).get("title", "")
+            named[name_key(event.name)] = named[name_key(title)] = event
+    for index, one in enumerate(planned.listings):
+        found = named.get(name_key(one.plan.name)) or named.get(name_key(one.plan.title))
+        if one.event is None and found:
+            planned.listings[index] = await steps.survey(client, one.plan, found)
+
+
+async def _match_titles(
+    client: Client, planned: Import, catalogue: CatalogueAccess
+) -> dict[Key, Entry]:
+    """Find the markets whose title was corrected; return the entries of all that exists."""
+    events = {one.event.number: one.event for one in planned.listings if one.event}
+    markets = {found.number: found for one in planned.listings for found in one.markets.values()}
+    others = {
+        one.event.number: await client.queries.markets(one.event.number)
+        for one in planned.listings
+        if one.event and one.missing
+    }
+    markets |= {found.number: found for records in others.values() for found in records}
+    subjects = Subjects(planned.cluster_id, events, markets)
+    entries = await asyncio.to_thread(catalogue.entries, subjects)
+    for one in planned.listings:
+        titled = {
+            name_key(entries.get((Kind.MARKET.value, found.number), {}).get("title", "")): found
+            for found in others.get(one.event.number if one.event else 0, ())
+            if found not in one.markets.values()
+        }
+        for market in one.missing:
+            if found := titled.get(name_key(market.title)):
+                one.markets[market.name] = found
+    return entries
+
+
+def _check_event(one: Listing, status: StatusRecord) -> None:
+    for market in one.missing:
+        if market.closes_ns and market.closes_ns <= time.time_ns():
+            raise market.place.error("closes", f"{at_text(market.closes_ns)} has passed")
+    if not one.missing:
+        return
+    error, event = one.missing[0].place.error, one.event
+    if event and event.exclusive and event.started:
+        raise error(
+            "market",
+            f"event {event.number} is exclusive and has opened, so it takes no more markets",
+        )
+    if event and bool(event.exclusive) != one.plan.exclusive:
+        kind = "exclusive" if event.exclusive else "not exclusive"
+        raise error("exclusive", f"event {event.number} exists and is {kind}")
+    most = status.limits[Limit.MARKETS_PER_EVENT]
+    if len(one.missing) + (event.markets if event else 0) > most:
+        raise one.missing[-1].place.error("event", f"an event may have {most} markets")
+
+
+async def _check_room(client: Client, new: list[MarketPlan], status: StatusRecord) -> None:
+    most = status.limits[Limit.MARKETS]
+    if new and (await client.queries.treasury()).markets + len(new) > most:
+        room = max(0, most - len(await client.queries.markets(archived=False)))
+        if room < len(new):
+            raise new[room].place.error("market", f"the exchange may have {most:,} markets at once")
+
+
+def _differences(listings: list[Listing], entries: dict[Key, Entry]) -> Iterator[str]:
+    """Yield a note for each row that says something else than the exchange, which keeps its own."""
+    for one in listings:
+        for market in one.plan.markets:
+            found = one.markets.get(market.name)
+            if found is None or one.event is None:
+                continue
+            entry, terms = entries.get((Kind.MARKET.value, found.number), {}), market.terms
+            texts = planned_entry(one.plan, market) if entry.get("title") else {}
+            other = [name for name, text in texts.items() if text and text != entry[name]]
+            if (found.taker_fee_bps, found.maker_fee_bps) != (
+                terms.taker_fee_bps,
+                terms.maker_fee_bps,
+            ):
+                other.append("fees")
+            where = f"{market.place.file}, line {market.place.line}: market {found.number}"
+            if other:
+                yield f"{where} keeps what it has as {', '.join(other)}"
+            if (market.rule or terms.liquidity) and not _has_names(
+                one.plan, market, one.event, found.name
+            ):
+                yield (
+                    f"{where} was created with another title, by which resolvers and the market "
+                    "maker find it; write that one in the file"
+                )
+
+
+def _has_names(plan: EventPlan, market: MarketPlan, event: EventRecord, name: str) -> bool:
+    return (name_key(plan.name), name_key(market.name)) == (name_key(event.name), name_key(name))
+
+
+def _without_picture(one: Listing, entries: dict[Key, Entry]) -> Iterator[MarketPlan]:
+    for market in one.plan.markets:
+        found = one.markets.get(market.name)
+        if not found or not entries.get((Kind.MARKET.value, found.number), {}).get("picture"):
+            yield market

@@ -1,0 +1,160 @@
+"""Brings one event of a file into the cluster.
+
+Each step may be repeated, also by two programs at once. The cluster creates an event or a market
+once for each key. The times of a market come last, so a market that has them is complete.
+"""
+
+from contextlib import suppress
+from dataclasses import dataclass, field
+from typing import Final
+
+from quorumbook.client import Client, RejectedError
+from quorumbook.client.history.database import Transaction
+from quorumbook.client.market_rules import rules_hash
+from quorumbook.client.record_types.records import EventRecord, MarketRecord
+from quorumbook.cluster.markets.model import EventPlan, MarketPlan
+from quorumbook.cluster.markets.texts import add_texts, planned_entry
+from quorumbook.cluster.parsing.titles import name_key
+from quorumbook.cluster.web.catalogue_tables import Kind, Subjects
+from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.limits import Limit
+from quorumbook.node.domain.terms import MarketState
+from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
+
+_MARGINS_SECONDS: Final = (1, 4, 16)
+"""A time must be in the log's future when its command arrives, however long that takes."""
+
+
+@dataclass(slots=True)
+class Listing:
+    """What the cluster has of a planned event."""
+
+    plan: EventPlan
+    event: EventRecord | None = None
+    markets: dict[str, MarketRecord] = field(default_factory=dict)
+    """By their planned name."""
+    unfinished: set[str] = field(default_factory=set)
+    """The markets that were created from a file and have no times yet."""
+    is_by_hand: bool = False
+    """Whether the event was found by its name, not by its key."""
+
+    @property
+    def missing(self) -> list[MarketPlan]:
+        """Return the markets that do not exist."""
+        return [one for one in self.plan.markets if one.name not in self.markets]
+
+
+def event_key(event: EventPlan) -> str:
+    """Return the key with which the cluster creates an event only once."""
+    return name_key(event.name)
+
+
+def market_key(event: EventPlan, market: MarketPlan) -> str:
+    """Return the key with which the cluster creates a market only once."""
+    return f"{event_key(event)}\n{name_key(market.name)}"
+
+
+async def survey(client: Client, plan: EventPlan, event: EventRecord | None = None) -> Listing:
+    """Return what exists of an event, which is found by its key unless it is given."""
+    listing = Listing(plan, event or await client.queries.event_by_key(event_key(plan)))
+    if listing.event is None:
+        return listing
+    listing.is_by_hand = event is not None
+    named = {name_key(one.name): one for one in await client.queries.markets(listing.event.number)}
+    for market in plan.markets:
+        if found := named.get(name_key(market.name)):
+            listing.markets[market.name] = found
+            if await _is_unfinished(client, found):
+                listing.unfinished.add(market.name)
+    return listing
+
+
+async def _is_unfinished(client: Client, market: MarketRecord) -> bool:
+    if market.state != MarketState.CREATED or await client.queries.market_times(market.number):
+        return False
+    terms = await client.queries.market_terms(market.number)
+    return terms is not None and terms.key != 0
+
+
+async def create(client: Client, listing: Listing) -> None:
+    """Create what is missing. The markets stay closed to trading."""
+    plan = listing.plan
+    if listing.event is None:
+        key = event_key(plan)
+        reply = await client.admin.create_event(plan.name, exclusive=plan.exclusive, key=key)
+        listing.event = await client.queries.event(reply.result)
+    assert listing.event is not None
+    for market in listing.missing:
+        reply = await client.admin.create_market(
+            listing.event.number,
+            market.name,
+            tick=market.terms.tick,
+            taker_fee_bps=market.terms.taker_fee_bps,
+            maker_fee_bps=market.terms.maker_fee_bps,
+            key=market_key(plan, market),
+        )
+        record = await client.queries.market(reply.result)
+        assert record is not None
+        listing.markets[market.name] = record
+        if not reply.filled or await _is_unfinished(client, record):  # `filled`: it existed.
+            listing.unfinished.add(market.name)
+
+
+def describe(
+    transaction: Transaction, cluster_id: bytes, listing: Listing, pictures: dict[str, bytes]
+) -> None:
+    """Write the texts that the catalogue lacks, for an event whose markets exist."""
+    plan, event = listing.plan, listing.event
+    assert event is not None
+    records = {one.number: one for one in listing.markets.values()}
+    subjects = Subjects(cluster_id, {event.number: event}, records)
+    for market in (None, *plan.markets):
+        key = (Kind.EVENT.value, event.number)
+        if market is not None:
+            key = (Kind.MARKET.value, listing.markets[market.name].number)
+        planned, picture = planned_entry(plan, market), pictures.get((market or plan).texts.picture)
+        add_texts(transaction, key, subjects, planned, picture, is_original=not listing.is_by_hand)
+
+
+async def finish(client: Client, listing: Listing) -> None:
+    """Give the new markets their terms and times, and open those that are due."""
+    for market in listing.plan.markets:
+        if market.name in listing.unfinished:
+            number = listing.markets[market.name].number
+            try:
+                await _finish(client, number, market)
+            except RejectedError:
+                found = await client.queries.market(number)
+                if found is None or await _is_unfinished(client, found):
+                    raise  # Otherwise another program was first, or the timer opens it.
+            listing.unfinished.remove(market.name)
+
+
+async def _finish(client: Client, number: int, market: MarketPlan) -> None:
+    least_seconds = (await client.queries.status()).limits[Limit.CHALLENGE_SECONDS]
+    await client.admin.set_market_terms(
+        number,
+        challenge_seconds=max(least_seconds, market.terms.challenge_ns // NANOSECONDS_PER_SECOND),
+        quorum=market.terms.quorum or None,
+        rules_hash=rules_hash(market.texts.rules),
+    )
+    for margin in _MARGINS_SECONDS:
+        now_ns = (await client.queries.status(linearizable=True)).stamp_ns
+        soon_ns = now_ns + margin * NANOSECONDS_PER_SECOND
+        # Even a market that opens at once gets an opening time: this program may end right here.
+        opens_ns, closes_ns = max(market.opens_ns, soon_ns), market.closes_ns
+        if closes_ns and closes_ns <= opens_ns:
+            opens_ns, closes_ns = 0, soon_ns  # It is over. Once it is closed, it can be resolved.
+        starts_ns = market.starts_ns if soon_ns < market.starts_ns != closes_ns else 0
+        try:
+            await client.admin.set_market_times(
+                number, opens_at_ns=opens_ns, closes_at_ns=closes_ns, starts_at_ns=starts_ns
+            )
+        except RejectedError as error:
+            if error.code is Code.TIMES_INVALID and margin != _MARGINS_SECONDS[-1]:
+                continue
+            raise
+        if opens_ns and market.opens_ns <= now_ns:
+            with suppress(RejectedError):  # Its timer was first, or opens it after a pause.
+                await client.admin.open_market(number)
+        return

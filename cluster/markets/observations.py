@@ -1,0 +1,49 @@
+"""Writes into the catalogue what resolvers have read, so that traders can see it."""
+
+from typing import Final
+
+from quorumbook.cluster.markets.directory import Listed
+from quorumbook.cluster.markets.model import evidence_hash
+from quorumbook.cluster.markets.texts import CatalogueAccess
+from quorumbook.cluster.web.catalogue_tables import (
+    Kind,
+    Subjects,
+    own_entry,
+    write_entry,
+    write_evidence,
+)
+
+
+class Observations:
+    """Its methods block, may be repeated, and raise DatabaseError."""
+
+    def __init__(self, address: str) -> None:
+        """Use the database at `address`. It is opened when it is first needed."""
+        self._catalogue: Final = CatalogueAccess(address)
+
+    def price_to_beat(self, cluster_id: bytes, listed: Listed, value: str) -> None:
+        """Keep the value at the start of a period. The first one that is written stays."""
+        subjects = _subjects(cluster_id, listed)
+        with self._catalogue.writing() as transaction:
+            if not own_entry(transaction, Kind.MARKET, listed.number, subjects).get(
+                "price_to_beat"
+            ):
+                changes = {"price_to_beat": value}
+                write_entry(
+                    transaction, Kind.MARKET, listed.number, changes, subjects, is_original=True
+                )
+
+    def evidence(self, cluster_id: bytes, listed: Listed, text: str, price: int) -> None:
+        """Keep the text whose hash is attested, and the price of YES that it speaks for."""
+        subjects = _subjects(cluster_id, listed)
+        with self._catalogue.writing() as transaction:
+            write_evidence(transaction, listed.number, subjects, evidence_hash(text), text, price)
+
+    def close(self) -> None:
+        """Close the connections."""
+        self._catalogue.close()
+
+
+def _subjects(cluster_id: bytes, listed: Listed) -> Subjects:
+    event, market = listed.event_record, listed.record
+    return Subjects(cluster_id, {event.number: event}, {market.number: market})

@@ -1,0 +1,212 @@
+"""Creates the markets of each period, some time before they open.
+
+The cluster opens and closes them by its own timers. So a scheduler may be away for as long as it
+works ahead, and several may run at once.
+"""
+
+import asyncio
+import time
+from collections import Counter
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from dataclasses import dataclass, field
+from typing import Final
+
+import structlog
+from prometheus_client import ProcessCollector
+from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
+from prometheus_client.registry import Collector
+
+from quorumbook.client import Client, ClientError, RejectedError
+from quorumbook.client.history.database import DatabaseError
+from quorumbook.cluster.markets import listing as steps
+from quorumbook.cluster.markets.file import MarketsFile
+from quorumbook.cluster.markets.importing import check_terms
+from quorumbook.cluster.markets.listing import Listing
+from quorumbook.cluster.markets.pictures import load_picture
+from quorumbook.cluster.markets.series import Series
+from quorumbook.cluster.markets.texts import CatalogueAccess
+from quorumbook.cluster.output.error_hints import advised
+from quorumbook.cluster.output.failure import DeploymentError, reason_of
+from quorumbook.cluster.venue.roles import require_rules
+from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
+
+PREFIX: Final = "quorumbook_scheduler"
+ROUND_SECONDS: Final = 1.0
+RECHECK_SECONDS: Final = 60.0
+"""How long a period counts as complete: the cluster or the database may have been restored."""
+SILENCE_SECONDS_MAX: Final = 60.0
+_log = structlog.get_logger()
+
+
+@dataclass(slots=True)
+class Schedule:
+    """How far one series is."""
+
+    series: Series
+    complete: dict[int, float] = field(default_factory=dict)
+    """The starts of the periods that exist, and when each was checked."""
+    checked_ns: int = 0
+    """Every period that ended before this time was counted."""
+    covered_ns: int = 0
+    """Until this time, no period is missing."""
+    created: int = 0
+    missed: int = 0
+
+
+class Scheduler(Collector):
+    """Keeps all series of a file ahead of time, and tells Prometheus."""
+
+    def __init__(
+        self, file: MarketsFile, connect: Callable[[], Client], catalogue: CatalogueAccess
+    ) -> None:
+        """`connect` returns a new client whose key may create markets."""
+        self._schedules = [Schedule(one) for one in file.series]
+        self._connect = connect
+        self._catalogue = catalogue
+        self._cluster_id = b""
+        self._undescribed: dict[str, Listing] = {}
+        self._has_undescribed = asyncio.Event()
+        self._pictures: dict[str, bytes] = {}
+        self._picture_tried: dict[str, float] = {}
+        self._troubles = {"cluster": "the scheduler is starting"}
+        self._failures = Counter(cluster=0, database=0, series=0)
+        self._round_at = time.monotonic()
+        self._process = ProcessCollector(registry=None)
+
+    async def run(self) -> None:
+        """Work until cancelled. A database that fails delays texts, but no market."""
+        async with asyncio.TaskGroup() as tasks:
+            tasks.create_task(self._keep_describing())
+            tasks.create_task(self._keep_scheduling())
+
+    async def _keep_scheduling(self) -> None:
+        while True:
+            client = self._connect()
+            try:
+                await client.open()
+                while True:
+                    await self.round(client)
+                    await asyncio.sleep(ROUND_SECONDS)
+            except (ClientError, DeploymentError) as error:
+                self._fail("cluster", "cluster", reason_of(error))
+            finally:
+                with suppress(ClientError):
+                    await client.close()
+            await asyncio.sleep(ROUND_SECONDS)
+
+    async def round(self, client: Client) -> None:
+        """Create what is due in each series. Raises ClientError, DeploymentError."""
+        await require_rules(client, "a series")
+        self._cluster_id = client.cluster_id
+        self._troubles.pop("cluster", None)
+        for schedule in self._schedules:
+            subject = f"series {schedule.series.name}"
+            try:
+                await self._advance(client, schedule)
+                self._troubles.pop(subject, None)
+            except RejectedError as error:
+                self._fail("series", subject, advised(error))
+            except DeploymentError as error:
+                self._fail("series", subject, str(error))
+        self._round_at = time.monotonic()
+
+    async def _advance(self, client: Client, schedule: Schedule) -> None:
+        series, now_ns = schedule.series, time.time_ns()
+        await self._count_missed(client, schedule, now_ns)
+        for start_ns in series.starts(now_ns, now_ns + series.lead_ns + series.ahead_ns):
+            checked_at = schedule.complete.get(start_ns, float("-inf"))
+            if time.monotonic() - checked_at > RECHECK_SECONDS:
+                one = await steps.survey(client, series.event(start_ns))
+                await self._complete(client, schedule, one)
+                schedule.complete[start_ns] = self._round_at = time.monotonic()
+            schedule.covered_ns = max(schedule.covered_ns, series.end(start_ns))
+
+    async def _complete(self, client: Client, schedule: Schedule, one: Listing) -> None:
+        if missing := one.missing:
+            await check_terms(client, missing, await client.queries.status())
+            await steps.create(client, one)
+            schedule.created += len(missing)
+            _log.info("period_created", name=one.plan.name, markets=len(missing))
+        self._undescribed[one.plan.name] = one
+        self._has_undescribed.set()
+        await steps.finish(client, one)
+
+    async def _count_missed(self, client: Client, schedule: Schedule, now_ns: int) -> None:
+        """Look at the periods that have ended: complete those that exist, and count the others."""
+        series = schedule.series
+        since_ns = schedule.checked_ns or now_ns - series.period_ns
+        for start_ns in series.starts(since_ns, now_ns):
+            if series.end(start_ns) > now_ns:
+                break
+            if schedule.complete.pop(start_ns, None) is None:
+                one = await steps.survey(client, series.event(start_ns))
+                if one.event is not None:
+                    await self._complete(client, schedule, one)
+                elif schedule.checked_ns:  # Before the first round, the series may not have run.
+                    schedule.missed += 1
+                    _log.warning("period_missed", name=one.plan.name)
+            if schedule.checked_ns:
+                schedule.checked_ns = series.end(start_ns)
+        schedule.checked_ns = now_ns
+
+    async def _keep_describing(self) -> None:
+        while True:
+            await self._has_undescribed.wait()
+            self._has_undescribed.clear()
+            while self._undescribed:
+                name, one = next(iter(self._undescribed.items()))
+                try:
+                    await asyncio.to_thread(self._describe, one)
+                except DatabaseError as error:
+                    self._fail("database", "database", str(error))
+                    await asyncio.sleep(ROUND_SECONDS)
+                else:
+                    del self._undescribed[name]
+                    self._troubles.pop("database", None)
+
+    def _describe(self, one: Listing) -> None:
+        name = one.plan.texts.picture
+        tried_at = self._picture_tried.get(name, float("-inf"))
+        if name and name not in self._pictures and time.monotonic() - tried_at > RECHECK_SECONDS:
+            try:
+                self._pictures[name] = load_picture(name)
+            except ValueError as error:
+                self._picture_tried[name] = time.monotonic()
+                _log.warning("picture_failed", reason=str(error))
+        with self._catalogue.writing() as transaction:
+            steps.describe(transaction, self._cluster_id, one, self._pictures)
+
+    def _fail(self, part: str, subject: str, reason: str) -> None:
+        self._failures[part] += 1
+        if self._troubles.get(subject) != f"{subject}: {reason}":
+            _log.warning("scheduler_failed", subject=subject, reason=reason)
+        self._troubles[subject] = f"{subject}: {reason}"
+
+    def trouble(self) -> str:
+        """Return why the process is not healthy; "" if it is."""
+        silence = time.monotonic() - self._round_at
+        late = f"no round has ended for {silence:.0f} s" if silence > SILENCE_SECONDS_MAX else ""
+        return "; ".join(self._troubles.copy().values()) or late
+
+    def collect(self) -> Iterator[Metric]:
+        """Yield every figure; docs/on-call/metrics.md has the same list."""
+        yield GaugeMetricFamily(f"{PREFIX}_healthy", "0 while anything fails", not self.trouble())
+        ahead = GaugeMetricFamily(
+            f"{PREFIX}_ahead_seconds", "For how long a series has its markets", labels=["series"]
+        )
+        created = CounterMetricFamily(f"{PREFIX}_markets", "Markets created", labels=["series"])
+        missed = CounterMetricFamily(
+            f"{PREFIX}_missed_periods", "Periods that ended without a market", labels=["series"]
+        )
+        for one in self._schedules:
+            seconds = max(0, one.covered_ns - time.time_ns()) / NANOSECONDS_PER_SECOND
+            ahead.add_metric([one.series.name], seconds)
+            created.add_metric([one.series.name], one.created)
+            missed.add_metric([one.series.name], one.missed)
+        failures = CounterMetricFamily(
+            f"{PREFIX}_failures", "Failures, by the part that failed", labels=["part"]
+        )
+        for part, count in self._failures.items():
+            failures.add_metric([part], count)
+        yield from (ahead, created, missed, failures, *self._process.collect())

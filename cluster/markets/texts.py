@@ -1,0 +1,113 @@
+"""The catalogue for programs other than the web process. None has to have run before."""
+
+from collections.abc import Iterator, Mapping
+from contextlib import closing, contextmanager
+from dataclasses import asdict
+from pathlib import Path
+from typing import Final
+
+from quorumbook.client.history.database import (
+    POSTGRESQL,
+    Database,
+    Transaction,
+    WaitLimits,
+    open_database,
+)
+from quorumbook.cluster.markets.model import EventPlan, MarketPlan
+from quorumbook.cluster.web.catalogue_tables import (
+    Entry,
+    Key,
+    Kind,
+    Subjects,
+    entries_of,
+    own_entry,
+    write_entry,
+    write_picture,
+)
+from quorumbook.cluster.web.store import LIMITS, MIGRATIONS, SCHEMA
+
+_AT_ONCE: Final = WaitLimits(connect=2.0, lock=2.0, statement=5.0)
+
+
+class CatalogueAccess:
+    """Opens the database when it is first needed. Its methods block and raise DatabaseError."""
+
+    def __init__(self, address: str) -> None:
+        """Use the database at `address`."""
+        self._address = address
+        self._database: Database | None = None
+
+    def prepare(self) -> Database:
+        """Return the database, with its tables."""
+        if self._database is None:
+            database = open_database(self._address, limits=LIMITS)
+            try:
+                if database.version(SCHEMA) != len(MIGRATIONS):
+                    database.migrate(SCHEMA, MIGRATIONS)
+            except BaseException:
+                database.close()
+                raise
+            self._database = database
+        return self._database
+
+    @contextmanager
+    def writing(self) -> Iterator[Transaction]:
+        """Yield a transaction beside which nobody else changes the catalogue."""
+        with self.prepare().transaction() as transaction:
+            transaction.lock("web_catalogue")
+            yield transaction
+
+    def entries(self, subjects: Subjects) -> dict[Key, Entry]:
+        """Return the entries about some events and markets. This creates and changes nothing."""
+        if not self._address.startswith(POSTGRESQL) and not Path(self._address).exists():
+            return {}
+        keys = [(Kind.EVENT.value, number) for number in subjects.events]
+        keys += [(Kind.MARKET.value, number) for number in subjects.markets]
+        with closing(open_database(self._address, create=False, limits=_AT_ONCE)) as database:
+            if database.version(SCHEMA) < len(MIGRATIONS):
+                return {}
+            with database.transaction(read_only=True) as transaction:
+                found = entries_of(transaction, keys)
+        return {
+            (kind, number): entry
+            for (kind, number), entry in found.items()
+            if entry["subject"] in {"", subjects.of(Kind(kind), number)}
+        }
+
+    def close(self) -> None:
+        """Close the connections."""
+        if self._database is not None:
+            self._database.close()
+
+
+def planned_entry(event: EventPlan, market: MarketPlan | None) -> Entry:
+    """Return what a file says about an event or one of its markets, without the picture."""
+    plan = market or event
+    entry = {**asdict(plan.texts), "title": plan.title}
+    del entry["picture"]
+    if period := event.period:
+        entry |= {"series": period.series, "period_start": str(period.start_ns)}
+        entry["period_end"] = str(period.end_ns)
+    if market and market.rule and market.rule.above is not None:
+        entry["price_to_beat"] = f"{market.rule.above:f}"
+    return entry
+
+
+def add_texts(
+    transaction: Transaction,
+    key: Key,
+    subjects: Subjects,
+    planned: Mapping[str, str],
+    picture: bytes | None,
+    *,
+    is_original: bool,
+) -> None:
+    """Write the texts of a file, once: what an operator has written or corrected stays."""
+    kind, number = Kind(key[0]), key[1]
+    known = own_entry(transaction, kind, number, subjects)
+    missing = {name: text for name, text in planned.items() if text and not known.get(name)}
+    changes = {} if known.get("title") else missing
+    if picture is not None and not known.get("picture"):
+        changes["picture"] = write_picture(transaction, picture)
+    if changes:
+        write_entry(transaction, kind, number, changes, subjects, is_original=is_original)

@@ -1,0 +1,82 @@
+"""The commands that give closed markets a result, whatever has been proposed or disputed so far."""
+
+import time
+from collections.abc import Mapping
+from enum import Enum
+from typing import Final, NamedTuple
+
+from quorumbook.client import Client
+from quorumbook.client.record_types.life_records import ResolutionRecord
+from quorumbook.cluster.venue.roles import has_rules
+from quorumbook.node.domain.terms import ResolutionStage
+from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
+
+_MARGIN_NS: Final = 60 * NANOSECONDS_PER_SECOND
+"""A window that ends this soon may be over when the command arrives."""
+
+
+class Action(Enum):
+    """How a market gets its result."""
+
+    PROPOSE = "propose"
+    DECIDE = "decide"
+    OVERRULE = "overrule"
+    """A decision that is not final yet must be disputed before it can be replaced."""
+
+
+class Step(NamedTuple):
+    """One market's way to its result."""
+
+    market: int
+    price: int
+    action: Action
+    is_final: bool
+    """Whether it pays out at once, or so soon that nobody can object."""
+
+
+def proposed_price(found: ResolutionRecord | None) -> int | None:
+    """Return the price that is proposed or disputed; None before any proposal."""
+    return None if found is None or found.stage == ResolutionStage.ATTESTING else found.price
+
+
+async def step_for(client: Client, market: int, price: int) -> Step | None:
+    """Return how a market gets a result; None if that result is proposed and undisputed."""
+    found = await client.queries.resolution(market)
+    if found is not None and found.stage == ResolutionStage.PROPOSED and found.price == price:
+        return None
+    if found is None or found.round == 0:
+        terms = await client.queries.market_terms(market)
+        return Step(market, price, Action.PROPOSE, terms is None or not terms.challenge_seconds)
+    action = Action.DECIDE if found.stage == ResolutionStage.DISPUTED else Action.OVERRULE
+    return Step(market, price, action, found.final_at_ns < time.time_ns() + _MARGIN_NS)
+
+
+async def steps_for(client: Client, prices: Mapping[int, int], *, exclusive: bool) -> list[Step]:
+    """Return how the unsettled markets of an event get these prices.
+
+    In an exclusive event, the winner's step is the last one, and others need one only to take back
+    what was proposed for them.
+    """
+    steps = [step for one in prices.items() if (step := await step_for(client, *one))]
+    if not exclusive:
+        return steps
+    winning = [one for one in steps if one.price == PRICE_SCALE]
+    # Under rules 3, a proposed winner replaces undisputed proposals in the same command.
+    replaces = await has_rules(client) and any(one.action is Action.PROPOSE for one in winning)
+    losing = [
+        one
+        for one in steps
+        if one.price != PRICE_SCALE
+        and proposed_price(await client.queries.resolution(one.market)) is not None
+        and not (replaces and one.action is Action.PROPOSE)
+    ]
+    return [*losing, *winning]
+
+
+async def take(client: Client, step: Step, evidence: bytes) -> int:
+    """Send the commands of a step, and return the last log index."""
+    if step.action is Action.PROPOSE:
+        return (await client.admin.propose_resolution(step.market, step.price, evidence)).log_index
+    if step.action is Action.OVERRULE:
+        await client.resolving.dispute(step.market, evidence)
+    return (await client.admin.decide_resolution(step.market, step.price, evidence)).log_index

@@ -1,0 +1,50 @@
+"""What the catalogue says about an event or a market."""
+
+from typing import Final
+
+import msgspec
+
+from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
+
+MS: Final = NANOSECONDS_PER_SECOND // 1_000
+
+
+class SeriesPeriod(msgspec.Struct, frozen=True):
+    """The series that an event belongs to, and the period that it is about."""
+
+    name: str
+    starts_at: int
+    ends_at: int
+
+
+class TextChange(msgspec.Struct, frozen=True):
+    """A text that is no longer what it was `before`, when trading began."""
+
+    field: str
+    before: str
+    changed_at: int
+
+
+class Evidence(msgspec.Struct, frozen=True):
+    """Why a market has its result. `hash` is the BLAKE3 hash of `text`, as it is in the log."""
+
+    hash: str
+    text: str
+
+
+class About(msgspec.Struct, frozen=True):
+    """What people write about an event or a market: plain text, never markup."""
+
+    slug: str
+    title: str
+    category: str = ""
+    description: str = ""
+    rules: str = ""
+    source: str = ""
+    source_url: str = ""
+    picture: str | None = None
+    series: SeriesPeriod | None = None
+    price_to_beat: str | None = None
+    evidence: tuple[tuple[int, Evidence], ...] = ()
+    """With the price that each speaks for, the oldest first."""
+    changes: tuple[TextChange, ...] = ()

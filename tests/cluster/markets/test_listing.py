@@ -1,0 +1,237 @@
+"""Imports, titles, series and results on a running cluster."""
+
+import asyncio
+import os
+import pty
+import subprocess
+import sys
+import time
+from collections.abc import Iterator
+from contextlib import closing
+from functools import partial
+from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
+from threading import Thread
+from typing import Any
+
+import pytest
+
+from quorumbook.client import Client
+from quorumbook.client.commands.administration import Administration
+from quorumbook.client.history.database import open_database
+from quorumbook.client.history.location import history_address
+from quorumbook.client.market_rules import rules_hash
+from quorumbook.cluster.markets.directory import Directory
+from quorumbook.cluster.markets.file import read_markets_file
+from quorumbook.cluster.markets.scheduler import Scheduler
+from quorumbook.cluster.markets.texts import CatalogueAccess
+from quorumbook.cluster.venue.clients import trade
+from tests.support.terminal import Terminal, running_cluster, settle
+
+pytestmark = pytest.mark.integration
+FED = "Will the Fed cut rates by 25 basis points or more in January 2027?"
+PNG = b"\x89PNG\r\n\x1a\n"
+
+
+@pytest.fixture(scope="module")
+def terminal(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Terminal]:
+    """Run three nodes, without a web process and without a history, and with a creator's key."""
+    with running_cluster(tmp_path_factory.mktemp("markets") / "data") as running:
+        running("keys", "init", "creator")
+        running("keys", "grant", "creator", "creator")
+        yield running
+
+
+def imported(terminal: Terminal, folder: Path, text: str, *words: str, code: int = 0) -> Any:
+    (folder / "markets.csv").write_text(text)
+    return terminal("market", "import", str(folder / "markets.csv"), *words, code=code)
+
+
+def race(terminal: Terminal, folder: Path, name: str, challenge: str = "") -> list[str]:
+    """Return the markets of a new exclusive event."""
+    rows = "".join(f"{name},{runner},yes,{challenge}\n" for runner in ("Ann", "Bob", "Cy"))
+    done = imported(terminal, folder, f"event,market,exclusive,challenge\n{rows}")
+    return [str(one["market"]) for one in done["markets"]]
+
+
+def states(terminal: Terminal, event: str) -> list[str]:
+    return [one["state"] for one in terminal("event", "show", event)["markets"]]
+
+
+def proposals(terminal: Terminal, markets: list[str]) -> list[int | None]:
+    return [terminal("resolution", "show", one).get("price") for one in markets]
+
+
+def test_import_opens_markets_with_their_terms(terminal: Terminal, tmp_path: Path) -> None:
+    text = (
+        "event,market,rules,fees,challenge,opens,closes\n"
+        f"Rates,{FED},See the statement,1%,,,2099-01-31 19:00\nRates,Later,,,2d,2098-01-01,\n"
+    )
+    assert imported(terminal, tmp_path, text, "--dry-run")["new"] == 2
+    assert "no event is called" in terminal("event", "show", "Rates", code=2)
+    imported(terminal, tmp_path, text)
+    first, later = terminal("market", "show", FED), terminal("market", "show", "later")
+    assert (first["title"], first["state"], first["taker_fee_bps"]) == (FED, "open", 100)
+    assert first["rules_hash"] == rules_hash("See the statement").hex()
+    assert (first["challenge_seconds"], later["challenge_seconds"]) == (3_600, 172_800)
+    assert (later["state"], later["opens_at_ns"]) == ("created", 4_039_372_800 * 10**9)
+
+
+def test_second_import_adds_what_is_missing_and_changes_nothing_else(
+    terminal: Terminal, tmp_path: Path
+) -> None:
+    text = "event,market,challenge\nWeek,Monday,0\nWeek,Tusday,0\nWeek,Friday,0\n"
+    imported(terminal, tmp_path, text)
+    for words in (("close", "Monday"), ("resolve", "Monday", "1"), ("halt", "Friday")):
+        terminal("market", *words)
+    terminal("web", "describe", "market", "Tusday", "--title", "Tuesday")
+    again = imported(terminal, tmp_path, text + "WEEK,Sunday,0\n")
+    assert [one["new"] for one in again["markets"]] == [False, False, False, True]
+    assert "keeps what it has as title" in again["notes"][0]
+    assert imported(terminal, tmp_path, text.replace("Tusday", "Tuesday"))["new"] == 0
+    assert states(terminal, "Week") == ["resolved", "open", "halted", "open"]
+    assert terminal("market", "show", "Tuesday")["name"] == "Tusday"
+
+
+def test_market_that_was_created_by_hand_is_left_alone(terminal: Terminal, tmp_path: Path) -> None:
+    title = "日本" * 150
+    terminal("event", "create", title, "--independent")
+    terminal("market", "create", title, title)
+    imported(terminal, tmp_path, f"event,market\n{title},{title}\n{title},Other\n")
+    assert states(terminal, title) == ["created", "open"]
+    assert [one["title"] for one in terminal("market", "list", "--name", title[100:])] == [title]
+    assert "may have 300" in terminal("event", "create", title + "!", code=2)
+
+
+@pytest.mark.parametrize("step", ["create_market", "set_market_terms", "set_market_times"])
+def test_interrupted_import_is_completed(
+    terminal: Terminal, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, step: str
+) -> None:
+    real, calls = getattr(Administration, step), []
+
+    async def send_and_end(*arguments: object, **options: object) -> None:
+        calls.append(await real(*arguments, **options))
+        raise OSError("power is gone")
+
+    text = f"event,market,exclusive\n{step},A,yes\n{step},B,yes\n"
+    with monkeypatch.context() as patch:
+        patch.setattr(Administration, step, send_and_end)
+        imported(terminal, tmp_path, text, code=1)
+    imported(terminal, tmp_path, text)
+    assert len(calls) == 1
+    settle(lambda: states(terminal, step) == ["open", "open"])
+
+
+@pytest.mark.parametrize(
+    ("row", "message"),
+    [
+        ("Bad,B,2020-01-01,,", "line 3, column closes: 2020-01-01T00:00:00Z has passed"),
+        ("Bad,B,,99%,", "line 3, column fees: the exchange allows"),
+        ("Bad,B,,,gone.png", "line 3, column picture"),
+    ],
+)
+def test_bad_row_creates_nothing(
+    terminal: Terminal, tmp_path: Path, row: str, message: str
+) -> None:
+    text = f"event,market,closes,fees,picture\nGood,A,,,\n{row}\n"
+    assert message in imported(terminal, tmp_path, text, code=1)
+    assert "no event is called" in terminal("event", "show", "Good", code=2)
+
+
+def test_picture_at_an_address_is_added_once_it_answers(terminal: Terminal, tmp_path: Path) -> None:
+    handler = partial(SimpleHTTPRequestHandler, directory=str(tmp_path))
+    with ThreadingHTTPServer(("127.0.0.1", 0), handler) as server:
+        Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
+        text = f"event,market,picture\nArt,A,http://127.0.0.1:{server.server_port}/é 1.png\n"
+        assert "404" in imported(terminal, tmp_path, text)["notes"][0]
+        (tmp_path / "é 1.png").write_bytes(PNG + b"art")
+        assert imported(terminal, tmp_path, text)["notes"] == []
+        server.shutdown()
+    query = "SELECT content FROM web_catalogue JOIN web_pictures ON name = picture WHERE title = ?"
+    with closing(open_database(history_address(terminal.data))) as db, db.transaction() as reading:
+        assert reading.rows(query, ("Art",)) == [(PNG + b"art",)]
+
+
+def test_wrong_winner_is_corrected_before_anything_is_paid(
+    terminal: Terminal, tmp_path: Path
+) -> None:
+    markets = race(terminal, tmp_path, "Derby")
+    for name, outcome in (("alice", "yes"), ("bob", "no")):
+        terminal("account", "create", name, "--deposit", "100")
+        order = ("--market", markets[0], "--buy", outcome, "--price", "0.5", "--shares", "10")
+        terminal("order", "place", name, *order)
+    assert "event close" in terminal("event", "propose", "Derby", "Ann", code=1)
+    assert terminal("event", "close", "Derby")["at_stake_micro_usdc"] == 10_000_000
+    assert "no proposed result" in terminal("event", "correct", "Derby", "Ann", code=1)
+    first = terminal("event", "propose", "Derby", "ann")
+    assert terminal("event", "propose", "Derby", "Ann") == first
+    assert "event correct" in terminal("event", "propose", "Derby", "Bob", code=1)
+    assert terminal("event", "correct", "Derby", "Bob")["final_at_ns"] > first["final_at_ns"]
+    assert proposals(terminal, markets) == [0, 10_000, None]
+    terminal("resolution", "dispute", markets[1])
+    terminal("event", "correct", "Derby", "Cy")
+    assert proposals(terminal, markets) == [0, 0, 10_000]
+    terminal("event", "correct", "Derby", "Bob")
+    assert proposals(terminal, markets) == [0, 10_000, 0]
+    assert states(terminal, "Derby") == ["closed"] * 3
+
+
+def test_result_without_a_window_is_final_at_once(terminal: Terminal, tmp_path: Path) -> None:
+    imported(terminal, tmp_path, "event,market,challenge\nSnow,Will it snow?,0\n")
+    terminal("event", "close", "Snow")
+    assert terminal("event", "propose", "Snow", "no")["results"][0]["price"] == 0
+    settle(lambda: states(terminal, "Snow") == ["resolved"])
+    assert "that is final" in terminal("event", "correct", "Snow", "yes", code=1)
+
+
+@pytest.mark.parametrize(("answer", "state"), [("n", "closed"), ("y", "resolved")])
+def test_final_step_asks_in_a_terminal(
+    terminal: Terminal, tmp_path: Path, answer: str, state: str
+) -> None:
+    name = f"Sprint {answer}"
+    race(terminal, tmp_path, name, challenge="0")
+    terminal("event", "close", name)
+    keyboard, device = pty.openpty()
+    os.write(keyboard, f"{answer}\n".encode())
+    words = ("event", "propose", name, "Bob", "--data", str(terminal.data))
+    program = [str(Path(sys.executable).with_name("quorumbook")), *words]
+    done = subprocess.run(program, stdin=device, capture_output=True, text=True, check=False)
+    os.close(keyboard)
+    os.close(device)
+    assert all(part in done.stderr for part in ("Bob -> YES", "USDC at stake", "[y/N]")), done
+    settle(lambda: states(terminal, name) == [state] * 3)
+
+
+def test_two_schedulers_create_each_period_once_also_without_a_database(
+    terminal: Terminal, tmp_path: Path
+) -> None:
+    start = int(time.time()) // 3_600 * 3_600 + 7_200
+    (tmp_path / "series.toml").write_text(
+        f'[[series]]\nname = "eth"\ntitle = "Above {{above}}?"\nperiod = "1h"\nahead = "9h"\n'
+        f"first = {start}\nlast = {start + 7_200}\nabove = [10, 20]\n"
+        'source = { simulated = "ETH", around = 15 }\n'
+    )
+    file = read_markets_file(tmp_path / "series.toml")
+    directory = Directory(file)
+
+    async def work(client: Client) -> list[str]:
+        await directory.refresh(client.queries)
+        connect = partial(Client.local, terminal.data, "creator")
+        schedulers = [Scheduler(file, connect, CatalogueAccess(str(tmp_path))) for _ in range(2)]
+        tasks = [asyncio.create_task(one.run()) for one in schedulers]
+        async with asyncio.timeout(60):
+            while len(directory.listed) < 6 or not all(
+                [await client.queries.market_times(one) for one in directory.listed]
+                + ["database" in one.trouble() for one in schedulers]
+            ):
+                await asyncio.sleep(0.05)
+                await directory.refresh(client.queries)
+        for task in tasks:
+            task.cancel()
+        await asyncio.gather(*tasks, return_exceptions=True)
+        return [one.name for one in await client.queries.markets() if one.name.startswith("eth ")]
+
+    names = trade(terminal.data, work)
+    assert len(names) == len(set(names)) == 6
+    last = terminal("market", "show", names[-1])
+    assert (last["state"], last["closes_at_ns"]) == ("created", (start + 10_800) * 10**9)
