@@ -114,6 +114,17 @@ def _checkpoint(frames: CommandFrames, random: Random, known: Knowledge) -> None
     frames.checkpoint()
 
 
+def _protect(frames: CommandFrames, random: Random, known: Knowledge) -> None:
+    """Cast a vote, which must survive restarts. The only operator never completes it."""
+    del known
+    frames.protect(random.randint(1, 3))
+
+
+def _votes_withdraw(frames: CommandFrames, random: Random, known: Knowledge) -> None:
+    del random, known
+    frames.votes_withdraw()
+
+
 TRADER: Final = (
     Workload(commands.PLACE, 95, orders.place),
     Workload(commands.PLACE_WITH_TERMS, 24, orders.place_with_terms),
@@ -176,6 +187,8 @@ OPERATOR: Final = (
     Workload(commands.EVENT_CREATE_ONCE, 1, lifecycle.event_create_once),
     Workload(commands.MARKET_CREATE_ONCE, 1, lifecycle.market_create_once),
     Workload(commands.MARKET_TERMS, 1, lifecycle.market_terms),
+    Workload(commands.PROTECT, 1, _protect),
+    Workload(commands.VOTES_WITHDRAW, 1, _votes_withdraw),
     Workload(commands.PROPOSE, 2, lifecycle.propose),
     Workload(commands.DECIDE, 1, lifecycle.decide),
     Workload(commands.DISPUTE, 1, lifecycle.dispute),
