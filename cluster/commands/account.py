@@ -34,6 +34,7 @@ from quorumbook.cluster.settlement.procedures.wallet_registration import (
     wallet_address,
 )
 from quorumbook.cluster.venue.clients import OPERATOR
+from quorumbook.cluster.venue.deposits import credit
 from quorumbook.cluster.venue.holdings import Holdings, accounts_of_owner, last_transfer
 from quorumbook.cluster.venue.roles import protection_of
 from quorumbook.node.domain.codes import Code
@@ -41,7 +42,6 @@ from quorumbook.node.domain.identifiers import ADDRESS_SIZE
 from quorumbook.node.domain.rights import Rights
 from quorumbook.node.domain.terms import AccountMode
 
-_RACES_MAX = 20
 _COLUMNS = ("account", "mode", "free, USDC", "locked, USDC", "orders")
 
 
@@ -116,7 +116,7 @@ def create(name: str, mode: str, amount: int, wallet: Path | None, *, data: Path
                 f"account, choose another NAME; `quorumbook account show {name}` shows this one"
             ) from error
         if amount and not settled:
-            await _deposit(client, opened.result, amount)
+            await credit(client, opened.result, amount)
         return opened.result
 
     number = trade(data, work)
@@ -152,7 +152,7 @@ def deposit(account: str, amount: int, *, key: Path | None, rpc: str | None, dat
     if key is not None:
         _deposit_from_wallet(Access(data, key, rpc), _payable_address(data, account), amount)
     elif bound_vault(data) is None:
-        trade(data, lambda client: _deposit(client, number, amount))
+        trade(data, lambda client: credit(client, number, amount))
     else:
         _deposit_on_chain(data, _payable_address(data, account), amount)
     how = (
@@ -374,20 +374,6 @@ def _deposit_from_wallet(access: Access, owner: bytes, amount: int) -> None:
         raise click.ClickException("the venue has no vault: leave --key out")
     with access._replace(vault="0x" + vault.address.hex()).opened() as own:
         own.deposit(vault, owner, amount)
-
-
-async def _deposit(client: Client, account: int, amount: int) -> None:
-    """Credit under the next deposit number that no other operator takes first."""
-    for _ in range(_RACES_MAX):
-        cursor = (await client.queries.treasury()).deposit_cursor + 1
-        try:
-            await client.admin.deposit(account, amount, cursor)
-        except RejectedError as error:
-            if error.code is not Code.DEPOSIT_ALREADY_CREDITED:
-                raise
-        else:
-            return
-    raise DeploymentError(f"other operators took {_RACES_MAX} deposit numbers in a row; try again")
 
 
 def _as_dict(account: AccountRecord) -> dict[str, Any]:

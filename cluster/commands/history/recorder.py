@@ -21,6 +21,7 @@ from quorumbook.cluster.output.progress import Progress
 from quorumbook.cluster.output.times import at_text
 
 _LOOK_SECONDS: Final = 1.0
+_FILE: Final = click.Path(dir_okay=False, path_type=Path)
 
 
 class Place(click.ParamType[Address]):
@@ -45,9 +46,8 @@ metrics_option = click.option(
 )
 
 
-def source_options(command: Callable[..., None]) -> Callable[..., None]:
-    """Add the options that name the exchange."""
-    file = click.Path(dir_okay=False, path_type=Path)
+def node_options(command: Callable[..., None]) -> Callable[..., None]:
+    """Add the options that say where the nodes are."""
     nodes = click.option(
         "--node",
         "nodes",
@@ -55,15 +55,20 @@ def source_options(command: Callable[..., None]) -> Callable[..., None]:
         multiple=True,
         help="A node's address for clients; may be repeated. By default those in --data.",
     )
-    key = click.option(
-        "--key", type=file, help="A reader's key. By default keys/history.key in --data."
-    )
     authorities = click.option(
         "--authorities",
-        type=file,
+        type=_FILE,
         help="With --node, if clients must speak TLS: the cluster's authorities.pem.",
     )
-    return nodes(key(authorities(command)))
+    return nodes(authorities(command))
+
+
+def source_options(command: Callable[..., None]) -> Callable[..., None]:
+    """Add the options that name the exchange."""
+    key = click.option(
+        "--key", type=_FILE, help="A reader's key. By default keys/history.key in --data."
+    )
+    return node_options(key(command))
 
 
 @click.command("record")
