@@ -262,11 +262,14 @@ groups:
           runbook_url: docs/on-call/runbook.md#a-batch-is-not-on-the-chain
 
       - alert: QuorumbookBatchesUnsigned
-        expr: max by (cluster) (quorumbook_settler_batch{step="signed"}) - max by (cluster) (quorumbook_settler_batch{step="posted"}) > 5
+        # With version 3 of the vault only one batch waits, however long that takes.
+        expr: |
+          max by (cluster) (quorumbook_settler_batch{step="signed"}) - max by (cluster) (quorumbook_settler_batch{step="posted"}) > 5
+          or min by (cluster) (quorumbook_settler_batch_unposted_seconds) > 300
         for: 5m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $value }} batches are not on the chain"
+          summary: "Sealed batches do not reach the chain"
           runbook_url: docs/on-call/runbook.md#a-batch-is-not-on-the-chain
 
       - alert: QuorumbookGasExpensive
