@@ -37,9 +37,11 @@ from quorumbook.cluster.local.processes import (
     stop_nodes,
     undisturbed,
 )
-from quorumbook.cluster.local.side_processes import found, stop_side_processes
+from quorumbook.cluster.local.side_processes import OF_MARKETS, found, stop_side_processes
 from quorumbook.cluster.local.status import NodeStatus
 from quorumbook.cluster.local.unreadable_nodes import warn_unreadable
+from quorumbook.cluster.markets.embedded import run_markets
+from quorumbook.cluster.markets.file import MarketsFile, read_markets_file
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.embedded import (
@@ -134,6 +136,12 @@ _LOOK_EVERY_SECONDS = 0.25
     "postgresql://...",
 )
 @click.option(
+    "--markets",
+    type=click.Path(dir_okay=False, path_type=Path),
+    help="Import this CSV or TOML file, and run its scheduler, resolvers and market maker. The "
+    "cluster keeps the file for later starts.",
+)
+@click.option(
     "--protect",
     is_flag=True,
     help="Protect the exchange for good, with two of three operators whose keys are all in this "
@@ -160,6 +168,7 @@ def command(  # noqa: PLR0913 - each option is an argument
     withdrawal_delay: int | None,
     web: bool,
     history: str | None,
+    markets: Path | None,
     protect: bool,
     detach: bool,
     data: Path,
@@ -178,6 +187,7 @@ def command(  # noqa: PLR0913 - each option is an argument
     plan = Plan(int(nodes), base_port, profile, client_tls=client_tls, rules=rules)
     with failures_explained():
         end_on_sigterm()
+        content = read_markets_file(markets) if markets else None  # A bad file starts nothing.
         try:
             with locked(data):
                 if web and not _is_given("chain") and not holds_cluster(data):
@@ -187,11 +197,11 @@ def command(  # noqa: PLR0913 - each option is an argument
                 wish = SettlementOptions(
                     chain, vault, signers, vault_version or 0, withdrawal_delay
                 )
-                beside = Beside(history, web=web, protect=protect)
-                deployment, leader, started = _up(data, plan, wish, beside)
+                beside = Beside(history, web=web, protect=protect, markets=content)
+                deployment, leader, started, lines = _up(data, plan, wish, beside)
         except OSError as error:
             raise DeploymentError(f"{error.strerror}: {error.filename or data}") from error
-    _report(deployment, leader, started).show(as_json=as_json)
+    _report(deployment, leader, started, lines).show(as_json=as_json)
     if not detach:
         _stay(deployment)
 
@@ -203,6 +213,7 @@ class Beside(NamedTuple):
     """The database, "" for the usual one, None for no wish."""
     web: bool
     protect: bool = False
+    markets: MarketsFile | None = None
 
     def check(self, deployment: Deployment) -> None:
         """Raise DeploymentError for a database that is asked for and cannot be used."""
@@ -232,8 +243,8 @@ class Beside(NamedTuple):
 
 def _up(
     data: Path, plan: Plan, wish: SettlementOptions, beside: Beside
-) -> tuple[Deployment, NodeStatus, list[int]]:
-    """Return a running cluster, its leader, and the nodes that were started."""
+) -> tuple[Deployment, NodeStatus, list[int], list[str]]:
+    """Return a running cluster, its leader, the started nodes, and lines about its markets."""
     if holds_cluster(data):
         deployment = open_deployment(data)
         _say_ignored(deployment)
@@ -287,8 +298,8 @@ def _start(
     wish: SettlementOptions,
     beside: Beside,
     spare: int = 0,
-) -> tuple[NodeStatus, list[int]]:
-    """Start nodes and their settlers; return the leader and the nodes that were started.
+) -> tuple[NodeStatus, list[int], list[str]]:
+    """Start nodes and the rest; return the leader, the started nodes, and lines about markets.
 
     All nodes but `spare` must start. On any other failure or signal, stop the nodes that were
     started, and all settlers, and delete the files of a chain without a vault.
@@ -301,15 +312,16 @@ def _start(
         leader = await_leader(deployment, needed=started)
         complete(deployment, wish)
         beside.start(deployment)
-        if beside.protect:  # Last, so that one operator can set everything up.
-            protect_cluster(deployment)
     except BaseException:
         with undisturbed():
             stop_side_processes(deployment.root)
             discard_unbound(deployment.root, folders)
             stop_nodes(deployment, numbers)
         raise
-    return leader, started
+    lines = run_markets(deployment, beside.markets)  # A bad row stops no running exchange.
+    if beside.protect:  # Last, so that one operator can set everything up.
+        protect_cluster(deployment)
+    return leader, started, lines
 
 
 def _chain_to_protect(rules: int) -> str:
@@ -343,7 +355,9 @@ def _say_ignored(deployment: Deployment) -> None:
         )
 
 
-def _report(deployment: Deployment, leader: NodeStatus, started: list[int]) -> Result:
+def _report(
+    deployment: Deployment, leader: NodeStatus, started: list[int], lines: list[str]
+) -> Result:
     root = deployment.root
     beside, web, history = found(root), find_web(root), history_process(root)
     nodes = [
@@ -356,6 +370,7 @@ def _report(deployment: Deployment, leader: NodeStatus, started: list[int]) -> R
         for member in deployment.members
     ]
     others = {**beside, **{one.name: one.process for one in web}, "history": history}
+    others |= (programs := found(root, OF_MARKETS))
     return Result(
         {
             "data": str(root),
@@ -365,6 +380,7 @@ def _report(deployment: Deployment, leader: NodeStatus, started: list[int]) -> R
             "settlement": beside,
             "web": [one._asdict() for one in web],
             "history": history,
+            "markets": {"programs": programs, "report": lines},
         },
         *(
             f"node {one['node']}: process {one['process']}, clients {one['client']}, "
@@ -373,6 +389,7 @@ def _report(deployment: Deployment, leader: NodeStatus, started: list[int]) -> R
         ),
         *(f"{name}: process {process}" for name, process in others.items() if process),
         f"node {leader.node} leads in term {leader.term}; core {leader.build.form}; data in {root}",
+        *lines,
         *(f"open {one.url}" for one in web if one.process),
     )
 

@@ -5,8 +5,9 @@ DATA/keys/          creator.key, with which markets are imported and scheduled
 DATA/scheduler/     the scheduler's log; resolvers and the market maker have such folders, too
 """
 
-from collections.abc import Callable
+import time
 from contextlib import closing
+from pathlib import Path
 from typing import Final
 
 import orjson
@@ -20,45 +21,88 @@ from quorumbook.cluster.local.side_processes import (
     OF_MARKETS,
     SideProcess,
     found,
+    lock_file,
+    require,
     start,
     stop_side_processes,
 )
-from quorumbook.cluster.markets.file import MarketsFile
+from quorumbook.cluster.markets.file import MarketsFile, read_markets_file
 from quorumbook.cluster.markets.importing import plan_import, run_import
-from quorumbook.cluster.markets.programs import CREATOR, RECORD
+from quorumbook.cluster.markets.programs import CREATOR, RECORD, find_programs, remembered_file
 from quorumbook.cluster.markets.texts import CatalogueAccess
+from quorumbook.cluster.output.console import print_lines
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.output.progress import Progress
 from quorumbook.cluster.venue.clients import read, trade
 from quorumbook.cluster.venue.roles import grant_role, require_rules
 from quorumbook.node.domain.terms import Role
 
+_START_SECONDS: Final = 30.0
+_LOOK_SECONDS: Final = 0.2
 _METRICS_PORT: Final = 6
 """From the cluster's base port."""
 
 
-def start_markets(
-    deployment: Deployment, file: MarketsFile, progress: Callable[[str], None]
-) -> list[str]:
-    """Import a file and start its programs; return what to tell the user. Somebody must lead."""
+def run_markets(deployment: Deployment, file: MarketsFile | None) -> list[str]:
+    """Import a file and start its programs; return what to tell the user. Somebody must lead.
+
+    Without a file, use the one that the cluster had before. If that fails, the cluster runs
+    without it.
+    """
+    if file is not None:
+        return _start(deployment, file)
+    path = remembered_file(deployment.root)
+    try:
+        return _start(deployment, read_markets_file(path)) if path else []
+    except DeploymentError as error:
+        print_lines(f"warning: {error}; not all programs of the markets file run", err=True)
+        return []
+
+
+def _start(deployment: Deployment, file: MarketsFile) -> list[str]:
     root = deployment.root
     read(root, lambda client: require_rules(client, "a markets file"))
     grant_role(root, Role.CREATOR, bytes(ensure_key(deployment.key_file(CREATOR)).verify_key))
 
     async def work(client: Client) -> list[str]:
-        with closing(CatalogueAccess(history_address(root))) as catalogue:
+        with closing(CatalogueAccess(history_address(root))) as catalogue, Progress() as progress:
             planned = await plan_import(client, file, catalogue)
             summary = planned.summary("created")
             await run_import(client, planned, catalogue, progress)
         return [*(f"note: {one}" for one in planned.notes), f"{file.path.name}: {summary}"]
 
     lines = trade(root, work, CREATOR)
-    record = orjson.dumps(
-        {"file": str(file.path), "hash": blake3(file.path.read_bytes()).hexdigest()}
-    )
-    if not (root / RECORD).exists() or (root / RECORD).read_bytes() != record:
-        stop_side_processes(root, found(root, OF_MARKETS))  # They read the file only once.
-        replace(root / RECORD, record)
+    _remember(root, file.path)
     if file.series:
         port = deployment.members[0].client_port - PORTS_PER_NODE + _METRICS_PORT
         words = ("series", "run", str(file.path), "--metrics", f"{LOCAL_HOST}:{port}")
         start(SideProcess(root / "scheduler", (*words, "--data", str(root), "--json")))
-    return lines
+    return [*lines, *_await_programs(root)]
+
+
+def _remember(root: Path, path: Path) -> None:
+    """Keep the file for later starts. Programs read it only once, so a change stops them."""
+    record = orjson.dumps({"file": str(path), "hash": blake3(path.read_bytes()).hexdigest()})
+    if not (root / RECORD).exists() or (root / RECORD).read_bytes() != record:
+        programs = found(root, OF_MARKETS)
+        stop_side_processes(root, programs)
+        for name in programs:
+            lock_file(root, name).unlink()  # The new file may not need this program.
+        replace(root / RECORD, record)
+
+
+def _await_programs(root: Path) -> list[str]:
+    """Wait until all are healthy, and return a line for each that is not in time.
+
+    Raises DeploymentError for one that has ended.
+    """
+    deadline = time.monotonic() + _START_SECONDS
+    with Progress() as progress:
+        while waiting := [one for one in find_programs(root) if one.health != "ok"]:
+            for one in waiting:
+                require(SideProcess(root / one.name, ()))
+            if time.monotonic() > deadline:
+                break
+            progress(f"waiting for {waiting[0].name}: {waiting[0].health}")
+            time.sleep(_LOOK_SECONDS)
+    return [f"warning: {one.name} is not ready: {one.health}" for one in waiting]
