@@ -12,7 +12,7 @@ from quorumbook.cluster.output.times import at_text
 from quorumbook.cluster.parsing.written_times import written_duration
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
-DEVELOPMENT_CHAIN: Final = 31_337
+DEVELOPMENT_CHAINS: Final = (1_337, 31_337)
 SECRET_PREFIX: Final = "QUORUMBOOK_FEED_"  # noqa: S105 - the start of a variable's name
 """A markets file can have only these variables sent to a server."""
 _ARBITRUM_ONE: Final = 42_161
@@ -126,7 +126,7 @@ def is_simulated(table: Mapping[str, object]) -> bool:
 
 def is_test_money(chain_id: int | None) -> bool:
     """Return whether an exchange has no vault (None), or one on a development chain."""
-    return chain_id in {None, DEVELOPMENT_CHAIN}
+    return chain_id is None or chain_id in DEVELOPMENT_CHAINS
 
 
 def require_test_money(table: Mapping[str, object], chain_id: int | None) -> None:

@@ -1,0 +1,146 @@
+"""`quorumbook maker`: runs the market maker, and shows its profit and loss."""
+
+import asyncio
+import re
+from contextlib import closing
+from functools import partial
+from pathlib import Path
+from typing import Final
+
+import click
+
+from quorumbook.client import ClientError
+from quorumbook.client.history.location import history_address
+from quorumbook.client.local_cluster import find_cluster, find_vault
+from quorumbook.client.transport.connection import Address
+from quorumbook.client.wallet import Wallet
+from quorumbook.cluster.commands.history.recorder import metrics_option, node_options
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.output_options import json_option
+from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.markets.maker.wallet import wallet_file
+from quorumbook.cluster.output.console import usdc
+from quorumbook.node.wallet.registration import NO_VAULT
+
+_FILE: Final = click.Path(dir_okay=False, path_type=Path)
+_VAULT: Final = re.compile(r"(\d{1,18}):0x([0-9a-fA-F]{40})", re.ASCII)
+wallet_option = click.option(
+    "--wallet", type=_FILE, help="The maker's private key. By default maker/wallet.key in --data."
+)
+
+
+def _vault(_: click.Context, __: click.Parameter, text: str | None) -> tuple[int, bytes] | None:
+    if not text:
+        return None
+    found = _VAULT.fullmatch(text.strip())
+    if found is None:
+        raise click.BadParameter(f"{text!r} is not like 42161:0x and 40 hexadecimal digits")
+    return int(found[1]), bytes.fromhex(found[2])
+
+
+@click.group("maker", short_help="run the market maker, show its profit and loss")
+def command() -> None:
+    """Run the market maker, which quotes in each market that has `liquidity`.
+
+    Example: quorumbook maker report
+    """
+
+
+@command.command("run", short_help="quote in the markets of a file until stopped")
+@click.argument("file", type=_FILE)
+@wallet_option
+@click.option(
+    "--vault",
+    callback=_vault,
+    envvar="QUORUMBOOK_MAKER_VAULT",
+    metavar="CHAIN_ID:ADDRESS",
+    help="With --node, if the exchange has a vault.",
+)
+@node_options
+@metrics_option
+@data_option
+@json_option
+def run(
+    *,
+    file: Path,
+    wallet: Path | None,
+    vault: tuple[int, bytes] | None,
+    nodes: tuple[Address, ...],
+    authorities: Path | None,
+    metrics: Address | None,
+    data: Path,
+    as_json: bool,
+) -> None:
+    """Keep a ladder of orders in each market of FILE that has `liquidity`, until stopped.
+
+    It may be killed at any time. A new process takes over from an old one with the same wallet.
+    Use the wallet's account for nothing else: its positions are the maker's prices.
+
+    Example: quorumbook maker run markets.toml
+    """
+    from quorumbook.cluster.history.running import until_stopped
+    from quorumbook.cluster.markets.file import read_markets_file
+    from quorumbook.cluster.markets.maker.maker import MakerStatus
+    from quorumbook.cluster.markets.maker.metrics import MakerMetrics
+    from quorumbook.cluster.markets.maker.running import Exchange, make_markets
+    from quorumbook.cluster.settlement.logs import log_to_output
+
+    log_to_output(as_json=as_json)
+    with failures_explained(ClientError):
+        markets, owner = read_markets_file(file), Wallet.load(wallet or wallet_file(data))
+        exchange = Exchange(nodes, authorities, vault or (0, NO_VAULT))
+        if not nodes:
+            cluster = find_cluster(data)
+            exchange = Exchange(cluster.addresses, cluster.tls, find_vault(data) or exchange.vault)
+        status = MakerStatus()
+        work = partial(make_markets, exchange, owner, markets, status)
+        asyncio.run(until_stopped(work, MakerMetrics(status), metrics))
+
+
+@command.command("report", short_help="show the maker's profit and loss")
+@wallet_option
+@click.option(
+    "--limit",
+    type=click.IntRange(0),
+    default=30,
+    show_default=True,
+    help="How many events to list, the newest first. The totals count all.",
+)
+@data_option
+@prints_result
+def report(*, wallet: Path | None, limit: int, data: Path) -> Result:
+    """Show the maker's profit and loss after fees, for each event in which it has traded.
+
+    Shares that it holds count at the last traded price. The figures come from the history.
+
+    Example: quorumbook maker report
+    """
+    from quorumbook.client.history.database import open_database
+    from quorumbook.cluster.markets.maker.report import read_report
+
+    with failures_explained(ClientError):
+        owner = Wallet.load(wallet or wallet_file(data)).address
+        with closing(open_database(history_address(data), create=False)) as database:
+            account, cash, events = read_report(database, owner)
+    address = f"0x{owner.hex()}"
+    realized = sum(one.realized for one in events)
+    unrealized = sum(one.unrealized for one in events)
+    rows = (
+        (one.name, usdc(one.realized), usdc(one.unrealized), "yes" if one.is_settled else "no")
+        for one in events[:limit]
+    )
+    return Result(
+        {
+            "address": address,
+            "account": account or None,
+            "cash": cash,
+            "realized": realized,
+            "unrealized": unrealized,
+            "events": [one._asdict() for one in events[:limit]],
+        },
+        f"account {account} of {address}" if account else f"{address} has no account yet",
+        f"cash: {usdc(cash)} USDC",
+        f"profit: {usdc(realized)} USDC realized, {usdc(unrealized)} USDC on shares that it holds",
+        *([Table(("event", "realized", "unrealized", "settled"), rows)] if events[:limit] else []),
+    )

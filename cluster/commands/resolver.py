@@ -1,0 +1,62 @@
+"""`quorumbook resolver`: reads the sources of markets, and attests or disputes their results."""
+
+import asyncio
+import os
+from pathlib import Path
+
+import click
+
+from quorumbook.client import ClientError
+from quorumbook.client.history.location import VARIABLE, history_address
+from quorumbook.client.transport.connection import Address
+from quorumbook.cluster.commands.history.recorder import metrics_option, node_options
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.output_options import json_option
+
+_FILE = click.Path(dir_okay=False, path_type=Path)
+
+
+@click.group("resolver", short_help="attest the results of markets from their sources")
+def command() -> None:
+    """Read price feeds and JSON addresses, and attest or dispute the results of markets.
+
+    Example: quorumbook resolver run markets.toml --key resolver.key
+    """
+
+
+@command.command("run", short_help="resolve the markets of a file until stopped")
+@click.argument("file", type=_FILE)
+@click.option("--key", type=_FILE, required=True, help="A resolver's key. Each needs its own.")
+@node_options
+@metrics_option
+@data_option
+@json_option
+def run(
+    *,
+    file: Path,
+    key: Path,
+    nodes: tuple[Address, ...],
+    authorities: Path | None,
+    metrics: Address | None,
+    data: Path,
+    as_json: bool,
+) -> None:
+    """Resolve each market of FILE that has a source, until stopped.
+
+    It may be killed at any time, and catches up on markets that closed meanwhile. QUORUMBOOK_CHAINS
+    has the addresses of chain nodes for Chainlink feeds. With --node, evidence is saved for the
+    trading page only if QUORUMBOOK_HISTORY names the database.
+
+    Example: quorumbook resolver run markets.toml --key resolver.key --node 10.0.0.1:7410
+    """
+    from quorumbook.cluster.history.running import find_source
+    from quorumbook.cluster.markets.file import read_markets_file
+    from quorumbook.cluster.markets.resolvers.running import run_resolver
+    from quorumbook.cluster.settlement.logs import log_to_output
+
+    log_to_output(as_json=as_json)
+    with failures_explained(ClientError):
+        markets, exchange = read_markets_file(file), find_source(data, nodes, key, authorities)
+        database = os.environ.get(VARIABLE) if nodes else history_address(data)
+        asyncio.run(run_resolver(exchange, markets, database, metrics))

@@ -1,0 +1,77 @@
+"""The market maker of a cluster on this machine.
+
+DATA/maker/   wallet.key, which owns its account, and the process's log
+"""
+
+from functools import partial
+from typing import Final
+
+from coincurve import PrivateKey
+from nacl.signing import SigningKey
+
+from quorumbook.client import Client
+from quorumbook.client.record_types.records import AccountRecord
+from quorumbook.client.wallet import Wallet
+from quorumbook.cluster.local.deployment import LOCAL_HOST, PORTS_PER_NODE, Deployment
+from quorumbook.cluster.local.secret_files import create, make_folder
+from quorumbook.cluster.local.side_processes import SideProcess, start
+from quorumbook.cluster.markets.file import MarketsFile
+from quorumbook.cluster.markets.maker.funding import cash_needed
+from quorumbook.cluster.markets.maker.settings import maker_settings
+from quorumbook.cluster.markets.maker.wallet import wallet_file
+from quorumbook.cluster.output.console import usdc
+from quorumbook.cluster.settlement.embedded import bound_vault, deposit
+from quorumbook.cluster.venue.clients import read, trade
+from quorumbook.cluster.venue.deposits import credit
+
+METRICS_PORT: Final = 7
+"""From the cluster's base port."""
+
+
+def start_maker(deployment: Deployment, file: MarketsFile) -> list[str]:
+    """Fund and start the maker if the file has liquidity; return lines for the user.
+
+    Test money is topped up to what the file needs. Raises DeploymentError.
+    """
+    maker_settings(file.maker)
+    needed = cash_needed(file)
+    if not needed:
+        return []
+    root, key = deployment.root, wallet_file(deployment.root)
+    make_folder(key.parent)
+    if not key.exists():
+        create(key, PrivateKey().secret.hex().encode() + b"\n")
+    lines = _fund(deployment, Wallet.load(key).address, needed)
+    port = deployment.members[0].client_port - PORTS_PER_NODE + METRICS_PORT
+    options = ("--metrics", f"{LOCAL_HOST}:{port}", "--data", str(root), "--json")
+    start(SideProcess(key.parent, ("maker", "run", str(file.path), *options)))
+    return lines
+
+
+def _fund(deployment: Deployment, address: bytes, needed: int) -> list[str]:
+    root, vault = deployment.root, bound_vault(deployment.root)
+    account = read(root, partial(_account_of, address=address))
+    missing = needed - (account.cash_free + account.cash_locked if account else 0)
+    if missing <= 0:
+        return []
+    if vault is not None and not vault.usdc:
+        return [
+            f"the market maker needs {usdc(missing)} USDC: deposit them for 0x{address.hex()}",
+            f"back up its wallet, {wallet_file(root)}",
+        ]
+
+    async def open_and_credit(client: Client) -> None:
+        unused = bytes(SigningKey.generate().verify_key)  # The wallet registers the maker's keys.
+        number = account.number if account else 0
+        number = number or (await client.admin.open_account(address, unused)).result
+        await credit(client, number, missing)
+
+    if vault is None:
+        trade(root, open_and_credit)
+    else:
+        deposit(root, [address], missing)
+    return [f"the market maker got {usdc(missing)} USDC of test money"]
+
+
+async def _account_of(client: Client, address: bytes) -> AccountRecord | None:
+    return next((one for one in await client.queries.accounts() if one.address == address), None)

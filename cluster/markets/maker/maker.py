@@ -1,0 +1,224 @@
+"""Decides when the maker looks at which markets: after a fill, at an opening, and seldom else."""
+
+import asyncio
+import time
+from collections import Counter, defaultdict
+from contextlib import suppress
+from dataclasses import dataclass, field
+from heapq import heappop, heappush
+from typing import Final
+
+import structlog
+
+from quorumbook.client import Client, ClientError, RejectedError
+from quorumbook.client.errors import LoginRefusedError
+from quorumbook.client.event_types.private_events import Deposited, OrderClosed, OrderFilled
+from quorumbook.client.streams.subscription import Subscription
+from quorumbook.cluster.markets.directory import Directory, Listed
+from quorumbook.cluster.markets.file import MarketsFile
+from quorumbook.cluster.markets.maker.quoting import Group, Outcome, Quoter
+from quorumbook.cluster.markets.maker.settings import maker_settings
+from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
+from quorumbook.node.protocol.refusals import Refusal
+
+LOOK_SECONDS: Final = 1.0
+"""Between two looks for new markets."""
+CHECK_SECONDS: Final = 600.0
+"""A complete ladder is checked this often, because operators can change times and fees."""
+_RETRY_SECONDS: Final = (0.25, 60.0)
+_REST_SECONDS: Final = 0.05
+"""After a pass, so that the next one handles several fills."""
+_MARKETS_AT_ONCE: Final = 50
+_log = structlog.get_logger()
+
+
+@dataclass(slots=True)
+class MakerStatus:
+    """What the metrics show."""
+
+    trouble: str = "starting"
+    """Why the maker cannot trade at all."""
+    quoted: int = 0
+    unfunded: int = 0
+    """Markets whose ladder lacks steps because the account lacks cash."""
+    cash_free: int = 0
+    cash_locked: int = 0
+    placed: int = 0
+    fills: int = 0
+    rejections: Counter[Code] = field(default_factory=Counter)
+
+
+@dataclass(slots=True)
+class _Entry:
+    group: Group
+    due: float = float("inf")
+    retry_s: float = _RETRY_SECONDS[0]
+    last: Outcome = field(default_factory=Outcome)
+
+
+class Maker:
+    """Keeps a ladder in each open market of a file that has liquidity."""
+
+    def __init__(self, client: Client, file: MarketsFile, status: MakerStatus) -> None:
+        """Trade with `client`, whose key is the only one that trades for its account."""
+        self._client = client
+        self._status = status
+        self._quoter = Quoter(client, maker_settings(file.maker))
+        self._directory = Directory(file)
+        self._known: dict[int, Listed] = {}
+        self._entries: dict[int, _Entry] = {}
+        """By the number of each of their markets."""
+        self._queue: list[tuple[float, int]] = []
+        self._woken = asyncio.Event()
+
+    async def run(self) -> None:
+        """Quote until cancelled. Raises LoginRefusedError when the key is revoked or unknown."""
+        while True:
+            try:
+                await self._serve()
+            except ClientError as error:
+                lost = {Refusal.KEY_REVOKED, Refusal.KEY_UNKNOWN}
+                if isinstance(error, LoginRefusedError) and error.reason in lost:
+                    raise
+                _log.warning("maker_interrupted", reason=str(error))
+                self._status.trouble = str(error)
+                await asyncio.sleep(LOOK_SECONDS)
+
+    async def _serve(self) -> None:
+        await self._client.open()
+        # A session's commands are executed in order. After this reply, none is still on its way.
+        with suppress(RejectedError):
+            await self._client.orders.cancel(0, client_order_id=1)
+        executions = await self._client.market_data.executions()
+        following = asyncio.create_task(self._follow(executions))
+        try:
+            for entry in self._entries.values():
+                self._schedule(entry, 0)
+            look_at = 0.0
+            while not following.done():
+                if time.monotonic() >= look_at:
+                    await self._look()
+                    look_at = time.monotonic() + LOOK_SECONDS
+                await self._work(until=look_at)
+            following.result()
+        finally:
+            executions.close()
+            following.cancel()
+            await asyncio.gather(following, return_exceptions=True)
+
+    async def _follow(self, executions: Subscription) -> None:
+        async for event in executions:
+            if isinstance(event, OrderFilled | OrderClosed):
+                self._status.fills += isinstance(event, OrderFilled)
+                if entry := self._entries.get(event.market):
+                    self._schedule(entry, 0)
+            elif isinstance(event, Deposited):
+                for entry in self._entries.values():
+                    if Code.INSUFFICIENT_FUNDS in entry.last.rejections:
+                        self._schedule(entry, 0)
+
+    async def _look(self) -> None:
+        """Find new markets, and bring the status up to date."""
+        await self._client.open()  # An idle session may have been evicted.
+        await self._directory.refresh(self._client.queries)
+        if self._directory.listed != self._known:
+            self._regroup()
+        account = await self._client.queries.account()
+        if account is not None:
+            self._status.cash_free, self._status.cash_locked = (
+                account.cash_free,
+                account.cash_locked,
+            )
+        self._status.trouble = ""
+
+    def _regroup(self) -> None:
+        members: dict[tuple[int, int], list[Listed]] = defaultdict(list)
+        for one in list(self._directory.listed.values()):
+            plans = one.event.markets if one.event.exclusive else (one.plan,)
+            if any(plan.terms.liquidity for plan in plans):
+                members[one.event_number, 0 if one.event.exclusive else one.number].append(one)
+            else:
+                self._directory.forget(one.number)
+        self._known = dict(self._directory.listed)
+        before, self._entries = self._entries, {}
+        for listed in members.values():
+            group, entry = Group(tuple(listed)), before.get(listed[0].number)
+            if entry is None or entry.group != group:
+                entry = _Entry(group)
+                # A period of a series is never quoted early, whoever may have opened it.
+                opens_ns = listed[0].plan.opens_ns if listed[0].event.period else 0
+                self._schedule(entry, _seconds_until(opens_ns))
+            self._entries.update((one.number, entry) for one in listed)
+        self._count()
+
+    def _schedule(self, entry: _Entry, seconds: float) -> None:
+        due = time.monotonic() + seconds
+        if due < entry.due:
+            entry.due = due
+            heappush(self._queue, (due, entry.group.members[0].number))
+            self._woken.set()
+
+    async def _work(self, until: float) -> None:
+        """Make a pass over groups that are due, or wait for one."""
+        entries: list[_Entry] = []
+        markets = 0
+        while self._queue and self._queue[0][0] <= time.monotonic() and markets < _MARKETS_AT_ONCE:
+            due, number = heappop(self._queue)
+            entry = self._entries.get(number)
+            if entry is not None and entry.due == due:
+                entry.due = float("inf")  # A fill from now on asks for another pass.
+                entries.append(entry)
+                markets += len(entry.group.members)
+        if not entries:
+            self._woken.clear()
+            wake_at = min(until, self._queue[0][0]) if self._queue else until
+            with suppress(TimeoutError):
+                await asyncio.wait_for(self._woken.wait(), wake_at - time.monotonic())
+            return
+        outcomes = await self._quoter.requote([one.group for one in entries])
+        for entry, outcome in zip(entries, outcomes, strict=True):
+            self._take(entry, outcome)
+        self._count()
+        if markets < _MARKETS_AT_ONCE:
+            await asyncio.sleep(_REST_SECONDS)
+
+    def _take(self, entry: _Entry, outcome: Outcome) -> None:
+        """Note what a pass did, and plan the next."""
+        self._status.rejections.update(outcome.rejections)
+        for code in outcome.rejections.keys() - entry.last.rejections.keys():
+            _log.info("maker_order_rejected", market=entry.group.members[0].number, code=code.name)
+        entry.last = outcome
+        least, most = _RETRY_SECONDS
+        if outcome.is_over:
+            for one in entry.group.members:
+                self._directory.forget(one.number)
+                self._known.pop(one.number, None)
+                del self._entries[one.number]
+        elif outcome.changed:
+            entry.retry_s = least
+            self._schedule(entry, 0)
+        elif outcome.next_ns and not outcome.rejections:
+            entry.retry_s = least
+            self._schedule(entry, min(most, max(least, _seconds_until(outcome.next_ns))))
+        elif outcome.waiting or outcome.rejections or not outcome.quoted:
+            self._schedule(entry, entry.retry_s)
+            entry.retry_s = min(most, 1.5 * entry.retry_s)
+        else:
+            self._schedule(entry, CHECK_SECONDS)
+
+    def _count(self) -> None:
+        last = [
+            entry.last
+            for number, entry in self._entries.items()
+            if number == entry.group.members[0].number
+        ]
+        self._status.placed = self._quoter.placed
+        self._status.quoted = sum(one.quoted for one in last)
+        self._status.unfunded = sum(
+            one.quoted for one in last if Code.INSUFFICIENT_FUNDS in one.rejections
+        )
+
+
+def _seconds_until(time_ns: int) -> float:
+    return max(0.0, (time_ns - time.time_ns()) / NANOSECONDS_PER_SECOND)

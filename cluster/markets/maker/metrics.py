@@ -1,0 +1,47 @@
+"""What the market maker tells Prometheus."""
+
+from collections.abc import Iterator
+from typing import Final
+
+from prometheus_client import ProcessCollector
+from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
+
+from quorumbook.cluster.markets.maker.maker import MakerStatus
+
+PREFIX: Final = "quorumbook_maker"
+
+
+class MakerMetrics:
+    """Reads the status of a maker whenever Prometheus asks."""
+
+    def __init__(self, status: MakerStatus) -> None:
+        """Read `status`."""
+        self._status = status
+        self._process = ProcessCollector(registry=None)
+
+    def trouble(self) -> str:
+        """Return why the process is not healthy; "" if it is."""
+        now = self._status
+        return now.trouble or (f"too little cash for {now.unfunded} markets" * bool(now.unfunded))
+
+    def collect(self) -> Iterator[Metric]:
+        """Yield every figure; docs/on-call/metrics.md has the same list."""
+        now = self._status
+        gauges = (
+            ("ready", "1 while the maker can trade", not now.trouble),
+            ("markets", "Markets that should have a ladder now", now.quoted),
+            ("unfunded_markets", "Those whose ladder lacks cash", now.unfunded),
+            ("free_micro_usdc", "Free cash of the maker's account", now.cash_free),
+            ("locked_micro_usdc", "Cash that its orders lock", now.cash_locked),
+        )
+        for name, text, value in gauges:
+            yield GaugeMetricFamily(f"{PREFIX}_{name}", text, value=value)
+        yield CounterMetricFamily(f"{PREFIX}_orders", "Orders placed", value=now.placed)
+        yield CounterMetricFamily(f"{PREFIX}_fills", "Fills of its orders", value=now.fills)
+        rejections = CounterMetricFamily(
+            f"{PREFIX}_rejections", "Commands that were rejected", labels=["code"]
+        )
+        for code, count in list(now.rejections.items()):
+            rejections.add_metric([code.name], count)
+        yield rejections
+        yield from self._process.collect()

@@ -1,0 +1,247 @@
+"""Brings the maker's orders in line with its positions. It keeps no state of its own.
+
+Orders fill at any moment, also while this reads and writes. Two rules keep the bound on the loss:
+
+1. Orders are read before positions. A fill in between then looks like an order too many.
+2. Where an order has to go, none is placed until the state was read again.
+
+So all that can still fill is part of one ladder, which was computed for a position that existed.
+"""
+
+import asyncio
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Final, NamedTuple
+
+from quorumbook.client import Client, ClientError, RejectedError, Reply
+from quorumbook.client.record_types.records import MarketRecord, OrderRecord, PositionRecord
+from quorumbook.cluster.markets.directory import Listed
+from quorumbook.cluster.markets.maker.changes import Changes, Placement, Wanted, changes
+from quorumbook.cluster.markets.maker.curves import exclusive_curves, single_curve
+from quorumbook.cluster.markets.maker.ladder import Curve, Grid
+from quorumbook.cluster.markets.maker.settings import MakerSettings
+from quorumbook.cluster.markets.model import Terms
+from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.limits import Limit
+from quorumbook.node.domain.terms import MarketState
+from quorumbook.node.domain.units import LOTS_PER_SHARE, PRICE_SCALE
+
+_SETTLED: Final = (MarketState.RESOLVED, MarketState.VOIDED)
+_OVER: Final = (MarketState.CLOSED, *_SETTLED)
+_NO_POSITION: Final = PositionRecord(*[0] * len(PositionRecord._fields))
+
+
+@dataclass(slots=True)
+class Outcome:
+    """What one pass over a group of markets did and saw."""
+
+    changed: bool = False
+    """Whether a command had an effect, so that another pass is needed."""
+    is_over: bool = False
+    quoted: int = 0
+    """Markets that should have a ladder now."""
+    waiting: int = 0
+    """Markets that may get one later."""
+    next_ns: int = 0
+    """When the first of them opens by itself."""
+    rejections: Counter[Code] = field(default_factory=Counter)
+
+
+class Group(NamedTuple):
+    """Markets that share one bound: a single market, or the outcomes of an exclusive event."""
+
+    members: tuple[Listed, ...]
+
+    @property
+    def is_exclusive(self) -> bool:
+        """Whether they are the outcomes of an exclusive event."""
+        return self.members[0].event.exclusive
+
+
+class Quoter:
+    """Reads and changes the orders of one account. Every call may raise ClientError."""
+
+    def __init__(self, client: Client, settings: MakerSettings) -> None:
+        """Trade with `client`, which is open."""
+        self._client = client
+        self._queries = client.queries
+        self._settings = settings
+        self._not_freed: set[int] = set()
+        """Events that refuse conversions, such as those with an unnamed outcome."""
+        self.placed = 0
+
+    async def requote(self, groups: Sequence[Group]) -> list[Outcome]:
+        """Make one pass over each group."""
+        numbers = [one.number for group in groups for one in group.members]
+        found = await asyncio.gather(*(self._queries.open_orders(market=one) for one in numbers))
+        orders = dict(zip(numbers, found, strict=True))
+        positions = {one.market: one for one in await self._queries.positions()}
+        now_ns = (await self._queries.status(linearizable=True)).stamp_ns
+        passes = (self._pass(group, orders, positions, now_ns) for group in groups)
+        # All passes end before an error is raised: none may send orders during the next one.
+        outcomes = await asyncio.gather(*passes, return_exceptions=True)
+        for error in outcomes:
+            if isinstance(error, BaseException):
+                raise error
+        return [one for one in outcomes if isinstance(one, Outcome)]
+
+    async def _pass(
+        self,
+        group: Group,
+        orders: Mapping[int, list[OrderRecord]],
+        positions: Mapping[int, PositionRecord],
+        now_ns: int,
+    ) -> Outcome:
+        markets, curves = await self._curves(group, positions)
+        states = [markets[one.number].state for one in group.members if one.number in markets]
+        outcome = Outcome(is_over=all(state in _OVER for state in states))
+        if outcome.is_over:
+            return outcome
+        if group.is_exclusive and await self._free_collateral(group, markets, positions):
+            return Outcome(changed=True)
+        todo = Changes([], [])
+        for listed in group.members:
+            market, resting = markets.get(listed.number), orders[listed.number]
+            wanted = None
+            if market is not None and market.number in curves and market.state not in _OVER:
+                wanted = await self._wanted(listed, market, curves[market.number], now_ns, outcome)
+            if wanted is None:
+                todo.cancels.extend(one.order_id for one in resting)
+                continue
+            held = positions.get(listed.number, _NO_POSITION)
+            cancels, placements = changes(wanted, resting, held.yes_free, held.no_free)
+            todo.cancels.extend(cancels)
+            todo.placements.extend(placements)
+        if todo.cancels:
+            await self._cancel(todo.cancels, outcome)
+        elif todo.placements:
+            await self._place(todo.placements, outcome)
+        return outcome
+
+    async def _curves(
+        self, group: Group, positions: Mapping[int, PositionRecord]
+    ) -> tuple[dict[int, MarketRecord], dict[int, Curve]]:
+        """Return the group's markets, and the curves of those that can have a ladder."""
+        first = group.members[0]
+        if not group.is_exclusive:
+            market = await self._queries.market(first.number)
+            curve = single_curve(first.plan.terms, _sold(positions, first.number))
+            return ({first.number: market} if market else {}), {first.number: curve}
+        # All outcomes count, also those that the file lacks: one of them may win.
+        markets = await self._queries.markets(first.event_number)
+        by_number = {one.number: one for one in markets}
+        if any(one.state in _SETTLED and one.price for one in markets):
+            return by_number, {}  # The others no longer add up to 1.
+        plans = first.event.markets
+        outcomes = [one.terms for one in plans] + [Terms()] * (len(markets) - len(plans))
+        named = {plans.index(one.plan): one.number for one in group.members}
+        places = {number: place for place, number in named.items()}
+        spare = (place for place in reversed(range(len(outcomes))) if place not in named)
+        alive = {
+            places[one.number] if one.number in places else next(spare): one.number
+            for one in markets
+            if one.state not in _SETTLED
+        }
+        sold = {place: _sold(positions, number) for place, number in alive.items()}
+        curves = exclusive_curves(outcomes, sold)
+        return by_number, {alive[place]: curve for place, curve in curves.items()}
+
+    async def _wanted(
+        self, listed: Listed, market: MarketRecord, curve: Curve, now_ns: int, outcome: Outcome
+    ) -> Wanted | None:
+        """Return the ladder that a market should have now, if any, and count it in `outcome`."""
+        plan = listed.plan
+        if not plan.terms.liquidity:
+            return None
+        times = await self._queries.market_times(market.number)
+        expiry_ns = self._settings.leaves_at(plan, times.closes_at_ns if times else 0)
+        rules = None
+        if market.state == MarketState.OPEN and not 0 < expiry_ns <= now_ns:
+            rules = await self._queries.rules(market.number)
+        if rules is None:
+            outcome.waiting += 1
+            if times and market.state != MarketState.OPEN and times.opens_at_ns > now_ns:
+                outcome.next_ns = min(outcome.next_ns or times.opens_at_ns, times.opens_at_ns)
+            return None
+        outcome.quoted += 1
+        fees = (market.maker_fee_bps, market.taker_fee_bps)
+        grid = Grid(market.tick, *fees, rules.min_lots, rules.min_value)
+        wanted = Wanted(market.number, curve, grid, rules.schedule, expiry_ns, self._settings.steps)
+        # Each ladder of a large event is deep enough to lock the liquidity of all of them.
+        return wanted._replace(cash=plan.terms.liquidity) if listed.event.exclusive else wanted
+
+    async def _cancel(self, order_ids: list[int], outcome: Outcome) -> None:
+        for reply in await self._client.orders.cancel_many(order_ids):
+            if _count(reply, outcome) is Code.UNKNOWN_ORDER:
+                del outcome.rejections[Code.UNKNOWN_ORDER]  # It has just filled or expired.
+                outcome.changed = True
+            outcome.changed |= isinstance(reply, Reply)
+
+    async def _place(self, placements: list[Placement], outcome: Outcome) -> None:
+        replies = await self._client.orders.place_many(one.order for one in placements)
+        codes = [_count(reply, outcome) for reply in replies]
+        self.placed += codes.count(Code.OK)
+        outcome.changed |= Code.OK in codes
+        # Otherwise one order on the wrong side of the curve would keep a side of the book empty.
+        taking = [
+            one.taking
+            for one, code in zip(placements, codes, strict=True)
+            if code is Code.WOULD_CROSS and one.taking
+        ]
+        for reply in await self._client.orders.place_many(taking) if taking else ():
+            _count(reply, outcome)
+            outcome.changed |= isinstance(reply, Reply) and reply.filled > 0
+
+    async def _free_collateral(
+        self,
+        group: Group,
+        markets: Mapping[int, MarketRecord],
+        positions: Mapping[int, PositionRecord],
+    ) -> bool:
+        """Turn NO of several outcomes, or YES of all, into cash. Return whether it did.
+
+        That changes every outcome's position by the same amount, and so no price.
+        """
+        event = group.members[0].event_number
+        if event in self._not_freed or {one.state for one in markets.values()} != {
+            MarketState.OPEN
+        }:
+            return False
+        liquidity = sum(one.plan.terms.liquidity for one in group.members)
+        least = max(LOTS_PER_SHARE, liquidity // len(markets) // PRICE_SCALE)
+        sold = [_sold(positions, number) for number in sorted(markets)]
+        ordinals = [place for place, lots in enumerate(sold) if lots >= least]
+        merges = -max(sold) >= least
+        if not merges and (
+            len(ordinals) < 2 or (await self._queries.status()).limits[Limit.CONVERSION_FEE_BPS]
+        ):
+            return False  # A fee for converting is not part of the bound.
+        orders = self._client.orders
+        try:
+            await orders.cancel_all(event=event)  # Sales have locked the shares.
+            if merges:
+                await orders.merge_outcomes(event, -max(sold))
+            else:
+                await orders.convert(event, min(sold[place] for place in ordinals), ordinals)
+        except RejectedError as error:
+            # With too few shares, some have just filled, or orders are still being cancelled.
+            if error.code is not Code.INSUFFICIENT_SHARES:
+                self._not_freed.add(event)
+        return True
+
+
+def _sold(positions: Mapping[int, PositionRecord], market: int) -> int:
+    """Return how many more lots of NO than of YES the maker holds."""
+    held = positions.get(market, _NO_POSITION)
+    return held.no_free + held.no_locked - held.yes_free - held.yes_locked
+
+
+def _count(reply: Reply | ClientError, outcome: Outcome) -> Code:
+    """Return the code of a reply and count a rejection. Raises what is not a rejection."""
+    if isinstance(reply, Reply):
+        return Code.OK
+    if not isinstance(reply, RejectedError):
+        raise reply
+    outcome.rejections[reply.code] += 1
+    return reply.code

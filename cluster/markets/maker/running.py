@@ -1,0 +1,83 @@
+"""The maker's process: it gets its key, quotes until it is stopped, and takes its orders along."""
+
+import asyncio
+from collections.abc import Sequence
+from contextlib import suppress
+from pathlib import Path
+from typing import Final, NamedTuple
+
+import structlog
+
+from quorumbook.client import Client, ClientError
+from quorumbook.client.errors import LoginRefusedError, NotRegisteredError
+from quorumbook.client.wallet import KeyRegistry, Wallet
+from quorumbook.cluster.markets.file import MarketsFile
+from quorumbook.cluster.markets.maker.funding import cash_needed
+from quorumbook.cluster.markets.maker.maker import Maker, MakerStatus
+from quorumbook.cluster.markets.maker.wallet import MakerKeys
+from quorumbook.cluster.output.console import usdc
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.node.domain.codes import Code
+
+RETRY_SECONDS: Final = 5.0
+_LEAVE_SECONDS: Final = 2.0
+_log = structlog.get_logger()
+
+
+class Exchange(NamedTuple):
+    """Where the maker trades."""
+
+    nodes: Sequence[tuple[str, int]]
+    authorities: Path | None
+    vault: tuple[int, bytes]
+    """Its chain ID and address, which the wallet signs; zeros if there is none."""
+
+
+async def make_markets(
+    exchange: Exchange, wallet: Wallet, file: MarketsFile, status: MakerStatus
+) -> None:
+    """Quote until cancelled. Raises DeploymentError if the process cannot go on."""
+    keys = MakerKeys(KeyRegistry(exchange.nodes, tls=exchange.authorities), wallet, exchange.vault)
+    client = Client(exchange.nodes, keys.key, tls=exchange.authorities)
+    maker = Maker(client, file, status)
+    try:
+        deposit = f"deposit {usdc(cash_needed(file))} USDC for 0x{wallet.address.hex()}"
+        await _take_over(keys, client, deposit, status)
+        _log.info("maker_started", address=f"0x{wallet.address.hex()}")
+        try:
+            await maker.run()
+        finally:
+            with suppress(ClientError, TimeoutError):  # Orders that stay keep the bound.
+                await asyncio.wait_for(client.orders.cancel_all(), _LEAVE_SECONDS)
+    except LoginRefusedError as error:
+        raise DeploymentError(
+            f"the maker's key has ended: another maker runs with this wallet, or the cluster was "
+            f"restored ({error})"
+        ) from error
+    finally:
+        await client.close()
+
+
+async def _take_over(keys: MakerKeys, client: Client, deposit: str, status: MakerStatus) -> None:
+    """Become the only one who trades for the wallet. Wait for the cluster and for an account."""
+    while True:
+        try:
+            await keys.register()
+            await keys.revoke_others(client)
+        except ClientError as error:
+            trouble = str(error)
+            code = error.code if isinstance(error, NotRegisteredError) else None
+            if code is Code.DOMAIN_INVALID:
+                raise DeploymentError(
+                    "the exchange has another vault: name it with --vault CHAIN_ID:ADDRESS"
+                ) from error
+            if code is Code.KEY_REVOKED:
+                raise DeploymentError("another maker has started with this wallet") from error
+            if code is Code.UNKNOWN_ACCOUNT:
+                trouble = f"there is no account yet: {deposit}"
+            if trouble != status.trouble:
+                _log.warning("maker_waits", reason=trouble)
+            status.trouble = trouble
+            await asyncio.sleep(RETRY_SECONDS)
+        else:
+            return

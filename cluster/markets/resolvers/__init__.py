@@ -1,0 +1,1 @@
+"""Resolvers: programs that read the sources of markets, and attest or dispute their results."""

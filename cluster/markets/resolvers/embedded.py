@@ -1,0 +1,57 @@
+"""The resolvers of a cluster on this machine.
+
+DATA/resolver-N/   the process's log
+DATA/keys/         resolver-N.key
+"""
+
+from typing import Final
+
+from quorumbook.cluster.local.deployment import LOCAL_HOST, PORTS_PER_NODE, Deployment, ensure_key
+from quorumbook.cluster.local.side_processes import SideProcess, start
+from quorumbook.cluster.markets.file import MarketsFile
+from quorumbook.cluster.markets.model import MarketsFileError
+from quorumbook.cluster.markets.resolvers.sources import check_readable, source_tables
+from quorumbook.cluster.markets.source import require_test_money
+from quorumbook.cluster.settlement.embedded import bound_vault
+from quorumbook.cluster.venue.clients import read
+from quorumbook.cluster.venue.roles import grant_role
+from quorumbook.node.domain.limits import Limit
+from quorumbook.node.domain.terms import Role
+
+COUNT: Final = 3
+"""With the usual quorum of two, one may fail."""
+METRICS_PORT: Final = 4
+"""Of resolver N, from base + 10 N."""
+_COUNT_MAX: Final = 9
+"""The next port would be one of the web process's."""
+
+
+def start_resolvers(deployment: Deployment, file: MarketsFile) -> list[str]:
+    """Start resolvers if the file has a source for them; return lines for the user.
+
+    Raises DeploymentError.
+    """
+    check_readable(file)
+    tables, root = source_tables(file), deployment.root
+    if not tables:
+        return []
+    vault = bound_vault(root)
+    try:
+        for table in tables:
+            require_test_money(table, vault.chain_id if vault and not vault.usdc else None)
+    except ValueError as error:
+        raise MarketsFileError(f"{file.path}: {error}") from error
+    quorum = max(
+        read(root, lambda client: client.queries.status()).limits[Limit.RESOLVER_QUORUM],
+        *(one.terms.quorum for one in file.series),
+        *(one.terms.quorum for event in file.events for one in event.markets if one.rule),
+    )
+    names = [f"resolver-{number + 1}" for number in range(min(_COUNT_MAX, max(COUNT, quorum)))]
+    base = deployment.members[0].client_port - PORTS_PER_NODE
+    for number, name in enumerate(names, 1):
+        grant_role(root, Role.RESOLVER, bytes(ensure_key(deployment.key_file(name)).verify_key))
+        metrics = f"{LOCAL_HOST}:{base + PORTS_PER_NODE * number + METRICS_PORT}"
+        options = ("--key", str(deployment.key_file(name)), "--metrics", metrics)
+        words = ("resolver", "run", str(file.path), *options, "--data", str(root), "--json")
+        start(SideProcess(root / name, words))
+    return [f"a quorum of {quorum} needs more resolvers than these"] * (quorum > len(names))

@@ -1,0 +1,27 @@
+"""What a source says about one time, or why it says nothing."""
+
+from collections.abc import Mapping
+from decimal import Decimal
+from typing import NamedTuple
+
+
+class Reading(NamedTuple):
+    """The value of a source at one time."""
+
+    value: Decimal
+    facts: Mapping[str, str]
+    """Where it came from. Every resolver finds the same ones, whenever and whomever it asks."""
+
+
+class NotYetError(Exception):
+    """The source works, but does not have the value yet."""
+
+
+class SourceFailedError(Exception):
+    """The source gave no value that can be trusted. The message has no secrets."""
+
+
+def number_text(value: Decimal) -> str:
+    """Return one text for all ways to write a number, such as 1.50 and 15e-1."""
+    text = f"{value:f}" if value else "0"
+    return text.rstrip("0").rstrip(".") if "." in text else text

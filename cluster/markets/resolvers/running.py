@@ -1,0 +1,37 @@
+"""A resolver's process."""
+
+import asyncio
+
+from quorumbook.client import Client
+from quorumbook.client.transport.connection import Address
+from quorumbook.cluster.history.running import Source, until_stopped
+from quorumbook.cluster.markets.file import MarketsFile
+from quorumbook.cluster.markets.observations import Observations
+from quorumbook.cluster.markets.resolvers.metrics import ResolverMetrics
+from quorumbook.cluster.markets.resolvers.publishing import CataloguePublisher
+from quorumbook.cluster.markets.resolvers.resolver import Resolver
+from quorumbook.cluster.markets.resolvers.sources import Sources, chain_urls, check_readable
+
+
+async def run_resolver(
+    exchange: Source, file: MarketsFile, database: str | None, metrics: Address | None
+) -> None:
+    """Resolve until SIGTERM or SIGINT. Raises DeploymentError if a source can never be read."""
+    check_readable(file)
+    client = Client(exchange.nodes, exchange.key, tls=exchange.authorities)
+    sources = Sources(chain_urls(file.resolvers))
+    publisher = CataloguePublisher(Observations(database)) if database else None
+    resolver = Resolver(client, exchange.key, file, sources, publisher=publisher)
+
+    async def work() -> None:
+        async with asyncio.TaskGroup() as group:
+            group.create_task(resolver.run())
+            if publisher is not None:
+                group.create_task(publisher.run())
+
+    figures = ResolverMetrics(resolver.status, lambda: publisher.trouble if publisher else "")
+    try:
+        await until_stopped(work, figures, metrics)
+    finally:
+        await sources.close()
+        await client.close()

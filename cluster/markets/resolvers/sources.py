@@ -1,0 +1,119 @@
+"""Reads any kind of source, once for all markets that need the same value."""
+
+import asyncio
+import os
+import re
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from functools import cached_property
+from importlib.util import find_spec
+from typing import TYPE_CHECKING, Final
+from urllib.parse import urlsplit
+
+from quorumbook.cluster.markets.file import MarketsFile
+from quorumbook.cluster.markets.model import MarketsFileError
+from quorumbook.cluster.markets.resolvers.reading import Reading
+from quorumbook.cluster.markets.resolvers.simulated import simulated_price
+from quorumbook.cluster.markets.source import Chainlink, Simulated, Source, is_simulated
+
+if TYPE_CHECKING:
+    from quorumbook.cluster.markets.resolvers.chainlink import ChainlinkReader
+    from quorumbook.cluster.markets.resolvers.json_address import JsonReader
+
+CHAINS_VARIABLE: Final = "QUORUMBOOK_CHAINS"
+_AT_ONCE: Final = 4
+"""Readings of one source. After an outage, its server is not asked for all periods together."""
+_KEPT: Final = 1_024
+
+
+def source_tables(file: MarketsFile) -> list[Mapping[str, object]]:
+    """Return the sources of all rows and series that resolvers read."""
+    rows = [one.rule.source for event in file.events for one in event.markets if one.rule]
+    return rows + [one.source for one in file.series if one.source]
+
+
+def check_readable(file: MarketsFile) -> None:
+    """Raise MarketsFileError if this machine lacks something for one of a file's sources."""
+    tables = source_tables(file)
+    if not chain_urls(file.resolvers) and any("chainlink" in table for table in tables):
+        raise MarketsFileError(
+            f"a Chainlink feed needs a node of its chain: put its address into {CHAINS_VARIABLE}, "
+            "or into `chains` under [resolvers]"
+        )
+    if not all(map(is_simulated, tables)) and find_spec("web3") is None:
+        raise MarketsFileError("resolvers need more packages: pip install 'quorumbook[settlement]'")
+
+
+def chain_urls(table: Mapping[str, object]) -> list[str]:
+    """Return the chain nodes in the environment, else those in the table `[resolvers]`.
+
+    Raises MarketsFileError.
+    """
+    for key in table.keys() - {"chains"}:
+        raise MarketsFileError(f"[resolvers] has no key {key!r}, only chains")
+    urls = re.findall(r"[^\s,]+", os.environ.get(CHAINS_VARIABLE, "")) or table.get("chains", [])
+    urls = [urls] if isinstance(urls, str) else urls
+    if not isinstance(urls, list) or not all(_is_url(one) for one in urls):
+        raise MarketsFileError(
+            f"[resolvers], chains, or {CHAINS_VARIABLE}: each address begins with https:// or http://"
+        )
+    return urls
+
+
+def _is_url(text: object) -> bool:
+    try:
+        parts = urlsplit(str(text))
+    except ValueError:
+        return False
+    return parts.scheme in {"http", "https"} and bool(parts.hostname)
+
+
+class Sources:
+    """The readers of all kinds. Those for the network are imported when they are needed."""
+
+    def __init__(self, chains: Sequence[str] = ()) -> None:
+        """Read Chainlink feeds through the nodes at `chains`."""
+        self._chains = chains
+        self._turns: dict[Source, asyncio.Semaphore] = defaultdict(
+            lambda: asyncio.Semaphore(_AT_ONCE)
+        )
+        self._readings: dict[tuple[Source, int], asyncio.Task[Reading]] = {}
+
+    async def read(self, source: Source, at_ns: int) -> Reading:
+        """Return the value at a past time. Raises NotYetError or SourceFailedError."""
+        if isinstance(source, Simulated):
+            return Reading(simulated_price(source, at_ns), {})
+        task = self._readings.get((source, at_ns))
+        if task is None or (task.done() and task.exception()):
+            if len(self._readings) >= _KEPT:
+                self._readings = {key: one for key, one in self._readings.items() if not one.done()}
+            task = self._readings[source, at_ns] = asyncio.create_task(self._ask(source, at_ns))
+            task.add_done_callback(lambda one: one.cancelled() or one.exception())
+        return await asyncio.shield(task)
+
+    async def close(self) -> None:
+        """End all readings and close the connections."""
+        for task in self._readings.values():
+            task.cancel()
+        await asyncio.gather(*self._readings.values(), return_exceptions=True)
+        if "_chainlink" in vars(self):
+            await self._chainlink.close()
+
+    async def _ask(self, source: Source, at_ns: int) -> Reading:
+        assert not isinstance(source, Simulated)
+        async with self._turns[source]:
+            if isinstance(source, Chainlink):
+                return await self._chainlink.read(source, at_ns)
+            return await self._json.read(source, at_ns)
+
+    @cached_property
+    def _chainlink(self) -> "ChainlinkReader":
+        from quorumbook.cluster.markets.resolvers.chainlink import ChainlinkReader
+
+        return ChainlinkReader(self._chains)
+
+    @cached_property
+    def _json(self) -> "JsonReader":
+        from quorumbook.cluster.markets.resolvers.json_address import JsonReader
+
+        return JsonReader()

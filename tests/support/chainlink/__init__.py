@@ -1,0 +1,1 @@
+"""Chainlink's own contracts on the development chain."""
