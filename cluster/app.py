@@ -31,6 +31,8 @@ _COMMANDS = {
     "event": "create, close, resolve and show events (groups of markets)",
     "market": "create, import, open, halt, close, resolve and show markets",
     "series": "create a market for each period, from a template",
+    "resolver": "attest the results of markets from their sources",
+    "maker": "run the market maker, show its profit and loss",
     "fees": "create fee schedules, assign them to markets, set the fee account",
     "risk": "kill switches, trading limits and agents",
     "order": "place, preview, amend, cancel and list orders",

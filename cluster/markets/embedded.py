@@ -28,7 +28,9 @@ from quorumbook.cluster.local.side_processes import (
 )
 from quorumbook.cluster.markets.file import MarketsFile, read_markets_file
 from quorumbook.cluster.markets.importing import plan_import, run_import
+from quorumbook.cluster.markets.maker.embedded import start_maker
 from quorumbook.cluster.markets.programs import CREATOR, RECORD, find_programs, remembered_file
+from quorumbook.cluster.markets.resolvers.embedded import start_resolvers
 from quorumbook.cluster.markets.texts import CatalogueAccess
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
@@ -77,6 +79,7 @@ def _start(deployment: Deployment, file: MarketsFile) -> list[str]:
         port = deployment.members[0].client_port - PORTS_PER_NODE + _METRICS_PORT
         words = ("series", "run", str(file.path), "--metrics", f"{LOCAL_HOST}:{port}")
         start(SideProcess(root / "scheduler", (*words, "--data", str(root), "--json")))
+    lines += start_resolvers(deployment, file) + start_maker(deployment, file)
     return [*lines, *_await_programs(root)]
 
 

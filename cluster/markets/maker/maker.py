@@ -130,7 +130,6 @@ class Maker:
                 account.cash_free,
                 account.cash_locked,
             )
-        self._status.trouble = ""
 
     def _regroup(self) -> None:
         members: dict[tuple[int, int], list[Listed]] = defaultdict(list)
@@ -171,6 +170,7 @@ class Maker:
                 entries.append(entry)
                 markets += len(entry.group.members)
         if not entries:
+            self._status.trouble = ""
             self._woken.clear()
             wake_at = min(until, self._queue[0][0]) if self._queue else until
             with suppress(TimeoutError):
@@ -180,7 +180,8 @@ class Maker:
         for entry, outcome in zip(entries, outcomes, strict=True):
             self._take(entry, outcome)
         self._count()
-        if markets < _MARKETS_AT_ONCE:
+        if markets < _MARKETS_AT_ONCE:  # No backlog is left, so all ladders are laid.
+            self._status.trouble = ""
             await asyncio.sleep(_REST_SECONDS)
 
     def _take(self, entry: _Entry, outcome: Outcome) -> None:
