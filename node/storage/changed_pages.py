@@ -4,11 +4,20 @@ They may be a quarter of the node's state, and are needed for seconds. On the he
 gaps between objects that stay, and the process would keep that memory.
 """
 
+import os
 import struct
 from collections.abc import Iterable, Iterator
+from contextlib import ExitStack, contextmanager, suppress
 from mmap import MAP_ANONYMOUS, MAP_PRIVATE, mmap
-from typing import Final
+from pathlib import Path
+from tempfile import TemporaryFile
+from typing import IO, Final
 
+from quorumbook.node.telemetry.disk_reserve import room_for_snapshots
+
+ON_DISK_BYTES: Final = 32 << 20
+_ROOM_FACTOR: Final = 8
+"""The file must never take the room that the commit needs."""
 _BLOCK_BYTES: Final = 4 << 20
 _SIZES: Final = struct.Struct("<II")
 
@@ -19,6 +28,8 @@ class ChangedPages:
     def __init__(self) -> None:
         """Start with none."""
         self._blocks: list[mmap] = []
+        self._file: IO[bytes] | None = None
+        self._sizes_in_file: list[int] = []
 
     def extend(self, changes: Iterable[tuple[bytes, bytes]]) -> None:
         """Add copies of `changes`."""
@@ -34,11 +45,40 @@ class ChangedPages:
             block.write(key)
             block.write(value)
 
+    @contextmanager
+    def on_disk(self, folder: Path) -> Iterator[None]:
+        """Keep many pages in a file without a name, while LMDB holds its own copy in memory.
+
+        They stay in memory if the disk is nearly full. Afterwards they cannot be read.
+        """
+        size = sum(block.tell() for block in self._blocks)
+        with ExitStack() as stack:
+            if size >= ON_DISK_BYTES and room_for_snapshots(folder) > _ROOM_FACTOR * size:
+                with suppress(OSError):
+                    self._move_to(stack.enter_context(TemporaryFile(dir=folder, buffering=0)))
+            yield
+
+    def _move_to(self, file: IO[bytes]) -> None:
+        sizes = [block.tell() for block in self._blocks]
+        for block, size in zip(self._blocks, sizes, strict=True):
+            if file.write(block[:size]) != size:
+                return
+        self._file, self._sizes_in_file, self._blocks = file, sizes, []
+
+    def _contents(self) -> Iterator[bytes]:
+        for block in self._blocks:
+            yield block[: block.tell()]
+        at = 0
+        for size in self._sizes_in_file:
+            assert self._file is not None
+            yield os.pread(self._file.fileno(), size, at)
+            at += size
+
     def __iter__(self) -> Iterator[tuple[bytes, bytes]]:
         """Yield all pairs."""
-        for block in self._blocks:
+        for block in self._contents():
             at = 0
-            while at < block.tell():
+            while at < len(block):
                 key_size, value_size = _SIZES.unpack_from(block, at)
                 value_at = at + _SIZES.size + key_size
                 at = value_at + value_size

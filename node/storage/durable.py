@@ -68,4 +68,8 @@ def write_whole(path: Path, content: bytes, mode: int = 0o600) -> None:
 
 def hash_file(path: Path) -> bytes:
     """Return the blake3 of the file's bytes, 32 bytes, without holding the interpreter lock."""
-    return blake3().update_mmap(path).digest()
+    hasher, piece = blake3(), memoryview(bytearray(1 << 20))
+    with path.open("rb", buffering=0) as file:  # A mapped file counts as the process's memory.
+        while size := file.readinto(piece):
+            hasher.update(piece[:size])
+    return hasher.digest()

@@ -15,11 +15,12 @@ import os
 import shutil
 import threading
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from typing import Final, NamedTuple
 
 from quorumbook.node.storage import durable
+from quorumbook.node.storage.changed_pages import ChangedPages
 from quorumbook.node.storage.errors import (
     CopyDamagedError,
     NewerVersionError,
@@ -154,7 +155,9 @@ class SnapshotStore:
         count do not follow; and SnapshotWriteError if the disk failed, after which the node must
         stop. Does nothing if a later snapshot was installed meanwhile.
         """
-        with self._writing:
+        with self._writing, ExitStack() as stack:
+            if isinstance(changes, ChangedPages):
+                stack.enter_context(changes.on_disk(self.path.parent))
             if meta.index <= self._installed_index:
                 return
             self._check_follows(meta)
