@@ -36,13 +36,14 @@ from quorumbook.cluster.web.routes import (
     past_operations,
     public,
     session,
+    shares,
     system,
 )
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.settings import origin_of
 
 _TOPICS: Final = (
-    *(orders, public, past_operations, account, money, session),
+    *(orders, shares, public, past_operations, account, money, session),
     *(catalogue_editing, development_wallet, operator, system),
 )
 OPERATIONS: Final[list[Operation]] = [one for module in _TOPICS for one in module.operations.all]

@@ -96,9 +96,12 @@ class Operations:
         weight: Weight = Weight.WRITE,
         *,
         knows_caller: bool = False,
+        shares_answer: bool = False,
     ) -> Callable[[_Handler], _Handler]:
         """Add one that creates something, or whose request has a body."""
-        return self._added("POST", path, access, weight, knows_caller=knows_caller)
+        return self._added(
+            "POST", path, access, weight, knows_caller=knows_caller, shares_answer=shares_answer
+        )
 
     def patch(
         self, path: str, access: Access = Access.TRADE, *, shares_answer: bool = False

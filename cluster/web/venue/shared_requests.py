@@ -1,10 +1,12 @@
 """What web processes tell each other about recent requests, through the database.
 
 Of a signed order, that is the idempotency key with which it came first. Of an amendment or a cancel
-of many orders, it is the answer. No request waits for a write here.
+of many orders, it is the answer. Only a split, merge or conversion waits for a write here: it
+claims its key before it is sent.
 """
 
 import asyncio
+import secrets
 import time
 from collections import deque
 from collections.abc import Sequence
@@ -62,6 +64,18 @@ class SharedRequests:
         self._failed_at = time.monotonic()
         return None
 
+    async def claim(self, names: Sequence[str]) -> bool:
+        """Store names now; return False if one was there. Raises DatabaseError."""
+        return await self._store.write(partial(_claim, sorted(names)))
+
+    async def release(self, names: Sequence[str]) -> None:
+        """Remove claimed names. If the database fails, they stay until they expire."""
+        query = "DELETE FROM web_requests WHERE name = ?"
+        with suppress(DatabaseError):
+            await self._store.write(
+                lambda one: one.execute_many(query, [(name,) for name in sorted(names)])
+            )
+
     async def run(self) -> None:
         """Write what is added, until cancelled. Rows that fail are tried until they expire."""
         has_failed = False
@@ -91,3 +105,10 @@ def _write(rows: list[_Row], transaction: Transaction) -> None:
         "INSERT INTO web_requests VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
         sorted(rows),  # One order of locks in all processes.
     )
+
+
+def _claim(names: list[str], transaction: Transaction) -> bool:
+    mark = secrets.token_hex(8)
+    _write([(name, mark, int(time.time() + WINDOW_SECONDS)) for name in names], transaction)
+    query = "SELECT content FROM web_requests WHERE name = ?"
+    return all(transaction.row(query, (name,)) == (mark,) for name in names)
