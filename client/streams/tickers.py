@@ -86,6 +86,8 @@ class TickerFeed(StateFeed):
         self._fresh: OrderedDict[int, None] = OrderedDict()  # The first leaves it at no cost.
         self.latest: dict[int, Ticker] = {}
         self._sequences = 0
+        self.beginnings = 0
+        """How often a node has begun to send. Markets may have been archived in between."""
 
     def __aiter__(self) -> AsyncIterator[Ticker]:
         """Yield the newest ticker of each market that has changed, until the feed is closed."""
@@ -102,6 +104,16 @@ class TickerFeed(StateFeed):
     def sequence(self) -> int:
         """How far the tickers have got in their markets' data, all together."""
         return self._sequences
+
+    def forget(self, market: int) -> None:
+        """Remove a market from `latest`. A program that runs for months drops settled ones."""
+        self.latest.pop(market, None)
+        self._fresh.pop(market, None)
+
+    def take_message(self, kind: int, frame: bytes) -> None:
+        """Take a SUBSCRIBED."""
+        super().take_message(kind, frame)
+        self.beginnings += 1
 
     def take_state(self, frame: bytes) -> None:
         """Take a TICKER; one that is older than what is known changes nothing.

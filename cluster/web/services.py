@@ -3,7 +3,7 @@
 import asyncio
 import time
 from collections import Counter
-from collections.abc import Callable, Coroutine, Mapping
+from collections.abc import Callable, Coroutine, Iterable, Mapping
 from contextlib import suppress
 from functools import partial
 from pathlib import Path
@@ -17,7 +17,7 @@ from quorumbook.client.streams.reader import Reader
 from quorumbook.client.timing import ClientTiming
 from quorumbook.client.transport.connection import Address
 from quorumbook.cluster.web.adoption import Adoption
-from quorumbook.cluster.web.catalogue import Catalogue, Subjects
+from quorumbook.cluster.web.catalogue import Catalogue, Kind, Subjects
 from quorumbook.cluster.web.http.callers import Caller, Weight
 from quorumbook.cluster.web.http.headers import Proxies
 from quorumbook.cluster.web.http.idempotency import Idempotency
@@ -42,6 +42,8 @@ from quorumbook.cluster.web.venue.past import Past, asker
 from quorumbook.cluster.web.venue.shared_requests import SharedRequests
 
 VAULT_SECONDS: Final = 10.0
+RECENT_EVENTS: Final = 500
+"""Archived events that lists include if they cannot page through the archive."""
 
 
 class Counters:
@@ -140,6 +142,26 @@ class Services:
         if not self.owners.cluster:
             await self.owners.current()  # The catalogue needs the cluster's ID.
         await self.catalogue.fresh()
+
+    async def load(self, kind: Kind, numbers: Iterable[int]) -> None:
+        """Hold events or markets with their texts, also archived ones. Raises ClientError."""
+        load = self.markets.load_events if kind is Kind.EVENT else self.markets.load_markets
+        await load(numbers)
+        await self.fresh()
+
+    async def load_recent(self) -> None:
+        """Hold the newest archived events with their texts. Raises ClientError."""
+        await self.markets.fresh()
+        await self.markets.archived_events(0, RECENT_EVENTS)
+        await self.fresh()
+
+    async def find(self, kind: Kind, name: str) -> int:
+        """Return the number of the event or market with this number or slug; 0 if there is none."""
+        await self.fresh()
+        number = self.catalogue.number(kind, name)
+        await self.load(kind, [number])
+        held = self.markets.events if kind is Kind.EVENT else self.markets.markets
+        return number if number in held else 0
 
     async def feed_of(self, account: int) -> AccountFeed | None:
         """Return the feed of an account; None if no node tells of it now."""

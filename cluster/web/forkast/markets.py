@@ -19,6 +19,7 @@ from quorumbook.cluster.web.venue.tokens import token_of
 from quorumbook.cluster.web.views.amounts import price_text, shares_text
 from quorumbook.cluster.web.views.market_views import MS, EventView, MarketView, state_name
 from quorumbook.cluster.web.views.order_views import Number, Outcome
+from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import PRICE_SCALE
 
 operations: Final = Operations("Forkast: markets")
@@ -84,9 +85,8 @@ class Listed(msgspec.Struct, frozen=True):
 async def get_event(call: Call) -> Listed:
     """Get an event by its number or slug."""
     services = call.services
-    await services.fresh()
     name = call.path["event"]
-    event = services.markets.events.get(services.catalogue.number(Kind.EVENT, name))
+    event = services.markets.events.get(await services.find(Kind.EVENT, name))
     if event is None or not is_named(services.catalogue, Kind.EVENT, event, name):
         raise not_found("event")
     return Listed(_event(services, await show_event(services, event)))
@@ -96,7 +96,8 @@ async def get_event(call: Call) -> Listed:
 async def list_events(call: Call, query: EventsQuery) -> Listed:
     """List events, the newest first."""
     services = call.services
-    await services.fresh()
+    has_past = _status(MarketState.RESOLVED) in query.status
+    await (services.load_recent() if has_past else services.fresh())
     markets, tickers = services.markets.markets, services.markets.tickers
     found = []
     for number in sorted(services.markets.events, reverse=True):
@@ -119,7 +120,7 @@ async def list_categories(call: Call) -> Listed:
     await services.fresh()
     names = {
         services.catalogue.about(Kind.EVENT, one.number, one.name).category
-        for one in services.markets.events.values()
+        for one in services.markets.lists.current_events()
     }
     return Listed([{"id": one, "name": one, "isActive": True} for one in sorted(names) if one])
 
@@ -149,7 +150,7 @@ async def list_prices(call: Call, query: PricesQuery) -> Listed:
 
 
 async def _feed(call: Call, market: int) -> MarketFeed:
-    await call.services.fresh()
+    await call.services.markets.load_markets([market])
     if market not in call.services.markets.markets:
         raise not_found("market")
     return await call.services.market_feeds.of(market)

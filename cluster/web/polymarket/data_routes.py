@@ -10,6 +10,7 @@ from contextlib import suppress
 from typing import Final
 
 from quorumbook.client.history.paging import cursor_of
+from quorumbook.cluster.web.catalogue import Kind
 from quorumbook.cluster.web.http.operations import Access, Call, Caller, Operations
 from quorumbook.cluster.web.http.problems import Problem, invalid, refused
 from quorumbook.cluster.web.polymarket import data_queries as queries
@@ -191,6 +192,7 @@ async def list_tokens(call: Call, query: queries.TokensQuery) -> Json:
     markets = await _markets(services, query.condition, ()) or ()
     tokens = [read_token(services.key, one) for one in split_names(query.token_id)]
     tokens += [Token(one, is_yes) for one in sorted(markets) for is_yes in (True, False)]
+    await services.load(Kind.MARKET, [one.market for one in tokens])
     known = [one for one in dict.fromkeys(tokens) if one.market in services.markets.markets]
     return {"data": [await _token(services, one) for one in known]}
 
@@ -230,11 +232,13 @@ async def _markets(
     named = [frozenset(map(read_condition, split_names(conditions)))] if conditions else []
     if named and (not named[0] or 0 in named[0]):
         raise Problem(404, "not_found", "market not found")
+    await services.load(Kind.MARKET, named[0] if named else ())
     if events:
         if not all(
             one.isascii() and one.isdigit() and len(one) < 11 for one in split_names(events)
         ):
             raise invalid("eventId", "an event ID is a number")
+        await services.load(Kind.EVENT, map(int, split_names(events)))
         of_event = services.markets.of_event
         named.append(
             frozenset(one for id_ in split_names(events) for one in of_event.get(int(id_), ()))
@@ -290,7 +294,7 @@ async def _trades(
         return checksummed(ANONYMOUS.address), await public_trades(services, search)
     account = (await _identify(services, call.headers, call.peer)).account
     wallet = await _wallet(services, account, query.user)
-    return wallet, await own_activity(services, account, search)
+    return wallet, await _with_markets(services, await own_activity(services, account, search))
 
 
 async def _activity(
@@ -307,7 +311,14 @@ async def _activity(
     markets = await _markets(call.services, query.market, query.event_id)
     after, oldest_first = read_numbers(cursor, KEY_SIZE), query.sort_direction == "ASC"
     search = Search(count, markets, query.start, query.end, accepts, after, oldest_first)
-    return wallet, await own_activity(call.services, call.account, search)
+    found = await own_activity(call.services, call.account, search)
+    return wallet, await _with_markets(call.services, found)
+
+
+async def _with_markets(services: Services, found: list[Activity]) -> list[Activity]:
+    """Return activities once their markets are held, which may be archived."""
+    await services.load(Kind.MARKET, {one.market for one in found})
+    return found
 
 
 def _page(call: Call, wallet: str, found: list[Activity], limit: int) -> Json:

@@ -227,7 +227,7 @@ def find_row(services: Services, kind: Kind, name: str) -> Row | None:
 
 async def find_events(services: Services, query: EventsQuery) -> list[Row]:
     """Return the events that pass all filters. Raises Problem, ClientError."""
-    await services.fresh()
+    await _load(services, Kind.EVENT, query)
     records, named = services.markets.events, _named(services, Kind.EVENT, query)
     rows = [Row(services, records[one]) for one in set(records).intersection(*named)]
     if query.active is None and query.closed is not True and not named:
@@ -240,7 +240,7 @@ async def find_events(services: Services, query: EventsQuery) -> list[Row]:
 
 async def find_markets(services: Services, query: MarketsQuery) -> list[Row]:
     """Return the markets that pass all filters. Raises Problem, ClientError."""
-    await services.fresh()
+    await _load(services, Kind.MARKET, query)
     records, named = services.markets.markets, _named(services, Kind.MARKET, query)
     for conditions in (query.condition_ids, query.question_ids):
         if conditions:
@@ -248,6 +248,7 @@ async def find_markets(services: Services, query: MarketsQuery) -> list[Row]:
     if query.clob_token_ids:
         tokens = split_names(query.clob_token_ids)
         named.append({read_token(services.key, one).market for one in tokens})
+    await services.load(Kind.MARKET, set().union(*named))
     rows = await _filter(
         [Row(services, records[one]) for one in set(records).intersection(*named)],
         query,
@@ -264,6 +265,15 @@ async def find_markets(services: Services, query: MarketsQuery) -> list[Row]:
 def has_tag(row: Row, name: str) -> bool:
     """Return whether a row has the tag with this ID or slug."""
     return any(name.lower() in {one.id, one.slug} for one in row.tags)
+
+
+async def _load(services: Services, kind: Kind, query: ListQuery) -> None:
+    """Hold the archived events or markets that a query names, or the newest if it wants any."""
+    await services.fresh()
+    if names := split_names((*query.id, *query.slug)):
+        await services.load(kind, [services.catalogue.number(kind, one) for one in names])
+    elif query.closed:
+        await services.load_recent()
 
 
 def _named(services: Services, kind: Kind, query: ListQuery) -> list[set[int]]:

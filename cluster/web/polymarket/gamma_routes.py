@@ -120,7 +120,7 @@ async def get_tag(call: Call, query: Options) -> Json:
 async def search(call: Call, query: SearchQuery) -> Json:
     """Search events by all words in their names, descriptions and markets."""
     services, order = call.services, Order.of(query.sort, ascending=query.ascending)
-    await services.fresh()
+    await (services.fresh() if query.events_status == "active" else services.load_recent())
     events = [] if query.recurrence else services.markets.events.values()
     rows = [row for one in events if _is_found(row := Row(services, one), query)]
     begin = (query.page - 1) * query.limit_per_type
@@ -177,7 +177,7 @@ async def _views(services: Services, rows: Sequence[Row]) -> list[Json]:
 
 
 async def _row(call: Call, kind: Kind) -> Row:
-    await call.services.fresh()
+    await call.services.find(kind, call.path["name"])
     found = find_row(call.services, kind, call.path["name"])
     if found is None:
         raise not_found(kind.value)

@@ -46,7 +46,7 @@ class MarketNews:
         await self._services.markets.fresh()
         self._readers.add(reader)
         if self._task is None:
-            self._task = asyncio.create_task(self._run(self._settled()))
+            self._task = asyncio.create_task(self._run(self._settled({})))
 
     def remove(self, reader: Reader) -> None:
         """Send nothing more."""
@@ -55,16 +55,23 @@ class MarketNews:
             self._task.cancel()
             self._task = None
 
-    def _settled(self) -> dict[int, bool]:
-        """Return for each market whether it has its result."""
-        return {one.number: one.state in SETTLED for one in self._services.markets.markets.values()}
+    def _settled(self, announced: dict[int, bool]) -> dict[int, bool]:
+        """Return for each market whether it has its result. One from the archive is no news."""
+        lists = self._services.markets.lists
+        return {
+            number: one.state in SETTLED
+            for number, one in lists.markets.items()
+            if number in announced or number not in lists.archived
+        }
 
     async def _run(self, announced: dict[int, bool]) -> None:
         while True:
             await asyncio.sleep(CHECK_SECONDS)
             with suppress(ClientError, Problem):  # The next round tries again.
                 await self._services.fresh()
-                for number, is_settled in self._settled().items():
+                settled = self._settled(announced)
+                announced = {one: announced[one] for one in announced.keys() & settled.keys()}
+                for number, is_settled in settled.items():
                     if announced.get(number) is not is_settled:
                         known = await known_market(self._services, number)
                         self._announce(known, is_new=number not in announced)

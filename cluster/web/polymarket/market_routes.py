@@ -1,6 +1,7 @@
 """Markets, as clients list and look them up."""
 
 import asyncio
+from collections.abc import Sequence
 from datetime import UTC, datetime
 from typing import Any, Final
 
@@ -194,8 +195,12 @@ async def _market(services: Services, number: int) -> Json:
 async def _listed(services: Services, cursor: str, *, only_open: bool) -> Listed[Json]:
     await services.markets.fresh()
     after = read_number(cursor)
-    numbers = sorted(one for one in services.markets.markets if one > after)
+    numbers: Sequence[int] = range(after + 1, services.markets.last_market + 1)
+    if only_open:
+        held, archived = services.markets.markets, services.markets.lists.archived
+        numbers = sorted(one for one in held if one > after and one not in archived)
     page = numbers[:LIMIT]
+    await services.markets.load_markets(page)
     found = await asyncio.gather(*(_market(services, one) for one in page))
     wanted = [one for one in found if one["accepting_orders"] or not only_open]
     return Listed.of(wanted, write_cursor(str(page[-1]) if len(numbers) > len(page) else ""))

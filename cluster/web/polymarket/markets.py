@@ -75,7 +75,7 @@ class KnownMarket(NamedTuple):
 
 async def known_market(services: Services, number: int) -> KnownMarket:
     """Return a market. Raises Problem if there is none, ClientError."""
-    await services.markets.fresh()
+    await services.markets.load_markets([number])
     record = services.markets.markets.get(number)
     if record is None:
         raise no_book()

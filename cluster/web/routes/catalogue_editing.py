@@ -51,6 +51,7 @@ async def write_catalogue(call: Call, body: Entry) -> Written:
         kind = Kind(call.path["kind"])
     except ValueError:
         raise not_found("kind: it is event or market") from None
+    await services.load(kind, [number])
     if number not in (events if kind is Kind.EVENT else markets):
         raise not_found(kind.value)
     given = msgspec.structs.asdict(body)

@@ -245,7 +245,7 @@ async def _result(
 
 async def _estimated(call: Call, order: NewOrder) -> Previewed:
     markets = call.services.markets
-    await markets.fresh()
+    await markets.load_markets([order.market])
     if order.market not in markets.markets:
         raise not_found("market")
     rules = (await markets.details(order.market)).rules

@@ -120,9 +120,8 @@ class Activity(msgspec.Struct, frozen=True):
 @operations.get("/v1/markets/{market}/candles")
 async def get_candles(call: Call, query: CandlesQuery) -> Candles:
     """Get candles of a market. An interval without a trade has the last price before it."""
-    await call.services.fresh()
-    market = call.services.catalogue.number(Kind.MARKET, call.path["market"])
-    if market not in call.services.markets.markets:
+    market = await call.services.find(Kind.MARKET, call.path["market"])
+    if not market:
         raise not_found("market")
     (found,) = (await _candles(call, [market], query)).values()
     return Candles(market, query.interval, found)

@@ -7,7 +7,7 @@ import msgspec
 from msgspec import Meta
 
 from quorumbook.client.history.paging import cursor_of
-from quorumbook.client.record_types.records import EventRecord
+from quorumbook.client.record_types.records import EventRecord, MarketRecord
 from quorumbook.cluster.web.catalogue import Kind
 from quorumbook.cluster.web.http.lists import LIMIT_DEFAULT, LIMIT_MAX, Page, PageQuery
 from quorumbook.cluster.web.http.operations import Call, Operations
@@ -33,6 +33,11 @@ from quorumbook.node.domain.terms import FeeShape, MarketState
 operations: Final = Operations("Markets")
 CLOSING_MAX: Final = 500
 """Of so many events, those with the most volume, the times are asked for."""
+IN_ARCHIVE: Final = 1 << 32
+"""A cursor from here on is this plus the number of the last archived event."""
+ARCHIVE_SEARCHED: Final = 500
+"""Archived events or markets that one request with a filter looks at."""
+_NUMBER_MAX: Final = (1 << 31) - 1
 _OPEN: Final = frozenset(
     {MarketState.OPEN, MarketState.AUCTION, MarketState.UNCROSSING, MarketState.HALTED}
 )
@@ -109,15 +114,18 @@ class Limits(msgspec.Struct, frozen=True):
 
 @operations.get("/v1/events")
 async def list_events(call: Call, query: EventsQuery) -> Page[EventView]:
-    """List events with their markets."""
+    """List events with their markets.
+
+    Archived events follow the others, the newest first. A page of them can be short or empty
+    although there are more: go on until `next_cursor` is null.
+    """
     services = call.services
     await services.fresh()
     words = query.search.casefold().split()
-    found = [
-        event
-        for event in services.markets.events.values()
-        if _matches(services, event, query, words)
-    ]
+    if query.cursor is not None and query.cursor >= IN_ARCHIVE:
+        return await _archived_events(services, query, [], query.cursor - IN_ARCHIVE)
+    current = services.markets.lists.current_events()
+    found = [event for event in current if _matches(services, event, query, words)]
     found.sort(key=lambda one: (-_volume(services, one.number), -one.number))
     if query.sort == "new":
         found.sort(key=lambda one: -one.number)
@@ -128,19 +136,39 @@ async def list_events(call: Call, query: EventsQuery) -> Page[EventView]:
     begin = query.cursor or 0
     wanted = found[begin : begin + query.limit]
     end = begin + len(wanted)
+    if query.state != "open" and end >= len(found):
+        return await _archived_events(services, query, wanted, 0)
     return Page(
         list(await asyncio.gather(*(show_event(services, one) for one in wanted))),
         str(end) if end < len(found) else None,
     )
 
 
+async def _archived_events(
+    services: Services, query: EventsQuery, page: list[EventRecord], before: int
+) -> Page[EventView]:
+    """Fill a page with the archived events below a number, or with 0 the newest."""
+    words, room = query.search.casefold().split(), query.limit - len(page)
+    asked = ARCHIVE_SEARCHED if words or query.category else room
+    archived = await services.markets.archived_events(min(before, _NUMBER_MAX), asked + 1)
+    await services.fresh()
+    has_more, shown = False, {one.number for one in page}
+    for place, event in enumerate(archived):
+        if place == asked or len(page) == query.limit:
+            has_more = True
+            break
+        before = event.number
+        if event.number not in shown and _matches(services, event, query, words):
+            page.append(event)
+    views = await asyncio.gather(*(show_event(services, one) for one in page))
+    return Page(list(views), str(IN_ARCHIVE + before) if has_more else None)
+
+
 @operations.get("/v1/events/{event}")
 async def get_event(call: Call) -> EventView:
     """Get an event by its number or slug."""
     services = call.services
-    await services.fresh()
-    number = services.catalogue.number(Kind.EVENT, call.path["event"])
-    event = services.markets.events.get(number)
+    event = services.markets.events.get(await services.find(Kind.EVENT, call.path["event"]))
     if event is None:
         raise not_found("event")
     return await show_event(services, event)
@@ -148,11 +176,11 @@ async def get_event(call: Call) -> EventView:
 
 @operations.get("/v1/categories")
 async def list_categories(call: Call) -> Categories:
-    """List the categories of events."""
+    """List the categories of the events that are not archived."""
     services = call.services
     await services.fresh()
     counted: dict[str, int] = {}
-    for event in services.markets.events.values():
+    for event in services.markets.lists.current_events():
         name = services.catalogue.about(Kind.EVENT, event.number, event.name).category
         if name:
             counted[name] = counted.get(name, 0) + 1
@@ -161,25 +189,52 @@ async def list_categories(call: Call) -> Categories:
 
 @operations.get("/v1/markets")
 async def list_markets(call: Call, query: MarketsQuery) -> Page[MarketView]:
-    """List markets, the newest first."""
+    """List markets, the newest first.
+
+    A page for one `state` can be short or empty although there are more: go on until `next_cursor`
+    is null.
+    """
     services = call.services
-    await services.fresh()
-    named = {int(one) for one in query.ids.split(",") if one}
+    before = _NUMBER_MAX if query.cursor is None else min(query.cursor, _NUMBER_MAX)
+    records, lowest = await _markets_to_list(services, query, before)
+    states = {one.number: services.markets.state(one.number) or one.state for one in records}
     numbers = [
         one.number
-        for one in services.markets.markets.values()
-        if (not query.ids or one.number in named)
+        for one in records
+        if lowest <= one.number < before
         and (query.event is None or one.event == query.event)
-        and (not query.state or state_name(services.markets.state(one.number)) == query.state)
-        and (query.cursor is None or one.number < query.cursor)
+        and (not query.state or state_name(states[one.number]) == query.state)
     ]
-    numbers.sort(reverse=True)
+    numbers = sorted(set(numbers), reverse=True)
     wanted = numbers[: query.limit]
-    more = len(numbers) > len(wanted)
+    await services.load(Kind.MARKET, wanted)
+    last = wanted[-1] if len(numbers) > len(wanted) else lowest
     return Page(
         list(await asyncio.gather(*(show_market(services, one) for one in wanted))),
-        str(wanted[-1]) if more else None,
+        str(last) if last else None,
     )
+
+
+async def _markets_to_list(
+    services: Services, query: MarketsQuery, before: int
+) -> tuple[list[MarketRecord], int]:
+    """Return the markets that a page is chosen from, and from which number on none is missing."""
+    known = services.markets
+    if query.ids:
+        named = {int(one) for one in query.ids.split(",")}
+        await known.load_markets(named)
+        return [known.markets[one] for one in named if one in known.markets], 0
+    if query.event is not None:
+        await known.load_events([query.event])
+        return [known.markets[one] for one in known.of_event.get(query.event, ())], 0
+    await known.fresh()
+    archived = []
+    asked = 1 + (ARCHIVE_SEARCHED if query.state else query.limit)
+    if before and query.state in {"", *map(state_name, _OVER)}:
+        archived = await known.archived_markets(before, asked)
+    return [*known.markets.values(), *archived], archived[-2].number if len(
+        archived
+    ) == asked else 0
 
 
 @operations.get("/v1/markets/{market}")
@@ -269,9 +324,8 @@ async def show_market(services: Services, number: int) -> MarketView:
 
 async def _market(call: Call) -> int:
     """Return the number of the market in the address. Raises Problem."""
-    await call.services.fresh()
-    number = call.services.catalogue.number(Kind.MARKET, call.path["market"])
-    if number not in call.services.markets.markets:
+    number = await call.services.find(Kind.MARKET, call.path["market"])
+    if not number:
         raise not_found("market")
     return number
 

@@ -40,7 +40,7 @@ class Hub:
         if known is not None and known.is_alive:
             return known
         markets = self.services.markets
-        await markets.fresh()
+        await markets.load_markets([market])
         if (market or channel != "tickers") and market not in markets.markets:
             raise not_found("market")
         feed = None if channel == "tickers" else await self.services.market_feeds.of(market)

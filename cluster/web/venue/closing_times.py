@@ -1,4 +1,4 @@
-"""When markets were closed. The exchange deletes a market's times when it closes."""
+"""When markets were closed under rules 1 and 2, which keep no such time."""
 
 import asyncio
 from collections.abc import Callable, Iterable
@@ -42,6 +42,11 @@ class ClosingTimes:
         elif ticker.market in self._trading:
             self._trading.remove(ticker.market)
             self._closed_ns[ticker.market] = ticker.stamp_ns
+
+    def forget(self, market: int) -> None:
+        """Drop the times of a market that the process no longer holds."""
+        self._scheduled_ns.pop(market, None)
+        self._closed_ns.pop(market, None)
 
     async def of(self, market: int) -> int:
         """Return when a closed market was closed, in nanoseconds; 0 if that is unknown now."""

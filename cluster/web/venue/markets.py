@@ -1,13 +1,13 @@
 """Events and markets: what the exchange knows of them, kept fresh for many readers."""
 
 import asyncio
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
+from contextlib import suppress
 from typing import Final, NamedTuple
 
 import structlog
 
 from quorumbook.client import Client, ClientError
-from quorumbook.client.errors import QueryRefusedError
 from quorumbook.client.record_types.life_records import ResolutionRecord, TermsRecord, TimesRecord
 from quorumbook.client.record_types.records import (
     EventRecord,
@@ -17,15 +17,17 @@ from quorumbook.client.record_types.records import (
 )
 from quorumbook.client.streams.tickers import Ticker, TickerFeed
 from quorumbook.cluster.web.venue.closing_times import CLOSED_STATES, ClosingTimes
+from quorumbook.cluster.web.venue.market_lists import UNUSED_SECONDS, MarketLists, read_terms
 from quorumbook.cluster.web.venue.past import Past
-from quorumbook.node.protocol import refusals
 
 _log = structlog.get_logger()
 LISTS_SECONDS: Final = 10.0
-"""How old names may be. States and prices come by themselves."""
+"""How old names and ticks may be. States and prices come by themselves."""
 DETAILS_SECONDS: Final = 10.0
 LIVE_SECONDS: Final = 3.0
 """Nodes confirm every second that nothing is missing."""
+RECORDS_FOR_A_QUERY: Final = 50
+"""Reading so many records in a list costs as much as asking for one."""
 _AGAIN_SECONDS: Final = 1.0
 
 
@@ -40,24 +42,36 @@ class Details(NamedTuple):
 
 
 class Markets:
-    """All events and markets, with the newest prices."""
+    """The events and markets that are not archived, with the newest prices.
+
+    Tickers say which markets have changed, and only those are read again. Archived ones are in
+    `events` and `markets` for a while after `load_events` or `load_markets` has named them.
+    """
 
     def __init__(self, client: Client, clock: Callable[[], float], past: Past) -> None:
-        """Read through a client; the history has the closing times of closed markets."""
+        """Read through a client; the history has the closing times of older markets."""
         self._client = client
         self._clock = clock
-        self.events: dict[int, EventRecord] = {}
-        self.markets: dict[int, MarketRecord] = {}
-        self.of_event: dict[int, list[int]] = {}
+        self._past = past
+        self.lists: Final = MarketLists(client.queries, clock)
+        self.events: Final = self.lists.events
+        self.markets: Final = self.lists.markets
+        self.of_event: Final = self.lists.of_event
         self.schedules: dict[int, ScheduleRecord] = {}
         self.tickers: dict[int, Ticker] = {}
         self.listeners: dict[object, Callable[[Ticker], None]] = {}
         """Called with each new ticker."""
+        self.last_event = 0
+        self.last_market = 0
+        """The largest numbers that exist."""
         self._feed: TickerFeed | None = None
         self._read_at = float("-inf")
+        self._read_for: tuple[TickerFeed, int] | None = None
+        """The subscription that has reported every change since all records were read."""
         self._reading: asyncio.Task[None] | None = None
-        self._state_changes = 0
-        """A state that changes while it is read makes the answer outdated."""
+        self._urgent: set[int] = set()
+        """Markets to read before the next answer, because they are new or have another state."""
+        self._changed: set[int] = set()
         self._closings = ClosingTimes(past, clock)
         self._details: dict[int, tuple[float, Details]] = {}
 
@@ -68,14 +82,23 @@ class Markets:
 
     async def run(self) -> None:
         """Follow the tickers of all markets, however often the cluster is gone."""
+        async with asyncio.TaskGroup() as tasks:
+            tasks.create_task(self._tidy())
+            while True:
+                try:
+                    feed = await self._client.market_data.tickers()
+                    await self._follow(feed)
+                except ClientError as error:
+                    _log.warning("tickers_lost", reason=str(error))
+                self._feed = None
+                await asyncio.sleep(_AGAIN_SECONDS)
+
+    async def _tidy(self) -> None:
+        """Keep up without requests too, or the tickers of archived markets would pile up."""
         while True:
-            try:
-                feed = await self._client.market_data.tickers()
-                await self._follow(feed)
-            except ClientError as error:
-                _log.warning("tickers_lost", reason=str(error))
-            self._feed = None
-            await asyncio.sleep(_AGAIN_SECONDS)
+            await asyncio.sleep(UNUSED_SECONDS)
+            with suppress(ClientError):  # The cluster has its own alerts.
+                await self.fresh()
 
     async def _follow(self, feed: TickerFeed) -> None:
         self.tickers = feed.latest
@@ -86,47 +109,115 @@ class Markets:
             known = self.markets.get(ticker.market)
             if known is None or known.state != ticker.state:
                 self.invalidate(ticker.market)
+            elif known.stream_sequence < ticker.sequence:
+                self._changed.add(ticker.market)
             for listener in list(self.listeners.values()):
                 listener(ticker)
 
     def invalidate(self, market: int) -> None:
-        """Read the lists and a market's details again when they are next needed."""
-        self._state_changes += 1
-        self._read_at = float("-inf")
+        """Read a market and its details again when they are next needed."""
+        self._urgent.add(market)
         self._details.pop(market, None)
 
     async def fresh(self) -> None:
         """Return when the lists are fresh enough. Raises ClientError if they were never read."""
-        if self._clock() - self._read_at < LISTS_SECONDS:
-            return
-        if self._reading is None:
-            self._reading = asyncio.create_task(self._read())
-        try:
-            await asyncio.shield(self._reading)
-        except ClientError:
-            if not self.events:
-                raise
+        for _ in range(2):  # A reading that had begun may lack the newest change.
+            is_due = bool(self._urgent) or self._clock() - self._read_at >= LISTS_SECONDS
+            has_begun = self._reading is not None
+            if self._reading is None and is_due:
+                self._reading = asyncio.create_task(self._read())
+            if self._reading is None:
+                return
+            try:
+                await asyncio.shield(self._reading)
+            except ClientError:
+                if not self.events:
+                    raise
+                return
+            if not has_begun:
+                return
 
     async def _read(self) -> None:
+        asked_at = self._clock()
+        is_due = asked_at - self._read_at >= LISTS_SECONDS
+        wanted, self._urgent = self._urgent, set()
+        if is_due:
+            wanted, self._changed = wanted | self._changed, set()
         try:
-            asked_at, queries = self._clock(), self._client.queries
-            changes = self._state_changes
-            events, markets, schedules = await asyncio.gather(
-                queries.events(linearizable=False),
-                queries.markets(linearizable=False),
-                queries.fee_schedules(linearizable=False),
-            )
-            self.events = {one.number: one for one in events}
-            self.markets = {one.number: one for one in markets}
-            self.schedules = {one.number: one for one in schedules}
-            of_event: dict[int, list[int]] = {number: [] for number in self.events}
-            for one in markets:
-                of_event.setdefault(one.event, []).append(one.number)
-            self.of_event = of_event
-            if changes == self._state_changes:
+            await self._read_changes(wanted)
+            if is_due:
+                self._drop_unused()
                 self._read_at = asked_at
+        except ClientError:
+            self._urgent |= wanted
+            raise
         finally:
             self._reading = None
+
+    async def _read_changes(self, wanted: set[int]) -> None:
+        queries, feed = self._client.queries, self._feed
+        subscription = None if feed is None else (feed, feed.beginnings)
+        counts = await queries.treasury(linearizable=False)
+        if counts.schedules != len(self.schedules):
+            found = await queries.fee_schedules(linearizable=False)
+            self.schedules = {one.number: one for one in found}
+        new_events = range(self.last_event + 1, counts.events + 1)
+        are_many = len(wanted) + len(new_events) > 1 + len(self.markets) // RECORDS_FOR_A_QUERY
+        if are_many or subscription is None or subscription != self._read_for:
+            await self.lists.read_current()
+            self._read_for = subscription
+            await self.lists.read_markets(one for one in wanted if one not in self.markets)
+        else:
+            await self.lists.read_markets(wanted)
+            await self.lists.read_events(new_events)
+        self.last_event = max(self.last_event, counts.events)
+        self.last_market = max(self.last_market, counts.markets, *wanted)
+        # A node that lags behind the tickers is asked again.
+        for number in wanted & self.tickers.keys():
+            if number not in self.markets or self.markets[number].state != self.state(number):
+                self._changed.add(number)
+
+    def _drop_unused(self) -> None:
+        dropped = self.lists.drop_unused()
+        if self._feed is not None:
+            for market in (*dropped, *self.lists.archived):
+                self._feed.forget(market)
+        for market in dropped:
+            self._details.pop(market, None)
+            self._closings.forget(market)
+        self._past.forget_changes(dropped)
+
+    async def load_markets(self, numbers: Iterable[int]) -> None:
+        """Hold those of these markets that exist, archived or not. Raises ClientError."""
+        await self.fresh()
+        wanted = {one for one in numbers if 0 < one <= self.last_market}
+        self.lists.use({self.markets[one].event for one in wanted if one in self.lists.archived})
+        if missing := [one for one in wanted if one not in self.markets]:
+            await self.lists.read_markets(missing)
+
+    async def load_events(self, numbers: Iterable[int]) -> None:
+        """Hold those of these events that exist, with their markets. Raises ClientError."""
+        await self.fresh()
+        wanted = {one for one in numbers if 0 < one <= self.last_event}
+        self.lists.use(wanted)
+        if any(one not in self.events for one in wanted):
+            await self.lists.read_events(wanted)
+
+    async def archived_events(self, before: int, limit: int) -> list[EventRecord]:
+        """Return and hold archived events with numbers below `before`, or with 0 the newest."""
+        if len(self.events) - len(self.lists.archived_events) >= self.last_event:
+            return []
+        queries = self._client.queries
+        found = await queries.archived_events(before=before, limit=limit, linearizable=False)
+        await self.lists.hold_events(found)
+        return found
+
+    async def archived_markets(self, before: int, limit: int) -> list[MarketRecord]:
+        """Return archived markets as `archived_events` does, but do not hold them."""
+        if len(self.markets) - len(self.lists.archived) >= self.last_market:
+            return []
+        queries = self._client.queries
+        return await queries.archived_markets(before=before, limit=limit, linearizable=False)
 
     async def details(self, market: int) -> Details:
         """Return what is set for a market."""
@@ -138,7 +229,7 @@ class Markets:
             queries.rules(market, linearizable=False),
             queries.market_times(market, linearizable=False),
             queries.resolution(market, linearizable=False),
-            self._terms(market),
+            read_terms(queries, market),
         )
         if self.state(market) in CLOSED_STATES:
             closed_at_ns = terms.closed_at_ns if terms else 0
@@ -149,14 +240,6 @@ class Markets:
         if state == self.state(market):
             self._details[market] = self._clock(), found
         return found
-
-    async def _terms(self, market: int) -> TermsRecord | None:
-        try:
-            return await self._client.queries.market_terms(market, linearizable=False)
-        except QueryRefusedError as error:
-            if error.reason != refusals.SUBJECT_UNKNOWN:
-                raise
-            return None
 
     def state(self, market: int) -> int:
         """Return the newest state of a market; 0 for an unknown market."""

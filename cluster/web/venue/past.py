@@ -151,6 +151,11 @@ class Past:
             self._changes |= {one: (at, (found or {}).get(one)) for one in wanted}
         return {one: self._changes[one][1] for one in markets}
 
+    def forget_changes(self, markets: Iterable[int]) -> None:
+        """Drop the price changes of markets that the process no longer holds."""
+        for market in markets:
+            self._changes.pop(market, None)
+
     def _open(self) -> bool:
         try:
             self._history = History(self._database)
