@@ -21,6 +21,7 @@ _TIES: Final = {"yes": PRICE_SCALE, "no": 0, "half": PRICE_SCALE // 2}
 _DOLLARS: Final = re.compile(r"^(?:us\$|usdc?|\$)\s*|\s*(?:usdc?|\$)$", re.IGNORECASE)
 _HUNDREDTHS: Final = re.compile(r"\s*(?:%|\u00a2|c|cents?)$", re.IGNORECASE)
 _BPS: Final = re.compile(r"\s*bps?$", re.IGNORECASE)
+_SMALL: Final = re.compile(r"\d(?:[.,]\d+)?[eE]-\d\d?", re.ASCII)
 _CHALLENGE_DAYS_MAX: Final = 30
 _FRACTION_MAX: Final = Decimal("0.1")
 """A fee of 0.5 is more likely half a percent than half of the trade."""
@@ -44,7 +45,10 @@ def read_tie(text: str) -> int:
 
 def read_number(text: str, thousands: str) -> Decimal:
     """Return a number, which may have a dollar sign."""
-    return written_number(_DOLLARS.sub("", text), thousands)
+    digits = _DOLLARS.sub("", text)
+    if _SMALL.fullmatch(digits):
+        return Decimal(digits.replace(",", "."))
+    return written_number(digits, thousands)
 
 
 def read_money(text: str, thousands: str) -> int:

@@ -314,6 +314,24 @@ groups:
           summary: "The publisher has been behind or failing for {{ $value | humanizeDuration }}"
           runbook_url: docs/on-call/history.md#when-it-is-behind
 
+  - name: quorumbook-scheduler
+    rules:
+      - alert: QuorumbookSchedulerFails
+        # One healthy scheduler is enough.
+        expr: count by (job) (up{job="quorumbook-scheduler"}) unless on (job) (quorumbook_scheduler_healthy == 1)
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "No scheduler works: series will run out of markets"
+          runbook_url: docs/exchange/series.md#when-the-scheduler-fails
+
+      - alert: QuorumbookPeriodMissed
+        expr: max by (job, series) (increase(quorumbook_scheduler_missed_periods_total[10m])) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "A period of the series {{ $labels.series }} has ended without a market"
+          runbook_url: docs/exchange/series.md#when-the-scheduler-fails
+
   - name: quorumbook-web
     rules:
       - alert: QuorumbookWebUnavailable

@@ -32,6 +32,11 @@ scrape_configs:
   #   static_configs:
   #     - targets: ["127.0.0.1:9100", "127.0.0.1:9101"]
 
+  # For series: the address after --metrics of `quorumbook series run`.
+  # - job_name: quorumbook-scheduler
+  #   static_configs:
+  #     - targets: ["127.0.0.1:7406"]
+
   # For the web API: `listen` in each web.toml, not the address of a proxy.
   # - job_name: quorumbook-web
   #   static_configs:

@@ -108,6 +108,7 @@ def test_one_clear_date_shows_the_order_of_day_and_month(tmp_path: Path) -> None
         ("price", "40%", Terms(price=4_000)),
         ("price", "$0.40", Terms(price=4_000)),
         ("price", "0,4", Terms(price=4_000)),
+        ("tick", "1,00E-03", Terms(tick=10)),
         ("tick", "0.1¢", Terms(tick=10)),
         ("fees", "1.5%", Terms(taker_fee_bps=150)),
         ("fees", "0.015", Terms(taker_fee_bps=150)),

@@ -17,6 +17,7 @@ Case = dict[str, str]
 _NODE: Final = 'cluster="c",instance="node-1",job="quorumbook"'
 _SETTLER: Final = 'cluster="c",instance="settler-1",job="quorumbook-settler"'
 _RECORDER: Final = 'instance="recorder-1",job="quorumbook-history"'
+_SCHEDULER: Final = 'instance="scheduler-1",job="quorumbook-scheduler"'
 _WEB: Final = 'instance="web-1",job="quorumbook-web"'
 _DAY: Final = 86_400
 
@@ -153,6 +154,13 @@ CASES: Final[dict[str, Case]] = {
     "QuorumbookWebNearLimit": {
         f'quorumbook_web_used{{{_WEB},resource="books"}}': gauge(100, 4_900),
         f'quorumbook_web_limit{{{_WEB},resource="books"}}': gauge(5_000, 5_000),
+    },
+    "QuorumbookSchedulerFails": {
+        f"up{{{_SCHEDULER}}}": gauge(1, 1),
+        f"quorumbook_scheduler_healthy{{{_SCHEDULER}}}": gauge(1, 0),
+    },
+    "QuorumbookPeriodMissed": {
+        f'quorumbook_scheduler_missed_periods_total{{{_SCHEDULER},series="btc"}}': counter(0, 1)
     },
     "QuorumbookHistoryBehind": {
         f"quorumbook_history_lag_seconds{{{_RECORDER}}}": gauge(0, 90),

@@ -1,0 +1,44 @@
+"""Alerts of the scheduler, triggered on a running cluster."""
+
+import signal
+import subprocess
+import sys
+import time
+from pathlib import Path
+from typing import Final
+
+import pytest
+
+from tests.support.free_ports import free_ports
+from tests.support.monitoring.alert_stack import alert_stack
+from tests.support.monitoring.caused_alerts import CausedAlerts
+from tests.support.terminal import running_cluster, settle
+
+pytestmark = pytest.mark.soak
+
+FAILS: Final = {"QuorumbookSchedulerFails"}
+MISSED: Final = {"QuorumbookPeriodMissed"}
+
+
+def test_stopped_scheduler_and_missed_period_raise_their_alerts(tmp_path: Path) -> None:
+    file, (port,) = tmp_path / "markets.toml", free_ports(1)
+    file.write_text('[[series]]\nname = "s"\ntitle = "{end}"\nperiod = "2s"\nahead = "4s"\n')
+    jobs = {"quorumbook-scheduler": [f"127.0.0.1:{port}"]}
+    with (
+        running_cluster(tmp_path / "cluster") as cluster,
+        alert_stack(tmp_path, cluster.deployment, jobs) as stack,
+    ):
+        alerts = CausedAlerts(stack)
+        alerts.await_firing(FAILS)
+        words = ["run", str(file), "--metrics", f"127.0.0.1:{port}", "--data", str(cluster.data)]
+        command = [sys.executable, "-m", "quorumbook.cluster", "series", *words]
+        with subprocess.Popen(command, stdout=subprocess.DEVNULL) as process:
+            try:
+                alerts.await_silence(FAILS)
+                process.send_signal(signal.SIGSTOP)
+                settle(lambda: all(one["state"] == "closed" for one in cluster("market", "list")))
+                time.sleep(5)  # Two more periods end.
+                process.send_signal(signal.SIGCONT)
+                alerts.await_firing(MISSED)
+            finally:
+                process.kill()
