@@ -32,8 +32,6 @@ USDC: Final = {
 }
 """Circle's USDC by chain: Arbitrum One, and its test chain Sepolia."""
 DEVELOPMENT_CHAINS: Final = frozenset({1_337, 31_337})
-DEFAULT_VERSION: Final = 2
-"""Of new vaults."""
 WITHDRAWAL_DELAY_S: Final = 600
 """The delay of versions 1 and 2. Version 3 takes a shorter one only on a development chain."""
 _WITHDRAWAL_DELAY_MAX_S: Final = 7 * 86_400
@@ -226,7 +224,9 @@ def _outcome_unknown(transaction: HexBytes, *kinds: type[Exception]) -> Iterator
 def version_at(web3: Web3, vault: str | None) -> int:
     """Return the version whose code a vault has; the default for other code, or for no vault."""
     code = bytes(web3.eth.get_code(address(vault))) if vault else b""
-    return next((one for one, name in _CODE.items() if is_committed(name, code)), DEFAULT_VERSION)
+    return next(
+        (one for one, name in _CODE.items() if is_committed(name, code)), artefacts.DEFAULT_VERSION
+    )
 
 
 def compare(web3: Web3, vault: Deployed, terms: Terms) -> Iterator[Finding]:

@@ -9,7 +9,7 @@ from quorumbook.contracts.toolchain import FOLDER, FORGE_FOLDER, ToolchainError,
 
 _VERSION: Final = "halmos==0.3.3"
 _OUT: Final = "out/proofs"
-_STEPS_OF_LOOPS: Final = 16
+_STEPS_OF_LOOPS: Final = 18
 """More than any loop of the proofs takes. Halmos fails if it was too few."""
 _VERDICT: Final = re.compile(r"\[(PASS|FAIL|ERROR|TIMEOUT)\]\S* (check_\w+)")
 
@@ -27,7 +27,7 @@ def prove() -> dict[str, str]:
     result = subprocess.run(
         [
             *(str(tools / "halmos"), "--root", ".", "--forge-build-out", _OUT),
-            *("--contract", "Proofs", "--loop", str(_STEPS_OF_LOOPS)),
+            *("--match-contract", "^Proofs", "--loop", str(_STEPS_OF_LOOPS)),
         ],
         cwd=FOLDER,
         env={**os.environ, **settings},

@@ -34,6 +34,7 @@ from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION
 from quorumbook.cluster.venue.clients import read, trade
 from quorumbook.config import Endpoint
 from quorumbook.config.settler import EVERY_MS
+from quorumbook.contracts.artefacts import DEFAULT_VERSION
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import Role
@@ -302,8 +303,9 @@ def _found(deployment: Deployment, kind: str, wish: SettlementOptions) -> BoundV
     url = _chain_url(deployment)
     rules = read(deployment.root, lambda client: client.queries.status()).rules_version
     with _failures_explained():
-        # Rules 2 tell the vault new closing times, which only version 2 understands.
-        version = wish.version or (2 if rules > 1 else 1)
+        # Rules 2 tell the vault new closing times, which version 1 does not understand, and
+        # only rules 3 make use of version 3.
+        version = wish.version or min(rules, DEFAULT_VERSION)
         vault, usdc, fee_owner = wallet.deploy_development_vault(
             url, signers, version, wish.withdrawal_delay
         )

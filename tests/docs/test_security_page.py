@@ -1,15 +1,18 @@
-"""An auditor finds every test that docs/auditors/security.md names."""
+"""An auditor finds every test that the pages about security name."""
 
 import re
+
+import pytest
 
 from contracts.toolchain import FOLDER
 
 ROOT = FOLDER.parent
-PAGE = ROOT / "docs/auditors/security.md"
 
 
-def test_every_test_named_in_the_security_page_exists() -> None:
-    named = set(re.findall(r"`((?:test|invariant|check)_\w+)`", PAGE.read_text()))
+@pytest.mark.parametrize("page", ["security.md", "vault-version-3.md"])
+def test_every_test_named_in_the_security_page_exists(page: str) -> None:
+    text = (ROOT / "docs/auditors" / page).read_text()
+    named = set(re.findall(r"`((?:test|invariant|check)_\w+)`", text))
     sources = [*(FOLDER / "test").rglob("*.sol"), *(ROOT / "tests").rglob("test_*.py")]
     written = {
         name

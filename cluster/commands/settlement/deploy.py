@@ -12,6 +12,7 @@ from quorumbook.cluster.commands.reporting.result import Result, Table, prints_r
 from quorumbook.cluster.commands.settlement.vault_options import signer_option
 from quorumbook.cluster.local.deployment import LOCAL_HOST
 from quorumbook.cluster.output.console import print_json, print_lines
+from quorumbook.contracts.artefacts import DEFAULT_VERSION
 
 if TYPE_CHECKING:
     from quorumbook.contracts.deploy import Finding
@@ -218,8 +219,8 @@ def signer(*, socket: Path, where: str, record: Path, as_json: bool) -> None:
 @click.option(
     "--vault-version",
     type=click.IntRange(1, 3),
-    help="Version of the contract: by default 2, or with --check the one that is found. "
-    "Version 3 keeps up with matching only under trading rules 3.",
+    help=f"Version of the contract: by default {DEFAULT_VERSION}, or with --check the one that is "
+    "found. Version 3 keeps up with matching only under trading rules 3.",
 )
 @click.option(
     "--withdrawal-delay",

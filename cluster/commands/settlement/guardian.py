@@ -178,7 +178,8 @@ def veto_prices(*, vault: "VaultReader") -> list[Call]:
 def propose(*, vault: "VaultReader", proposal: Path, signatures: tuple[str, ...]) -> list[Call]:
     """Send a PROPOSAL of new keys that nobody else can replace, not even with stolen keys.
 
-    Operators write it with `settlement rotate prepare --by-guardian`, and sign it.
+    Operators write it with `settlement rotate prepare --by-guardian`, and sign it. Version 3 of the
+    vault then takes no batch until the new keys are installed.
 
     Example: quorumbook settlement guardian propose keys.json --signature 0x... --key guardian.key
     """
@@ -191,6 +192,31 @@ def propose(*, vault: "VaultReader", proposal: Path, signatures: tuple[str, ...]
     _need_version_2(vault)
     with failures_explained(MessageFileError):
         return [proposal_call(vault, read_message(proposal, Proposal), signatures)]
+
+
+@guardian.command("approve", short_help="consent to pending keys")
+@click.argument("proposal", type=click.Path(dir_okay=False, path_type=Path))
+@acting
+def approve(*, vault: "VaultReader", proposal: Path) -> list[Call]:
+    """Consent to a PROPOSAL of new keys that `rotate propose` has sent to the vault.
+
+    First compare its addresses with those that the operators have told you. Versions 1 and 2 of the
+    vault need no consent.
+
+    Example: quorumbook settlement guardian approve keys.json --key guardian.key
+    """
+    from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION
+    from quorumbook.cluster.settlement.procedures.multisig_message import (
+        MessageFileError,
+        read_message,
+    )
+    from quorumbook.cluster.settlement.procedures.rotation import Proposal, approval_call
+
+    if vault.version < ROOT_VERSION:
+        click.echo(f"version {vault.version} of the vault needs no consent to new keys", err=True)
+        return []
+    with failures_explained(MessageFileError):
+        return [approval_call(vault, read_message(proposal, Proposal))]
 
 
 def _need_version_2(vault: "VaultReader") -> None:
@@ -247,7 +273,9 @@ def _shown(watch: "GuardianStatus") -> Result:
     ]
     columns = ("withdrawal", "account", "USDC", "return it before")
     text.append(Table(columns, rows, "queued withdrawals; after that time, anybody may claim them"))
-    if watch.cancelled:
+    if watch.cancelled and watch.recovering:
+        text.append(f"cancelled withdrawals: {watch.cancelled}. `undo` takes them back")
+    elif watch.cancelled:
         text.append(
             f"cancelled withdrawals: {watch.cancelled}. `quorumbook settlement undo return` puts "
             "them back into their owners' cash"

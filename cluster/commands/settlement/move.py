@@ -12,6 +12,7 @@ from quorumbook.client.commands.depositing import Call
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.commands.settlement.guardian import sends_calls
+from quorumbook.cluster.commands.settlement.long_reads import rebuilding
 from quorumbook.cluster.commands.settlement.vault_options import (
     Access,
     access_options,
@@ -29,7 +30,8 @@ if TYPE_CHECKING:
 def _standing(vault: "VaultReader") -> Result:
     from quorumbook.cluster.settlement.procedures import moving
 
-    found, now = moving.read_status(vault), vault.now()
+    with rebuilding() as progress:
+        found, now = moving.read_status(vault, progress), vault.now()
     amounts = {"cash": found.cash, "in positions": found.locked, "withdrawn": found.pending}
     rows = [(name, usdc(amount)) for name, amount in amounts.items()]
     table = Table(("", "USDC"), rows, f"in the vault, which is of version {found.version}")
@@ -130,19 +132,30 @@ def cancel(*, vault: "VaultReader") -> list[Call]:
 @move.command("begin")
 @click.option("--with-positions", is_flag=True, help="Although markets are open.")
 @click.option("--now", is_flag=True, help="On a development chain: skip the two weeks.")
+@click.option(
+    "--last-batch",
+    type=click.IntRange(0),
+    help="Number of the exchange's last batch. The move does not begin after another one. "
+    "Version 3 of the vault needs it, except on a development chain.",
+)
 @_acting
-def begin(*, vault: "VaultReader", with_positions: bool, now: bool) -> list[Call]:
+def begin(
+    *, vault: "VaultReader", with_positions: bool, now: bool, last_batch: int | None
+) -> list[Call]:
     """End the vault, for good, two weeks after the announcement. The guardian sends this.
 
     No batch settles any more. Before that, stop trading (`quorumbook pause halted`), and wait until
     `settlement status` shows the last batch as posted.
 
-    Example: quorumbook settlement move begin --key guardian.key
+    Example: quorumbook settlement move begin --last-batch 1207 --key guardian.key
     """
     from quorumbook.cluster.settlement.procedures import moving
 
-    with _explained():
-        return [moving.begin(vault, with_positions=with_positions, wait=not now)]
+    with _explained(), rebuilding() as progress:
+        call = moving.begin(
+            vault, with_positions=with_positions, wait=not now, last_batch=last_batch, show=progress
+        )
+    return [call]
 
 
 @move.command("finish")
@@ -155,10 +168,10 @@ def finish(*, access: Access) -> Result:
 
     Example: quorumbook settlement move finish --key wallet.key
     """
-    with access.opened() as own:
+    with access.opened() as own, rebuilding() as progress:
         from quorumbook.cluster.settlement.procedures import moving
 
-        carried = moving.carry(own)
+        carried = moving.carry(own, progress)
     text = f"{usdc(carried.moved)} USDC moved, {usdc(carried.paid)} USDC paid"
     return Result(carried._asdict(), text, *carried.failed, failed=bool(carried.failed))
 

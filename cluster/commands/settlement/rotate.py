@@ -42,8 +42,8 @@ def rotate() -> None:
     """Replace the vault's signers, while batches continue.
 
     Run the commands in this order: prepare, sign and announce (each operator), propose, and after a
-    day of delay finish. The guardian may veto the new keys in between. See "Rotating keys" in
-    docs/exchange/vault-keys.md.
+    day of delay finish. The guardian may veto the new keys in between, and version 3 of the vault
+    needs `guardian approve`. See "Rotating keys" in docs/exchange/vault-keys.md.
 
     Example: quorumbook settlement rotate status --config settler.toml
     """
@@ -64,7 +64,8 @@ def rotate() -> None:
 @click.option(
     "--by-guardian",
     is_flag=True,
-    help="Only the guardian can send this proposal, and nobody can replace it: for stolen keys.",
+    help="For stolen keys: only the guardian can send this proposal, and nobody can replace it. "
+    "Version 3 of the vault takes no batch while it waits.",
 )
 @click.option(
     "--days",
@@ -236,6 +237,8 @@ def finish(
 ) -> Result:
     """Install the new keys once their delay is over.
 
+    On a development chain, this also gives the guardian's consent that version 3 needs.
+
     `--revoke` then removes a replica's role at the venue. Do not remove it earlier: until now the
     replica signs batches.
 
@@ -267,10 +270,15 @@ def pending_keys(standing: "RotationStatus") -> list[str | Table]:
         return ["no new keys are waiting to be installed"]
     when = chain_time(standing.ready_at)
     rows = [(one,) for one in standing.signers]
-    return [
+    text: list[str | Table] = [
         Table(("signer",), rows, f"rotation {standing.proposed}, can be installed from {when}"),
         f"{standing.threshold} of them will sign; the guardian may veto them until then",
     ]
+    if standing.needs_consent:
+        text.append("they need the guardian's consent: `quorumbook settlement guardian approve`")
+    if standing.stops_batches:
+        text.append("the guardian has proposed them: no batch settles until they are installed")
+    return text
 
 
 async def _grant(key: bytes, client: Client) -> None:

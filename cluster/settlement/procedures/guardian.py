@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import Any, NamedTuple
 
 from quorumbook.client.commands.depositing import Call
-from quorumbook.cluster.settlement.chain.vault_chain import RefusedError
+from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION, RefusedError
 from quorumbook.cluster.settlement.chain.vault_reader import VaultReader
 from quorumbook.cluster.settlement.chain.withdrawal_queue import (
     Queued,
@@ -32,6 +32,8 @@ class GuardianStatus(NamedTuple):
     cancelled: int = 0
     """How many withdrawals are cancelled, and not back in their owners' cash yet."""
     prices: tuple[ProposedPrice, ...] = ()
+    recovering: bool = False
+    """Whether the guardian has proposed keys after a theft, and they have settled no batch yet."""
 
     def return_before(self, one: Queued) -> int:
         """Return the deadline for returning a withdrawal.
@@ -65,6 +67,7 @@ def read_status(vault: VaultReader) -> GuardianStatus:
         rotation=standing_of(vault),
         cancelled=sum(one.number in returnable for one in unpaid),
         prices=tuple(waiting_prices(vault)),
+        recovering=vault.version >= ROOT_VERSION and vault.call("recovering"),
     )
 
 
@@ -81,8 +84,8 @@ def returns(vault: VaultReader, waiting: Sequence[Queued]) -> list[Call]:
 def returns_after(vault: VaultReader, batch: int, first_block: int) -> list[Call]:
     """Return the calls that take back all withdrawals queued after a batch.
 
-    Version 2 of the vault cancels them in one call, however many there are. `claim` then credits
-    each back to its owner. Raises RefusedError if there are none.
+    From version 2 on, the vault cancels them in one call, however many there are. `claim` then
+    credits each back to its owner. Raises RefusedError if there are none.
     """
     if vault.version == 1:
         return returns(vault, queued_after(vault, batch, first_block))

@@ -1,6 +1,7 @@
 """Replaces the keys that sign batches.
 
-The current signers propose new keys; a day later they can be installed.
+The current signers propose new keys; a day later they can be installed. Version 3 of the vault also
+needs the guardian's consent.
 """
 
 from collections.abc import Sequence
@@ -10,8 +11,9 @@ from typing import Final, NamedTuple
 from quorumbook.client.commands.depositing import Call
 from quorumbook.cluster.settlement.chain import wallet
 from quorumbook.cluster.settlement.chain.typed_data import rotation_digest, rotation_digest_v2
+from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION
 from quorumbook.cluster.settlement.chain.vault_reader import VaultReader, open_vault
-from quorumbook.cluster.settlement.chain.vault_wallet import opened
+from quorumbook.cluster.settlement.chain.vault_wallet import VaultWallet, opened
 from quorumbook.cluster.settlement.procedures.multisig_message import (
     MessageFileError,
     MultisigMessage,
@@ -70,6 +72,10 @@ class RotationStatus(NamedTuple):
     """Whether only the guardian can replace the pending rotation."""
     deadline: int = 0
     """Until when it can be installed; 0: for ever."""
+    needs_consent: bool = False
+    """Whether it still needs the guardian's consent."""
+    stops_batches: bool = False
+    """Whether the vault takes no batch until it is installed or vetoed."""
 
 
 def prepare(
@@ -119,6 +125,8 @@ def standing_of(vault: VaultReader) -> RotationStatus:
         proposed = vault.call("rotations")
         return RotationStatus(proposed, ready_at, threshold, tuple(signers), vault.now())
     proposer = vault.call("rotationProposer")
+    asks_guardian = vault.version >= ROOT_VERSION and ready_at != 0
+    stops_batches = asks_guardian and proposer != _ANYBODY
     return RotationStatus(
         vault.call("rotations", proposer),
         ready_at,
@@ -126,7 +134,9 @@ def standing_of(vault: VaultReader) -> RotationStatus:
         tuple(signers),
         vault.now(),
         by_guardian=proposer != _ANYBODY,
-        deadline=vault.call("rotationDeadline"),
+        deadline=0 if stops_batches else vault.call("rotationDeadline"),
+        needs_consent=asks_guardian and not vault.call("rotationApproved"),
+        stops_batches=stops_batches,
     )
 
 
@@ -171,6 +181,16 @@ def proposal_call(vault: VaultReader, proposal: Proposal, signatures: Sequence[s
     )
 
 
+def approval_call(vault: VaultReader, proposal: Proposal) -> Call:
+    """Return the guardian's call that consents to a proposal. Fails unless that one waits."""
+    if vault.call("rotationWaiting") != proposal.digest:
+        raise RotationError(
+            "this proposal is not the one that waits in the vault: compare it with "
+            "`quorumbook settlement guardian show`"
+        )
+    return vault.build_transaction("approveRotation", proposal.digest)
+
+
 def finish(
     url: str, vault: str, key: bytes | None, *, now: bool = False, gas: int | None = None
 ) -> None:
@@ -189,9 +209,24 @@ def finish(
         ahead = standing.ready_at - standing.now
         if ahead > 0 and not now:
             raise RotationError(f"these keys can be installed in {ahead // 60 + 1} minutes")
+        if standing.needs_consent:
+            _consent_for_development(own)
         if ahead > 0:
             wallet.pass_time(own.web3, ahead + 1)
         own.transact("rotate", gas=gas)
+
+
+def _consent_for_development(own: VaultWallet) -> None:
+    """Consent as the guardian of a development chain, if its key is known. Raises RotationError."""
+    if own.chain_id in deploy.DEVELOPMENT_CHAINS:
+        with opened(own.url, own.vault, None, as_guardian=True) as known:
+            for sender in (own, known):
+                if sender.address == from_hex(own.call("guardian")):
+                    sender.transact("approveRotation", own.call("rotationWaiting"))
+                    return
+    raise RotationError(
+        "these keys need the guardian's consent: `quorumbook settlement guardian approve`"
+    )
 
 
 def _named(addresses: set[bytes]) -> str:
