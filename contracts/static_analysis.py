@@ -17,17 +17,18 @@ from quorumbook.contracts.toolchain import (
 _VERSION: Final = "slither-analyzer==0.11.6"
 _FINDINGS: Final = FOLDER / "out" / "slither.json"
 ANSWERED: Final = {
-    "assembly": 12,
-    "constable-states": 7,
-    "divide-before-multiply": 2,
+    "assembly": 17,
+    "constable-states": 22,
+    "divide-before-multiply": 3,
     "missing-zero-check": 1,
-    "reentrancy-benign": 2,
-    "reentrancy-no-eth": 2,
-    "timestamp": 22,
+    "naming-convention": 1,
+    "reentrancy-benign": 4,
+    "reentrancy-no-eth": 4,
+    "timestamp": 35,
     "uninitialized-local": 1,
-    "uninitialized-state": 4,
-    "unused-return": 3,
-    "unused-state": 4,
+    "uninitialized-state": 16,
+    "unused-return": 4,
+    "unused-state": 6,
 }
 """How often each kind is found, and answered in docs/auditors/vault-tests.md."""
 

@@ -126,7 +126,7 @@ def give_back(
 
     Give their numbers, or use --after with the last correct batch. --after needs a chain node that
     knows the state of old blocks; --block shortens the search. Withdrawals that are no longer
-    queued are skipped.
+    queued are skipped. After a theft from version 3 of the vault, run `guardian propose` first.
 
     Example: quorumbook settlement guardian return --after 1207 --key guardian.key
     """
