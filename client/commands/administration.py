@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from quorumbook.client.arguments import check_fields, checked
 from quorumbook.client.market_rules import key_number
+from quorumbook.client.record_types.key_records import VoteRecord
 from quorumbook.client.units import (
     EventId,
     MarketId,
@@ -30,7 +31,6 @@ from quorumbook.node.domain.terms import (
 
 if TYPE_CHECKING:
     from quorumbook.client.commands.order_entry import CommandSender
-    from quorumbook.client.record_types.key_records import VoteRecord
     from quorumbook.client.replies import Reply
     from quorumbook.node.domain.limits import Limit
 
@@ -341,6 +341,7 @@ class Administration:
 
     async def join_vote(self, vote: VoteRecord) -> Reply:
         """Send the command of another operator's vote, from `queries.votes()`."""
+        check_fields(vote, VoteRecord, "vote")
         body = vote.body[: vote.length]
         return await self._sender.execute(lambda f: f.repeat(vote.command, body))
 

@@ -77,9 +77,9 @@ def follow(qb: Terminal, heading: str, words: dict[str, str]) -> None:
             qb(*command)
 
 
-def buy(qb: Terminal, account: str = "alice", code: int = 0) -> Any:
+def buy(qb: Terminal, account: str = "alice", code: int = 0, key: str = "operator") -> Any:
     order = ("--market", "1", "--buy", "yes", "--price", "0.4", "--shares", "1")
-    return qb("order", "place", account, *order, code=code)
+    return qb("--as", key, "order", "place", account, *order, code=code)
 
 
 def test_owners_key_trades_and_the_operators_key_does_not(qb: Terminal) -> None:
@@ -168,12 +168,21 @@ def test_stolen_operators_key_is_replaced_by_following_the_page(qb: Terminal) ->
 
 def test_stolen_brokers_key_is_replaced_by_following_the_page(qb: Terminal) -> None:
     stolen = grant(qb, "broker-1", "broker")
+    approval = ("--wallet", str(qb.data / "chain" / "alice.key"), "--spend", "1")
+    qb("keys", "approve", "broker-1", *approval)
+    buy(qb, "2", key="broker-1")
+    buy(qb, "2", key="broker-1")
+    assert "AGENT_SPEND_EXCEEDED" in buy(qb, "2", code=1, key="broker-1")
+    orders = qb("account", "show", "alice")["orders"]
 
     words = {"STOLEN": stolen, "NUMBER": str(key_named(qb, "broker-1")["key"])}
     follow(qb, "A stolen broker's key", words)
 
-    assert "KEY_REVOKED" in qb("--as", "broker-1", "account", "list", code=1)
-    assert key_named(qb, "broker-2")["role"] == "broker"
+    assert "KEY_REVOKED" in buy(qb, "2", code=1, key="broker-1")
+    assert qb("account", "show", "alice")["orders"] == orders - 2
+    assert "APPROVAL_MISSING" in buy(qb, "2", code=1, key="broker-2")
+    qb("keys", "approve", "broker-2", *approval)
+    buy(qb, "2", key="broker-2")
 
 
 def test_protection_and_waiting_votes_survive_a_restart(qb: Terminal) -> None:

@@ -151,13 +151,16 @@ class Theft(RuleBasedStateMachine):
         self.thief.wait(seconds * SECOND_NS)
 
 
+def search(role: Role, bug: Bug | None, how: settings) -> None:
+    """Let hypothesis look for a theft."""
+    run_state_machine_as_test(lambda: Theft(role, bug), settings=how)  # type: ignore[arg-type]
+
+
 @pytest.mark.parametrize("role", ROLES, ids=lambda role: role.name.lower())
 def test_no_owner_loses_more_in_a_period_than_the_wallet_has_approved(role: Role) -> None:
     share = 3 if role in {Role.BROKER, Role.OPERATOR} else 10
     examples = max(2, settings().max_examples // share)
-    run_state_machine_as_test(  # type: ignore[no-untyped-call]
-        lambda: Theft(role), settings=settings(max_examples=examples, stateful_step_count=30)
-    )
+    search(role, None, settings(max_examples=examples, stateful_step_count=30))
 
 
 def allow(kind: int, role: Role) -> Bug:
@@ -206,7 +209,7 @@ BUGS: dict[str, tuple[Role, Bug]] = {
 
 @pytest.mark.parametrize("name", BUGS)
 def test_planted_bug_is_found(name: str) -> None:
-    search = settings(
+    until_found = settings(
         max_examples=300,
         stateful_step_count=30,
         derandomize=True,
@@ -216,7 +219,7 @@ def test_planted_bug_is_found(name: str) -> None:
         suppress_health_check=list(HealthCheck),
     )
     with pytest.raises(AssertionError, match=r"has lost|nobody has made"):
-        run_state_machine_as_test(lambda: Theft(*BUGS[name]), settings=search)  # type: ignore[no-untyped-call]
+        search(*BUGS[name], until_found)
 
 
 def test_stolen_broker_key_takes_the_approved_budget_once_a_period() -> None:
