@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, NamedTuple
 
-from quorumbook.client.arguments import check_fields, checked
+from quorumbook.client.arguments import check_fields, check_kind, checked
 from quorumbook.client.market_rules import key_number
 from quorumbook.client.record_types.key_records import VoteRecord
 from quorumbook.client.units import (
@@ -341,7 +341,7 @@ class Administration:
 
     async def join_vote(self, vote: VoteRecord) -> Reply:
         """Send the command of another operator's vote, from `queries.votes()`."""
-        check_fields(vote, VoteRecord, "vote")
+        check_kind(vote, VoteRecord, "vote")
         body = vote.body[: vote.length]
         return await self._sender.execute(lambda f: f.repeat(vote.command, body))
 

@@ -21,7 +21,9 @@ from quorumbook.client.arguments import rule_of
 from quorumbook.client.commands.accounts import Budget
 from quorumbook.client.commands.administration import TradingLimits
 from quorumbook.client.commands.resolving import Attestation
+from quorumbook.client.record_types.key_records import VoteRecord
 from quorumbook.client.wallet import KeyRegistry
+from quorumbook.node.domain.commands import CHECKPOINT
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import Intent, PauseScope, Role
 from tests.client.test_client import client_of, with_nodes
@@ -60,6 +62,7 @@ def largest(command: str, name: str, annotation: str) -> object:
         "Attestation": Attestation(OPERATOR, CLUSTER_ID, 1, 1, bytes(32)),
         "TradingLimits": TradingLimits(),
         "ApprovalTerms": ApprovalTerms(bytes(32), 1, 1),
+        "VoteRecord": VoteRecord(256, 1, CHECKPOINT, 0, 0, 0, bytes(128)),
         "Budget": Budget(allowed=(1,) * 8),
         "Iterable[QuoteLeg]": [leg] * 8,
         "Iterable[NewOrder]": [NewOrder(market=1, intent=Intent.BUY_YES, price=1, lots=1)],
