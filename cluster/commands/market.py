@@ -7,7 +7,6 @@ import click
 
 from quorumbook.client import Client, Reply
 from quorumbook.client.record_types.life_records import TimersRecord, TimesRecord
-from quorumbook.client.record_types.records import MarketRecord
 from quorumbook.cluster.commands.market_settings import COMMANDS
 from quorumbook.cluster.commands.options.amounts import Tick
 from quorumbook.cluster.commands.options.data_folder import data_option
@@ -340,17 +339,14 @@ def list_markets(event: int, state: str | None, part: str, *, page: Page, data: 
 
     Example: quorumbook market list --state open --name rain
     """
-
-    async def work(client: Client) -> tuple[list[MarketRecord], Titles]:
-        markets = [
-            one for one in await client.queries.markets(event) if state in {None, state_of(one)}
-        ]
-        return markets, await titles_of(data, client, markets)
-
-    markets, titles = read(data, work)
-    text = name_key(part)
-    wanted = [one for one in markets if not text or text in name_key(titles.of(one))]
+    markets = read(data, lambda client: client.queries.markets(event))
+    wanted = [one for one in markets if state in {None, state_of(one)}]
+    if part:
+        titles = read(data, lambda client: titles_of(data, client, wanted))
+        wanted = [one for one in wanted if name_key(part) in name_key(titles.of(one))]
     found = page.of(wanted, lambda one: one.number)
+    if not part:
+        titles = read(data, lambda client: titles_of(data, client, list(found)))
     return Result(
         (as_dict(one, titles.of(one)) for one in found),
         Table(COLUMNS, (row(one, titles.of(one)) for one in found)),

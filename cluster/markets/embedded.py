@@ -6,7 +6,8 @@ DATA/scheduler/     the scheduler's log; resolvers and the market maker have suc
 """
 
 import time
-from contextlib import closing
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
 from pathlib import Path
 from typing import Final
 
@@ -48,20 +49,30 @@ _METRICS_PORT: Final = 6
 def run_markets(deployment: Deployment, file: MarketsFile | None) -> list[str]:
     """Import a file and start its programs; return what to tell the user. Somebody must lead.
 
-    Without a file, use the one that the cluster had before. If that fails, the cluster runs
-    without it.
+    Without a file, use the one that the cluster had before. Then a failure is only a warning, and
+    the markets that exist get their programs even if the import fails.
     """
     if file is not None:
-        return _start(deployment, file)
-    path = remembered_file(deployment.root)
+        return [*_import(deployment, file), *_start(deployment, file)]
+    lines = []
+    if path := remembered_file(deployment.root):
+        with _warning("not all programs of the markets file run"):
+            file = read_markets_file(path)
+            with _warning("the file is not imported"):
+                lines += _import(deployment, file)
+            lines += _start(deployment, file)
+    return lines
+
+
+@contextmanager
+def _warning(consequence: str) -> Iterator[None]:
     try:
-        return _start(deployment, read_markets_file(path)) if path else []
+        yield
     except DeploymentError as error:
-        print_lines(f"warning: {error}; not all programs of the markets file run", err=True)
-        return []
+        print_lines(f"warning: {error}; {consequence}", err=True)
 
 
-def _start(deployment: Deployment, file: MarketsFile) -> list[str]:
+def _import(deployment: Deployment, file: MarketsFile) -> list[str]:
     root = deployment.root
     read(root, lambda client: require_rules(client, "a markets file"))
     grant_role(root, Role.CREATOR, bytes(ensure_key(deployment.key_file(CREATOR)).verify_key))
@@ -73,13 +84,17 @@ def _start(deployment: Deployment, file: MarketsFile) -> list[str]:
             await run_import(client, planned, catalogue, progress)
         return [*(f"note: {one}" for one in planned.notes), f"{file.path.name}: {summary}"]
 
-    lines = trade(root, work, CREATOR)
+    return trade(root, work, CREATOR)
+
+
+def _start(deployment: Deployment, file: MarketsFile) -> list[str]:
+    root = deployment.root
     _remember(root, file.path)
     if file.series:
         port = deployment.members[0].client_port - PORTS_PER_NODE + _METRICS_PORT
         words = ("series", "run", str(file.path), "--metrics", f"{LOCAL_HOST}:{port}")
         start(SideProcess(root / "scheduler", (*words, "--data", str(root), "--json")))
-    lines += start_resolvers(deployment, file) + start_maker(deployment, file)
+    lines = start_resolvers(deployment, file) + start_maker(deployment, file)
     return [*lines, *_await_programs(root)]
 
 

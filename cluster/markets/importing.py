@@ -12,6 +12,7 @@ from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.listing import Listing
 from quorumbook.cluster.markets.model import EventPlan, MarketPlan
 from quorumbook.cluster.markets.pictures import load_pictures
+from quorumbook.cluster.markets.series import is_period
 from quorumbook.cluster.markets.source import require_test_money
 from quorumbook.cluster.markets.texts import CatalogueAccess, planned_entry
 from quorumbook.cluster.output.console import usdc
@@ -104,7 +105,7 @@ async def check_terms(client: Client, markets: list[MarketPlan], status: StatusR
 
 async def _find_by_title(client: Client, planned: Import, catalogue: CatalogueAccess) -> None:
     """Find the events that were created by hand, or whose title was corrected."""
-    events = {one.number: one for one in await client.queries.events()}
+    events = {one.number: one for one in await client.queries.events() if not is_period(one.name)}
     entries = await asyncio.to_thread(catalogue.entries, Subjects(planned.cluster_id, events, {}))
     taken = {one.event.number for one in planned.listings if one.event}
     named: dict[str, EventRecord] = {}

@@ -38,6 +38,11 @@ _PLACEHOLDER: Final = re.compile(r"\{(start|end|above)(?::([^{}]*))?\}")
 _TIES: Final = {0: "NO wins", PRICE_SCALE: "YES wins", PRICE_SCALE // 2: "both sides pay 0.50"}
 
 
+def is_period(name: str) -> bool:
+    """Return whether the name of an event is one that a series gives."""
+    return _EVENT_NAME.fullmatch(name) is not None
+
+
 @dataclass(frozen=True, slots=True)
 class Series:
     """A template. Its texts may contain {start}, {end} and {above}."""

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Mapping
 from contextlib import closing
 from pathlib import Path
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, Final, NamedTuple
 
 from quorumbook.client import Client, ClientError
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
@@ -14,6 +14,9 @@ from quorumbook.cluster.parsing.titles import log_name
 
 if TYPE_CHECKING:
     from quorumbook.cluster.markets.texts import CatalogueAccess
+
+_SINGLY_MAX: Final = 100
+"""More events than this are read as one list."""
 
 
 class Titles(NamedTuple):
@@ -62,8 +65,8 @@ def read_titles(
 async def titles_of(data: Path, client: Client, markets: list[MarketRecord]) -> Titles:
     """Return the titles of markets and of their events."""
     numbers = {one.event for one in markets}
-    if len(numbers) == 1:
-        events = [one for one in [await client.queries.event(*numbers)] if one]
+    if len(numbers) <= _SINGLY_MAX:
+        events = [one for number in numbers if (one := await client.queries.event(number))]
     else:
         events = [one for one in await client.queries.events() if one.number in numbers]
     return read_titles(data, events, markets)

@@ -149,7 +149,7 @@ async def _archived_events(
 ) -> Page[EventView]:
     """Fill a page with the archived events below a number, or with 0 the newest."""
     words, room = query.search.casefold().split(), query.limit - len(page)
-    asked = ARCHIVE_SEARCHED if words or query.category else room
+    asked = ARCHIVE_SEARCHED if words or query.category or query.series else room
     archived = await services.markets.archived_events(min(before, _NUMBER_MAX), asked + 1)
     await services.fresh()
     has_more, shown = False, {one.number for one in page}

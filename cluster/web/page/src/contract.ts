@@ -63,6 +63,7 @@ export interface Market extends Omit<Ticker, 'market'>, Described {
   result: Decimal | null;
   open_interest: Decimal;
   proposal: { price: Decimal; final_at: number | null; disputed: boolean } | null;
+  challenge_seconds: number | null;
   rules_changed: boolean;
   price_to_beat: Decimal | null;
   evidence: { hash: string; text: string } | null;

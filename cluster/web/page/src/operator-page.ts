@@ -120,7 +120,7 @@ export class OperatorPage extends View {
         ${
           markets.length
             ? html`<ul>
-                ${markets.map((market) => this.#decision(market, Boolean(challenge)))}
+                ${markets.map((market) => this.#decision(market, Boolean(market.challenge_seconds ?? challenge)))}
               </ul>`
             : html`<p class="empty">No market waits for a decision.</p>`
         }

@@ -341,7 +341,7 @@ var mf=Object.defineProperty;var gf=Object.getOwnPropertyDescriptor;var oc=t=>{t
       <section>
         <h2>Markets to decide</h2>
         ${f.length?g`<ul>
-                ${f.map(E=>M(this,Be,xd).call(this,E,!!c))}
+                ${f.map(E=>M(this,Be,xd).call(this,E,!!(E.challenge_seconds??c)))}
               </ul>`:g`<p class="empty">No market waits for a decision.</p>`}
       </section>
       <div class="halves">

@@ -1,0 +1,165 @@
+"""`up --markets`: from a file to markets that trade and resolve, while processes are killed."""
+
+import os
+import signal
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
+from itertools import cycle
+from pathlib import Path
+from typing import Any, Final
+
+import pytest
+from click.testing import CliRunner
+
+from quorumbook.cluster.app import app
+from quorumbook.cluster.load.demonstration import free_base_port
+from quorumbook.cluster.local.deployment import holds_cluster
+from quorumbook.cluster.local.processes import stop_all
+from quorumbook.cluster.local.side_processes import OF_MARKETS, found
+from quorumbook.cluster.markets.file import read_markets_file
+from quorumbook.cluster.markets.model import MarketPlan
+from quorumbook.cluster.markets.resolvers.simulated import simulated_price
+from quorumbook.cluster.markets.source import Simulated, parse_source
+from quorumbook.cluster.venue.clients import read
+from tests.support.paths import ROOT
+from tests.support.terminal import Terminal, settle
+
+pytestmark = pytest.mark.integration
+SERIES: Final = """
+[[series]]
+name = "btc"
+title = "Up by {{end}}?"
+period = "{seconds}s"
+ahead = "{ahead}s"
+rule = "up or down"
+challenge = "1s"
+liquidity = 10
+source = {{ simulated = "BTC", around = 100000 }}
+"""
+PATIENCE_SECONDS: Final = 120.0
+
+
+@contextmanager
+def started(folder: Path, file: Path) -> Iterator[Terminal]:
+    terminal = Terminal(folder / "data")
+    options = ("--profile", "dev", "--base-port", str(free_base_port()))
+    try:
+        terminal("up", "--markets", str(file), "--detach", *options)
+        yield terminal
+    finally:
+        if holds_cluster(terminal.data):
+            stop_all(terminal.deployment)
+
+
+def example(page: str, language: str) -> str:
+    text = (ROOT / "docs" / "exchange" / page).read_text()
+    return text.split(f"```{language}\n")[1].split("```")[0]
+
+
+def test_examples_of_the_manual_are_valid(tmp_path: Path) -> None:
+    counts = []
+    for page, language in (("markets.md", "csv"), ("markets.md", "toml"), ("series.md", "toml")):
+        (tmp_path / f"m.{language}").write_text(example(page, language))
+        file = read_markets_file(tmp_path / f"m.{language}")
+        counts.append((len(file.events), len(file.series), file.notes))
+    assert counts == [(2, 0, ()), (1, 0, ()), (0, 2, ())]
+
+
+def test_bad_file_starts_nothing(tmp_path: Path) -> None:
+    (tmp_path / "m.csv").write_text("event,market,price\nE,M,7\n")
+    failure = Terminal(tmp_path / "data")("up", "--markets", str(tmp_path / "m.csv"), code=1)
+    assert "line 2, column price" in failure
+    assert not (tmp_path / "data").exists()
+
+
+@pytest.mark.slow
+def test_spreadsheet_with_30_markets_gets_two_sided_books(tmp_path: Path) -> None:
+    rows = [f"Race {one // 3};Runner {one % 3};yes;0,{2 + one % 3}5;50" for one in range(30)]
+    file = tmp_path / "m.csv"
+    file.write_text("\r\n".join(["Event;Market;Exclusive;Price;Liquidity", *rows]), "utf-8-sig")
+    with started(tmp_path, file) as terminal:
+
+        def is_quoted(market: int) -> bool:
+            depth = read(terminal.data, lambda client: client.queries.depth(market))
+            return bool(depth.bids and depth.asks)
+
+        settle(lambda: all(map(is_quoted, range(1, 31))))
+        assert [(one["name"], one["health"]) for one in terminal("status")["markets"]] == [
+            ("maker", "ok")
+        ]
+        file.write_text("event,market,closes\nLate,M,2020-01-01\n")
+        assert "has passed" in terminal("up", "--markets", str(file), "--detach", code=1)
+        assert found(terminal.data, OF_MARKETS)["maker"]
+        terminal("down")
+        assert found(terminal.data, OF_MARKETS) == {"maker": None}
+
+
+def kill(terminal: Terminal, victim: str) -> None:
+    """Kill the leader, or all programs whose names begin with `victim`."""
+    if victim == "leader":
+        terminal("node", "kill", str(terminal("status")["leader"]))
+        return
+    for process in found(terminal.data, [f"{victim}*"]).values():
+        assert process is not None
+        os.kill(process, signal.SIGKILL)
+    settle(lambda: not any(found(terminal.data, [f"{victim}*"]).values()))
+
+
+def trade_in(terminal: Terminal, market: MarketPlan) -> None:
+    """Buy both sides, unless a busy machine is too late for this period."""
+    for account, side in (("alice", "yes"), ("bob", "no")):
+        order = ("--market", market.name, "--buy", side, "--price", "0.6", "--shares", "1")
+        CliRunner().invoke(app, ["order", "place", account, *order, "--data", str(terminal.data)])
+
+
+def result_of(market: MarketPlan) -> int:
+    assert market.rule is not None
+    source = parse_source(market.rule.source)
+    assert isinstance(source, Simulated)
+    start, end = (simulated_price(source, at) for at in (market.rule.start_ns, market.rule.end_ns))
+    return 10_000 if end >= start else 0
+
+
+@pytest.mark.parametrize(
+    ("seconds", "count"),
+    [
+        pytest.param(3, 4, marks=pytest.mark.slow),
+        pytest.param(60, 20, marks=[pytest.mark.soak, pytest.mark.timeout(1_800)]),
+    ],
+)
+def test_series_goes_on_while_each_process_is_killed_in_turn(
+    tmp_path: Path, seconds: int, count: int
+) -> None:
+    file = tmp_path / "m.toml"
+    file.write_text(SERIES.format(seconds=seconds, ahead=max(45, 2 * seconds)))
+    (series,) = read_markets_file(file).series
+    with started(tmp_path, file) as terminal:
+        for account in ("alice", "bob"):
+            terminal("account", "create", account, "--deposit", "100")
+        first_ns = time.time_ns()
+        for victim, _ in zip(cycle(["leader", "scheduler", "resolver", "maker"]), range(count)):
+            (start_ns,) = series.starts(now_ns := time.time_ns(), now_ns)
+            trade_in(terminal, series.event(start_ns).markets[0])
+            kill(terminal, victim)
+            # The victim stays dead while the market closes and the next one opens.
+            time.sleep(max(0, series.end(start_ns) - time.time_ns()) / 1e9 + seconds / 10)
+            terminal("up", "--detach")
+        planned = [series.event(one).markets[0] for one in series.starts(first_ns, start_ns)]
+
+        def listed() -> list[dict[str, Any]]:
+            return [one for one in terminal("market", "list") if one["name"] in names]
+
+        names = {one.name for one in planned}
+        settle(lambda: all(one["state"] == "resolved" for one in listed()), PATIENCE_SECONDS)
+        assert len(planned) >= count
+        assert [(one["name"], one["price"]) for one in listed()] == [
+            (one.name, result_of(one)) for one in planned
+        ]
+        everything = [one["name"] for one in terminal("market", "list")]
+        assert len(everything) == len(set(everything))
+        assert any(one["volume_lots"] for one in listed())
+        settle(lambda: not any(one["open_interest_lots"] for one in listed()))
+        numbers = {one["market"] for one in listed()}
+        held = read(terminal.data, lambda client: client.queries.positions(), "alice")
+        assert not [one for one in held if one.market in numbers and (one.yes or one.no)]
