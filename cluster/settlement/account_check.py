@@ -5,9 +5,15 @@ from dataclasses import dataclass
 from typing import Any
 
 from quorumbook.cluster.local.deployment import Deployment
+from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION
 from quorumbook.cluster.settlement.embedded import settler_file
 from quorumbook.cluster.settlement.ledger.history import settled_ledger
-from quorumbook.cluster.settlement.reconciling import Difference, reconcile_vault, reconcile_venue
+from quorumbook.cluster.settlement.reconciling import (
+    Difference,
+    audited,
+    reconcile_vault,
+    reconcile_venue,
+)
 from quorumbook.config import load_settler
 
 
@@ -42,6 +48,18 @@ async def _compare(deployment: Deployment) -> Settlement:
     from quorumbook.cluster.settlement.settler.running import opened
 
     async with opened(load_settler(settler_file(deployment.root))) as (chain, exchange):
+        if (await chain.terms()).version >= ROOT_VERSION:
+            audit = await audited(chain)
+            state, funds = audit.state, audit.funds
+            assert state is not None
+            assert funds is not None
+            return Settlement(
+                batches=audit.checked,
+                accounts=len(state.accounts),
+                markets=len(state.pool_of),
+                held=funds.owed - funds.pending,
+                differences=await reconcile_venue(chain, exchange),
+            )
         differences = await reconcile_vault(chain) + await reconcile_venue(chain, exchange)
         ledger = await settled_ledger(chain)
     return Settlement(

@@ -1,10 +1,12 @@
 """Whether chain, venue and history say the same of every account."""
 
 from copy import deepcopy
-from typing import Final, NamedTuple
+from typing import TYPE_CHECKING, Final, NamedTuple, cast
 
 from quorumbook.client.record_types.vault_records import VaultRecord
-from quorumbook.cluster.settlement.chain.vault_chain import Chain, Progress
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.settlement.alarms import ForeignBatchAlarm
+from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION, Chain, Progress
 from quorumbook.cluster.settlement.ledger.history import (
     advanced,
     new_ledger,
@@ -12,9 +14,14 @@ from quorumbook.cluster.settlement.ledger.history import (
     take_entries,
 )
 from quorumbook.cluster.settlement.ledger.ledger import Ledger
+from quorumbook.cluster.settlement.ledger.payload import read
 from quorumbook.cluster.settlement.ledger.vault_balances import CASH
-from quorumbook.cluster.settlement.settler.batch_verifier import BatchVerifier
+from quorumbook.cluster.settlement.published.audit import Audit
+from quorumbook.cluster.settlement.settler.any_verifier import AnyVerifier
 from quorumbook.cluster.settlement.settler.venue_client import VenueBooks, VenueClient
+
+if TYPE_CHECKING:
+    from quorumbook.cluster.settlement.chain.web3_chain import Web3Chain
 
 LANES_AT_ONCE: Final = 5_000
 """Accounts in one question, for which a node has ten seconds."""
@@ -53,20 +60,49 @@ def compare_venue(ledger: Ledger, venue: VenueBooks) -> list[Difference]:
 
 async def reconcile_venue(chain: Chain, exchange: VenueClient) -> list[Difference]:
     """Compare the venue's accounts with its batches and the chain's inbox."""
-    state, books = await exchange.state(), await exchange.books()
-    while state is not None and _place(state) != _place(after := await exchange.state()):
-        state, books = after, await exchange.books()  # The state changed between the answers.
+    progress = await chain.progress("latest")  # First, so that the venue is not behind it.
+    (state, pieces), books = await _state_and_pieces(exchange), await exchange.books()
+    while state is not None and _place(state, pieces) != _place(
+        *(after := await _state_and_pieces(exchange))
+    ):
+        (state, pieces), books = after, await exchange.books()  # It changed between the answers.
     if state is None:
         return []
-    judge = BatchVerifier(chain, exchange)
+    judge = AnyVerifier(chain, exchange)
     await judge.follow(state)
     assert judge.ledger is not None
+    if (
+        await chain.terms()
+    ).version >= ROOT_VERSION:  # Only its digest ties such a vault to the venue.
+        judge.compare(progress)
+        if progress.sequence > state.sequence:
+            raise ForeignBatchAlarm(progress.sequence, state.sequence)
     await take_entries(chain, judge.ledger, state.inbox_cursor, state.inbox_hash)
+    for piece in pieces:
+        judge.ledger.settle_part(read(piece))
     return compare_venue(judge.ledger, books)
 
 
-def _place(state: VaultRecord | None) -> tuple[int, int]:
-    return (state.sequence, state.inbox_cursor) if state else (0, 0)
+async def _state_and_pieces(exchange: VenueClient) -> tuple[VaultRecord | None, list[bytes]]:
+    """Return the venue's state, and the pieces of its open batch, which its books include."""
+    state = await exchange.state()
+    if state is None or state.version < ROOT_VERSION:
+        return state, []
+    return state, await exchange.pieces(state.sequence + 1) or []
+
+
+def _place(state: VaultRecord | None, pieces: list[bytes]) -> tuple[int, int, int]:
+    return (state.sequence, state.inbox_cursor, len(pieces)) if state else (0, 0, 0)
+
+
+async def audited(chain: Chain) -> Audit:
+    """Rebuild the state of a vault of version 3. Raises DeploymentError if a check fails."""
+    audit = Audit(cast("Web3Chain", chain), recent=True)
+    await audit.update()
+    if audit.findings:
+        reasons = "; ".join(one.reason for one in audit.findings)
+        raise DeploymentError(f"the vault fails its audit: {reasons}")
+    return audit
 
 
 async def reconcile_vault(chain: Chain) -> list[Difference]:
@@ -74,8 +110,12 @@ async def reconcile_vault(chain: Chain) -> list[Difference]:
 
     Positions of settled markets may have been redeemed on the chain before their batch. Everything
     is read at one block, because new transactions arrive all the time. If the chain drops that
-    block, differences are checked again.
+    block, differences are checked again. A vault of version 3 has no balances to compare: it is
+    audited instead.
     """
+    if (await chain.terms()).version >= ROOT_VERSION:
+        await audited(chain)
+        return []
     ledger = await new_ledger(chain)
     found: list[Difference] = []
     for _ in range(_LOOKS_MAX):

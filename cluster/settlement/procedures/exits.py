@@ -49,7 +49,7 @@ def claim(own: VaultWallet, owner: bytes, *, wait: bool) -> Claimed:
     """
     is_frozen = own.call("frozenAt") != 0
     returned = _return_cancelled(own, owner) if _may_return(own, is_frozen=is_frozen) else 0
-    waiting, now = queued_for(own, owner), own.now()
+    waiting, now = _queued(own, owner), own.now()
     ahead = max((one.payable_at for one in waiting), default=now) - now
     if ahead > 0 and not wait:
         pass_time(own.web3, ahead + 1)
@@ -58,7 +58,7 @@ def claim(own: VaultWallet, owner: bytes, *, wait: bool) -> Claimed:
     for one in waiting:
         if (one.payable_at <= now or is_frozen) and (refusal := _pay(own, one.number)):
             break
-    left = queued_for(own, owner)
+    left = _queued(own, owner)
     paid = sum(one.amount for one in waiting) - sum(one.amount for one in left)
     return Claimed(paid, left, returned, lacks_blocks=refusal == "TooEarly")
 
@@ -92,7 +92,7 @@ def _may_return(own: VaultWallet, *, is_frozen: bool) -> bool:
 def _return_cancelled(own: VaultWallet, owner: bytes) -> int:
     """Have what the guardian has cancelled put back into an owner's cash; return how much it is."""
     numbers = cancelled(own)
-    found = [one for one in queued_for(own, owner) if one.number in numbers] if numbers else []
+    found = [one for one in _queued(own, owner) if one.number in numbers] if numbers else []
     for one in found:
         return_withdrawal(own, one.number)
     return sum(one.amount for one in found)
@@ -208,7 +208,7 @@ def _members(own: VaultWallet, pool: int, count: int) -> list[int]:
     return found
 
 
-def queued_for(own: VaultWallet, owner: bytes) -> list[Queued]:
+def _queued(own: VaultWallet, owner: bytes) -> list[Queued]:
     """Return an owner's withdrawals that are not paid yet."""
     account = own.call("accountOf", owner)
     return [one for one in queued(own) if one.account == account]

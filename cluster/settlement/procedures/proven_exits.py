@@ -80,25 +80,25 @@ def escape(own: VaultWallet, owner: bytes, loader: Loader, show: Show) -> Escape
         raise RefusedError("NotFrozen")
     try:
         positions = redeem(own, owner, (), loader, show, split=False)
-    except (ChainError, DataError) as error:
+    except (ChainError, DataError, RefusedError) as error:
         # Withdrawals, and cash that is loaded already, need no proof.
-        if paid := _pay(own, owner, account):
+        if paid := _pay(own, owner, account)[0]:
             error.args = (f"{error}. {paid} micro-USDC that need no proof were paid",)
         raise
-    paid = _pay(own, owner, account)
-    left = own.call("cashOf", account) + sum(one.amount for one in exits.queued_for(own, owner))
+    paid, left = _pay(own, owner, account)
     still_open = [one for one in positions if one.open_until is not None]
     return Escaped(paid, left, own.call("limitEndsAt"), still_open)
 
 
-def _pay(own: VaultWallet, owner: bytes, account: int) -> int:
-    paid = exits.claim(own, owner, wait=True).paid  # First, because it returns cancelled ones.
-    cash: int = own.call("cashOf", account) if own.call("isCashLoaded", account) else 0
+def _pay(own: VaultWallet, owner: bytes, account: int) -> tuple[int, int]:
+    """Pay withdrawals and loaded cash; return how much of them was paid, and how much is left."""
+    claimed = exits.claim(own, owner, wait=True)  # First, because it returns cancelled ones.
+    left = cash = own.call("cashOf", account) if own.call("isCashLoaded", account) else 0
     if cash and own.call("available"):
         try:
             own.transact("escape", account)
         except RefusedError as error:
             if error.name != "CapReached":  # Somebody else was faster.
                 raise
-        paid += max(0, cash - own.call("cashOf", account))
-    return paid
+        left = own.call("cashOf", account)
+    return claimed.paid + max(0, cash - left), left + sum(one.amount for one in claimed.left)

@@ -35,7 +35,6 @@ from quorumbook.cluster.settlement.published.batches import (
     PublishedBatch,
     Show,
     batches_between,
-    progress_bar,
 )
 from quorumbook.cluster.settlement.published.credits import Credits, credits_of
 from quorumbook.cluster.settlement.published.rebuilding import rebuilt
@@ -114,8 +113,8 @@ async def _read(chain: RootChain, after: int, show: Show) -> _History:
         )
     withdrawn: Counter[int] = Counter()
     count = 0
-    async for later in batches_between(chain, after + 1, progress.sequence):
-        show(progress_bar("reading batch", later.sequence, progress.sequence))
+    show(f"reading batches {after + 1} to {progress.sequence}")
+    for later in await batches_between(chain, after + 1, progress.sequence):
         if later.payload.undo is not None:
             raise MessageFileError(f"batch {later.sequence} is an undo: --after cannot be lower")
         for one in later.payload.payments:

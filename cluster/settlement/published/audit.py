@@ -1,9 +1,8 @@
 """Checks what a vault of version 3 does not check itself: roots, data and conservation."""
 
-from typing import Final, NamedTuple
+from typing import TYPE_CHECKING, Final, NamedTuple
 
-from quorumbook.cluster.settlement.chain.funds import Funds
-from quorumbook.cluster.settlement.chain.web3_chain import Web3Chain
+from quorumbook.cluster.settlement.ledger.history import BATCHES_AT_ONCE
 from quorumbook.cluster.settlement.ledger.vault_balances import CASH
 from quorumbook.cluster.settlement.published.batches import (
     ChangedError,
@@ -17,16 +16,20 @@ from quorumbook.cluster.settlement.published.batches import (
     since_whole_state,
 )
 from quorumbook.cluster.settlement.published.credits import Credits, credit_of
+from quorumbook.cluster.settlement.published.downloads import with_chunks
 from quorumbook.cluster.settlement.published.rebuilding import (
     WrongRootError,
     apply_chunks,
     check_root,
-    chunks_of,
 )
 from quorumbook.cluster.settlement.state_tree.difference import DataError
 from quorumbook.cluster.settlement.state_tree.solvency import SolvencyError, check_solvency
 from quorumbook.cluster.settlement.state_tree.state import State
 from quorumbook.cluster.settlement.state_tree.tree import StateTree
+
+if TYPE_CHECKING:  # These load web3, which takes a second.
+    from quorumbook.cluster.settlement.chain.funds import Funds
+    from quorumbook.cluster.settlement.chain.web3_chain import Web3Chain
 
 BAD_DATA: Final = "bad_data"
 WRONG_ROOT: Final = "wrong_root"
@@ -47,7 +50,7 @@ class Audit:
     """Checks a vault's batches in order. Each `update` goes on from the last checked one."""
 
     def __init__(
-        self, chain: Web3Chain, *, recent: bool = False, show: Show = show_nothing
+        self, chain: "Web3Chain", *, recent: bool = False, show: Show = show_nothing
     ) -> None:
         """Begin at batch 1, or at the last whole state if `recent`."""
         self._chain: Final = chain
@@ -105,9 +108,12 @@ class Audit:
         elif self._is_torn:
             await self._go_back(funds.sequence)
         is_new = self._last is None or self.funds is None or not funds.is_same(self.funds)
-        async for batch in batches_between(self._chain, self._next, funds.sequence):
-            self._show(progress_bar("checking batch", batch.sequence, funds.sequence))
-            await self._check(batch)
+        while self._next <= funds.sequence:
+            last = min(funds.sequence, self._next + BATCHES_AT_ONCE - 1)
+            batches = await batches_between(self._chain, self._next, last)
+            async for batch, chunks in with_chunks(self._chain, batches):
+                self._show(progress_bar("checking batch", batch.sequence, funds.sequence))
+                await self._check(batch, chunks)
         if funds.last_batch != (self._last.continued_as if self._last else bytes(32)):
             raise ChangedError("the vault's last batch has changed while it was read. Try again")
         if is_new:
@@ -130,7 +136,7 @@ class Audit:
         final = (await self._chain.progress("finalized")).sequence
         self._begin(await self._whole_state(min(final, last, self.checked)))
 
-    async def _check(self, batch: PublishedBatch) -> None:
+    async def _check(self, batch: PublishedBatch, chunks: list[bytes]) -> None:
         if self._last is not None:
             check_order(self._last, batch)
         if batch.header.inbox_cursor < self._credits.cursor:  # only after an undo
@@ -139,7 +145,6 @@ class Audit:
         if self._credits.hash != batch.header.inbox_hash:
             raise ChangedError(f"batch {batch.sequence} has another inbox than was read. Try again")
         tree = StateTree() if batch.payload.is_whole else self._tree
-        chunks = [one async for one in chunks_of(self._chain, batch)] if tree else []
         # The chain is not asked from here on, so a batch is checked completely or not at all.
         self._last, self._next, self._tree = batch, batch.sequence + 1, None
         if batch.payload.undo is not None:
@@ -169,7 +174,7 @@ class Audit:
     def _fail(self, kind: str, batch: PublishedBatch, reason: object) -> None:
         self._failed.setdefault(kind, (Finding(kind, batch.sequence, str(reason)), batch.digest))
 
-    async def _lack_of_cover(self, funds: Funds) -> str:
+    async def _lack_of_cover(self, funds: "Funds") -> str:
         """Return why the vault's USDC does not match what it owes; "" if it does."""
         if funds.held < funds.owed:
             return f"the vault holds {funds.held} micro-USDC, and its totals are {funds.owed}"

@@ -1,7 +1,9 @@
 """The settled batches of a vault of version 3."""
 
-from collections.abc import AsyncIterator, Callable
-from typing import Final, NamedTuple
+import asyncio
+from collections.abc import Awaitable, Callable
+from functools import partial
+from typing import Final, NamedTuple, TypeVar
 
 from quorumbook.cluster.settlement.chain.vault_chain import Batch, Chain, ChainError, Header
 from quorumbook.cluster.settlement.ledger.history import BATCHES_AT_ONCE, settled_batches
@@ -9,7 +11,9 @@ from quorumbook.cluster.settlement.state_tree.root_payload import RootPayload, r
 
 Show = Callable[[str], None]
 """Takes the current step of long work."""
+_T = TypeVar("_T")
 _BAR: Final = 20
+_PAUSES_S: Final = (1, 4, 15)
 
 
 class ChangedError(ChainError):
@@ -53,16 +57,26 @@ def progress_bar(work: str, done: int, total: int) -> str:
     return f"[{'#' * (_BAR * done // total):.<{_BAR}}] {work}: {done:,} of {total:,}"
 
 
+async def patiently(read: Callable[[], Awaitable[_T]], show: Show) -> _T:
+    """Repeat a read after pauses, so that a node's short outage does not end a long rebuild."""
+    for pause_s in _PAUSES_S:
+        try:
+            return await read()
+        except ChainError as error:
+            show(f"trying again in {pause_s} s: {error}")
+            await asyncio.sleep(pause_s)
+    return await read()
+
+
 async def batch_at(chain: Chain, sequence: int) -> PublishedBatch:
     """Return one batch that has settled. Raises ChainError."""
-    (batch,) = [one async for one in batches_between(chain, sequence, sequence)]
+    (batch,) = await batches_between(chain, sequence, sequence)
     return batch
 
 
-async def batches_between(chain: Chain, first: int, last: int) -> AsyncIterator[PublishedBatch]:
-    """Yield settled batches in order. Raises ChainError."""
-    async for batch in settled_batches(chain, first, last):
-        yield PublishedBatch.of(batch)
+async def batches_between(chain: Chain, first: int, last: int) -> list[PublishedBatch]:
+    """Return settled batches in order. Raises ChainError."""
+    return [PublishedBatch.of(batch) async for batch in settled_batches(chain, first, last)]
 
 
 async def since_whole_state(chain: Chain, last: int, show: Show) -> list[PublishedBatch]:
@@ -71,7 +85,7 @@ async def since_whole_state(chain: Chain, last: int, show: Show) -> list[Publish
     while (end := last - len(found)) > 0:
         show(f"looking for the last whole state, at batch {end:,}")
         first = max(1, end - BATCHES_AT_ONCE + 1)
-        for batch in reversed([one async for one in batches_between(chain, first, end)]):
+        for batch in reversed(await patiently(partial(batches_between, chain, first, end), show)):
             if found:
                 check_order(batch, found[-1])
             found.append(batch)

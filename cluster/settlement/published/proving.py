@@ -8,6 +8,7 @@ from quorumbook.cluster.settlement.published.batches import Show
 from quorumbook.cluster.settlement.published.credits import Credits
 from quorumbook.cluster.settlement.published.rebuilding import rebuilt
 from quorumbook.cluster.settlement.state_tree.difference import DataError
+from quorumbook.cluster.settlement.state_tree.leaves import account_leaves
 
 
 async def account_proof(chain: RootChain, account: int, show: Show) -> dict[str, Any] | None:
@@ -35,6 +36,7 @@ async def account_proof(chain: RootChain, account: int, show: Show) -> dict[str,
             [market, lots] for market, lots in sorted(holdings.items()) if market != CASH
         ],
         "leaves": [
-            {"content": leaf[0].hex(), "path": [one.hex() for one in path]} for leaf, path in proofs
+            {"content": leaf.content.hex(), "path": [one.hex() for one in proof.path]}
+            for leaf, proof in zip(account_leaves(tree.state, account), proofs, strict=True)
         ],
     }

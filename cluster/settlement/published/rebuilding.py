@@ -1,17 +1,15 @@
 """Rebuilds the state and its tree from the chain alone."""
 
-from collections.abc import AsyncIterator
 from typing import NamedTuple
 
-from quorumbook.cluster.settlement.chain.root_history import CHUNKS_AT_ONCE
 from quorumbook.cluster.settlement.chain.vault_chain import RootChain
 from quorumbook.cluster.settlement.published.batches import (
     PublishedBatch,
     Show,
-    progress_bar,
     show_nothing,
     since_whole_state,
 )
+from quorumbook.cluster.settlement.published.downloads import with_chunks
 from quorumbook.cluster.settlement.state_tree.chunks import is_whole_state
 from quorumbook.cluster.settlement.state_tree.difference import DataError
 from quorumbook.cluster.settlement.state_tree.tree import StateTree
@@ -40,29 +38,11 @@ async def rebuilt(
     tree, batches = StateTree(), await since_whole_state(chain, sequence, show)
     if not batches:
         return Rebuilt(tree, None)
-    # By chunks, because the whole state is much larger than the batches after it.
-    done, total = 0, sum(len(batch.payload.chunks) for batch in batches)
-    for batch in batches:
-        chunks: list[bytes] = []
-        async for chunk in chunks_of(chain, batch):
-            show(progress_bar("rebuilding the state, chunk", done := done + 1, total))
-            chunks.append(chunk)
+    async for batch, chunks in with_chunks(chain, batches, show):
         apply_chunks(tree, batch, chunks)
     show("computing the root")
     check_root(tree, batches[-1])
     return Rebuilt(tree, batches[-1])
-
-
-async def chunks_of(chain: RootChain, batch: PublishedBatch) -> AsyncIterator[bytes]:
-    """Yield a batch's chunks, or none if it names one twice: no valid batch does.
-
-    Otherwise one small transaction could make every reader download hundreds of megabytes.
-    """
-    hashes = batch.payload.chunks
-    if len(set(hashes)) == len(hashes):
-        for start in range(0, len(hashes), CHUNKS_AT_ONCE):
-            for chunk in await chain.chunks(hashes[start : start + CHUNKS_AT_ONCE]):
-                yield chunk
 
 
 def apply_chunks(tree: StateTree, batch: PublishedBatch, chunks: list[bytes]) -> None:

@@ -70,8 +70,8 @@ def _batch(vault: Vault, sequence: int) -> QueryResult | None:
 
 
 def _piece(vault: Vault, sequence: int, index: int) -> QueryResult | None:
-    """Return one record: the pieces of a sealed batch, and one of them if it is stored."""
-    if sequence not in vault.batches:
+    """Return one record: the pieces of a batch, also of the open one, and one that is stored."""
+    if sequence not in vault.batches and sequence not in vault.pieces:
         return None
     pieces = vault.pieces.get(sequence) or Pieces(sequence)
     whole = record_bytes(pieces)

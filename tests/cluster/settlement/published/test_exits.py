@@ -100,7 +100,7 @@ def test_interrupted_escape_of_four_positions_needs_at_most_1_2_million_gas_and_
             return refused(-32000, "missing trie node")
         if method == "eth_getLogs" and parameters[0]["fromBlock"] != parameters[0]["toBlock"]:
             return refused(-32005, "the range is too large")
-        if method == "eth_getLogs" and next(asked) in {1, 6}:
+        if method == "eth_getLogs" and next(asked) <= 4:
             return refused(-32603, "internal error")
         if method == "eth_sendRawTransaction" and next(sent) == 3:
             return refused(-32603, "internal error")

@@ -1,12 +1,15 @@
 """One batch takes a theft from a vault of version 3 back, and the thief gains nothing by it."""
 
+import asyncio
 from pathlib import Path
 from typing import Any
 
 import pytest
 
 from quorumbook.cluster.settlement.chain import wallet
+from quorumbook.cluster.settlement.chain.web3_chain import Web3Chain
 from quorumbook.cluster.settlement.ledger.payload import Payload
+from quorumbook.cluster.settlement.published.audit import Audit
 from quorumbook.cluster.settlement.published.rebuilding import rebuilt
 from tests.cluster.settlement.published.vaults import (
     ALICE,
@@ -39,7 +42,7 @@ def follow_runbook(vault: Exchange, monkeypatch: pytest.MonkeyPatch) -> dict[str
     """Run the runbook's commands as written; return what `undo prepare` has printed."""
     monkeypatch.chdir(vault.folder)
     monkeypatch.setenv("QUORUMBOOK_RPC", vault.url)
-    responders, printed = Responders(vault, vault.folder), {}
+    responders, printed = Responders(vault, vault.folder), dict[str, Any]()
     for line in runbook():
         if "rotate finish" in line:
             wallet.pass_time(vault.web3, DAY)
@@ -59,6 +62,17 @@ def test_exchange_goes_on_with_its_next_batch_after_the_runbook(
     vault.deposit(LATE, 5 * USDC)
     vault.steal({A: -60 * USDC}, {T: 60 * USDC})
     vault.steal({}, {T: 100 * USDC}, chunks=[b"nonsense"])
+    chain = Web3Chain(vault.settings())
+    audit = Audit(chain)
+
+    async def alarms() -> list[str]:
+        try:
+            await audit.update()
+        finally:
+            await chain.close()
+        return [one.kind for one in audit.findings]
+
+    assert asyncio.run(alarms()) == ["wrong_root"]
 
     assert follow_runbook(vault, monkeypatch)["exchange_goes_on"]
 
@@ -68,7 +82,8 @@ def test_exchange_goes_on_with_its_next_batch_after_the_runbook(
     )
     vault.send(waiting)
     vault.settle(Payload(withdrawals=((A, 2 * USDC),)))
-    assert vault.owner(ALICE).look("audit")["last_batch"] == 3
+    assert (asyncio.run(alarms()), audit.checked) == ([], 3)
+    assert vault.owner(ALICE).look("audit")["findings"] == []
     wallet.pass_time(vault.web3, 3 * DAY)
     for owner, paid in ((THIEF, 0), (ALICE, 2 * USDC), (BOB, USDC)):
         found = vault.owner(owner)("claim", vault.accounts[owner].address)
