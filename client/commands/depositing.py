@@ -34,6 +34,13 @@ def deposit_calls(
     return Call(vault.chain_id, usdc, allow), Call(vault.chain_id, vault.address, pay)
 
 
+def bind_call(vault: VaultRecord, public_key: bytes) -> Call:
+    """Return the transaction that binds a key, or an approval's hash, to its sender's account."""
+    rule_of("public_key", "bytes").check("public_key", public_key)
+    selector = keccak(b"bindKey(bytes32)")[:_SELECTOR_SIZE]
+    return Call(vault.chain_id, vault.address, selector + public_key)
+
+
 def _encoded(function: str, address: bytes, amount: int) -> bytes:
     selector = keccak(function.encode())[:_SELECTOR_SIZE]
     return selector + address.rjust(_WORD, b"\0") + amount.to_bytes(_WORD, "big")

@@ -13,6 +13,7 @@ from quorumbook.cluster.commands.options.timestamps import Timestamp
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.output.console import print_json, print_lines
+from quorumbook.node.domain.commands import MAX_SLOT
 
 
 @click.group("web", short_help="run the web API; API keys and catalogue")
@@ -88,6 +89,12 @@ def login(*, data: Path, as_json: bool) -> None:
     default=0,
     help="When the key expires, e.g. 2027-01-01T12:00:00Z.",
 )
+@click.option(
+    "--slot",
+    type=click.IntRange(0, MAX_SLOT),
+    default=0,
+    help="Trade within the budget of ACCOUNT's approval in this slot.",
+)
 @data_option
 @json_option
 def key(
@@ -96,6 +103,7 @@ def key(
     networks: tuple[str, ...],
     expires: int,
     *,
+    slot: int,
     read_only: bool,
     data: Path,
     as_json: bool,
@@ -112,7 +120,9 @@ def key(
     access = Access.READ if read_only else Access.TRADE
     with failures_explained(ClientError, ValueError):
         number = account_number(data, account)
-        found, secret = create_key(data, number, label, access, networks, expires // 1_000_000)
+        found, secret = create_key(
+            data, number, label, access, networks, expires // 1_000_000, slot
+        )
     if as_json:
         print_json({"id": found.id, "secret": secret, "account": number})
     else:

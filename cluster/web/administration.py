@@ -41,11 +41,18 @@ def create_key(
     access: Access,
     networks: Sequence[str],
     expires_at: int,
+    slot: int = 0,
 ) -> tuple[ApiKey, str]:
     """Return a new API key and its secret. Raises DeploymentError, ValueError for a bad network."""
     allowed = read_networks(networks)
     key = new_key(
-        account, asyncio.run(_owner_of(data, account)), label, access, allowed, expires_at
+        account,
+        asyncio.run(_owner_of(data, account)),
+        label,
+        access,
+        allowed,
+        expires_at,
+        slot=slot,
     )
     secret = key_secret(read_server_key(server_key_file(data)), key.id)
     with _store(data) as store, store.database.transaction() as transaction:

@@ -28,6 +28,7 @@ from quorumbook.cluster.web.polymarket.routes import clob_routes
 from quorumbook.cluster.web.reference import STYLE, make_page
 from quorumbook.cluster.web.routes import (
     account,
+    approvals,
     catalogue_editing,
     development_wallet,
     money,
@@ -43,7 +44,7 @@ from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.settings import origin_of
 
 _TOPICS: Final = (
-    *(orders, shares, public, past_operations, account, money, session),
+    *(orders, shares, public, past_operations, account, approvals, money, session),
     *(catalogue_editing, development_wallet, operator, system),
 )
 OPERATIONS: Final[list[Operation]] = [one for module in _TOPICS for one in module.operations.all]

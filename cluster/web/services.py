@@ -25,6 +25,7 @@ from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.http.rates import Rate, RateLimits
 from quorumbook.cluster.web.login.logins import Logins
 from quorumbook.cluster.web.login.permissions import open_permissions
+from quorumbook.cluster.web.login.refusals import Refusals
 from quorumbook.cluster.web.login.server_key import ServerKey, read_server_key
 from quorumbook.cluster.web.settings import WebSettings, endpoint_of
 from quorumbook.cluster.web.store import LIMITS as STORE_LIMITS
@@ -67,6 +68,8 @@ class Services:
         self.authorities: Final = Path(settings.authorities) if settings.authorities else None
         self.waiting_logins: Final = WaitingLogins()
         self._broker = load_key(Path(settings.key))
+        self.broker: Final = bytes(self._broker.verify_key)
+        """The public key that owners approve."""
         self.key: Final[ServerKey] = read_server_key(Path(settings.server_key))
         clock = time.monotonic
         self.store: Final = Store(open_database(settings.database, limits=STORE_LIMITS))
@@ -88,6 +91,7 @@ class Services:
         )
         self.idempotency: Final = Idempotency()
         self.shared_requests: Final = SharedRequests(self.store)
+        self.refusals: Final = Refusals(self.store, self.owners.last_owner_of)
         rates = settings.rates
         self.rates: Final = RateLimits(
             Rate(rates.reads, rates.reads * rates.burst_seconds),
@@ -103,7 +107,13 @@ class Services:
     def start(self) -> None:
         """Connect to the cluster, and go on for as long as the process runs."""
         parts = (self.exchange, self.markets, self.owners, self.past, self._adoption)
-        for part in (*parts, self.permissions, self.logins.streams, self.shared_requests):
+        for part in (
+            *parts,
+            self.permissions,
+            self.logins.streams,
+            self.shared_requests,
+            self.refusals,
+        ):
             self.keep_running(part.run())
 
     def keep_running(self, work: Coroutine[None, None, None]) -> None:

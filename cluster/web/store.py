@@ -82,7 +82,23 @@ def _add_titles(transaction: Transaction) -> None:
         transaction.execute(f"CREATE INDEX web_catalogue_by_{name} ON web_catalogue ({columns})")
 
 
-MIGRATIONS: Final = [_create, _add_access, _add_identities, _add_requests, _add_titles]
+def _add_refusals(transaction: Transaction) -> None:
+    transaction.execute(
+        "CREATE TABLE web_refusals (approval TEXT NOT NULL, place BIGINT NOT NULL, "
+        "at BIGINT NOT NULL, api_key TEXT NOT NULL, action TEXT NOT NULL, code TEXT NOT NULL, "
+        "message TEXT NOT NULL, PRIMARY KEY (approval, place))"
+    )
+    transaction.execute("CREATE INDEX web_refusals_by_time ON web_refusals (at)")
+
+
+MIGRATIONS: Final = [
+    _create,
+    _add_access,
+    _add_identities,
+    _add_requests,
+    _add_titles,
+    _add_refusals,
+]
 
 
 def now_ms() -> int:

@@ -20,6 +20,7 @@ from quorumbook.cluster.web.http.problems import invalid, problem_of, refused
 from quorumbook.cluster.web.login.exchange_orders import OrderDomain
 from quorumbook.cluster.web.login.wallet_login import read_address
 from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.venue.acting import act
 from quorumbook.cluster.web.venue.placing import place_order
 from quorumbook.cluster.web.venue.tokens import outcome_of, token_of
 from quorumbook.cluster.web.views.amounts import money_text, price_text, shares_text
@@ -121,7 +122,7 @@ async def place(call: Call, body: OrderBody) -> bytes:
     digest, terms = read_order(body, call.caller.address, await order_domain(services))
 
     async def work() -> bytes:
-        placed = await place_order(services, account, terms, may_repeat=True)
+        placed = await place_order(call, terms, may_repeat=True)
         view = PlacedOrder(
             placed.order_id,
             placed.filled,
@@ -163,9 +164,9 @@ async def list_orders(call: Call, query: OrdersQuery) -> OrdersAnswer:
 @operations.post("/forkast/v1/order/cancel-order/{order_id:int}", weight=Weight.CANCEL)
 async def cancel(call: Call) -> Cancelled:
     """Cancel an order."""
-    orders, order_id = call.services.exchange.client.orders, call.path["order_id"]
-    await call.services.exchange.trade(
-        lambda: orders.cancel(0, order_id=order_id, account=call.account)
+    order_id = call.path["order_id"]
+    await act(
+        call, lambda orders: orders.cancel(0, order_id=order_id, account=call.account), "cancel"
     )
     return Cancelled(1)
 
@@ -173,9 +174,8 @@ async def cancel(call: Call) -> Cancelled:
 @operations.post("/forkast/v1/order/cancel-order/market/all", weight=Weight.CANCEL)
 async def cancel_market(call: Call, query: MarketQuery) -> Cancelled:
     """Cancel all orders in a market."""
-    orders = call.services.exchange.client.orders
-    reply = await call.services.exchange.trade(
-        lambda: orders.cancel_all(query.market_id, account=call.account)
+    reply = await act(
+        call, lambda orders: orders.cancel_all(query.market_id, account=call.account), "cancel"
     )
     return Cancelled(reply.filled)
 
@@ -189,7 +189,9 @@ async def cancel_outcome(call: Call) -> Cancelled:
         raise invalid("outcomeId", "there is no such outcome")
     found = await client.queries.open_orders(call.account, market=market)
     mine = [one.order_id for one in found if _token(one) == outcome_id]
-    replies = await client.orders.cancel_many(mine, account=call.account)
+    replies = await act(
+        call, lambda orders: orders.cancel_many(mine, account=call.account), "cancel"
+    )
     for one in replies:
         if isinstance(one, ClientError) and problem_of(one).http_status != 404:  # Filled meanwhile.
             raise one

@@ -1,5 +1,7 @@
 """The addresses of the API for Forkast's client, all below /forkast/."""
 
+from typing import Final
+
 from starlette.routing import Route
 
 from quorumbook.cluster.web.forkast import chain_calls, markets, orders, wallet
@@ -7,10 +9,10 @@ from quorumbook.cluster.web.forkast.access import ForkastEndpoint
 from quorumbook.cluster.web.http.routing import routes_of
 from quorumbook.cluster.web.services import Services
 
+_TOPICS: Final = (orders, markets, wallet, chain_calls)
+OPERATIONS: Final = [one for topic in _TOPICS for one in topic.operations.all]
+
 
 def forkast_routes(services: Services) -> list[Route]:
     """Return the routes."""
-    topics = (orders, markets, wallet, chain_calls)
-    return routes_of(
-        [ForkastEndpoint(one, services) for topic in topics for one in topic.operations.all]
-    )
+    return routes_of([ForkastEndpoint(one, services) for one in OPERATIONS])

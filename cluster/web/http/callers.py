@@ -37,3 +37,5 @@ class Caller:
     expires_at: int = 0
     key: str = ""
     """Of an API key, its id."""
+    slot: int = 0
+    """Of the approval under which it trades; above 0 for an API key with a budget of its own."""

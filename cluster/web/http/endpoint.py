@@ -169,6 +169,11 @@ class Endpoint:
             return
         if caller.access is Access.PUBLIC:
             raise Problem(401, "login_required", "log in, or sign the request with an API key")
+        if caller.slot and not self.operation.takes_budget_keys:
+            problem = Problem(403, "owner_required", "a key with a budget may only trade")
+            action = f"{self.operation.method} {self.operation.path}"
+            self.services.refusals.add(caller, action, problem.code, problem.message)
+            raise problem
         if caller.access < wanted:
             raise Problem(403, "scope_missing", f"this login may not {wanted.name.lower()}")
         if self._is_write and caller.csrf_token:

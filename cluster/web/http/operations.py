@@ -18,7 +18,7 @@ from quorumbook.cluster.web.http.problems import Problem
 if TYPE_CHECKING:
     from quorumbook.cluster.web.services import Services
 
-__all__ = ["Access", "Call", "Caller", "Operation", "Operations", "Weight"]
+__all__ = ["Access", "Call", "Caller", "Operation", "Operations", "Weight", "require_wallet"]
 
 _Handler = TypeVar("_Handler", bound=Callable[..., Awaitable[Any]])
 
@@ -48,6 +48,12 @@ class Call:
         return self.caller.account
 
 
+def require_wallet(caller: Caller) -> None:
+    """Raise Problem unless a wallet has logged in."""
+    if not caller.session:
+        raise Problem(403, "wallet_login_required", "only a wallet's login may do this")
+
+
 @dataclass(frozen=True, slots=True)
 class Operation:
     """One function of the API."""
@@ -65,6 +71,8 @@ class Operation:
     """Whether it is told who calls; always where somebody has to be logged in."""
     shares_answer: bool = False
     """Whether other processes learn its answers, because a second run could change more."""
+    takes_budget_keys: bool = False
+    """Whether an API key with a budget of its own may write with it. All may read."""
 
     @property
     def summary(self) -> str:
@@ -80,8 +88,9 @@ class Operation:
 class Operations:
     """The operations of one topic."""
 
-    def __init__(self, tag: str) -> None:
-        """Begin with none."""
+    def __init__(self, tag: str, *, takes_budget_keys: bool = False) -> None:
+        """Begin with none. `takes_budget_keys` is the default of each."""
+        self._takes_budget_keys = takes_budget_keys
         self.tag: Final = tag
         self.all: Final[list[Operation]] = []
 
@@ -104,10 +113,16 @@ class Operations:
         )
 
     def patch(
-        self, path: str, access: Access = Access.TRADE, *, shares_answer: bool = False
+        self,
+        path: str,
+        access: Access = Access.TRADE,
+        *,
+        shares_answer: bool = False,
+        takes_budget_keys: bool = False,
     ) -> Callable[[_Handler], _Handler]:
         """Add one that changes something."""
-        return self._added("PATCH", path, access, Weight.WRITE, shares_answer=shares_answer)
+        options = {"shares_answer": shares_answer, "takes_budget_keys": takes_budget_keys}
+        return self._added("PATCH", path, access, Weight.WRITE, **options)
 
     def put(self, path: str, access: Access = Access.TRADE) -> Callable[[_Handler], _Handler]:
         """Add one that writes something whole."""
@@ -120,9 +135,11 @@ class Operations:
         weight: Weight = Weight.CANCEL,
         *,
         shares_answer: bool = False,
+        takes_budget_keys: bool = False,
     ) -> Callable[[_Handler], _Handler]:
         """Add one that ends something."""
-        return self._added("DELETE", path, access, weight, shares_answer=shares_answer)
+        options = {"shares_answer": shares_answer, "takes_budget_keys": takes_budget_keys}
+        return self._added("DELETE", path, access, weight, **options)
 
     def _added(
         self,
@@ -133,13 +150,15 @@ class Operations:
         *,
         knows_caller: bool = False,
         shares_answer: bool = False,
+        takes_budget_keys: bool = False,
     ) -> Callable[[_Handler], _Handler]:
         def add(handler: _Handler) -> _Handler:
             hints = get_type_hints(handler, include_extras=True)
             body, query, answer = (hints.get(name) for name in ("body", "query", "return"))
             knows = knows_caller or access is not Access.PUBLIC
             terms = (method, path, handler, access, weight, self.tag, body, query, answer)
-            self.all.append(Operation(*terms, knows, shares_answer))
+            takes = takes_budget_keys or self._takes_budget_keys or method == "GET"
+            self.all.append(Operation(*terms, knows, shares_answer, takes))
             return handler
 
         return add

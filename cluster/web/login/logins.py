@@ -21,6 +21,7 @@ from quorumbook.cluster.web.login.tables import (
     Login,
     Permission,
     Table,
+    slot_of,
 )
 from quorumbook.cluster.web.store import WAIT_SECONDS, now_ms
 from quorumbook.cluster.web.venue.owners import Owners
@@ -129,11 +130,17 @@ class Logins:
     # API keys.
 
     async def create_key(
-        self, account: int, label: str, access: Access, networks: Sequence[str], expires_at: int
+        self,
+        account: int,
+        label: str,
+        access: Access,
+        networks: Sequence[str],
+        expires_at: int,
+        slot: int = 0,
     ) -> tuple[ApiKey, str]:
         """Return a new key and its secret, which is shown once."""
         owner = await self._owners.owner_of(account)
-        key = new_key(account, owner, label, access, networks, expires_at)
+        key = new_key(account, owner, label, access, networks, expires_at, slot=slot)
         await self._permissions.add(KEYS, key)
         return key, self.secret_of(key.id)
 
@@ -183,7 +190,7 @@ class Logins:
             raise _key_ended()
         if found.networks and not _is_in(peer, found.networks):
             raise Problem(403, "address_not_allowed", f"this API key may not be used from {peer}")
-        return Caller(account=found.account, access=Access(found.access), key=name)
+        return Caller(account=found.account, access=Access(found.access), key=name, slot=found.slot)
 
     async def _find_key(self, name: str) -> ApiKey | None:
         """Return a key with its owner; None if it has ended. Raises Problem, ClientError."""
@@ -278,16 +285,24 @@ def _is_in(peer: str, networks: str) -> bool:
 
 
 def new_key(
-    account: int, owner: str, label: str, access: Access, networks: Sequence[str], expires_at: int
+    account: int,
+    owner: str,
+    label: str,
+    access: Access,
+    networks: Sequence[str],
+    expires_at: int,
+    *,
+    slot: int = 0,
 ) -> ApiKey:
-    """Return the row of a new API key."""
-    name, allowed = secrets.token_hex(8), " ".join(networks)
+    """Return the row of a new API key. With a slot above 0, it has that approval's budget."""
+    name, allowed = secrets.token_hex(8) + (f"-{slot}" if slot else ""), " ".join(networks)
     return ApiKey(name, account, label, access, allowed, now_ms(), expires_at, owner, 0)
 
 
 def key_secret(key: ServerKey, name: str) -> str:
     """Return the secret of an API key."""
-    return key.derive("api key", name)
+    # A process of an older version knows no slots, so it must not accept such a key.
+    return key.derive("api key with budget" if slot_of(name) else "api key", name)
 
 
 def _has_ended(key: ApiKey) -> bool:

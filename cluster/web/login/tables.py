@@ -7,6 +7,7 @@ from typing import Final, Generic, NamedTuple, TypeVar
 from quorumbook.client.history.database import Row, Transaction
 
 LOGIN_SECONDS: Final = 7 * 86_400
+_SLOT_DIGITS: Final = 6
 _NAMES_MAX: Final = 500
 """In one statement."""
 
@@ -24,6 +25,17 @@ class ApiKey(NamedTuple):
     owner: str
     """The cluster and the address of the account when the key was made; "" until it is adopted."""
     revoked_at: int
+
+    @property
+    def slot(self) -> int:
+        """The slot of the approval under which it trades."""
+        return slot_of(self.id)
+
+
+def slot_of(name: str) -> int:
+    """Return the slot in the id of an API key. The secret covers it, so no row can change it."""
+    _, _, slot = name.partition("-")
+    return int(slot) if slot.isascii() and slot.isdigit() and len(slot) < _SLOT_DIGITS else 0
 
 
 class Login(NamedTuple):

@@ -59,7 +59,10 @@ class BalanceQuery(msgspec.Struct, frozen=True):
 
 
 class Balance(msgspec.Struct, frozen=True):
-    """An amount in millionths, with what open orders have set aside. No allowance is needed."""
+    """An amount in millionths, with what open orders have set aside.
+
+    The allowance is always unlimited: a client that saw less would send a transaction to Polygon.
+    """
 
     balance: str
     allowance: str = _ALLOWANCE

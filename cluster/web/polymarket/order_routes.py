@@ -22,17 +22,21 @@ from quorumbook.cluster.web.polymarket.identifiers import (
 from quorumbook.cluster.web.polymarket.markets import known_market
 from quorumbook.cluster.web.polymarket.order_terms import OrderType, read_terms
 from quorumbook.cluster.web.polymarket.typed_data import SignedOrder, check_order
+from quorumbook.cluster.web.venue.acting import act
 from quorumbook.cluster.web.venue.placing import place_order
 from quorumbook.cluster.web.views.amounts import SHARES_PLACES, read_amount
 from quorumbook.cluster.web.views.order_views import Placed
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import TimeInForce
 
-operations: Final = Operations("Polymarket: orders")
+operations: Final = Operations("Polymarket: orders", takes_budget_keys=True)
 BATCH_MAX: Final = 100
+_NOT_ENOUGH: Final = (
+    *(Code.INSUFFICIENT_FUNDS, Code.INSUFFICIENT_SHARES, Code.APPROVAL_MISSING),
+    *(Code.APPROVAL_ENDED, Code.AGENT_SPEND_EXCEEDED, Code.AGENT_ORDER_TOO_LARGE),
+)
 _REASONS: Final = {
-    Code.INSUFFICIENT_FUNDS: "not enough balance / allowance",
-    Code.INSUFFICIENT_SHARES: "not enough balance / allowance",
+    **dict.fromkeys(_NOT_ENOUGH, "not enough balance / allowance"),
     Code.PRICE_OFF_TICK: "invalid price: it breaks the minimum tick size",
     Code.WOULD_CROSS: "invalid post-only order: order crosses book",
     Code.CANNOT_FILL: "the order could not be fully filled: FOK orders fill whole or not at all",
@@ -198,7 +202,7 @@ async def _run(call: Call, terms: NewOrder) -> PlacedOrder:
     """Place an order, or return what became of it before. Raises Problem."""
 
     async def work() -> bytes:
-        return encode(await place_order(call.services, call.account, terms, may_repeat=True))
+        return encode(await place_order(call, terms, may_repeat=True))
 
     name = (call.account, f"polymarket {terms.client_order_id}")
     try:
@@ -254,12 +258,9 @@ async def _cancel_one(call: Call, name: str) -> str:
     order = read_order(name)
     if order is None:
         return _GONE
-    services = call.services
     try:
-        await services.exchange.trade(
-            lambda: services.exchange.client.orders.cancel(
-                0, **order._asdict(), account=call.account
-            )
+        await act(
+            call, lambda orders: orders.cancel(0, **order._asdict(), account=call.account), "cancel"
         )
     except RejectedError as error:
         return _GONE if error.code is Code.UNKNOWN_ORDER else problem_of(error).message
@@ -269,7 +270,5 @@ async def _cancel_one(call: Call, name: str) -> str:
 async def _cancel_all(call: Call, market: int) -> Canceled:
     client = call.services.exchange.client
     found = await client.queries.open_orders(call.account, market=market)
-    await call.services.exchange.trade(
-        lambda: client.orders.cancel_all(market, account=call.account)
-    )
+    await act(call, lambda orders: orders.cancel_all(market, account=call.account), "cancel")
     return Canceled([order_text(one.order_id) for one in found], {})

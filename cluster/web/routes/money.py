@@ -1,6 +1,6 @@
 """Operations on money that comes from the vault's chain and goes there.
 
-The server signs nothing: a wallet sends transactions, and withdrawals are signed in the browser.
+A wallet sends the transactions. A withdrawal needs its approval, or a key that it has registered.
 """
 
 import asyncio
@@ -18,9 +18,11 @@ from quorumbook.client.record_types.vault_records import VaultRecord, WholeBatch
 from quorumbook.client.wallet import KeyRegistry
 from quorumbook.cluster.settlement.ledger.payload import read as read_payload
 from quorumbook.cluster.web.http.json_input import JsonDecoder
-from quorumbook.cluster.web.http.operations import Access, Call, Operations, Weight
+from quorumbook.cluster.web.http.operations import Access, Call, Operations, Weight, require_wallet
 from quorumbook.cluster.web.http.problems import Problem, invalid, not_found
 from quorumbook.cluster.web.login.exchange_orders import signer_of
+from quorumbook.cluster.web.venue.acting import act_once
+from quorumbook.cluster.web.venue.approvals import require_approvals
 from quorumbook.cluster.web.venue.forwarded_login import ForwardedLogin
 from quorumbook.cluster.web.venue.vault_queue import Queue, read_queue
 from quorumbook.cluster.web.views.amounts import MONEY_PLACES, Amount, money_text
@@ -45,11 +47,16 @@ class AmountRequest(msgspec.Struct, forbid_unknown_fields=True):
 
 
 class Transaction(msgspec.Struct, frozen=True):
-    """A call for `eth_sendTransaction`. `what` is `approve`, `deposit` or `claim`."""
+    """A call for `eth_sendTransaction`. `what` is `approve`, `deposit`, `bind` or `claim`."""
 
     to: str
     data: str
     what: str
+
+    @classmethod
+    def of(cls, call: ChainCall, what: str) -> "Transaction":
+        """Return a call as the API writes it."""
+        return cls("0x" + call.to.hex(), "0x" + call.data.hex(), what)
 
 
 class Transactions(msgspec.Struct, frozen=True):
@@ -114,10 +121,11 @@ class PreparedWithdrawal(msgspec.Struct, frozen=True):
 
 
 class SignedWithdrawal(msgspec.Struct, forbid_unknown_fields=True):
-    """The signature of a prepared withdrawal."""
+    """An amount, or the id and the signature of a prepared withdrawal."""
 
-    id: str
-    signature: Annotated[str, Meta(pattern="^[0-9a-f]{128}$")]
+    amount: Amount | None = None
+    id: str | None = None
+    signature: Annotated[str, Meta(pattern="^[0-9a-f]{128}$")] | None = None
 
 
 class Withdrawn(msgspec.Struct, frozen=True):
@@ -126,6 +134,7 @@ class Withdrawn(msgspec.Struct, frozen=True):
     log_index: int
     withdrawal: str
     status: str = "accepted"
+    repeated: bool = False
 
 
 class Withdrawal(msgspec.Struct, frozen=True):
@@ -161,7 +170,7 @@ async def prepare_deposit(call: Call, body: AmountRequest) -> Transactions:
 
     The cash arrives once the nodes have seen the deposit. A first deposit opens the account.
     """
-    vault, owner = await _vault(call), await _owner(call)
+    vault, owner = await _vault(call), await owner_of(call)
     chain = call.services.chain
     if chain is None:
         raise Problem(503, "chain_unavailable", "this server knows no node of the vault's chain")
@@ -169,7 +178,7 @@ async def prepare_deposit(call: Call, body: AmountRequest) -> Transactions:
     amount = read_units("amount", body.amount, MONEY_PLACES)
     approve, deposit = deposit_calls(vault, usdc, owner, amount)
     return Transactions(
-        vault.chain_id, [_transaction(approve, "approve"), _transaction(deposit, "deposit")]
+        vault.chain_id, [Transaction.of(approve, "approve"), Transaction.of(deposit, "deposit")]
     )
 
 
@@ -190,8 +199,8 @@ async def list_withdrawal_keys(call: Call) -> WithdrawalKeys:
 async def prepare_withdrawal_key(call: Call, body: KeyPreparation) -> PreparedKey:
     """Prepare to register a key that may withdraw, for the wallet to sign."""
     domain = await _domain(call)
-    said = await _registry(call).prepare(
-        await _owner(call),
+    said = await registry_of(call).prepare(
+        await owner_of(call),
         bytes.fromhex(body.public_key),
         Rights.WITHDRAW,
         days=KEY_DAYS,
@@ -208,7 +217,7 @@ async def register_withdrawal_key(call: Call, body: KeyRegistration) -> Register
         kept = JsonDecoder(_Signed).decode(body.registration)
     except msgspec.DecodeError as error:
         raise invalid("registration", "send it as it came") from error
-    domain, owner = await _domain(call), await _owner(call)
+    domain, owner = await _domain(call), await owner_of(call)
     said = Registration(domain, owner, kept.public_key, Rights.WITHDRAW, kept.expiry_ns, kept.nonce)
     signature = bytes.fromhex(body.signature.removeprefix("0x"))
     if signer_of(said.digest(), signature) != owner:
@@ -216,7 +225,7 @@ async def register_withdrawal_key(call: Call, body: KeyRegistration) -> Register
     if signature[-1] < V_FIRST:  # Hardware wallets write 0 and 1 for 27 and 28.
         signature = signature[:-1] + bytes([signature[-1] + V_FIRST])
     try:
-        done = await _registry(call).register(said, signature)
+        done = await registry_of(call).register(said, signature)
     except LoginRefusedError as error:
         raise Problem(401, "signature_invalid", "the wallet has not signed this") from error
     return Registered(done.log_index)
@@ -235,9 +244,16 @@ async def prepare_withdrawal(call: Call, body: WithdrawalPreparation) -> Prepare
     return PreparedWithdrawal(name, login.statement.hex())
 
 
-@operations.post("/v1/withdrawals")
+@operations.post("/v1/withdrawals", shares_answer=True)
 async def withdraw(call: Call, body: SignedWithdrawal) -> Withdrawn:
-    """Withdraw to the owner's wallet, with the signature of a prepared withdrawal."""
+    """Withdraw to the owner's wallet.
+
+    An amount alone needs the wallet's login, and its approval in slot 0.
+    """
+    if body.amount is not None and body.id is None and body.signature is None:
+        return await _withdraw_as_approved(call, read_units("amount", body.amount, MONEY_PLACES))
+    if body.amount is not None or body.id is None or body.signature is None:
+        raise invalid("amount", "give an amount, or else an id and a signature")
     found = call.services.waiting_logins.take(body.id, call.account)
     if found is None:
         raise not_found("prepared withdrawal: it has expired, or was used")
@@ -293,6 +309,16 @@ async def claim_withdrawal(call: Call) -> Transactions:
     raise not_found("withdrawal at the vault")
 
 
+async def _withdraw_as_approved(call: Call, amount: int) -> Withdrawn:
+    require_wallet(call.caller)
+    await require_approvals(call)
+    accounts = call.services.exchange.client.accounts
+    reply = await act_once(
+        call, lambda _: accounts.request_withdrawal(amount, account=call.account), "withdraw"
+    )
+    return Withdrawn(reply.log_index, str(reply.result))
+
+
 async def _wrong_signature(call: Call, owner: bytes, digest: bytes, signature: bytes) -> Problem:
     """Return why a signature that is not by the owner's key registers nothing."""
     chain = call.services.chain
@@ -301,8 +327,8 @@ async def _wrong_signature(call: Call, owner: bytes, digest: bytes, signature: b
         return Problem(
             422,
             "contract_wallet_unsupported",
-            "a contract wallet cannot register a key for withdrawals: it withdraws all its money "
-            "by calling `requestExit` on the vault",
+            "a contract wallet cannot register a key for withdrawals: it sends the transaction of "
+            "POST /v1/approvals/prepare, or withdraws everything with `requestExit` on the vault",
         )
     return Problem(401, "signature_invalid", "the wallet has not signed this")
 
@@ -359,7 +385,7 @@ async def _domain(call: Call) -> SigningDomain:
     return SigningDomain(cluster_id, vault.chain_id, vault.address)
 
 
-async def _owner(call: Call) -> bytes:
+async def owner_of(call: Call) -> bytes:
     """Return the address of the account's owner: that of the wallet, or the one on record."""
     if call.caller.address:
         return call.caller.address
@@ -369,11 +395,8 @@ async def _owner(call: Call) -> bytes:
     return record.address
 
 
-def _registry(call: Call) -> KeyRegistry:
+def registry_of(call: Call) -> KeyRegistry:
+    """Return what sends a wallet's signatures to the cluster."""
     services = call.services
     nodes = [(one.host, one.port) for one in services.nodes]
     return KeyRegistry(nodes, tls=services.authorities)
-
-
-def _transaction(call: ChainCall, what: str) -> Transaction:
-    return Transaction("0x" + call.to.hex(), "0x" + call.data.hex(), what)

@@ -14,6 +14,7 @@ from quorumbook.cluster.web.http.operations import Access, Call, Operations, Wei
 from quorumbook.cluster.web.http.problems import Problem, ProblemAnswer, not_found, problem_of
 from quorumbook.cluster.web.routes.order_copies import order_id_for_key, use_first_key
 from quorumbook.cluster.web.venue.account_feed import AccountFeed
+from quorumbook.cluster.web.venue.acting import act, act_many, note_rejection
 from quorumbook.cluster.web.venue.estimate import estimate
 from quorumbook.cluster.web.venue.placing import (
     TERMS,
@@ -40,7 +41,7 @@ from quorumbook.cluster.web.views.order_views import (
     require_change,
 )
 
-operations: Final = Operations("Orders")
+operations: Final = Operations("Orders", takes_budget_keys=True)
 
 
 class OrdersQuery(PageQuery, frozen=True):
@@ -97,8 +98,7 @@ async def create_order(call: Call, body: OrderRequest) -> Placed:
     await use_first_key(call, [body])
     order = body.terms(_client_order_id(call))
     return await place_order(
-        call.services,
-        call.account,
+        call,
         order,
         may_repeat=bool(call.idempotency_key),
         is_own_id=bool(body.client_order_id),
@@ -116,8 +116,9 @@ async def preview_order(call: Call, body: OrderRequest) -> Previewed:
         return await _estimated(call, order)
     terms = {name: getattr(order, name) for name in TERMS if name != "client_order_id"}
     found = await call.services.exchange.client.queries.preview(
-        account=call.account, linearizable=False, **terms
+        account=call.account, slot=call.caller.slot, linearizable=False, **terms
     )
+    note_rejection(call, order, found.code)
     return previewed(found, order.intent)
 
 
@@ -152,9 +153,11 @@ async def change_order(call: Call, body: OrderChange) -> Placed:
     """
     price, lots = require_change(body)
     feed = await call.services.feed_of(call.account)
-    orders, order_id = call.services.exchange.client.orders, call.path["order_id"]
-    reply = await call.services.exchange.trade(
-        lambda: orders.amend(0, order_id=order_id, price=price, lots=lots, account=call.account)
+    order_id, account = call.path["order_id"], call.account
+    reply = await act(
+        call,
+        lambda orders: orders.amend(0, order_id=order_id, price=price, lots=lots, account=account),
+        f"change order {order_id}",
     )
     return await placed(feed, reply._replace(result=order_id), None)
 
@@ -162,9 +165,9 @@ async def change_order(call: Call, body: OrderChange) -> Placed:
 @operations.delete("/v1/orders/{order_id:int}")
 async def cancel_order(call: Call) -> Done:
     """Cancel an order."""
-    orders, order_id = call.services.exchange.client.orders, call.path["order_id"]
-    reply = await call.services.exchange.trade(
-        lambda: orders.cancel(0, order_id=order_id, account=call.account)
+    order_id = call.path["order_id"]
+    reply = await act(
+        call, lambda orders: orders.cancel(0, order_id=order_id, account=call.account), "cancel"
     )
     return Done(reply.log_index)
 
@@ -172,9 +175,9 @@ async def cancel_order(call: Call) -> Done:
 @operations.delete("/v1/orders", shares_answer=True)
 async def cancel_orders(call: Call, query: CancelQuery) -> CancelledAll:
     """Cancel all orders, or all of a market or an event."""
-    orders = call.services.exchange.client.orders
-    reply = await call.services.exchange.trade(
-        lambda: orders.cancel_all(query.market or 0, event=query.event or 0, account=call.account)
+    market, event = query.market or 0, query.event or 0
+    reply = await act(
+        call, lambda orders: orders.cancel_all(market, event=event, account=call.account), "cancel"
     )
     return CancelledAll(reply.log_index, reply.filled)
 
@@ -195,7 +198,7 @@ async def place_orders(call: Call, body: Batch) -> BatchPlaced:
     if feed is not None:
         for order in new:
             feed.recent_orders.note_sent(order.client_order_id)
-    replies = await call.services.exchange.client.orders.place_many(new, account=call.account)
+    replies = await act_many(call, lambda entry: entry.place_many(new, account=call.account), new)
     results = iter([await _result(call, feed, *both) for both in zip(new, replies, strict=True)])
     return BatchPlaced([before or next(results) for before in earlier])
 
@@ -204,8 +207,9 @@ async def place_orders(call: Call, body: Batch) -> BatchPlaced:
 async def cancel_batch(call: Call, body: BatchCancel) -> BatchCancelled:
     """Cancel up to 100 orders."""
     numbers = [read_id(one, "order_ids") for one in body.order_ids]
-    client = call.services.exchange.client
-    replies = await client.orders.cancel_many(numbers, account=call.account)
+    replies = await act(
+        call, lambda orders: orders.cancel_many(numbers, account=call.account), "cancel"
+    )
     return BatchCancelled(
         [
             problem_of(one).answer() if isinstance(one, ClientError) else Done(one.log_index)

@@ -7,10 +7,13 @@ from typing import Annotated, Final, Literal
 import msgspec
 from msgspec import Meta
 
-from quorumbook.cluster.web.http.operations import Access, Call, Caller, Operations
+from quorumbook.cluster.web.http.operations import Access, Call, Caller, Operations, require_wallet
 from quorumbook.cluster.web.http.problems import Problem, invalid, not_found
 from quorumbook.cluster.web.login.logins import COOKIE, LOGIN_SECONDS, ApiKey, read_networks
+from quorumbook.cluster.web.login.tables import slot_of
 from quorumbook.cluster.web.login.wallet_login import check_answer, make_challenge, read_address
+from quorumbook.cluster.web.venue.approvals import approval_in, approvals_of, end_slot
+from quorumbook.cluster.web.views.approval_views import Slot
 
 operations: Final = Operations("Login")
 Scope = Literal["read", "trade"]
@@ -59,12 +62,16 @@ class OperatorLogin(msgspec.Struct, forbid_unknown_fields=True):
 
 
 class KeyRequest(msgspec.Struct, forbid_unknown_fields=True):
-    """What an API key may do, until when, and from which networks (all, if none is given)."""
+    """What an API key may do, until when, and from which networks (all, if none is given).
+
+    With a `slot` above 0, it trades within the budget of that approval, and in its subaccount.
+    """
 
     label: Annotated[str, Meta(max_length=100)] = ""
     scopes: list[Scope] = msgspec.field(default_factory=lambda: ["read"])
     expires_at: Annotated[int, Meta(ge=1, le=1 << 42)] | None = None
     networks: Annotated[list[str], Meta(max_length=20)] = msgspec.field(default_factory=list)
+    slot: Slot = 0
 
 
 class KeyView(msgspec.Struct, frozen=True):
@@ -76,6 +83,7 @@ class KeyView(msgspec.Struct, frozen=True):
     networks: list[str]
     created_at: int
     expires_at: int | None
+    slot: int
 
 
 class NewKey(msgspec.Struct, frozen=True):
@@ -163,14 +171,19 @@ async def log_out(call: Call) -> Ended:
 
 @operations.get("/v1/api-keys", Access.READ)
 async def list_keys(call: Call) -> Keys:
-    """List the API keys of the account."""
-    return Keys([_key_view(one) for one in await call.services.logins.keys_of(call.account)])
+    """List the API keys of the account.
+
+    Those of its approvals' subaccounts are listed with the approvals. A key with a budget sees
+    only itself.
+    """
+    caller, keys = call.caller, await call.services.logins.keys_of(call.account)
+    return Keys([_key_view(one) for one in keys if not caller.slot or one.id == caller.key])
 
 
 @operations.post("/v1/api-keys")
 async def create_key(call: Call, body: KeyRequest) -> NewKey:
     """Create an API key. Only a wallet's login may do this."""
-    _require_wallet(call.caller)
+    require_wallet(call.caller)
     if not body.scopes:
         raise invalid("scopes", "a key needs a scope: read, or read and trade")
     if "\0" in body.label:  # PostgreSQL cannot store it.
@@ -180,29 +193,34 @@ async def create_key(call: Call, body: KeyRequest) -> NewKey:
     except ValueError as error:
         raise invalid("networks", str(error)) from error
     access = Access.TRADE if "trade" in body.scopes else Access.READ
+    account = (await approval_in(call, body.slot)).account if body.slot else call.account
     found, secret = await call.services.logins.create_key(
-        call.account, body.label, access, networks, body.expires_at or 0
+        account, body.label, access, networks, body.expires_at or 0, body.slot
     )
     return NewKey(_key_view(found), secret)
 
 
-@operations.delete("/v1/api-keys/{key}", Access.READ)
+@operations.delete("/v1/api-keys/{key}", Access.READ, takes_budget_keys=True)
 async def revoke_key(call: Call) -> Ended:
     """Revoke an API key.
 
     Every key may revoke itself. Within five seconds all processes refuse it and end its streams.
-    No rate limit applies, so whoever has stolen the key cannot prevent this.
+    No rate limit applies, so whoever has stolen the key cannot prevent this. The approval of a slot
+    above 0 ends with its last key.
     """
     if call.caller.key != call.path["key"]:
-        _require_wallet(call.caller)
-    if not await call.services.logins.revoke_key(call.account, call.path["key"]):
+        require_wallet(call.caller)
+    name, logins = call.path["key"], call.services.logins
+    slot, account = slot_of(name), call.account
+    if slot and not call.caller.slot:
+        account = next(
+            (one.account for one in await approvals_of(call) if one.slot == slot), account
+        )
+    if not await logins.revoke_key(account, name):
         raise not_found("API key")
+    if slot and all(one.slot != slot for one in await logins.keys_of(account)):
+        await end_slot(call, slot)
     return Ended()
-
-
-def _require_wallet(caller: Caller) -> None:
-    if not caller.session:
-        raise Problem(403, "wallet_login_required", "only a wallet's login may do this")
 
 
 def _origin(call: Call, allowed: frozenset[str] | None = None) -> str:
@@ -249,4 +267,5 @@ def _key_view(key: ApiKey) -> KeyView:
         key.networks.split(),
         key.created_at,
         key.expires_at or None,
+        key.slot,
     )

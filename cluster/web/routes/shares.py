@@ -1,21 +1,19 @@
 """Operations that exchange shares and cash without a trade: split, merge and convert."""
 
-from collections.abc import Awaitable, Callable
 from typing import Annotated, Final
 
 import msgspec
 from msgspec import Meta
 
-from quorumbook.client import ClientError, OutcomeUnknownError, Reply
-from quorumbook.client.commands.order_entry import OrderEntry
 from quorumbook.cluster.web.http.operations import Call, Operations
-from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, invalid, not_found
+from quorumbook.cluster.web.http.problems import invalid, not_found
+from quorumbook.cluster.web.venue.acting import act_once
 from quorumbook.cluster.web.views.amounts import SHARES_PLACES, Amount, money_text
 from quorumbook.cluster.web.views.order_views import Number, read_units
 from quorumbook.node.domain.identifiers import OUTCOMES_SIZE
 from quorumbook.node.domain.units import PRICE_SCALE
 
-operations: Final = Operations("Shares")
+operations: Final = Operations("Shares", takes_budget_keys=True)
 
 
 class SharesRequest(msgspec.Struct, forbid_unknown_fields=True):
@@ -47,7 +45,7 @@ async def split_shares(call: Call, body: SharesRequest) -> Exchanged:
     Only an account in the mode `hold` keeps pairs.
     """
     market, lots = call.path["market"], _lots(body.shares)
-    reply = await _send_once(
+    reply = await act_once(
         call,
         lambda orders: orders.split(market, lots, account=call.account),
         f"split {body.shares} in market {market}",
@@ -59,7 +57,7 @@ async def split_shares(call: Call, body: SharesRequest) -> Exchanged:
 async def merge_shares(call: Call, body: SharesRequest) -> Exchanged:
     """Merge pairs of YES and NO into USDC, at 1 USDC a pair."""
     market, lots = call.path["market"], _lots(body.shares)
-    reply = await _send_once(
+    reply = await act_once(
         call,
         lambda orders: orders.merge(market, lots, account=call.account),
         f"merge {body.shares} in market {market}",
@@ -75,7 +73,7 @@ async def convert_shares(call: Call, body: ConvertRequest) -> Exchanged:
     """
     event, lots = call.path["event"], _lots(body.shares)
     ordinals = await _ordinals(call, event, body.markets)
-    reply = await _send_once(
+    reply = await act_once(
         call,
         lambda orders: orders.convert(event, lots, ordinals, account=call.account),
         f"convert {body.shares} in event {event}",
@@ -87,7 +85,7 @@ async def convert_shares(call: Call, body: ConvertRequest) -> Exchanged:
 async def merge_outcomes(call: Call, body: SharesRequest) -> Exchanged:
     """Merge YES of all markets of an exclusive event into USDC, at 1 USDC a set."""
     event, lots = call.path["event"], _lots(body.shares)
-    reply = await _send_once(
+    reply = await act_once(
         call,
         lambda orders: orders.merge_outcomes(event, lots, account=call.account),
         f"merge {body.shares} in event {event}",
@@ -112,29 +110,3 @@ async def _ordinals(call: Call, event: int, markets: list[int]) -> list[int]:
     if len(set(markets)) < len(markets):
         raise invalid("markets", "name each market once")
     return [places[one] for one in markets]
-
-
-async def _send_once(
-    call: Call, command: Callable[[OrderEntry], Awaitable[Reply]], action: str
-) -> Reply:
-    """Send a command unless a request with this idempotency key or signature may have sent it.
-
-    Unlike an order, it has no ID by which the exchange would reject a second one.
-    """
-    del action
-    shared = call.services.shared_requests
-    given = (call.idempotency_key, call.signature)
-    names = list({f"sent {call.account} {one}" for one in given if one})
-    if names and not await shared.claim(names):
-        message = (
-            "an earlier request with this idempotency key was sent, and its answer is not known "
-            "here: try again in a second, or look at the account's positions"
-        )
-        raise Problem(504, "outcome_unknown", message, status=UNKNOWN)
-    try:
-        exchange = call.services.exchange
-        return await exchange.trade(lambda: command(exchange.client.orders))
-    except (ClientError, Problem) as error:
-        if names and not isinstance(error, OutcomeUnknownError):
-            await shared.release(names)
-        raise

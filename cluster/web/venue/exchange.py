@@ -4,14 +4,16 @@ import asyncio
 import time
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager, suppress
-from typing import Final
+from typing import Final, TypeVar
 
 import structlog
 
-from quorumbook.client import Client, ClientError, NotConnectedError, Reply, SessionOverError
+from quorumbook.client import Client, ClientError, NotConnectedError, SessionOverError
+from quorumbook.client.commands.order_entry import OrderEntry
 from quorumbook.config import Endpoint
 from quorumbook.node.domain.limits import Limit
 
+_Result = TypeVar("_Result")
 _log = structlog.get_logger()
 _AGAIN_SECONDS: Final = 1.0
 _LIMIT_SECONDS: Final = 10.0
@@ -28,6 +30,7 @@ class Exchange:
         self.client: Final = connect()
         self._opening = asyncio.Lock()
         self._other_clients = asyncio.Semaphore(OTHER_CLIENTS_MAX)
+        self._rules = 0
         self._remembered_ids = 0
         self._limit_read_at = float("-inf")
 
@@ -71,7 +74,17 @@ class Exchange:
             raise NotConnectedError("no node is known to lead")
         return Endpoint(*found)
 
-    async def trade(self, command: Callable[[], Awaitable[Reply]]) -> Reply:
+    def orders_in(self, slot: int) -> OrderEntry:
+        """Return the commands for accounts under the approvals in a slot. Routes use `act`."""
+        return self.client.orders.in_slot(slot) if slot else self.client.orders
+
+    async def has_rules(self, version: int) -> bool:
+        """Return whether these rules, or newer ones, are in force."""
+        if self._rules < version:
+            self._rules = (await self.client.queries.status(linearizable=True)).rules_version
+        return self._rules >= version
+
+    async def trade(self, command: Callable[[], Awaitable[_Result]]) -> _Result:
         """Return the reply to a command; it is sent again if the session was over before."""
         try:
             return await command()

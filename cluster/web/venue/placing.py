@@ -15,12 +15,14 @@ from blake3 import blake3
 from quorumbook.client import ClientError, NewOrder, RejectedError, Reply
 from quorumbook.client.event_types.private_events import OrderFilled
 from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, refused
+from quorumbook.cluster.web.venue.acting import act
 from quorumbook.cluster.web.venue.past_events import past_executions
 from quorumbook.cluster.web.venue.past_orders import PastOrder, PastOrders
 from quorumbook.cluster.web.views.order_views import Placed, placed_with
 from quorumbook.node.domain.codes import Code
 
 if TYPE_CHECKING:
+    from quorumbook.cluster.web.http.operations import Call
     from quorumbook.cluster.web.services import Services
     from quorumbook.cluster.web.venue.account_feed import AccountFeed
 
@@ -50,23 +52,23 @@ def client_order_id_of(name: bytes) -> int:
 
 
 async def place_order(
-    services: Services, account: int, order: NewOrder, *, may_repeat: bool, is_own_id: bool = False
+    call: Call, order: NewOrder, *, may_repeat: bool, is_own_id: bool = False
 ) -> Placed:
     """Place an order, and return what it came to. Raises ClientError, Problem.
 
     With `may_repeat` its client order id belongs to one request: if the order was placed before,
     the answer is that of the first time. `is_own_id` is as in `earlier_answer`.
     """
+    services, account = call.services, call.account
     feed = await feed_for_orders(services, account, may_repeat=may_repeat)
     before = earlier_answer(feed, order, is_own_id=is_own_id) if may_repeat else None
     if before is not None:
         return before
-    orders = services.exchange.client.orders
     terms = {name: getattr(order, name) for name in TERMS}
     if feed is not None:
         feed.recent_orders.note_sent(order.client_order_id)
     try:
-        reply = await services.exchange.trade(lambda: orders.place(account=account, **terms))
+        reply = await act(call, lambda orders: orders.place(account=account, **terms), order)
     except RejectedError as error:
         before = await first_answer(services, feed, order, error) if may_repeat else None
         if before is None:

@@ -28,12 +28,12 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 class Venue:
     """A running exchange with one open market, and funded accounts with their wallets."""
 
-    def __init__(self, data: Path) -> None:
-        """Start the cluster."""
+    def __init__(self, data: Path, *options: str) -> None:
+        """Start the cluster, with more options of `up`."""
         self.terminal = Terminal(data)
         self._wallets: list[Wallet] = []
         self.terminal(
-            *("up", "--web", "--profile", "dev", "--detach"),
+            *("up", "--web", "--profile", "dev", "--detach", *options),
             *("--base-port", str(free_base_port())),
         )
         self.url: str = self.terminal("status")["web"][0]["url"]
@@ -80,6 +80,17 @@ def venue(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Venue]:
     data = tmp_path_factory.mktemp("web") / "cluster"
     try:
         yield Venue(data)
+    finally:
+        if data.exists():
+            stop_all(Terminal(data).deployment)
+
+
+@pytest.fixture(scope="session")
+def protected_venue(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Venue]:
+    """Start a second cluster that is protected. Only slow tests use it."""
+    data = tmp_path_factory.mktemp("protected") / "cluster"
+    try:
+        yield Venue(data, "--protect")
     finally:
         if data.exists():
             stop_all(Terminal(data).deployment)

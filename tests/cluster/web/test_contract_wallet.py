@@ -37,6 +37,8 @@ _CODE = (
     "60005260206000f3"
 )
 """`isValidSignature(bytes32,bytes)` of a wallet that one key controls."""
+_FORWARDER = "601436038060145f375f5f825f5f5f3560601c5af100"
+"""Calls the address in the first 20 bytes of its input with the rest."""
 _FACTORY = "365f5f375f365f5ff500"
 """Creates a contract from its input with CREATE2 and the salt 0."""
 _NO_WALLETS = {
@@ -106,6 +108,23 @@ def test_contract_wallet_owner_logs_in_and_trades(venue: Venue) -> None:
     refusal = browser("POST", "/v1/withdrawal-keys", body).json
     assert refusal["code"] == "contract_wallet_unsupported"
     assert "requestExit" in refusal["message"]
+
+
+def test_contract_wallet_approves_through_the_chain_and_withdraws(venue: Venue) -> None:
+    node, owner = Node(venue), Wallet(b"\x0b" * 32)
+    # Input that begins with 0x1626 is a signature to check. Anything else is passed on.
+    signer = _CODE.format(owner=owner.address[2:].lower())
+    choice = f"5f3560f01c61162614 60{12 + len(_FORWARDER) // 2:02x} 57".replace(" ", "")
+    contract = node.deploy(f"{choice}{_FORWARDER}5b{signer}")
+    deposit(venue.terminal.data, [contract], 1_000_000_000)
+    browser, owner.address = Browser(venue.url), checksummed(contract)
+    browser.log_in(owner)
+    prepared = browser("POST", "/v1/approvals/prepare", {"budget": "500"}).json
+    body, call = {"approval": prepared["approval"]}, prepared["transaction"]
+    assert browser("POST", "/v1/approvals", body).json["code"] == "approval_not_on_chain"
+    node.send({"to": owner.address, "data": call["to"] + call["data"][2:]})
+    settle(lambda: browser("POST", "/v1/approvals", body).status == 200)
+    assert browser("POST", "/v1/withdrawals", {"amount": "5"}).json["status"] == "accepted"
 
 
 def try_login(venue: Venue, address: bytes, sign: Callable[[str], str]) -> Answer:

@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 from urllib.parse import urlsplit
 
 from coincurve import PrivateKey
+from eth_account import Account
 
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.node.wallet.keccak import keccak
@@ -40,6 +41,13 @@ class Wallet:
         content = text.encode()
         return self.sign_digest(
             keccak(f"\x19Ethereum Signed Message:\n{len(content)}".encode() + content)
+        )
+
+    def sign_typed_data(self, data: Any) -> str:
+        """Return what `eth_signTypedData_v4` returns."""
+        return (
+            "0x"
+            + bytes(Account.sign_typed_data(self._key.secret, full_message=data).signature).hex()
         )
 
     def sign_digest(self, digest: bytes) -> str:
@@ -100,6 +108,16 @@ class Browser:
         self.cookie = answer.headers["set-cookie"].partition(";")[0]
         self.token = answer.json["csrf_token"]
         return answer.json
+
+
+def approve(browser: Browser, wallet: Wallet, **terms: object) -> Answer:
+    """Prepare an approval, sign it and submit it."""
+    prepared = browser("POST", "/v1/approvals/prepare", {"budget": "500", **terms})
+    if prepared.status != 200:
+        return prepared
+    signature = wallet.sign_typed_data(prepared.json["typed_data"])
+    body = {"approval": prepared.json["approval"], "signature": signature}
+    return browser("POST", "/v1/approvals", body)
 
 
 class SignedRequest:

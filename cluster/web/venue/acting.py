@@ -1,0 +1,88 @@
+"""The one way in which this process acts for an account: in the slot of the caller's approval.
+
+Every route that trades goes through `act`. So an API key with a budget cannot leave it
+through any API, and its owner sees what it was refused.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable, Sequence
+from typing import TYPE_CHECKING, Final, TypeVar
+
+from quorumbook.client import ClientError, NewOrder, OutcomeUnknownError, RejectedError, Reply
+from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, code_name, explain
+from quorumbook.cluster.web.views.amounts import money_text, price_text, shares_text
+from quorumbook.cluster.web.views.order_views import SIDES
+from quorumbook.node.domain.codes import Code
+
+if TYPE_CHECKING:
+    from quorumbook.client.commands.order_entry import OrderEntry
+    from quorumbook.cluster.web.http.operations import Call
+
+_Result = TypeVar("_Result")
+_NO_REFUSALS: Final = frozenset({Code.OK, Code.CLIENT_ORDER_ID_IN_USE, Code.UNKNOWN_ORDER})
+"""A repeated request gets these, and so does the cancel of an order that has just filled."""
+
+
+async def act(
+    call: Call, command: Callable[[OrderEntry], Awaitable[_Result]], action: NewOrder | str
+) -> _Result:
+    """Send a command for the caller. `action` is what a refusal names. Raises ClientError."""
+    exchange = call.services.exchange
+    orders = exchange.orders_in(call.caller.slot)
+    try:
+        return await exchange.trade(lambda: command(orders))
+    except RejectedError as error:
+        note_rejection(call, action, error.code)
+        raise
+
+
+async def act_many(
+    call: Call,
+    commands: Callable[[OrderEntry], Awaitable[list[Reply | ClientError]]],
+    actions: Sequence[NewOrder | str],
+) -> list[Reply | ClientError]:
+    """Do the same for commands that are sent together, and return the result of each."""
+    replies = await act(call, commands, "")
+    for action, reply in zip(actions, replies, strict=True):
+        if isinstance(reply, RejectedError):
+            note_rejection(call, action, reply.code)
+    return replies
+
+
+async def act_once(
+    call: Call, command: Callable[[OrderEntry], Awaitable[Reply]], action: str
+) -> Reply:
+    """Send a command unless a request with this idempotency key or signature may have sent it.
+
+    Unlike an order, it has no ID by which the exchange would reject a second one.
+    """
+    shared = call.services.shared_requests
+    given = (call.idempotency_key, call.signature)
+    names = list({f"sent {call.account} {one}" for one in given if one})
+    if names and not await shared.claim(names):
+        message = (
+            "an earlier request with this idempotency key was sent, and its answer is not known "
+            "here: try again in a second, or look at the account"
+        )
+        raise Problem(504, "outcome_unknown", message, status=UNKNOWN)
+    try:
+        return await act(call, command, action)
+    except (ClientError, Problem) as error:
+        if names and not isinstance(error, OutcomeUnknownError):
+            await shared.release(names)
+        raise
+
+
+def note_rejection(call: Call, action: NewOrder | str, code: Code) -> None:
+    """Record what the exchange has rejected, or would reject, if the caller has its own budget."""
+    if call.caller.slot and code not in _NO_REFUSALS:
+        text = action if isinstance(action, str) else _order_text(action)
+        call.services.refusals.add(call.caller, text, code_name(code), explain(code))
+
+
+def _order_text(order: NewOrder) -> str:
+    side, outcome = SIDES[order.intent]
+    size = shares_text(order.lots) if order.lots else f"{money_text(order.spend)} USDC of"
+    price = price_text(order.price)
+    return f"{side.value} {size} {outcome.value} at {price} in market {order.market}"
