@@ -55,7 +55,7 @@ def command() -> None:
     callback=_vault,
     envvar="QUORUMBOOK_MAKER_VAULT",
     metavar="CHAIN_ID:ADDRESS",
-    help="With --node, if the exchange has a vault.",
+    help="The exchange's vault, unless --data has a record of it.",
 )
 @node_options
 @metrics_option

@@ -12,6 +12,7 @@ from nacl.signing import SigningKey
 from quorumbook.client import Client
 from quorumbook.client.record_types.records import AccountRecord
 from quorumbook.client.wallet import Wallet
+from quorumbook.cluster.history.embedded import start_history
 from quorumbook.cluster.local.deployment import LOCAL_HOST, PORTS_PER_NODE, Deployment
 from quorumbook.cluster.local.secret_files import create, make_folder
 from quorumbook.cluster.local.side_processes import SideProcess, start
@@ -37,6 +38,7 @@ def start_maker(deployment: Deployment, file: MarketsFile) -> list[str]:
     needed = cash_needed(file)
     if not needed:
         return []
+    start_history(deployment)  # `maker report` reads it.
     root, key = deployment.root, wallet_file(deployment.root)
     make_folder(key.parent)
     if not key.exists():

@@ -30,6 +30,17 @@ _RETRY_SECONDS: Final = (0.25, 60.0)
 _REST_SECONDS: Final = 0.05
 """After a pass, so that the next one handles several fills."""
 _MARKETS_AT_ONCE: Final = 50
+_NEED_HELP: Final = frozenset(
+    {
+        Code.INSUFFICIENT_FUNDS,
+        Code.TOO_MANY_OPEN_ORDERS,
+        Code.TOO_MANY_POSITIONS,
+        Code.POSITION_LIMIT_EXCEEDED,
+        Code.ACCOUNT_STOPPED,
+        Code.KEY_STOPPED,
+    }
+)
+"""Rejections that concern the maker's account. Others, such as a pause, concern every trader."""
 _log = structlog.get_logger()
 
 
@@ -40,8 +51,8 @@ class MakerStatus:
     trouble: str = "starting"
     """Why the maker cannot trade at all."""
     quoted: int = 0
-    unfunded: int = 0
-    """Markets whose ladder lacks steps because the account lacks cash."""
+    hindered: Counter[Code] = field(default_factory=Counter)
+    """Markets whose ladder lacks steps until somebody helps, by the code of the rejection."""
     cash_free: int = 0
     cash_locked: int = 0
     placed: int = 0
@@ -216,9 +227,11 @@ class Maker:
         ]
         self._status.placed = self._quoter.placed
         self._status.quoted = sum(one.quoted for one in last)
-        self._status.unfunded = sum(
-            one.quoted for one in last if Code.INSUFFICIENT_FUNDS in one.rejections
-        )
+        hindered: Counter[Code] = Counter()
+        for one in last:
+            if one.rejections and (codes := _NEED_HELP & one.rejections.keys()):
+                hindered[min(codes)] += one.quoted
+        self._status.hindered = hindered
 
 
 def _seconds_until(time_ns: int) -> float:

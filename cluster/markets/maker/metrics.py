@@ -7,6 +7,7 @@ from prometheus_client import ProcessCollector
 from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
 
 from quorumbook.cluster.markets.maker.maker import MakerStatus
+from quorumbook.node.domain.codes import Code
 
 PREFIX: Final = "quorumbook_maker"
 
@@ -22,7 +23,13 @@ class MakerMetrics:
     def trouble(self) -> str:
         """Return why the process is not healthy; "" if it is."""
         now = self._status
-        return now.trouble or (f"too little cash for {now.unfunded} markets" * bool(now.unfunded))
+        reasons = (
+            f"too little cash; markets: {count}"
+            if code is Code.INSUFFICIENT_FUNDS
+            else f"orders are rejected with {code.name}; markets: {count}"
+            for code, count in now.hindered.items()
+        )
+        return now.trouble or next(reasons, "")
 
     def collect(self) -> Iterator[Metric]:
         """Yield every figure; docs/on-call/metrics.md has the same list."""
@@ -30,7 +37,7 @@ class MakerMetrics:
         gauges = (
             ("ready", "1 while the maker can trade", not now.trouble),
             ("markets", "Markets that should have a ladder now", now.quoted),
-            ("unfunded_markets", "Those whose ladder lacks cash", now.unfunded),
+            ("hindered_markets", "Those where cash or a limit is lacking", now.hindered.total()),
             ("free_micro_usdc", "Free cash of the maker's account", now.cash_free),
             ("locked_micro_usdc", "Cash that its orders lock", now.cash_locked),
         )

@@ -42,7 +42,7 @@ class Outcome:
     quoted: int = 0
     """Markets that should have a ladder now."""
     waiting: int = 0
-    """Markets that may get one later."""
+    """Markets whose next state will change a ladder."""
     next_ns: int = 0
     """When the first of them opens by itself."""
     rejections: Counter[Code] = field(default_factory=Counter)
@@ -96,6 +96,8 @@ class Quoter:
         markets, curves = await self._curves(group, positions)
         states = [markets[one.number].state for one in group.members if one.number in markets]
         outcome = Outcome(is_over=all(state in _OVER for state in states))
+        # No event tells the maker when an outcome is eliminated, which raises the others' prices.
+        outcome.waiting = states.count(MarketState.CLOSED)
         if outcome.is_over:
             return outcome
         if group.is_exclusive and await self._free_collateral(group, markets, positions):

@@ -17,7 +17,7 @@ from quorumbook.cluster.markets.maker.wallet import MakerKeys
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.venue.deposits import credit
 from quorumbook.node.domain.codes import Code
-from quorumbook.node.domain.terms import Intent, TimeInForce
+from quorumbook.node.domain.terms import Intent, Scope, TimeInForce
 from quorumbook.node.wallet.registration import NO_VAULT
 from tests.support.markets import USDC, Exchange, file_of, with_exchange
 
@@ -209,10 +209,32 @@ async def test_maker_is_unhealthy_until_it_has_an_account_and_enough_cash(
         lambda: f"deposit 200.000000 USDC for 0x{WALLET.address.hex()}" in trouble()
     )
     await exchange.trader(10 * USDC, WALLET.address)
-    await exchange.until(lambda: trouble() == "too little cash for 1 markets")
+    await exchange.until(lambda: trouble() == "too little cash; markets: 1")
     await credit(exchange.operator, 1, 190 * USDC)
     await until_best(exchange, 4_900, 5_100)
     await exchange.until(lambda: not trouble())
+
+
+@with_exchange
+async def test_maker_is_unhealthy_while_a_kill_switch_stops_it(exchange: Exchange) -> None:
+    status, _ = start(exchange, await funded(exchange, row()))
+    await until_best(exchange, 4_900, 5_100)
+    await exchange.operator.accounts.activate_kill_switch(Scope.ACCOUNT, 1)
+    await exchange.until(lambda: "ACCOUNT_STOPPED" in MakerMetrics(status).trouble())
+    await exchange.operator.accounts.lift_kill_switch(Scope.ACCOUNT, 1)
+    await until_best(exchange, 4_900, 5_100)
+    await exchange.until(lambda: not MakerMetrics(status).trouble())
+
+
+@with_exchange
+async def test_other_outcomes_add_up_to_one_after_one_is_eliminated(exchange: Exchange) -> None:
+    terms = "liquidity = 100\nexclusive = true"
+    start(exchange, await funded(exchange, "".join(row(name, terms) for name in "ABC")))
+    await until_best(exchange, 3_300, 3_400)
+    await exchange.operator.admin.close_market(3)
+    await exchange.operator.admin.resolve_market(3, 0)
+    for market in (1, 2):
+        await until_best(exchange, 4_900, 5_100, market)
 
 
 @with_exchange
