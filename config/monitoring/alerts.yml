@@ -332,6 +332,59 @@ groups:
           summary: "A period of the series {{ $labels.series }} has ended without a market"
           runbook_url: docs/exchange/series.md#when-the-scheduler-fails
 
+  - name: quorumbook-resolver
+    rules:
+      - alert: QuorumbookResolverDown
+        expr: up{job="quorumbook-resolver"} == 0 or quorumbook_resolver_ready == 0 or quorumbook_resolver_publishing == 0
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "The resolver {{ $labels.instance }} does not answer, or lacks the cluster or the database"
+          runbook_url: docs/exchange/resolvers.md#when-a-result-is-late-or-contested
+
+      - alert: QuorumbookSourceFails
+        expr: quorumbook_resolver_failing_markets > 0
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "The resolver {{ $labels.instance }} cannot resolve {{ $value }} markets"
+          runbook_url: docs/exchange/resolvers.md#when-a-result-is-late-or-contested
+
+      - alert: QuorumbookResultLate
+        expr: max by (job) (quorumbook_resolver_waiting_seconds) > 1800
+        labels: { severity: warning }
+        annotations:
+          summary: "A market has had no proposal for {{ $value | humanizeDuration }} since its end"
+          runbook_url: docs/exchange/resolvers.md#when-a-result-is-late-or-contested
+
+      - alert: QuorumbookResultContested
+        expr: |
+          quorumbook_resolver_contested_markets > 0
+          or on (job, instance) max without (alertname, alertstate, severity) (ALERTS{alertname="QuorumbookResultContested", alertstate="firing"}) and on (job, instance) up == 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "A result is disputed, or will be paid although the resolver {{ $labels.instance }} has read another"
+          runbook_url: docs/exchange/resolvers.md#when-a-result-is-late-or-contested
+
+  - name: quorumbook-maker
+    rules:
+      - alert: QuorumbookMakerDown
+        expr: up{job="quorumbook-maker"} == 0 or quorumbook_maker_ready == 0
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "The market maker does not trade"
+          runbook_url: docs/exchange/market-maker.md#when-the-maker-fails
+
+      - alert: QuorumbookMakerRejected
+        expr: quorumbook_maker_hindered_markets > 0
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "The market maker lacks cash, or is stopped by a limit, in {{ $value }} markets"
+          runbook_url: docs/exchange/market-maker.md#when-the-maker-fails
+
   - name: quorumbook-web
     rules:
       - alert: QuorumbookWebUnavailable

@@ -37,6 +37,16 @@ scrape_configs:
   #   static_configs:
   #     - targets: ["127.0.0.1:7406"]
 
+  # For resolvers: the address after --metrics of each `quorumbook resolver run`.
+  # - job_name: quorumbook-resolver
+  #   static_configs:
+  #     - targets: ["127.0.0.1:7414", "127.0.0.1:7424", "127.0.0.1:7434"]
+
+  # For the market maker: the address after --metrics of `quorumbook maker run`.
+  # - job_name: quorumbook-maker
+  #   static_configs:
+  #     - targets: ["127.0.0.1:7407"]
+
   # For the web API: `listen` in each web.toml, not the address of a proxy.
   # - job_name: quorumbook-web
   #   static_configs:

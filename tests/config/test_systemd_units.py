@@ -21,6 +21,7 @@ from quorumbook.cluster.local.status import poll_status
 from quorumbook.cluster.settlement.signers.key_signers import make_key
 from quorumbook.cluster.web.embedded import prepare_web
 from quorumbook.cluster.web.settings import load_settings
+from tests.support.free_ports import free_ports
 from tests.support.paths import ROOT
 from tests.support.terminal import SETTLE_SECONDS, Terminal, settle
 from tests.support.web.browser import Browser
@@ -157,6 +158,38 @@ def test_web_unit_runs_unprivileged_without_forbidden_system_calls(tmp_path: Pat
         ensure_key(folder / "broker.key")
         browser = Browser(load_settings(folder / "web.toml").url)
         words = as_ordinary_user(started_by("quorumbook-web@", terminal.data), trace, terminal.data)
+        process = subprocess.Popen(words, start_new_session=True)
+        try:
+            settle(lambda: process.poll() is not None or status_of(browser, "/livez") == 200, 120)
+            assert status_of(browser, "/readyz") == 503
+        finally:
+            signal_all(process, signal.SIGKILL)
+            process.wait()
+
+    assert trace.read_text() == ""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("unit", ["quorumbook-resolver@", "quorumbook-maker"])
+def test_resolver_and_maker_units_run_unprivileged_without_forbidden_system_calls(
+    tmp_path: Path, unit: str
+) -> None:
+    # They are live but not ready, because no node runs.
+    trace, (port,) = tmp_path / "calls", free_ports(1)
+    with TemporaryDirectory(dir="/tmp") as name:  # click needs folders that its user may search.
+        Path(name).chmod(0o755)
+        terminal = Terminal(Path(name, "quorumbook"))
+        terminal("create", *HOSTS, "--base-port", str(free_base_port()))
+        for key in ("keys/resolver-1.key", "maker/wallet.key"):
+            (terminal.data / key).parent.mkdir(exist_ok=True)
+            make_key(terminal.data / key)
+        file = terminal.data / "markets.toml"
+        file.write_text('[[markets]]\nevent = "Rain"\nmarket = "Rain"\nliquidity = 1\n')
+        command = started_by(unit, terminal.data)
+        command[command.index("run") + 1] = str(file)
+        command[command.index("--metrics") + 1] = f"127.0.0.1:{port}"
+        browser = Browser(f"http://127.0.0.1:{port}")
+        words = as_ordinary_user(command, trace, terminal.data)
         process = subprocess.Popen(words, start_new_session=True)
         try:
             settle(lambda: process.poll() is not None or status_of(browser, "/livez") == 200, 120)

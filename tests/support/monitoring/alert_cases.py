@@ -18,6 +18,8 @@ _NODE: Final = 'cluster="c",instance="node-1",job="quorumbook"'
 _SETTLER: Final = 'cluster="c",instance="settler-1",job="quorumbook-settler"'
 _RECORDER: Final = 'instance="recorder-1",job="quorumbook-history"'
 _SCHEDULER: Final = 'instance="scheduler-1",job="quorumbook-scheduler"'
+_RESOLVER: Final = 'instance="resolver-1",job="quorumbook-resolver"'
+_MAKER: Final = 'instance="maker",job="quorumbook-maker"'
 _WEB: Final = 'instance="web-1",job="quorumbook-web"'
 _DAY: Final = 86_400
 
@@ -168,6 +170,16 @@ CASES: Final[dict[str, Case]] = {
             9_999, 9_999
         ),
     },
+    "QuorumbookResolverDown": {f"quorumbook_resolver_ready{{{_RESOLVER}}}": gauge(1, 0)},
+    "QuorumbookSourceFails": {f"quorumbook_resolver_failing_markets{{{_RESOLVER}}}": gauge(0, 2)},
+    "QuorumbookResultLate": {
+        f"quorumbook_resolver_waiting_seconds{{{_RESOLVER}}}": gauge(1_200, 2_000)
+    },
+    "QuorumbookResultContested": {
+        f"quorumbook_resolver_contested_markets{{{_RESOLVER}}}": gauge(0, 1)
+    },
+    "QuorumbookMakerDown": {f"up{{{_MAKER}}}": gauge(1, 0)},
+    "QuorumbookMakerRejected": {f"quorumbook_maker_hindered_markets{{{_MAKER}}}": gauge(0, 3)},
     "QuorumbookHistoryStopped": {f"quorumbook_history_recording{{{_RECORDER}}}": gauge(1, 0)},
     "QuorumbookHistoryUnpublished": {
         f"quorumbook_history_publisher_lag_seconds{{{_RECORDER}}}": gauge(1, 90)

@@ -44,7 +44,7 @@ def test_report_shows_what_the_maker_has_earned_after_fees(cluster: Terminal) ->
     cluster("account", "create", "alice", "--deposit", "100")
     order = ("order", "place", "alice", "--market", "1", "--shares", "2", "--type", "fok")
     cluster(*order, "--buy", "yes", "--price", "0.52")
-    settle(lambda: cluster("depth", "1")["bids"][0]["price"] == 4_900)
+    settle(lambda: cluster("depth", "1")["bids"][0][0] == 4_900)
     cluster(*order, "--sell", "yes", "--price", "0.49")
     profit = 2 * (520_000 - 490_000 - 4_800 - 5_100)  # It has bought NO, and sold it.
     settle(lambda: cluster("maker", "report")["realized"] == profit)
