@@ -129,7 +129,8 @@ class RootVerifier:
         saved = self._load(self._first) if whole else None
         is_same = whole is not None and saved is not None and saved.batch.digest == whole.digest
         self._books = RootLedger(terms, saved.inbox if saved and is_same else None)
-        _log.info("state_rebuild_started", first_batch=self._first, last_batch=state.sequence)
+        if self._files is not None:  # Commands have no files, and print only their result.
+            _log.info("state_rebuild_started", first_batch=self._first, last_batch=state.sequence)
         return self._books
 
     async def _last_whole_state(self, last: int) -> Batch | None:

@@ -367,7 +367,7 @@ async def _queue(call: Call) -> Queue:
     vault, chain = await call.services.vault(), call.services.chain
     if vault is None or chain is None:
         return Queue(0, [])
-    return await read_queue(chain, vault.address)
+    return await read_queue(chain, vault.address, vault.version)
 
 
 async def _vault(call: Call) -> VaultRecord:

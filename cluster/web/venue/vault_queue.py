@@ -5,6 +5,7 @@ from typing import Any, Final, NamedTuple
 
 from eth_abi.exceptions import DecodingError
 
+from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION
 from quorumbook.cluster.settlement.chain.vault_interface import vault_interface
 from quorumbook.cluster.web.venue.chain import Chain
 
@@ -39,10 +40,10 @@ class Queue(NamedTuple):
     waiting: list[QueuedWithdrawal]
 
 
-async def read_queue(chain: Chain, vault: bytes) -> Queue:
+async def read_queue(chain: Chain, vault: bytes, version: int = 1) -> Queue:
     """Return what waits, all as of one block. Raises ChainError."""
     block: str = await chain.ask("eth_blockNumber")
-    interface = vault_interface()
+    interface = vault_interface(ROOT_VERSION if version >= ROOT_VERSION else 1)
 
     async def ask(questions: list[tuple[Any, ...]]) -> list[tuple[Any, ...]]:
         outputs = await chain.call(vault, [interface.call(*one) for one in questions], block)
@@ -57,5 +58,9 @@ async def read_queue(chain: Chain, vault: bytes) -> Queue:
     (progress,), (last,) = await ask([("progress",), ("withdrawalCount",)])
     numbers = range(max(1, last - LOOKED_AT_MAX + 1), last + 1)
     records = await ask([("withdrawals", one) for one in numbers])
-    found = [QueuedWithdrawal(number, *one) for number, one in zip(numbers, records, strict=True)]
-    return Queue(progress[0], [one for one in found if one.amount])
+    found = [QueuedWithdrawal(at, *one[:3]) for at, one in zip(numbers, records, strict=True)]
+    found = [one for one in found if one.amount]
+    if version >= ROOT_VERSION and found:  # An undo leaves the amounts of void ones in place.
+        void = await ask([("isVoid", one.number) for one in found])
+        found = [one for one, (is_void,) in zip(found, void, strict=True) if not is_void]
+    return Queue(progress[0], found)

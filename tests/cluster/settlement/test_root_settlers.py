@@ -6,15 +6,27 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
+from msgspec.structs import astuple
+from structlog.testing import capture_logs
 
-from quorumbook.cluster.settlement.state_tree import chunks, root_ledger
+from quorumbook.cluster.settlement.chain.wallet import pass_time
+from quorumbook.cluster.settlement.procedures import rotation
+from quorumbook.cluster.settlement.signers.key_signers import KeySigner, make_key
+from quorumbook.cluster.settlement.signers.signers import Signer
+from quorumbook.cluster.settlement.state_tree import chunks, root_ledger, root_payload
 from quorumbook.cluster.settlement.state_tree.leaves import AccountLeaf
 from quorumbook.cluster.settlement.state_tree.tree import Proof, StateTree
+from quorumbook.contracts.devchain.accounts import development_keys
 from quorumbook.node.engine.records.vault_batch import encode_piece
+from tests.cluster.settlement.test_exits import DAY
+from tests.cluster.settlement.test_theft_runbook import Responders, runbook
 from tests.support.commands.accounts import WithdrawRequest
+from tests.support.settlement import signer_process
 from tests.support.settlement.root_settlers import OWNERS, RootSettlers, quiet_chain, until
 
 pytestmark = pytest.mark.integration
+
+GUARDIAN = 8
 
 
 @pytest.fixture(scope="module")
@@ -170,3 +182,76 @@ def test_vault_of_version_3_settles_under_rules_2(url: str, tmp_path: Path) -> N
             assert (world.vault.sequence, world.vault.version) == (2, 3)
 
     asyncio.run(main())
+
+
+@pytest.mark.slow
+def test_batches_settle_during_and_after_a_change_to_other_signers(
+    world: RootSettlers, url: str, tmp_path: Path
+) -> None:
+    """No settler restarts. One of the new keys is in a process of its own."""
+    chain, vault = world.chain, world.chain.vault.functions
+    new = [make_key(tmp_path / name) for name in ("key", "second", "third")]
+    addresses = [f"0x{KeySigner(key).address.hex()}" for key in new]
+    proposal = rotation.prepare(url, chain.deployed.address, addresses, None)
+    signatures = [proposal.sign(key) for key in (*development_keys()[1:3], *new)]
+
+    async def main(remote: Signer) -> None:
+        async with world.running(0, 1, next_keys=[remote, KeySigner(new[1])]):
+            await asyncio.to_thread(
+                rotation.propose, url, proposal, signatures, development_keys()[0]
+            )
+            await until(lambda: alarms(world, 0) == {"unannounced_keys"})
+            await world.settle(1)
+            chain.do(GUARDIAN, vault.approveRotation(vault.rotationWaiting().call()))
+            pass_time(chain.web3, DAY)
+            chain.do(GUARDIAN, vault.rotate())
+            await world.settle(2)
+            await world.check()
+
+    with signer_process.process(tmp_path) as remote:
+        asyncio.run(main(remote))
+    assert vault.keySet().call() == 2
+
+
+@pytest.mark.slow
+def test_settlers_continue_after_a_theft_is_undone(
+    world: RootSettlers, url: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The batch that was closed meanwhile settles with the new keys."""
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("QUORUMBOOK_RPC", url)
+    chain, responders = world.chain, Responders(world.chain, tmp_path)
+
+    def steal(payload: bytes) -> None:
+        payments = (root_payload.Payment(3, 10**7, ends_exit=False),)
+        payload = root_payload.write(root_payload.read(payload)._replace(payments=payments))
+        header = chain.next_header()
+        chain.do(
+            0, chain.vault.functions.settle(astuple(header), payload, chain.sign(header, payload))
+        )
+
+    def undo() -> None:
+        for line in runbook():
+            if "rotate finish" in line:
+                pass_time(chain.web3, DAY)
+            responders.run(line)
+        world.finalize()
+
+    async def main() -> None:
+        async with world.running(0, 1, next_keys=responders.signers):
+            await world.settle(1)
+            await asyncio.to_thread(steal, world.settlers[0].verifier.verified[1].payload or b"")
+            await until(lambda: alarms(world, 0) == alarms(world, 1) == {"foreign_batch"})
+            world.trade(2)
+            world.close_batch()
+            await asyncio.to_thread(undo)
+            await until(lambda: world.vault.posted == 2)
+            world.finalize()
+            await until(lambda: world.vault.final == 2)
+            world.start(2, next_keys=responders.signers)  # It begins with the undo's whole state.
+            await world.kill(0)
+            await world.settle(3)
+            await world.check()
+
+    with capture_logs():  # Settlers would log into the output of the commands.
+        asyncio.run(main())

@@ -1,7 +1,7 @@
 """The real engine and three real settlers, with a vault of version 3 on a development chain."""
 
 import asyncio
-from collections.abc import AsyncIterator, Callable, Iterator
+from collections.abc import AsyncIterator, Callable, Iterator, Sequence
 from contextlib import asynccontextmanager, contextmanager
 from itertools import count
 from pathlib import Path
@@ -75,21 +75,21 @@ class RootSettlers:
         return self.driver.venue.state.vault
 
     @asynccontextmanager
-    async def running(self, *numbers: int) -> AsyncIterator[None]:
+    async def running(self, *numbers: int, next_keys: Sequence[Signer] = ()) -> AsyncIterator[None]:
         """Run some settlers until the deposits are credited; stop all settlers at the end."""
         try:
             async with asyncio.timeout(_DEADLINE_S):
-                self.start(*numbers)
+                self.start(*numbers, next_keys=next_keys)
                 await until(lambda: self.vault.inbox_cursor >= len(OWNERS))
                 yield
         finally:
             await self.kill(*self._running)
 
-    def start(self, *numbers: int, next_keys: list[Signer] | None = None) -> None:
+    def start(self, *numbers: int, next_keys: Sequence[Signer] = ()) -> None:
         """Start settlers with whatever their folders have."""
         for number in numbers:
             chain = Web3Chain(self.chain.settings(), development_keys()[1 + number])
-            keys = [self.chain.signers[number], *(next_keys or [])[number : number + 1]]
+            keys = [self.chain.signers[number], *next_keys[number : number + 1]]
             resources = Resources(BatchFiles(self.files(number)))
             exchange: Any = self.exchanges[number]
             settler = Settler(chain, exchange, keys, "latest", _PACE, resources=resources)
