@@ -77,7 +77,7 @@ class ChainWatcher:
                 self._compare(progress)
         await self._check_cut(state, seen["latest"].sequence)
         await self._parts.check_settled(state, seen)
-        await self._tell_progress(last, seen)
+        await self._tell_progress(state, last, seen)
         await self._tell_entries(state, seen[self._depth].inbox_count)
         if seen["latest"].frozen:
             raise FrozenAlarm
@@ -134,11 +134,17 @@ class ChainWatcher:
             raise ForeignBatchAlarm(settled, self._foreign - 1)
         self._foreign = 0
 
-    async def _tell_progress(self, last: int, seen: dict[Depth, Progress]) -> None:
+    async def _tell_progress(
+        self, state: VaultRecord, last: int, seen: dict[Depth, Progress]
+    ) -> None:
         # A chain node may be behind another one, and this replica's node behind the chain.
-        posted = min(seen["latest"].sequence, last)
-        safe = min(seen["safe"].sequence, posted)
-        self.progress = progress = posted, safe, min(seen["finalized"].sequence, safe)
+        posted, safe, final = (seen[depth].sequence for depth in ("latest", "safe", "finalized"))
+        if self._version >= ROOT_VERSION:
+            # After an undo, older blocks still show the thief's batches under higher numbers.
+            safe = state.safe if safe > posted else safe
+            final = state.final if final > posted else final
+        posted = min(posted, last)
+        self.progress = progress = posted, min(safe, posted), min(final, safe, posted)
         if self._told_progress is None:
             number = await self._exchange.key()
             told = [one[1:] for one in await self._exchange.replicas() if one.key == number]

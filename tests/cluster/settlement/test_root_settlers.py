@@ -223,7 +223,7 @@ def test_settlers_continue_after_a_theft_is_undone(
     chain, responders = world.chain, Responders(world.chain, tmp_path)
 
     def steal(payload: bytes) -> None:
-        payments = (root_payload.Payment(3, 10**7, ends_exit=False),)
+        payments = (root_payload.Payment(3, 10**6, ends_exit=False),)
         payload = root_payload.write(root_payload.read(payload)._replace(payments=payments))
         header = chain.next_header()
         chain.do(
@@ -235,17 +235,21 @@ def test_settlers_continue_after_a_theft_is_undone(
             if "rotate finish" in line:
                 pass_time(chain.web3, DAY)
             responders.run(line)
-        world.finalize()
 
     async def main() -> None:
         async with world.running(0, 1, next_keys=responders.signers):
             await world.settle(1)
-            await asyncio.to_thread(steal, world.settlers[0].verifier.verified[1].payload or b"")
+            payload = world.settlers[0].verifier.verified[1].payload
+            assert payload is not None
+            for _ in range(2):
+                await asyncio.to_thread(steal, payload)
+            world.finalize()
             await until(lambda: alarms(world, 0) == alarms(world, 1) == {"foreign_batch"})
             world.trade(2)
             world.close_batch()
             await asyncio.to_thread(undo)
             await until(lambda: world.vault.posted == 2)
+            assert world.vault.safe < 2  # Final blocks still show the thief's batch 3.
             world.finalize()
             await until(lambda: world.vault.final == 2)
             world.start(2, next_keys=responders.signers)  # It begins with the undo's whole state.

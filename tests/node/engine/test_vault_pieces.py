@@ -161,6 +161,16 @@ def test_prices_payouts_and_dates_go_into_pieces() -> None:
     assert venue.vault.pools[2].resolve_by == closes_at
 
 
+def test_conversion_is_not_divided_between_pieces() -> None:
+    venue = bound(rules=3, version=3, batch_gas=1)
+    venue.execute(c.EventCreate(exclusive=1))
+    venue.apply_commands([*(c.MarketCreate(1) for _ in range(3)), *map(c.MarketOpen, (1, 2, 3))])
+    venue.apply_commands(fill())
+    venue.execute(life.Convert(2, 1, 1, (0,)))
+    assert len(venue.pieces(1)) == 2
+    assert venue.vault.pools[1].sets == 1
+
+
 def test_long_queue_of_withdrawals_is_paid_every_ten_seconds() -> None:
     accounts = PAYMENTS_A_BATCH + 70
     venue = bound(1, rules=3, version=3)
