@@ -139,7 +139,7 @@ $(VENV)/.installed: pyproject.toml setup.py $(COMPILED) | $(BIN)/pip
 	@rm -rf build quorumbook*__mypyc*.so && find node -name '*.so' -delete
 	@echo "quorumbook: installing packages and compiling the engine (under two minutes on two cores)"
 	@set -f; \
-	{ $(INSTALL) $$($(REQUIREMENTS) base settlement web) && echo "quorumbook: packages installed"; } & packages=$$!; \
+	{ $(INSTALL) $$($(REQUIREMENTS) base settlement web agent) && echo "quorumbook: packages installed"; } & packages=$$!; \
 	( seconds=0; while sleep 1; do seconds=$$((seconds + 1)); \
 	  [ $$((seconds % 20)) != 0 ] || echo "quorumbook: still compiling ($$seconds s)"; done ) & progress=$$!; \
 	trap 'kill $$progress $$packages 2>/dev/null' EXIT; trap 'exit 130' INT TERM HUP; \

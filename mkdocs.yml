@@ -15,6 +15,7 @@ not_in_nav: |
   /operations.md
   /security.md
   /settlement.md
+  /agents.md
   /web.md
 
 theme:

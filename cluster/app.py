@@ -46,6 +46,7 @@ _COMMANDS = {
     "bench": "measure throughput and latency",
     "demo": "start a cluster, trade, kill the leader and check that nothing is lost",
     "web": "run the web API; manage its API keys and catalogue",
+    "agent": "let AI agents trade within a budget",
     "history": "query past fills, orders, candles, positions and profit",
     "settlement": "deploy the vault, run a development chain, sign batches",
     "verify": "replay the nodes' logs offline and compare all digests",

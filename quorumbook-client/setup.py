@@ -46,6 +46,7 @@ setup(
     install_requires=chosen(NEEDED, project["dependencies"]),
     extras_require={
         "wallet": chosen(WALLET, project["dependencies"]),
+        "agent": project["optional-dependencies"]["agent"],
         "postgresql": project["optional-dependencies"]["postgresql"],
     },
     cmdclass={"build_py": BuildClient},

@@ -3,9 +3,11 @@
 import ast
 import sys
 from pathlib import Path
+from shutil import copytree
 
 HERE = Path(__file__).resolve().parent
 SOURCES = HERE.parent
+SKILL = "client/agent/skill"
 COMPILED_STRINGS = "from librt.strings import"  # Needs the exact version that mypy has.
 PLAIN_STRINGS = "from quorumbook._plain_strings import"
 
@@ -54,6 +56,7 @@ def copy_sources(target: Path) -> None:
         text = source.read_text("utf-8").replace(COMPILED_STRINGS, PLAIN_STRINGS)
         file.write_text(text, "utf-8")
     package = target / "quorumbook"
+    copytree(SOURCES / SKILL, package / SKILL, dirs_exist_ok=True)
     for name in ("client_only.py", "plain_strings.py"):
         (package / f"_{name}").write_bytes((HERE / name).read_bytes())
     (package / "LICENSE").write_bytes((SOURCES / "LICENSE").read_bytes())

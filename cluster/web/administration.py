@@ -27,6 +27,7 @@ from quorumbook.cluster.web.login.logins import (
     new_operator_token,
     read_networks,
 )
+from quorumbook.cluster.web.login.refusals import Refusals, RefusedAttempt
 from quorumbook.cluster.web.login.server_key import read_server_key
 from quorumbook.cluster.web.login.tables import KEYS, LOGINS, ApiKey, Permission, Table
 from quorumbook.cluster.web.processes import find_web
@@ -71,6 +72,22 @@ def list_keys(data: Path, account: int) -> list[ApiKey]:
         keys = [one for one in copy.with_ends(KEYS, keys) if not one.revoked_at]
     own = [one for one in keys if not owner or one.owner in {"", owner}]
     return sorted(own, key=lambda one: (-one.created_at, one.id))
+
+
+def key_label(data: Path, account: int, slot: int) -> str:
+    """Return the label of the newest API key in a slot, revoked or not; "" if there is none."""
+    with _store(data) as store, store.database.transaction(read_only=True) as transaction:
+        keys = [
+            one for one in KEYS.select(transaction, "account = ?", (account,)) if one.slot == slot
+        ]
+    return max(keys, key=lambda one: one.created_at).label if keys else ""
+
+
+def refusals_of(data: Path, account: int, slot: int) -> list[RefusedAttempt]:
+    """Return what the API keys in a slot have tried in vain, the newest first."""
+    owner = asyncio.run(_owner_of(data, account))
+    with _store(data) as store:
+        return asyncio.run(Refusals(store, lambda _: owner).of(account, slot))
 
 
 def revoke_keys(data: Path, ids: Sequence[str]) -> int:

@@ -430,6 +430,14 @@ groups:
           summary: "Web process {{ $labels.instance }} has failed {{ $value | humanize }} requests in five minutes"
           runbook_url: docs/on-call/runbook.md#a-web-process-fails
 
+      - alert: QuorumbookAgentServerFails
+        expr: up{job="quorumbook-agent"} unless on (instance) (quorumbook_agent_server_ready == 1)
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "The MCP server {{ $labels.instance }} is down, or cannot place orders"
+          runbook_url: docs/on-call/runbook.md#the-server-for-agents-fails
+
       - alert: QuorumbookWebNearLimit
         expr: quorumbook_web_used > 0.9 * quorumbook_web_limit
         for: 5m

@@ -51,3 +51,8 @@ scrape_configs:
   # - job_name: quorumbook-web
   #   static_configs:
   #     - targets: ["127.0.0.1:7500"]
+
+  # For AI agents: the address after --http of `quorumbook agent serve`.
+  # - job_name: quorumbook-agent
+  #   static_configs:
+  #     - targets: ["127.0.0.1:7600"]

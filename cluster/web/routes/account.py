@@ -11,7 +11,7 @@ from quorumbook.client.record_types.records import AccountRecord, PositionRecord
 from quorumbook.client.streams.tickers import Ticker
 from quorumbook.cluster.web.http.operations import Access, Call, Operations
 from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.views.amounts import money_text, shares_text
+from quorumbook.cluster.web.views.amounts import money_text, share_price, shares_text
 from quorumbook.cluster.web.views.order_views import average_text
 from quorumbook.node.domain.units import PRICE_SCALE
 
@@ -144,9 +144,4 @@ def _cost(past: PastPosition | None, yes: int, no: int) -> int | None:
 
 
 def _price(ticker: Ticker | None) -> int | None:
-    """Return the price of YES in the middle of the book, or else that of the last trade."""
-    if ticker is None:
-        return None
-    if ticker.bid and ticker.ask:
-        return (ticker.bid + ticker.ask) // 2  # Rounds down, by half a unit of 0.0001 USDC.
-    return ticker.last_price or None
+    return None if ticker is None else share_price(ticker.bid, ticker.ask, ticker.last_price)

@@ -153,6 +153,10 @@ CASES: Final[dict[str, Case]] = {
         f'quorumbook_web_requests_total{{{_WEB},status="200"}}': counter(500, 500),
         f'quorumbook_web_requests_total{{{_WEB},status="503"}}': counter(1, 50),
     },
+    "QuorumbookAgentServerFails": {
+        'up{instance="agents",job="quorumbook-agent"}': gauge(1, 1),
+        'quorumbook_agent_server_ready{instance="agents",job="quorumbook-agent"}': gauge(1, 0),
+    },
     "QuorumbookWebNearLimit": {
         f'quorumbook_web_used{{{_WEB},resource="books"}}': gauge(100, 4_900),
         f'quorumbook_web_limit{{{_WEB},resource="books"}}': gauge(5_000, 5_000),

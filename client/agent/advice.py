@@ -1,0 +1,44 @@
+"""What a model should do after each error."""
+
+from typing import Final
+
+from quorumbook.client.agent.exchange import NO_BUDGET
+from quorumbook.client.agent.web_api import ApiError
+
+_OWNER_DECIDES: Final = "Only your owner can raise a limit."
+_ENDED: Final = "Stop trading, and tell your owner. Only the owner can give you a new budget."
+_BY_CODE: Final = {
+    "agent_spend_exceeded": (
+        f"See get_budget, then order less or cancel open orders. {_OWNER_DECIDES}"
+    ),
+    "agent_order_too_large": f"See the largest order in get_budget. {_OWNER_DECIDES}",
+    "agent_market_not_allowed": f"See your markets in get_budget. {_OWNER_DECIDES}",
+    "agent_may_only_tighten": f"Give a lower value than get_budget shows. {_OWNER_DECIDES}",
+    "insufficient_funds": "See get_balance, then order less, cancel open orders or sell shares.",
+    "insufficient_shares": (
+        "See list_positions, and list_orders for shares on offer. To bet against YES, buy NO."
+    ),
+    "approval_ended": _ENDED,
+    "approval_missing": _ENDED,
+    "key_invalid": _ENDED,
+    "key_stopped": _ENDED,
+    NO_BUDGET: "Ask your owner for an agent's key, from `quorumbook agent create` or the page.",
+    "wrong_address": "Ask your owner to correct QUORUMBOOK_URL.",
+    "not_found": "Take numbers from search_events or list_orders.",
+    "unknown_market": "Take the number of a market from search_events.",
+    "unknown_order": "The order has filled, expired or been cancelled. See list_orders.",
+    "field_invalid": "Correct that value. A price is in USDC a share, such as 0.62.",
+}
+_BY_STATUS: Final = {
+    "rejected": "The same call will not do better. get_market shows a market's state and limits.",
+    "refused": "Nothing happened. Try again in a minute.",
+    "unknown": (
+        "It may have happened. Repeat this very call: it runs once. Do not prepare the order again."
+    ),
+}
+
+
+def explain(error: ApiError) -> str:
+    """Return what went wrong, and what to do next."""
+    advice = _BY_CODE.get(error.code) or _BY_STATUS.get(error.status, _BY_STATUS["rejected"])
+    return f"{error.code}: {str(error).rstrip('.')}. {advice}"

@@ -1,0 +1,78 @@
+"""The exchange as the caller of a tool reaches it."""
+
+from dataclasses import dataclass
+
+import httpx2
+from mcp.server.auth.middleware.auth_context import get_access_token
+
+from quorumbook.client.agent.answers import answer, utc
+from quorumbook.client.agent.web_api import ApiError, ApiKey, Json, WebApi
+
+NO_BUDGET = "key_without_budget"
+
+
+@dataclass(frozen=True)
+class Exchange:
+    """A web API, and what the owner allows there."""
+
+    http: httpx2.AsyncClient
+    own_key: ApiKey | None
+    """None over HTTP, where each request brings its key."""
+    allows_real_money: bool = False
+    requires_confirmation: bool = False
+
+    @property
+    def key(self) -> ApiKey:
+        """The key of the current caller."""
+        token = get_access_token()
+        key = self.own_key if token is None else ApiKey.parse(token.token)
+        assert key is not None
+        return key
+
+    @property
+    def api(self) -> WebApi:
+        """The web API with the key of the current caller."""
+        return WebApi(self.http, self.key)
+
+    async def budget(self) -> Json:
+        """Return the current caller's budget. Raises ApiError."""
+        return await read_budget(self.api)
+
+    async def has_real_money(self) -> bool:
+        """Return false only if the exchange says that its money is for tests. Raises ApiError."""
+        return (await WebApi(self.http, None).get("/v1/status"))["test_wallet"] is not True
+
+    async def describe(self, budget: Json) -> str:
+        """Return a budget as a tool's answer."""
+        is_real = await self.has_real_money()
+        own = budget["subaccount"] or {}
+        return answer(
+            state=budget["state"],
+            remaining_usdc=budget["remaining"],
+            budget_usdc=budget["budget"],
+            period_hours=round(budget["period_seconds"] / 3_600, 2),
+            reserved_by_orders_usdc=budget["reserved"],
+            largest_order_usdc=budget["max_order"],
+            only_markets=budget["markets"] or None,
+            only_events=budget["events"] or None,
+            ends=utc(budget["expires_at"]),
+            cash_usdc=own.get("cash"),
+            result_usdc=own.get("result"),
+            money="real" if is_real else "test",
+            orders_allowed=self.allows_real_money or not is_real,
+            owner_confirms_orders=self.requires_confirmation,
+        )
+
+
+async def read_budget(api: WebApi) -> Json:
+    """Return the budget of a key. Raises ApiError, also if it has none of its own."""
+    message = "this API key has no budget of its own"
+    try:
+        budget = await api.get("/v1/budget")
+    except ApiError as error:
+        if error.code in {"not_found", "rules_too_old"}:
+            raise ApiError("rejected", NO_BUDGET, message) from None
+        raise
+    if not budget["slot"]:
+        raise ApiError("rejected", NO_BUDGET, message)
+    return budget

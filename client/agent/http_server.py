@@ -1,0 +1,97 @@
+"""The MCP server over streamable HTTP. Each request has an agent's key as its bearer token."""
+
+import hashlib
+import socket
+from collections.abc import Iterable
+from typing import Final
+
+import uvicorn
+from mcp.server.auth.provider import AccessToken
+from mcp.server.auth.settings import AuthSettings
+from prometheus_client import CONTENT_TYPE_LATEST, Metric, generate_latest
+from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily
+from pydantic import AnyHttpUrl
+from starlette.requests import Request
+from starlette.responses import JSONResponse, Response
+
+from quorumbook.client.agent.exchange import Exchange, read_budget
+from quorumbook.client.agent.server import AgentServer
+from quorumbook.client.agent.web_api import ApiError, ApiKey, WebApi
+
+_SHUTDOWN_SECONDS: Final = 5
+
+
+class KeyVerifier:
+    """Accepts the API keys that have a budget of their own."""
+
+    def __init__(self, exchange: Exchange) -> None:
+        self._exchange = exchange
+
+    async def verify_token(self, token: str) -> AccessToken | None:
+        """Return None if the exchange rejects the key."""
+        try:
+            await read_budget(WebApi(self._exchange.http, ApiKey.parse(token), retry_seconds=0))
+        except ValueError:
+            return None
+        except ApiError as error:
+            # While the exchange is down, a 401 would make clients drop a good key. Letting the
+            # request pass gives nothing away: each tool signs with this key and no other.
+            if error.status == "rejected":
+                return None
+        # A session belongs to its `client_id`, which must therefore depend on the secret.
+        owner = hashlib.sha256(token.encode()).hexdigest()
+        return AccessToken(token=token, client_id=owner, scopes=[])
+
+
+class Readings:
+    """The metrics at one moment."""
+
+    def __init__(self, server: AgentServer, *, is_ready: bool) -> None:
+        self._server = server
+        self._is_ready = is_ready
+
+    def collect(self) -> Iterable[Metric]:
+        """Return them for Prometheus."""
+        ready = "1 while the exchange answers and accepts orders"
+        yield GaugeMetricFamily("quorumbook_agent_server_ready", ready, int(self._is_ready))
+        calls = CounterMetricFamily(
+            "quorumbook_agent_tool_calls", "Calls of tools", labels=("tool", "result")
+        )
+        for labels, count in self._server.calls.items():
+            calls.add_metric(labels, count)
+        yield calls
+
+
+async def serve_http(exchange: Exchange, listener: socket.socket) -> None:
+    """Answer `/mcp`, `/health` and `/metrics` until a signal comes."""
+    # The exchange issues the keys. There is no OAuth server for clients to discover.
+    auth = AuthSettings(
+        issuer_url=AnyHttpUrl(str(exchange.http.base_url)),
+        resource_server_url=None,
+        validate_token_resource=False,
+    )
+    server = AgentServer(exchange, token_verifier=KeyVerifier(exchange), auth=auth)
+
+    async def health(_: Request) -> Response:
+        problem = await _problem(exchange)
+        return JSONResponse({"ok": not problem, "problem": problem}, 503 if problem else 200)
+
+    async def metrics(_: Request) -> Response:
+        readings = Readings(server, is_ready=not await _problem(exchange))
+        return Response(generate_latest(readings), media_type=CONTENT_TYPE_LATEST)
+
+    server.custom_route("/health", ["GET"])(health)
+    server.custom_route("/metrics", ["GET"])(metrics)
+    # Without a `host`, any Host header is accepted, as a proxy needs. A page that reaches this port
+    # by DNS rebinding has no key.
+    app = server.streamable_http_app(host="")
+    config = uvicorn.Config(app, log_level="warning", timeout_graceful_shutdown=_SHUTDOWN_SECONDS)
+    await uvicorn.Server(config).serve([listener])
+
+
+async def _problem(exchange: Exchange) -> str | None:
+    try:
+        status = await WebApi(exchange.http, None, retry_seconds=0).get("/v1/status")
+    except ApiError as error:
+        return str(error)
+    return None if status["accepts_orders"] else "the exchange does not accept orders"

@@ -1,0 +1,81 @@
+"""Starts the MCP server. This module loads without the packages of the extra `agent`."""
+
+import asyncio
+import os
+import socket
+import sys
+from contextlib import suppress
+from importlib.util import find_spec
+from pathlib import Path
+from typing import Final
+from urllib.parse import urlsplit
+
+URL_VARIABLE: Final = "QUORUMBOOK_URL"
+KEY_VARIABLE: Final = "QUORUMBOOK_AGENT_KEY"
+DEFAULT_URL: Final = "http://127.0.0.1:7500"
+SKILL_FOLDER: Final = Path(__file__).parent / "skill"
+URL_HELP: Final = f"Address of the exchange's web API. Default: ${URL_VARIABLE}, or {DEFAULT_URL}."
+HTTP_HELP: Final = "Serve streamable HTTP at this address, instead of standard input and output."
+REAL_MONEY_HELP: Final = "Allow orders on an exchange with real money."
+CONFIRM_HELP: Final = "Ask the owner before each order. Orders fail if the MCP client cannot ask."
+
+
+class StartError(Exception):
+    """The server cannot start. The text says what to change."""
+
+
+def serve(url: str | None, http: str | None, *, real_money: bool, confirm: bool) -> None:
+    """Run until standard input ends, or with `http` until a signal comes. Raises StartError."""
+    address = _web_address(url or os.environ.get(URL_VARIABLE) or DEFAULT_URL)
+    if not (find_spec("mcp") and find_spec("prometheus_client")):
+        raise StartError(
+            "the MCP server needs more packages: pip install './quorumbook-client[agent]', "
+            "or '.[agent]' for the whole project"
+        )
+    with suppress(KeyboardInterrupt):
+        asyncio.run(_serve(address, http, real_money=real_money, confirm=confirm))
+
+
+async def _serve(url: str, http: str | None, *, real_money: bool, confirm: bool) -> None:
+    from quorumbook.client.agent import exchange, http_server, server, web_api  # noqa: PLC0415
+
+    try:
+        key = None if http else web_api.ApiKey.parse(os.environ.get(KEY_VARIABLE, ""))
+    except ValueError as error:
+        advice = f"set {KEY_VARIABLE} to what `quorumbook agent create` or the page has shown"
+        raise StartError(f"{advice}: {error}") from None
+    async with web_api.connect(url) as connections:
+        reached = exchange.Exchange(connections, key, real_money, confirm)
+        if not http:
+            await server.AgentServer(reached).run_stdio_async()
+            return
+        with _listen(http) as listener:
+            host = http.rpartition(":")[0] or "127.0.0.1"
+            sys.stderr.write(
+                f"MCP server for {url}: http://{host}:{listener.getsockname()[1]}/mcp\n"
+            )
+            await http_server.serve_http(reached, listener)
+
+
+def _web_address(text: str) -> str:
+    """Return the origin. The address of the page, or one that ends in /v1, will do."""
+    try:
+        parts = urlsplit(text.strip())
+        is_valid = parts.scheme in {"http", "https"} and parts.hostname and parts.port != 0
+    except ValueError:
+        is_valid = False
+    if not is_valid or parts.path.rstrip("/") not in {"", "/v1"}:
+        raise StartError(f"{text!r} is not the address of a web API, such as {DEFAULT_URL}")
+    return f"{parts.scheme}://{parts.netloc}"
+
+
+def _listen(address: str) -> socket.socket:
+    host, _, port = address.rpartition(":")
+    if not port.isdecimal() or int(port) > 65_535:
+        raise StartError(f"--http takes PORT or HOST:PORT, not {address!r}")
+    host = host.strip("[]") or "127.0.0.1"
+    try:
+        family = socket.AF_INET6 if ":" in host else socket.AF_INET
+        return socket.create_server((host, int(port)), family=family)
+    except OSError as error:
+        raise StartError(f"cannot listen at {address}: {error.strerror}") from None

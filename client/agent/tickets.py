@@ -1,0 +1,69 @@
+"""A ticket is a prepared order, signed with the agent's key, so that the server keeps no state."""
+
+import hmac
+import secrets
+from base64 import urlsafe_b64decode, urlsafe_b64encode
+from typing import Final, Self
+
+import msgspec
+
+from quorumbook.client.agent.web_api import ApiKey, Json
+
+TICKET_SECONDS: Final = 90
+"""With all retries this stays within the two minutes for which the web API knows an order."""
+_SIGNATURE_DIGITS: Final = 16
+
+
+class Ticket(msgspec.Struct, array_like=True, frozen=True):
+    """The terms of an order. Amounts are decimal texts, times are seconds since 1970."""
+
+    market: int
+    side: str
+    outcome: str
+    price: str
+    shares: str
+    spend: str
+    expires_at: int
+    """0 for an order that fills at once or not at all."""
+    valid_until: int
+    nonce: bytes = msgspec.field(default_factory=lambda: secrets.token_bytes(6))
+
+    def order(self) -> Json:
+        """Return the body of the order's request."""
+        size = {"shares": self.shares} if self.shares else {"spend": self.spend}
+        duration = (
+            {"time_in_force": "gtd", "expires_at": self.expires_at * 1_000}
+            if self.expires_at
+            else {"time_in_force": "ioc"}
+        )
+        terms = {"market": self.market, "side": self.side, "outcome": self.outcome}
+        return {**terms, "price": self.price, **size, **duration}
+
+    def describe(self) -> str:
+        """Return the order in words. They contain nothing that a market's author has written."""
+        outcome = self.outcome.upper()
+        size = f"{self.shares} {outcome}" if self.shares else f"{outcome} for {self.spend} USDC"
+        bound = "or less" if self.side == "buy" else "or more"
+        return f"{self.side} {size} in market {self.market} at {self.price} USDC a share {bound}"
+
+    def write(self, key: ApiKey) -> str:
+        """Return the ticket as a signed text."""
+        terms = urlsafe_b64encode(msgspec.msgpack.encode(self)).decode().rstrip("=")
+        return f"{terms}.{_signature(key, terms)}"
+
+    @classmethod
+    def read(cls, text: str, key: ApiKey) -> Self | None:
+        """Return the ticket in a text; None unless this key has signed exactly that text."""
+        terms, _, signature = text.strip().partition(".")
+        if not text.isascii() or not hmac.compare_digest(signature, _signature(key, terms)):
+            return None
+        return msgspec.msgpack.decode(urlsafe_b64decode(terms + "=="), type=cls)
+
+    def idempotency_key(self) -> str:
+        """Return what makes the web API execute this ticket's order once."""
+        return f"ticket-{self.valid_until}-{self.nonce.hex()}"
+
+
+def _signature(key: ApiKey, terms: str) -> str:
+    # What a request signs begins with a digit, so this is never a request's signature.
+    return key.sign(f"ticket {terms}".encode())[:_SIGNATURE_DIGITS]

@@ -1,0 +1,136 @@
+"""Signed requests to the web API, repeated while that is safe and may help."""
+
+import asyncio
+import hmac
+import time
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import Any, Final, Self
+from urllib.parse import urlencode
+
+import httpx2
+import msgspec
+
+RETRY_SECONDS: Final = 15.0
+"""Longer than a failover or the restart of a web process, shorter than MCP clients wait."""
+REQUEST_SECONDS: Final = 10.0
+_PAUSE_SECONDS: Final = 0.5
+_NOT_SENT: Final = (httpx2.ConnectError, httpx2.ConnectTimeout, httpx2.PoolTimeout)
+
+Json = dict[str, Any]
+
+
+class ApiError(Exception):
+    """A request did not succeed. `status` is `rejected`, `refused` or `unknown`, as in the API."""
+
+    def __init__(self, status: str, code: str, message: str, answer: Json | None = None) -> None:
+        super().__init__(message)
+        self.status = status
+        self.code = code
+        self.wait_seconds: float = (answer or {}).get("retry_after_ms", 0) / 1_000
+        self.is_from_engine = bool((answer or {}).get("log_index"))
+
+
+@dataclass(frozen=True)
+class ApiKey:
+    """The ID and the secret of an API key."""
+
+    id: str
+    secret: str = field(repr=False)
+
+    @classmethod
+    def parse(cls, text: str) -> Self:
+        """Read `ID:SECRET`. Raises ValueError."""
+        name, _, secret = text.strip().partition(":")
+        if not (name and secret and text.isascii() and text.strip().isprintable()):
+            raise ValueError("an agent's key has the form ID:SECRET")
+        return cls(name, secret)
+
+    def sign(self, message: bytes) -> str:
+        """Return the HMAC of a message in hexadecimal digits."""
+        return hmac.digest(self.secret.encode(), message, "sha256").hex()
+
+
+def connect(url: str) -> httpx2.AsyncClient:
+    """Return a pool of connections to the web API at this address."""
+    return httpx2.AsyncClient(base_url=url, timeout=REQUEST_SECONDS)
+
+
+class WebApi:
+    """The web API as one API key sees it; without a key, its public part."""
+
+    def __init__(
+        self, http: httpx2.AsyncClient, key: ApiKey | None, retry_seconds: float = RETRY_SECONDS
+    ) -> None:
+        self._http = http
+        self._key = key
+        self._retry_seconds = retry_seconds
+
+    async def get(self, path: str, **query: str | int | None) -> Json:
+        """Read something. Raises ApiError."""
+        return await self.send("GET", path, query=query)
+
+    async def send(
+        self,
+        method: str,
+        path: str,
+        body: Json | None = None,
+        *,
+        query: Mapping[str, str | int | None] | None = None,
+        idempotency_key: str = "",
+    ) -> Json:
+        """Return the answer to a request. A write needs an idempotency key. Raises ApiError."""
+        given = {name: value for name, value in (query or {}).items() if value}
+        target = f"{path}?{urlencode(given)}" if given else path
+        content = b"" if body is None else msgspec.json.encode(body)
+        deadline = time.monotonic() + self._retry_seconds
+        unknown: ApiError | None = None
+        while True:
+            try:
+                return await self._send_once(method, target, content, idempotency_key)
+            except ApiError as error:
+                if error.status == "unknown":
+                    unknown = error
+                pause = max(error.wait_seconds, _PAUSE_SECONDS)
+                if error.status == "rejected" or time.monotonic() + pause > deadline:
+                    # Only the engine's rejection shows that an earlier attempt did nothing either.
+                    raise (error if error.is_from_engine else unknown or error) from None
+                await asyncio.sleep(pause)
+
+    async def _send_once(self, method: str, target: str, body: bytes, idempotency_key: str) -> Json:
+        headers = {"Content-Type": "application/json"} if body else {}
+        if idempotency_key:
+            headers["Idempotency-Key"] = idempotency_key
+        if self._key is not None:
+            stamp = str(time.time_ns() // 1_000_000)
+            signature = self._key.sign(f"{stamp}{method}{target}".encode() + body)
+            headers |= {"X-API-Key": self._key.id, "X-Timestamp": stamp, "X-Signature": signature}
+        is_write = bool(idempotency_key)
+        try:
+            response = await self._http.request(method, target, content=body, headers=headers)
+        except httpx2.HTTPError as error:
+            may_have_run = is_write and not isinstance(error, _NOT_SENT)
+            raise self._no_answer(type(error).__name__, may_have_run=may_have_run) from None
+        answer = _decode(response.content)
+        if answer is not None and response.is_success:
+            return answer
+        if answer is not None and {"status", "code", "message"} <= answer.keys():
+            where = f"{answer['field']}: " if answer.get("field") else ""
+            raise ApiError(answer["status"], answer["code"], where + answer["message"], answer)
+        cause = f"HTTP {response.status_code}"
+        if response.is_server_error or response.status_code == 429:  # A proxy's own page.
+            raise self._no_answer(cause, may_have_run=is_write)
+        raise ApiError("rejected", "wrong_address", f"no web API at {self._http.base_url}: {cause}")
+
+    def _no_answer(self, cause: str, *, may_have_run: bool) -> ApiError:
+        message = f"{self._http.base_url} does not answer ({cause})"
+        if may_have_run:
+            return ApiError("unknown", "outcome_unknown", message)
+        return ApiError("refused", "exchange_unreachable", message)
+
+
+def _decode(content: bytes) -> Json | None:
+    try:
+        return msgspec.json.decode(content, type=Json)
+    except msgspec.DecodeError:
+        return None

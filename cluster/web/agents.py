@@ -1,0 +1,136 @@
+"""AI agents of an owner on this machine: each is an approval with a subaccount and an API key."""
+
+import secrets
+from pathlib import Path
+from typing import NamedTuple
+
+from quorumbook.client import Client
+from quorumbook.client.approvals import ApprovalTerms
+from quorumbook.client.history.database import DatabaseError
+from quorumbook.client.record_types.owner_records import ApprovalRecord
+from quorumbook.cluster.local.deployment import open_deployment
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.settlement.procedures.wallet_registration import approve
+from quorumbook.cluster.venue.clients import read, trade
+from quorumbook.cluster.web.administration import create_key, key_label, refusals_of
+from quorumbook.cluster.web.http.operations import Access
+from quorumbook.cluster.web.login.refusals import RefusedAttempt
+from quorumbook.cluster.web.processes import find_web
+from quorumbook.cluster.web.venue.approvals import FIRST_RULES
+from quorumbook.cluster.web.views.amounts import share_price
+from quorumbook.node.domain.commands import MAX_SLOT
+from quorumbook.node.domain.units import PRICE_SCALE
+
+
+class Owner(NamedTuple):
+    """An account, and the name of the key with which the command line acts for it."""
+
+    account: int
+    key: str
+
+
+class Agent(NamedTuple):
+    """An agent whose creation was interrupted has no API key, and its slot as its name."""
+
+    name: str
+    approval: ApprovalRecord
+
+
+class AgentReport(NamedTuple):
+    """What an agent has, in micro-USDC, and what it has tried in vain."""
+
+    agent: Agent
+    cash: int
+    positions_value: int
+    refusals: list[RefusedAttempt]
+
+    @property
+    def result(self) -> int:
+        """Its profit at today's prices."""
+        approval = self.agent.approval
+        return self.cash + self.positions_value + approval.returned - approval.deposited
+
+
+def web_address(data: Path) -> str:
+    """Return where agents reach the web API. Raises DeploymentError."""
+    found = [one for one in find_web(open_deployment(data).root) if one.url]
+    if not found:
+        raise DeploymentError("agents trade through the web API: `quorumbook up --web` starts it")
+    return max(found, key=lambda one: bool(one.process)).url
+
+
+def agents_of(data: Path, owner: Owner) -> list[Agent]:
+    """Return the owner's agents, the oldest first. Raises DeploymentError."""
+    return [
+        Agent(key_label(data, one.account, one.slot) or str(one.slot), one)
+        for one in _approvals(data, owner)
+        if one.has_own_account
+    ]
+
+
+def create_agent(
+    data: Path, owner: Owner, name: str, terms: ApprovalTerms, wallet: Path | None
+) -> str:
+    """Approve an agent in a free slot, and return its key as ID:SECRET.
+
+    Without a wallet, the owner's key approves. Raises DeploymentError, ClientError.
+    """
+    if any(one.name == name and not one.approval.has_ended for one in agents_of(data, owner)):
+        raise DeploymentError(
+            f"the agent {name!r} exists, and no money has moved. Choose another name, or end it "
+            "with `quorumbook agent stop`"
+        )
+    taken = {0, *(one.slot for one in _approvals(data, owner))}
+    terms = terms._replace(slot=secrets.choice([n for n in range(MAX_SLOT + 1) if n not in taken]))
+    if wallet is None:
+        trade(data, lambda client: client.accounts.approve(terms), owner.key)
+    else:
+        approve(data, wallet, terms, owner.account, 0)
+    (account,) = (one.account for one in _approvals(data, owner) if one.slot == terms.slot)
+    try:
+        key, secret = create_key(data, account, name, Access.TRADE, [], 0, terms.slot)
+    except (DeploymentError, OSError, DatabaseError) as error:
+        raise DeploymentError(
+            f"the agent has its cash, but no key: {error}. `quorumbook agent stop {owner.account} "
+            f"{terms.slot}` returns the cash"
+        ) from error
+    return f"{key.id}:{secret}"
+
+
+def stop_agent(data: Path, owner: Owner, agent: Agent) -> None:
+    """End an agent's approval. Its key still reads, so that it learns why it cannot trade."""
+    key, account = agent.approval.key, agent.approval.account
+    trade(data, lambda client: client.accounts.end_approval(key, account=account), owner.key)
+
+
+def report_on(data: Path, owner: Owner, agent: Agent) -> AgentReport:
+    """Return an agent's money and its refused attempts. Raises DeploymentError."""
+    account = agent.approval.account
+
+    async def money(client: Client) -> tuple[int, int]:
+        record, value = await client.queries.account(account), 0
+        assert record is not None
+        for held in await client.queries.positions(account):
+            price = await _price(client, held.market)
+            if price is not None:
+                value += (held.yes_free + held.yes_locked) * price
+                value += (held.no_free + held.no_locked) * (PRICE_SCALE - price)
+        return record.cash_free + record.cash_locked, value
+
+    cash, value = read(data, money, owner.key)
+    return AgentReport(agent, cash, value, refusals_of(data, account, agent.approval.slot))
+
+
+async def _price(client: Client, number: int) -> int | None:
+    market, depth = await client.queries.market(number), await client.queries.depth(number)
+    bid, ask = (side[0].price if side else 0 for side in (depth.bids, depth.asks))
+    return share_price(bid, ask, market.last_price if market else 0)
+
+
+def _approvals(data: Path, owner: Owner) -> list[ApprovalRecord]:
+    async def work(client: Client) -> list[ApprovalRecord]:
+        if (await client.queries.status(linearizable=True)).rules_version < FIRST_RULES:
+            raise DeploymentError("agents need rules 3: quorumbook config rules 3")
+        return await client.queries.approvals(owner.account)
+
+    return sorted(read(data, work, owner.key), key=lambda one: one.key)

@@ -1,0 +1,98 @@
+"""The real OpenClaw trades with the skill and the entry that `agent create` prints."""
+
+import json
+import os
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+from typing import Any, Final
+
+import pytest
+from click.testing import CliRunner
+
+from quorumbook.cluster.app import app
+from tests.cluster.web.conftest import Venue
+from tests.support.agents.openclaw import VERSION, OpenClaw, Script, install, scripted_model
+from tests.support.paths import ROOT
+
+pytestmark = [pytest.mark.integration, pytest.mark.soak, pytest.mark.timeout(1_800)]
+
+PATH_VARIABLE: Final = "QUORUMBOOK_TEST_OPENCLAW_PATH"
+"""Set for the second run of this file, which has a network of its own."""
+
+
+def result_of(request: Any) -> str:
+    """Return the text of the last tool call in a request to the model."""
+    text = next(one for one in reversed(request["messages"]) if one["role"] == "tool")["content"]
+    if '"result"' not in text:
+        return str(text)
+    envelope, _ = json.JSONDecoder().raw_decode(text, text.index("{"))
+    return str(envelope["result"]["content"][0]["text"])
+
+
+def trader(workspace: Path, seen: dict[str, str]) -> Script:
+    """Read the skill, find the market, place a small order and try a large one."""
+
+    def tool(name: str, **arguments: object) -> tuple[str, dict[str, Any]]:
+        assert f"`quorumbook__{name}`" in seen["skill"]
+        return "tool_call", {"id": f"quorumbook__{name}", "args": arguments}
+
+    seen["prompt"] = json.dumps((yield "", {}))
+    skill = workspace / "skills" / "quorumbook" / "SKILL.md"
+    seen["skill"] = result_of((yield "read", {"path": str(skill)}))
+    found = json.loads(result_of((yield tool("search_events", words="rain"))))
+    order = {"market": found["events"][0]["markets"][0]["market"], "side": "buy", "outcome": "yes"}
+    prepared = result_of((yield tool("prepare_order", **order, price=0.4, shares=10)))
+    yield tool("confirm_order", ticket=json.loads(prepared)["ticket"])
+    seen["large"] = result_of((yield tool("prepare_order", **order, price=0.4, shares=1_000)))
+    seen["orders"] = result_of((yield tool("list_orders")))
+    return "Done."
+
+
+def test_openclaw_trades_within_the_budget(request: pytest.FixtureRequest, tmp_path: Path) -> None:
+    if PATH_VARIABLE not in os.environ:
+        run_with_loopback_only(request.node.nodeid)
+        return
+    venue: Venue = request.getfixturevalue("venue")
+    venue.account("alice")
+    words = [
+        "agent",
+        "create",
+        "alice",
+        "claw",
+        "--spend",
+        "50",
+        "--data",
+        str(venue.terminal.data),
+    ]
+    printed = CliRunner().invoke(app, words).stdout
+    seen: dict[str, str] = {}
+    with scripted_model(trader(tmp_path / ".openclaw" / "workspace", seen)) as model:
+        claw = OpenClaw(os.environ[PATH_VARIABLE], tmp_path, model)
+        claw.run("set -e\n" + printed[printed.index("openclaw config patch") :])
+        assert json.loads(claw.run("openclaw agent exec 'Bet on rain' --json"))["final"] == "Done."
+
+    assert "<name>quorumbook</name>" in seen["prompt"]
+    assert "agent_spend_exceeded" in seen["large"]
+    assert [one["open_shares"] for one in json.loads(seen["orders"])["orders"]] == ["10"]
+
+
+def run_with_loopback_only(test: str) -> None:
+    """Install OpenClaw, and run a test again where nothing but this machine can be reached."""
+    isolated = [
+        "unshare",
+        "--net",
+        "--map-root-user",
+        "sh",
+        "-c",
+        'ip link set lo up && "$@"',
+        "sh",
+    ]
+    if not shutil.which("unshare") or subprocess.run([*isolated, "true"], check=False).returncode:
+        pytest.skip("OpenClaw runs only in a network namespace, which needs unshare and ip")
+    path = install(ROOT / ".builds" / f"openclaw-{VERSION}")
+    if path is None:
+        pytest.skip("OpenClaw needs Node.js 24, or micromamba to install it")
+    words = [*isolated, sys.executable, "-m", "pytest", "-m", "soak", test]
+    subprocess.run(words, env={**os.environ, PATH_VARIABLE: path}, cwd=ROOT, check=True)

@@ -1,0 +1,1 @@
+"""MCP clients for the tests of the agents' server."""
