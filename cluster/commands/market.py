@@ -339,7 +339,8 @@ def list_markets(event: int, state: str | None, part: str, *, page: Page, data: 
 
     Example: quorumbook market list --state open --name rain
     """
-    markets = read(data, lambda client: client.queries.markets(event))
+    archived = state in {None, "resolved", "voided"}
+    markets = read(data, lambda client: client.queries.markets(event, archived=archived))
     wanted = [one for one in markets if state in {None, state_of(one)}]
     if part:
         titles = read(data, lambda client: titles_of(data, client, wanted))

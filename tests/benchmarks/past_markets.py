@@ -67,7 +67,7 @@ async def _open_markets(deployment: Deployment) -> int:
             await operator.admin.open_market(market)
         await operator.admin.open_account(b"\1" * 20, b"\1" * 32)
         await operator.admin.deposit(1, 10**15, 1)
-        return market
+        return (await operator.queries.treasury()).markets
 
 
 def _processor_ns(exchange: Exchange) -> int:

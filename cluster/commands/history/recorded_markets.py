@@ -14,20 +14,20 @@ from quorumbook.cluster.commands.reporting.failures import failures_explained
 class RecordedMarketType(MarketType):
     """A market's number, or its name; this needs no running node."""
 
-    def markets(self, data: Path, ctx: click.Context) -> list[NamedMarket]:
+    def markets(self, data: Path, ctx: click.Context, *, archived: bool) -> list[NamedMarket]:
         """Return all markets in the database."""
         from quorumbook.cluster.history.embedded import open_history
 
-        del ctx
+        del ctx, archived
         with failures_explained(ClientError), open_history(data) as history:
             found = history.markets(until_ns=0)  # Without what was traded, which takes longer.
         return [NamedMarket(one.market, one.name, one.event, one.state) for one in found]
 
     def titled(
-        self, data: Path, ctx: click.Context, markets: list[NamedMarket]
+        self, data: Path, ctx: click.Context, markets: list[NamedMarket], *, archived: bool
     ) -> list[NamedMarket]:
         """Return the markets as they are: without a node, only their first titles are known."""
-        del data, ctx
+        del data, ctx, archived
         return markets
 
 

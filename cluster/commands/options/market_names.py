@@ -51,27 +51,35 @@ class MarketType(click.ParamType[int]):
             return self._numbers.convert(value, param, ctx)
         if ctx is None or ctx.resilient_parsing:  # Completion in a shell asks no node.
             self.fail(f"{value!r} is not a number", param, ctx)
-        markets = ctx.meta.get(__name__)
-        if markets is None:
-            markets = ctx.meta[__name__] = self.markets(ctx.params["data"], ctx)
-        found = _called(value, markets)
-        if not found:  # Only now: a name in the log needs no database.
-            markets = self.titled(ctx.params["data"], ctx, markets)
-            found = _called(value, markets)
+        found, markets = self._find(value, ctx, archived=False)
+        if not found:  # Only now: there may be millions of archived markets.
+            found, markets = self._find(value, ctx, archived=True)
         if len(found) != 1:
             self.fail(_explanation(value, found, markets), param, ctx)
         return found[0].number
 
-    def markets(self, data: Path, ctx: click.Context) -> list[NamedMarket]:
-        """Return all markets of the cluster, read with the key that the command uses."""
-        found = read(data, lambda client: client.queries.markets(), _key(ctx))
+    def _find(
+        self, name: str, ctx: click.Context, *, archived: bool
+    ) -> tuple[list[NamedMarket], list[NamedMarket]]:
+        """Return the markets with a name or title, and all that were looked at."""
+        data, kept = ctx.params["data"], f"{__name__} {archived}"
+        if kept not in ctx.meta:
+            ctx.meta[kept] = self.markets(data, ctx, archived=archived)
+        markets = ctx.meta[kept]
+        if not _called(name, markets):  # Only now: a name in the log needs no database.
+            markets = self.titled(data, ctx, markets, archived=archived)
+        return _called(name, markets), markets
+
+    def markets(self, data: Path, ctx: click.Context, *, archived: bool) -> list[NamedMarket]:
+        """Return the markets of the cluster, read with the key that the command uses."""
+        found = read(data, lambda client: client.queries.markets(archived=archived), _key(ctx))
         return [NamedMarket(one.number, one.name, one.event, one.state) for one in found]
 
     def titled(
-        self, data: Path, ctx: click.Context, markets: list[NamedMarket]
+        self, data: Path, ctx: click.Context, markets: list[NamedMarket], *, archived: bool
     ) -> list[NamedMarket]:
         """Return the markets with their titles in place of their names."""
-        titles = read(data, partial(titles_of_all, data), _key(ctx))
+        titles = read(data, partial(titles_of_all, data, archived=archived), _key(ctx))
         return [one._replace(name=titles.markets.get(one.number, one.name)) for one in markets]
 
 
@@ -89,9 +97,9 @@ class EventType(click.ParamType[int]):
         if ctx is None or ctx.resilient_parsing or str(value).strip().lstrip("+-").isdigit():
             return self._numbers.convert(value, param, ctx)
         data = ctx.params["data"]
-        events = read(data, lambda client: client.queries.events())
-        titles = read_titles(data, events, [])
-        found = [one.number for one in events if is_called(value, one.name, titles.of(one))]
+        found = _events_called(value, data, archived=False) or _events_called(
+            value, data, archived=True
+        )
         if len(found) > 1:
             numbers = ", ".join(map(str, found[:_CANDIDATES_MAX]))
             self.fail(
@@ -100,6 +108,12 @@ class EventType(click.ParamType[int]):
         if not found:
             self.fail(f"no event is called {value!r}; see `quorumbook event list`", param, ctx)
         return found[0]
+
+
+def _events_called(text: str, data: Path, *, archived: bool) -> list[int]:
+    events = read(data, lambda client: client.queries.events(archived=archived))
+    titles = read_titles(data, events, [])
+    return [one.number for one in events if is_called(text, one.name, titles.of(one))]
 
 
 def is_called(text: str, name: str, title: str) -> bool:

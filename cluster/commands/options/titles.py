@@ -68,13 +68,16 @@ async def titles_of(data: Path, client: Client, markets: list[MarketRecord]) -> 
     if len(numbers) <= _SINGLY_MAX:
         events = [one for number in numbers if (one := await client.queries.event(number))]
     else:
-        events = [one for one in await client.queries.events() if one.number in numbers]
+        events = await client.queries.events(archived=False)
+        if not numbers <= {one.number for one in events}:
+            events = await client.queries.events()
+        events = [one for one in events if one.number in numbers]
     return read_titles(data, events, markets)
 
 
-async def titles_of_all(data: Path, client: Client) -> Titles:
-    """Return the titles of all markets."""
-    return await titles_of(data, client, await client.queries.markets())
+async def titles_of_all(data: Path, client: Client, *, archived: bool = True) -> Titles:
+    """Return the titles of all markets, or of those that are not archived."""
+    return await titles_of(data, client, await client.queries.markets(archived=archived))
 
 
 def first_texts(data: Path, title: str, rules: str = "") -> dict[str, str]:

@@ -56,10 +56,12 @@ class Followed:
     async def catch_up(self, market: int, seconds: float = 0) -> None:
         """Wait for a market's newest ticker, let time pass, and refresh the view."""
         record: Any = self.node.venue.market(market)
-        tickers = lambda: self.markets.tickers  # noqa: E731
-        await wait_until(
-            lambda: market in tickers() and tickers()[market].sequence == record.stream_sequence
-        )
+
+        def has_arrived() -> bool:
+            ticker = self.markets.tickers.get(market)
+            return ticker is not None and ticker.sequence == record.stream_sequence
+
+        await wait_until(has_arrived)
         await asyncio.sleep(0)
         self.now += seconds
         await self.markets.fresh()

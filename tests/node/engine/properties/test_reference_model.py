@@ -1,5 +1,7 @@
 """The engine compared with the reference model, command by command."""
 
+from dataclasses import replace
+
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -9,6 +11,7 @@ from tests.support.commands import basic as c
 from tests.support.commands import lifecycle as life
 from tests.support.commands.accounts import StopLift
 from tests.support.engine.comparison import VenuePair
+from tests.support.engine.venue_driver import SECOND_NS
 from tests.support.flows.busy_market import dense_steps
 from tests.support.flows.strategies import (
     Setting,
@@ -18,6 +21,7 @@ from tests.support.flows.strategies import (
     led_flows,
     settings_of_flows,
 )
+from tests.support.reference_model.outcomes import pool_of
 from tests.support.reference_model.records import SETTLED
 
 
@@ -50,15 +54,36 @@ def test_no_collateral_remains_after_all_markets_are_settled(
     for _ in flow.run(steps):
         pass
     pair = flow.pair
-    end_windows(pair)
-    for number in pair.model.markets:
-        if pair.model.markets[number].is_before_close:
-            pair.execute(c.MarketClose(number))
-    for number in data.draw(st.permutations(list(pair.model.markets))):
-        settle(pair, number)
+    settle_all(pair, data)
     pair.check()
     assert pair.engine.venue.state.treasury.collateral == 0
     assert not pair.engine.venue.work_pending
+
+
+@given(setting=settings_of_flows, before=flows, after=led_flows, data=st.data())
+def test_engine_agrees_with_the_reference_model_about_archived_markets(
+    setting: Setting, before: list[Step], after: list[Step], data: st.DataObject
+) -> None:
+    flow = replace(setting, rules_version=3).start()
+    for _ in flow.run(before):
+        pass
+    settle_all(flow.pair, data)
+    flow.pair.pass_time(61 * SECOND_NS)
+    assert not flow.pair.model.markets
+    for _ in flow.run(after):
+        pass
+    flow.pair.check()
+    assert flow.pair.engine.restored().checkpoint() == flow.pair.engine.checkpoint()
+
+
+def settle_all(pair: VenuePair, data: st.DataObject) -> None:
+    """Close all markets, and settle them in any order."""
+    end_windows(pair)
+    for market in list(pair.model.markets.values()):
+        if market.is_before_close:
+            pair.execute(c.MarketClose(market.number))
+    for number in data.draw(st.permutations(list(pair.model.markets))):
+        settle(pair, number)
 
 
 def end_windows(pair: VenuePair) -> None:
@@ -75,14 +100,18 @@ def settle(pair: VenuePair, number: int) -> None:
 
     In an exclusive event, the first market settled gets the remaining value.
     """
-    market = pair.model.markets[number]
+    market = pair.model.all_markets[number]
     if market.state in SETTLED:
         return
     known = pair.model.resolutions.get(number)
     disputed = known is not None and known.stage == ResolutionStage.DISPUTED
-    if market.event.exclusive:
-        spent = sum(other.price for other in market.event.markets if other.state in SETTLED)
-        kind = life.Decide if disputed else c.MarketResolve
-        pair.execute(kind(number, (10_000 - spent) * market.is_named))
+    spent = sum(other.price for other in market.event.markets if other.state in SETTLED)
+    price = (10_000 - spent) * market.is_named if market.event.exclusive else 0
+    if not disputed and any(one.terms[0] > 0 for one in pool_of(market)):
+        pair.execute(life.Propose(number, price))
+        pair.pass_time(4 * SECOND_NS)  # Longer than any window of a market's own.
+        settle(pair, number)
+    elif market.event.exclusive:
+        pair.execute((life.Decide if disputed else c.MarketResolve)(number, price))
     else:
         pair.execute(c.MarketVoid(number))
