@@ -104,7 +104,7 @@ SETTLEMENT: Final = (
         "posted-is-final",
         "a settler calls batches final as soon as a block has them, and the venue forgets them",
         "cluster/settlement/settler/chain_watcher.py",
-        'posted, safe, min(seen["finalized"].sequence, safe)',
+        "posted, min(safe, posted), min(final, safe, posted)",
         "posted, posted, posted",
         breaks=("batches settle",),
     ),
