@@ -143,6 +143,7 @@ def test_balances_move_from_version_2_to_version_3(chain_url: str, tmp_path: Pat
     successor = deploy.deploy_vault(old.web3, old.accounts[0], old.terms._replace(version=3))
     guardian, file = Owner(old, GUARDIAN, tmp_path), str(tmp_path / "move.json")
 
+    guardian("guardian approve", "keys.json")  # Version 2 needs no consent, and says so.
     guardian.look("move prepare", file, "--to", successor.address)
     guardian("move announce", file, *signed(file, "move", tmp_path))
     guardian("move begin", "--now")

@@ -18,7 +18,7 @@ from quorumbook.cluster.commands.settlement.vault_options import (
     block_option,
     place_options,
 )
-from quorumbook.cluster.output.console import price, usdc
+from quorumbook.cluster.output.console import price, print_lines, usdc
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.times import chain_time
 
@@ -213,7 +213,7 @@ def approve(*, vault: "VaultReader", proposal: Path) -> list[Call]:
     from quorumbook.cluster.settlement.procedures.rotation import Proposal, approval_call
 
     if vault.version < ROOT_VERSION:
-        click.echo(f"version {vault.version} of the vault needs no consent to new keys", err=True)
+        print_lines(f"version {vault.version} of the vault needs no consent to new keys", err=True)
         return []
     with failures_explained(MessageFileError):
         return [approval_call(vault, read_message(proposal, Proposal))]
