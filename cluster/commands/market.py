@@ -342,6 +342,7 @@ def list_markets(event: int, state: str | None, part: str, *, page: Page, data: 
     archived = state in {None, "resolved", "voided"}
     markets = read(data, lambda client: client.queries.markets(event, archived=archived))
     wanted = [one for one in markets if state in {None, state_of(one)}]
+    titles = Titles({}, {})
     if part:
         titles = read(data, lambda client: titles_of(data, client, wanted))
         wanted = [one for one in wanted if name_key(part) in name_key(titles.of(one))]

@@ -10,7 +10,6 @@ from typing import Final
 import click
 
 from quorumbook.client import Client
-from quorumbook.client.market_rules import rules_hash
 from quorumbook.client.record_types.life_records import TermsRecord, TimersRecord, TimesRecord
 from quorumbook.client.record_types.records import RulesRecord
 from quorumbook.cluster.commands.options.changed_options import named_of
@@ -22,7 +21,6 @@ from quorumbook.cluster.commands.options.values import PRICE, SECONDS, SHARES, U
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
 from quorumbook.cluster.commands.venue_access import trade
 from quorumbook.cluster.output.console import price
-from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.market_table import (
     grid_text,
     guards_text,
@@ -30,7 +28,7 @@ from quorumbook.cluster.output.market_table import (
     terms_text,
     times_text,
 )
-from quorumbook.cluster.venue.market_rules import give_grid, give_guards, model_of
+from quorumbook.cluster.venue.market_rules import change_terms, give_grid, give_guards, model_of
 from quorumbook.cluster.venue.roles import require_rules
 from quorumbook.node.domain.records import MOST_ATTESTATIONS
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
@@ -203,17 +201,13 @@ def set_terms(
 
     async def work(client: Client) -> tuple[int, TermsRecord]:
         await require_rules(client, "`market terms`")
-        known = await client.queries.market_terms(market)
-        if known is None:
-            raise DeploymentError(f"there is no market {market}")
-        reply = await client.admin.set_market_terms(
-            market,
-            challenge_seconds=known.challenge_seconds if challenge is None else challenge,
-            quorum=quorum or known.quorum,
-            rules_hash=known.rules_hash if rules is None else rules_hash(rules),
+        reply = await change_terms(
+            client, market, challenge_seconds=challenge, quorum=quorum, rules=rules
         )
         await keep_texts(data, client, {"rules": rules} if texts and rules else {}, market=market)
-        return reply.log_index, await client.queries.market_terms(market) or known
+        terms = await client.queries.market_terms(market)
+        assert terms is not None
+        return reply.log_index, terms
 
     index, terms = trade(data, work)
     return Result(

@@ -4,8 +4,10 @@ from typing import NamedTuple
 
 from quorumbook.client import Client, Reply
 from quorumbook.client.commands.administration import TradingLimits
+from quorumbook.client.market_rules import rules_hash
 from quorumbook.client.record_types.records import MarketRecord, RulesRecord
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import Scope
 
 
@@ -63,4 +65,30 @@ async def give_guards(
         move=rules.move,
         window_ns=rules.window_ns,
         pause_ns=rules.pause_ns,
+    )
+
+
+async def change_terms(
+    client: Client,
+    market: int,
+    *,
+    challenge_seconds: int | None = None,
+    quorum: int | None = None,
+    rules: str | None = None,
+) -> Reply:
+    """Change some terms of a market that has not opened. Raises DeploymentError."""
+    known = await client.queries.market_terms(market)
+    if known is None:
+        raise DeploymentError(f"there is no market {market}")
+    limits = (await client.queries.status()).limits
+    # A market that has followed the exchange's limits goes on following them.
+    if challenge_seconds is None and (
+        known.key or known.challenge_seconds != limits[Limit.CHALLENGE_SECONDS]
+    ):
+        challenge_seconds = known.challenge_seconds
+    if quorum is None and known.quorum != limits[Limit.RESOLVER_QUORUM]:
+        quorum = known.quorum
+    digest = known.rules_hash if rules is None else rules_hash(rules)
+    return await client.admin.set_market_terms(
+        market, challenge_seconds=challenge_seconds, quorum=quorum, rules_hash=digest
     )

@@ -6,7 +6,7 @@ from contextlib import closing, contextmanager
 from pathlib import Path
 from random import Random
 
-from quorumbook.client import NotConnectedError
+from quorumbook.client import Client, NotConnectedError
 from quorumbook.client.history.database import DatabaseError, open_database
 from quorumbook.client.history.location import history_address
 from quorumbook.client.queries import Queries
@@ -16,6 +16,9 @@ from quorumbook.client.transport.connection import Address
 from quorumbook.cluster.local.deployment import open_deployment, read_key
 from quorumbook.cluster.local.own_key import own_key_file
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.venue.clients import trade
+from quorumbook.cluster.venue.market_rules import change_terms
+from quorumbook.cluster.venue.roles import has_rules
 from quorumbook.cluster.web.adoption import adopt, read_subjects
 from quorumbook.cluster.web.catalogue_tables import Kind, Subjects, write_entry, write_picture
 from quorumbook.cluster.web.embedded import server_key_file
@@ -117,14 +120,26 @@ def revoke_all(data: Path, account: int, address: bytes) -> tuple[int, int]:
 def describe(
     data: Path, kind: Kind, number: int, changes: Mapping[str, str], picture: Path | None
 ) -> dict[str, str]:
-    """Change an entry of the catalogue, and return all of it. Raises CatalogueError."""
+    """Change an entry of the catalogue, and return all of it. Raises CatalogueError.
+
+    While a market has not opened, the log gets the hash of its new rules.
+    """
+
+    async def record_rules(client: Client) -> None:
+        if await has_rules(client):
+            await change_terms(client, number, rules=changes["rules"])
+
     with _store(data) as store:
         subjects = asyncio.run(_subjects(data, store))
         if subjects is not None and not subjects.of(kind, number):
             raise DeploymentError(f"there is no {kind.value} {number}")
         with store.database.transaction() as transaction:
             shown = {"picture": write_picture(transaction, picture.read_bytes())} if picture else {}
-            return write_entry(transaction, kind, number, {**changes, **shown}, subjects)
+            entry = write_entry(transaction, kind, number, {**changes, **shown}, subjects)
+    is_early = subjects is not None and not subjects.has_opened(kind, number)
+    if kind is Kind.MARKET and "rules" in changes and is_early:
+        trade(data, record_rules)
+    return entry
 
 
 def operator_address(data: Path) -> str:

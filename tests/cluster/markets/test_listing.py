@@ -103,6 +103,17 @@ def test_market_that_was_created_by_hand_is_left_alone(terminal: Terminal, tmp_p
     assert "may have 300" in terminal("event", "create", title + "!", code=2)
 
 
+def test_log_follows_the_rules_until_the_market_opens(terminal: Terminal) -> None:
+    terminal("event", "create", "Harvest", "--independent")
+    terminal("market", "create", "Harvest", "Wheat")
+    terminal("market", "terms", "Wheat", "--challenge", "2h", "--rules", "First")
+    terminal("web", "describe", "market", "Wheat", "--rules", "Second")
+    terminal("market", "open", "Wheat")
+    terminal("web", "describe", "market", "Wheat", "--rules", "Third")
+    shown = terminal("market", "show", "Wheat")
+    assert (shown["challenge_seconds"], shown["rules_hash"]) == (7_200, rules_hash("Second").hex())
+
+
 @pytest.mark.parametrize("step", ["create_market", "set_market_terms", "set_market_times"])
 def test_interrupted_import_is_completed(
     terminal: Terminal, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, step: str

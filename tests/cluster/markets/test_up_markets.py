@@ -137,7 +137,7 @@ def test_series_goes_on_while_each_process_is_killed_in_turn(
     with started(tmp_path, file) as terminal:
         for account in ("alice", "bob"):
             terminal("account", "create", account, "--deposit", "100")
-        first_ns = time.time_ns()
+        first_ns = start_ns = time.time_ns()
         for victim, _ in zip(cycle(["leader", "scheduler", "resolver", "maker"]), range(count)):
             (start_ns,) = series.starts(now_ns := time.time_ns(), now_ns)
             trade_in(terminal, series.event(start_ns).markets[0])
@@ -162,4 +162,4 @@ def test_series_goes_on_while_each_process_is_killed_in_turn(
         settle(lambda: not any(one["open_interest_lots"] for one in listed()))
         numbers = {one["market"] for one in listed()}
         held = read(terminal.data, lambda client: client.queries.positions(), "alice")
-        assert not [one for one in held if one.market in numbers and (one.yes or one.no)]
+        assert not [one for one in held if one.market in numbers and (one.yes_free or one.no_free)]
