@@ -36,6 +36,9 @@ ROUND_SECONDS: Final = 1.0
 RECHECK_SECONDS: Final = 60.0
 """How long a period counts as complete: the cluster or the database may have been restored."""
 SILENCE_SECONDS_MAX: Final = 60.0
+MISSED_SECONDS: Final = 600.0
+"""How long a missed period raises its alert."""
+_PERIODS_BACK: Final = 100
 _log = structlog.get_logger()
 
 
@@ -52,6 +55,17 @@ class Schedule:
     """Until this time, no period is missing."""
     created: int = 0
     missed: int = 0
+    missed_at: float = float("-inf")
+    """When a missed period was last noticed."""
+
+
+async def _last_run(client: Client, series: Series, now_ns: int) -> int:
+    """Return the start of the newest period that has begun and exists; now for a new series."""
+    starts = list(series.starts(now_ns - _PERIODS_BACK * series.period_ns, now_ns))
+    for start_ns in reversed(starts):
+        if await client.queries.event_by_key(steps.event_key(series.event(start_ns))):
+            return start_ns
+    return now_ns
 
 
 class Scheduler(Collector):
@@ -135,20 +149,20 @@ class Scheduler(Collector):
     async def _count_missed(self, client: Client, schedule: Schedule, now_ns: int) -> None:
         """Look at the periods that have ended: complete those that exist, and count the others."""
         series = schedule.series
-        since_ns = schedule.checked_ns or now_ns - series.period_ns
-        for start_ns in series.starts(since_ns, now_ns):
+        schedule.checked_ns = schedule.checked_ns or await _last_run(client, series, now_ns)
+        for start_ns in series.starts(schedule.checked_ns, now_ns):
             if series.end(start_ns) > now_ns:
                 break
-            if schedule.complete.pop(start_ns, None) is None:
+            if start_ns not in schedule.complete:
                 one = await steps.survey(client, series.event(start_ns))
                 if one.event is not None:
                     await self._complete(client, schedule, one)
-                elif schedule.checked_ns:  # Before the first round, the series may not have run.
+                else:
                     schedule.missed += 1
+                    schedule.missed_at = time.monotonic()
                     _log.warning("period_missed", name=one.plan.name)
-            if schedule.checked_ns:
-                schedule.checked_ns = series.end(start_ns)
-        schedule.checked_ns = now_ns
+            schedule.complete.pop(start_ns, None)
+            schedule.checked_ns = series.end(start_ns)
 
     async def _keep_describing(self) -> None:
         while True:
@@ -199,7 +213,11 @@ class Scheduler(Collector):
         missed = CounterMetricFamily(
             f"{PREFIX}_missed_periods", "Periods that ended without a market", labels=["series"]
         )
+        lately = GaugeMetricFamily(
+            f"{PREFIX}_missed_lately", "1 for ten minutes after a missed period", labels=["series"]
+        )
         for one in self._schedules:
+            lately.add_metric([one.series.name], time.monotonic() - one.missed_at < MISSED_SECONDS)
             seconds = max(0, one.covered_ns - time.time_ns()) / NANOSECONDS_PER_SECOND
             ahead.add_metric([one.series.name], seconds)
             created.add_metric([one.series.name], one.created)
@@ -209,4 +227,4 @@ class Scheduler(Collector):
         )
         for part, count in self._failures.items():
             failures.add_metric([part], count)
-        yield from (ahead, created, missed, failures, *self._process.collect())
+        yield from (ahead, created, missed, lately, failures, *self._process.collect())

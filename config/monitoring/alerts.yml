@@ -326,7 +326,7 @@ groups:
           runbook_url: docs/exchange/series.md#when-the-scheduler-fails
 
       - alert: QuorumbookPeriodMissed
-        expr: max by (job, series) (increase(quorumbook_scheduler_missed_periods_total[10m])) > 0
+        expr: max by (job, series) (quorumbook_scheduler_missed_lately) == 1
         labels: { severity: warning }
         annotations:
           summary: "A period of the series {{ $labels.series }} has ended without a market"

@@ -1,9 +1,10 @@
 """Alerts of the scheduler, triggered on a running cluster."""
 
-import signal
 import subprocess
 import sys
 import time
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Final
 
@@ -20,6 +21,15 @@ FAILS: Final = {"QuorumbookSchedulerFails"}
 MISSED: Final = {"QuorumbookPeriodMissed"}
 
 
+@contextmanager
+def running(command: list[str]) -> Iterator[None]:
+    with subprocess.Popen(command, stdout=subprocess.DEVNULL) as process:
+        try:
+            yield
+        finally:
+            process.terminate()
+
+
 def test_stopped_scheduler_and_missed_period_raise_their_alerts(tmp_path: Path) -> None:
     file, (port,) = tmp_path / "markets.toml", free_ports(1)
     file.write_text('[[series]]\nname = "s"\ntitle = "{end}"\nperiod = "2s"\nahead = "4s"\n')
@@ -32,13 +42,9 @@ def test_stopped_scheduler_and_missed_period_raise_their_alerts(tmp_path: Path) 
         alerts.await_firing(FAILS)
         words = ["run", str(file), "--metrics", f"127.0.0.1:{port}", "--data", str(cluster.data)]
         command = [sys.executable, "-m", "quorumbook.cluster", "series", *words]
-        with subprocess.Popen(command, stdout=subprocess.DEVNULL) as process:
-            try:
-                alerts.await_silence(FAILS)
-                process.send_signal(signal.SIGSTOP)
-                settle(lambda: all(one["state"] == "closed" for one in cluster("market", "list")))
-                time.sleep(5)  # Two more periods end.
-                process.send_signal(signal.SIGCONT)
-                alerts.await_firing(MISSED)
-            finally:
-                process.kill()
+        with running(command):
+            alerts.await_silence(FAILS)
+        settle(lambda: all(one["state"] == "closed" for one in cluster("market", "list")))
+        time.sleep(3)  # One more period ends.
+        with running(command):
+            alerts.await_firing(MISSED)

@@ -166,7 +166,7 @@ CASES: Final[dict[str, Case]] = {
         f"quorumbook_scheduler_healthy{{{_SCHEDULER}}}": gauge(1, 0),
     },
     "QuorumbookPeriodMissed": {
-        f'quorumbook_scheduler_missed_periods_total{{{_SCHEDULER},series="btc"}}': counter(0, 1)
+        f'quorumbook_scheduler_missed_lately{{{_SCHEDULER},series="btc"}}': gauge(0, 1)
     },
     "QuorumbookHistoryBehind": {
         f"quorumbook_history_lag_seconds{{{_RECORDER}}}": gauge(0, 90),
