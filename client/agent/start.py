@@ -59,14 +59,12 @@ async def _serve(url: str, http: str | None, *, real_money: bool, confirm: bool)
 
 def _web_address(text: str) -> str:
     """Return the origin. The address of the page, or one that ends in /v1, will do."""
-    try:
+    with suppress(ValueError):
         parts = urlsplit(text.strip())
-        is_valid = parts.scheme in {"http", "https"} and parts.hostname and parts.port != 0
-    except ValueError:
-        is_valid = False
-    if not is_valid or parts.path.rstrip("/") not in {"", "/v1"}:
-        raise StartError(f"{text!r} is not the address of a web API, such as {DEFAULT_URL}")
-    return f"{parts.scheme}://{parts.netloc}"
+        has_host = parts.scheme in {"http", "https"} and parts.hostname and parts.port != 0
+        if has_host and parts.path.rstrip("/") in {"", "/v1"}:
+            return f"{parts.scheme}://{parts.netloc}"
+    raise StartError(f"{text!r} is not the address of a web API, such as {DEFAULT_URL}")
 
 
 def _listen(address: str) -> socket.socket:

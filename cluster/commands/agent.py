@@ -158,8 +158,9 @@ def report(account: str, name: str | None, *, data: Path) -> Result:
         for one in records
     ]
     text = [Table(columns, rows, "amounts in USDC"), *map(_refusals, records)]
-    shown = [table for table in text if table.rows] or [f"{account} has no agents"]
-    return Result({"agents": records}, *shown)
+    if not records:
+        return Result({"agents": []}, f"{account} has no agents")
+    return Result({"agents": records}, *(table for table in text if table.rows))
 
 
 @command.command("stop", short_help="end an agent, and return its cash")
