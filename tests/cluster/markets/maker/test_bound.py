@@ -169,7 +169,8 @@ async def play(setup: Setup, orders: list[Order]) -> list[int]:
             game.check()
             if not outcome.changed:
                 break
-        assert not outcome.changed
+        else:
+            pytest.fail("the maker does not come to rest")
         results = game.results()
         await pay_out(exchange, markets, results.index(min(results)) + 1)
         account = await maker.queries.account()

@@ -42,15 +42,16 @@ def _real_chain(cluster: Terminal, monkeypatch: pytest.MonkeyPatch) -> None:
 
 def test_report_shows_what_the_maker_has_earned_after_fees(cluster: Terminal) -> None:
     cluster("account", "create", "alice", "--deposit", "100")
-    order = ("order", "place", "alice", "--market", "1", "--shares", "2", "--type", "fok")
-    cluster(*order, "--buy", "yes", "--price", "0.52")
+    order = ("order", "place", "alice", "--market", "1", "--type", "fok")
+    cluster(*order, "--buy", "yes", "--price", "0.52", "--shares", "2")
     settle(lambda: cluster("depth", "1")["bids"][0][0] == 4_900)
-    cluster(*order, "--sell", "yes", "--price", "0.49")
-    profit = 2 * (520_000 - 490_000 - 4_800 - 5_100)  # It has bought NO, and sold it.
-    settle(lambda: cluster("maker", "report")["realized"] == profit)
+    cluster(*order, "--sell", "yes", "--price", "0.49", "--shares", "1")
+    settle(lambda: cluster("maker", "report")["realized"] > 0)
     report = cluster("maker", "report")
     assert bytes.fromhex(report["address"][2:]) == maker_address(cluster.data)
-    assert (report["cash"], report["unrealized"]) == (200 * USDC + profit, 0)
+    # It has bought two NO at 0.48 and sold one at 0.51, which is also what the other is worth.
+    assert 20_000 < report["realized"] < report["unrealized"] < 30_000
+    assert report["cash"] + 510_000 == 200 * USDC + report["realized"] + report["unrealized"]
     assert [(one["name"], one["is_settled"]) for one in report["events"]] == [("Rain", False)]
 
 

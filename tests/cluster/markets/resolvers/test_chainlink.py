@@ -4,19 +4,26 @@ import asyncio
 import json
 import time
 from collections.abc import Iterator
+from contextlib import AsyncExitStack
 from dataclasses import replace
 from decimal import Decimal
 
 import pytest
+from nacl.signing import SigningKey
 
 from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.markets.model import Rule
 from quorumbook.cluster.markets.resolvers.findings import find_result
+from quorumbook.cluster.markets.resolvers.metrics import ResolverMetrics
 from quorumbook.cluster.markets.resolvers.reading import NotYetError, Reading, SourceFailedError
+from quorumbook.cluster.markets.resolvers.resolver import Resolver
 from quorumbook.cluster.markets.resolvers.sources import Sources
 from quorumbook.cluster.markets.source import parse_source
+from quorumbook.cluster.output.times import chain_time
 from quorumbook.contracts.toolchain import missing
+from quorumbook.node.domain.terms import MarketState, Role
 from tests.support.chainlink.feeds import Feeds, running_feeds
+from tests.support.markets import file_of, running_exchange
 
 pytestmark = [
     pytest.mark.slow,
@@ -150,6 +157,41 @@ def test_times_during_a_sequencer_outage_and_the_hour_after_it_are_refused(feeds
         with pytest.raises(SourceFailedError, match=reason):
             read(feeds, at)
     assert read(feeds, recovered).value == 102
+
+
+def test_resolvers_settle_a_good_reading_and_leave_a_stale_one(feeds: Feeds) -> None:
+    times = {"good": feeds.update(101 * USD), "stale": feeds.wait(5_000)}
+    now_ns = feeds.wait(1) * SECOND
+    source = ", ".join(f"{key} = {json.dumps(value)}" for key, value in table(feeds).items())
+    file = file_of(
+        "".join(
+            f'[[markets]]\nevent = "{name}"\nmarket = "{name}"\ncloses = {chain_time(at)}\n'
+            f"above = 100\nsource = {{ {source} }}\n"
+            for name, at in times.items()
+        )
+    )
+
+    async def main() -> None:
+        async with running_exchange(count=1) as exchange, AsyncExitStack() as ending:
+            await exchange.create(file)
+            for market in (1, 2):
+                await exchange.operator.admin.close_market(market)
+            statuses = []
+            for _ in range(2):
+                key, sources = SigningKey.generate(), Sources([feeds.url])
+                await exchange.operator.admin.grant_key(Role.RESOLVER, bytes(key.verify_key))
+                one = Resolver(exchange.client(key), key, file, sources, clock=lambda: now_ns)
+                ending.push_async_callback(sources.close)
+                ending.push_async_callback(exchange.stop, exchange.start(one.run()))
+                statuses.append(one.status)
+            trouble = ResolverMetrics(statuses[0]).trouble
+            await exchange.until(lambda: "stale" in trouble() and 1 not in statuses[0].cases)
+            good, stale = await exchange.operator.queries.markets()
+            assert (good.state, good.price) == (MarketState.RESOLVED, 10_000)
+            assert stale.state == MarketState.CLOSED
+            assert await exchange.operator.queries.resolution(2) is None
+
+    asyncio.run(main())
 
 
 def test_next_node_is_asked_and_no_failure_shows_its_key(feeds: Feeds) -> None:
