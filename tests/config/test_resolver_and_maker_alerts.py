@@ -43,8 +43,8 @@ def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Terminal]:
     with running_cluster(tmp_path_factory.mktemp("markets") / "cluster") as terminal:
         (terminal.data / "markets.toml").write_text(MARKETS.format(port=free_ports(1)[0]))
         for number, name in enumerate(("Down", "Simulated", "Quoted"), 1):
-            terminal("event", "create", name)
-            terminal("market", "create", name, "--event", str(number))
+            terminal("event", "create", name, "--independent")
+            terminal("market", "create", str(number), name)
             terminal("market", "open", str(number))
         yield terminal
 
@@ -68,7 +68,7 @@ def test_failing_source_and_dispute_raise_alerts_until_an_operator_decides(
     (port,) = free_ports(1)
     cluster("keys", "init", "oracle")
     cluster("keys", "grant", "oracle", "resolver")
-    cluster("config", "set", "challenge_seconds", "20")
+    cluster("config", "limit", "challenge_seconds", "20")
     jobs = {"quorumbook-resolver": [f"127.0.0.1:{port}"]}
     with alert_stack(tmp_path, cluster.deployment, jobs) as stack:
         alerts = CausedAlerts(stack)
