@@ -13,7 +13,7 @@ _WAVES: Final = 21
 """Wave n has a new height each 2**n seconds, the last one each 24 days."""
 _SCALE: Final = 10**9
 _HEIGHT: Final = 70_000
-"""Of the shortest wave, in parts of _SCALE. The price then moves about 0.1% in a minute."""
+"""Of the shortest wave, in parts of _SCALE. The price then moves about 0.05% in a minute."""
 _DIGITS: Final = 7
 
 
