@@ -20,8 +20,15 @@ from quorumbook.cluster.output.console import print_table
 from quorumbook.node._pure import build_form
 from quorumbook.node.consensus.log_group import build_group
 from quorumbook.node.domain import commands, limits, terms
+from quorumbook.node.domain.rights import Rights
 from quorumbook.node.protocol.command_frames import CommandFrames
-from quorumbook.node.protocol.encoding import encode_session_open
+from quorumbook.node.protocol.encoding import (
+    encode_approve,
+    encode_key_register,
+    encode_session_open,
+)
+from quorumbook.node.wallet.approval import Approval
+from quorumbook.node.wallet.registration import Registration, SigningDomain
 from tests.benchmarks.stage import GROUP_COMMANDS, OPERATOR_KEY, Stage
 from tests.support.commands.frames import records_of
 
@@ -32,6 +39,7 @@ MANY_ORDERS = 1_000_000
 MANY_MARKETS = 10_000
 GROUP_PAIRS = 250
 AGENT_KEYS = (b"a" * 32, b"b" * 32)
+BROKER_KEY = b"c" * 32
 HOUR_NS = 3_600_000_000_000
 GROUP_FILE = "group"
 APPLY = "CPyDef_venue___Venue___apply"
@@ -45,6 +53,7 @@ class Orders(NamedTuple):
     terms: dict[str, int] | None = None
     markets: int = 1
     """The number of markets that are used in turn."""
+    slot: int = 0
 
 
 def plain(_: Stage) -> Orders:
@@ -124,6 +133,21 @@ def agents(stage: Stage) -> Orders:
     return Orders(keys=AGENT_KEYS)
 
 
+def approved(stage: Stage) -> Orders:
+    """A broker's key, under approvals whose every budget is set."""
+    stage.frames.rules_set(3)
+    stage.frames.key_grant(terms.BROKER, 0, BROKER_KEY)
+    stage.run()
+    for account in (1, 2):
+        owner = account.to_bytes(20, "big")
+        domain = SigningDomain(stage.venue.genesis.cluster_id)
+        grant = Registration(domain, owner, BROKER_KEY, Rights.TRADE, 2**62, 1)
+        body = Approval(grant, 1, 0, 0, HOUR_NS, 10**12, 10**15, (1,)).body(b"verified")
+        record = encode_key_register(encode_approve(1, body))
+        stage.apply(build_group([record], 1, stage.venue.stamp_ns + 1))
+    return Orders(keys=(BROKER_KEY, BROKER_KEY), slot=1)
+
+
 def full_book(stage: Stage) -> Orders:
     """1,000,000 other orders rest in the market."""
     for number in range(MANY_ORDERS):
@@ -152,7 +176,7 @@ RULES: dict[str, Callable[[Stage], Orders]] = {
     rule.__name__: rule
     for rule in (
         *(plain, flat_fee, curved_fee, grid, guards, bounds),
-        *(order_terms, accept_by, expiry, groups, amounts, traders, agents),
+        *(order_terms, accept_by, expiry, groups, amounts, traders, agents, approved),
         *(full_book, many_markets),
     )
 }
@@ -192,6 +216,7 @@ def _apply_pairs(rule: Callable[[Stage], Orders]) -> None:
     opened = [encode_session_open(key, 8_192, bytes(32), bytes(64)) for key in orders.keys]
     stage.apply(build_group(opened, 2, stage.venue.stamp_ns + 1))
     maker, taker = CommandFrames(1), CommandFrames(1)
+    maker.slot = taker.slot = orders.slot
     for first in range(0, PAIRS, GROUP_PAIRS):
         for name in range(first + 1, first + GROUP_PAIRS + 1):
             market = name % orders.markets + 1

@@ -165,7 +165,6 @@ def test_ambiguous_amount_disables_the_order_button(visitor: Visitor) -> None:
 
 
 def test_user_withdraws_and_deposits_on_the_page(visitor: Visitor) -> None:
-    """A key held by the browser signs the withdrawal; the server cannot."""
     page = visitor.page
     page.goto("/portfolio")
     page.get_by_role("button", name="Connect wallet").first.click()

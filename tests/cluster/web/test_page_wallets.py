@@ -81,11 +81,11 @@ class SmartWallet(StrictWallet):
         return "0x6000" if method == "eth_getCode" else super().forward(method, params)
 
 
-def test_contract_wallet_logs_in_on_the_right_network_and_is_warned(visitor: Visitor) -> None:
+def test_contract_wallet_logs_in_on_the_right_network(visitor: Visitor) -> None:
     wallet, page = SmartWallet(visitor.venue.url), visitor.page
     visitor.install(wallet)
     page.goto("/portfolio")
     page.get_by_role("button", name="Connect wallet").first.click()
     page.get_by_role("button", name="Strict").click()
-    expect(page.get_by_text("A contract wallet cannot withdraw on this page.")).to_be_visible()
+    expect(page.get_by_text("holds 10,000")).to_be_visible()
     assert wallet.approved == ["personal_sign", ADD, "personal_sign"]

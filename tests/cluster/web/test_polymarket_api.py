@@ -19,7 +19,7 @@ from quorumbook.node.domain.terms import PauseLevel, PauseScope
 from tests.cluster.web.conftest import Venue
 from tests.cluster.web.test_api import another_process
 from tests.support.terminal import settle
-from tests.support.web.browser import Answer, Browser
+from tests.support.web.browser import Answer, Browser, Wallet
 
 pytestmark = pytest.mark.integration
 
@@ -33,10 +33,10 @@ HOLDER = (("API_KEY", "apiKey"), ("PASSPHRASE", "passphrase"))
 class Program:
     """Sends what py-clob-client sends."""
 
-    def __init__(self, venue: Venue) -> None:
-        """Log in with a new wallet."""
+    def __init__(self, venue: Venue, wallet: Wallet | None = None) -> None:
+        """Log in with a wallet, by default a new one."""
         self.browser = Browser(venue.url)
-        self.wallet = venue.wallet()
+        self.wallet = wallet or venue.wallet()
         self.owner = bytes.fromhex(self.wallet.address[2:])
         self.credentials = self.log_in().json
 

@@ -33,6 +33,7 @@ class Wallet:
 
     def __init__(self, secret: bytes) -> None:
         """Use a private key."""
+        self.secret = secret
         self._key = PrivateKey(secret)
         self.address = checksummed(address_of(self._key.public_key))
 
@@ -45,10 +46,7 @@ class Wallet:
 
     def sign_typed_data(self, data: Any) -> str:
         """Return what `eth_signTypedData_v4` returns."""
-        return (
-            "0x"
-            + bytes(Account.sign_typed_data(self._key.secret, full_message=data).signature).hex()
-        )
+        return "0x" + bytes(Account.sign_typed_data(self.secret, full_message=data).signature).hex()
 
     def sign_digest(self, digest: bytes) -> str:
         """Return the signature of 32 bytes."""

@@ -1,5 +1,7 @@
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
+import { obtainApproval } from './approval-dialog';
+import { loadApprovals, pageApproval } from './approvals';
 import { exchange } from './exchange';
 import { View } from './view';
 import { deposit } from './transfers';
@@ -12,6 +14,15 @@ const PLAY_MONEY = '1000';
 export class ConnectDialog extends View {
   @state() private waits?: Wallet;
   @state() private trouble = '';
+
+  #account?: number | null;
+
+  /** This part is on every page, so it reads the approvals of whoever logs in. That deletes old withdrawal keys. */
+  protected override updated(): void {
+    const account = exchange.session?.account;
+    if (account && account !== this.#account) loadApprovals().catch(() => undefined);
+    this.#account = account;
+  }
 
   open(): void {
     this.trouble = '';
@@ -50,6 +61,7 @@ export class ConnectDialog extends View {
     try {
       await logIn(wallet);
       if (isTestWallet(wallet) && !exchange.session?.account) await deposit(wallet, PLAY_MONEY, () => undefined);
+      if (isTestWallet(wallet) && (await loadApprovals()).required && !pageApproval()) await obtainApproval();
       this.#close();
     } catch (error) {
       this.trouble = walletTrouble(error);

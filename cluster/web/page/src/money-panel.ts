@@ -1,17 +1,29 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
-import { get } from './api';
+import { get, post } from './api';
+import { askApproval, obtainApproval } from './approval-dialog';
+import { approvals, DAY_MS, endApproval, loadApprovals, pageApproval } from './approvals';
 import type { Withdrawal } from './contract';
 import { exchange } from './exchange';
 import { networkName } from './network';
-import { decimal, dollars, hour, read, shares, shortAddress } from './numbers';
+import { date, decimal, dollars, hour, read, shares, shortAddress } from './numbers';
 import { tabs } from './tabs';
 import { View } from './view';
-import { deposit, send, Step, usdcOf, withdraw } from './transfers';
-import { currentWallet, isContract, walletTrouble } from './wallet';
+import { deposit, send, Step, usdcOf } from './transfers';
+import { currentWallet, isContract, type Wallet, walletTrouble } from './wallet';
+import { withdrawWithKey } from './withdrawal-key';
 
 const STEPS = ['Wallet connected', 'Confirm in your wallet', 'The network confirms', 'The exchange books it'];
 const EVERY_MS = 2_000;
+const APPROVALS_EVERY_MS = 15_000;
+
+/** Asks the exchange to pay `amount` to the wallet. Returns false if its owner gives no approval for that. */
+async function withdraw(wallet: Wallet, owner: string, amount: string): Promise<boolean> {
+  if (!(await loadApprovals()).available) await withdrawWithKey(wallet, owner, amount);
+  else if (pageApproval()?.may_withdraw || (await obtainApproval())) await post('/v1/withdrawals', { amount });
+  else return false;
+  return true;
+}
 
 /** Deposits and withdrawals, step by step, with the wallet that has logged in. */
 @customElement('money-panel')
@@ -26,6 +38,7 @@ export class MoneyPanel extends View {
   #isElsewhere = false; // the wallet is on another network
   #isListOld = false;
   #isContract?: boolean;
+  #approvalsDue = 0;
   #withdrawals: Withdrawal[] = [];
   #timer?: ReturnType<typeof setTimeout>;
 
@@ -41,7 +54,7 @@ export class MoneyPanel extends View {
 
   /** Reads what the wallet holds and which withdrawals are on their way, and does so again after the answers. */
   async #look(): Promise<void> {
-    await Promise.all([this.#readWallet(), this.#readWithdrawals()]);
+    await Promise.all([this.#readWallet(), this.#readWithdrawals(), this.#readApprovals()]);
     clearTimeout(this.#timer);
     if (this.isConnected) this.#timer = setTimeout(() => this.#look(), EVERY_MS);
   }
@@ -58,6 +71,12 @@ export class MoneyPanel extends View {
     }
     if (!this.#isElsewhere) this.#isContract ??= await isContract(wallet, owner).catch(() => undefined);
     this.requestUpdate();
+  }
+
+  async #readApprovals(): Promise<void> {
+    if (!exchange.session?.account || Date.now() < this.#approvalsDue) return;
+    this.#approvalsDue = Date.now() + APPROVALS_EVERY_MS;
+    await loadApprovals().catch(() => undefined);
   }
 
   async #readWithdrawals(): Promise<void> {
@@ -101,9 +120,9 @@ export class MoneyPanel extends View {
         </form>
       </div>
       ${this.#isElsewhere ? html`<small>Your wallet is on another network. This exchange uses ${networkName(status.vault.chain_id)}.</small>` : ''}
-      ${this.#isContract ? html`<p>A contract wallet cannot withdraw on this page. It withdraws all its cash by calling <code>requestExit</code> on the vault, ${status.vault.address}.</p>` : ''}
+      ${this.#isContract && approvals()?.available === false ? html`<p>A contract wallet cannot withdraw on this page. It withdraws all its cash by calling <code>requestExit</code> on the vault, ${status.vault.address}.</p>` : ''}
       ${this.#isListOld ? html`<small>The state of your withdrawals cannot be read at the moment.</small>` : ''}
-      ${this.#onTheWay()}
+      ${this.#onTheWay()} ${this.#limit()}
     </section>`;
   }
 
@@ -161,9 +180,10 @@ export class MoneyPanel extends View {
     this.works = true;
     try {
       if (this.tab === 'withdraw') {
-        await withdraw(wallet, session.address, decimal(amount));
-        await this.#readWithdrawals();
-        this.done = `${dollars(amount)} will be paid out.`;
+        if (await withdraw(wallet, session.address, decimal(amount))) {
+          await this.#readWithdrawals();
+          this.done = `${dollars(amount)} will be paid out.`;
+        }
       } else {
         await deposit(wallet, decimal(amount), (step) => (this.step = step));
         await this.#readWallet();
@@ -175,6 +195,23 @@ export class MoneyPanel extends View {
     this.step = 0;
     this.works = false;
   };
+
+  /** The page's approval, where there is one or orders need one. */
+  #limit(): TemplateResult | string {
+    const [approval, required] = [pageApproval(), approvals()?.required];
+    if (!approval && !required) return '';
+    const days = ((approval?.period_seconds ?? 0) * 1_000) / DAY_MS;
+    const end = (): void => void endApproval(0).catch((error) => (this.trouble = walletTrouble(error)));
+    return html`<div class="under">
+      <h2>Trading limit</h2>
+      <p>
+        ${approval ? `${dollars(approval.budget)} ${days === 1 ? 'a day' : `in ${shares(days * 24)} hours`}, until ${date(approval.expires_at)}.` : 'None is set. Your first order asks for one.'}
+        ${approval && (required ? `${dollars(approval.remaining)} is left now.` : 'This exchange does not enforce it yet.')}
+      </p>
+      <button @click=${askApproval}>${approval ? 'Change or renew' : 'Set a limit'}</button>
+      ${approval && html`<button @click=${end}>${required ? 'End it and cancel its orders' : 'End it'}</button>`}
+    </div>`;
+  }
 
   #onTheWay(): TemplateResult | string {
     const open = this.#withdrawals.filter(({ state: now }) => now !== 'paid');

@@ -1,6 +1,8 @@
 import { html, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { Failure, newKey, post, reason } from './api';
+import { askApproval, obtainApproval } from './approval-dialog';
+import { loadApprovals, pageApproval } from './approvals';
 import type { Market, NewOrder, Outcome, PlacedOrder, Preview, Side } from './contract';
 import { exchange } from './exchange';
 import { eventNameOf, priceText } from './market-words';
@@ -20,7 +22,14 @@ interface Answer {
 
 const PREVIEW_EVERY_MS = 1_000; // while only the market changes
 const ASK_AGAIN_MS = 2_000;
+const UNAPPROVED = ['approval_missing', 'approval_ended'];
+const ABOVE_LIMIT = ['agent_spend_exceeded', 'agent_order_too_large', 'agent_market_not_allowed'];
 const SENT = 'sent-order'; // survives that the page is loaded again before the answer came
+
+const needsApproval = (preview?: Preview): boolean => [...UNAPPROVED, ...ABOVE_LIMIT].includes(preview?.code ?? '');
+
+/** A preview holds for one order under one approval. */
+const previewKey = (order: NewOrder): string => JSON.stringify([order, pageApproval()?.expires_at]);
 
 /** The order form: what an order would do, then what it has done. On phones it is a sheet from below. */
 @customElement('order-ticket')
@@ -111,7 +120,7 @@ export class OrderTicket extends View {
   #askPreview(): void {
     const order = orderOf(this.#draft);
     if (typeof order === 'string' || this.#asked.waits || this.answer) return;
-    const text = JSON.stringify(order);
+    const text = previewKey(order);
     const now = `${exchange.books.get(this.market.id)?.version} ${exchange.balances?.cash} ${this.market.state}`;
     if (text === this.#asked.order && now === this.#asked.state) return;
     const pause = text === this.#asked.order ? this.#asked.time + PREVIEW_EVERY_MS - Date.now() : 0;
@@ -141,13 +150,14 @@ export class OrderTicket extends View {
     const name = outcome.toUpperCase();
     const order = orderOf(this.#draft);
     const preview =
-      typeof order !== 'string' && this.#preview?.order === JSON.stringify(order) ? this.#preview.value : undefined;
+      typeof order !== 'string' && this.#preview?.order === previewKey(order) ? this.#preview.value : undefined;
     const sum = typeof order === 'string' || !preview ? undefined : totals(market, order, preview);
     const stop = this.#obstacle(order, preview);
     const submit = (event: SubmitEvent): void => {
       event.preventDefault();
       if (!exchange.session?.address) this.dispatchEvent(new Event('connect', { bubbles: true }));
       else if (!exchange.session.account) go('/portfolio');
+      else if (needsApproval(preview)) void this.#approve(preview!);
       else if (typeof order !== 'string') void this.#send(order);
     };
     return html`<form
@@ -195,7 +205,7 @@ export class OrderTicket extends View {
           <dl class="preview">${previewRows(side, name, sum, exchange.position(market.id)?.average_price)}</dl>
           <p class="note" role="status">${this.#note(order, preview)}</p>
           <button class="send" ?disabled=${Boolean(stop) || this.sending}>
-            ${this.sending ? 'Sending…' : stop || this.#offer(`${side === 'buy' ? 'Buy' : 'Sell'} ${name} for ${dollars(sum?.total ?? 0)}`)}
+            ${this.sending ? 'Sending…' : stop || this.#offer(preview, `${side === 'buy' ? 'Buy' : 'Sell'} ${name} for ${dollars(sum?.total ?? 0)}`)}
           </button>
         </div>
         <div class="answer" role="alert">
@@ -283,7 +293,8 @@ export class OrderTicket extends View {
   }
 
   /** What the button does. */
-  #offer(order: string): string {
+  #offer(preview: Preview | undefined, order: string): string {
+    if (needsApproval(preview)) return UNAPPROVED.includes(preview!.code) ? 'Set a limit to trade' : 'Raise your limit';
     if (!exchange.session?.address) return 'Connect a wallet to trade';
     return exchange.session.account ? order : 'Deposit cash to trade';
   }
@@ -303,6 +314,7 @@ export class OrderTicket extends View {
       return `You hold ${shares(this.#held)} ${this.outcome.toUpperCase()}`;
     if (!preview) return this.#trouble ? 'Waiting for the exchange' : 'One moment…';
     if (preview.code === 'insufficient_funds') return 'Not enough cash';
+    if (needsApproval(preview)) return '';
     if (preview.code !== 'ok') return 'Not possible now';
     return Number(preview.filled) || Number(preview.rests) ? '' : 'Nothing at this price';
   }
@@ -316,6 +328,8 @@ export class OrderTicket extends View {
     if (!preview) return this.#trouble;
     if (preview.code === 'insufficient_funds' && exchange.session?.address)
       return html`<a href="/portfolio">Deposit</a> first, or buy less.`;
+    if (UNAPPROVED.includes(preview.code)) return 'Your wallet signs once. After that, orders need no signature.';
+    if (ABOVE_LIMIT.includes(preview.code)) return 'This order and your open ones are above your trading limit.';
     if (preview.code !== 'ok') return sentence(preview.message);
     if (this.market.state === 'auction') return 'Orders are collected now, and fill together when trading begins.';
     const [filled, rests] = [Number(preview.filled), Number(preview.rests)];
@@ -327,6 +341,24 @@ export class OrderTicket extends View {
       : filled
         ? 'Fills now, from the best price on.'
         : '';
+  }
+
+  /** Asks for the approval that the order lacks. The order is not sent: its price may have moved meanwhile. */
+  async #approve({ code }: Preview): Promise<void> {
+    try {
+      await loadApprovals();
+      if (!UNAPPROVED.includes(code)) await askApproval();
+      else if (!pageApproval()) await obtainApproval();
+    } catch (error) {
+      this.answer = {
+        title: '✕ Not approved',
+        text: sentence(reason(error)),
+        next: 'Try again',
+        act: () => this.#startAgain(),
+      };
+    }
+    this.#asked.state = ''; // asks for the preview again
+    this.requestUpdate();
   }
 
   async #send(order: NewOrder, key = newKey()): Promise<void> {

@@ -1,0 +1,100 @@
+// Approvals: what the wallet allows this exchange's server to do for its account.
+import { Failure, get, post, remove } from './api';
+import type { Transaction } from './contract';
+import { exchange } from './exchange';
+import { prepareWallet } from './network';
+import { pause, transact } from './transfers';
+import { redraw } from './view';
+import { isContract, type Wallet } from './wallet';
+import { forgetWithdrawalKeys } from './withdrawal-key';
+
+/** The fields that this page reads. `/docs` has all. */
+export interface Approval {
+  slot: number;
+  state: 'active' | 'ended' | 'other_broker';
+  budget: string;
+  period_seconds: number;
+  remaining: string;
+  may_withdraw: boolean;
+  expires_at: number;
+}
+
+interface Approvals {
+  available: boolean;
+  required: boolean;
+  data: Approval[];
+}
+
+interface Prepared {
+  approval: string;
+  typed_data: object;
+  chain_id: number | null;
+  transaction: Transaction | null;
+}
+
+export const PROPOSED = { budget: 500, days: 90 };
+export const DAY_MS = 86_400_000;
+
+const SIGNED_PATIENCE_MS = 30_000;
+const CHAIN_PATIENCE_MS = 3_600_000;
+
+let known: { account: number; value: Approvals } | undefined;
+
+/** The approvals of the account that is logged in, as they were last read. */
+export const approvals = (): Approvals | undefined =>
+  known?.account === exchange.session?.account ? known?.value : undefined;
+
+/** The approval under which this page trades, while it lasts. */
+export const pageApproval = (): Approval | undefined =>
+  approvals()?.data.find((one) => one.slot === 0 && one.state === 'active' && one.expires_at > Date.now());
+
+export async function loadApprovals(): Promise<Approvals> {
+  const account = exchange.session!.account!;
+  const value = await get<Approvals>('/v1/approvals');
+  known = { account, value };
+  if (value.available) forgetWithdrawalKeys();
+  redraw();
+  return value;
+}
+
+/**
+ * Has the wallet approve the terms of `POST /v1/approvals/prepare`: with one signature, or with a transaction if it is a
+ * contract. `sent` is called when that transaction waits for the exchange.
+ */
+export async function approve(wallet: Wallet, terms: object, sent?: () => void): Promise<Approval> {
+  const owner = exchange.session!.address!;
+  const prepared = await post<Prepared>('/v1/approvals/prepare', terms);
+  const { approval, chain_id: chain, transaction } = prepared;
+  if (chain) await prepareWallet(wallet, owner, chain);
+  let signature: unknown;
+  if (chain && transaction && (await isContract(wallet, owner))) await transact(wallet, chain, [transaction], sent);
+  else
+    signature = await wallet.request({
+      method: 'eth_signTypedData_v4',
+      params: [owner, JSON.stringify(prepared.typed_data)],
+    });
+  const until = Date.now() + (signature ? SIGNED_PATIENCE_MS : CHAIN_PATIENCE_MS);
+  for (;;) {
+    try {
+      const done = await post<Approval>('/v1/approvals', { approval, signature });
+      await loadApprovals();
+      return done;
+    } catch (error) {
+      // It counts once, so it is safe to send again.
+      if (!(error instanceof Failure) || error.status === 'rejected' || Date.now() > until) throw error;
+      await pause();
+    }
+  }
+}
+
+/** The terms of the page's own approval. */
+export const pageTerms = (budget: number, days: number): object => ({
+  budget: budget.toFixed(2),
+  expires_at: Date.now() + Math.round(days * DAY_MS),
+});
+
+/** Ends an approval, which cancels its orders. */
+export async function endApproval(slot: number): Promise<void> {
+  await remove(`/v1/approvals/${slot}`);
+  await loadApprovals();
+}

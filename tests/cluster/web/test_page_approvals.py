@@ -1,0 +1,100 @@
+"""The trading page asks the wallet for one approval."""
+
+from collections.abc import Iterator
+
+import pytest
+from axe_playwright_python.sync_playwright import Axe
+from playwright.sync_api import Browser as Chromium
+from playwright.sync_api import expect
+
+from tests.cluster.web.conftest import Venue
+from tests.cluster.web.test_page import Visitor, chromium, offer
+from tests.cluster.web.test_page_wallets import SIGN, connect
+from tests.support.terminal import settle
+from tests.support.web.browser import Browser, approve
+
+pytestmark = [pytest.mark.integration, pytest.mark.slow]
+
+__all__ = ["chromium"]
+DATABASES = "indexedDB.databases().then((all) => all.length)"
+
+
+@pytest.fixture
+def protected_visitor(chromium: Chromium, protected_venue: Venue) -> Iterator[Visitor]:
+    """Return somebody who has not opened the page of a protected exchange yet."""
+    found = Visitor(chromium, protected_venue, protected_venue.wallet())
+    yield found
+    found.leave()
+
+
+def open_ticket(visitor: Visitor, name: str) -> None:
+    """Open a market in which somebody sells YES at 0.60, and go to its order form."""
+    venue, page = visitor.venue, visitor.page
+    market, maker, wallet = venue.open_market(name), Browser(venue.url), venue.wallet()
+    maker.log_in(wallet)
+    approve(maker, wallet)
+    offer(maker, market, "no", "0.4")
+    page.goto("/")
+    page.get_by_role("link", name="Weather").click()
+    page.get_by_role("button", name=name, exact=True).click()
+
+
+def test_wallet_signs_once_before_its_first_order(protected_visitor: Visitor) -> None:
+    wallet, page = connect(protected_visitor), protected_visitor.page
+    page.get_by_role("button", name="Deposit $200.00").click()
+    expect(page.get_by_text("$200.00 is in your cash.")).to_be_visible()
+    wallet.approved.clear()
+    open_ticket(protected_visitor, "Hail")
+    page.get_by_role("button", name="Set a limit to trade").click()
+    limit = page.get_by_label("Limit in USDC a day")
+    expect(limit).to_have_value("500")
+    expect(page.get_by_label("Days until it ends")).to_have_value("90")
+    assert Axe().run(page).violations_count == 0
+    limit.fill("150")
+    page.get_by_role("button", name="Approve in your wallet").click()
+    page.get_by_role("button", name="Buy YES for $100.00").click()
+    page.get_by_role("button", name="New order").click()
+    page.get_by_label("Amount", exact=True).fill("60")
+    expect(page.get_by_role("button", name="Raise your limit")).to_be_enabled()
+
+    page.get_by_role("link", name="Portfolio").click()
+    expect(page.get_by_text("$50.00 is left now.")).to_be_visible()
+    page.get_by_role("tab", name="Withdraw").click()
+    page.get_by_label("Amount in USDC").fill("20")
+    page.get_by_role("button", name="Withdraw $20.00").click()
+    expect(page.get_by_text("$20.00 will be paid out.")).to_be_visible()
+    assert wallet.approved == [SIGN]
+
+    page.get_by_role("button", name="Change or renew").click()
+    limit.fill("300")
+    page.get_by_role("button", name="Approve in your wallet").click()
+    expect(page.get_by_text("$200.00 is left now.")).to_be_visible()
+    page.get_by_role("button", name="End it and cancel its orders").click()
+    expect(page.get_by_text("None is set.")).to_be_visible()
+
+
+def test_visitor_with_the_test_wallet_is_not_asked(protected_visitor: Visitor) -> None:
+    page = protected_visitor.page
+    open_ticket(protected_visitor, "Fog")
+    page.get_by_role("button", name="Connect wallet").first.click()
+    page.get_by_role("button", name="Test wallet").click()
+    page.get_by_role("button", name="Buy YES for $100.00").click()
+    expect(page.get_by_role("heading", name="✓ Bought 166.66 YES")).to_be_visible()
+
+
+def test_withdrawal_key_is_used_until_the_exchange_has_approvals(
+    protected_visitor: Visitor,
+) -> None:
+    page = protected_visitor.page
+    old_rules = {"available": False, "required": False, "data": []}
+    page.route("**/v1/approvals", lambda route: route.fulfill(json=old_rules))
+    page.goto("/portfolio")
+    page.get_by_role("button", name="Connect wallet").first.click()
+    page.get_by_role("button", name="Test wallet").click()
+    page.get_by_role("tab", name="Withdraw").click()
+    page.get_by_role("button", name="Withdraw $200.00").click()
+    expect(page.get_by_text("$200.00 will be paid out.")).to_be_visible()
+    assert page.evaluate(DATABASES) == 1
+    page.unroute("**/v1/approvals")
+    page.goto("/")
+    settle(lambda: page.evaluate(DATABASES) == 0)
