@@ -14,6 +14,7 @@ from typing import Any, NamedTuple, TypeVar
 
 from quorumbook.client.errors import ArgumentError
 from quorumbook.node.domain import terms
+from quorumbook.node.domain.commands import MAX_SLOT
 from quorumbook.node.domain.identifiers import (
     ADDRESS_SIZE,
     CLUSTER_ID_SIZE,
@@ -200,6 +201,7 @@ def _rule(name: str, kind: str, *, is_wide: bool) -> Rule:
         )
     if kind == "int":
         most = (1 << (63 if is_wide or name.endswith("_ns") else 31)) - 1
+        most = MAX_SLOT if name == "slot" else most
         most -= name == "after"  # What follows has a number, too.
         least = -1 - most if name in _SIGNED else 0
         unit = f" ({_UNITS[name]})" if name in _UNITS else ""

@@ -22,7 +22,7 @@ from quorumbook.client.units import (
     price_units,
 )
 from quorumbook.client.wide_numbers import ID_BITS
-from quorumbook.node.domain.commands import MAX_SLOT, QUOTE_LEGS
+from quorumbook.node.domain.commands import QUOTE_LEGS
 from quorumbook.node.domain.identifiers import OUTCOMES_SIZE
 from quorumbook.node.domain.terms import Intent, SelfTrade, Side, TimeInForce
 
@@ -31,6 +31,7 @@ Terms = tuple[int, int, int, int, int, int, int]
 MoreTerms = tuple[int, int, int, int, int, int]
 """Those that most orders do without."""
 _ORDER_ID = rule_of("order_id", "int")
+_SLOT = rule_of("slot", "int")
 
 
 @checked
@@ -50,8 +51,7 @@ class OrderEntry:
 
     def in_slot(self, slot: int) -> OrderEntry:
         """Return these methods for a broker that acts under the owners' approvals in a slot."""
-        if not 0 <= slot <= MAX_SLOT:
-            raise ArgumentError("slot", slot, f"between 0 and {MAX_SLOT}")
+        _SLOT.check("slot", slot)
         return OrderEntry(SlotSender(self._sender, slot), self._random)
 
     async def place(  # noqa: PLR0913 - an order has as many terms as it has
