@@ -33,7 +33,7 @@ _MICRO = 1_000_000
     type=click.IntRange(0),
     default=250,
     show_default=True,
-    help="Time between blocks; 0 makes a block for each transaction.",
+    help="Time between blocks; with 0, only evm_mine makes one.",
 )
 @click.option(
     "--safe",
