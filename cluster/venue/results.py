@@ -21,7 +21,7 @@ class Action(Enum):
     PROPOSE = "propose"
     DECIDE = "decide"
     OVERRULE = "overrule"
-    """A decision that is not final yet must be disputed before it can be replaced."""
+    """A decision or a result of resolvers must be disputed before it can be replaced."""
 
 
 class Step(NamedTuple):
@@ -44,7 +44,11 @@ async def step_for(client: Client, market: int, price: int) -> Step | None:
     found = await client.queries.resolution(market)
     if found is not None and found.stage == ResolutionStage.PROPOSED and found.price == price:
         return None
-    if found is None or found.round == 0:
+    # Resolvers would dispute a new proposal and restore their own. They respect a decision.
+    is_attested = (
+        found is not None and found.stage == ResolutionStage.PROPOSED and found.attestations
+    )
+    if found is None or (found.round == 0 and not is_attested):
         terms = await client.queries.market_terms(market)
         return Step(market, price, Action.PROPOSE, terms is None or not terms.challenge_seconds)
     action = Action.DECIDE if found.stage == ResolutionStage.DISPUTED else Action.OVERRULE

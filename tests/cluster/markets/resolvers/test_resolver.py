@@ -19,6 +19,7 @@ from quorumbook.cluster.markets.resolvers.resolver import Resolver
 from quorumbook.cluster.markets.resolvers.simulated import simulated_price
 from quorumbook.cluster.markets.resolvers.sources import Sources
 from quorumbook.cluster.markets.source import Simulated, parse_source
+from quorumbook.cluster.venue.results import steps_for, take
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import MarketState, ResolutionStage, Role
 from tests.support.markets import Exchange, file_of, serving, with_exchange
@@ -194,6 +195,18 @@ async def test_correction_by_an_operator_stands(exchange: Exchange) -> None:
     exchange.ahead_ns = HOUR_NS
     assert await final_price(exchange) == 0
     assert [(one.status.attestations, one.status.disputes) for one in both] == [(1, 0), (1, 0)]
+
+
+@with_exchange
+async def test_event_correct_overrules_resolvers(exchange: Exchange) -> None:
+    file = await closed(exchange, row())
+    both = [await start(exchange, file) for _ in range(2)]
+    await until_proposed(exchange, 10_000)
+    (step,) = await steps_for(exchange.operator, {1: 0}, exclusive=False)
+    await take(exchange.operator, step, NO_EVIDENCE)
+    await exchange.until(lambda: all(figure(one, "contested_markets") for one in both))
+    exchange.ahead_ns = HOUR_NS
+    assert await final_price(exchange) == 0
 
 
 @with_exchange
