@@ -37,10 +37,8 @@ def own_key_file(root: Path, *, sends: bool = True, preferred: str = "") -> Path
         if not file.exists():
             raise DeploymentError(f"there is no key {file}; `quorumbook keys init` creates one")
         return file
-    for one in (
-        *([f"keys/{preferred}.key"] if preferred else []),
-        *(_SENDING if sends else _READING),
-    ):
+    first = [f"keys/{preferred}.key"] if preferred else []
+    for one in first + list(_SENDING if sends else _READING):
         if (root / one).exists():
             return root / one
     raise DeploymentError(

@@ -138,6 +138,7 @@ def test_traders_see_what_has_changed_since_trading_began(
     expect(page.get_by_role("heading", level=1)).to_contain_text("<b>25</b> basis points")
     page.get_by_text("Changed since trading began: title, rules").click()
     expect(page.locator(".changes")).to_contain_text("A cut")
+    expect(page.locator("#rules .text")).to_have_text("Any change")
     assert page.evaluate("document.documentElement.scrollWidth") <= 390
     describe("--title", TITLE, "--rules", "A cut")
     shown(venue, fed["id"], rules_changed=False, text_changes=[])

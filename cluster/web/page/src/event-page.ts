@@ -25,7 +25,7 @@ import './order-book';
 import './order-ticket';
 import type { OrderTicket } from './order-ticket';
 import { entitle, parameter } from './routes';
-import { changesView } from './text-changes';
+import { changesView, rulesOf } from './text-changes';
 import { choice } from './tabs';
 import { View } from './view';
 
@@ -284,9 +284,6 @@ export class EventPage extends View {
 
 const sourceView = ({ source, source_url: url }: Described): TemplateResult | string =>
   /^https?:/i.test(url) ? html`<a href=${url} rel="noreferrer nofollow" target="_blank">${source || url}</a>` : source;
-
-const rulesOf = (event: Event, market: Market): string =>
-  [...new Set([event.rules, market.rules])].filter(Boolean).join('\n\n');
 
 function rulesView(texts: Described, market: Market): TemplateResult {
   const withoutTime = isOver(market) ? 'The market is closed.' : 'when the operator closes the market.';

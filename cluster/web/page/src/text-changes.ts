@@ -26,3 +26,11 @@ export function changesView(event: Event, market: Market): TemplateResult | stri
     ${changes.length ? '' : html`<p>These rules differ from those that were recorded before the market opened.</p>`}
   </details>`;
 }
+
+/** The rules of an event and of its market. An import gives both one text: after a correction, the old copy is left out. */
+export function rulesOf(event: Event, market: Market): string {
+  const changes = [...event.text_changes, ...market.text_changes];
+  const replaced = changes.filter(({ field }) => field === 'rules').map(({ before }) => before);
+  const current = [...new Set([event.rules, market.rules])].filter((text) => text && !replaced.includes(text));
+  return (event.markets.length > 1 ? current.join('\n\n') : current.at(-1)) || market.rules || event.rules;
+}
