@@ -29,13 +29,13 @@ from quorumbook.node.engine.markets import (
 from quorumbook.node.engine.matching import circuit_breaker, order_groups
 from quorumbook.node.engine.orders import cancel, quote
 from quorumbook.node.engine.orders.amend import amend
+from quorumbook.node.engine.orders.approved_commands import check_approved, find_approval
 from quorumbook.node.engine.orders.cancel_all import cancel_all
 from quorumbook.node.engine.orders.place import place
 from quorumbook.node.engine.orders.replace import replace
 from quorumbook.node.engine.records.order_request import OrderRequest
 from quorumbook.node.engine.records.session import Key, Session
 from quorumbook.node.engine.risk import kill_switch, trading_limits, trading_pauses, work_quotas
-from quorumbook.node.engine.risk.approved_commands import check_approved, find_approval
 from quorumbook.node.engine.risk.permissions import check_permission, needs_admission
 from quorumbook.node.engine.settlement import batch_confirmations, withdrawals
 from quorumbook.node.engine.settlement.exits import check_vault_permission

@@ -26,6 +26,7 @@ from quorumbook.node.engine.state import ledger
 from quorumbook.node.engine.state.command_result import CommandResult
 from quorumbook.node.engine.state.invariants import require
 from quorumbook.node.engine.state.state import State
+from quorumbook.node.engine.state.transfers import move_cash
 
 ADDRESS_DOMAIN: Final = b"quorumbook subaccount"
 NUMBERS_AHEAD_NS: Final = 3_600 * NANOSECONDS_PER_SECOND
@@ -156,18 +157,9 @@ def transfer(state: State, key: Key, frame: bytes, offset: i64, result: CommandR
     if giver.cash_free < amount:
         return Code.INSUFFICIENT_FUNDS
     note_transfer(state, giver, number)
-    move(state, giver, taker, amount, number)
+    move_cash(state, giver, taker, amount, number)
     result.value = number
     return Code.OK
-
-
-def move(state: State, giver: Account, taker: Account, amount: i64, number: i64) -> None:
-    """Move free cash between two accounts of one owner, and report it to both."""
-    state.touch(giver.page)
-    state.touch(taker.page)
-    ledger.transfer(giver, taker, amount)
-    state.writer.transferred(giver, taker.number, -amount, number)
-    state.writer.transferred(taker, giver.number, amount, number)
 
 
 def check_transfer(state: State, giver: Account, taker: Account, number: i64) -> Code:

@@ -36,6 +36,7 @@ from quorumbook.node.engine.risk.kill_switch import check_withdrawal_allowed
 from quorumbook.node.engine.state.command_result import CommandResult
 from quorumbook.node.engine.state.owner_agents import add_agent, add_approval, agents_of, count_kept
 from quorumbook.node.engine.state.state import State
+from quorumbook.node.engine.state.transfers import move_cash
 
 KEY_DOMAIN: Final = b"quorumbook approval key"
 
@@ -200,7 +201,7 @@ def put(state: State, owner: Account, wanted: ApprovalTerms, result: CommandResu
     if wanted.amount > 0:
         account = state.account(key.account)
         assert account is not None
-        accounts.move(state, owner, account, wanted.amount, 0)
+        move_cash(state, owner, account, wanted.amount)
         approval.deposited = min(approval.deposited + wanted.amount, MAX_SUPPLY)
     announce(state, approval)
     result.value = key.number

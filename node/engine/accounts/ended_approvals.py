@@ -14,8 +14,8 @@ from quorumbook.node.engine.records.session import Key
 from quorumbook.node.engine.records.timer import KEY_EXPIRY
 from quorumbook.node.engine.risk.kill_switch import check_withdrawal_allowed
 from quorumbook.node.engine.risk.order_purge import purge_key
-from quorumbook.node.engine.settlement.exits import move_cash
 from quorumbook.node.engine.state.state import State
+from quorumbook.node.engine.state.transfers import move_cash
 
 
 def end(state: State, approval: Approval) -> None:
@@ -57,4 +57,4 @@ def return_cash(state: State, account: Account) -> None:
     assert owner is not None
     state.touch(approval.page)
     approval.returned = min(approval.returned + account.cash_free, MAX_SUPPLY)
-    move_cash(state, account, owner)
+    move_cash(state, account, owner, account.cash_free)

@@ -34,6 +34,7 @@ from quorumbook.node.engine.matching.matching import (
     size_of_fill,
 )
 from quorumbook.node.engine.matching.order_groups import GroupCapacity, join_group
+from quorumbook.node.engine.orders.approved_commands import check_in_force, find_approval
 from quorumbook.node.engine.orders.place import can_rest, check
 from quorumbook.node.engine.records.account import Account
 from quorumbook.node.engine.records.fields import write_pair
@@ -44,7 +45,6 @@ from quorumbook.node.engine.records.position import Position
 from quorumbook.node.engine.records.price_window import PriceSpan
 from quorumbook.node.engine.records.session import Key
 from quorumbook.node.engine.records.treasury import Treasury
-from quorumbook.node.engine.risk.approved_commands import check_in_force, find_approval
 from quorumbook.node.engine.risk.kill_switch import kill_switch_of
 from quorumbook.node.engine.risk.permissions import preview_permission
 from quorumbook.node.engine.settlement.exits import check_vault_permission

@@ -33,6 +33,7 @@ from quorumbook.node.engine.risk.order_purge import purge_account
 from quorumbook.node.engine.settlement.withdrawals import open_withdrawal
 from quorumbook.node.engine.state import ledger
 from quorumbook.node.engine.state.state import State
+from quorumbook.node.engine.state.transfers import move_cash
 
 MEMBER_SHIFT: Final = 32
 NEXT_MEMBER: Final[i64] = 1 << MEMBER_SHIFT
@@ -161,7 +162,7 @@ def withdraw_all(state: State, vault_account: VaultAccount, account: Account) ->
     """
     owner = vault_account.account
     if state.rules_version >= 2 and account is not owner:
-        move_cash(state, account, owner)
+        move_cash(state, account, owner, account.cash_free)
         return
     is_answer = account is owner and vault_account.exit_state == EXIT_PENDING
     if is_answer or (account.cash_free > 0 and account.withdrawal_count == 0):
@@ -169,18 +170,6 @@ def withdraw_all(state: State, vault_account: VaultAccount, account: Account) ->
     if is_answer:
         state.touch(vault_account.page)
         vault_account.exit_state = EXITING
-
-
-def move_cash(state: State, account: Account, owner: Account) -> None:
-    """Move all free cash of a subaccount to its owner's parent account."""
-    amount = account.cash_free
-    if amount == 0:
-        return
-    state.touch(account.page)
-    state.touch(owner.page)
-    ledger.transfer(account, owner, amount)
-    state.writer.transferred(account, owner.number, -amount, 0)
-    state.writer.transferred(owner, account.number, amount, 0)
 
 
 def withdraw_fees(state: State, house: VaultAccount) -> None:
