@@ -8,7 +8,7 @@ from quorumbook.node.domain import commands as layout
 from quorumbook.node.domain import rights
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.engine.orders.cancel import find_order
-from quorumbook.node.engine.records.agent import Approval, place_of_approval
+from quorumbook.node.engine.records.agent import Approval
 from quorumbook.node.engine.records.fields import i32_at
 from quorumbook.node.engine.records.session import Key
 from quorumbook.node.engine.risk.command_kinds import is_forbidden_for_agents
@@ -21,7 +21,10 @@ def find_approval(state: State, broker: Key, number: i64, slot: i64) -> Approval
     account = state.account(number)
     if account is None or account.approvals is None:
         return None
-    return account.approvals.get(place_of_approval(broker.number, slot))
+    for approval in account.approvals:
+        if approval.slot == slot and approval.broker is broker:
+            return approval
+    return None
 
 
 def check_in_force(state: State, approval: Approval) -> Code:

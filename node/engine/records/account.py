@@ -74,8 +74,8 @@ class Account(Record):
         self.work_log_index: i64 = 0
         # Of an owner, for all its accounts, by number; None until there is one.
         self.agents: list[Key] | None = None
-        # Its approvals by `place_of_approval`, and the one that it was opened for; derived.
-        self.approvals: dict[int, Approval] | None = None
+        # Its approvals, mostly one, and the one that it was opened for; derived.
+        self.approvals: list[Approval] | None = None
         self.own_approval: Approval | None = None
         # None until it has signed something, as an owner.
         self.wallet: Wallet | None = None

@@ -87,11 +87,6 @@ class Approval(Record):
         write_i64_le(out, self.returned)
 
 
-def place_of_approval(broker: i64, slot: i64) -> i64:
-    """Return the number under which an account lists an approval."""
-    return broker << 16 | slot
-
-
 def sale_exposure(limit: i64, lots: i64) -> i64:
     """Return the exposure of an agent's sale, at the dearer outcome, in micro-USDC.
 

@@ -9,6 +9,7 @@ from librt.vecs import vec
 from mypy_extensions import i64
 
 BUCKETS: Final = 16
+"""A power of two."""
 
 
 class RollingSum:
@@ -51,7 +52,7 @@ class RollingSum:
         total: i64 = 0
         back: i64 = 0
         while back < BUCKETS and self.newest - back > oldest:
-            total += self.buckets[(self.newest - back) % BUCKETS]
+            total += self.buckets[(self.newest - back) & (BUCKETS - 1)]
             back += 1
         return total
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from mypy_extensions import i64
 
-from quorumbook.node.engine.records.agent import Agent, Approval, place_of_approval
+from quorumbook.node.engine.records.agent import Agent, Approval
 from quorumbook.node.engine.records.session import Key, Session
 from quorumbook.node.engine.state.state import State
 
@@ -37,8 +37,8 @@ def add_approval(state: State, approval: Approval) -> None:
     account = state.account(key.account)
     assert account is not None
     if account.approvals is None:
-        account.approvals = {}
-    account.approvals[place_of_approval(approval.broker.number, approval.slot)] = approval
+        account.approvals = []
+    account.approvals.append(approval)
     if approval.own_account != 0:
         account.own_approval = approval
 
@@ -52,7 +52,7 @@ def drop_approval(state: State, approval: Approval) -> None:
     account = state.account(key.account)
     assert account is not None
     assert account.approvals is not None
-    del account.approvals[place_of_approval(approval.broker.number, approval.slot)]
+    account.approvals.remove(approval)
     if approval.own_account != 0:
         account.own_approval = None
 
