@@ -11,7 +11,7 @@ from typing import Final, NamedTuple, TypeVar
 from unicodedata import normalize
 
 from quorumbook.cluster.markets import cells
-from quorumbook.cluster.markets.model import Place, Terms, Texts
+from quorumbook.cluster.markets.model import HOUR_NS, Place, Terms, Texts
 from quorumbook.cluster.markets.source import check_source, parse_source
 from quorumbook.cluster.parsing.titles import check_title, name_key
 from quorumbook.cluster.parsing.written_times import (
@@ -20,6 +20,7 @@ from quorumbook.cluster.parsing.written_times import (
     written_time,
     written_zone,
 )
+from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 _T = TypeVar("_T")
 SHARED: Final = (
@@ -33,6 +34,7 @@ ADDRESSES: Final = ("https://", "http://")
 _LINE_MAX: Final = 500
 _TEXT_MAX: Final = 20_000
 _SHEET_ERROR: Final = re.compile(r"#(?:N/A|REF!|VALUE!|NAME\?|DIV/0!|NUM!|ERROR!|#{3,})")
+_LATER: Final = re.compile(r"in\s+(.+)", re.IGNORECASE)
 _NOTHING: Final = {"-", "\u2013", "\u2014", "n/a", "na", "null", "nan", "never"}
 _TEXTS: Final = {"event", "market", "name", "title", "category"}
 """Here, NA may be North America."""
@@ -44,6 +46,8 @@ class Customs(NamedTuple):
     folder: Path
     notes: list[str]
     """Collects what was assumed about the file."""
+    now_ns: int
+    """When the file was read."""
     thousands: str = ""
     day_first: bool | None = None
     zones: Mapping[str, tzinfo] = {}
@@ -96,6 +100,8 @@ class Row:
         """Return a time in ns, 0 for none."""
 
         def read(text: str) -> int:
+            if later := _LATER.fullmatch(text):
+                return self._later(later[1])
             moment = written_time(text, day_first=self.customs.day_first)
             zone = self.zone() or self.customs.zones.get(column)
             if moment.tzinfo is None and zone is None:
@@ -158,6 +164,14 @@ class Row:
             picture = str(self.customs.folder / path)
         category = self.text("category", _LINE_MAX)
         return Texts(category, self.text("description"), self.text("rules"), name, link, picture)
+
+    def _later(self, span: str) -> int:
+        """Return the time a span from now. Spans of an hour or more end at a full hour."""
+        if "period" in self.values or self._source_table() is not None:
+            raise ValueError("all programs must read the same time here; write a date")
+        span_ns = cells.read_span(span)
+        step = HOUR_NS if span_ns >= HOUR_NS else NANOSECONDS_PER_SECOND
+        return -(-(self.customs.now_ns + span_ns) // step) * step
 
     def _source_table(self) -> Mapping[str, object] | None:
         value = self.values.get("source")

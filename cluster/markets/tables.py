@@ -1,6 +1,7 @@
 """Finds the rows of a markets file, in CSV or in TOML."""
 
 import re
+import time
 import tomllib
 from collections.abc import Collection, Mapping
 from datetime import tzinfo
@@ -52,7 +53,7 @@ def read_tables(file: Path) -> Tables:
     """Return the rows of a file. Raises MarketsFileError."""
     notes: list[str] = []
     text = _text(file, notes)
-    customs = Customs(file.absolute().parent, notes)
+    customs = Customs(file.absolute().parent, notes, time.time_ns())
     if file.suffix.lower() == ".toml" or _TOML_TABLE.search(text):
         return _toml_tables(text, str(file), customs)
     try:
