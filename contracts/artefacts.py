@@ -11,7 +11,7 @@ from typing import Any, Final
 
 from quorumbook.contracts.toolchain import FOLDER, ToolchainError, forge_or_explain, install
 
-DEFAULT_VERSION: Final = 2
+DEFAULT_VERSION: Final = 3
 """Of new vaults. A development cluster with older trading rules gets the vault of its rules."""
 SOURCES: Final = ("src", "test/MockUsdc.sol")
 CONTRACTS: Final = (

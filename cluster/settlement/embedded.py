@@ -319,7 +319,7 @@ def _check_deployment(wish: SettlementOptions, kind: str | None) -> None:
             "--vault-version and --withdrawal-delay need --chain dev or anvil. On another chain, "
             "they are options of `quorumbook settlement deploy`"
         )
-    if wish.withdrawal_delay is not None and wish.version < ROOT_VERSION:
+    if wish.withdrawal_delay is not None and 0 < wish.version < ROOT_VERSION:
         raise DeploymentError("--withdrawal-delay needs --vault-version 3")
 
 

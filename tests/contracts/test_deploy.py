@@ -90,7 +90,7 @@ def test_version_3_takes_its_withdrawal_delay_at_deployment(development: Develop
     words = ["settlement", "deploy", "--rpc", development.url, "--signer", terms.signers[0]]
     arguments, short = [*words, *people, "--json"], ["--withdrawal-delay", "20"]
 
-    result = CliRunner().invoke(app, [*arguments, *short, "--vault-version", "3"])
+    result = CliRunner().invoke(app, [*arguments, *short])
 
     assert result.exit_code == 0, result.output
     output = json.loads(result.output)

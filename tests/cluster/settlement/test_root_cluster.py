@@ -1,4 +1,4 @@
-"""`quorumbook up --chain dev --vault-version 3`, from a deposit to a claim."""
+"""`quorumbook up --chain dev` with version 3 of the vault, from a deposit to a claim."""
 
 import json
 import os
@@ -64,7 +64,7 @@ def deposit_withdraw_and_claim_on_the_web(url: str) -> None:
 @pytest.mark.timeout(600)
 def test_money_goes_from_deposit_to_claim_although_settlers_lose_their_files(qb: Terminal) -> None:
     place = ("--profile", "dev", "--base-port", str(free_base_port()), "--detach")
-    qb("up", "--web", "--vault-version", "3", "--withdrawal-delay", "1", *place)
+    qb("up", "--web", "--withdrawal-delay", "1", *place)
     qb("config", "limit", "batch_seconds", "1")
     qb("config", "limit", "batch_gas", "1")  # Every fill is a piece.
     for name in ("alice", "bob"):

@@ -172,14 +172,16 @@ def test_proof_that_the_vault_rejects_raises_an_alarm(
 
 
 @pytest.mark.slow
-def test_vault_of_version_3_settles_under_rules_2(url: str, tmp_path: Path) -> None:
-    world = RootSettlers(url, tmp_path, rules=2)
+@pytest.mark.parametrize("rules", [1, 2])
+def test_vault_of_version_3_settles_under_older_rules(url: str, tmp_path: Path, rules: int) -> None:
+    world = RootSettlers(url, tmp_path, rules=rules)
 
     async def main() -> None:
         async with world.running(0, 1):
             await world.settle(1, 2)
             await world.check()
-            assert (world.vault.sequence, world.vault.version) == (2, 3)
+            known = 3 if rules >= 2 else 0  # Rules 1 do not record the vault's version.
+            assert (world.vault.sequence, world.vault.version) == (2, known)
 
     asyncio.run(main())
 

@@ -8,11 +8,12 @@ from web3 import HTTPProvider, Web3
 
 from quorumbook.cluster.local.side_processes import stop_side_processes
 from quorumbook.cluster.settlement.embedded import await_settled, bound_vault
-from quorumbook.cluster.settlement.ledger.payload import Payload, write
 from quorumbook.cluster.settlement.procedures import rotation
 from quorumbook.cluster.settlement.signers.key_signers import KeySigner, make_key, read_key
+from quorumbook.cluster.settlement.state_tree.root_payload import RootPayload, write
 from quorumbook.contracts import deploy
 from quorumbook.contracts.devchain.accounts import development_keys
+from quorumbook.node.wallet.keccak import keccak
 from tests.support.monitoring.background_trading import trading
 from tests.support.settlement.development_chain import Development
 from tests.support.terminal import Terminal
@@ -82,7 +83,8 @@ class BoundVault(Development):
         keys = [read_key(cluster.data / name / "signer.key") for name in SETTLERS[:2]]
         self.signers = sorted((KeySigner(key) for key in keys), key=lambda one: one.address)
         self.deployed = deploy.Deployed(Web3.to_checksum_address(bound.vault), 0)
-        self.vault = self._contract("Vault", self.deployed.address)
+        self.accounts = [deploy.local_account(key) for key in development_keys()]
+        self.vault = self._contract("VaultV3", self.deployed.address)
 
 
 @contextmanager
@@ -104,7 +106,10 @@ def stolen_keys(cluster: Terminal) -> Iterator[None]:
     """Somebody settles a batch with a quorum's keys. The vault cannot be used any more."""
     await_settled(cluster.data)  # No other batch comes in between.
     vault = BoundVault(cluster)
-    header, payload = vault.next_header(), write(Payload())
+    chunk = b"data that gives no root"
+    vault.do(_OUTSIDER, vault.vault.functions.publish(chunk))
+    header = vault.next_header()
+    payload = write(RootPayload(is_whole=False, accounts=1, chunks=(keccak(chunk),)))
     signatures = vault.sign(header, payload)
     vault.run(lambda chain: chain.settle(header, payload, signatures), sender=_OUTSIDER)
     yield

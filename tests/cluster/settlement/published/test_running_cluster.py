@@ -32,7 +32,7 @@ pytestmark = pytest.mark.soak
 def cluster(tmp_path: Path) -> Iterator[Terminal]:
     terminal = Terminal(tmp_path / "cluster")
     try:
-        options = ("--vault-version", "3", "--base-port", str(free_base_port()), "--detach")
+        options = ("--base-port", str(free_base_port()), "--detach")
         terminal("up", "--chain", "dev", *options)
         terminal("config", "limit", "batch_seconds", "1")
         prepare(terminal)
