@@ -11,7 +11,7 @@ from quorumbook.cluster.commands.reporting.output_options import wide_option
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.history.embedded import has_history, history_process, history_trouble
 from quorumbook.cluster.local.deployment import Deployment, open_deployment
-from quorumbook.cluster.local.side_processes import found
+from quorumbook.cluster.local.side_processes import CLAIMER, found
 from quorumbook.cluster.local.status import NodeStatus, other_process_at, poll_status
 from quorumbook.cluster.local.unreadable_nodes import warn_unreadable
 from quorumbook.cluster.markets.programs import find_programs
@@ -56,6 +56,9 @@ def command(*, data: Path) -> Result:
     if programs:
         states = [(name, process or "-", state) for name, process, state in programs]
         text.append(Table(("", "process", "health"), states, "markets"))
+    claimer = next(iter(find_programs(root, [CLAIMER])), None)
+    if claimer:
+        text.append(f"claimer: process {claimer.process or '-'}; {claimer.health}")
     return Result(
         {
             "leader": leader,
@@ -65,6 +68,7 @@ def command(*, data: Path) -> Result:
             "history": history,
             "history_trouble": trouble or None,
             "markets": [one._asdict() for one in programs],
+            "claimer": claimer and claimer._asdict(),
         },
         *text,
         failed=not leader,

@@ -37,7 +37,8 @@ Its parent may be killed before it could.
 """
 SETTLEMENT: Final = ("chain", "settler-*")
 OF_MARKETS: Final = ("scheduler", "resolver-*", "maker")
-OTHERS: Final = ("web-*", "history", *OF_MARKETS)
+CLAIMER: Final = "claimer"
+OTHERS: Final = ("web-*", "history", CLAIMER, *OF_MARKETS)
 """The folders of side processes, in the cluster's."""
 _children: "Final[list[subprocess.Popen[bytes]]]" = []
 """Processes started by this one. They keep running when it ends."""

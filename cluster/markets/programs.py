@@ -1,5 +1,6 @@
 """Finds the scheduler, the resolvers and the market maker of a cluster on this machine."""
 
+from collections.abc import Iterable
 from contextlib import closing
 from http.client import HTTPConnection, HTTPException
 from pathlib import Path
@@ -33,11 +34,11 @@ def remembered_file(root: Path) -> Path | None:
         return None
 
 
-def find_programs(root: Path) -> list[MarketsProgram]:
+def find_programs(root: Path, patterns: Iterable[str] = OF_MARKETS) -> list[MarketsProgram]:
     """Return the programs, also those that are stopped, with what each says about itself."""
     return [
         MarketsProgram(name, process, _health(process) if process else "stopped")
-        for name, process in found(root, OF_MARKETS).items()
+        for name, process in found(root, patterns).items()
     ]
 
 

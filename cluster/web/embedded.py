@@ -24,7 +24,8 @@ from quorumbook.cluster.local.deployment import (
 )
 from quorumbook.cluster.local.processes import POLL_SECONDS
 from quorumbook.cluster.local.secret_files import make_folder, replace
-from quorumbook.cluster.local.side_processes import SideProcess, require, running, start
+from quorumbook.cluster.local.side_processes import SideProcess, require, running, start, stop_side_processes
+from quorumbook.cluster.settlement.claimer.embedded import claimed_from
 from quorumbook.cluster.local.status import TIMEOUT_SECONDS
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.embedded import BoundVault, bound_vault
@@ -49,6 +50,7 @@ def start_web(deployment: Deployment) -> str:
     side_process = prepare_web(deployment)
     key = ensure_key(side_process.folder / "broker.key")
     grant_role(deployment.root, Role.BROKER, bytes(key.verify_key))
+    _announce_claimer(deployment.root, side_process.folder / FILE)
     settings = load_settings(side_process.folder / FILE)
     if running(side_process.folder) is None:
         taken = in_use(settings.own)
@@ -83,6 +85,15 @@ def prepare_web(deployment: Deployment) -> SideProcess:
     if not file.exists():
         replace(file, _written(deployment).encode())
     return SideProcess(folder, ("web", "run", "--config", str(file), "--json"))
+
+
+def _announce_claimer(root: Path, file: Path) -> None:
+    """Add the cluster's claimer to the settings. A web process without it is stopped."""
+    least, chain = claimed_from(root), load_settings(file).chain
+    if least and chain is not None and chain.claimed_from is None:
+        text = file.read_text().replace("\n[chain]\n", f"\n[chain]\nclaimed_from = {least}\n")
+        replace(file, text.encode())
+        stop_side_processes(root, [_FOLDER])
 
 
 def _written(deployment: Deployment) -> str:

@@ -29,6 +29,13 @@ class ChainSettings(Struct, frozen=True, forbid_unknown_fields=True):
     """Whether people without a wallet get one for tests."""
     public_url: Annotated[str, Meta(pattern="^(https?://.+)?$")] = ""
     """A node that everybody may use, for wallets that do not know the chain."""
+    claimed_from: Annotated[float, Meta(ge=0, le=1e9)] | None = None
+    """If a claimer runs: its `--least`, in USDC. Users are told that such amounts will arrive."""
+
+    @property
+    def least_claimed(self) -> int | None:
+        """Return `claimed_from` in micro-USDC."""
+        return None if self.claimed_from is None else round(self.claimed_from * 1_000_000)
 
     @property
     def url_for_wallets(self) -> str | None:

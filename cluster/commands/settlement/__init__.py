@@ -4,6 +4,7 @@ import click
 
 from quorumbook.cluster.commands.settlement import (
     audit,
+    claimer,
     deploy,
     exits,
     guardian,
@@ -24,6 +25,7 @@ from quorumbook.cluster.commands.settlement import (
         *settler.COMMANDS,
         *exits.COMMANDS,
         audit.audit,
+        claimer.claimer,
         guardian.guardian,
         move.move,
         prices.prices,

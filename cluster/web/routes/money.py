@@ -3,8 +3,9 @@
 A wallet sends the transactions. A withdrawal needs its approval, or a key that it has registered.
 """
 
-import asyncio
 import secrets
+import time
+from contextlib import suppress
 from typing import Annotated, Any, Final
 
 import msgspec
@@ -24,7 +25,9 @@ from quorumbook.cluster.web.login.exchange_orders import signer_of
 from quorumbook.cluster.web.venue.acting import act_once
 from quorumbook.cluster.web.venue.approvals import require_approvals
 from quorumbook.cluster.web.venue.forwarded_login import ForwardedLogin
-from quorumbook.cluster.web.venue.vault_queue import Queue, read_queue
+from quorumbook.cluster.web.venue.vault_queue import Queue, QueuedWithdrawal, read_payments, read_queue
+from quorumbook.cluster.web.venue.chain import ChainError
+from quorumbook.cluster.venue.withdrawals import unsettled_withdrawals
 from quorumbook.cluster.web.views.amounts import MONEY_PLACES, Amount, money_text
 from quorumbook.cluster.web.views.order_views import read_units
 from quorumbook.node.domain.rights import Rights
@@ -33,8 +36,9 @@ from quorumbook.node.wallet.signature import V_FIRST
 
 operations: Final = Operations("Deposits and withdrawals")
 KEY_DAYS: Final = 365
-BATCHES_MAX: Final = 100
-"""Batches to look at where nobody can say which of them the vault has taken."""
+LATE_SECONDS: Final = 120
+"""A withdrawal that has been payable for so long is no longer promised to arrive by itself."""
+PAID_SECONDS: Final = 86_400
 _MS: Final = 1_000_000
 PublicKey = Annotated[str, Meta(pattern="^[0-9a-f]{64}$", description="An Ed25519 key in hex")]
 HexSignature = Annotated[str, Meta(pattern="^(0x)?([0-9a-fA-F]{2})*$")]
@@ -141,19 +145,30 @@ class Withdrawal(msgspec.Struct, frozen=True):
     """Money on its way out.
 
     `requested`: it waits for the next batch. `batched`: the batch is on its way to the chain.
-    `queued`: the vault keeps it until `payable_at`. `payable`: have the wallet claim it.
+    `queued`: the vault keeps it until `payable_at`. `payable`: have the wallet claim it,
+    unless it is `automatic`: then the exchange has it paid. That ends if it is two minutes late.
     """
 
     id: str
     amount: str
     state: str
     payable_at: int | None
+    automatic: bool = False
+
+
+class PaidWithdrawal(msgspec.Struct, frozen=True):
+    """Money that has arrived in the wallet, with the hash of its transaction."""
+
+    id: str
+    amount: str
+    transaction: str
 
 
 class Withdrawals(msgspec.Struct, frozen=True):
-    """Withdrawals that are not paid yet."""
+    """Withdrawals that are not paid yet, and those of the last day that are, the newest first."""
 
     data: list[Withdrawal]
+    paid: list[PaidWithdrawal] = []
 
 
 class _Signed(msgspec.Struct, array_like=True):
@@ -269,29 +284,34 @@ async def withdraw(call: Call, body: SignedWithdrawal) -> Withdrawn:
 
 @operations.get("/v1/withdrawals", Access.READ)
 async def list_withdrawals(call: Call) -> Withdrawals:
-    """List withdrawals that are not paid yet."""
+    """List withdrawals that are not paid yet, and those that were paid lately."""
     owners, queue = await _vault_accounts(call), await _queue(call)
-    last, waiting = await _requested(call)
-    found = [
-        Withdrawal(f"r{one.number}", money_text(one.amount), "requested", None) for one in waiting
-    ]
-    for batch in await _batches(call, queue.batch, last):
-        found += [
-            Withdrawal(f"b{batch.record.sequence}", money_text(amount), "batched", None)
-            for owner, amount in read_payload(batch.payload).withdrawals
-            if owner in owners
-        ]
+    client, chain = call.services.exchange.client, call.services.chain
+    least = chain.settings.least_claimed if chain else None
+    now = time.time()
+
+    def view(name: str, amount: int, state: str, payable_at: int | None = None) -> Withdrawal:
+        is_late = payable_at is not None and payable_at + LATE_SECONDS < now
+        is_automatic = least is not None and amount >= least and not is_late
+        at_ms = None if payable_at is None else payable_at * 1_000
+        return Withdrawal(name, money_text(amount), state, at_ms, is_automatic)
+
+    requested, batched = await unsettled_withdrawals(client, [call.account], owners, queue.batch)
+    found = [view(f"r{one.number}", one.amount, "requested") for one in requested]
+    found += [view(f"b{batch}", amount, "batched") for batch, amount in batched]
     found += [
-        Withdrawal(
-            f"v{one.number}",
-            money_text(one.amount),
-            "payable" if one.is_payable else "queued",
-            one.payable_at * 1_000,
+        view(
+            f"v{one.number}", one.amount, "payable" if one.is_payable else "queued", one.payable_at
         )
         for one in queue.waiting
         if one.account in owners
     ]
-    return Withdrawals(found)
+    ended = [
+        one
+        for one in reversed(queue.ended)
+        if one.account in owners and one.payable_at + PAID_SECONDS > now
+    ]
+    return Withdrawals(found, await _paid(call, ended))
 
 
 @operations.post("/v1/withdrawals/{withdrawal}/claim", Access.READ, Weight.READ)
@@ -341,25 +361,16 @@ async def _vault_accounts(call: Call) -> set[int]:
     return {one.number for one in holders if one.account == call.account}
 
 
-async def _requested(call: Call) -> tuple[int, list[WithdrawalRecord]]:
-    """Return the last sealed batch, and the requests that none has yet: as of one moment."""
-    client = call.services.exchange.client
-    last = -1
-    while True:
-        waiting = await client.queries.withdrawals(call.account)
-        state = await client.vault.state(linearizable=True)
-        if state is None or state.sequence == last:
-            return max(last, 0), waiting
-        last = state.sequence
-
-
-async def _batches(call: Call, first: int, last: int) -> list[WholeBatch]:
-    """Return the batches behind `first` up to `last`, as far as they are kept."""
-    if not first:
-        first = max(0, last - BATCHES_MAX)
-    vault = call.services.exchange.client.vault
-    found = await asyncio.gather(*(vault.batch(one) for one in range(first + 1, last + 1)))
-    return [one for one in found if one is not None]
+async def _paid(call: Call, ended: list[QueuedWithdrawal]) -> list[PaidWithdrawal]:
+    """Return nothing if the chain's node does not search for events: the rest matters more."""
+    chain = call.services.chain
+    if chain is not None and ended:
+        with suppress(ChainError):
+            return [
+                PaidWithdrawal(f"v{one.number}", money_text(one.amount), one.transaction)
+                for one in await read_payments(chain, (await _vault(call)).address, ended)
+            ]
+    return []
 
 
 async def _queue(call: Call) -> Queue:

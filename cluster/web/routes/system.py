@@ -2,12 +2,14 @@
 
 import asyncio
 import time
+from contextlib import suppress
 from typing import Final
 
 import msgspec
 
 from quorumbook.cluster.web.http.operations import Call, Operations
 from quorumbook.cluster.web.venue.chain import Chain, ChainError
+from quorumbook.cluster.web.views.amounts import money_text
 from quorumbook.contracts.addresses import checksummed
 
 operations: Final = Operations("System")
@@ -21,12 +23,18 @@ class Time(msgspec.Struct, frozen=True):
 
 
 class VaultView(msgspec.Struct, frozen=True):
-    """The contract that holds the money. `rpc` is a node that wallets can use for its chain."""
+    """The contract that holds the money. `rpc` is a node that wallets can use for its chain.
+
+    Withdrawals of `claimed_from` USDC or more arrive by themselves; null if none do. The vault
+    keeps each withdrawal for `withdrawal_seconds`; null if the server cannot tell.
+    """
 
     chain_id: int
     address: str
     usdc: str | None
     rpc: str | None
+    claimed_from: str | None = None
+    withdrawal_seconds: int | None = None
 
 
 class Status(msgspec.Struct, frozen=True):
@@ -55,9 +63,11 @@ async def get_status(call: Call) -> Status:
     vault, chain = await services.vault(), services.chain
     view = None
     if vault is not None:
-        usdc = await _usdc(chain, vault.address) if chain else None
+        usdc, delay = await _terms(chain, vault.address) if chain else (None, None)
         rpc = chain.settings.url_for_wallets if chain else None
-        view = VaultView(vault.chain_id, checksummed(vault.address), usdc, rpc)
+        least = chain.settings.least_claimed if chain else None
+        claimed = None if least is None else money_text(least)
+        view = VaultView(vault.chain_id, checksummed(vault.address), usdc, rpc, claimed, delay)
     return Status(
         accepts_orders=services.exchange.is_connected and not services.permissions.is_outdated,
         live=services.markets.is_live,
@@ -69,10 +79,14 @@ async def get_status(call: Call) -> Status:
     )
 
 
-async def _usdc(chain: Chain, vault: bytes) -> str | None:
-    """Return None while the chain's node is down: the page needs the status to trade."""
-    try:
+async def _terms(chain: Chain, vault: bytes) -> tuple[str | None, int | None]:
+    """Return USDC's address and the delay of withdrawals.
+
+    Both may be None while the chain's node is down: the page needs the status to trade.
+    """
+    usdc = delay = None
+    with suppress(ChainError, TimeoutError):
         async with asyncio.timeout(_CHAIN_SECONDS):
-            return await chain.usdc(vault)
-    except (ChainError, TimeoutError):
-        return None
+            usdc = await chain.usdc(vault)
+            delay = await chain.withdrawal_delay(vault)
+    return usdc, delay

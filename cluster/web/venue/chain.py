@@ -41,14 +41,23 @@ class Chain:
 
         self.settings: Final = settings
         self._usdc = settings.usdc
+        self._delay: int | None = None
         self._threads = ThreadPoolExecutor(_THREADS_MAX, "chain")
         self._provider = NodeProvider(settings.url, ANSWER_SECONDS)
         self._is_failing = False
+        self.payments: Final[dict[object, tuple[int, str]]] = {}
+        """Amount and last transaction of withdrawals that have ended, which never change."""
 
     async def ask(self, method: str, *parameters: object) -> Any:  # noqa: ANN401 - whatever a node answers
         """Return the result of one call. Raises ChainError."""
         (result,) = await self._ask_all([(method, parameters)])
         return result
+
+    async def logs(self, question: dict[str, Any]) -> list[dict[str, Any]] | None:
+        """Return events; None if the node refuses, as for too many blocks. Raises ChainError."""
+        (answer,) = await self._send([("eth_getLogs", (question,))])
+        found: list[dict[str, Any]] | None = answer.get("result")
+        return found
 
     async def usdc(self, vault: bytes) -> str:
         """Return the address of the USDC that a vault takes. Raises ChainError."""
@@ -58,6 +67,15 @@ class Chain:
                 raise self.failure("has no vault at the vault's address")
             self._usdc = checksummed(word[-20:])
         return self._usdc
+
+    async def withdrawal_delay(self, vault: bytes) -> int:
+        """Return for how many seconds a vault keeps a withdrawal. Raises ChainError."""
+        if self._delay is None:
+            (word,) = await self.call(vault, [keccak(b"WITHDRAWAL_DELAY()")[:4]])
+            if len(word) != _WORD_SIZE:
+                raise self.failure("has no vault at the vault's address")
+            self._delay = int.from_bytes(word, "big")
+        return self._delay
 
     async def is_valid_signature(self, wallet: bytes, digest: bytes, signature: bytes) -> bool:
         """Return whether a contract wallet has signed a digest (ERC-1271 and ERC-6492).
@@ -93,19 +111,22 @@ class Chain:
             raise self.failure("answers a call with something other than bytes") from error
 
     async def _ask_all(self, calls: list[Any]) -> list[Any]:
+        answers = await self._send(calls)
+        for answer in answers:
+            if "error" in answer:
+                raise self.failure(f"answers: {answer['error']['message']}")
+        self._is_failing = False
+        return [answer["result"] for answer in answers]
+
+    async def _send(self, calls: list[Any]) -> Any:  # noqa: ANN401 - whatever a node answers
         from quorumbook.contracts.json_rpc import NodeError
 
         loop = asyncio.get_running_loop()
         try:
             async with asyncio.timeout(ANSWER_SECONDS):
                 send = self._provider.make_batch_request
-                answers = await loop.run_in_executor(self._threads, send, calls)
+                return await loop.run_in_executor(self._threads, send, calls)
         except TimeoutError as error:
             raise self.failure("does not answer in time") from error
         except NodeError as error:
             raise self.failure(str(error)) from error
-        for answer in answers:
-            if "error" in answer:
-                raise self.failure(f"answers: {answer['error']['message']}")
-        self._is_failing = False
-        return [answer["result"] for answer in answers]

@@ -1,0 +1,85 @@
+"""`quorumbook settlement claimer`: claims payable withdrawals for their owners."""
+
+import asyncio
+from functools import partial
+from pathlib import Path
+from typing import Final
+
+import click
+
+from quorumbook.client.transport.connection import Address
+from quorumbook.cluster.commands.history.recorder import metrics_option
+from quorumbook.cluster.commands.options.amounts import Amount
+from quorumbook.cluster.commands.options.values import USDC
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.output_options import json_option
+from quorumbook.cluster.commands.settlement.vault_options import Access, address, place_options
+from quorumbook.cluster.settlement.claimer.embedded import DAILY_GAS, LEAST, key_file
+
+_FILE: Final = click.Path(dir_okay=False, path_type=Path)
+_WEI: Final = 10**18
+
+
+@click.command("claimer", short_help="claim payable withdrawals for their owners, until stopped")
+@click.option(
+    "--key",
+    type=_FILE,
+    help="File with a key that holds only ETH for gas. Default: claimer/gas.key in --data.",
+)
+@click.option(
+    "--least",
+    type=USDC,
+    default=LEAST,
+    show_default=True,
+    help="Smallest withdrawal to claim, in USDC. Owners claim smaller ones themselves.",
+)
+@click.option(
+    "--daily-gas",
+    type=Amount("eth", _WEI, 100 * _WEI),
+    default=DAILY_GAS,
+    show_default=True,
+    help="ETH to spend at most from one midnight in UTC to the next.",
+)
+@click.option(
+    "--state",
+    type=_FILE,
+    help="File that keeps what was spent today. Default: budget.json beside the key.",
+)
+@metrics_option
+@place_options
+@json_option
+def claimer(
+    *,
+    access: Access,
+    key: Path | None,
+    least: int,
+    daily_gas: int,
+    state: Path | None,
+    metrics: Address | None,
+    as_json: bool,
+) -> None:
+    """Have the vault pay each withdrawal as soon as it is payable, until stopped.
+
+    The vault pays only the owner, so the key can take nobody's USDC. The claimer may be killed at
+    any time. Several can run at once, each with its own key and state.
+
+    Example: quorumbook settlement claimer --key gas.key --least 5 --daily-gas 0.002
+    """
+    from quorumbook.cluster.history.running import until_stopped
+    from quorumbook.cluster.settlement.claimer.budget import open_budget
+    from quorumbook.cluster.settlement.claimer.claimer import Claimer
+    from quorumbook.cluster.settlement.claimer.metrics import ClaimerMetrics
+    from quorumbook.cluster.settlement.claimer.running import keep_claiming
+    from quorumbook.cluster.settlement.logs import log_to_output
+    from quorumbook.cluster.settlement.signers.key_signers import read_key
+    from quorumbook.cluster.settlement.signers.signers import SignerError
+
+    log_to_output(as_json=as_json)
+    with failures_explained(SignerError):
+        (url, vault), key = access.place, key or key_file(access.data)
+        address(vault)
+        secret = read_key(key)
+        with open_budget(state or key.with_name("budget.json"), daily_gas) as budget:
+            own = Claimer(secret, budget, least)
+            work = partial(keep_claiming, own, url, vault)
+            asyncio.run(until_stopped(work, ClaimerMetrics(own.status, budget), metrics))

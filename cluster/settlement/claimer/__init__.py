@@ -1,0 +1,1 @@
+"""The claimer: a program that has the vault pay withdrawals to their owners."""

@@ -1,0 +1,92 @@
+"""What the claimer has spent on gas today, in a file that survives a crash."""
+
+import fcntl
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from typing import Final
+
+import msgspec
+
+from quorumbook.cluster.local.secret_files import replace
+from quorumbook.cluster.output.failure import DeploymentError
+
+DAY_SECONDS: Final = 86_400
+
+
+class _Saved(msgspec.Struct, forbid_unknown_fields=True):
+    day: int = 0
+    spent: int = 0
+    """In wei, with `reserved`."""
+    nonce: int = -1
+    """Of the last transaction whose outcome is not known."""
+    reserved: int = 0
+    """The most that it may cost."""
+    begun: set[int] = set()
+    """Withdrawals of which a part is paid. Their rest is claimed, however small it is."""
+
+
+class Budget:
+    """A sum for each day in UTC. A transaction counts at its highest cost before it is sent."""
+
+    def __init__(self, file: Path, daily: int) -> None:
+        """Allow `daily` wei a day. Raises DeploymentError if the file is damaged."""
+        self._file: Final = file
+        self.daily: Final = daily
+        try:
+            self._saved = msgspec.json.decode(file.read_bytes(), type=_Saved)
+        except FileNotFoundError:
+            self._saved = _Saved()
+            self._save()  # A folder that cannot be written is a mistake now.
+        except msgspec.DecodeError as error:
+            raise DeploymentError(
+                f"{file} is damaged ({error}). Delete it to begin today's budget again"
+            ) from error
+        self.begun: Final = self._saved.begun
+
+    def spent(self, now: float) -> int:
+        """Return today's cost in wei. A clock that is set back begins no new day."""
+        return 0 if now // DAY_SECONDS > self._saved.day else self._saved.spent
+
+    def reserve(self, nonce: int, cost: int, now: float) -> bool:
+        """Count a transaction; return False if it does not fit.
+
+        Of several with one nonce only one is executed, so the most expensive one counts.
+        """
+        saved, day = self._saved, int(now // DAY_SECONDS)
+        counted = saved.reserved if nonce == saved.nonce and day <= saved.day else 0
+        cost = max(cost, counted)
+        spent = self.spent(now) - counted + cost
+        if spent > self.daily:
+            return False
+        saved.day, saved.spent, saved.nonce, saved.reserved = (
+            max(day, saved.day),
+            spent,
+            nonce,
+            cost,
+        )
+        self._save()
+        return True
+
+    def settle(self, cost: int) -> None:
+        """Count the last transaction at what it has cost."""
+        saved = self._saved
+        saved.spent += cost - saved.reserved
+        saved.nonce, saved.reserved = -1, 0
+        self._save()
+
+    def _save(self) -> None:
+        replace(self._file, msgspec.json.encode(self._saved))
+
+
+@contextmanager
+def open_budget(file: Path, daily: int) -> Iterator[Budget]:
+    """Open a budget for this process alone. Raises DeploymentError, OSError."""
+    with file.with_name(file.name + ".lock").open("a") as lock:
+        try:
+            fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError as error:
+            raise DeploymentError(
+                f"another claimer uses {file}: each needs its own key and --state"
+            ) from error
+        yield Budget(file, daily)

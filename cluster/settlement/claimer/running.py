@@ -1,0 +1,76 @@
+"""The claimer's process: it goes on through every failure of the chain's node."""
+
+import asyncio
+import threading
+from typing import Final
+
+import structlog
+
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.output.visible_text import visible
+from quorumbook.cluster.settlement.chain.vault_chain import ChainError
+from quorumbook.cluster.settlement.chain.vault_reader import VaultReader, open_vault
+from quorumbook.cluster.settlement.claimer.claimer import Claimer
+from quorumbook.contracts import deploy
+
+EVERY_SECONDS: Final = 5.0
+_DEVELOPMENT_EVERY_SECONDS: Final = 1.0
+_log = structlog.get_logger()
+
+
+async def keep_claiming(claimer: Claimer, url: str, vault: str) -> None:
+    """Claim until cancelled. Raises DeploymentError if the key has power over money."""
+    stopped = threading.Event()
+    try:
+        await asyncio.to_thread(claim_until, stopped, claimer, url, vault)
+    finally:
+        stopped.set()
+
+
+def claim_until(stopped: threading.Event, claimer: Claimer, url: str, vault: str) -> None:
+    """Do the same in this thread, until `stopped` is set."""
+    while not stopped.is_set():
+        try:
+            with open_vault(url, vault) as reader:
+                _require_powerless(reader, claimer.sender.address)
+                _follow(stopped, claimer, reader)
+        except deploy.FAILURES as error:
+            _report(claimer, str(error))
+            stopped.wait(EVERY_SECONDS)
+
+
+def _follow(stopped: threading.Event, claimer: Claimer, vault: VaultReader) -> None:
+    is_development = vault.chain_id in deploy.DEVELOPMENT_CHAINS
+    every = _DEVELOPMENT_EVERY_SECONDS if is_development else EVERY_SECONDS
+    while not stopped.is_set():
+        has_more = False
+        try:
+            has_more = claimer.claim_due(vault, stopped.is_set)
+        except ChainError as error:
+            _report(claimer, str(error))
+        else:
+            empty = f"{claimer.sender.address} has no ETH for gas: send it some"
+            _report(claimer, "" if claimer.status.balance else empty)
+        stopped.wait(0 if has_more else every)
+
+
+def _report(claimer: Claimer, trouble: str) -> None:
+    trouble = visible(trouble)
+    if not trouble and claimer.status.trouble:
+        _log.info("claimer_ready", address=claimer.sender.address)
+    elif trouble != claimer.status.trouble:
+        _log.warning("claimer_waits", reason=trouble)
+    claimer.status.trouble = trouble
+
+
+def _require_powerless(vault: VaultReader, address: str) -> None:
+    """Refuse a key whose theft would cost more than its ETH."""
+    if vault.call("guardian").lower() == address.lower():
+        role = "is the vault's guardian"
+    elif address.lower() in {one.lower() for one in vault.call("signers")}:
+        role = "signs the vault's batches"
+    elif address.lower() == vault.call_each("accounts", [1])[0][0].lower():
+        role = "receives the exchange's fees"
+    else:
+        return
+    raise DeploymentError(f"{address} {role}: give the claimer a key that holds only ETH for gas")
