@@ -37,13 +37,14 @@ from quorumbook.cluster.local.processes import (
     stop_nodes,
     undisturbed,
 )
-from quorumbook.cluster.local.side_processes import OF_MARKETS, found, stop_side_processes
+from quorumbook.cluster.local.side_processes import CLAIMER, OF_MARKETS, found, stop_side_processes
 from quorumbook.cluster.local.status import NodeStatus
 from quorumbook.cluster.local.unreadable_nodes import warn_unreadable
 from quorumbook.cluster.markets.embedded import run_markets
 from quorumbook.cluster.markets.file import MarketsFile, read_markets_file
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.settlement.claimer.embedded import claimed_from, start_claimer
 from quorumbook.cluster.settlement.embedded import (
     DEVELOPMENT,
     NONE,
@@ -142,6 +143,12 @@ _LOOK_EVERY_SECONDS = 0.25
     "cluster keeps the file for later starts.",
 )
 @click.option(
+    "--claimer",
+    is_flag=True,
+    help="Also claim payable withdrawals for their owners. Needs a vault. The cluster keeps this "
+    "for later starts.",
+)
+@click.option(
     "--protect",
     is_flag=True,
     help="Protect the exchange for good, with two of three operators whose keys are all in this "
@@ -169,6 +176,7 @@ def command(  # noqa: PLR0913 - each option is an argument
     web: bool,
     history: str | None,
     markets: Path | None,
+    claimer: bool,
     protect: bool,
     detach: bool,
     data: Path,
@@ -197,7 +205,7 @@ def command(  # noqa: PLR0913 - each option is an argument
                 wish = SettlementOptions(
                     chain, vault, signers, vault_version or 0, withdrawal_delay
                 )
-                beside = Beside(history, web=web, protect=protect, markets=content)
+                beside = Beside(history, web=web, protect=protect, markets=content, claimer=claimer)
                 deployment, leader, started, lines = _up(data, plan, wish, beside)
         except OSError as error:
             raise DeploymentError(f"{error.strerror}: {error.filename or data}") from error
@@ -214,6 +222,7 @@ class Beside(NamedTuple):
     web: bool
     protect: bool = False
     markets: MarketsFile | None = None
+    claimer: bool = False
 
     def check(self, deployment: Deployment) -> None:
         """Raise DeploymentError for a database that is asked for and cannot be used."""
@@ -228,7 +237,11 @@ class Beside(NamedTuple):
         """
         had_web, had_history = bool(find_web(deployment.root)), has_history(deployment.root)
         is_new = (self.web and not had_web) or (self.history is not None and not had_history)
+        had_claimer = bool(claimed_from(deployment.root))
+        is_new = is_new or (self.claimer and not had_claimer)
         try:
+            if self.claimer or had_claimer:
+                start_claimer(deployment)  # Before the web process, which tells users of it.
             if self.web or had_web or self.history is not None or had_history:
                 start_history(deployment, self.history or "")  # First: it has the database.
             if self.web or had_web:
@@ -370,7 +383,7 @@ def _report(
         for member in deployment.members
     ]
     others = {**beside, **{one.name: one.process for one in web}, "history": history}
-    others |= (programs := found(root, OF_MARKETS))
+    others |= found(root, [CLAIMER]) | (programs := found(root, OF_MARKETS))
     return Result(
         {
             "data": str(root),

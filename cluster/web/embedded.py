@@ -24,10 +24,16 @@ from quorumbook.cluster.local.deployment import (
 )
 from quorumbook.cluster.local.processes import POLL_SECONDS
 from quorumbook.cluster.local.secret_files import make_folder, replace
-from quorumbook.cluster.local.side_processes import SideProcess, require, running, start, stop_side_processes
-from quorumbook.cluster.settlement.claimer.embedded import claimed_from
+from quorumbook.cluster.local.side_processes import (
+    SideProcess,
+    require,
+    running,
+    start,
+    stop_side_processes,
+)
 from quorumbook.cluster.local.status import TIMEOUT_SECONDS
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.settlement.claimer.embedded import claimed_from
 from quorumbook.cluster.settlement.embedded import BoundVault, bound_vault
 from quorumbook.cluster.venue.roles import grant_role
 from quorumbook.cluster.web.processes import FILE

@@ -367,6 +367,24 @@ groups:
           summary: "A result is disputed, or will be paid although the resolver {{ $labels.instance }} has read another"
           runbook_url: docs/exchange/resolvers.md#when-a-result-is-late-or-contested
 
+  - name: quorumbook-claimer
+    rules:
+      - alert: QuorumbookClaimerDown
+        expr: up{job="quorumbook-claimer"} == 0 or quorumbook_claimer_ready == 0
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "The claimer cannot claim withdrawals"
+          runbook_url: docs/exchange/back-office.md#when-withdrawals-do-not-arrive
+
+      - alert: QuorumbookClaimsLate
+        expr: quorumbook_claimer_late_seconds > 600
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "A withdrawal has been payable for over ten minutes, and is not paid"
+          runbook_url: docs/exchange/back-office.md#when-withdrawals-do-not-arrive
+
   - name: quorumbook-maker
     rules:
       - alert: QuorumbookMakerDown

@@ -47,6 +47,11 @@ scrape_configs:
   #   static_configs:
   #     - targets: ["127.0.0.1:7407"]
 
+  # For the claimer: the address after --metrics of `quorumbook settlement claimer`.
+  # - job_name: quorumbook-claimer
+  #   static_configs:
+  #     - targets: ["127.0.0.1:7408"]
+
   # For the web API: `listen` in each web.toml, not the address of a proxy.
   # - job_name: quorumbook-web
   #   static_configs:

@@ -67,7 +67,7 @@ def _require_powerless(vault: VaultReader, address: str) -> None:
     """Refuse a key whose theft would cost more than its ETH."""
     if vault.call("guardian").lower() == address.lower():
         role = "is the vault's guardian"
-    elif address.lower() in {one.lower() for one in vault.call("signers")}:
+    elif vault.call("keySetOf", address) == vault.call("keySet"):
         role = "signs the vault's batches"
     elif address.lower() == vault.call_each("accounts", [1])[0][0].lower():
         role = "receives the exchange's fees"

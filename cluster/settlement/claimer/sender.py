@@ -109,7 +109,7 @@ class ClaimSender:
     def _offer(self, vault: VaultReader, nonce: int) -> GasPrice:
         """Return twice the gas price, and more than the last offer for the same nonce."""
         fee = 2 * vault.web3.eth.gas_price
-        offer = GasPrice(fee, min(fee, max(vault.web3.eth.max_priority_fee, fee // 100)))
+        offer = GasPrice(fee, min(fee, vault.web3.eth.max_priority_fee))
         if self._last is not None and self._last[0] == nonce:
             raised = GasPrice(*map(max, offer, self._last[1].raised()))
             return raised if raised.fee <= _RAISED_MAX * fee else offer

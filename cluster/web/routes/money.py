@@ -14,20 +14,23 @@ from msgspec import Meta
 from quorumbook.client import LoginRefusedError
 from quorumbook.client.commands.depositing import Call as ChainCall
 from quorumbook.client.commands.depositing import deposit_calls
-from quorumbook.client.record_types.owner_records import WithdrawalRecord
-from quorumbook.client.record_types.vault_records import VaultRecord, WholeBatch
+from quorumbook.client.record_types.vault_records import VaultRecord
 from quorumbook.client.wallet import KeyRegistry
-from quorumbook.cluster.settlement.ledger.payload import read as read_payload
+from quorumbook.cluster.venue.withdrawals import unsettled_withdrawals
 from quorumbook.cluster.web.http.json_input import JsonDecoder
 from quorumbook.cluster.web.http.operations import Access, Call, Operations, Weight, require_wallet
 from quorumbook.cluster.web.http.problems import Problem, invalid, not_found
 from quorumbook.cluster.web.login.exchange_orders import signer_of
 from quorumbook.cluster.web.venue.acting import act_once
 from quorumbook.cluster.web.venue.approvals import require_approvals
-from quorumbook.cluster.web.venue.forwarded_login import ForwardedLogin
-from quorumbook.cluster.web.venue.vault_queue import Queue, QueuedWithdrawal, read_payments, read_queue
 from quorumbook.cluster.web.venue.chain import ChainError
-from quorumbook.cluster.venue.withdrawals import unsettled_withdrawals
+from quorumbook.cluster.web.venue.forwarded_login import ForwardedLogin
+from quorumbook.cluster.web.venue.vault_queue import (
+    Queue,
+    QueuedWithdrawal,
+    read_payments,
+    read_queue,
+)
 from quorumbook.cluster.web.views.amounts import MONEY_PLACES, Amount, money_text
 from quorumbook.cluster.web.views.order_views import read_units
 from quorumbook.node.domain.rights import Rights

@@ -20,6 +20,7 @@ _RECORDER: Final = 'instance="recorder-1",job="quorumbook-history"'
 _SCHEDULER: Final = 'instance="scheduler-1",job="quorumbook-scheduler"'
 _RESOLVER: Final = 'instance="resolver-1",job="quorumbook-resolver"'
 _MAKER: Final = 'instance="maker",job="quorumbook-maker"'
+_CLAIMER: Final = 'instance="claimer",job="quorumbook-claimer"'
 _WEB: Final = 'instance="web-1",job="quorumbook-web"'
 _DAY: Final = 86_400
 
@@ -182,6 +183,8 @@ CASES: Final[dict[str, Case]] = {
     "QuorumbookResultContested": {
         f"quorumbook_resolver_contested_markets{{{_RESOLVER}}}": gauge(0, 1)
     },
+    "QuorumbookClaimerDown": {f"quorumbook_claimer_ready{{{_CLAIMER}}}": gauge(1, 0)},
+    "QuorumbookClaimsLate": {f"quorumbook_claimer_late_seconds{{{_CLAIMER}}}": gauge(0, 900)},
     "QuorumbookMakerDown": {f"up{{{_MAKER}}}": gauge(1, 0)},
     "QuorumbookMakerRejected": {f"quorumbook_maker_hindered_markets{{{_MAKER}}}": gauge(0, 3)},
     "QuorumbookHistoryStopped": {f"quorumbook_history_recording{{{_RECORDER}}}": gauge(1, 0)},

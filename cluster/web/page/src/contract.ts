@@ -12,7 +12,14 @@ export interface Status {
   accepts_orders: boolean;
   history: boolean;
   test_wallet: boolean;
-  vault: { chain_id: number; address: string; usdc: string | null; rpc: string | null } | null;
+  vault: {
+    chain_id: number;
+    address: string;
+    usdc: string | null;
+    rpc: string | null;
+    claimed_from: Decimal | null;
+    withdrawal_seconds: number | null;
+  } | null;
 }
 
 export interface Session {
@@ -159,8 +166,14 @@ export interface Activity {
 export interface Withdrawal {
   id: string;
   amount: Decimal;
-  state: 'requested' | 'batched' | 'queued' | 'payable' | 'paid';
+  state: 'requested' | 'batched' | 'queued' | 'payable';
   payable_at: number | null;
+  automatic: boolean;
+}
+export interface PaidWithdrawal {
+  id: string;
+  amount: Decimal;
+  transaction: string;
 }
 export interface Transaction {
   to: string;

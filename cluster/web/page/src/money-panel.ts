@@ -3,7 +3,7 @@ import { customElement, state } from 'lit/decorators.js';
 import { get, post } from './api';
 import { askApproval, obtainApproval } from './approval-dialog';
 import { approvals, DAY_MS, endApproval, loadApprovals, pageApproval } from './approvals';
-import type { Withdrawal } from './contract';
+import type { PaidWithdrawal, Withdrawal } from './contract';
 import { exchange } from './exchange';
 import { networkName } from './network';
 import { date, decimal, dollars, hour, read, shares, shortAddress } from './numbers';
@@ -14,6 +14,7 @@ import { currentWallet, isContract, type Wallet, walletTrouble } from './wallet'
 import { withdrawWithKey } from './withdrawal-key';
 
 const STEPS = ['Wallet connected', 'Confirm in your wallet', 'The network confirms', 'The exchange books it'];
+const PAID_SHOWN = 3;
 const EVERY_MS = 2_000;
 const APPROVALS_EVERY_MS = 15_000;
 
@@ -23,6 +24,18 @@ async function withdraw(wallet: Wallet, owner: string, amount: string): Promise<
   else if (pageApproval()?.may_withdraw || (await obtainApproval())) await post('/v1/withdrawals', { amount });
   else return false;
   return true;
+}
+
+/** When and how an amount reaches the wallet. A batch takes up to two minutes on top of the vault's wait. */
+function arrival(amount: number | undefined): string {
+  const { claimed_from: least, withdrawal_seconds: wait } = exchange.status!.vault!;
+  const minutes = Math.round((wait ?? 600) / 60) + 2;
+  const time = minutes < 3 ? 'a minute' : minutes < 120 ? `${minutes} minutes` : `${Math.round(minutes / 60)} hours`;
+  const where = `wallet ${shortAddress(exchange.session!.address!)}`;
+  if (least === null) return `It can be paid to ${where} about ${time} later.`;
+  return amount && amount < Number(least)
+    ? `Below ${dollars(least)}, you come back after about ${time} and have it paid to ${where}.`
+    : `It arrives in ${where} by itself, about ${time} later.`;
 }
 
 /** Deposits and withdrawals, step by step, with the wallet that has logged in. */
@@ -40,6 +53,7 @@ export class MoneyPanel extends View {
   #isContract?: boolean;
   #approvalsDue = 0;
   #withdrawals: Withdrawal[] = [];
+  #paid: PaidWithdrawal[] = [];
   #timer?: ReturnType<typeof setTimeout>;
 
   override connectedCallback(): void {
@@ -81,8 +95,10 @@ export class MoneyPanel extends View {
 
   async #readWithdrawals(): Promise<void> {
     if (!exchange.session?.account || !exchange.status?.vault) return;
-    const list = await get<{ data: Withdrawal[] }>('/v1/withdrawals').catch(() => undefined);
+    const list = await get<{ data: Withdrawal[]; paid: PaidWithdrawal[] }>('/v1/withdrawals').catch(() => undefined);
     this.#withdrawals = list?.data ?? this.#withdrawals;
+    if (this.tab === 'withdraw' && list?.paid[0] && list.paid[0].id !== this.#paid[0]?.id) this.done = '';
+    this.#paid = list?.paid ?? this.#paid;
     this.#isListOld = !list;
     this.requestUpdate();
   }
@@ -122,7 +138,7 @@ export class MoneyPanel extends View {
       ${this.#isElsewhere ? html`<small>Your wallet is on another network. This exchange uses ${networkName(status.vault.chain_id)}.</small>` : ''}
       ${this.#isContract && approvals()?.available === false ? html`<p>A contract wallet cannot withdraw on this page. It withdraws all its cash by calling <code>requestExit</code> on the vault, ${status.vault.address}.</p>` : ''}
       ${this.#isListOld ? html`<small>The state of your withdrawals cannot be read at the moment.</small>` : ''}
-      ${this.#onTheWay()} ${this.#limit()}
+      ${this.#onTheWay()} ${this.#arrived()} ${this.#limit()}
     </section>`;
   }
 
@@ -162,10 +178,7 @@ export class MoneyPanel extends View {
         : currentWallet()
           ? `Withdraw ${dollars(wanted)}`
           : 'Open the wallet first';
-    return html` <small
-        >You can withdraw up to ${dollars(Math.floor(cash * 100) / 100)}. It can be paid to wallet
-        ${shortAddress(exchange.session!.address!)} about 12 minutes later.</small
-      >
+    return html` <small>You can withdraw up to ${dollars(Math.floor(cash * 100) / 100)}. ${arrival(wanted)}</small>
       <button class="main" ?disabled=${this.works || !wanted || wanted > cash || !currentWallet()}>
         ${this.works ? 'Confirm in your wallet' : text}
       </button>`;
@@ -214,12 +227,12 @@ export class MoneyPanel extends View {
   }
 
   #onTheWay(): TemplateResult | string {
-    const open = this.#withdrawals.filter(({ state: now }) => now !== 'paid');
+    const open = this.#withdrawals;
     if (!open.length) return '';
     return html`<div class="under">
       <h2>On its way to you</h2>
       ${open.map((one) => {
-        const step = { requested: 0, batched: 0, queued: 1, payable: 2, paid: 3 }[one.state];
+        const step = { requested: 0, batched: 0, queued: 1, payable: 2 }[one.state];
         const names = [
           'In the next payout',
           one.payable_at ? `Safety wait until ${hour(one.payable_at)}` : 'Safety wait',
@@ -229,8 +242,24 @@ export class MoneyPanel extends View {
           <ol class="steps">
             ${names.map((name, index) => html`<li class=${index < step ? 'done' : ''} aria-current=${index === step ? 'step' : nothing}>${name}</li>`)}
           </ol>
-          ${one.state === 'payable' ? html`<button class="main" ?disabled=${this.works || !currentWallet()} @click=${() => this.#claim(one)}>Have ${dollars(one.amount)} paid</button>` : ''}`;
+          ${one.automatic ? html`<small>It arrives by itself. You can close this page.</small>` : ''}
+          ${one.state === 'payable' && !one.automatic ? html`<button class="main" ?disabled=${this.works || !currentWallet()} @click=${() => this.#claim(one)}>Have ${dollars(one.amount)} paid</button>` : ''}`;
       })}
+    </div>`;
+  }
+
+  #arrived(): TemplateResult | string {
+    if (!this.#paid.length) return '';
+    return html`<div class="under" aria-live="polite">
+      <h2>Arrived in your wallet</h2>
+      ${this.#paid
+        .slice(0, PAID_SHOWN)
+        .map(
+          ({ amount, transaction }) =>
+            html`<p>
+              <b>${dollars(amount)}</b> <small title=${transaction}>Transaction ${shortAddress(transaction)}</small>
+            </p>`,
+        )}
     </div>`;
   }
 
