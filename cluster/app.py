@@ -44,7 +44,7 @@ _COMMANDS = {
     "pause": "pause the venue, an event, a market or an account",
     "replay": "send recorded orders to the cluster",
     "bench": "measure throughput and latency",
-    "demo": "start a cluster, trade, kill the leader and check that nothing is lost",
+    "demo": "start an example exchange, kill its leader and check it",
     "web": "run the web API; manage its API keys and catalogue",
     "agent": "let AI agents trade within a budget",
     "history": "query past fills, orders, candles, positions and profit",

@@ -1,8 +1,12 @@
 """`quorumbook demo`: the demonstration that `make run` starts."""
 
+import shlex
 import sys
 import time
-from contextlib import ExitStack
+from collections.abc import Callable
+from contextlib import ExitStack, nullcontext
+from dataclasses import asdict, replace
+from importlib.util import find_spec
 from pathlib import Path
 
 import click
@@ -10,10 +14,19 @@ import click
 from quorumbook.client import ClientError
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
-from quorumbook.cluster.commands.reporting.result import Result, Table
+from quorumbook.cluster.commands.reporting.result import Result
 from quorumbook.cluster.history.embedded import start_history
-from quorumbook.cluster.load.demonstration import ROWS, DemoReport, free_base_port, run_demo
-from quorumbook.cluster.load.flow import FlowError, read_flow
+from quorumbook.cluster.load.demo_text import report_lines
+from quorumbook.cluster.load.demonstration import ROWS, free_base_port, run_demo
+from quorumbook.cluster.load.example_exchange import (
+    SETTLEMENT,
+    can_serve_page,
+    example_exchange,
+    port_in_use,
+    void_event,
+    watched_page,
+)
+from quorumbook.cluster.load.flow import Flow, FlowError, read_flow
 from quorumbook.cluster.load.flow_generator import generate_flow
 from quorumbook.cluster.load.flow_setup import FlowSetupError
 from quorumbook.cluster.local.deployment import (
@@ -29,23 +42,26 @@ from quorumbook.cluster.local.processes import (
     Watch,
     await_leader,
     end_on_sigterm,
-    start_node,
+    start_nodes,
     stop_all,
 )
-from quorumbook.cluster.output.console import FAILED, print_lines, shares, usdc
+from quorumbook.cluster.local.side_processes import stop_side_processes
+from quorumbook.cluster.output.console import FAILED, print_lines
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.embedded import DEVELOPMENT, SettlementOptions, begin, complete
+from quorumbook.cluster.settlement.embedded import begin, complete
+from quorumbook.cluster.web.processes import find_web
 from quorumbook.node._pure import build_form
 
 _LOOK_EVERY_SECONDS = 0.25
 _DATA = Path(".quorumbook-demo")
+_MARKER = "demonstration"
 _NODES = 3
-_WISH = SettlementOptions(DEVELOPMENT)
+_PAGE_DIVISOR = 10
+"""Beside the page, the load is so much shorter: charts wait until the history has recorded it."""
+_EXTRAS = "pip install 'quorumbook[settlement,web]'"
 
 
-@click.command(
-    "demo", short_help="start a cluster, trade, kill the leader and check that nothing is lost"
-)
+@click.command("demo", short_help="start an example exchange, kill its leader and check it")
 @click.option(
     "--flow",
     "file",
@@ -55,7 +71,8 @@ _WISH = SettlementOptions(DEVELOPMENT)
 @click.option(
     "--rows",
     type=click.IntRange(min=1_000),
-    help=f"Number of generated commands.  [default: {ROWS['compiled']}; pure: {ROWS['pure']}]",
+    help=f"Number of generated commands.  [default: {ROWS['compiled'] // _PAGE_DIVISOR}; pure: "
+    f"{ROWS['pure'] // _PAGE_DIVISOR}; without the page, {_PAGE_DIVISOR} times as many]",
 )
 @click.option(
     "--seed", type=int, default=1, show_default=True, help="Seed of the generated commands."
@@ -70,14 +87,28 @@ _WISH = SettlementOptions(DEVELOPMENT)
     show_default=True,
     help="Folder of the demonstration. Files of an earlier one are removed.",
 )
+@click.option(
+    "--base-port",
+    type=click.IntRange(1, 65_435),
+    help="As for `up`; the page is at this port + 100. Default: any free ports.",
+)
+@click.option("--details", is_flag=True, help="Also report latencies, rejections and digests.")
 @json_option
 def command(
-    file: Path | None, rows: int | None, seed: int, *, once: bool, data: Path, as_json: bool
+    file: Path | None,
+    rows: int | None,
+    seed: int,
+    *,
+    once: bool,
+    data: Path,
+    base_port: int | None,
+    details: bool,
+    as_json: bool,
 ) -> None:
-    """Start three nodes, trade, kill the leader and check that no order is lost.
+    """Start an example exchange, kill its leader under load, and check that nothing is lost.
 
-    Deposits go through a vault on a development chain, and the report compares its ledger with the
-    venue's. Afterwards the cluster keeps running until Ctrl-C.
+    It has a trading page, a market maker, simulated traders, and a vault on a development chain.
+    After the report, it keeps running until Ctrl-C. The page needs the extra `web`.
 
     Example: quorumbook demo --flow race.csv.gz --once
     """
@@ -85,142 +116,114 @@ def command(
     with failures_explained(FlowError, FlowSetupError, ClientError), ExitStack() as ending:
         recorded = read_flow(file) if file else None
         end_on_sigterm()
-        # Held until the nodes run: another demonstration does not touch a running cluster.
-        with locked(data):
-            deployment = _fresh(data)
-            ending.callback(stop_all, deployment)
-            tell(f"starting {_NODES} nodes and a development chain in {data}")
-            begin(deployment, _WISH)
-            for member in deployment.members:
-                start_node(deployment, member.number)
-        await_leader(deployment)
-        tell("deploying USDC and the vault; starting a settler beside each node")
-        complete(deployment, _WISH)
-        # Generated while the settlers load.
-        flow = recorded or generate_flow(rows or ROWS[build_form()], seed=seed)
-        story = run_demo(deployment, flow, tell)
-        _report(story).show(as_json=as_json)
+        deployment, url = _start(ending, data, base_port, tell)
+        if url and not as_json:
+            print_lines("", f"    The exchange is open: {url}", "")
+        usual = ROWS[build_form()] // (_PAGE_DIVISOR if url else 1)
+        flow = recorded or generate_flow(rows or usual, seed=seed)
+        with watched_page(url) if url else nullcontext() as page:
+            story = run_demo(deployment, _named(flow) if url else flow, tell)
+        story = replace(story, flow=flow)
+        place = {"url": url, "data": str(data.absolute()), "page": page and asdict(page)}
+        lines = report_lines(story, page, details=details)
+        Result(story.as_dict() | place, *lines).show(as_json=as_json)
+        held = all(claim.held for claim in story.claims())
         if not once:
-            _serve(deployment, story)
-    if not all(claim.held for claim in story.claims()):
+            if url and held:
+                void_event(data, story.result.stage.event)
+            market = 1 if url else story.result.stage.markets[0]
+            start_history(deployment)  # Without the page, it would only have slowed the load.
+            print_lines(*_next_steps(data, url, market, story.leader_after.node), err=as_json)
+            del story, flow, recorded  # They take hundreds of megabytes for a long flow.
+            _stay(deployment)
+    if not held:
         sys.exit(FAILED)
 
 
-def _fresh(data: Path) -> Deployment:
+def _start(
+    ending: ExitStack, data: Path, base_port: int | None, tell: Callable[[str], None]
+) -> tuple[Deployment, str | None]:
+    """Start everything, to be stopped by `ending`; return the cluster and the page's address."""
+    if find_spec("web3") is None or find_spec("eth") is None:
+        raise DeploymentError(f"the demonstration needs a development chain: {_EXTRAS}")
+    if not (has_page := can_serve_page()):
+        print_lines("The trading page and its example markets are left out. They need:", err=True)
+        print_lines(f"  {_EXTRAS}", err=True)
+    # Held until the nodes run: another demonstration does not touch a running cluster.
+    with locked(data):
+        deployment = _fresh(data, base_port)
+        ending.callback(stop_all, deployment)
+        tell(f"starting {_NODES} nodes and a development chain in {data}")
+        begin(deployment, SETTLEMENT)
+        start_nodes(deployment, deployment.numbers_here())
+    await_leader(deployment)
+    tell("deploying test USDC and the vault")
+    complete(deployment, SETTLEMENT)
+    if not has_page:
+        return deployment, None
+    tell("listing the example markets; starting the page and the market maker")
+    return deployment, ending.enter_context(example_exchange(deployment))
+
+
+def _fresh(data: Path, base_port: int | None) -> Deployment:
     """Return a new cluster. Only an earlier demonstration in the same folder is removed."""
-    if holds_cluster(data):
-        earlier = open_deployment(data)
-        running = [
-            member.number
-            for member in earlier.members
-            if earlier.running(member.number) is not None
-        ]
-        if running:
-            raise DeploymentError(
-                f"nodes {running} still run in {data}; `quorumbook down --data {data}` stops them"
-            )
-        if not (data / _MARKER).exists():
-            raise DeploymentError(
-                f"{data} contains a cluster that is not a demonstration; choose another --data"
-            )
+    if has_earlier := holds_cluster(data):
+        _require_replaceable(open_deployment(data))
+        stop_side_processes(data)
+    if base_port is None:
+        while port_in_use(base_port := free_base_port()):
+            pass
+    elif taken := port_in_use(base_port):
+        raise DeploymentError(
+            f"an address of the demonstration, {taken}. Choose another --base-port, or none"
+        )
+    if has_earlier:
         remove_deployment(data)
-    deployment = create_deployment(data, Plan(_NODES, free_base_port(), "default"))
+    deployment = create_deployment(data, Plan(_NODES, base_port, "default"))
     (data / _MARKER).touch()
     return deployment
 
 
-_MARKER = "demonstration"
+def _require_replaceable(earlier: Deployment) -> None:
+    data = earlier.root
+    running = [one.number for one in earlier.members if earlier.running(one.number) is not None]
+    if running:
+        page = "".join(f", with the page at {one.url}" for one in find_web(data) if one.process)
+        raise DeploymentError(
+            f"nodes {running} still run in {data}{page}; `quorumbook down --data {data}` stops them"
+        )
+    if not (data / _MARKER).exists():
+        raise DeploymentError(
+            f"{data} contains a cluster that is not a demonstration; choose another --data"
+        )
 
 
-def _report(story: DemoReport) -> Result:
-    said = story.as_dict()
-    latency = story.result.latency
-    seen = story.audit.acknowledgements
-    rows = [
-        (
-            "commands",
-            f"{said['commands']:,}, {said['per_second']:,} a second, one session, {said['core']}",
-        ),
-        ("fills", f"{said['fills']:,}" if said["fills"] is not None else "unknown"),
-        ("volume", f"{shares(story.volume_lots)} shares"),
-        (
-            "rejections",
-            "; ".join(
-                f"{one.commands:,} {one.code}: {one.why or 'NOT EXPLAINED'}"
-                for one in story.rejections
-            )
-            or "none",
-        ),
-        (
-            "acknowledged after",
-            f"p50 {_ms(latency.p50_ns)}, p99 {_ms(latency.p99_ns)}, at most {_ms(latency.most_ns)}",
-        ),
-        (
-            "failover gap",
-            f"{_ms(story.result.gap_ns)} from the old leader's last reply to the new one's first",
-        ),
-        (
-            "acknowledged / found in the log",
-            f"{seen.total:,} / {seen.found:,}" if seen else "not looked for",
-        ),
-        *[
-            (
-                f"digest of node {one['node']}",
-                f"{one['chain_digest'][:32]} at {one['applied_index']}",
-            )
-            for one in said["nodes"]
-        ],
-        ("conservation", _conservation(story)),
-        ("settlement", _settlement(story)),
-    ]
-    return Result(
-        said,
-        Table(("what", "found"), rows),
-        *(f"{'ok    ' if claim.held else 'FAILED'} {claim.text}" for claim in story.claims()),
-        *(f"finding: {finding}" for finding in story.audit.all_findings()),
-    )
+def _named(flow: Flow) -> Flow:
+    """Return the flow with a name that tells visitors of the page what its event is."""
+    return replace(flow, name=f"Load test ({flow.name})")
 
 
-def _ms(nanoseconds: int) -> str:
-    return f"{nanoseconds / 1e6:.1f} ms"
-
-
-def _conservation(story: DemoReport) -> str:
-    kept = story.audit.nodes[0].conservation
-    if kept is None:
-        return "unknown"
-    totals = ", ".join(f"{name} {value:,}" for name, value in kept.totals._asdict().items())
-    return ("exact: " if not kept.findings else "BROKEN: ") + totals
-
-
-def _settlement(story: DemoReport) -> str:
-    found = story.settlement
-    return f"{found.batches} final batches; the vault owes {usdc(found.held)} USDC"
-
-
-def _serve(deployment: Deployment, story: DemoReport) -> None:
-    data = deployment.root
-    start_history(deployment)  # Not earlier: it would take its part of the processor.
-    market = story.result.stage.markets[0]
-    tool = sys.argv[0]
+def _next_steps(data: Path, url: str | None, market: int, leader: int) -> list[str]:
     commands = (
-        "--help",
-        f"status --data {data}",
-        f"depth {market} --data {data}",
-        f"account create alice --deposit 1000 --data {data}",
-        f"order place alice --market {market} --buy yes --price 0.4 --shares 10 --data {data}",
-        f"history trades {market} --limit 10 --data {data}",
-        f"settlement status --data {data}",
-        f"account withdraw alice 100 --data {data}",
-        f"settlement claim alice --now --data {data}",
-        f"node kill {story.leader_after.node} --data {data}",
+        "status",
+        "account create alice --deposit 1000",
+        f"order place alice --market {market} --buy yes --price 0.4 --shares 10",
+        f"history trades {market} --limit 10",
+        f"node kill {leader}",
     )
-    print_lines(
+    activate = Path(sys.prefix, "bin", "activate")
+    return [
         "",
-        "The cluster keeps running until Ctrl-C. Trade by hand in another terminal:",
-        *(f"  {tool} {one}" for one in commands),
+        "To trade by hand or to kill another leader, in a second terminal:",
+        *([f"  . {shlex.quote(str(activate))}"] if activate.exists() else []),
+        f"  export QUORUMBOOK_DATA={shlex.quote(str(data.absolute()))}",
+        *(f"  quorumbook {one}" for one in commands),
         "",
-    )
+        f"The exchange runs until Ctrl-C: {url}" if url else "The cluster runs until Ctrl-C.",
+    ]
+
+
+def _stay(deployment: Deployment) -> None:
     watch = Watch(deployment, print_lines)
     try:
         while watch.check():

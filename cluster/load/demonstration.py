@@ -1,4 +1,4 @@
-"""This project's whole story in a minute: trade, lose only the leader, settle, prove it."""
+"""The demonstration's proof: send a load, kill the leader, settle, and check everything."""
 
 import asyncio
 import os
@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING, Any, Final
 
 import uvloop
 
+from quorumbook.client import Client
 from quorumbook.cluster.load.bulk_session import BulkSession
 from quorumbook.cluster.load.flow import Flow
 from quorumbook.cluster.load.flow_rejections import (
@@ -40,7 +41,7 @@ from quorumbook.cluster.local.processes import (
 )
 from quorumbook.cluster.local.status import NodeStatus, poll_status
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.embedded import CHAIN_PORT, METRICS_PORT, await_settled
+from quorumbook.cluster.settlement.embedded import CHAIN_PORT, METRICS_PORT, await_vault
 from quorumbook.config import Endpoint
 
 if TYPE_CHECKING:
@@ -199,8 +200,7 @@ def run_demo(deployment: Deployment, flow: Flow, print_line: Callable[[str], Non
     from quorumbook.node.audit.verify import verify
 
     print_line(
-        f"node {await_leader(deployment).node} leads; replaying {len(flow.rows)} commands of "
-        f"{flow.name}, as fast as they go"
+        f"node {await_leader(deployment).node} leads; sending it {len(flow.rows):,} commands"
     )
     window = max(16, min(_WINDOW_MOST, len(flow.rows) // _WINDOWS_PER_FLOW))
     killer = _Killer(deployment, len(flow.rows), print_line)
@@ -213,14 +213,12 @@ def run_demo(deployment: Deployment, flow: Flow, print_line: Callable[[str], Non
     await_stopped(deployment, [killer.killed])
     start_node(deployment, killer.killed)
     print_line(
-        f"node {killer.killed} runs again; waiting until the chain has the last batch for good"
+        f"node {killer.killed} runs again; waiting until these trades are final on the chain"
     )
-    await_settled(deployment.root)
+    _await_final(deployment.root)
     statuses = await_agreement(deployment)
     settlement = compare_accounts(deployment)
-    print_line(
-        f"all nodes agree, and {settlement.batches} batches are final; replaying the logs offline"
-    )
+    print_line(f"all nodes agree, with {settlement.batches} batches; replaying their logs offline")
     with TemporaryDirectory(prefix="quorumbook-") as scratch:
         replies = Path(scratch) / "replies.bin"
         replies.write_bytes(b"".join(result.replies))
@@ -231,6 +229,23 @@ def run_demo(deployment: Deployment, flow: Flow, print_line: Callable[[str], Non
         rejections = tuple(explain_rejections(result.sent, accounts, executions))
     killed = killer.killed, killer.killed_after
     return DemoReport(flow, result, rejections, *killed, after, statuses, volume, settlement, audit)
+
+
+def _await_final(root: Path) -> None:
+    """Wait until all changes so far are final on the chain. Others may go on trading."""
+    wanted: int | None = None
+
+    async def is_final(client: Client) -> bool:
+        nonlocal wanted
+        state = await client.vault.state(linearizable=True)
+        assert state is not None
+        if wanted is None:
+            wanted = state.sequence + bool(state.lanes or state.gas)
+        # Changes that cancel each other out leave nothing for the next batch.
+        wanted = wanted if state.lanes or state.gas else min(wanted, state.sequence)
+        return all(one.final >= wanted for one in await client.vault.replicas())
+
+    await_vault(root, is_final)
 
 
 def await_agreement(deployment: Deployment, seconds: float = AGREEMENT_SECONDS) -> list[NodeStatus]:
@@ -278,8 +293,7 @@ class _Killer:
         self.killed, self.killed_after = by_endpoint[leader], acknowledged
         process = signal_node(self._deployment, self.killed, signal.SIGKILL)
         self._say(
-            f"kill -9 {process}: node {self.killed}, the leader, dies "
-            f"after {acknowledged} acknowledgements"
+            f"kill -9 {process}: node {self.killed}, the leader, after {acknowledged:,} replies"
         )
 
 

@@ -1,0 +1,166 @@
+"""The exchange that the demonstration shows: the example markets, their page, and traders."""
+
+import asyncio
+import threading
+import time
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing, contextmanager
+from dataclasses import dataclass
+from http import HTTPStatus
+from http.client import HTTPConnection, HTTPException
+from importlib.util import find_spec
+from pathlib import Path
+from typing import Final
+from urllib.parse import urlsplit
+
+from blake3 import blake3
+
+from quorumbook import config
+from quorumbook.client import Client, ClientError
+from quorumbook.cluster.history.embedded import start_history
+from quorumbook.cluster.load.simulated_traders import SimulatedTraders
+from quorumbook.cluster.local.addresses import in_use
+from quorumbook.cluster.local.deployment import LOCAL_HOST, Deployment, ensure_key
+from quorumbook.cluster.markets.embedded import run_markets
+from quorumbook.cluster.markets.file import MarketsFile, read_markets_file
+from quorumbook.cluster.output.console import print_lines
+from quorumbook.cluster.settlement.chain import wallet
+from quorumbook.cluster.settlement.embedded import DEVELOPMENT, SettlementOptions, bound_vault
+from quorumbook.cluster.venue.clients import read, trade
+from quorumbook.cluster.venue.roles import grant_role
+from quorumbook.config import Endpoint
+from quorumbook.node.domain.identifiers import ADDRESS_SIZE
+from quorumbook.node.domain.terms import MarketState, Role
+from quorumbook.node.domain.units import MICRO_USDC_PER_USDC
+
+EXAMPLE: Final = Path(config.__file__).parent / "examples" / "markets.toml"
+SETTLEMENT: Final = SettlementOptions(DEVELOPMENT, version=3, withdrawal_delay=20)
+_WEB_PACKAGES: Final = ("starlette", "uvicorn", "httptools", "picows")
+_PORTS: Final = (5, 6, 7, *(node + one for node in (10, 20, 30) for one in range(5)), 100)
+"""From the base port: chain, scheduler, maker; each node with settler and resolver; the page."""
+_KEY: Final = "simulated-traders"
+_OWNERS: Final = [blake3(b"simulated trader %d" % one).digest(ADDRESS_SIZE) for one in range(6)]
+_CASH: Final = 1_000_000 * MICRO_USDC_PER_USDC
+_OPENING_ROUNDS: Final = 4
+_OPENING_PAUSE_SECONDS: Final = 0.25
+_ASK_SECONDS: Final = 0.25
+_ANSWER_SECONDS: Final = 10.0
+
+
+def can_serve_page() -> bool:
+    """Return whether the packages of the extra `web` are installed."""
+    return all(map(find_spec, _WEB_PACKAGES))
+
+
+def port_in_use(base: int) -> str:
+    """Return which port of a demonstration is in use, and by whom; "" if none is."""
+    return next(filter(None, (in_use(Endpoint(LOCAL_HOST, base + one)) for one in _PORTS)), "")
+
+
+@contextmanager
+def example_exchange(deployment: Deployment) -> Iterator[str]:
+    """Start all that runs beside nodes and settlers; yield the page's address once prices move.
+
+    The simulated traders end with the block. Raises DeploymentError.
+    """
+    from quorumbook.cluster.web.embedded import start_web
+
+    root, file, vault = deployment.root, read_markets_file(EXAMPLE), bound_vault(deployment.root)
+    assert vault is not None
+    start_history(deployment)
+    with ThreadPoolExecutor() as beside:
+        web = beside.submit(start_web, deployment)
+        # The market maker's deposit follows this one, so waiting for that is enough.
+        wallet.deposit(vault.url, (vault.vault, vault.usdc), _OWNERS, _CASH)
+        grant_role(root, Role.BROKER, bytes(ensure_key(deployment.key_file(_KEY)).verify_key))
+        for line in run_markets(deployment, file):
+            if line.startswith("warning"):
+                print_lines(line, err=True)
+        url = web.result()
+    accounts = read(root, _accounts_of_traders)
+    trade(root, lambda client: _open_trading(SimulatedTraders(client, file, accounts)), _KEY)
+    ended = threading.Event()
+    work = _keep_trading(root, file, accounts, ended)
+    # A daemon, because it may be waiting for a cluster that has lost its majority.
+    threading.Thread(target=asyncio.run, args=(work,), daemon=True).start()
+    try:
+        yield url
+    finally:
+        ended.set()
+
+
+async def _accounts_of_traders(client: Client) -> list[int]:
+    return [one.number for one in await client.queries.accounts() if one.address in _OWNERS]
+
+
+async def _open_trading(traders: SimulatedTraders) -> None:
+    """Give each market a few trades, so that no card is empty."""
+    for _ in range(_OPENING_ROUNDS):
+        await asyncio.sleep(_OPENING_PAUSE_SECONDS)  # The market maker refills its orders.
+        await traders.trade_everywhere()
+
+
+async def _keep_trading(
+    root: Path, file: MarketsFile, accounts: list[int], ended: threading.Event
+) -> None:
+    while not ended.is_set():
+        try:
+            async with Client.local(root, _KEY) as client:
+                traders = SimulatedTraders(client, file, accounts)
+                while not ended.is_set():
+                    await traders.trade_and_pause()
+        except ClientError:  # Visitors are invited to kill nodes.
+            await asyncio.sleep(1)
+
+
+def void_event(root: Path, event: int) -> None:
+    """End the event of the load test, so that the page shows only the examples."""
+
+    async def work(client: Client) -> None:
+        markets = await client.queries.markets(event)
+        for market in markets:
+            if market.state in {MarketState.OPEN, MarketState.HALTED}:
+                await client.admin.close_market(market.number)
+        await client.admin.void_market(markets[0].number)  # This voids all of an exclusive event.
+
+    trade(root, work)
+
+
+@dataclass(slots=True)
+class PageAnswers:
+    """How the page's API has answered."""
+
+    asked: int = 0
+    answered: int = 0
+    slowest_ns: int = 0
+
+    def ask(self, url: str) -> None:
+        """Ask for the front page's events once."""
+        began = time.monotonic_ns()
+        try:
+            with closing(HTTPConnection(urlsplit(url).netloc, timeout=_ANSWER_SECONDS)) as page:
+                page.request("GET", "/v1/events")
+                answer = page.getresponse()
+                self.answered += bool(answer.read()) and answer.status == HTTPStatus.OK
+        except (OSError, HTTPException):
+            pass  # It counts as not answered.
+        self.asked += 1
+        self.slowest_ns = max(self.slowest_ns, time.monotonic_ns() - began)
+
+
+@contextmanager
+def watched_page(url: str) -> Iterator[PageAnswers]:
+    """Ask the page again and again during the block."""
+    answers, ended = PageAnswers(), threading.Event()
+
+    def watch() -> None:
+        while not ended.wait(_ASK_SECONDS):
+            answers.ask(url)
+
+    with ThreadPoolExecutor(1) as beside:
+        beside.submit(watch)
+        try:
+            yield answers
+        finally:
+            ended.set()
