@@ -4,10 +4,13 @@
 curve (BLS12-381) on import. That takes longer than all the rest of web3, at each start of a settler
 and of most commands; our keystores hold keys of accounts. Who does read a validator's key has the
 curve computed then.
+
+Importing `py_ecc`, which has that curve, also raises the recursion limit to 100,000. In Python 3.11
+deeply nested JSON then overflows the stack of a parser and kills the process. So it is lowered.
 """
 
 import sys
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from importlib.abc import Loader, MetaPathFinder
 from importlib.machinery import ModuleSpec
 from importlib.util import find_spec
@@ -15,6 +18,10 @@ from types import ModuleType
 from typing import Any, Final
 
 _MODULE: Final = "eth_keyfile.keyfile"
+_LIBRARY: Final = "py_ecc"
+_ITS_RECURSION_LIMIT: Final = 100_000
+_RECURSION_LIMIT: Final = 12 * 1_024
+"""What py-evm asks for. Parsers reach it within a stack of 8 MiB."""
 _CURVE: Final = "py_ecc.bls12_381"
 _SCHEME: Final = "py_ecc.bls"
 _CURVE_ORDER: Final = 0x73EDA753299D7D483339D80809A1D80553BDA402FFFE5BFEFFFFFFFF00000001
@@ -56,23 +63,44 @@ class _LightLoader(Loader):
                 del sys.modules[name]
 
 
+class _LimitingLoader(_LightLoader):
+    """Runs a module, and lowers the recursion limit that it has set."""
+
+    def exec_module(self, module: ModuleType) -> None:
+        self._loader.exec_module(module)
+        _limit_recursion()
+
+
+def _limit_recursion() -> None:
+    if sys.getrecursionlimit() == _ITS_RECURSION_LIMIT:
+        sys.setrecursionlimit(_RECURSION_LIMIT)
+
+
 class _LightFinder(MetaPathFinder):
-    """Finds one module, once, and has it loaded so."""
+    """Finds one module, once, and gives it another loader."""
+
+    def __init__(self, name: str, wrap: Callable[[Loader], Loader]) -> None:
+        self._name: Final = name
+        self._wrap: Final = wrap
 
     def find_spec(
         self, name: str, path: Sequence[str] | None, target: ModuleType | None = None
     ) -> ModuleSpec | None:
         del path, target
-        if name != _MODULE:
+        if name != self._name:
             return None
         sys.meta_path.remove(self)
         spec = find_spec(name)
         if spec is not None and spec.loader is not None:
-            spec.loader = _LightLoader(spec.loader)
+            spec.loader = self._wrap(spec.loader)
         return spec
 
 
 def prepare() -> None:
-    """Have `eth_keyfile` imported without the curve, if it is not there yet."""
+    """Have `eth_keyfile` imported without the curve, and `py_ecc` without its recursion limit."""
     if _MODULE not in sys.modules:
-        sys.meta_path.insert(0, _LightFinder())
+        sys.meta_path.insert(0, _LightFinder(_MODULE, _LightLoader))
+    if _LIBRARY in sys.modules:
+        _limit_recursion()
+    else:
+        sys.meta_path.insert(0, _LightFinder(_LIBRARY, _LimitingLoader))

@@ -95,11 +95,9 @@ def _document(content: bytes) -> object:
     """Return a document with its numbers as texts: a float would lose digits."""
     try:
         text = content.decode("utf-8-sig")
-        # orjson limits the nesting. Python's parser would overflow the stack, because importing
-        # web3 raises the recursion limit.
-        orjson.loads(text)
+        orjson.loads(text)  # It is stricter: it refuses NaN and deep nesting.
         return json.loads(text, parse_float=str, parse_int=str)
-    except ValueError as error:
+    except (ValueError, RecursionError) as error:
         raise SourceFailedError("answers with something that is not JSON") from error
 
 

@@ -27,3 +27,27 @@ def test_bls_curve_is_imported_only_on_demand() -> None:
     )
 
     assert result.returncode == 0, result.stderr
+
+
+_NESTED = """
+import json, tomllib, msgspec
+from concurrent.futures import ThreadPoolExecutor
+nested = "[" * 1_000_000
+for parse, text in (
+    (json.loads, nested),
+    (msgspec.json.decode, nested),
+    (msgspec.msgpack.decode, b"\\x91" * 1_000_000),
+    (tomllib.loads, "a = " + nested),
+):
+    assert isinstance(ThreadPoolExecutor().submit(parse, text).exception(), RecursionError)
+"""
+
+
+@pytest.mark.parametrize(
+    "modules", ["quorumbook.contracts, py_ecc", "py_ecc, quorumbook.contracts"]
+)
+def test_nested_input_does_not_kill_a_process_with_the_libraries_of_web3(modules: str) -> None:
+    program = [sys.executable, "-c", f"import {modules}{_NESTED}"]
+    result = subprocess.run(program, capture_output=True, text=True, check=False)
+
+    assert result.returncode == 0, result.stderr
