@@ -38,7 +38,10 @@ RECHECK_SECONDS: Final = 60.0
 SILENCE_SECONDS_MAX: Final = 60.0
 MISSED_SECONDS: Final = 600.0
 """How long a missed period raises its alert."""
-_PERIODS_BACK: Final = 100
+_PERIODS_BACK: Final = 1_000
+"""How far a scheduler looks for the last period before an outage."""
+_PERIODS_LATE_MAX: Final = 100
+"""So many missed periods still get their markets. More would only delay the running period."""
 _log = structlog.get_logger()
 
 
@@ -147,7 +150,7 @@ class Scheduler(Collector):
         await steps.finish(client, one)
 
     async def _count_missed(self, client: Client, schedule: Schedule, now_ns: int) -> None:
-        """Look at the periods that have ended: complete those that exist, and count the others."""
+        """Look at the periods that have ended: complete them, and count those that are late."""
         series = schedule.series
         schedule.checked_ns = schedule.checked_ns or await _last_run(client, series, now_ns)
         for start_ns in series.starts(schedule.checked_ns, now_ns):
@@ -155,9 +158,10 @@ class Scheduler(Collector):
                 break
             if start_ns not in schedule.complete:
                 one = await steps.survey(client, series.event(start_ns))
-                if one.event is not None:
+                is_missed = one.event is None
+                if not is_missed or now_ns - start_ns <= (_PERIODS_LATE_MAX + 1) * series.period_ns:
                     await self._complete(client, schedule, one)
-                else:
+                if is_missed:
                     schedule.missed += 1
                     schedule.missed_at = time.monotonic()
                     _log.warning("period_missed", name=one.plan.name)
