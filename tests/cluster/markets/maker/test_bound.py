@@ -201,6 +201,35 @@ def test_maker_never_loses_more_than_its_liquidity(setup: Setup, orders: list[Or
     asyncio.run(play(setup, orders))
 
 
+async def orders_after_a_sweep() -> list[set[int]]:
+    """Return the maker's orders after a trader's sweep, and after each of two passes."""
+    async with running_exchange(count=1, seconds=300) as exchange:
+        file = file_of(markets_text(Setup([20, 20, 20])))
+        await exchange.create(file)
+        maker, trader = await exchange.trader(cash_needed(file)), await exchange.trader(10**14)
+        directory = Directory(file)
+        await directory.refresh(maker.queries)
+        group, quoter = Group(tuple(directory.listed.values())), Quoter(maker, MakerSettings(10))
+
+        async def resting() -> set[int]:
+            return {one.order_id for one in await maker.queries.open_orders()}
+
+        await quoter.requote([group])
+        await trader.orders.place(1, Intent.BUY_YES, 9_900, 10**7, time_in_force=TimeInForce.IOC)
+        found = [await resting()]
+        for _ in range(2):
+            await quoter.requote([group])
+            found.append(await resting())
+        return found
+
+
+def test_no_order_is_placed_while_another_has_to_go() -> None:
+    """Otherwise steps of two ladders could fill, which together exceed the bound."""
+    before, first, second = asyncio.run(orders_after_a_sweep())
+    assert first < before
+    assert second - before
+
+
 @pytest.mark.parametrize("cents", [[50], [20], [20, 20, 20]])
 def test_trader_who_knows_the_result_wins_most_of_the_liquidity(cents: list[int]) -> None:
     orders = [sweep(0, Intent.BUY_YES, 12)] * 6
