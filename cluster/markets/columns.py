@@ -20,7 +20,7 @@ from quorumbook.cluster.parsing.written_times import (
     written_time,
     written_zone,
 )
-from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
+from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 
 _T = TypeVar("_T")
 SHARED: Final = (
@@ -28,9 +28,11 @@ SHARED: Final = (
     *("quorum", "price", "liquidity", "above", "ties", "timezone"),
 )
 TIMES: Final = ("opens", "closes", "starts")
-OF_ROWS: Final = ("event", "market", "exclusive", *TIMES, *SHARED)
+FIRST_TITLES: Final = ("event_was", "market_was")
+OF_ROWS: Final = ("event", "market", "exclusive", *FIRST_TITLES, *TIMES, *SHARED)
 OF_SERIES: Final = ("name", "title", "period", "rule", "lead", "ahead", "first", "last", *SHARED)
 ADDRESSES: Final = ("https://", "http://")
+_FINE_TICK: Final = 10
 _LINE_MAX: Final = 500
 _TEXT_MAX: Final = 20_000
 _SHEET_ERROR: Final = re.compile(r"#(?:N/A|REF!|VALUE!|NAME\?|DIV/0!|NUM!|ERROR!|#{3,})")
@@ -92,6 +94,10 @@ class Row:
         self.read(column, lambda _: check_title(title), None)
         return title
 
+    def first_title(self, column: str) -> str:
+        """Return the title with which the event or the market was created."""
+        return self.title(f"{column}_was" if self.text(f"{column}_was") else column)
+
     def zone(self) -> tzinfo | None:
         """Return the time zone, if the row or the file names one."""
         return self.read("timezone", written_zone, None)
@@ -126,13 +132,17 @@ class Row:
     def terms(self) -> Terms:
         """Return how the market trades and resolves."""
         usual, thousands = Terms(), self.customs.thousands
+        price = self.read("price", cells.read_price, None)
+        liquidity = self.read("liquidity", lambda text: cells.read_money(text, thousands), 0)
+        # At 0.01 the usual tick has no lower price, so the market maker could quote only one side.
+        is_extreme = liquidity and price and min(price, PRICE_SCALE - price) < 2 * usual.tick
         return Terms(
-            self.read("tick", cells.read_tick, usual.tick),
+            self.read("tick", cells.read_tick, _FINE_TICK if is_extreme else usual.tick),
             *self.read("fees", cells.read_fees, (0, 0)),
             challenge_ns=self.read("challenge", cells.read_challenge, usual.challenge_ns),
             quorum=self.read("quorum", cells.read_quorum, usual.quorum),
-            price=self.read("price", cells.read_price, None),
-            liquidity=self.read("liquidity", lambda text: cells.read_money(text, thousands), 0),
+            price=price,
+            liquidity=liquidity,
             is_challenge_given=bool(self.text("challenge")),
         )
 

@@ -30,6 +30,7 @@ from quorumbook.cluster.local.side_processes import (
 from quorumbook.cluster.markets.file import MarketsFile, read_markets_file
 from quorumbook.cluster.markets.importing import plan_import, run_import
 from quorumbook.cluster.markets.maker.embedded import start_maker
+from quorumbook.cluster.markets.maker.funding import NO_ACCOUNT
 from quorumbook.cluster.markets.programs import CREATOR, RECORD, find_programs, remembered_file
 from quorumbook.cluster.markets.resolvers.embedded import start_resolvers
 from quorumbook.cluster.markets.texts import CatalogueAccess
@@ -80,6 +81,8 @@ def _import(deployment: Deployment, file: MarketsFile) -> list[str]:
     async def work(client: Client) -> list[str]:
         with closing(CatalogueAccess(history_address(root))) as catalogue, Progress() as progress:
             planned = await plan_import(client, file, catalogue)
+            if planned.unserved:
+                raise DeploymentError(planned.unserved[0])
             summary = planned.summary("created")
             await run_import(client, planned, catalogue, progress)
         return [*(f"note: {one}" for one in planned.notes), f"{file.path.name}: {summary}"]
@@ -112,14 +115,16 @@ def _remember(root: Path, path: Path) -> None:
 def _await_programs(root: Path) -> list[str]:
     """Wait until all are healthy, and return a line for each that is not in time.
 
-    Raises DeploymentError for one that has ended.
+    Nobody waits for a deposit. Raises DeploymentError for a program that has ended.
     """
     deadline = time.monotonic() + _START_SECONDS
     with Progress() as progress:
         while waiting := [one for one in find_programs(root) if one.health != "ok"]:
             for one in waiting:
                 require(SideProcess(root / one.name, ()))
-            if time.monotonic() > deadline:
+            if time.monotonic() > deadline or all(
+                one.health.startswith(NO_ACCOUNT) for one in waiting
+            ):
                 break
             progress(f"waiting for {waiting[0].name}: {waiting[0].health}")
             time.sleep(_LOOK_SECONDS)

@@ -66,6 +66,7 @@ def read_markets_file(path: Path) -> MarketsFile:
             "; ".join(distinct[:_ERRORS_MAX]) + (f"; and {more} more rows" if more > 0 else "")
         )
     events = tuple(_event(rows) for rows in grouped.values())
+    _require_distinct(events)
     series: dict[str, Series] = {}
     for row in tables.series:
         one = _series(row)
@@ -97,7 +98,7 @@ def _market(row: Row) -> MarketPlan:
             raise row.place.error("above", "give a threshold, or `starts` to compare two times")
         tie = row.read("ties", cells.read_tie, 0 if above else cells.read_tie("yes"))
         rule = Rule(source, above[0] if above else None, tie, starts or opens, closes)
-    name = log_name(plain_name(title))
+    name = log_name(plain_name(row.first_title("market")))
     return MarketPlan(name, title, row.terms(), opens, closes, starts, row.texts(), rule, row.place)
 
 
@@ -106,8 +107,9 @@ def _event(rows: Sequence[tuple[Row, MarketPlan]]) -> EventPlan:
     exclusive: bool | None = None
     seen: dict[str, Row] = {}
     for row, market in rows:
-        if (other := seen.setdefault(name_key(market.title), row)) is not row:
-            raise row.place.error("market", f"line {other.place.line} has this market too")
+        for key in (name_key(market.title), name_key(market.name)):
+            if (other := seen.setdefault(key, row)) is not row:
+                raise row.place.error("market", f"line {other.place.line} has this market too")
         own = row.read("exclusive", cells.read_flag, exclusive)
         if exclusive is not None and own != exclusive:
             raise row.place.error("exclusive", "an earlier row of this event says otherwise")
@@ -123,7 +125,25 @@ def _event(rows: Sequence[tuple[Row, MarketPlan]]) -> EventPlan:
     markets = tuple(replace(market, texts=_completed(market.texts, shared)) for _, market in rows)
     title = first.title("event")
     texts = replace(shared, category=category)
-    return EventPlan(log_name(plain_name(title)), title, bool(exclusive), markets, texts)
+    return EventPlan(_event_name([row for row, _ in rows]), title, bool(exclusive), markets, texts)
+
+
+def _event_name(rows: Sequence[Row]) -> str:
+    """Return the name in the log. One row is enough to give the event's first title."""
+    named = [row for row in rows if row.text("event_was")] or rows
+    first = named[0].first_title("event")
+    for row in named:
+        if name_key(row.first_title("event")) != name_key(first):
+            raise row.place.error("event_was", "an earlier row of this event says otherwise")
+    return log_name(plain_name(first))
+
+
+def _require_distinct(events: Sequence[EventPlan]) -> None:
+    seen: dict[str, EventPlan] = {}
+    for event in events:
+        if (other := seen.setdefault(name_key(event.name), event)) is not event:
+            line = other.markets[0].place.line
+            raise event.markets[0].place.error("event", f"line {line} gives it another title")
 
 
 def _completed(own: Texts, shared: Texts) -> Texts:

@@ -8,14 +8,16 @@ from dataclasses import dataclass, field
 from quorumbook.client import Client
 from quorumbook.client.record_types.records import EventRecord, StatusRecord
 from quorumbook.cluster.markets import listing as steps
+from quorumbook.cluster.markets.corrected_titles import refuse_typo, unserved_rows
 from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.listing import Listing
-from quorumbook.cluster.markets.model import EventPlan, MarketPlan
+from quorumbook.cluster.markets.model import MarketPlan
 from quorumbook.cluster.markets.pictures import load_pictures
 from quorumbook.cluster.markets.series import is_period
 from quorumbook.cluster.markets.source import require_test_money
-from quorumbook.cluster.markets.texts import CatalogueAccess, planned_entry
+from quorumbook.cluster.markets.texts import CatalogueAccess, is_corrected, planned_entry
 from quorumbook.cluster.output.console import usdc
+from quorumbook.cluster.output.market_table import RESOLVED
 from quorumbook.cluster.output.times import at_text
 from quorumbook.cluster.parsing.titles import name_key
 from quorumbook.cluster.venue.roles import require_rules
@@ -32,6 +34,8 @@ class Import:
     listings: list[Listing]
     notes: list[str]
     pictures: dict[str, bytes] = field(default_factory=dict)
+    unserved: list[str] = field(default_factory=list)
+    """The notes about rows that resolvers and the market maker would not find."""
 
     def summary(self, verb: str) -> str:
         """Return a line that counts the markets. Call it before the import runs."""
@@ -54,13 +58,14 @@ async def plan_import(client: Client, file: MarketsFile, catalogue: CatalogueAcc
     if any(one.event is None for one in listings):
         await _find_by_title(client, planned, catalogue)
     entries = await _match_titles(client, planned, catalogue)
+    planned.unserved = list(unserved_rows(listings))
     for one in listings:
         _check_event(one, status)
     new = [market for one in listings for market in one.missing]
     samples = [market for one in file.series for market in one.event(0).markets]
     await check_terms(client, [*new, *samples], status)
     await _check_room(client, new, status)
-    planned.notes += _differences(listings, entries)
+    planned.notes += [*_differences(listings, entries), *planned.unserved]
     wanted = [market for one in listings for market in _without_picture(one, entries)]
     planned.pictures, failed = await asyncio.to_thread(load_pictures, [*wanted, *samples])
     planned.notes += failed
@@ -117,6 +122,15 @@ async def _find_by_title(client: Client, planned: Import, catalogue: CatalogueAc
         found = named.get(name_key(one.plan.name)) or named.get(name_key(one.plan.title))
         if one.event is None and found:
             planned.listings[index] = await steps.survey(client, one.plan, found)
+            taken.add(found.number)
+    left = {
+        number: entries.get((Kind.EVENT.value, number), {}).get("title") or event.name
+        for number, event in events.items()
+        if number not in taken and event.settled < event.markets
+    }
+    for one in planned.listings:
+        if one.event is None:
+            refuse_typo(one.plan.markets[0].place, "event", one.plan.title, left)
 
 
 async def _match_titles(
@@ -142,6 +156,19 @@ async def _match_titles(
         for market in one.missing:
             if found := titled.get(name_key(market.title)):
                 one.markets[market.name] = found
+        left = {
+            found.number: entries.get((Kind.MARKET.value, found.number), {}).get("title")
+            or found.name
+            for found in others.get(one.event.number if one.event else 0, ())
+            if found not in one.markets.values() and found.state not in RESOLVED
+        }
+        for market in one.missing:
+            refuse_typo(market.place, "market", market.title, left)
+        planned.notes += [
+            f'market {number}, "{title}", is not in the file; `market_was` marks a corrected title'
+            for number, title in left.items()
+            if one.missing
+        ]
     return entries
 
 
@@ -183,6 +210,8 @@ def _differences(listings: list[Listing], entries: dict[Key, Entry]) -> Iterator
             entry, terms = entries.get((Kind.MARKET.value, found.number), {}), market.terms
             texts = planned_entry(one.plan, market) if entry.get("title") else {}
             other = [name for name, text in texts.items() if text and text != entry[name]]
+            if is_corrected(entry.get("title", ""), market.title, found.name):
+                other.remove("title")
             if (found.taker_fee_bps, found.maker_fee_bps) != (
                 terms.taker_fee_bps,
                 terms.maker_fee_bps,
@@ -191,17 +220,6 @@ def _differences(listings: list[Listing], entries: dict[Key, Entry]) -> Iterator
             where = f"{market.place.file}, line {market.place.line}: market {found.number}"
             if other:
                 yield f"{where} keeps what it has as {', '.join(other)}"
-            if (market.rule or terms.liquidity) and not _has_names(
-                one.plan, market, one.event, found.name
-            ):
-                yield (
-                    f"{where} was created with another title, by which resolvers and the market "
-                    "maker find it; write that one in the file"
-                )
-
-
-def _has_names(plan: EventPlan, market: MarketPlan, event: EventRecord, name: str) -> bool:
-    return (name_key(plan.name), name_key(market.name)) == (name_key(event.name), name_key(name))
 
 
 def _without_picture(one: Listing, entries: dict[Key, Entry]) -> Iterator[MarketPlan]:

@@ -10,7 +10,7 @@ from difflib import get_close_matches
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.markets.columns import OF_ROWS, OF_SERIES, TIMES, Customs, Row
+from quorumbook.cluster.markets.columns import FIRST_TITLES, OF_ROWS, OF_SERIES, TIMES, Customs, Row
 from quorumbook.cluster.markets.model import MarketsFileError, Place
 from quorumbook.cluster.parsing.delimited_text import DelimitedText, DelimitedTextError
 from quorumbook.cluster.parsing.written_times import day_comes_first, written_zone
@@ -35,7 +35,7 @@ _UNITS: Final = {
     "challenge": {"s", "seconds", "min", "minutes", "h", "hours", "days"},
 }
 """Units that a heading may give to the numbers below it."""
-_NOT_MERGED: Final = ("market", "price", "above")
+_NOT_MERGED: Final = ("market", "market_was", "price", "above")
 """These differ between the markets of an event, so an empty cell does not repeat the one above."""
 
 
@@ -117,7 +117,7 @@ def _columns(
         name, remark = remarked.groups() if remarked else (written, "")
         name = _OTHER_NAMES.get(name, name)
         if name not in OF_ROWS:
-            if similar := get_close_matches(name, set(OF_ROWS) - set(names), 1, 0.78):
+            if similar := get_close_matches(name, set(OF_ROWS) - {*names, *FIRST_TITLES}, 1, 0.78):
                 raise place.error(written, f"there is no such column; is it {similar[0]}?")
             continue
         if name in columns.values():

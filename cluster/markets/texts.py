@@ -14,6 +14,8 @@ from quorumbook.client.history.database import (
     open_database,
 )
 from quorumbook.cluster.markets.model import EventPlan, MarketPlan
+from quorumbook.cluster.parsing.titles import log_name, name_key
+from quorumbook.cluster.parsing.typed_names import plain_name
 from quorumbook.cluster.web.catalogue_tables import (
     Entry,
     Key,
@@ -93,6 +95,12 @@ def planned_entry(event: EventPlan, market: MarketPlan | None) -> Entry:
     return entry
 
 
+def is_corrected(shown: str, planned: str, name: str) -> bool:
+    """Return whether the file has a new title, and the catalogue still the first."""
+    first = name_key(name)
+    return name_key(log_name(plain_name(shown))) == first != name_key(log_name(plain_name(planned)))
+
+
 def add_texts(
     transaction: Transaction,
     key: Key,
@@ -107,6 +115,8 @@ def add_texts(
     known = own_entry(transaction, kind, number, subjects)
     missing = {name: text for name, text in planned.items() if text and not known.get(name)}
     changes = {} if known.get("title") else missing
+    if is_corrected(known.get("title", ""), planned["title"], subjects.name(kind, number)):
+        write_entry(transaction, kind, number, {"title": planned["title"]}, subjects)
     if picture is not None and not known.get("picture"):
         changes["picture"] = write_picture(transaction, picture)
     if changes:

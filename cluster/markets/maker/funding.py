@@ -6,6 +6,8 @@ from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.model import HOUR_NS
 from quorumbook.cluster.markets.series import Series
 
+NO_ACCOUNT: Final = "there is no account yet"
+"""How the health of a maker begins until its first deposit."""
 SINGLE_FACTOR: Final = 2
 """Each side of a ladder locks up to the liquidity, in orders or in shares."""
 EXCLUSIVE_FACTOR: Final = 4

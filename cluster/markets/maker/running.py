@@ -12,7 +12,7 @@ from quorumbook.client import Client, ClientError
 from quorumbook.client.errors import LoginRefusedError, NotRegisteredError
 from quorumbook.client.wallet import KeyRegistry, Wallet
 from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.maker.funding import cash_needed
+from quorumbook.cluster.markets.maker.funding import NO_ACCOUNT, cash_needed
 from quorumbook.cluster.markets.maker.maker import Maker, MakerStatus
 from quorumbook.cluster.markets.maker.wallet import MakerKeys
 from quorumbook.cluster.output.console import usdc
@@ -74,7 +74,7 @@ async def _take_over(keys: MakerKeys, client: Client, deposit: str, status: Make
             if code is Code.KEY_REVOKED:
                 raise DeploymentError("another maker has started with this wallet") from error
             if code is Code.UNKNOWN_ACCOUNT:
-                trouble = f"there is no account yet: {deposit}"
+                trouble = f"{NO_ACCOUNT}: {deposit}"
             if trouble != status.trouble:
                 _log.warning("maker_waits", reason=trouble)
             status.trouble = trouble

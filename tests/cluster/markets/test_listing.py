@@ -21,6 +21,7 @@ from quorumbook.client.commands.administration import Administration
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.location import history_address
 from quorumbook.client.market_rules import rules_hash
+from quorumbook.cluster.markets import listing
 from quorumbook.cluster.markets.directory import Directory
 from quorumbook.cluster.markets.file import read_markets_file
 from quorumbook.cluster.markets.scheduler import Scheduler
@@ -91,6 +92,23 @@ def test_second_import_adds_what_is_missing_and_changes_nothing_else(
     assert imported(terminal, tmp_path, text.replace("Tusday", "Tuesday"))["new"] == 0
     assert states(terminal, "Week") == ["resolved", "open", "halted", "open"]
     assert terminal("market", "show", "Tuesday")["name"] == "Tusday"
+
+
+def test_title_that_is_corrected_in_the_file_keeps_its_market(
+    terminal: Terminal, tmp_path: Path
+) -> None:
+    heading, typo = "event,market,event_was,market_was,liquidity\n", FED.replace("ary", "ray")
+    (first,) = imported(terminal, tmp_path, f"{heading}Centrel bank,{typo},,,5\n")["markets"]
+    assert "event_was" in imported(terminal, tmp_path, f"{heading}Central bank,{typo},,,", code=1)
+    assert "market_was" in imported(terminal, tmp_path, f"{heading}Centrel bank,{FED},,,", code=1)
+    done = imported(terminal, tmp_path, f"{heading}Central bank,{FED},Centrel bank,{typo},5\n")
+    assert (done["new"], done["notes"]) == (0, [])
+    assert [one["title"] for one in terminal("event", "show", "Central bank")["markets"]] == [FED]
+    directory = Directory(read_markets_file(tmp_path / "markets.csv"))
+    trade(terminal.data, lambda client: directory.refresh(client.queries))
+    assert list(directory.listed) == [first["market"]]
+    (note, _) = imported(terminal, tmp_path, f"{heading}Central bank,{FED},,,5\n")["notes"]
+    assert 'write "Centrel bank" in a column event_was' in note
 
 
 def test_market_that_was_created_by_hand_is_left_alone(terminal: Terminal, tmp_path: Path) -> None:
@@ -246,3 +264,24 @@ def test_two_schedulers_create_each_period_once_also_without_a_database(
     assert len(names) == len(set(names)) == 6
     last = terminal("market", "show", names[-1])
     assert (last["state"], last["closes_at_ns"]) == ("created", (start + 10_800) * 10**9)
+
+
+def test_periods_that_ended_during_an_outage_get_closed_markets(
+    terminal: Terminal, tmp_path: Path
+) -> None:
+    start = int(time.time()) - 3 * 3_600 - 60
+    (tmp_path / "series.toml").write_text(
+        f'[[series]]\nname = "gap"\ntitle = "Gap"\nperiod = "1h"\n'
+        f"first = {start}\nlast = {start + 3 * 3_600}\n"
+    )
+    file = read_markets_file(tmp_path / "series.toml")
+
+    async def work(client: Client) -> None:
+        await listing.create(client, listing.Listing(file.series[0].event(start * 10**9)))
+        await Scheduler(file, lambda: client, CatalogueAccess(str(tmp_path))).round(client)
+
+    def found() -> list[str]:
+        return [one["state"] for one in terminal("market", "list", "--name", "gap 2")]
+
+    trade(terminal.data, work)
+    settle(lambda: found() == ["closed", "closed", "closed", "open"])

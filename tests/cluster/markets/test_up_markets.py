@@ -76,6 +76,8 @@ def test_bad_file_starts_nothing(tmp_path: Path) -> None:
 @pytest.mark.slow
 def test_spreadsheet_with_30_markets_gets_two_sided_books(tmp_path: Path) -> None:
     rows = [f"Race {one // 3};Runner {one % 3};yes;0,{2 + one % 3}5;50" for one in range(30)]
+    rows[-1] = "Race 9;Long shot;yes;1%;50"
+    rows[-2] = "Race 9;Favourite;yes;74%;50"
     file = tmp_path / "m.csv"
     file.write_text("\r\n".join(["Event;Market;Exclusive;Price;Liquidity", *rows]), "utf-8-sig")
     with started(tmp_path, file) as terminal:
