@@ -69,7 +69,7 @@ def _require_powerless(vault: VaultReader, address: str) -> None:
         role = "is the vault's guardian"
     elif vault.call("keySetOf", address) == vault.call("keySet"):
         role = "signs the vault's batches"
-    elif address.lower() == vault.call_each("accounts", [1])[0][0].lower():
+    elif address.lower() == vault.call("accounts", 1)[0].lower():
         role = "receives the exchange's fees"
     else:
         return
