@@ -12,7 +12,7 @@ export PYTHONDONTWRITEBYTECODE :=
 .PHONY: build run quick test test-slow test-pure coverage mutation lint types imports docs bench chaos soak format clean
 build: $(VENV)/.installed $(VENV)/.test
 
-# ONCE=1 ends after the report, with code 0 only if every claim in it held; FLOW=file replays a recorded flow.
+# The example exchange. ONCE=1 ends after the report, with code 0 only if every claim in it held; FLOW=file replays a recorded flow.
 run: $(VENV)/.installed
 	$(BIN)/quorumbook demo $(if $(FLOW),--flow '$(FLOW)') $(if $(ONCE),--once)
 

@@ -200,7 +200,8 @@ def run_demo(deployment: Deployment, flow: Flow, print_line: Callable[[str], Non
     from quorumbook.node.audit.verify import verify
 
     print_line(
-        f"node {await_leader(deployment).node} leads; sending it {len(flow.rows):,} commands"
+        f"node {await_leader(deployment).node} leads; funding accounts for a load of "
+        f"{len(flow.rows):,} commands"
     )
     window = max(16, min(_WINDOW_MOST, len(flow.rows) // _WINDOWS_PER_FLOW))
     killer = _Killer(deployment, len(flow.rows), print_line)

@@ -22,10 +22,12 @@ from quorumbook.cluster.history.embedded import start_history
 from quorumbook.cluster.load.simulated_traders import SimulatedTraders
 from quorumbook.cluster.local.addresses import in_use
 from quorumbook.cluster.local.deployment import LOCAL_HOST, Deployment, ensure_key
+from quorumbook.cluster.local.side_processes import CLAIMER, SideProcess, require
 from quorumbook.cluster.markets.embedded import run_markets
 from quorumbook.cluster.markets.file import MarketsFile, read_markets_file
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.settlement.chain import wallet
+from quorumbook.cluster.settlement.claimer.embedded import start_claimer
 from quorumbook.cluster.settlement.embedded import DEVELOPMENT, SettlementOptions, bound_vault
 from quorumbook.cluster.venue.clients import read, trade
 from quorumbook.cluster.venue.roles import grant_role
@@ -37,8 +39,8 @@ from quorumbook.node.domain.units import MICRO_USDC_PER_USDC
 EXAMPLE: Final = Path(config.__file__).parent / "examples" / "markets.toml"
 SETTLEMENT: Final = SettlementOptions(DEVELOPMENT, version=3, withdrawal_delay=20)
 _WEB_PACKAGES: Final = ("starlette", "uvicorn", "httptools", "picows")
-_PORTS: Final = (5, 6, 7, *(node + one for node in (10, 20, 30) for one in range(5)), 100)
-"""From the base port: chain, scheduler, maker; each node with settler and resolver; the page."""
+_PORTS: Final = (5, 6, 7, 8, *(node + one for node in (10, 20, 30) for one in range(5)), 100)
+"""From the base port: chain, scheduler, maker, claimer; nodes, settlers, resolvers; the page."""
 _KEY: Final = "simulated-traders"
 _OWNERS: Final = [blake3(b"simulated trader %d" % one).digest(ADDRESS_SIZE) for one in range(6)]
 _CASH: Final = 1_000_000 * MICRO_USDC_PER_USDC
@@ -69,6 +71,7 @@ def example_exchange(deployment: Deployment) -> Iterator[str]:
     root, file, vault = deployment.root, read_markets_file(EXAMPLE), bound_vault(deployment.root)
     assert vault is not None
     start_history(deployment)
+    start_claimer(deployment)
     with ThreadPoolExecutor() as beside:
         web = beside.submit(start_web, deployment)
         # The market maker's deposit follows this one, so waiting for that is enough.
@@ -78,6 +81,7 @@ def example_exchange(deployment: Deployment) -> Iterator[str]:
             if line.startswith("warning"):
                 print_lines(line, err=True)
         url = web.result()
+    require(SideProcess(root / CLAIMER, ()))
     accounts = read(root, _accounts_of_traders)
     trade(root, lambda client: _open_trading(SimulatedTraders(client, file, accounts)), _KEY)
     ended = threading.Event()

@@ -18,7 +18,7 @@ from quorumbook.cluster.markets.source import Simulated, parse_source
 from quorumbook.node.domain.terms import Intent, MarketState, TimeInForce
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 
-_PAUSE_SECONDS: Final = 0.8
+_PAUSE_SECONDS: Final = 1.2
 _FIRST_PAUSE_SECONDS: Final = 0.2
 _FIRST_ROUNDS: Final = 200
 """So many rounds are quick, to fill the charts."""

@@ -5,6 +5,7 @@ QUORUMBOOK_PURE=1 leaves out what takes longest, the compilation.
 """
 
 import argparse
+import json
 import os
 import subprocess
 import sys
@@ -93,15 +94,16 @@ def from_wheel(environment: Environment, project: Path) -> Path:
     tops = {name.split("/")[0].split(".")[0] for name in zipfile.ZipFile(wheel).namelist()}
     others = tops - {"quorumbook", "quorumbook__mypyc", "quorumbook-old-names", "quorumbook-0"}
     assert not others, others
-    environment.install(f"{wheel}[settlement]", "config")  # PyPI has a package of that name.
+    environment.install(f"{wheel}[settlement,web]", "config")  # PyPI has a package of that name.
     return environment.command()
 
 
 def from_git(environment: Environment, project: Path) -> Path:
     """Install from a repository."""
     environment.install(f"git+file://{project}")
-    extras = tomllib.loads((project / "pyproject.toml").read_text())["project"]
-    environment.install(*extras["optional-dependencies"]["settlement"])
+    about = tomllib.loads((project / "pyproject.toml").read_text())["project"]
+    extras = about["optional-dependencies"]
+    environment.install(*extras["settlement"], *extras["web"])
     return environment.command()
 
 
@@ -147,7 +149,9 @@ def main() -> None:
             environment = Environment(folder / way, options.python)
             command = WAYS[way](environment, project)
             seconds = time.monotonic() - began
-            run([command, "demo", "--once"], environment.work)
+            demo = [str(command), "demo", "--once", "--json"]
+            page = json.loads(subprocess.check_output(demo, cwd=environment.work))["page"]
+            assert bool(page and page["answered"]) == (way in {"wheel", "git"}), page
             environment.run_cookbook(command)
             print(f"== {way}: installed in {seconds:.0f} s, demo and cookbook passed", flush=True)
             if way == "wheel":  # The client alone needs a cluster of another installation.

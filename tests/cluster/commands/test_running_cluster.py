@@ -349,6 +349,7 @@ def test_demo_survives_a_leader_kill_and_all_its_checks_pass(tmp_path: Path) -> 
     assert result.exit_code == 0, result.output
     assert all(claim["held"] for claim in output["claims"])
     assert len(output["claims"]) == 8
+    assert output["page"]["answered"] == output["page"]["asked"] > 0
     assert output["killed"]["node"] != output["leader_after"]
     assert 0 < output["killed"]["after_commands"] < 8_000
     assert output["failover_gap_ns"] > 0

@@ -1,0 +1,62 @@
+"""The tutorial's files and commands, run as shown. tests/cluster/load has its first step."""
+
+import re
+import shlex
+from pathlib import Path
+
+import pytest
+from click.testing import CliRunner
+
+from quorumbook import Client, SyncClient
+from quorumbook.cluster.app import app
+from quorumbook.cluster.load.demonstration import free_base_port
+from quorumbook.cluster.local.deployment import holds_cluster, open_deployment
+from quorumbook.cluster.local.processes import stop_all
+from quorumbook.node.domain.terms import MarketState
+from tests.support.paths import ROOT
+from tests.support.terminal import settle
+
+pytestmark = [pytest.mark.integration, pytest.mark.slow]
+
+TUTORIAL = ROOT / "docs" / "exchange" / "tutorial.md"
+DATA = Path(".quorumbook")
+
+
+def type_in(line: str) -> None:
+    program, *words = shlex.split(line)
+    if words[0] == "up" and not DATA.exists():
+        words += ["--base-port", str(free_base_port())]
+    result = CliRunner().invoke(app, words)
+    assert (program, result.exit_code) == ("quorumbook", 0), (line, result.output)
+
+
+def await_payout() -> None:
+    """Wait as the reader does, and check that alice gets what the tutorial says."""
+    with SyncClient(lambda: Client.local(DATA, "alice")) as alice:
+        settle(lambda: not alice.queries.positions(), 60)
+        account, markets = alice.queries.account(), alice.queries.markets()
+    assert account is not None
+    assert 1_006_000_000 <= account.cash_free <= 1_008_000_000  # 20 shares cost 12 to 14 USDC.
+    assert [one.state for one in markets] == [*[MarketState.RESOLVED] * 2, MarketState.OPEN]
+
+
+def test_tutorial_lists_trades_and_resolves_a_market(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.delenv("QUORUMBOOK_DATA", raising=False)
+    *blocks, (_, last) = re.findall(r"```(\w*)\n(.*?)```", TUTORIAL.read_text(), re.DOTALL)
+    try:
+        for language, text in blocks:
+            if language == "toml":
+                with Path("markets.toml").open("a") as file:
+                    file.write(f"{text}\n")
+            else:
+                for line in text.splitlines():
+                    type_in(line)
+        await_payout()
+        for line in last.splitlines():
+            type_in(line)
+    finally:
+        if holds_cluster(DATA):
+            stop_all(open_deployment(DATA))
