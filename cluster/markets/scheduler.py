@@ -40,6 +40,7 @@ MISSED_SECONDS: Final = 600.0
 """How long a missed period raises its alert."""
 _PERIODS_BACK: Final = 1_000
 """How far a scheduler looks for the last period before an outage."""
+_LOOKUPS_AT_ONCE: Final = 50
 _PERIODS_LATE_MAX: Final = 100
 """So many missed periods still get their markets. More would only delay the running period."""
 _log = structlog.get_logger()
@@ -65,9 +66,12 @@ class Schedule:
 async def _last_run(client: Client, series: Series, now_ns: int) -> int:
     """Return the start of the newest period that has begun and exists; now for a new series."""
     starts = list(series.starts(now_ns - _PERIODS_BACK * series.period_ns, now_ns))
-    for start_ns in reversed(starts):
-        if await client.queries.event_by_key(steps.event_key(series.event(start_ns))):
-            return start_ns
+    while starts:
+        starts, some = starts[:-_LOOKUPS_AT_ONCE], starts[-_LOOKUPS_AT_ONCE:]
+        keys = (steps.event_key(series.event(one)) for one in some)
+        found = await asyncio.gather(*map(client.queries.event_by_key, keys))
+        if any(found):
+            return max(start_ns for start_ns, event in zip(some, found, strict=True) if event)
     return now_ns
 
 
@@ -116,7 +120,6 @@ class Scheduler(Collector):
         """Create what is due in each series. Raises ClientError, DeploymentError."""
         await require_rules(client, "a series")
         self._cluster_id = client.cluster_id
-        self._troubles.pop("cluster", None)
         for schedule in self._schedules:
             subject = f"series {schedule.series.name}"
             try:
@@ -126,6 +129,7 @@ class Scheduler(Collector):
                 self._fail("series", subject, advised(error))
             except DeploymentError as error:
                 self._fail("series", subject, str(error))
+        self._troubles.pop("cluster", None)  # Only now: `up` waits until the markets exist.
         self._round_at = time.monotonic()
 
     async def _advance(self, client: Client, schedule: Schedule) -> None:
