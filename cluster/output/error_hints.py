@@ -41,7 +41,8 @@ ADVICE: Final = {
     Code.UNKNOWN_WITHDRAWAL: "`quorumbook account withdrawals` lists the pending ones",
     Code.MARKET_NOT_OPEN: _STATE,
     Code.MARKET_STATE_INVALID: _STATE,
-    Code.RESOLUTION_PENDING: "`quorumbook resolution propose` proposes a result, "
+    Code.RESOLUTION_PENDING: "`quorumbook resolution propose` proposes a result "
+    "(instead of voiding, propose the same price for each outcome), "
     "`quorumbook resolution show` shows the state",
     Code.RESOLUTION_DISPUTED: "`quorumbook resolution decide` ends a dispute",
     Code.RESOLUTION_SUM_INVALID: "`quorumbook event resolve` settles all its markets together",

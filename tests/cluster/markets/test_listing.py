@@ -205,6 +205,17 @@ def test_wrong_winner_is_corrected_before_anything_is_paid(
     assert states(terminal, "Derby") == ["closed"] * 3
 
 
+def test_cancelled_event_with_a_window_pays_equal_prices(
+    terminal: Terminal, tmp_path: Path
+) -> None:
+    markets = race(terminal, tmp_path, "Rained off", challenge="1s")
+    terminal("event", "close", "Rained off")
+    assert "instead of voiding" in terminal("market", "void", markets[0], code=1)
+    for market, price in zip(markets, ("0.3333", "0.3333", "0.3334"), strict=True):
+        terminal("resolution", "propose", market, price)
+    settle(lambda: states(terminal, "Rained off") == ["resolved"] * 3)
+
+
 def test_result_without_a_window_is_final_at_once(terminal: Terminal, tmp_path: Path) -> None:
     imported(terminal, tmp_path, "event,market,challenge\nSnow,Will it snow?,0\n")
     terminal("event", "close", "Snow")

@@ -5,7 +5,6 @@ import signal
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
-from itertools import cycle
 from pathlib import Path
 from typing import Any, Final
 
@@ -37,6 +36,7 @@ challenge = "1s"
 liquidity = 10
 source = {{ simulated = "BTC", around = 100000 }}
 """
+VICTIMS: Final = ["leader", "scheduler", "resolver", "maker"]
 PATIENCE_SECONDS: Final = 120.0
 
 
@@ -124,14 +124,19 @@ def result_of(market: MarketPlan) -> int:
 
 
 @pytest.mark.parametrize(
-    ("seconds", "count"),
+    ("seconds", "rounds"),
     [
-        pytest.param(3, 4, marks=pytest.mark.slow),
-        pytest.param(60, 20, marks=[pytest.mark.soak, pytest.mark.timeout(1_800)]),
+        pytest.param(3, [VICTIMS[:2], VICTIMS[2:]], marks=pytest.mark.slow, id="short"),
+        pytest.param(
+            60,
+            [[one] for one in VICTIMS] * 5,
+            marks=[pytest.mark.soak, pytest.mark.timeout(1_800)],
+            id="long",
+        ),
     ],
 )
 def test_series_goes_on_while_each_process_is_killed_in_turn(
-    tmp_path: Path, seconds: int, count: int
+    tmp_path: Path, seconds: int, rounds: list[list[str]]
 ) -> None:
     file = tmp_path / "m.toml"
     file.write_text(SERIES.format(seconds=seconds, ahead=max(45, 2 * seconds)))
@@ -140,11 +145,12 @@ def test_series_goes_on_while_each_process_is_killed_in_turn(
         for account in ("alice", "bob"):
             terminal("account", "create", account, "--deposit", "100")
         first_ns = start_ns = time.time_ns()
-        for victim, _ in zip(cycle(["leader", "scheduler", "resolver", "maker"]), range(count)):
+        for victims in rounds:
             (start_ns,) = series.starts(now_ns := time.time_ns(), now_ns)
             trade_in(terminal, series.event(start_ns).markets[0])
-            kill(terminal, victim)
-            # The victim stays dead while the market closes and the next one opens.
+            for victim in victims:
+                kill(terminal, victim)
+            # The victims stay dead while the market closes and the next one opens.
             time.sleep(max(0, series.end(start_ns) - time.time_ns()) / 1e9 + seconds / 10)
             terminal("up", "--detach")
         planned = [series.event(one).markets[0] for one in series.starts(first_ns, start_ns)]
@@ -154,7 +160,7 @@ def test_series_goes_on_while_each_process_is_killed_in_turn(
 
         names = {one.name for one in planned}
         settle(lambda: all(one["state"] == "resolved" for one in listed()), PATIENCE_SECONDS)
-        assert len(planned) >= count
+        assert len(planned) >= len(rounds)
         assert [(one["name"], one["price"]) for one in listed()] == [
             (one.name, result_of(one)) for one in planned
         ]

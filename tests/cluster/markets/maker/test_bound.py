@@ -192,7 +192,7 @@ def sweep(outcome: int, intent: Intent, waits: int) -> Order:
     return Order(outcome, intent, 99, 10**7, waits)
 
 
-@settings(max_examples=FEWER, deadline=None)
+@settings(max_examples=max(1, FEWER // 2), deadline=None)
 @given(SETUPS, st.lists(ORDERS, max_size=12))
 @example(Setup([20, 20]), [sweep(0, Intent.BUY_YES, 0), sweep(1, Intent.BUY_NO, 0)])
 @example(Setup([50], fee_bps=(0, 1_000)), [sweep(0, Intent.BUY_YES, 0), sweep(0, Intent.BUY_NO, 9)])

@@ -14,7 +14,7 @@ from quorumbook.cluster.settlement.embedded import bound_vault
 from tests.support.markets import USDC, file_of
 from tests.support.terminal import Terminal, settle
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.integration, pytest.mark.soak]
 RAIN = '[[markets]]\nevent = "Rain"\nmarket = "Rain"\nliquidity = 100\nfees = "0 / 1%"\n'
 
 
