@@ -38,7 +38,7 @@ def audit(
 
     The published data must lead to the signed root, no money may be created or lost, and the vault
     must hold what it owes. Exits with code 1 otherwise. This needs no key and no venue, only a
-    chain node that knows the state of old blocks. With --follow, --metrics also serves /healthz.
+    chain node that has the vault's events. With --follow, --metrics also serves /healthz.
 
     Example: quorumbook settlement audit --vault 0x... --follow --metrics 127.0.0.1:9102
     """

@@ -53,32 +53,45 @@ class EventSearch:
     Results for final blocks are kept, so a search that fails halfway continues from there.
     """
 
-    def __init__(self, vault: ChecksumAddress, numbered: Numbered, first_block: int) -> None:
-        """Look for events of `vault`, none of which is older than `first_block`."""
+    def __init__(
+        self, vault: ChecksumAddress, numbered: Numbered, first_block: int, *, may_scan: bool
+    ) -> None:
+        """Look for events of `vault`, none of which is older than `first_block`.
+
+        With `may_scan`, a node without the state of old blocks is asked for the events of all
+        blocks instead, from the newest back to the wanted ones.
+        """
         self._vault: Final = vault
         self._numbered: Final = numbered
         self._first_block: Final = first_block
         self._counts: dict[int, int] = {}  # of events up to a final block
         self._refusal = ""  # why a node could not return their number
+        self._may_scan: Final = may_scan
+        self._scans = False
 
     async def find(self, view: View, first: int, last: int) -> list[Event]:
         """Return the events numbered `first` to `last`, or the first of them.
 
-        Nodes must know the state of old blocks to find old events. Raises BadNodeError.
+        Raises BadNodeError.
         """
         ((*result,),) = await view.read(self._vault, (self._numbered.function,))
         total = self._numbered.count(tuple(result))
         if first > min(last, total):
             return []
-        if len(self._counts) > _KNOWN_MAX:
+        if len(self._counts) > _KNOWN_MAX and not self._scans:  # A scan is too slow to repeat.
             self._counts.clear()
         counts = self._counts if view.depth == "finalized" else dict(self._counts)
         counts[int(view.block["number"])] = total
         try:
             return await self._search(view, counts, range(first, min(last, total) + 1))
         except BadNodeError:
+            if self._scans:
+                raise
             self._counts.clear()  # This node's earlier answers may be wrong, too.
-            raise
+            if not (self._may_scan and self._refusal):
+                raise
+        self._scans = True
+        return await self.find(view, first, last)
 
     async def _search(self, view: View, counts: dict[int, int], wanted: range) -> list[Event]:
         """Narrow down the block ranges of the events until a node returns those of each range."""
@@ -87,7 +100,9 @@ class EventSearch:
             if not spans:
                 raise BadNodeError(f"is at block {view.block['number']}, before the vault's first")
             wide = [span for span in spans if len(span.blocks) > view.node.logs_range]
-            if wide:
+            if wide and self._scans:
+                await self._scan(view, counts, wide[-1].blocks)
+            elif wide:
                 places = _places(wide, view.node.logs_range)
                 counts.update(await self._count(view, places))
             elif found := await self._told(view, spans):
@@ -113,6 +128,41 @@ class EventSearch:
         calls = [call(self._vault, hex(block), self._numbered.function) for block in blocks]
         answers = await view.node.provider.ask(calls)
         return {block: self._counted(answer) for block, answer in zip(blocks, answers, strict=True)}
+
+    async def _scan(self, view: View, counts: dict[int, int], blocks: range) -> None:
+        """Add counts within the last of `blocks`, from their events alone."""
+        size, topic = view.node.logs_range, vault_interface().topic(self._numbered.event)
+        stops = range(blocks.stop, blocks.start, -size)[:_PLACES_AT_ONCE]
+        pieces = [range(max(blocks.start, stop - size), stop) for stop in stops]
+        questions = [logs_question(self._vault, one, ["0x" + topic.hex()]) for one in pieces]
+        final = int((await view.web3.eth.get_block("finalized"))["number"])
+        count, found = counts[blocks[-1]], {}
+        for piece, answer in zip(pieces, await view.node.provider.ask(questions), strict=True):
+            if "error" in answer and piece is pieces[0]:
+                if size == 1:
+                    view.node.logs_range = view.node.logs_range_max  # It was not the cause.
+                    reason = answer["error"]["message"]
+                    raise BadNodeError(f"does not tell the events of block {piece[0]}: {reason}")
+                view.node.logs_range = size // 2
+                return
+            if "error" in answer:
+                break
+            numbers = sorted(one.number for one in self._chosen(answer["result"], range(count + 1)))
+            if numbers != list(range(count - len(numbers) + 1, count + 1)):
+                self._counts.clear()
+                raise BadNodeError(f"does not tell {self._numbered.event} {count}, which there is")
+            if numbers:
+                found[piece[-1]] = count
+                found[piece.start - 1] = count = numbers[0] - 1
+            reached = piece.start - 1
+        found[reached] = count
+        if reached < self._first_block:  # All blocks are read, and events are missing.
+            found.pop(reached)
+            if count:
+                self._counts.clear()
+                raise BadNodeError(f"does not tell {self._numbered.event} {count}, which there is")
+        counts.update(found)
+        self._counts.update({block: known for block, known in found.items() if block <= final})
 
     def _counted(self, answer: Answer) -> int:
         if "error" in answer:

@@ -30,7 +30,7 @@ INSTALLED: Final = Numbered("KeysInstalled", "keySet", lambda result: result[0])
 
 
 class VaultHistory:
-    """Reads events of one vault. Nodes need the state of old blocks to find old events."""
+    """Reads events of one vault."""
 
     def __init__(
         self,
@@ -38,20 +38,23 @@ class VaultHistory:
         vault: ChecksumAddress,
         first_block: int = 0,
         calls: Iterable[bytes] = (),
+        *,
+        may_scan: bool = False,
     ) -> None:
         """Read the history of `vault`. A `first_block` that is right or too low makes it faster.
 
-        `calls` is the calldata of batches that no node shows.
+        `calls` is the calldata of batches that no node shows. Without `may_scan`, nodes need the
+        state of old blocks to find old events.
         """
         self._vault: Final = vault
         self._domain: Final = domain_separator(chain_id, bytes.fromhex(vault[2:]))
         self._given: Final = {
             batch.digest: batch for call in calls for batch in possible_batches(call, self._domain)
         }
-        self._entered: Final = EventSearch(vault, ENTERED, first_block)
-        self._settled: Final = EventSearch(vault, SETTLED, first_block)
-        self._parts: Final = EventSearch(vault, PART_SETTLED, first_block)
-        self._installed: Final = EventSearch(vault, INSTALLED, first_block)
+        self._entered: Final = EventSearch(vault, ENTERED, first_block, may_scan=may_scan)
+        self._settled: Final = EventSearch(vault, SETTLED, first_block, may_scan=may_scan)
+        self._parts: Final = EventSearch(vault, PART_SETTLED, first_block, may_scan=may_scan)
+        self._installed: Final = EventSearch(vault, INSTALLED, first_block, may_scan=may_scan)
         self._signers: Final[dict[int, tuple[int, tuple[bytes, ...]]]] = {}
         self.final_block = 0
         """The last block that is known to be final."""

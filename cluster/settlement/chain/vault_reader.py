@@ -76,8 +76,8 @@ class VaultReader:
     ) -> _T:
         """Return what `work` makes of the vault's history, which begins in `first_block` or later.
 
-        The node must know the state of old blocks. `calls` is the calldata of batches that it does
-        not show. Raises ChainError.
+        This is faster if the node knows the state of old blocks. `calls` is the calldata of batches
+        that it does not show. Raises ChainError.
         """
         place = Settings(
             urls=(self.url,),
@@ -86,6 +86,7 @@ class VaultReader:
             first_block=first_block,
             tries=_TRIES,  # A long history takes thousands of answers, and nobody asks again.
             calls=calls,
+            may_scan=True,  # There is no other node to ask.
         )
 
         async def run() -> _T:

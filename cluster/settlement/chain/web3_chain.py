@@ -61,6 +61,7 @@ class Settings(msgspec.Struct, frozen=True, kw_only=True):
     fee_max: int = FEE_MAX  # wei for a unit of gas
     tries: int = 1  # of all nodes, before a question fails
     calls: tuple[bytes, ...] = ()  # of `settle`, for batches that no node shows
+    may_scan: bool = False  # read the events of all blocks if a node has no state of old ones
 
 
 class Web3Chain:
@@ -78,7 +79,11 @@ class Web3Chain:
             tries=settings.tries,
         )
         self._history: Final = VaultHistory(
-            settings.chain_id, self._vault, settings.first_block, settings.calls
+            settings.chain_id,
+            self._vault,
+            settings.first_block,
+            settings.calls,
+            may_scan=settings.may_scan,
         )
         domain = typed_data.domain_separator(settings.chain_id, settings.vault)
         self._roots: Final = RootHistory(self._vault, domain)
@@ -263,7 +268,12 @@ class Web3Chain:
         self, read: Callable[[View, int, int], Awaitable[list[Event]]], first: int, last: int
     ) -> list[Event]:
         """Read history at a final block if it has the first requested item, else at the newest."""
-        found = await self._nodes.ask("finalized", lambda view: read(view, first, last))
+        try:
+            found = await self._nodes.ask("finalized", lambda view: read(view, first, last))
+        except ChainError:
+            if not self._settings.may_scan:
+                raise
+            found = []  # A full node may not even have the state of the last final block.
         if found:
             return found  # The remaining ones are for the next request.
         return await self._nodes.ask("latest", lambda view: read(view, first, last))

@@ -2,6 +2,7 @@
 
 from typing import TYPE_CHECKING, Final, NamedTuple
 
+from quorumbook.cluster.settlement.chain.vault_chain import ChainError
 from quorumbook.cluster.settlement.ledger.history import BATCHES_AT_ONCE
 from quorumbook.cluster.settlement.ledger.vault_balances import CASH
 from quorumbook.cluster.settlement.published.batches import (
@@ -35,7 +36,8 @@ BAD_DATA: Final = "bad_data"
 WRONG_ROOT: Final = "wrong_root"
 NOT_CONSERVED: Final = "not_conserved"
 NOT_COVERED: Final = "not_covered"
-KINDS: Final = (BAD_DATA, WRONG_ROOT, NOT_CONSERVED, NOT_COVERED)
+EXIT_NOT_PAID: Final = "exit_not_paid"
+KINDS: Final = (BAD_DATA, WRONG_ROOT, NOT_CONSERVED, NOT_COVERED, EXIT_NOT_PAID)
 
 
 class Finding(NamedTuple):
@@ -133,7 +135,10 @@ class Audit:
                 or (await batch_at(self._chain, finding.batch)).digest != digest
             ):
                 del self._failed[kind]
-        final = (await self._chain.progress("finalized")).sequence
+        try:
+            final = (await self._chain.progress("finalized")).sequence
+        except ChainError:  # A full node may not have that block's state.
+            final = self.first
         self._begin(await self._whole_state(min(final, last, self.checked)))
 
     async def _check(self, batch: PublishedBatch, chunks: list[bytes]) -> None:
@@ -159,6 +164,7 @@ class Audit:
             apply_chunks(tree, batch, chunks)
             check_root(tree, batch)
             self._tree = tree
+            self._check_exits(tree.state, batch)
             if self._withdrawn is None:  # `_lack_of_cover` compares it with the vault.
                 self._withdrawn = -_held_less_credits(tree.state)
             check_solvency(tree.state, self._credits.by_account, self._withdrawn)
@@ -170,6 +176,14 @@ class Audit:
             self._fail(WRONG_ROOT if isinstance(error, WrongRootError) else BAD_DATA, batch, error)
         except SolvencyError as error:
             self._fail(NOT_CONSERVED, batch, f"batch {batch.sequence}: {error}")
+
+    def _check_exits(self, state: State, batch: PublishedBatch) -> None:
+        """Check that served exits leave no cash, because they can no longer freeze the vault."""
+        for account, _, ends_exit in batch.payload.payments:
+            left = state.amount(account, CASH) + self._credits.by_account[account]
+            if ends_exit and left > 0:
+                reason = f"ends the exit of account {account}, which still has {left} micro-USDC"
+                self._fail(EXIT_NOT_PAID, batch, f"batch {batch.sequence} {reason}")
 
     def _fail(self, kind: str, batch: PublishedBatch, reason: object) -> None:
         self._failed.setdefault(kind, (Finding(kind, batch.sequence, str(reason)), batch.digest))

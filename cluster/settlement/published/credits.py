@@ -21,7 +21,7 @@ from quorumbook.cluster.settlement.published.batches import (
 
 
 class Credits:
-    """The sums of the inbox up to an entry. Old entries need a node with old blocks' state."""
+    """The sums of the inbox up to an entry."""
 
     def __init__(self) -> None:
         self.cursor = 0

@@ -75,6 +75,7 @@ class LongChain:
         first, last = int(wanted["fromBlock"], 16), int(wanted["toBlock"], 16)
         if last - first >= self.logs_range:
             return refused(-32600, self.refusal)
+        numbers = wanted["topics"][1:]
         return [
             {
                 "topics": [
@@ -87,7 +88,7 @@ class LongChain:
                 "transactionHash": "0x" + "77" * 32,
             }
             for entry, block in zip(self.entries, PLACES, strict=True)
-            if first <= block <= last and f"0x{entry.index:064x}" in wanted["topics"][1]
+            if first <= block <= last and (not numbers or f"0x{entry.index:064x}" in numbers[0])
         ]
 
 
@@ -159,6 +160,47 @@ def test_missing_historical_state_is_reported_with_the_nodes_error() -> None:
             ):
                 await port.entries(1, 5)
             assert [entry.index for entry in await port.entries(len(PLACES), 99)] == [len(PLACES)]
+        finally:
+            await port.close()
+
+    with Provider(answer).running() as node:
+        asyncio.run(main(node.url))
+
+
+def test_commands_read_all_events_once_if_the_node_has_no_state_of_old_blocks() -> None:
+    size = 1_000_000
+    chain = LongChain(size, "too many blocks", "missing trie node")
+
+    def answer(method: str, parameters: Any) -> Any:
+        if method == "eth_call" and int(parameters[1], 16) < HEAD - 128:
+            return refused(-32000, "missing trie node")
+        return chain.answer(method, parameters)
+
+    with Provider(answer).running() as node:
+        assert read_all(node, may_scan=True, logs_range=2 * size) == chain.entries
+
+    assert chain.counts["eth_getLogs"] < (HEAD - PLACES[0]) // size + 30
+
+
+def test_scan_ends_with_an_error_if_the_node_has_lost_old_events() -> None:
+    chain = LongChain(HEAD, "", "missing trie node")
+
+    def answer(method: str, parameters: Any) -> Any:
+        if method == "eth_call" and int(parameters[1], 16) < HEAD:
+            return refused(-32000, "missing trie node")
+        found = chain.answer(method, parameters)
+        if method == "eth_getLogs":
+            return [log for log in found if int(log["blockNumber"], 16) > PLACES[0]]
+        return found
+
+    async def main(url: str) -> None:
+        place = Settings(
+            urls=(url,), chain_id=CHAIN, vault=b"v" * 20, logs_range=10**7, may_scan=True
+        )
+        port = Web3Chain(place)
+        try:
+            with pytest.raises(ChainError, match="does not tell Entered 1, which there is"):
+                await port.entries(1, 5)
         finally:
             await port.close()
 

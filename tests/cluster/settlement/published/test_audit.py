@@ -35,6 +35,7 @@ BAD_BATCHES: dict[str, tuple[dict[str, Any], set[str]]] = {
     "unfunded withdrawal": ({"cash": {}, "withdrawals": {T: 1}}, {"not_conserved", "not_covered"}),
     "negative cash": ({"cash": {A: -500 * USDC, T: 500 * USDC}}, {"not_conserved"}),
     "accounts left out": ({"cash": {}, "accounts": B}, {"not_conserved"}),
+    "unpaid exit": ({"cash": {}, "withdrawals": {A: 0}, "ends_exit": True}, {"exit_not_paid"}),
 }
 
 
@@ -63,6 +64,25 @@ def test_honest_vault_passes_from_batch_1_and_from_its_last_whole_state(vault: E
         found = vault.owner(ALICE).look("audit", *options)
         assert (found["first_batch"], found["last_batch"], found["findings"]) == (first, 3, [])
         assert found["held"] == found["owed"] == 204 * USDC
+
+
+def test_audit_needs_only_the_state_of_the_newest_block(vault: Exchange) -> None:
+    newest = vault.ask("eth_getBlockByNumber", "latest", False)
+
+    def full_node(method: str, parameters: Any) -> Any:
+        if method == "eth_getBlockByNumber" and parameters[0] == "latest":
+            return newest  # The chain goes on making blocks.
+        if method == "eth_call" and parameters[1] not in {"latest", newest["hash"]}:
+            return refused(-32000, "missing trie node")
+        if method == "eth_getLogs":
+            first, last = (int(parameters[0][end], 16) for end in ("fromBlock", "toBlock"))
+            return refused(-32005, "the range is too large") if last - first >= 3 else None
+        return None
+
+    with vault.through(full_node):
+        found = vault.owner(ALICE).look("audit")
+
+    assert (found["last_batch"], found["findings"]) == (3, [])
 
 
 @pytest.mark.parametrize("fault", BAD_BATCHES)

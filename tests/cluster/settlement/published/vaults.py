@@ -74,7 +74,7 @@ class Exchange(RootVault):
         """Return a batch that changes cash without any check, and publish its chunks.
 
         It follows the honest ledger, which does not learn of it. `wrong` replaces the `root`, the
-        `chunks` or the number of `accounts`.
+        `chunks`, the number of `accounts` or the mark `ends_exit`.
         """
         header, tree = self.next_header(), deepcopy(self.ledger.tree)
         accounts = len(tree.state.accounts)
@@ -87,7 +87,8 @@ class Exchange(RootVault):
         with opened(self.url, self.deployed.address, development_keys()[THIEF]) as own:
             for chunk in chunks:
                 own.transact("publish", chunk)
-        payments = tuple(Payment(*one, ends_exit=False) for one in (withdrawals or {}).items())
+        ends_exit = wrong.get("ends_exit", False)
+        payments = tuple(Payment(*one, ends_exit) for one in (withdrawals or {}).items())
         hashes = tuple(map(keccak, chunks))
         payload = RootPayload(False, wrong.get("accounts", accounts), hashes, payments)
         header = replace(header, liabilities_root=wrong.get("root", tree.root()), log_index=2**40)
