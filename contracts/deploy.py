@@ -34,7 +34,7 @@ USDC: Final = {
 DEVELOPMENT_CHAINS: Final = frozenset({1_337, 31_337})
 WITHDRAWAL_DELAY_S: Final = 600
 """The delay of versions 1 and 2. Version 3 takes a shorter one only on a development chain."""
-_WITHDRAWAL_DELAY_MAX_S: Final = 7 * 86_400
+_WITHDRAWAL_DELAY_MAX_S: Final = 3 * 86_400
 _SETS_DELAY_SINCE: Final = 3
 _CODE: Final = {1: "Vault", 2: "VaultV2", 3: "VaultV3"}
 """Artefacts by the vault's version."""
@@ -167,7 +167,7 @@ def _check_delay(web3: Web3, terms: Terms) -> None:
             "another delay needs --vault-version 3"
         )
     if delay > _WITHDRAWAL_DELAY_MAX_S:
-        raise DeploymentRefusedError("the withdrawal delay must be at most seven days")
+        raise DeploymentRefusedError("the withdrawal delay must be at most three days")
     if delay < WITHDRAWAL_DELAY_S and web3.eth.chain_id not in DEVELOPMENT_CHAINS:
         raise DeploymentRefusedError(
             "the withdrawal delay must be ten minutes or more, except on a development chain"

@@ -54,6 +54,10 @@ VERSION_3: Final = (
         "mayUndo = recovering && ", "mayUndo = ", "v3/UndoV3",
     ),
     Mutant(
+        "v3-silent-undo", "a batch goes back without saying so", "v3/BatchesV3.sol",
+        "goesBack || (offset", "(goesBack && false) || (offset", "v3/UndoV3",
+    ),
+    Mutant(
         "v3-undo-twice", "every later batch can be an undo", "v3/BatchesV3.sol",
         "recovering = false;", "", "v3/UndoV3",
     ),

@@ -95,11 +95,12 @@ abstract contract BatchesV3 is WithdrawalsV3 {
         // Only the first batch after a change of keys that the guardian has proposed may be an undo. With one, a thief
         // could lock money up by a wrong sum, or hide batches from settlers by going back.
         bool mayUndo = recovering && payload.length != 0 && uint8(payload[0]) == _WHOLE_STATE;
+        bool goesBack = header.sequence <= _progress.sequence;
         _advance(header, mayUndo);
         _checkQuorum(digest, signatures);
         lastBatch = digest;
         root = header.liabilitiesRoot;
-        _apply(payload, mayUndo);
+        _apply(payload, mayUndo, goesBack);
         settledIn[header.sequence] = _block();
         lastBatchAt = uint40(block.timestamp);
         recovering = false;
@@ -139,22 +140,21 @@ abstract contract BatchesV3 is WithdrawalsV3 {
     }
 
     /// @dev Every section, in order, to the last byte. Whoever signed: no more is queued than the vault holds.
-    function _apply(bytes calldata payload, bool mayUndo) private {
+    function _apply(bytes calldata payload, bool mayUndo, bool goesBack) private {
         uint256 offset;
         assembly ("memory-safe") {
             offset := payload.offset
         }
         uint256 end = offset + payload.length;
-        uint256 kind = _byteAt(offset);
-        if (kind > _WHOLE_STATE) revert BadPayload();
-        if (kind == _WHOLE_STATE) wholeStateBatch = _progress.sequence;
+        if (_byteAt(offset) > _WHOLE_STATE) revert BadPayload();
         uint256 count;
         (count, offset) = BatchReader.u32(offset + 1);
         if (count > _totals.accounts) revert UnknownAccount(count);
         accountsInRoot = uint32(count);
         uint256 queued;
         (offset, queued) = _queueWithdrawals(_checkChunks(offset));
-        if (offset < end && mayUndo) offset = _undo(offset);
+        // Readers know by this section that a batch does not follow the one with the number before its own.
+        if (goesBack || (offset < end && mayUndo)) offset = _undo(offset);
         if (offset != end) revert BadPayload();
         if (queued > _totals.cash) revert Overdrawn();
         _totals.cash -= uint64(queued);

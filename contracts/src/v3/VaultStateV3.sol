@@ -67,8 +67,8 @@ abstract contract VaultStateV3 is Quorum, Guardian, Ledger, Inbox, ReentrancyGua
     /// @dev When the last batch that was full of withdrawals has settled.
     uint40 internal _fullBatchAt;
 
-    /// @notice The last batch that has published the whole state; 0: none has.
-    uint64 public wholeStateBatch;
+    /// @dev When the last change of keys after a theft has ended. Open exits count from then.
+    uint40 internal _keysChangedAt;
 
     /// @notice True from the guardian's proposal of keys until the next batch or a veto.
     bool public recovering;
@@ -87,9 +87,6 @@ abstract contract VaultStateV3 is Quorum, Guardian, Ledger, Inbox, ReentrancyGua
 
     /// @dev The last entry of the inbox that has returned a withdrawal.
     uint64 internal _lastReturn;
-
-    /// @dev When the last change of keys after a theft has ended. Open exits count from then.
-    uint40 internal _keysChangedAt;
 
     /// @notice The vault to which balances move after a planned end; zero: none was planned.
     address public successor;

@@ -28,7 +28,8 @@ contract VaultV3 is BatchesV3, KeyRotationV3 {
     /// @param leastCap_ The least that may leave a day, in micro-USDC.
     /// @param threshold_ How many replicas must sign; more than half.
     /// @param signers The replicas' addresses, ascending.
-    /// @param withdrawalDelay How long a withdrawal waits, in seconds: ten minutes or more, except on a development chain.
+    /// @param withdrawalDelay How long a withdrawal waits, in seconds: three days at most, and ten minutes or more except
+    /// on a development chain.
     constructor(
         IUsdc usdc_,
         address guardian_,

@@ -14,7 +14,10 @@ abstract contract WithdrawalsV3 is DepositsV3 {
     using SafeERC20 for IUsdc;
 
     uint256 private constant _DELAY_MIN = 10 minutes;
-    uint256 private constant _DELAY_MAX = 7 days;
+
+    /// @dev An exit's three days and this delay end before the next pause can begin. With a longer delay, the guardian
+    /// could cancel every withdrawal before it is payable, and so keep owners from leaving.
+    uint256 private constant _DELAY_MAX = 3 days;
     uint256 private constant _OVERDUE_AFTER = 1 days;
     uint64 private constant _BLOCKS_PER_SECOND = 4;
 

@@ -18,10 +18,6 @@ contract BatchesV3Test is FixtureV3 {
         so("not another leaf", !main.verify(hashOf(cashLeaf(A, 5)), proofOf(hashOf(alice))));
         same("accounts", main.accountsInRoot(), 5);
         same("block", main.settledIn(1), 77);
-        same("whole state", main.wholeStateBatch(), 0);
-        send(next(), payloadOf(1, ""));
-        batch("");
-        same("whole state", main.wholeStateBatch(), 2);
     }
 
     function test_a_batch_needs_a_quorum() external {

@@ -83,8 +83,17 @@ contract UndoV3Test is FixtureV3 {
         refuseHeader(h, undoOf(1, 2, 0, 0), BatchesV3.BadSequence.selector);
         h.sequence = 0;
         refuseHeader(h, undoOf(1, 2, 0, 0), BatchesV3.BadSequence.selector);
-        send(_correct, payloadOf(1, ""));
+        h.sequence = 3;
+        send(h, payloadOf(1, ""));
         refuseBytes(undoOf(1, 2, 0, 0), BatchesV3.BadPayload.selector);
+    }
+
+    function test_a_batch_that_goes_back_has_the_section_of_an_undo() external {
+        replaceKeys();
+        bytes memory payload = payloadOf(1, "");
+        bytes memory signatures = quorum(vault.batchDigest(_correct, payload));
+        so("refused", attempt(ALICE, abi.encodeCall(vault.settle, (_correct, payload, signatures))) != 0);
+        send(_correct, undoOf(0, 0, 0, _last));
     }
 
     function test_no_withdrawal_is_returned_while_an_undo_is_prepared() external {

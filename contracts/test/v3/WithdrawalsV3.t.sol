@@ -3,6 +3,7 @@ pragma solidity 0.8.37;
 
 import {Guardian} from "../../src/Guardian.sol";
 import {Lanes} from "../../src/Lanes.sol";
+import {Vault} from "../../src/Vault.sol";
 import {DailyLimitV3} from "../../src/v3/DailyLimitV3.sol";
 import {VaultStateV3} from "../../src/v3/VaultStateV3.sol";
 import {WithdrawalsV3} from "../../src/v3/WithdrawalsV3.sol";
@@ -31,7 +32,27 @@ contract WithdrawalsV3Test is FixtureV3 {
         refused(WithdrawalsV3.BadDelay.selector);
         this.deployWith(599);
         refused(WithdrawalsV3.BadDelay.selector);
-        this.deployWith(7 days + 1);
+        this.deployWith(3 days + 1);
+    }
+
+    /// The guardian cancels at the end of a pause, and the exchange takes all of its three days to answer.
+    function test_the_longest_delay_ends_before_the_guardian_can_cancel_again() external {
+        main = deployV3(3 days);
+        vault = Vault(address(main));
+        give(ALICE, DEPOSIT);
+        main.publish(CHUNK);
+        batch(row(A, 50e6, false));
+        pause();
+        wait(3 days - 1);
+        cancel(0);
+        main.returnWithdrawal(1);
+        wait(3 days);
+        batch(row(A, 50e6, false));
+        wait(3 days);
+        vm.prank(GUARDIAN);
+        refused(Guardian.PauseTooSoon.selector);
+        main.pause(1);
+        same("paid", main.claim(2), 50e6);
     }
 
     function deployWith(uint40 delay) external {
