@@ -167,7 +167,10 @@ def _check_delay(web3: Web3, terms: Terms) -> None:
             "another delay needs --vault-version 3"
         )
     if delay > _WITHDRAWAL_DELAY_MAX_S:
-        raise DeploymentRefusedError("the withdrawal delay must be at most three days")
+        raise DeploymentRefusedError(
+            "the withdrawal delay must be at most three days, so that an exit can be paid in the "
+            "seven days between two pauses"
+        )
     if delay < WITHDRAWAL_DELAY_S and web3.eth.chain_id not in DEVELOPMENT_CHAINS:
         raise DeploymentRefusedError(
             "the withdrawal delay must be ten minutes or more, except on a development chain"
