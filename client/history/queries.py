@@ -34,6 +34,7 @@ from quorumbook.client.history.records import (
     StatementEntry,
     TradeRecord,
 )
+from quorumbook.client.history.revenue import Revenue, read_revenue
 from quorumbook.client.history.schema import check_recorded
 from quorumbook.client.history.source import Source, read_source, require_readable
 from quorumbook.client.history.tax_lots import disposals_of
@@ -117,6 +118,21 @@ class History:
         """Return the log index up to which everything is recorded."""
         with self._reading() as transaction:
             return _recorded_index(transaction)
+
+    def revenue(
+        self,
+        since_ns: int = 0,
+        until_ns: int = (1 << 63) - 1,
+        *,
+        maker: bytes = b"",
+        limit: int = 20,
+    ) -> Revenue:
+        """Return the figures of each day in UTC that the period touches, and of `limit` markets.
+
+        `maker` is the address of the market maker's wallet.
+        """
+        with self._reading() as transaction:
+            return read_revenue(transaction, since_ns, until_ns, maker, limit)
 
     # Lists, the newest first.
 

@@ -1,13 +1,12 @@
 """`quorumbook account`: accounts, their keys and their money."""
 
 from pathlib import Path
-from typing import Any
 
 import click
 from blake3 import blake3
 
 from quorumbook.client import Client, ClientError, RejectedError
-from quorumbook.client.record_types.records import AccountRecord
+from quorumbook.cluster.commands.account_show import COLUMNS, account_fields, account_row, show
 from quorumbook.cluster.commands.account_withdrawals import COMMANDS
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.subjects import (
@@ -24,7 +23,7 @@ from quorumbook.cluster.commands.settlement.vault_options import Access, key_opt
 from quorumbook.cluster.commands.venue_access import read, trade
 from quorumbook.cluster.local.deployment import ensure_key, open_deployment
 from quorumbook.cluster.local.status import find_other_processes
-from quorumbook.cluster.output.console import shares, usdc
+from quorumbook.cluster.output.console import usdc
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.times import at_text
 from quorumbook.cluster.settlement.embedded import bound_vault, owner_address
@@ -35,14 +34,12 @@ from quorumbook.cluster.settlement.procedures.wallet_registration import (
 )
 from quorumbook.cluster.venue.clients import OPERATOR
 from quorumbook.cluster.venue.deposits import credit
-from quorumbook.cluster.venue.holdings import Holdings, accounts_of_owner, last_transfer
+from quorumbook.cluster.venue.holdings import accounts_of_owner, last_transfer
 from quorumbook.cluster.venue.roles import protection_of
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.identifiers import ADDRESS_SIZE
 from quorumbook.node.domain.rights import Rights
 from quorumbook.node.domain.terms import AccountMode
-
-_COLUMNS = ("account", "mode", "free, USDC", "locked, USDC", "orders")
 
 
 @click.group("account", short_help="open accounts, deposit, show balances")
@@ -55,7 +52,7 @@ def command() -> None:
     """
 
 
-for _one in COMMANDS:
+for _one in (show, *COMMANDS):
     command.add_command(_one)
 
 
@@ -227,51 +224,6 @@ def transfer(account: str, to: str, amount: int, chosen: int | None, *, data: Pa
     )
 
 
-@command.command("show", short_help="show balance, positions and withdrawals")
-@click.argument("account")
-@data_option
-@prints_result
-def show(account: str, *, data: Path) -> Result:
-    """Show the balance, positions and pending withdrawals of ACCOUNT.
-
-    It also lists the owner's other accounts.
-
-    Example: quorumbook account show alice --json
-    """
-    owner = owner_of(account)
-
-    async def work(client: Client) -> Holdings:
-        found = await client.queries.account(owner.number)
-        if found is None:
-            raise DeploymentError(f"there is no account {account}")
-        return Holdings(
-            found,
-            await client.queries.positions(found.number),
-            await client.queries.withdrawals(found.number),
-            await accounts_of_owner(client, found.number),
-        )
-
-    found, positions, withdrawals, family = read(data, work, owner.key)
-    last = last_transfer(family)
-    record = {
-        **_as_dict(found),
-        "positions": [one._asdict() for one in positions],
-        "withdrawals": [one._asdict() for one in withdrawals],
-        "family": [one.account for one in family],
-        "last_transfer": last,
-    }
-    shares_of = [(one.market, *map(shares, one[3:7])) for one in positions]
-    text: list[str | Table] = [
-        Table(_COLUMNS, [_row(found)]),
-        Table(("market", "YES free", "YES locked", "NO free", "NO locked"), shares_of),
-        *(f"withdrawal {one.number} is pending: {usdc(one.amount)} USDC" for one in withdrawals),
-    ]
-    if family:
-        numbers = ", ".join(str(one.account) for one in family)
-        text.append(f"accounts of this owner: {numbers}; last transfer number: {last}")
-    return Result(record, *text)
-
-
 @command.command("keys", short_help="list an account's keys")
 @click.argument("account")
 @wide_option
@@ -322,7 +274,7 @@ def list_accounts(least: int, *, with_orders: bool, page: Page, data: Path) -> R
         if one.cash_free + one.cash_locked >= least and (one.orders or not with_orders)
     ]
     found = page.of(wanted, lambda one: one.number)
-    return Result(map(_as_dict, found), Table(_COLUMNS, map(_row, found)))
+    return Result(map(account_fields, found), Table(COLUMNS, map(account_row, found)))
 
 
 def _public_key(data: Path, name: str) -> bytes:
@@ -374,19 +326,3 @@ def _deposit_from_wallet(access: Access, owner: bytes, amount: int) -> None:
         raise click.ClickException("the venue has no vault: leave --key out")
     with access._replace(vault="0x" + vault.address.hex()).opened() as own:
         own.deposit(vault, owner, amount)
-
-
-def _as_dict(account: AccountRecord) -> dict[str, Any]:
-    return {
-        "account": account.number,
-        "mode": AccountMode(account.mode).name.lower(),
-        "address": account.address.hex(),
-        "cash_free": account.cash_free,
-        "cash_locked": account.cash_locked,
-        "orders": account.orders,
-    }
-
-
-def _row(account: AccountRecord) -> tuple[object, ...]:
-    mode = AccountMode(account.mode).name.lower()
-    return account.number, mode, usdc(account.cash_free), usdc(account.cash_locked), account.orders

@@ -8,11 +8,20 @@ import click
 from quorumbook.client import ClientError
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.market_names import EVENT, MARKET
-from quorumbook.cluster.commands.options.subjects import account_number, account_record
+from quorumbook.cluster.commands.options.subjects import (
+    account_at,
+    account_number,
+    account_record,
+    typed_address,
+)
 from quorumbook.cluster.commands.options.timestamps import Timestamp
+from quorumbook.cluster.commands.options.values import is_number, owner_of
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.output.console import print_json, print_lines
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.venue import clients
 from quorumbook.node.domain.commands import MAX_SLOT
 
 
@@ -129,58 +138,97 @@ def key(
         print_lines(f"{found.id} {secret}")
 
 
-@command.command("keys", short_help="list the API keys of an account")
+@command.command("keys", short_help="list the API keys and logins of an account")
 @click.argument("account")
 @data_option
 @json_option
 def keys(account: str, *, data: Path, as_json: bool) -> None:
-    """List the API keys of ACCOUNT that have not been revoked, the newest first.
+    """List the API keys and logins of ACCOUNT that have not ended, the newest first.
+
+    ACCOUNT may be a wallet's address. The keys of its owner's subaccounts and agents are included.
 
     Example: quorumbook web keys alice
     """
-    from quorumbook.cluster.web.administration import list_keys
+    from quorumbook.cluster.web.administration import list_keys, list_logins
     from quorumbook.cluster.web.http.operations import Access
+    from quorumbook.cluster.web.login.tables import LOGIN_SECONDS
 
     with failures_explained(ClientError, ValueError):
-        found = list_keys(data, account_number(data, account))
+        try:
+            accounts, address = _user(data, account)
+        except (ClientError, DeploymentError) as error:
+            if not is_number(account):
+                raise
+            print_lines(f"warning: logins and agents are not listed: {error}", err=True)
+            accounts, address = [int(account)], b""
+        found = [one for number in accounts for one in list_keys(data, number)]
+        logins = list_logins(data, address) if address else []
     rows = [
         {"id": one.id, "access": Access(one.access).name.lower(), "label": one.label}
         for one in found
     ]
+    began = {one.name: one.expires_at - LOGIN_SECONDS * 1_000 for one in logins}
     if as_json:
-        print_json({"keys": rows})
+        sessions = [
+            {"id": one.name, "began_at": began[one.name], "expires_at": one.expires_at}
+            for one in logins
+        ]
+        print_json({"keys": rows, "logins": sessions})
     else:
         lines = [f"{one['id']} {one['access']} {one['label']!r}" for one in rows]
-        print_lines(*lines or ["no API keys"])
+        since = (f"{name} login since {at_text(at * 1_000_000)}" for name, at in began.items())
+        print_lines(*lines or ["no API keys"], *since)
+
+
+def _user(data: Path, account: str) -> tuple[list[int], bytes]:
+    """Return the numbers of an account and its subaccounts, and the address of its wallet."""
+    address = typed_address(account)
+    if address is None and is_number(account):  # The caller decides what a failure means.
+        number = owner_of(account).number
+        record = clients.read(data, lambda client: client.queries.account(number))
+        if record is None:
+            raise click.ClickException(f"there is no account {account}")
+    else:
+        record = account_at(data, address) if address else account_record(data, account)
+    if record is None:
+        return [], address or b""
+    family = clients.read(data, lambda client: client.queries.subaccounts(record.number))
+    others = [one.account for one in family if one.owner == record.number]
+    return [record.number, *others], record.address
 
 
 @command.command("revoke", short_help="revoke API keys, and end logins")
 @click.argument("ids", nargs=-1, metavar="[ID]...")
-@click.option("--account", help="Revoke all keys of this account, and end its wallet's logins.")
+@click.option(
+    "--account",
+    help="Revoke all keys of this account or address and its agents, and end its logins.",
+)
 @click.option("--all", "is_all", is_flag=True, help="Revoke all keys, and end all logins.")
 @data_option
 @json_option
 def revoke(
     ids: tuple[str, ...], account: str | None, *, is_all: bool, data: Path, as_json: bool
 ) -> None:
-    """Revoke API keys. Within five seconds all web processes refuse them and end their streams.
+    """Revoke API keys and logins, as `quorumbook web keys` lists them.
 
-    Open orders stay in the book.
+    Within five seconds all web processes refuse them and end their streams. Open orders stay
+    in the book.
 
     Example: quorumbook web revoke --account alice
     """
-    from quorumbook.cluster.web.administration import revoke_all, revoke_keys
+    from quorumbook.cluster.web.administration import revoke_all, revoke_named
 
     if [bool(ids), account is not None, is_all].count(True) != 1:
-        raise click.UsageError("give one of: the ids of keys, --account, --all")
+        raise click.UsageError("give one of: the ids of keys or logins, --account, --all")
     with failures_explained(ClientError, ValueError):
         if ids:
-            revoked, ended = revoke_keys(data, ids), 0
+            revoked, ended = revoke_named(data, ids)
         elif account is None:
             revoked, ended = revoke_all(data, 0, b"")
         else:
-            record = account_record(data, account)
-            revoked, ended = revoke_all(data, record.number, record.address)
+            accounts, address = _user(data, account)
+            counts = [revoke_all(data, number, address) for number in accounts or [0]]
+            revoked, ended = map(sum, zip(*counts, strict=True))
     if as_json:
         print_json({"keys": revoked, "logins": ended})
     else:

@@ -32,7 +32,7 @@ class Balance:
 class Position:
     """An account's shares in a market, free or locked, and their cost."""
 
-    __slots__ = ("fees", "no", "no_cost", "profit", "volume", "yes", "yes_cost")
+    __slots__ = ("fees", "no", "no_cost", "profit", "summed_profit", "volume", "yes", "yes_cost")
 
     def __init__(
         self,
@@ -49,6 +49,8 @@ class Position:
         self.yes_cost = yes_cost
         self.no_cost = no_cost
         self.profit = profit
+        self.summed_profit = profit
+        """The part of it that the sums of days include."""
         self.fees = fees
         self.volume = volume
 

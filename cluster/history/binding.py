@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from typing import TYPE_CHECKING
 
-from quorumbook.client.history import schema, source
+from quorumbook.client.history import revenue, schema, source
 from quorumbook.client.history.database import Database
 from quorumbook.client.history.log_marks import Verified, check_mark, read_mark
 from quorumbook.client.history.source import HistoryMismatchError, OtherClusterError, update_source
@@ -18,6 +18,7 @@ def create_tables(database: Database) -> None:
     """Create the tables of the history, or bring them up to date. Raises DatabaseError."""
     database.migrate(schema.SCHEMA, schema.MIGRATIONS)
     database.migrate(source.SCHEMA, source.MIGRATIONS)
+    database.migrate(revenue.SCHEMA, revenue.MIGRATIONS)
 
 
 def prepare(database: Database) -> None:

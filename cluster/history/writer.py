@@ -14,6 +14,7 @@ from quorumbook.client.history.schema import ENTRY_COLUMNS, TRADE_COLUMNS
 from quorumbook.client.history.source import update_source
 from quorumbook.cluster.history.accounting import Accounting, Balance, Position
 from quorumbook.cluster.history.binding import create_tables
+from quorumbook.cluster.history.daily_sums import add_entries, catch_up, mark_summed
 from quorumbook.cluster.history.event_rows import ORDER_COLUMNS, EventRows, Market
 from quorumbook.cluster.history.partitions import Month, Partitions, partition_of
 from quorumbook.cluster.history.saved_books import save_books
@@ -70,6 +71,7 @@ class HistoryWriter:
     def __init__(self, database: Database) -> None:
         """Create the tables if they are missing, and read how far they are."""
         create_tables(database)
+        catch_up(database)
         self._database = database
         self._accounting = Accounting(self._load_balance, self._load_position)
         self._rows = EventRows(self._accounting)
@@ -142,6 +144,9 @@ class HistoryWriter:
                 if position != self.positions[feed]
             ]
             transaction.upsert("history_streams", _STREAM_COLUMNS, changed, key=("feed",))
+            if frames.get(EXECUTIONS):
+                private = positions[EXECUTIONS]
+                mark_summed(transaction, private.events, private.stamp_ns)
             if confirmed_ns:
                 update_source(transaction, confirmed_ns=confirmed_ns, mismatch="")
         self.positions = positions
@@ -209,6 +214,7 @@ class HistoryWriter:
             self._write_orders(transaction)
         if accounting.entries:
             transaction.insert("history_entries", ENTRY_COLUMNS, accounting.entries)
+            add_entries(transaction, accounting)
             self._write_holdings(transaction)
         rows.new_accounts.clear()
         rows.new_events.clear()

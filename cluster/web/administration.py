@@ -32,7 +32,7 @@ from quorumbook.cluster.web.login.logins import (
 )
 from quorumbook.cluster.web.login.refusals import Refusals, RefusedAttempt
 from quorumbook.cluster.web.login.server_key import read_server_key
-from quorumbook.cluster.web.login.tables import KEYS, LOGINS, ApiKey, Permission, Table
+from quorumbook.cluster.web.login.tables import KEYS, LOGINS, ApiKey, Login, Permission, Table
 from quorumbook.cluster.web.processes import find_web
 from quorumbook.cluster.web.store import Store, now_ms
 from quorumbook.cluster.web.venue.owners import owner_text
@@ -77,6 +77,15 @@ def list_keys(data: Path, account: int) -> list[ApiKey]:
     return sorted(own, key=lambda one: (-one.created_at, one.id))
 
 
+def list_logins(data: Path, address: bytes) -> list[Login]:
+    """Return a wallet's logins that have not ended, the newest first."""
+    with _store(data) as store, store.database.transaction(read_only=True) as transaction:
+        logins = LOGINS.select(transaction, "address = ? AND expires_at > ?", (address, now_ms()))
+    with _copy(data) as copy:
+        logins = [one for one in copy.with_ends(LOGINS, logins) if not one.ended_at]
+    return sorted(logins, key=lambda one: -one.expires_at)
+
+
 def key_label(data: Path, account: int, slot: int) -> str:
     """Return the label of the newest API key in a slot, revoked or not; "" if there is none."""
     with _store(data) as store, store.database.transaction(read_only=True) as transaction:
@@ -93,23 +102,37 @@ def refusals_of(data: Path, account: int, slot: int) -> list[RefusedAttempt]:
         return asyncio.run(Refusals(store, lambda _: owner).of(account, slot))
 
 
-def revoke_keys(data: Path, ids: Sequence[str]) -> int:
-    """Revoke API keys; return how many were valid. Raises DeploymentError for an unknown one."""
+def revoke_named(data: Path, ids: Sequence[str]) -> tuple[int, int]:
+    """End API keys and logins; return how many of each were valid.
+
+    Raises DeploymentError for an unknown one.
+    """
     with _copy(data) as copy:
         copy.end(KEYS, [one.id for one in copy.find(KEYS, ids)])
+        copy.end(LOGINS, [one.name for one in copy.find(LOGINS, ids)])
         with _shared(data) as store, store.database.transaction() as transaction:
-            unknown = set(ids) - {one.id for one in KEYS.find(transaction, ids)}
-            copy.end(KEYS, list(set(ids) - unknown))
-            count = KEYS.end(transaction, ids, now_ms())
-    if unknown:
-        raise DeploymentError(f"there is no API key {', '.join(sorted(unknown))}")
-    return count
+            keys = [one.id for one in KEYS.find(transaction, ids)]
+            logins = [one.name for one in LOGINS.find(transaction, ids)]
+            copy.end(KEYS, keys)
+            copy.end(LOGINS, logins)
+            counts = (
+                KEYS.end(transaction, keys, now_ms()),
+                LOGINS.end(transaction, logins, now_ms()),
+            )
+    if unknown := set(ids) - {*keys, *logins}:
+        raise DeploymentError(
+            f"there is no API key {', '.join(sorted(unknown))}, and no such login"
+        )
+    return counts
 
 
 def revoke_all(data: Path, account: int, address: bytes) -> tuple[int, int]:
-    """End the keys and logins of an account, or with 0 of everybody. Return how many of each."""
-    keys = ("account = ?", (account,)) if account else ("1 = 1", ())
-    logins = ("address = ?", (address,)) if account else ("1 = 1", ())
+    """End the keys and logins of an account, or without one of everybody.
+
+    A wallet without an account has number 0. Return how many keys and logins there were.
+    """
+    keys = ("account = ?", (account,)) if account or address else ("1 = 1", ())
+    logins = ("address = ?", (address,)) if account or address else ("1 = 1", ())
     with _copy(data) as copy:
         copy.end(KEYS, [one.id for one in copy.select(KEYS, *keys)])
         copy.end(LOGINS, [one.name for one in copy.select(LOGINS, *logins)])

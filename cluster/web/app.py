@@ -36,6 +36,7 @@ from quorumbook.cluster.web.routes import (
     orders,
     past_operations,
     public,
+    revenue,
     session,
     shares,
     system,
@@ -45,7 +46,7 @@ from quorumbook.cluster.web.settings import origin_of
 
 _TOPICS: Final = (
     *(orders, shares, public, past_operations, account, approvals, money, session),
-    *(catalogue_editing, development_wallet, operator, system),
+    *(catalogue_editing, development_wallet, operator, revenue, system),
 )
 OPERATIONS: Final[list[Operation]] = [one for module in _TOPICS for one in module.operations.all]
 _SAFE: Final = {

@@ -77,6 +77,11 @@ class WebSettings(Struct, frozen=True, forbid_unknown_fields=True):
     """Where the nodes answer HTTP (status and metrics), as host:port; for the operator's page."""
     prometheus: str = ""
     """The address of a Prometheus, whose alerts the operator's page shows."""
+    maker: Annotated[str, Meta(pattern="^(0x[0-9a-fA-F]{40})?$")] = ""
+    """The address of the market maker's wallet, whose result the operator's page shows.
+
+    By default that in `maker.address` beside `server_key`, which `up --markets` writes.
+    """
     authorities: str = ""
     """Whom to believe where nodes speak TLS."""
     proxies: tuple[str, ...] = ()

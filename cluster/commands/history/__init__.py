@@ -2,7 +2,7 @@
 
 import click
 
-from quorumbook.cluster.commands.history import export, publish, queries, recorder, storage
+from quorumbook.cluster.commands.history import export, publish, queries, recorder, revenue, storage
 
 
 @click.group("history", short_help="fills, orders, candles, positions and profit of the past")
@@ -18,6 +18,7 @@ def command() -> None:
 
 for one in (
     *queries.COMMANDS,
+    revenue.revenue,
     export.export,
     *recorder.COMMANDS,
     *storage.COMMANDS,

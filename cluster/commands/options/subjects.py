@@ -1,5 +1,6 @@
 """Finds the account, key or market that an argument names, by name or by number."""
 
+import re
 from pathlib import Path
 from typing import Final
 
@@ -19,10 +20,31 @@ from quorumbook.node.domain.identifiers import PUBLIC_KEY_SIZE
 from quorumbook.node.domain.terms import Scope
 
 _DIGITS: Final = 2 * PUBLIC_KEY_SIZE
+_ADDRESS: Final = re.compile(r"(?:0x)?([0-9a-f]{40})", re.ASCII | re.IGNORECASE)
+_LIKE_ADDRESS: Final = re.compile(r"0x[0-9a-f]{20}", re.ASCII | re.IGNORECASE)
+
+
+def typed_address(text: str) -> bytes | None:
+    """Return the wallet's address that ACCOUNT is, in any letter case; None for other text."""
+    if found := _ADDRESS.fullmatch(text.strip()):
+        return bytes.fromhex(found[1])
+    if _LIKE_ADDRESS.match(text.strip()):
+        raise click.UsageError(f"{text} is not a wallet's address of 40 hexadecimal digits")
+    return None
+
+
+def account_at(data: Path, address: bytes) -> AccountRecord | None:
+    """Return the account that a wallet owns; None before its first deposit."""
+    accounts = read(data, lambda client: client.queries.accounts())
+    return next((one for one in accounts if one.address == address), None)
 
 
 def account_record(data: Path, account: str) -> AccountRecord:
     """Return the account that ACCOUNT names; an error if there is none."""
+    if address := typed_address(account):
+        if owned := account_at(data, address):
+            return owned
+        raise click.ClickException(f"the wallet 0x{address.hex()} has no account")
     owner = owner_of(account)
     found = read(data, lambda client: client.queries.account(owner.number), owner.key)
     if found is None:
@@ -49,7 +71,9 @@ def payee_record(data: Path, account: str) -> AccountRecord:
 
 
 def account_number(data: Path, account: str) -> int:
-    """Return the number of the account that ACCOUNT names. Only a name needs a query."""
+    """Return the number of the account that ACCOUNT names. A number needs no query."""
+    if typed_address(account):
+        return account_record(data, account).number
     return owner_of(account).account or account_record(data, account).number
 
 

@@ -35,12 +35,13 @@ class ChainError(Problem):
 class Chain:
     """Asks a node, in threads of its own: while it is slow, logins and orders go on."""
 
-    def __init__(self, settings: ChainSettings) -> None:
+    def __init__(self, settings: ChainSettings, *, is_logged: bool = True) -> None:
         """Connect with the first request."""
         from quorumbook.contracts.node_provider import NodeProvider  # web3 is slow to import.
 
         self.settings: Final = settings
         self._usdc = settings.usdc
+        self._is_logged = is_logged
         self._delay: int | None = None
         self._threads = ThreadPoolExecutor(_THREADS_MAX, "chain")
         self._provider = NodeProvider(settings.url, ANSWER_SECONDS)
@@ -97,7 +98,7 @@ class Chain:
 
     def failure(self, reason: str) -> ChainError:
         """Return the error for a caller, and log the reason once per outage."""
-        if not self._is_failing:
+        if self._is_logged and not self._is_failing:
             _log.warning("chain_unavailable", reason=reason)
         self._is_failing = True
         # The reason can describe the operator's plan with a provider.

@@ -5,7 +5,8 @@ import type { List, Market, Overview, Pause, Session } from './contract';
 import { exchange } from './exchange';
 import { Loading } from './loading';
 import { answerOf, eventNameOf } from './market-words';
-import { bytes, closing, count, shares, when } from './numbers';
+import { bytes, closing, count, dollars, when } from './numbers';
+import './operator-revenue';
 import { entitle } from './routes';
 import { View } from './view';
 
@@ -182,7 +183,8 @@ export class OperatorPage extends View {
               : html`<p class="empty">All batches are final.</p>`
           }
         </section>
-      </div>`;
+      </div>
+      ${exchange.status?.history ? html`<operator-revenue></operator-revenue>` : ''}`;
   }
 
   /** A command, with a button that copies it. */
@@ -218,7 +220,7 @@ export class OperatorPage extends View {
     </li>`;
   }
 
-  #decision({ id, name, proposal, ...market }: Market, canBeDisputed: boolean): TemplateResult {
+  #decision({ id, name, proposal, stake, ...market }: Decision, canBeDisputed: boolean): TemplateResult {
     const command = proposal ? 'resolution decide' : canBeDisputed ? 'resolution propose' : 'market resolve';
     const proposed = proposal && answerOf({ ...market, id, name, proposal, result: proposal.price });
     const look = !proposal
@@ -232,7 +234,6 @@ export class OperatorPage extends View {
       proposed && `proposed ${proposed}`,
       proposal?.final_at && !proposal.disputed && `final at ${closing(proposal.final_at)}, unless disputed`,
       namesWinner({ ...market, proposal }) && 'this also decides the other answers of the event',
-      `${shares(market.open_interest)} shares wait`,
     ];
     const choice = (answer: string, price: number): TemplateResult =>
       this.#command(`quorumbook ${command} ${id} ${price}`, `Copy, if ${answer} is right`);
@@ -241,6 +242,7 @@ export class OperatorPage extends View {
       ${look}
       <div>
         ${event && `${event}: `}<a href="/events/${market.event}?market=${id}">${name}</a><br />
+        <b>${dollars(stake)} at stake</b><br />
         <small>${facts.filter(Boolean).join(' · ')}</small>
         ${waits ? this.#command(`quorumbook resolution dispute ${id}`, 'Copy, if this is wrong') : [choice('YES', 1), choice('NO', 0)]}
       </div>
@@ -261,10 +263,21 @@ async function closedMarkets(): Promise<Market[]> {
 const namesWinner = ({ event_kind: kind, proposal }: Pick<Market, 'event_kind' | 'proposal'>): boolean =>
   kind !== 'independent' && Number(proposal?.price) === 1;
 
-/** Leaves out the markets that the proposed winner of their event decides. */
-function undecided(markets: Market[]): Market[] {
-  const won = new Set(markets.filter(namesWinner).map(({ event }) => event));
-  return markets.filter(({ event, proposal }) => proposal || !won.has(event));
+type Decision = Market & { stake: number };
+
+/**
+ * The markets to decide, the highest stake first. Each YES share pays a dollar. A proposed winner also decides the
+ * other markets of its event: they are left out, and it has the largest of their stakes, as only one of them pays.
+ */
+function undecided(markets: Market[]): Decision[] {
+  const won = new Map(markets.filter(namesWinner).map(({ event }) => [event, 0]));
+  for (const { event, open_interest: interest } of markets) {
+    if (won.has(event)) won.set(event, Math.max(won.get(event)!, Number(interest)));
+  }
+  return markets
+    .filter(({ event, proposal }) => proposal || !won.has(event))
+    .map((one) => ({ ...one, stake: namesWinner(one) ? won.get(one.event)! : Number(one.open_interest) }))
+    .sort((one, other) => other.stake - one.stake);
 }
 
 const alertView = ({ name, severity, summary }: NonNullable<Overview['alerts']>[number]): TemplateResult =>

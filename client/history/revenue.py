@@ -1,0 +1,178 @@
+"""Fees, rebates, volume and active users, from sums that the recorder keeps for each day in UTC.
+
+These tables have migrations of their own, so a program that does not know them can still read the
+others. They stay when old events are removed.
+"""
+
+from __future__ import annotations
+
+from typing import Final, NamedTuple
+
+from quorumbook.client.history.database import DatabaseError, Transaction
+from quorumbook.node.protocol.messages import EXECUTIONS
+
+SCHEMA: Final = "history_revenue"
+TABLES: Final = ("history_market_days", "history_account_days", "history_summed")
+DAY_NS: Final = 86_400 * 10**9
+ALL: Final = -1
+"""In place of a market: the sum of all."""
+MARKET_SUMS: Final = ("fees", "rebates", "credited", "credited_other", "lots", "fills")
+"""`credited` went to the fee account for fills, `credited_other` without one. Both sides of a fill
+count in `lots` and `fills`."""
+ACCOUNT_SUMS: Final = ("fills", "profit")
+
+
+class Figures(NamedTuple):
+    """What has happened in a day or a market. Money is in micro-USDC."""
+
+    fees: int = 0
+    """Paid for fills and conversions."""
+    rebates: int = 0
+    net: int = 0
+    """Fees less rebates: what the exchange keeps."""
+    maker: int = 0
+    """Realized profit of the market maker, after its fees and rebates."""
+    lots: int = 0
+    """Traded lots. Each fill counts once."""
+    trades: int = 0
+    users: int = 0
+    """Owners with a fill, without the market maker."""
+
+
+class Revenue(NamedTuple):
+    """The figures of a period."""
+
+    total: Figures
+    days: list[tuple[int, Figures]]
+    """The beginning of each day with activity, the newest first."""
+    markets: list[tuple[int, str, str, Figures]]
+    """Number, name, name of the event, and figures; the highest `net` first, then by volume."""
+    credited: int
+    """What the fee account has received in the period."""
+    maker_account: int
+    """0 if there is no market maker."""
+
+
+def _create(transaction: Transaction) -> None:
+    options = " WITHOUT ROWID" if transaction.kind == "sqlite" else ""
+    for table, key, sums in (
+        ("history_market_days", ("day_ns", "market"), MARKET_SUMS),
+        ("history_account_days", ("market", "day_ns", "account"), ACCOUNT_SUMS),
+    ):
+        columns = ", ".join(f"{name} BIGINT NOT NULL" for name in (*key, *sums))
+        transaction.execute(
+            f"CREATE TABLE {table} ({columns}, PRIMARY KEY ({', '.join(key)})){options}"
+        )
+    transaction.execute(
+        "CREATE INDEX history_market_days_market ON history_market_days (market, day_ns)"
+    )
+    # The number of private events that the sums include, and the time of the last one.
+    transaction.execute(
+        "CREATE TABLE history_summed "
+        "(id BIGINT PRIMARY KEY, events BIGINT NOT NULL, stamp_ns BIGINT NOT NULL)"
+    )
+
+
+MIGRATIONS: Final = (_create,)
+
+
+def is_summed(transaction: Transaction) -> bool:
+    """Return whether the sums include all recorded events. An older recorder keeps none."""
+    if not transaction.has_table("history_summed"):
+        return False
+    ((recorded, summed),) = transaction.rows(
+        "SELECT (SELECT events FROM history_streams WHERE feed = ?), "
+        "(SELECT events FROM history_summed)",
+        (EXECUTIONS,),
+    )
+    return bool((recorded or 0) == (summed or 0))
+
+
+def read_revenue(
+    transaction: Transaction, since_ns: int, until_ns: int, maker: bytes, limit: int
+) -> Revenue:
+    """Return the answer of `History.revenue`."""
+    if not is_summed(transaction):
+        raise DatabaseError(
+            "the history has no sums of its revenue yet: start a recorder of this version"
+        )
+    period = since_ns - since_ns % DAY_NS, until_ns
+    row = transaction.row(
+        "SELECT MIN(account) FROM history_accounts WHERE address = ? AND owner = 0", (maker,)
+    )
+    account = (row[0] or 0) if row and maker else 0
+    people = {
+        day: (int(users), int(profit))
+        for day, users, profit in transaction.rows(
+            f"SELECT day_ns, {_PEOPLE} GROUP BY day_ns", (account, account, ALL, *period)
+        )
+    }
+    sums = [one for one in _days(transaction) if period[0] <= one[0] < until_ns]
+    days = [(one[0], _figures(*one[1:5], *people.get(one[0], (0, 0)))) for one in sums]
+    totals = [sum(one[place] for one in sums) for place in range(1, 6)]
+    total = _figures(*totals[:4], *_people(transaction, account, ALL, period))
+    markets = _markets(transaction, account, period, limit)
+    return Revenue(total, days[::-1], markets, totals[4], account)
+
+
+def _days(transaction: Transaction) -> list[list[int]]:
+    """Return day, fees, rebates, lots, fills and what was credited, for all days.
+
+    The first fee account also receives what the treasury has kept. The fees of fills in that sum
+    count on their own days, and the rest was paid for conversions.
+    """
+    days, kept = [], 0
+    for day, fees, rebates, credited, other, lots, fills in transaction.rows(
+        f"SELECT day_ns, {', '.join(MARKET_SUMS)} FROM history_market_days "  # noqa: S608
+        "WHERE market = ? ORDER BY day_ns",
+        (ALL,),
+    ):
+        kept += fees - rebates - credited
+        counted = min(kept, other)
+        kept -= counted
+        days.append([day, fees + other - counted, rebates, lots, fills, credited + other])
+    return days
+
+
+def _markets(
+    transaction: Transaction, maker: int, period: tuple[int, int], limit: int
+) -> list[tuple[int, str, str, Figures]]:
+    rows = transaction.rows(
+        "SELECT top.market, m.name, e.name, fees, rebates, lots, fills FROM ("
+        "SELECT market, SUM(fees) AS fees, SUM(rebates) AS rebates, SUM(lots) AS lots, "
+        "SUM(fills) AS fills FROM history_market_days WHERE day_ns >= ? AND day_ns < ? "
+        "AND market + 0 > 0 GROUP BY market + 0, market "  # Not by the index of markets.
+        "ORDER BY SUM(fees) - SUM(rebates) DESC, SUM(lots) DESC, market LIMIT ?) AS top "
+        "LEFT JOIN history_markets m ON m.market = top.market "
+        "LEFT JOIN history_events e ON e.event = m.event "
+        "ORDER BY fees - rebates DESC, lots DESC, top.market",
+        (*period, limit),
+    )
+    return [
+        (
+            *(market, name or "", event or ""),
+            _figures(*map(int, sums), *_people(transaction, maker, market, period)),
+        )
+        for market, name, event, *sums in rows
+    ]
+
+
+def _people(
+    transaction: Transaction, maker: int, market: int, period: tuple[int, int]
+) -> list[int]:
+    """Return the number of users, and the maker's profit."""
+    (row,) = transaction.rows(f"SELECT {_PEOPLE}", (maker, maker, market, *period))
+    return [int(one) for one in row]
+
+
+def _figures(*sums: int) -> Figures:
+    fees, rebates, lots, fills, users, maker = sums
+    return Figures(fees, rebates, fees - rebates, maker, lots // 2, fills // 2, users)
+
+
+_OWNER: Final = "COALESCE(NULLIF(a.owner, 0), d.account)"
+_PEOPLE: Final = f"""
+    COUNT(DISTINCT CASE WHEN d.fills > 0 AND {_OWNER} <> ? THEN {_OWNER} END),
+    COALESCE(SUM(CASE WHEN {_OWNER} = ? THEN d.profit ELSE 0 END), 0)
+    FROM history_account_days d LEFT JOIN history_accounts a ON a.account = d.account
+    WHERE d.market = ? AND d.day_ns >= ? AND d.day_ns < ?"""

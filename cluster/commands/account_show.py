@@ -1,0 +1,162 @@
+"""`quorumbook account show`: where every USDC of an owner is."""
+
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, Final
+
+import click
+
+from quorumbook.client import Client, ClientError
+from quorumbook.client.record_types.records import AccountRecord
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.subjects import account_at, typed_address
+from quorumbook.cluster.commands.options.values import owner_of
+from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.commands.settlement.vault_options import rpc_option
+from quorumbook.cluster.commands.venue_access import read
+from quorumbook.cluster.output.console import shares, usdc
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.settlement.embedded import bound_vault
+from quorumbook.cluster.venue import clients
+from quorumbook.cluster.venue.holdings import Holdings, accounts_of_owner, last_transfer
+from quorumbook.config.settler import is_http_address
+from quorumbook.node.domain.terms import AccountMode
+
+if TYPE_CHECKING:
+    from quorumbook.cluster.web.support import Funds, Transfer
+
+COLUMNS: Final = ("account", "mode", "free, USDC", "locked, USDC", "orders")
+_Text = list[str | Table]
+
+
+@click.command("show", short_help="show where an owner's USDC is")
+@click.argument("account")
+@rpc_option
+@data_option
+@prints_result
+def show(account: str, *, rpc: str | None, data: Path) -> Result:
+    """Show the balance and positions of ACCOUNT, and where every USDC of its owner is.
+
+    ACCOUNT may be a wallet's address, also one that has no account yet. Deposits and withdrawals
+    are listed with their stage and their transaction. Shares count at their last price.
+
+    Example: quorumbook account show alice --json
+    """
+    if rpc and not is_http_address(rpc):
+        raise click.UsageError("--rpc or QUORUMBOOK_RPC must begin with http:// or https://")
+    address, number = typed_address(account) or b"", 0
+    if address and (owned := account_at(data, address)):
+        address, account = b"", str(owned.number)
+    record: dict[str, Any] = {"account": None, "address": address.hex()}
+    text: _Text = [f"the wallet 0x{address.hex()} has no account yet"]
+    if not address:
+        found, record, text = _holdings(data, account)
+        address, number = found.address, found.number
+    try:
+        funds = _funds(data, rpc, number, address)
+    except (ClientError, DeploymentError, ImportError) as error:  # Only the owner's key is here.
+        warning = f"the owner's other money is not shown: {error}"
+        return Result({**record, "funds": None, "warnings": [warning]}, *text, warning)
+    sums = _sums(funds)
+    record["funds"] = {
+        **sums,
+        "accounts": [one._asdict() for one in funds.accounts],
+        "transfers": [one._asdict() for one in funds.transfers],
+    }
+    return Result({**record, "warnings": funds.warnings}, *text, *_funds_text(funds, sums))
+
+
+def _funds(data: Path, rpc: str | None, account: int, address: bytes) -> "Funds":
+    from quorumbook.cluster.web.settings import ChainSettings
+    from quorumbook.cluster.web.support import find_funds
+    from quorumbook.cluster.web.venue.chain import Chain
+
+    bound = bound_vault(data)
+    url = rpc or (bound.url if bound else "")
+    # As on a development chain, errors name their cause: the operator reads them.
+    chain = Chain(ChainSettings(url, is_development=True), is_logged=False) if url else None
+    return clients.read(data, lambda client: find_funds(client, chain, account, address))
+
+
+def _sums(funds: "Funds") -> dict[str, int]:
+    moving = [one for one in funds.transfers if one.is_on_its_way]
+    sums = {
+        "free": sum(one.free for one in funds.accounts),
+        "in_orders": sum(one.in_orders for one in funds.accounts),
+        "in_positions": sum(one.in_positions for one in funds.accounts),
+        "on_its_way_in": sum(one.amount for one in moving if one.what != "withdrawal"),
+        "on_its_way_out": sum(one.amount for one in moving if one.what == "withdrawal"),
+    }
+    return {**sums, "total": sum(sums.values())}
+
+
+def _funds_text(funds: "Funds", sums: dict[str, int]) -> _Text:
+    rows = [(name.replace("_", " "), usdc(amount)) for name, amount in sums.items()]
+    text: _Text = [Table(("where", "USDC"), rows, "all money of the owner")]
+    if len(funds.accounts) > 1:
+        accounts = [(*one[:2], *map(usdc, one[2:])) for one in funds.accounts]
+        text.append(Table(("account", "kind", "free", "in orders", "in positions"), accounts))
+    return [*text, *map(_line, funds.transfers), *(f"warning: {one}" for one in funds.warnings)]
+
+
+def _line(one: "Transfer") -> str:
+    """Return text and not a row, as a table would shorten the transaction's hash."""
+    line = f"{one.what} of {usdc(one.amount)} USDC: {one.stage}"
+    if one.payable_at and one.stage != "cancelled":
+        line += (
+            f" {'until' if one.stage == 'queued' else 'since'} {at_text(one.payable_at * 10**9)}"
+        )
+    return f"{line}, in {one.transaction}" if one.transaction else line
+
+
+def _holdings(data: Path, account: str) -> tuple[AccountRecord, dict[str, Any], _Text]:
+    owner = owner_of(account)
+
+    async def work(client: Client) -> Holdings:
+        found = await client.queries.account(owner.number)
+        if found is None:
+            raise DeploymentError(f"there is no account {account}")
+        return Holdings(
+            found,
+            await client.queries.positions(found.number),
+            await client.queries.withdrawals(found.number),
+            await accounts_of_owner(client, found.number),
+        )
+
+    found, positions, withdrawals, family = read(data, work, owner.key)
+    last = last_transfer(family)
+    record = {
+        **account_fields(found),
+        "positions": [one._asdict() for one in positions],
+        "withdrawals": [one._asdict() for one in withdrawals],
+        "family": [one.account for one in family],
+        "last_transfer": last,
+    }
+    shares_of = [(one.market, *map(shares, one[3:7])) for one in positions]
+    text: list[str | Table] = [
+        Table(COLUMNS, [account_row(found)]),
+        Table(("market", "YES free", "YES locked", "NO free", "NO locked"), shares_of),
+        *(f"withdrawal {one.number} is pending: {usdc(one.amount)} USDC" for one in withdrawals),
+    ]
+    if family:
+        numbers = ", ".join(str(one.account) for one in family)
+        text.append(f"accounts of this owner: {numbers}; last transfer number: {last}")
+    return found, record, text
+
+
+def account_fields(account: AccountRecord) -> dict[str, Any]:
+    """Return an account for --json."""
+    return {
+        "account": account.number,
+        "mode": AccountMode(account.mode).name.lower(),
+        "address": account.address.hex(),
+        "cash_free": account.cash_free,
+        "cash_locked": account.cash_locked,
+        "orders": account.orders,
+    }
+
+
+def account_row(account: AccountRecord) -> tuple[object, ...]:
+    """Return an account's cells under COLUMNS."""
+    mode = AccountMode(account.mode).name.lower()
+    return account.number, mode, usdc(account.cash_free), usdc(account.cash_locked), account.orders

@@ -1,0 +1,89 @@
+"""`quorumbook history revenue`: what the exchange has earned."""
+
+import time
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+import click
+
+from quorumbook.client import ClientError
+from quorumbook.cluster.commands.history.queries import FOREVER_NS
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.subjects import account_record, typed_address
+from quorumbook.cluster.commands.options.timestamps import TIME
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.output_options import wide_option
+from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.output.console import shares, usdc
+
+if TYPE_CHECKING:
+    from quorumbook.client.history.revenue import Figures
+
+_COLUMNS = ("fees", "rebates", "net", "maker", "shares", "users")
+
+
+@click.command("revenue", short_help="fees, rebates, the maker's result, volume and users")
+@click.option("--since", "since_ns", type=TIME, default=0, help="From the day of this time on.")
+@click.option(
+    "--until", "until_ns", type=TIME, default=FOREVER_NS, help="Days that begin before it."
+)
+@click.option(
+    "--markets",
+    type=click.IntRange(0, 1_000_000),
+    default=20,
+    show_default=True,
+    help="How many markets to list, the highest revenue first. The totals count all.",
+)
+@click.option(
+    "--maker",
+    metavar="ACCOUNT",
+    help="The market maker's account or address. Default: the maker of this cluster.",
+)
+@wide_option
+@data_option
+@prints_result
+def revenue(since_ns: int, until_ns: int, markets: int, maker: str | None, *, data: Path) -> Result:
+    """Show fees, rebates, the market maker's result, volume and active users.
+
+    They are listed by day in UTC and by market. Money is in USDC. `net` is what the exchange keeps
+    of the fees, and `maker` is the market maker's realized profit.
+
+    Example: quorumbook history revenue --since 2027-01-01T00:00:00Z
+    """
+    from quorumbook.cluster.history.embedded import open_history
+    from quorumbook.cluster.markets.maker.wallet import maker_address
+
+    if until_ns <= since_ns:
+        raise click.UsageError("--until must be after --since")
+    with failures_explained(ClientError):
+        if maker is None:
+            address = maker_address(data) or b""
+        else:
+            address = typed_address(maker) or account_record(data, maker).address
+        with open_history(data) as history:
+            found = history.revenue(since_ns, until_ns, maker=address, limit=markets)
+    if maker is not None and not found.maker_account:
+        raise click.ClickException(f"the history has no owner's account for --maker {maker}")
+    days = [(time.strftime("%Y-%m-%d", time.gmtime(at // 10**9)), one) for at, one in found.days]
+    record = {
+        "total": found.total._asdict(),
+        "credited": found.credited,
+        "maker_account": found.maker_account or None,
+        "days": [{"day": day, **one._asdict()} for day, one in days],
+        "markets": [
+            {"market": market, "name": name, "event_name": event, **one._asdict()}
+            for market, name, event, one in found.markets
+        ],
+    }
+    by_day = [(day, *_cells(one)) for day, one in (*days, ("total", found.total))]
+    by_market = [(market, name, *_cells(one)) for market, name, _, one in found.markets]
+    return Result(
+        record,
+        Table(("day", *_COLUMNS), by_day),
+        *([Table(("market", "name", *_COLUMNS), by_market)] if by_market else []),
+        f"the fee account has received {usdc(found.credited)} USDC in these days",
+    )
+
+
+def _cells(one: "Figures") -> tuple[object, ...]:
+    return *map(usdc, (one.fees, one.rebates, one.net, one.maker)), shares(one.lots), one.users

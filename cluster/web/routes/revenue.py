@@ -1,0 +1,97 @@
+"""What the exchange has earned, for the operator's page."""
+
+import asyncio
+import time
+from pathlib import Path
+from typing import Annotated, Final
+
+import msgspec
+from msgspec import Meta
+
+from quorumbook.client.history.revenue import DAY_NS, Figures
+from quorumbook.cluster.web.http.operations import Access, Call, Operations
+from quorumbook.cluster.web.settings import WebSettings
+from quorumbook.cluster.web.views.amounts import money_text, shares_text
+
+operations: Final = Operations("Operator")
+
+
+class RevenueQuery(msgspec.Struct, frozen=True):
+    """How many days in UTC to count, with today, and how many markets to list."""
+
+    days: Annotated[int, Meta(ge=1, le=3_660)] = 30
+    markets: Annotated[int, Meta(ge=0, le=100)] = 10
+
+
+class FiguresView(msgspec.Struct, frozen=True):
+    """`net` is fees less rebates. `maker` is the market maker's realized profit, null without one.
+
+    `shares` were traded. `users` are owners with a fill, without the market maker.
+    """
+
+    fees: str
+    rebates: str
+    net: str
+    maker: str | None
+    shares: str
+    trades: int
+    users: int
+
+
+class RevenueDay(msgspec.Struct, frozen=True):
+    """A day in UTC, such as 2027-01-31."""
+
+    day: str
+    figures: FiguresView
+
+
+class RevenueMarket(msgspec.Struct, frozen=True):
+    """A market within the period."""
+
+    market: int
+    name: str
+    event_name: str
+    figures: FiguresView
+
+
+class RevenueView(msgspec.Struct, frozen=True):
+    """Days with activity from the newest, and markets from the highest `net`."""
+
+    total: FiguresView
+    days: list[RevenueDay]
+    markets: list[RevenueMarket]
+
+
+@operations.get("/v1/operator/revenue", Access.OPERATOR)
+async def get_revenue(call: Call, query: RevenueQuery) -> RevenueView:
+    """Get fees, rebates, the market maker's result, volume and active users."""
+    services = call.services
+    maker = await asyncio.to_thread(_maker, services.settings)
+    since_ns = time.time_ns() - (query.days - 1) * DAY_NS
+    found = await services.past.ask(
+        lambda history: history.revenue(since_ns, maker=maker, limit=query.markets)
+    )
+
+    def view(one: Figures) -> FiguresView:
+        fees, rebates, net, result = map(money_text, one[:4])
+        profit = result if found.maker_account else None
+        return FiguresView(fees, rebates, net, profit, shares_text(one.lots), one.trades, one.users)
+
+    return RevenueView(
+        view(found.total),
+        [
+            RevenueDay(time.strftime("%Y-%m-%d", time.gmtime(at // 10**9)), view(one))
+            for at, one in found.days
+        ],
+        [
+            RevenueMarket(number, name, event, view(one))
+            for number, name, event, one in found.markets
+        ],
+    )
+
+
+def _maker(settings: WebSettings) -> bytes:
+    """Return the address of the market maker's wallet; nothing if there is none."""
+    file = Path(settings.server_key).with_name("maker.address")
+    text = settings.maker or (file.read_text().strip() if file.exists() else "")
+    return bytes.fromhex(text.removeprefix("0x"))

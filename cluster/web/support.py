@@ -1,0 +1,178 @@
+"""Where all USDC of one owner is: at the exchange, and on its way in or out."""
+
+from typing import Final, NamedTuple
+
+from quorumbook.client import Client
+from quorumbook.client.record_types.records import AccountRecord
+from quorumbook.client.record_types.vault_records import VaultRecord
+from quorumbook.cluster.settlement.chain.vault_interface import vault_interface
+from quorumbook.cluster.venue.holdings import accounts_of_owner
+from quorumbook.cluster.venue.withdrawals import unsettled_withdrawals
+from quorumbook.cluster.web.venue.chain import Chain, ChainError
+from quorumbook.cluster.web.venue.vault_events import VaultEvent, find_events
+from quorumbook.cluster.web.venue.vault_queue import QueuedWithdrawal, read_queue
+from quorumbook.node.domain.terms import MarketState
+from quorumbook.node.domain.units import PRICE_SCALE
+
+ENDED_SHOWN: Final = 5
+_ENTRY_KINDS: Final = {1: "deposit", 4: "returned withdrawal"}
+"""Entries of the vault's inbox that bring cash."""
+_TRIES: Final = 3
+
+
+class AccountFunds(NamedTuple):
+    """What one account has, in micro-USDC. Shares count at their last price."""
+
+    account: int
+    kind: str
+    """`owner`, `subaccount` or `agent`."""
+    free: int
+    in_orders: int
+    in_positions: int
+
+
+class Transfer(NamedTuple):
+    """A deposit or a withdrawal, with its latest transaction if there is one."""
+
+    what: str
+    amount: int
+    stage: str
+    is_on_its_way: bool
+    transaction: str | None = None
+    payable_at: int | None = None
+    """In seconds."""
+
+
+class Funds(NamedTuple):
+    """All money of an owner, the last transfers that have ended, and what could not be seen."""
+
+    accounts: list[AccountFunds]
+    transfers: list[Transfer]
+    warnings: list[str]
+
+
+class _AtVault(NamedTuple):
+    holder: int = 0
+    batch: int = 0
+    entries: tuple[VaultEvent, ...] = ()
+    withdrawals: tuple[Transfer, ...] = ()
+
+
+async def find_funds(client: Client, chain: Chain | None, account: int, address: bytes) -> Funds:
+    """Return the money of an account's owner; with account 0, that of an address without one."""
+    family = [one.account for one in await accounts_of_owner(client, account)] if account else []
+    family = family or ([account] if account else [])
+    if family and (owner := await client.queries.account(family[0])):
+        address = owner.address
+    vault, at_vault, warnings = await client.vault.state(linearizable=True), _AtVault(), []
+    if vault is not None and chain is None:
+        warnings.append("money at the vault is not shown: name a chain node with --rpc")
+    elif vault is not None and chain is not None:
+        try:
+            at_vault = await _read_vault(chain, vault, address, warnings)
+        except ChainError as error:
+            warnings.append(f"money at the vault is not shown: {error}")
+    holders = {at_vault.holder}
+    if vault is not None and not at_vault.holder:
+        holders = {one.number for one in await client.vault.accounts() if one.owner == address}
+    for _ in range(
+        _TRIES
+    ):  # A deposit that is credited meanwhile would count twice, or not at all.
+        before = vault
+        accounts, leaving = await _at_exchange(client, family, holders, at_vault.batch)
+        vault = await client.vault.state(linearizable=True)
+        if vault is None or before is None or vault.inbox_cursor == before.inbox_cursor:
+            break
+    cursor = vault.inbox_cursor if vault else 0
+    deposits = [_deposit(one, cursor) for one in at_vault.entries]
+    return Funds(accounts, _shown(deposits) + _shown([*at_vault.withdrawals, *leaving]), warnings)
+
+
+def _shown(transfers: list[Transfer]) -> list[Transfer]:
+    ended = [one for one in transfers if not one.is_on_its_way]
+    return ended[-ENDED_SHOWN:] + [one for one in transfers if one.is_on_its_way]
+
+
+async def _at_exchange(
+    client: Client, family: list[int], holders: set[int], taken: int
+) -> tuple[list[AccountFunds], list[Transfer]]:
+    records = [found for one in family if (found := await client.queries.account(one))]
+    requested, batched = await unsettled_withdrawals(client, family, holders, taken)
+    approvals = await client.queries.approvals(family[0]) if len(family) > 1 else []
+    agents = {one.account for one in approvals if one.has_own_account}
+    accounts = []
+    for place, record in enumerate(records):
+        kind = "agent" if record.number in agents else "subaccount" if place else "owner"
+        value = await _value_of_shares(client, record)
+        accounts.append(
+            AccountFunds(record.number, kind, record.cash_free, record.cash_locked, value)
+        )
+    stages = [(amount, f"in batch {batch}") for batch, amount in batched]
+    stages += [(one.amount, "requested") for one in requested]
+    return accounts, [Transfer("withdrawal", *one, is_on_its_way=True) for one in stages]
+
+
+async def _value_of_shares(client: Client, account: AccountRecord) -> int:
+    value = 0
+    for one in await client.queries.positions(account.number):
+        market = await client.queries.market(one.market)
+        price = market.last_price or PRICE_SCALE // 2 if market else PRICE_SCALE // 2
+        if market and market.state in {MarketState.RESOLVED, MarketState.VOIDED}:
+            price = market.price
+        value += (one.yes_free + one.yes_locked) * price
+        value += (one.no_free + one.no_locked) * (PRICE_SCALE - price)
+    return value
+
+
+def _deposit(entry: VaultEvent, cursor: int) -> Transfer:
+    waits = entry.number > cursor
+    stage = "waits for finality" if waits else "credited"
+    amount = int.from_bytes(entry.fields[1], "big")
+    return Transfer(_ENTRY_KINDS[entry.topics[0]], amount, stage, waits, entry.transaction)
+
+
+async def _read_vault(
+    chain: Chain, vault: VaultRecord, address: bytes, warnings: list[str]
+) -> _AtVault:
+    interface = vault_interface()
+    questions = [interface.call("accountOf", address), interface.call("paused")]
+    holder, is_paused = (
+        int.from_bytes(one, "big") for one in await chain.call(vault.address, questions)
+    )
+    if not holder:
+        return _AtVault()
+    entries, first = await find_events(chain, vault.address, ["Entered"], [None, None, holder])
+    names = ["WithdrawalQueued", "WithdrawalPaid"]
+    events, _ = await find_events(chain, vault.address, names, [None, holder])
+    queue = await read_queue(chain, vault.address, vault.version, {one.number for one in events})
+    if first:
+        warnings.append(f"the chain's node has searched only from block {first} on")
+    if is_paused:
+        warnings.append("the guardian has paused the vault: it pays nothing now")
+    cancelled = await _cancelled(chain, vault)
+    paid = [
+        Transfer("withdrawal", one.fields[1], "paid", False, one.transaction)  # noqa: FBT003
+        for one in events
+        if one.name == "WithdrawalPaid"
+    ]
+    queued_in = {one.number: one.transaction for one in events if one.name == "WithdrawalQueued"}
+    waiting = [
+        _waiting(one, queued_in.get(one.number), cancelled)
+        for one in queue.waiting
+        if one.account == holder
+    ]
+    with_cash = tuple(one for one in entries if one.topics[0] in _ENTRY_KINDS)
+    return _AtVault(holder, queue.batch, with_cash, (*paid, *waiting))
+
+
+def _waiting(one: QueuedWithdrawal, transaction: str | None, cancelled: range) -> Transfer:
+    stage = "cancelled" if one.number in cancelled else "payable" if one.is_payable else "queued"
+    return Transfer("withdrawal", one.amount, stage, True, transaction, one.payable_at)  # noqa: FBT003
+
+
+async def _cancelled(chain: Chain, vault: VaultRecord) -> range:
+    if vault.version <= 1:
+        return range(0)
+    questions = [vault_interface().call(name) for name in ("cancelledAfter", "cancelledUpTo")]
+    after, last = (int.from_bytes(one, "big") for one in await chain.call(vault.address, questions))
+    return range(after + 1, last + 1)
