@@ -226,6 +226,7 @@ class BlockingVault(Blocking[Vault]):
     state = blocking(Vault.state)
     batch = blocking(Vault.batch)
     batches = blocking(Vault.batches)
+    pieces = blocking(Vault.pieces)
     stage = blocking(Vault.stage)
     accounts = blocking(Vault.accounts)
     position_changes = blocking(Vault.position_changes)

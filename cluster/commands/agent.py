@@ -14,7 +14,7 @@ from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.subjects import account_number
 from quorumbook.cluster.commands.options.values import USDC, owner_of
 from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import wide_option
+from quorumbook.cluster.commands.reporting.output_options import json_option, wide_option
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.output.console import usdc
 from quorumbook.cluster.output.times import at_text
@@ -44,7 +44,10 @@ def command() -> None:
 @click.option("--http", metavar="[HOST:]PORT", help=start.HTTP_HELP)
 @_real_money_option
 @_confirm_option
-def serve(url: str | None, http: str | None, *, real_money: bool, confirm: bool) -> None:
+@json_option
+def serve(
+    url: str | None, http: str | None, *, real_money: bool, confirm: bool, as_json: bool
+) -> None:
     """Serve an agent's tools over MCP. It talks only to the web API.
 
     The agent's key is in QUORUMBOOK_AGENT_KEY. With --http, each client sends its key as a bearer
@@ -52,6 +55,7 @@ def serve(url: str | None, http: str | None, *, real_money: bool, confirm: bool)
 
     Example: quorumbook agent serve --http 7600
     """
+    del as_json  # Standard output is the protocol's. The option only makes an error JSON.
     with failures_explained(start.StartError):
         start.serve(url, http, real_money=real_money, confirm=confirm)
 

@@ -64,7 +64,7 @@ async def test_raw_frame_of_an_unknown_type_fails_without_blocking_the_others(
             frames.place(1, 1, number + 1, 4_000, 1, 1, 1)
         block = bytearray(frames.take())
         unknown = len(block) // 3 + FRAME_TYPE
-        block[unknown : unknown + 2] = (99).to_bytes(2, "little")
+        block[unknown : unknown + 2] = (127).to_bytes(2, "little")
         client.session.send_frames(bytes(block), 3)
         await client.session.drained()
         first, second, third = parse_replies(b"".join(got))
