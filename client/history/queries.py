@@ -20,6 +20,7 @@ from quorumbook.client.history.database import (
 )
 from quorumbook.client.history.location import history_address
 from quorumbook.client.history.paging import Order, Page, cursor_of
+from quorumbook.client.history.profits import read_profits, read_standings
 from quorumbook.client.history.records import (
     BookRecord,
     Candle,
@@ -347,6 +348,19 @@ class History:
                 (*([market] if market else []), _limited(limit)),
             )
         return [Standing(*row) for row in rows]
+
+    def standings(self, accounts: Sequence[int]) -> list[Standing]:
+        """Return the realized profit, volume and fees of those accounts that have traded."""
+        with self._reading() as transaction:
+            return read_standings(transaction, accounts)
+
+    def profits(self, account: int, *, since_ns: int = 0) -> list[tuple[int, int]]:
+        """Return times with the account's realized profit up to then, the oldest first.
+
+        The first is where the period or the account begins. There are at most about 200.
+        """
+        with self._reading() as transaction:
+            return read_profits(transaction, account, since_ns)
 
     def _page(
         self, record: type[Record], table: str, where: _Where, order: Order, limit: int

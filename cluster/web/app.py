@@ -31,12 +31,14 @@ from quorumbook.cluster.web.routes import (
     approvals,
     catalogue_editing,
     development_wallet,
+    leaderboard,
     money,
     operator,
     orders,
     past_operations,
     public,
     revenue,
+    series,
     session,
     shares,
     system,
@@ -47,6 +49,7 @@ from quorumbook.cluster.web.settings import origin_of
 _TOPICS: Final = (
     *(orders, shares, public, past_operations, account, approvals, money, session),
     *(catalogue_editing, development_wallet, operator, revenue, system),
+    *(series, leaderboard),
 )
 OPERATIONS: Final[list[Operation]] = [one for module in _TOPICS for one in module.operations.all]
 _SAFE: Final = {
@@ -68,7 +71,7 @@ def make_app(services: Services, pages: Path) -> Starlette:
         _fixed("/docs", make_page(document).encode(), "text/html"),
         _fixed("/docs/reference.css", STYLE.encode(), "text/css"),
         Route("/v1/pictures/{name}", _pictures(services)),
-        Route("/{path:path}", Pages(pages), methods=["GET"]),
+        Route("/{path:path}", Pages(pages, services), methods=["GET"]),
     ]
     origins = [origin_of(one) for one in services.settings.cors_origins]
     allowed = Middleware(

@@ -7,7 +7,7 @@ import unicodedata
 from collections.abc import Awaitable, Callable, Mapping
 from contextlib import suppress
 from functools import partial
-from typing import Final
+from typing import Final, TypeVar
 
 import orjson
 
@@ -22,6 +22,8 @@ from quorumbook.cluster.web.catalogue_tables import (
     Kind,
     Subjects,
     entries_of,
+    last_periods,
+    periods_between,
     read_entries,
     write_entry,
 )
@@ -37,6 +39,7 @@ FRESH_SECONDS: Final = 5.0
 """How often all entries are read: a restored database or a late clock announces no change."""
 WAIT_SECONDS: Final = 1.0
 """How long after its start a reading is waited for."""
+_Found = TypeVar("_Found")
 _PICTURE_NAME: Final = re.compile(r"[0-9a-f]{32}")
 
 
@@ -108,8 +111,8 @@ class Catalogue:
         self._read_at = float("-inf")
         self._reading: asyncio.Task[None] | None = None
         self._awaited_until = 0.0
-        self._picture_turn = asyncio.Lock()
-        """Anybody may ask for pictures. They get one of the threads that logins need, too."""
+        self._public_turn = asyncio.Lock()
+        """Anybody may ask for pictures and periods. They get one of the threads of logins."""
         self._all_read_at = float("-inf")
         self._asked: set[Key] = set()
         self._sizes = (0, 0, 0, 0)
@@ -215,14 +218,27 @@ class Catalogue:
         last = text.rpartition("-")[2]
         return int(last) if last.isascii() and last.isdigit() and len(last) < 11 else 0
 
+    async def periods(self, series: str, before: int, count: int) -> list[int]:
+        """Return the newest events of a series below a number. Raises DatabaseError."""
+        if not series.isprintable():
+            return []
+        return await self._read_for_anybody(lambda one: last_periods(one, series, before, count))
+
     async def picture(self, name: str) -> tuple[str, bytes] | None:
         """Return the type and the bytes of a picture. Raises DatabaseError."""
         if not _PICTURE_NAME.fullmatch(name):
             return None
         query = "SELECT kind, content FROM web_pictures WHERE name = ?"
+        row = await self._read_for_anybody(lambda one: one.row(query, (name,)))
+        return (str(row[0]), bytes(row[1])) if row else None
+
+    async def periods_between(self, lowest: int, before: int) -> set[int]:
+        """Return which events of a range are periods of a series. Raises DatabaseError."""
+        return await self._read_for_anybody(lambda one: periods_between(one, lowest, before))
+
+    async def _read_for_anybody(self, work: Callable[[Transaction], _Found]) -> _Found:
         try:
-            async with asyncio.timeout(STORE_SECONDS), self._picture_turn:
-                row = await self._store.read(lambda one: one.row(query, (name,)))
+            async with asyncio.timeout(STORE_SECONDS), self._public_turn:
+                return await self._store.read(work)
         except TimeoutError as error:
             raise too_slow(self._store.database, STORE_SECONDS) from error
-        return (str(row[0]), bytes(row[1])) if row else None

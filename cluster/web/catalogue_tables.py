@@ -107,6 +107,26 @@ def entries_of(transaction: Transaction, keys: Collection[Key]) -> dict[Key, Ent
     return found
 
 
+def periods_between(transaction: Transaction, lowest: int, before: int) -> set[int]:
+    """Return which of the events from `lowest` to below `before` are periods of a series."""
+    rows = transaction.rows(
+        "SELECT number FROM web_catalogue WHERE kind = 'event' AND number >= ? AND number < ? "
+        "AND series <> '' AND subject <> ?",
+        (lowest, before, LOST),
+    )
+    return {row[0] for row in rows}
+
+
+def last_periods(transaction: Transaction, series: str, before: int, count: int) -> list[int]:
+    """Return the events of a series with numbers below `before`, the newest first."""
+    rows = transaction.rows(
+        "SELECT number FROM web_catalogue WHERE series = ? AND number < ? AND kind = 'event' "
+        "ORDER BY number DESC LIMIT ?",
+        (series, before, count),
+    )
+    return [row[0] for row in rows]
+
+
 def own_entry(
     transaction: Transaction, kind: Kind, number: int, subjects: Subjects | None
 ) -> Entry:

@@ -10,6 +10,9 @@ from starlette.exceptions import HTTPException
 from starlette.responses import Response
 from starlette.types import Receive, Scope, Send
 
+from quorumbook.cluster.web.link_previews import preview_tags
+from quorumbook.cluster.web.services import Services
+
 POLICY: Final = (
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; "
     "connect-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'; "
@@ -20,16 +23,20 @@ _HEADERS: Final = {
     "X-Content-Type-Options": "nosniff",
     "Referrer-Policy": "no-referrer",
 }
-_PAGES: Final = re.compile(r"(index\.html|events(/[^/]+)?|portfolio|operator)?/?")
+_PAGES: Final = re.compile(
+    r"(index\.html|events(/[^/]+)?|series/[^/]+|leaderboard|portfolio|operator)?/?"
+)
 """The paths that page/src/main.ts shows something for."""
+_TITLE: Final = b"<title>Quorumbook</title>"
 _MISSING: Final = b"The trading page is not built here. The API is described at /docs.\n"
 
 
 class Pages:
     """Serves a folder from memory; the page's own paths get `index.html`."""
 
-    def __init__(self, folder: Path) -> None:
+    def __init__(self, folder: Path, services: Services) -> None:
         """Read all files: there are few, and they do not change while the server runs."""
+        self._services = services
         self._files: Mapping[str, bytes] = {
             str(file.relative_to(folder)): file.read_bytes()
             for file in folder.rglob("*")
@@ -41,9 +48,10 @@ class Pages:
         path = scope["path_params"]["path"]
         if path.startswith("v1/"):
             raise HTTPException(404)
-        await self._answer(path)(scope, receive, send)
+        answer = await self._answer(path)
+        await answer(scope, receive, send)
 
-    def _answer(self, path: str) -> Response:
+    async def _answer(self, path: str) -> Response:
         content = self._files.get(path)
         if content is not None and path != "index.html":
             # Names below assets/ change with their content.
@@ -57,4 +65,5 @@ class Pages:
             return Response(b"There is no such file.\n", 404, media_type="text/plain")
         # For any other path the page tells people that it is wrong, and the status tells programs.
         status = 200 if _PAGES.fullmatch(path) else 404
+        index = index.replace(_TITLE, (await preview_tags(self._services, path)).encode())
         return Response(index, status, {**_HEADERS, "Cache-Control": "no-cache"}, "text/html")

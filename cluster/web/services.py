@@ -18,11 +18,13 @@ from quorumbook.client.timing import ClientTiming
 from quorumbook.client.transport.connection import Address
 from quorumbook.cluster.web.adoption import Adoption
 from quorumbook.cluster.web.catalogue import Catalogue, Kind, Subjects
+from quorumbook.cluster.web.event_index import EventIndex
 from quorumbook.cluster.web.http.callers import Caller, Weight
 from quorumbook.cluster.web.http.headers import Proxies
 from quorumbook.cluster.web.http.idempotency import Idempotency
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.http.rates import Rate, RateLimits
+from quorumbook.cluster.web.leaderboard import Leaderboard
 from quorumbook.cluster.web.login.logins import Logins
 from quorumbook.cluster.web.login.permissions import open_permissions
 from quorumbook.cluster.web.login.refusals import Refusals
@@ -82,6 +84,8 @@ class Services:
         self.markets: Final = Markets(client, clock, self.past)
         self._adoption = Adoption(self.store, self._reader, self.permissions.refresh)
         self.catalogue: Final = Catalogue(self.store, clock, self._subjects, self._adoption.now)
+        self.index: Final = EventIndex(self.markets, self.catalogue, clock)
+        self.leaderboard: Final = Leaderboard(self.store, self.owners, self.past, clock)
         self.logins: Final = Logins(self.permissions, self.key, self.owners, self._adoption.now)
         self.account_feeds: Final = KeptFeeds(
             partial(follow_account, self.exchange), settings.accounts, "accounts"

@@ -91,6 +91,13 @@ def _add_refusals(transaction: Transaction) -> None:
     transaction.execute("CREATE INDEX web_refusals_by_time ON web_refusals (at)")
 
 
+def _add_leaderboard(transaction: Transaction) -> None:
+    transaction.execute(
+        "CREATE TABLE web_leaderboard (address BYTEA PRIMARY KEY, name TEXT NOT NULL, "
+        "name_key TEXT NOT NULL UNIQUE)"
+    )
+
+
 MIGRATIONS: Final = [
     _create,
     _add_access,
@@ -98,6 +105,7 @@ MIGRATIONS: Final = [
     _add_requests,
     _add_titles,
     _add_refusals,
+    _add_leaderboard,
 ]
 
 

@@ -24,7 +24,7 @@ const licenses = ['lit', 'uplot'].map(
   (name) => `${name}\n\n${readFileSync(`node_modules/${name}/LICENSE`, 'utf8').trim()}\n`,
 );
 files.set('index.html', Buffer.from(html));
-files.set('icon.svg', readFileSync('src/icon.svg'));
+for (const name of ['icon.svg', 'preview.png']) files.set(name, readFileSync(`src/${name}`));
 files.set('licenses.txt', Buffer.from(licenses.join('\n\n')));
 
 if (process.argv.includes('--check')) {

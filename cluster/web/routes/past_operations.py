@@ -6,6 +6,7 @@ from typing import Annotated, Final, Literal
 import msgspec
 from msgspec import Meta
 
+from quorumbook.client.history import History
 from quorumbook.client.history.queries import FOREVER_NS
 from quorumbook.client.history.records import Candle, EntryType, FillRecord, StatementEntry
 from quorumbook.cluster.web.catalogue import Kind
@@ -22,6 +23,8 @@ CANDLES_DEFAULT: Final = 500
 MARKETS_MAX: Final = 200
 _MINUTE_MS: Final = 60_000
 _WIDTHS: Final = {
+    "1s": 1_000,
+    "10s": 10_000,
     "1m": _MINUTE_MS,
     "5m": 5 * _MINUTE_MS,
     "15m": 15 * _MINUTE_MS,
@@ -29,7 +32,9 @@ _WIDTHS: Final = {
     "6h": 360 * _MINUTE_MS,
     "1d": 1_440 * _MINUTE_MS,
 }
-Interval = Literal["1m", "5m", "15m", "1h", "6h", "1d"]
+_SPARKLINE_MS: Final = 30 * _WIDTHS["1d"]
+_SPARKLINE_STEPS: Final = 47
+Interval = Literal["1s", "10s", "1m", "5m", "15m", "1h", "6h", "1d"]
 Time = Annotated[int, Meta(ge=0, le=1 << 42, description="Milliseconds since 1970")]
 CandleView = Annotated[
     tuple[int | str, ...],
@@ -86,6 +91,33 @@ class ManyCandles(msgspec.Struct, frozen=True):
     data: dict[str, list[CandleView]]
 
 
+class SparklinesQuery(msgspec.Struct, frozen=True):
+    """Up to 200 markets, whose numbers have commas between them."""
+
+    markets: Annotated[str, Meta(pattern="^[0-9]{1,10}(,[0-9]{1,10}){0,199}$")]
+
+
+class Sparklines(msgspec.Struct, frozen=True):
+    """Prices of YES at equal distances in time, the oldest first, by market."""
+
+    data: dict[str, list[str]]
+
+
+class ProfitQuery(msgspec.Struct, frozen=True, rename={"since": "from"}):
+    """Since when; by default since the account was opened."""
+
+    since: Time = 0
+
+
+class Profit(msgspec.Struct, frozen=True):
+    """Realized profit after fees, by average cost: now, and after each time in `data`."""
+
+    realized: str
+    data: list[
+        Annotated[tuple[int | str, ...], Meta(min_length=2, max_length=2, description="Time, sum")]
+    ]
+
+
 class OwnFill(msgspec.Struct, frozen=True):
     """A fill of an order of the account, at the price of the order's outcome."""
 
@@ -135,6 +167,26 @@ async def list_candles(call: Call, query: ManyCandlesQuery) -> ManyCandles:
         raise invalid("markets", f"ask for up to {MARKETS_MAX} markets at once")
     found = await _candles(call, markets, query)
     return ManyCandles(query.interval, {str(number): one for number, one in found.items()})
+
+
+@operations.get("/v1/sparklines")
+async def list_sparklines(call: Call, query: SparklinesQuery) -> Sparklines:
+    """Get up to 50 prices of each market, from its first trade or for the last 30 days."""
+    markets = {int(one) for one in query.markets.split(",")}
+    found = await call.services.past.ask(
+        lambda history: {str(one): _sparkline(history, one) for one in markets}
+    )
+    return Sparklines(found)
+
+
+@operations.get("/v1/profit", Access.READ)
+async def get_profit(call: Call, query: ProfitQuery) -> Profit:
+    """Get the account's realized profit, and how it came about."""
+    course = await call.services.past.ask(
+        lambda history: history.profits(call.account, since_ns=query.since * MS)
+    )
+    points: list[tuple[int | str, ...]] = [(at // MS, money_text(total)) for at, total in course]
+    return Profit(money_text(course[-1][1] if course else 0), points)
 
 
 @operations.get("/v1/fills", Access.READ)
@@ -190,6 +242,21 @@ async def _candles(
         lambda history: {one: history.candles(one, width * MS, **period) for one in markets}
     )
     return {number: [_candle(one) for one in candles] for number, candles in found.items()}
+
+
+def _sparkline(history: History, market: int) -> list[str]:
+    first = history.trades(market, limit=1, oldest_first=True).items
+    if not first:
+        return []
+    now_ns = time.time_ns()
+    since_ns = max(first[0].stamp_ns, now_ns - _SPARKLINE_MS * MS)
+    age = (now_ns - since_ns) // MS
+    # The history keeps candles of a minute and of an hour. Their multiples need no trades.
+    unit = next((one for one in (_WIDTHS["1h"], _MINUTE_MS) if age > 10 * one), 1_000)
+    width = unit * (1 + age // (unit * _SPARKLINE_STEPS))
+    candles = history.candles(market, width * MS, since_ns=since_ns, until_ns=now_ns)
+    prices = [*(one.open for one in candles[:1]), *(one.close for one in candles)]
+    return [price_text(one) for one in prices]
 
 
 def _candle(one: Candle) -> CandleView:

@@ -1,6 +1,7 @@
 """Operations that everybody may call: events, markets, prices."""
 
 import asyncio
+from collections.abc import Iterable
 from typing import Annotated, Final, Literal
 
 import msgspec
@@ -9,6 +10,7 @@ from msgspec import Meta
 from quorumbook.client.history.paging import cursor_of
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
 from quorumbook.cluster.web.catalogue import Kind
+from quorumbook.cluster.web.event_index import Row
 from quorumbook.cluster.web.http.lists import LIMIT_DEFAULT, LIMIT_MAX, Page, PageQuery
 from quorumbook.cluster.web.http.operations import Call, Operations
 from quorumbook.cluster.web.http.problems import not_found
@@ -37,20 +39,26 @@ IN_ARCHIVE: Final = 1 << 32
 """A cursor from here on is this plus the number of the last archived event."""
 ARCHIVE_SEARCHED: Final = 500
 """Archived events or markets that one request with a filter looks at."""
+PERIODS_SKIPPED: Final = 50_000
+"""Archived periods of series that one request with `periods=current` passes over."""
+SERIES_FIRST: Final = 4
+"""So many series lead a list by volume: the period that has just begun has traded little."""
 _NUMBER_MAX: Final = (1 << 31) - 1
-_OPEN: Final = frozenset(
-    {MarketState.OPEN, MarketState.AUCTION, MarketState.UNCROSSING, MarketState.HALTED}
-)
 _OVER: Final = frozenset({MarketState.RESOLVED, MarketState.VOIDED})
 
 
 class EventsQuery(PageQuery, frozen=True):
-    """Which events. `search` looks for all its words in names, descriptions and categories."""
+    """Which events. `search` looks for all its words in names, descriptions and categories.
+
+    A `closed` event waits for a result, and one that is `over` has it. With `periods=current` a
+    series appears once, as its present period.
+    """
 
     search: str = ""
     category: str = ""
     series: str = ""
-    state: Literal["open", "over", "all"] = "open"
+    state: Literal["open", "closed", "over", "all"] = "open"
+    periods: Literal["all", "current"] = "all"
     sort: Literal["volume", "closing", "new"] = "volume"
 
 
@@ -121,47 +129,94 @@ async def list_events(call: Call, query: EventsQuery) -> Page[EventView]:
     """
     services = call.services
     await services.fresh()
-    words = query.search.casefold().split()
     if query.cursor is not None and query.cursor >= IN_ARCHIVE:
         return await _archived_events(services, query, [], query.cursor - IN_ARCHIVE)
-    current = services.markets.lists.current_events()
-    found = [event for event in current if _matches(services, event, query, words)]
-    found.sort(key=lambda one: (-_volume(services, one.number), -one.number))
-    if query.sort == "new":
-        found.sort(key=lambda one: -one.number)
-    elif query.sort == "closing":
-        found = found[:CLOSING_MAX]
-        closing = {one.number: await services.markets.closing_at(one.number) for one in found}
-        found.sort(key=lambda one: closing[one.number])
+    found = await _sorted(services, query, _matching(_listed(services, query), query))
     begin = query.cursor or 0
     wanted = found[begin : begin + query.limit]
     end = begin + len(wanted)
-    if query.state != "open" and end >= len(found):
+    if query.state in {"over", "all"} and end >= len(found):
         return await _archived_events(services, query, wanted, 0)
-    return Page(
-        list(await asyncio.gather(*(show_event(services, one) for one in wanted))),
-        str(end) if end < len(found) else None,
-    )
+    return Page(await _show_events(services, wanted), str(end) if end < len(found) else None)
+
+
+def _listed(services: Services, query: EventsQuery) -> list[Row]:
+    """Return the events that are not archived, by volume."""
+    index = services.index
+    if query.periods == "all":
+        return index.rows()
+    series = [index.current(periods) for periods in index.series().values()]
+    others = [*series[SERIES_FIRST:], *(row for row in index.rows() if row.period is None)]
+    return [*series[:SERIES_FIRST], *sorted(others, key=lambda row: -row.volume)]
+
+
+def _matching(rows: Iterable[Row], query: EventsQuery) -> list[int]:
+    if query.state != "all":
+        rows = [row for row in rows if row.stage == query.state]
+    if category := query.category.casefold():
+        rows = [row for row in rows if row.category == category]
+    if query.series:
+        rows = [row for row in rows if row.period and row.period.name == query.series]
+    for word in query.search.casefold().split():
+        rows = [row for row in rows if word in row.text]
+    return [row.number for row in rows]
+
+
+async def _sorted(services: Services, query: EventsQuery, events: list[int]) -> list[int]:
+    if query.sort == "new":
+        return sorted(events, reverse=True)
+    if query.sort == "closing":
+        events = events[:CLOSING_MAX]
+        times = await asyncio.gather(*map(services.markets.closing_at, events))
+        return sorted(events, key=dict(zip(events, times, strict=True)).__getitem__)
+    return events
+
+
+async def _show_events(services: Services, numbers: list[int]) -> list[EventView]:
+    known = services.markets
+    events = [known.events[one] for one in numbers if one in known.events]
+    await services.past.changes([one for event in events for one in known.of_event[event.number]])
+    return list(await asyncio.gather(*(show_event(services, one) for one in events)))
 
 
 async def _archived_events(
-    services: Services, query: EventsQuery, page: list[EventRecord], before: int
+    services: Services, query: EventsQuery, page: list[int], before: int
 ) -> Page[EventView]:
     """Fill a page with the archived events below a number, or with 0 the newest."""
-    words, room = query.search.casefold().split(), query.limit - len(page)
-    asked = ARCHIVE_SEARCHED if words or query.category or query.series else room
-    archived = await services.markets.archived_events(min(before, _NUMBER_MAX), asked + 1)
-    await services.fresh()
-    has_more, shown = False, {one.number for one in page}
-    for place, event in enumerate(archived):
-        if place == asked or len(page) == query.limit:
-            has_more = True
-            break
-        before = event.number
-        if event.number not in shown and _matches(services, event, query, words):
-            page.append(event)
-    views = await asyncio.gather(*(show_event(services, one) for one in page))
-    return Page(list(views), str(IN_ARCHIVE + before) if has_more else None)
+    room = query.limit - len(page)
+    asked = ARCHIVE_SEARCHED if query.search or query.category or query.series else room
+    archived, rest = await _archive(services, query, min(before, _NUMBER_MAX), asked)
+    rows = [services.index.row(one) for one in archived if one.number not in page]
+    found = _matching(rows, query)
+    if len(found) > room:
+        rest = found[room] + 1
+    views = await _show_events(services, [*page, *found[:room]])
+    return Page(views, str(IN_ARCHIVE + rest) if rest else None)
+
+
+async def _archive(
+    services: Services, query: EventsQuery, before: int, count: int
+) -> tuple[list[EventRecord], int]:
+    """Return archived events below a number, and below which number more follow; 0 at the end."""
+    known = services.markets
+    if query.periods == "all":
+        found = await known.archived_events(before, count + 1)
+        await services.fresh()
+        return found[:count], found[count].number + 1 if len(found) > count else 0
+    # The nodes would list a day of a one-minute series before the event of yesterday.
+    before = min(before or _NUMBER_MAX, known.last_event + 1)
+    lowest = max(1, before - PERIODS_SKIPPED)
+    periods = await services.catalogue.periods_between(lowest, before)
+    numbers = [
+        one
+        for one in range(before - 1, lowest - 1, -1)
+        if one not in periods and (one not in known.events or one in known.lists.archived_events)
+    ]
+    await services.load(Kind.EVENT, numbers[:count])
+    found = [known.events[one] for one in numbers[:count] if one in known.events]
+    if len(numbers) > count:
+        return found, numbers[count] + 1
+    return found, lowest if lowest > 1 else 0
 
 
 @operations.get("/v1/events/{event}")
@@ -179,12 +234,7 @@ async def list_categories(call: Call) -> Categories:
     """List the categories of the events that are not archived."""
     services = call.services
     await services.fresh()
-    counted: dict[str, int] = {}
-    for event in services.markets.lists.current_events():
-        name = services.catalogue.about(Kind.EVENT, event.number, event.name).category
-        if name:
-            counted[name] = counted.get(name, 0) + 1
-    return Categories([Category(*one) for one in sorted(counted.items())])
+    return Categories([Category(*one) for one in sorted(services.index.categories().items())])
 
 
 @operations.get("/v1/markets")
@@ -306,7 +356,7 @@ async def show_event(services: Services, event: EventRecord) -> EventView:
     about = services.catalogue.about(Kind.EVENT, event.number, event.name)
     await services.past.changes(numbers)  # All at once.
     markets = await asyncio.gather(*(show_market(services, one) for one in numbers))
-    return event_view(event, about, markets, _volume(services, event.number))
+    return event_view(event, about, markets, services.index.volume(event.number))
 
 
 async def show_market(services: Services, number: int) -> MarketView:
@@ -328,32 +378,3 @@ async def _market(call: Call) -> int:
     if not number:
         raise not_found("market")
     return number
-
-
-def _matches(services: Services, event: EventRecord, query: EventsQuery, words: list[str]) -> bool:
-    about = services.catalogue.about(Kind.EVENT, event.number, event.name)
-    if query.category and about.category.casefold() != query.category.casefold():
-        return False
-    if query.series and (about.series is None or about.series.name != query.series):
-        return False
-    markets = services.markets.of_event.get(event.number, [])
-    if query.state != "all":
-        states = [services.markets.state(one) for one in markets]
-        wanted = _OPEN if query.state == "open" else _OVER
-        if query.state == "open" and not any(one in wanted for one in states):
-            return False
-        if query.state == "over" and not (states and all(one in wanted for one in states)):
-            return False
-    if not words:
-        return True
-    names = [services.catalogue.title(services.markets.markets[one]) for one in markets]
-    text = " ".join([about.title, about.category, about.description, *names]).casefold()
-    return all(word in text for word in words)
-
-
-def _volume(services: Services, event: int) -> int:
-    markets = services.markets
-    return sum(
-        markets.tickers[one].volume if one in markets.tickers else markets.markets[one].volume
-        for one in markets.of_event.get(event, [])
-    )

@@ -1,4 +1,5 @@
 // Requests to the server, and the three ways in which one can fail.
+import { REJECTIONS } from './rejections';
 
 /**
  * `rejected`: nothing happened, and the same request will not do better.
@@ -28,7 +29,7 @@ export const newKey = (): string =>
 // Names and descriptions may contain characters that hide or reverse what follows. Emoji and some scripts need joiners.
 const HIDDEN = /(?![\n\t\u200c\u200d])[\p{Cc}\p{Cf}\p{Co}\p{Cs}\p{Zl}\p{Zp}]/gu;
 const escape = (character: string): string => `\\u${character.codePointAt(0)!.toString(16).padStart(4, '0')}`;
-const visible = (_key: string, value: unknown): unknown =>
+export const visible = (_key: string, value: unknown): unknown =>
   typeof value === 'string' ? value.replace(HIDDEN, escape) : value;
 
 async function request<T>(method: string, path: string, body?: object, key = newKey()): Promise<T> {
@@ -60,7 +61,7 @@ async function request<T>(method: string, path: string, body?: object, key = new
   throw new Failure(
     answer?.status ?? lost,
     answer?.code ?? `http_${response.status}`,
-    answer?.message ?? 'The exchange did not answer.',
+    REJECTIONS[answer?.code] ?? answer?.message ?? 'The exchange did not answer.',
   );
 }
 

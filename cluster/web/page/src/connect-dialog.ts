@@ -9,6 +9,14 @@ import { isTestWallet, logIn, type Wallet, wallets, walletTrouble } from './wall
 
 const PLAY_MONEY = '1000';
 
+/** Logs in. A test wallet is also made ready to trade. */
+export async function connect(wallet: Wallet): Promise<void> {
+  await logIn(wallet);
+  if (!isTestWallet(wallet)) return;
+  if (!exchange.session?.account) await deposit(wallet, PLAY_MONEY, () => undefined);
+  if ((await loadApprovals()).required && !pageApproval()) await obtainApproval();
+}
+
 /** Lets a person choose a wallet and log in with it. */
 @customElement('connect-dialog')
 export class ConnectDialog extends View {
@@ -59,9 +67,7 @@ export class ConnectDialog extends View {
     this.waits = wallet;
     this.trouble = '';
     try {
-      await logIn(wallet);
-      if (isTestWallet(wallet) && !exchange.session?.account) await deposit(wallet, PLAY_MONEY, () => undefined);
-      if (isTestWallet(wallet) && (await loadApprovals()).required && !pageApproval()) await obtainApproval();
+      await connect(wallet);
       this.#close();
     } catch (error) {
       this.trouble = walletTrouble(error);

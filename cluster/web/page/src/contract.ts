@@ -67,6 +67,7 @@ export interface Market extends Omit<Ticker, 'market'>, Described {
   change_24h: Decimal | null;
   opens_at: number | null;
   closes_at: number | null;
+  starts_at: number | null;
   result: Decimal | null;
   open_interest: Decimal;
   proposal: { price: Decimal; final_at: number | null; disputed: boolean } | null;
@@ -85,6 +86,31 @@ export interface Event extends Described {
   volume: Decimal;
   closes_at: number | null;
   markets: Market[];
+}
+
+export interface PastPeriod {
+  event: number;
+  slug: string;
+  ends_at: number;
+  results: (Decimal | null)[];
+}
+
+export interface Series {
+  name: string;
+  current: Event;
+  past: PastPeriod[];
+}
+
+export interface Leader {
+  rank: number;
+  name: string;
+  profit: Decimal;
+  volume: Decimal;
+}
+
+export interface Profit {
+  realized: Decimal;
+  data: [time: number, sum: Decimal][];
 }
 
 export type Level = [price: Decimal, shares: Decimal];

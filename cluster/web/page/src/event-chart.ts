@@ -7,12 +7,13 @@ import { answerOf, chanceOf, changeView, isOver } from './market-words';
 import { chance } from './numbers';
 import './price-chart';
 import { choice } from './tabs';
+import type { Point } from './tickers';
 import { View } from './view';
 
 const MINUTE_MS = 60_000;
 const DAY_MS = 1_440 * MINUTE_MS;
-const RANGES = { Day: DAY_MS, Week: 7 * DAY_MS, Month: 30 * DAY_MS, All: 3_650 * DAY_MS };
-const INTERVALS = { '1m': 1, '5m': 5, '15m': 15, '1h': 60, '6h': 360, '1d': 1_440 }; // in minutes
+const RANGES = { Hour: 60 * MINUTE_MS, Day: DAY_MS, Week: 7 * DAY_MS, Month: 30 * DAY_MS, All: 3_650 * DAY_MS };
+const INTERVALS = { '1s': 1, '10s': 10, '1m': 60, '5m': 300, '15m': 900, '1h': 3_600, '6h': 21_600, '1d': 86_400 };
 const MOST_CANDLES = 750;
 type Range = keyof typeof RANGES;
 const MOST_LINES = 5; // more cannot be told apart
@@ -20,16 +21,17 @@ const GROWS_EVERY_MS = 1_000;
 
 interface Candles {
   step: number;
+  loadedAt: number;
   data: Record<number, Candle[]>;
 }
-const NO_CANDLES: Candles = { step: MINUTE_MS, data: {} };
+const NO_CANDLES: Candles = { step: MINUTE_MS, loadedAt: 0, data: {} };
 
 /** The chance of each answer over time, and now. */
 @customElement('event-chart')
 export class EventChart extends View {
   @property({ attribute: false }) markets: Market[] = [];
   @property({ attribute: false }) chosen!: Market;
-  @state() private range: Range = 'Month';
+  @state() private range?: Range; // none until somebody chooses: then the whole life is loaded
   @state() private candles = NO_CANDLES;
   #wanted = '';
 
@@ -40,11 +42,12 @@ export class EventChart extends View {
   }
 
   protected override willUpdate(_changes: PropertyValues): void {
-    const ids = this.#shown.map(({ id }) => id).sort();
+    const ids = this.#shown.map(({ id }) => id).sort((a, b) => a - b);
     const wanted = `${ids} ${this.range}`;
     if (wanted === this.#wanted) return;
     this.#wanted = wanted;
-    void loadCandles(ids, Date.now() - RANGES[this.range])
+    const end = endOf(this.chosen);
+    void loadCandles(ids, end - RANGES[this.range ?? 'All'], end)
       .catch(() => NO_CANDLES) // the last trades are drawn
       .then((candles) => wanted === this.#wanted && (this.candles = candles));
   }
@@ -54,17 +57,21 @@ export class EventChart extends View {
     const price = chanceOf(chosen);
     const now = isOver(chosen)
       ? html`<p class="now"><b>${answerOf(chosen)}</b></p>`
-      : html`<p class="now"><b class="live">${price ? chance(price) : '–'}</b> chance of YES ${changeView(chosen)}</p>`;
+      : html`<p class="now">
+          <b class="live">${price ? chance(price) : '–'}</b> chance of YES ${chosen.series ? '' : changeView(chosen)}
+        </p>`;
     const lines = this.#shown.map((market) => ({
       name: market.name,
       chosen: market === chosen,
-      points: pointsOf(market, this.candles.data[market.id] ?? [], this.candles.step),
+      points: pointsOf(market, this.candles, RANGES[this.range ?? 'All']),
     }));
-    const ranges: Record<Range, string> = { Day: 'Day', Week: 'Week', Month: 'Month', All: 'All' };
+    const ranges: Record<Range, string> = { Hour: 'Hour', Day: 'Day', Week: 'Week', Month: 'Month', All: 'All' };
+    const age = endOf(chosen) - Math.min(...lines.map(({ points }) => points[0]?.[0] ?? Infinity));
+    const fitting = (Object.keys(RANGES) as Range[]).find((range) => age <= RANGES[range]) ?? 'All';
     return html`<section aria-label="Chance over time">
       <div class="bar">
         ${markets.length > 1 ? html`<h2>Chances</h2>` : now}
-        ${choice<Range>('range', 'Time shown', ranges, this.range, (range) => (this.range = range))}
+        ${choice<Range>('range', 'Time shown', ranges, this.range ?? fitting, (range) => (this.range = range))}
       </div>
       ${
         lines.some(({ points }) => points.length)
@@ -75,36 +82,52 @@ export class EventChart extends View {
   }
 }
 
-/** Loads the finest candles that fit. A market that is younger than the range gets finer ones. */
-async function loadCandles(markets: number[], from: number, coarser?: Candles): Promise<Candles> {
-  const fits = ([, minutes]: [string, number]): boolean => Date.now() - from <= MOST_CANDLES * minutes * MINUTE_MS;
-  const [interval, minutes] = Object.entries(INTERVALS).find(fits) ?? ['1d', INTERVALS['1d']];
-  const step = minutes * MINUTE_MS;
-  if (coarser && step >= coarser.step) return coarser;
-  const { data } = await get<Pick<Candles, 'data'>>(`/v1/candles?markets=${markets}&interval=${interval}&from=${from}`);
-  const first = Math.min(...Object.values(data).map((candles) => candles[0]?.[0] ?? Infinity));
-  return first === Infinity ? { step, data } : loadCandles(markets, Math.max(from, first), { step, data });
+/** Where a market's line ends: at its close, or where data ends. */
+function endOf(market: Market): number {
+  const { stream } = exchange;
+  const heard = stream.now() - (Date.now() - stream.heard);
+  return Math.min((isOver(market) && market.closes_at) || Infinity, Math.ceil(heard / GROWS_EVERY_MS) * GROWS_EVERY_MS);
 }
 
-/** The candles, the trades since, and the present price. A line has two points or none, and its times rise. */
-function pointsOf(market: Market, candles: Candle[], step: number): [time: number, chance: number][] {
-  const points: [number, number][] = [];
-  const add = (time: number, price: string): void => {
-    const before = points.at(-1);
-    if (before && time - before[0] > 1.5 * step) points.push([time - step, before[1]]); // no trade, no change
-    points.push([Math.max(time, (before?.[0] ?? 0) + 1), Number(price)]);
-  };
+/** Loads the finest candles that fit. A market that is younger than the range gets finer ones. */
+async function loadCandles(markets: number[], from: number, to: number, coarser?: Candles): Promise<Candles> {
+  const fits = ([, seconds]: [string, number]): boolean => to - from <= MOST_CANDLES * seconds * 1_000;
+  const [interval, seconds] = Object.entries(INTERVALS).find(fits) ?? ['1d', INTERVALS['1d']];
+  const step = seconds * 1_000;
+  if (coarser && step >= coarser.step) return coarser;
+  const query = `markets=${markets}&interval=${interval}&from=${from}&to=${to}`;
+  const { data } = await get<Pick<Candles, 'data'>>(`/v1/candles?${query}`);
+  const first = Math.min(...Object.values(data).map((candles) => candles[0]?.[0] ?? Infinity));
+  const found = { step, loadedAt: to, data };
+  return first === Infinity ? found : loadCandles(markets, Math.max(from, first), to, found);
+}
+
+/** The candles, what the page has seen since, and the present price. A line has two points or none, and its times rise. */
+function pointsOf(market: Market, { data, step, loadedAt }: Candles, range: number): Point[] {
+  const [candles, end] = [data[market.id] ?? [], endOf(market)];
   const trades = exchange.trades.get(market.id)?.toReversed() ?? [];
-  const now = Math.ceil(exchange.stream.heard / GROWS_EVERY_MS) * GROWS_EVERY_MS; // the line ends where data ends
-  const closed = isOver(market) ? market.closes_at : null;
-  const start = candles[0]?.[0] ?? (trades[0] && trades[0].time - (trades[0].time % MINUTE_MS));
-  if (start === undefined) return points;
-  const end = closed && closed > start ? closed : now;
-  add(start, candles[0]?.[1] ?? trades[0]!.price);
-  // The last candle was not complete when it was loaded.
-  for (const [time, , , , close] of candles.slice(0, -1)) if (time + step < end) add(time + step, close);
-  for (const { time, price } of trades) if (time > points.at(-1)![0]) add(time, price);
+  const before: Point[] = candles[0]
+    ? [
+        [candles[0][0], Number(candles[0][1])],
+        // The last candle was not complete when it was loaded.
+        ...candles.map(([time, , , , close]): Point => [Math.min(time + step, loadedAt), Number(close)]),
+      ]
+    : trades.map(({ time, price }) => [time, Number(price)]);
+  const seen = exchange.tickers.trail(market.id);
+  const all = [...before.filter(([time]) => time < (seen[0]?.[0] ?? Infinity)), ...seen];
+  const points: Point[] = [];
+  const add = (time: number, price: number): void => {
+    const last = points.at(-1);
+    if (last && time - last[0] > 1.5 * GROWS_EVERY_MS && (time - last[0] > 1.5 * step || time > loadedAt))
+      points.push([time - 1, last[1]]); // no trade, no change
+    points.push([Math.max(time, (last?.[0] ?? 0) + 1), price]);
+  };
+  const start = Math.max(
+    0,
+    all.findLastIndex(([time]) => time <= end - range),
+  );
+  for (const [time, price] of all.slice(start)) if (time <= end) add(Math.max(time, end - range), price);
   const last = isOver(market) ? market.last_price : chanceOf(market);
-  add(end, last ?? String(points.at(-1)![1]));
+  if (points.length) add(end, last === null ? points.at(-1)![1] : Number(last));
   return points;
 }

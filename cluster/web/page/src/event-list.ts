@@ -1,68 +1,100 @@
-import { html, svg, type TemplateResult } from 'lit';
+import { html, type TemplateResult } from 'lit';
 import { customElement } from 'lit/decorators.js';
 import { repeat } from 'lit/directives/repeat.js';
-import { get } from './api';
-import type { Candle, Event, List, Market } from './contract';
-import { exchange } from './exchange';
+import { get, reason } from './api';
+import type { Event, List } from './contract';
+import { cardView } from './event-card';
 import { Loading } from './loading';
-import { priceText, chanceOf, chanceView, closingWords, isOver, subtitleOf, titleOf, tradedIn } from './market-words';
-import { date } from './numbers';
-import { entitle, eventPath, go, parameter } from './routes';
+import { entitle, go, parameter } from './routes';
 import { choice } from './tabs';
 import { View } from './view';
 
-const ORDERS = { volume: 'Most traded', closing: 'Closing soon', new: 'New' };
+const STATES = { '': 'Open', closed: 'Awaiting answer', over: 'Resolved' };
+const ORDERS = { '': 'Most traded', closing: 'Closing soon', new: 'New' };
+const CARDS = 24; // fills rows of one to four
+const MOST_REQUESTS = 10; // a search of the archive goes on in steps, which may find nothing
 const TYPING_MS = 200;
-const DAY_MS = 86_400_000;
+const LOOK_MS = 5_000;
+const LOOKS_APART = 6; // while there are cards
 
-/** All events, with search and categories. The address keeps what was chosen. */
+const state = (): string => parameter('state') || 'open';
+/** A series is one card. A search among past events finds its single periods. */
+const groupsSeries = (): boolean => state() === 'open' || !parameter('search');
+const keyOf = ({ id, series }: Event): string | number => (series && state() === 'open' ? series.name : id);
+
+async function loadEvents(from: string | null): Promise<List<Event>> {
+  const sort = parameter('sort') || (state() === 'open' ? 'volume' : 'new');
+  const query = new URLSearchParams({ state: state(), sort, periods: groupsSeries() ? 'current' : 'all' });
+  for (const name of ['search', 'category']) if (parameter(name)) query.set(name, parameter(name));
+  const found: List<Event> = { data: [], next_cursor: from };
+  for (let requests = 0; requests < MOST_REQUESTS; requests++) {
+    if (found.next_cursor) query.set('cursor', found.next_cursor);
+    const page = await get<List<Event>>(`/v1/events?${query}&limit=${CARDS}`);
+    Object.assign(found, page);
+    if (page.data.length || !page.next_cursor) break;
+  }
+  return found;
+}
+
+/** The front page: cards of events, with search and categories. The address keeps what was chosen. */
 @customElement('event-list')
 export class EventList extends View {
-  #events: Event[] = [];
-  #next: string | null = null;
-  #lines: Record<number, Candle[]> = {};
   #typing?: ReturnType<typeof setTimeout>;
-  readonly #list = new Loading(() => this.#load(null));
+  #timer?: ReturnType<typeof setInterval>;
+  #looks = 0;
+  #hasNews = false;
+  #trouble = '';
+  readonly #list = new Loading(async () => ({ state: state(), ...(await loadEvents(null)) }));
   readonly #categories = new Loading(async () => (await get<List<{ name: string }>>('/v1/categories')).data);
-  readonly #routed = (): void => void this.#list.start();
+  readonly #start = (): void => {
+    this.#hasNews = false;
+    void this.#list.start();
+    void this.#categories.start();
+  };
 
   override connectedCallback(): void {
     super.connectedCallback();
-    addEventListener('routed', this.#routed);
-    addEventListener('popstate', this.#routed);
-    void this.#list.start();
-    void this.#categories.start();
+    addEventListener('routed', this.#start);
+    addEventListener('popstate', this.#start);
+    this.#timer = setInterval(() => this.#look(), LOOK_MS);
+    this.#start();
   }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
-    removeEventListener('routed', this.#routed);
-    removeEventListener('popstate', this.#routed);
+    removeEventListener('routed', this.#start);
+    removeEventListener('popstate', this.#start);
+    clearInterval(this.#timer);
+    clearTimeout(this.#typing);
   }
 
-  async #load(cursor: string | null): Promise<true> {
-    const query = new URLSearchParams({ state: 'open', sort: parameter('sort') || 'volume' });
-    for (const name of ['search', 'category']) if (parameter(name)) query.set(name, parameter(name));
-    if (cursor) query.set('cursor', cursor);
-    const { data, next_cursor: next } = await get<List<Event>>(`/v1/events?${query}`);
-    this.#events = cursor ? [...this.#events, ...data] : data;
-    this.#next = next;
-    void this.#draw(data);
-    return true;
+  /** Looks for new events. They fill an empty page at once; cards that are shown stay where they are. */
+  async #look(): Promise<void> {
+    const shown = this.#list.value;
+    if (!shown || shown.state !== 'open' || document.hidden) return;
+    if (shown.data.length && ++this.#looks % LOOKS_APART) return;
+    const { data } = await loadEvents(null).catch(() => shown);
+    if (shown !== this.#list.value) return;
+    if (data.length && !shown.data.length) return this.#start();
+    const newest = new Map(data.map((event) => [keyOf(event), event]));
+    for (const event of shown.data) {
+      event.volume = newest.get(keyOf(event))?.volume ?? event.volume;
+      newest.delete(keyOf(event));
+    }
+    this.#hasNews = newest.size > 0;
+    this.requestUpdate();
   }
 
-  /** Small charts come after the list, and may be missing. */
-  async #draw(events: Event[]): Promise<void> {
-    const markets = events
-      .map((event) => leader(event)?.id)
-      .filter(Boolean)
-      .join();
-    if (!markets || exchange.status?.history === false) return;
-    const from = Date.now() - 30 * DAY_MS;
-    const { data } = await get<{ data: Record<number, Candle[]> }>(
-      `/v1/candles?markets=${markets}&interval=1d&from=${from}`,
-    ).catch(() => ({ data: {} }));
-    this.#lines = { ...this.#lines, ...data };
+  async #more(shown: List<Event>): Promise<void> {
+    this.#trouble = '';
+    try {
+      const { data, next_cursor: next } = await loadEvents(shown.next_cursor);
+      const known = new Set(shown.data.map(keyOf)); // the order may have changed meanwhile
+      shown.data.push(...data.filter((event) => !known.has(keyOf(event))));
+      shown.next_cursor = next;
+    } catch (error) {
+      this.#trouble = reason(error);
+    }
     this.requestUpdate();
   }
 
@@ -72,17 +104,28 @@ export class EventList extends View {
     go(`/${query.size ? `?${query}` : ''}`, true);
   }
 
+  #select(name: string, label: string, values: Record<string, string>): TemplateResult {
+    return html`<select
+      aria-label=${label}
+      @change=${({ target }: InputEvent) => this.#choose({ [name]: (target as HTMLSelectElement).value })}
+    >
+      ${Object.entries(values).map(([value, text]) => html`<option value=${value} .selected=${value === parameter(name)}>${text}</option>`)}
+    </select>`;
+  }
+
   protected override render(): TemplateResult {
     entitle();
-    const named = (this.#categories.value ?? []).map(({ name }) => [name, name]);
-    const categories: Record<string, string> = { '': 'All', ...Object.fromEntries(named) };
+    const named = [...(this.#categories.value ?? []).map(({ name }) => name), parameter('category')].filter(Boolean);
+    const categories = { '': 'All', ...Object.fromEntries(named.map((name) => [name, name])) };
     const search = ({ target }: InputEvent): void => {
       clearTimeout(this.#typing);
       this.#typing = setTimeout(() => this.#choose({ search: (target as HTMLInputElement).value.trim() }), TYPING_MS);
     };
-    return html` <h1>What will happen?</h1>
-      <p>Buy shares in the answer you believe. Each pays $1.00 if you are right, and nothing if you are wrong.</p>
-      <form class="find" role="search" @submit=${(event: SubmitEvent) => event.preventDefault()}>
+    return html`<form class="find" role="search" @submit=${(event: SubmitEvent) => event.preventDefault()}>
+        <div class="intro">
+          <h1>What will happen?</h1>
+          <p>Buy shares in the answer you believe. Each pays $1.00 if you are right.</p>
+        </div>
         <input
           type="search"
           placeholder="Search events"
@@ -90,75 +133,44 @@ export class EventList extends View {
           value=${parameter('search')}
           @input=${search}
         />
-        ${named.length ? html`<div class="scroll" tabindex="-1">${choice('category', 'Category', categories, parameter('category'), (category) => this.#choose({ category }))}</div>` : ''}
-        <select
-          aria-label="Order of the events"
-          @change=${({ target }: InputEvent) => this.#choose({ sort: (target as HTMLSelectElement).value })}
-        >
-          ${Object.entries(ORDERS).map(([name, text]) => html`<option value=${name} ?selected=${name === parameter('sort')}>${text}</option>`)}
-        </select>
+        <div class="scroll" tabindex="-1">
+          ${named.length ? choice('category', 'Category', categories, parameter('category'), (category) => this.#choose({ category })) : ''}
+        </div>
+        <div class="selects">
+          ${this.#select('state', 'Which events', STATES)}
+          ${state() === 'open' ? this.#select('sort', 'Order of the events', ORDERS) : ''}
+        </div>
       </form>
-      ${this.#list.show(() => this.#rows(), 8)}`;
+      ${this.#list.show((list) => this.#cards(list, list.state === 'open'), 8)}`;
   }
 
-  #rows(): TemplateResult {
-    if (!this.#events.length) {
-      return html`<p class="empty">
-        ${parameter('search') || parameter('category') ? 'No event matches. Try fewer words, or all categories.' : 'No events yet. They appear here as soon as the operator opens one.'}
-      </p>`;
-    }
-    const known = new Set(this.#events.flatMap(({ markets }) => markets.map(({ id }) => id)));
-    const filtered = parameter('search') || parameter('category') || this.#next;
-    return html` ${filtered || exchange.knows((id) => known.has(id)) ? '' : html`<p><button @click=${() => this.#list.start()}>Show new events</button></p>`}
-      <ul class="events">
-        ${repeat(
-          this.#events,
-          ({ id }) => id,
-          (event) => this.#row(event),
-        )}
+  #cards(list: List<Event>, isOpen: boolean): TemplateResult {
+    if (!list.data.length && !list.next_cursor) return this.#none(isOpen);
+    return html`${this.#hasNews ? html`<p class="news"><button class="main" @click=${this.#start}>Show new events</button></p>` : ''}
+      <ul class="cards">
+        ${repeat(list.data, keyOf, (event) => cardView(event, isOpen))}
       </ul>
-      ${this.#next ? html`<p class="empty"><button @click=${() => this.#load(this.#next)}>Show more events</button></p>` : ''}`;
+      ${
+        list.next_cursor
+          ? html`<p class="empty">
+              <button @click=${() => this.#more(list)}>Show more events</button>
+              <small role="alert">${this.#trouble}</small>
+            </p>`
+          : ''
+      }`;
   }
 
-  #row(event: Event): TemplateResult {
-    const first = leader(event);
-    const markets = event.markets.map((market) => exchange.fresh(market));
-    const several = markets.length > 1;
-    const facts = [
-      several && first && chanceOf(first) && `${first.name} leads`,
-      subtitleOf(event),
-      event.category,
-      closingWords(markets, event.closes_at, date),
-      tradedIn(markets),
-    ];
-    const price = (outcome: 'yes' | 'no') =>
-      html`<a class="button ${outcome}" href=${eventPath(event.slug, { side: outcome })}>
-        ${outcome.toUpperCase()} <b class="live">${priceText(first!, outcome)}</b></a
-      >`;
-    return html`<li class="event">
-      <div>
-        <h2><a href=${eventPath(event.slug)}>${titleOf(event)}</a></h2>
-        <small>${facts.filter(Boolean).join(' · ')}</small>
-      </div>
-      ${sparkline(first ? this.#lines[first.id] : undefined)} ${first ? chanceView(first) : html`<p></p>`}
-      ${several || !first || isOver(first) ? html`<a class="button all" href=${eventPath(event.slug)}>${several ? `See all ${event.markets.length} answers` : 'See the answer'}</a>` : [price('yes'), price('no')]}
-    </li>`;
+  #none(isOpen: boolean): TemplateResult {
+    const [title, text] =
+      parameter('search') || parameter('category')
+        ? [`No ${isOpen ? 'open ' : ''}event matches`, 'Try fewer words, or all categories.']
+        : isOpen
+          ? ['No events are open', 'They appear here as soon as the operator opens one.']
+          : ['Nothing here yet', 'Events move here when their trading has ended.'];
+    return html`<div class="empty panel">
+      <h2>${title}</h2>
+      <p>${text}</p>
+      ${isOpen ? html`<p><button @click=${() => this.#choose({ state: 'over', sort: '' })}>Look among resolved events</button></p>` : ''}
+    </div>`;
   }
-}
-
-/** The market whose YES is most likely. */
-function leader({ markets }: Event): Market | undefined {
-  const fresh = markets.map((market) => exchange.fresh(market));
-  return fresh.sort((a, b) => Number(chanceOf(b)) - Number(chanceOf(a)))[0];
-}
-
-function sparkline(candles: Candle[] = []): TemplateResult {
-  // The first price gives a market of one day a line, too.
-  const closes = candles.flatMap(([, open, , , close], index) => (index ? [close] : [open, close])).map(Number);
-  const [low, high] = [Math.min(...closes), Math.max(...closes)];
-  const point = (close: number, index: number): string =>
-    `${((96 * index) / (closes.length - 1)).toFixed(1)} ${(high > low ? 26 - (24 * (close - low)) / (high - low) : 14).toFixed(1)}`;
-  return html`<svg class="spark" viewBox="0 0 96 28" aria-hidden="true">
-    ${closes.length > 1 ? svg`<path d="M${closes.map(point).join('L')}"/>` : ''}
-  </svg>`;
 }

@@ -2,29 +2,32 @@ import { html, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { get } from './api';
 import './catalogue-editor';
-import type { Described, Event, Market, Outcome } from './contract';
+import type { Described, Event, Market, Outcome, Series } from './contract';
 import './event-chart';
+import { evidenceView } from './evidence';
 import { exchange, RELOAD_MS } from './exchange';
 import { Loading } from './loading';
 import {
   answerOf,
   priceText,
   bid,
-  chanceOf,
   chanceView,
-  closingWords,
-  eventNameOf,
+  fullNameOf,
   isOutdated,
   isOver,
+  likeliestFirst,
+  pictureView,
   subtitleOf,
+  timeWords,
   titleOf,
   tradedIn,
 } from './market-words';
-import { average, closing, dollars, gain, shares } from './numbers';
+import { average, closing, dollars, gain, shares, shortTime } from './numbers';
 import './order-book';
 import './order-ticket';
 import type { OrderTicket } from './order-ticket';
-import { entitle, parameter } from './routes';
+import { entitle, parameter, seriesPath } from './routes';
+import { loadSeries, periodView, resultLinks, seriesOf } from './series';
 import { changesView, rulesOf } from './text-changes';
 import { choice } from './tabs';
 import { View } from './view';
@@ -33,6 +36,8 @@ import { View } from './view';
 @customElement('event-page')
 export class EventPage extends View {
   @property({ attribute: false }) slug = '';
+  /** Whether `slug` names a series, whose present period is shown. */
+  @property({ type: Boolean }) follows = false;
   #chosen = 0;
   #outcome: Outcome = 'yes';
   #leave?: () => void;
@@ -52,20 +57,32 @@ export class EventPage extends View {
   }
 
   protected override willUpdate(changes: PropertyValues<this>): void {
-    if (!changes.has('slug')) return;
+    if (!changes.has('slug')) return this.#moveOn();
     this.#event.value = undefined;
     this.#outcome = parameter('side') === 'no' ? 'no' : 'yes';
     void this.#event.start();
   }
 
-  #fetch(): Promise<Event> {
+  /** Shows the newest that is known of a series, which may be its next period. */
+  #moveOn(): void {
+    const shown = this.#event.value;
+    const current = shown && this.follows && seriesOf(this.slug)?.current;
+    if (!current) return;
+    this.#event.value = current;
+    if (current.id === shown.id) return;
+    const next = current.markets[shown.markets.findIndex(({ id }) => id === this.#chosen)] ?? current.markets[0];
+    if (next) this.#choose(next.id);
+  }
+
+  async #fetch(): Promise<Event> {
+    if (this.follows) return (await loadSeries(this.slug)).current;
     return get<Event>(`/v1/events/${encodeURIComponent(this.slug)}`);
   }
 
   /** Loads closing times, proposals and results. A failure leaves the page as it is. */
   async #refresh(): Promise<void> {
     const shown = this.#event.value;
-    if (!shown?.markets.some((market) => isOutdated(market, exchange.fresh(market)))) return;
+    if (this.follows || !shown?.markets.some((market) => isOutdated(market, exchange.fresh(market)))) return;
     const event = await this.#fetch().catch(() => shown);
     if (this.#event.value === shown) this.#event.value = event;
     this.requestUpdate();
@@ -73,11 +90,8 @@ export class EventPage extends View {
 
   async #load(): Promise<Event> {
     const event = await this.#fetch();
-    const likely = [...event.markets].sort((a, b) => Number(chanceOf(b)) - Number(chanceOf(a)));
     const first =
-      event.markets.find(({ id }) => id === Number(parameter('market'))) ??
-      likely.find((market) => !isOver(market)) ??
-      likely[0];
+      event.markets.find(({ id }) => id === Number(parameter('market'))) ?? likeliestFirst(event.markets)[0];
     if (first) this.#choose(first.id);
     return event;
   }
@@ -112,24 +126,41 @@ export class EventPage extends View {
       return html`<h1>${event.name}</h1>
         <p class="empty">This event has no answers yet.</p>`;
     const several = markets.length > 1;
-    const facts = [subtitleOf(event), closingWords(markets, event.closes_at, closing), tradedIn(markets)];
+    const facts = [subtitleOf(event), timeWords(event, markets, closing), tradedIn(markets)];
     const isOperator = exchange.session?.scopes.includes('operator');
     const rule = (several ? event : market).description || event.description;
+    const series = event.series ? seriesOf(event.series.name) : undefined;
+    // The ticket stays while a series changes periods, with what was written into it.
+    const isDone = isOver(market) && !(this.follows && market.result === null);
     const sourced = market.source || market.source_url ? market : event; // never one's name with the other's address
     return html`<div class="split">
         <div>
           <section>
-            <small
-              >${event.category ? html`<a href="/?category=${encodeURIComponent(event.category)}">${event.category}</a> · ` : ''}
-              ${facts.filter(Boolean).join(' · ')}</small
-            >
-            <h1>${titleOf(event)}</h1>
+            <header class="heading">
+              ${pictureView(event)}
+              <div>
+                <small
+                  >${event.category ? html`<a href="/?category=${encodeURIComponent(event.category)}">${event.category}</a> · ` : ''}
+                  ${facts.filter(Boolean).join(' · ')}</small
+                >
+                <h1>${titleOf(event)}</h1>
+              </div>
+            </header>
             <p>
               ${rule || (event.kind === 'independent' ? 'YES pays $1.00 if it happens. Otherwise NO pays $1.00.' : 'Exactly one answer wins. Its YES pays $1.00, and so does NO of every other answer.')}
               <a href="#rules">Full rules</a>
             </p>
+            ${several && market.description && market.description !== rule ? html`<p class="text"><b>${market.name}:</b> ${market.description}</p>` : ''}
             ${changesView(event, market)}
           </section>
+          ${
+            event.series
+              ? html`<section class="panel bar">
+                  ${periodView(event, market)}
+                  ${series && series.current.id !== event.id ? html`<a class="button main" href=${seriesPath(series.name)}>Go to the present period</a>` : ''}
+                </section>`
+              : ''
+          }
           <event-chart .markets=${markets} .chosen=${market}></event-chart>
           ${
             several
@@ -138,9 +169,10 @@ export class EventPage extends View {
                 </ul>`
               : ''
           }
-          ${this.#held(market)}
+          ${this.#held(market)} ${this.follows && series ? [earlierHoldings(series), resultLinks(series.past)] : ''}
+          ${evidenceView(market)}
           <div class="pair">
-            <section>
+            <section ?hidden=${isDone}>
               <div class="bar">
                 <h2>Order book${several ? ` of ${market.name}` : ''}</h2>
                 ${choice('book', 'Show prices of', { yes: 'YES', no: 'NO' }, this.#outcome, (outcome) =>
@@ -163,7 +195,7 @@ export class EventPage extends View {
                 .market=${market}
                 @saved=${() => this.#event.start()}
               ></catalogue-editor>`
-            : isOver(market)
+            : isDone
               ? this.#over(market)
               : html` <order-ticket
                   .market=${market}
@@ -173,7 +205,7 @@ export class EventPage extends View {
         }
       </div>
       ${
-        isOver(market) || isOperator
+        isDone || isOperator
           ? ''
           : html`<div class="buy">
               ${(['yes', 'no'] as const).map(
@@ -258,8 +290,8 @@ export class EventPage extends View {
               : `Proposed${proposal.final_at ? `, final at ${closing(proposal.final_at)}` : ''} unless it is disputed.`;
     const title =
       market.state === 'closed' && proposal ? answerOf({ ...market, result: proposal.price }) : answerOf(market);
-    return html`<section class="panel answer" aria-label="Answer">
-      <small>${[eventNameOf(market), market.name].filter(Boolean).join(' · ')}</small>
+    return html`<section class="panel answer outcome" aria-label="Answer">
+      <small>${fullNameOf(market)}</small>
       <h2>${title}</h2>
       <p>${text}</p>
       ${
@@ -282,6 +314,20 @@ export class EventPage extends View {
   }
 }
 
+/** Shares of past periods that wait for their answer. */
+function earlierHoldings({ past }: Series): TemplateResult[] {
+  void exchange.learn(exchange.positions.map(({ market }) => market)).catch(() => undefined);
+  return exchange.positions.flatMap((position) => {
+    const period = past.find(({ event }) => event === exchange.markets.get(position.market)?.event);
+    const outcomes = (['yes', 'no'] as const).filter((outcome) => Number(position[outcome]));
+    if (!period || !outcomes.length) return [];
+    const held = outcomes.map((outcome) => `${shares(position[outcome])} ${outcome.toUpperCase()}`).join(' and ');
+    return html`<p class="panel">
+      <b>Your ${held}</b> of the period that ended at ${shortTime(period.ends_at)} wait for the answer.
+    </p>`;
+  });
+}
+
 const sourceView = ({ source, source_url: url }: Described): TemplateResult | string =>
   /^https?:/i.test(url) ? html`<a href=${url} rel="noreferrer nofollow" target="_blank">${source || url}</a>` : source;
 
@@ -295,6 +341,12 @@ function rulesView(texts: Described, market: Market): TemplateResult {
         texts.source || texts.source_url
           ? html`<dt>Source</dt>
               <dd>${sourceView(texts)}</dd>`
+          : ''
+      }
+      ${
+        market.starts_at && !market.series
+          ? html`<dt>Start</dt>
+              <dd>${closing(market.starts_at)}.</dd>`
           : ''
       }
       <dt>${isOver(market) ? 'Trading ended' : 'Trading ends'}</dt>

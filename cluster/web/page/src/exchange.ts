@@ -11,11 +11,11 @@ import type {
   Position,
   Session,
   Status,
-  Ticker,
   Trade,
 } from './contract';
-import { isOutdated } from './market-words';
+import { isOutdated, isOver } from './market-words';
 import { Stream, type Message } from './stream';
+import { Tickers } from './tickers';
 import { redraw } from './view';
 
 let changes = 0;
@@ -62,19 +62,15 @@ class Exchange {
   readonly markets = new Map<number, Market>();
   readonly books = new Map<number, Book>();
   readonly trades = new Map<number, Trade[]>();
-  readonly #tickers = new Map<number, Ticker>();
   readonly #askAgainAt = new Map<number, number>();
   readonly stream = new Stream(redraw);
+  readonly tickers = new Tickers(this.stream);
   /** Called with each event of the own account. */
   readonly listeners = new Set<(event: { kind: string; [field: string]: unknown }) => void>();
   #leaveAccount?: () => void;
   #costsTimer?: ReturnType<typeof setTimeout>;
 
   async start(): Promise<void> {
-    this.stream.subscribe('tickers', undefined, ({ data }) => {
-      for (const ticker of data as Ticker[]) this.#tickers.set(ticker.market, ticker);
-      redraw();
-    });
     await Promise.all([this.loadSession(), get<Status>('/v1/status').then((status) => (this.status = status))]);
     redraw();
   }
@@ -110,7 +106,7 @@ class Exchange {
 
   /** A market with its newest prices. */
   fresh(market: Market): Market {
-    const ticker = this.#tickers.get(market.id);
+    const ticker = market.result === null && this.tickers.of(market.id);
     if (!ticker) return market;
     // The price of yesterday stays while the last one moves.
     const before = market.change_24h === null ? null : Number(market.last_price) - Number(market.change_24h);
@@ -119,8 +115,10 @@ class Exchange {
     return { ...market, ...ticker, id: market.id, change_24h: change } as Market;
   }
 
-  knows(tickerOf: (market: number) => boolean): boolean {
-    return [...this.#tickers.keys()].every(tickerOf);
+  /** Loads the results of those markets that are over, until they have one. */
+  learnResults(markets: Market[]): void {
+    const waiting = markets.filter((market) => isOver(market) && market.result === null && market.state !== 'closed');
+    if (waiting.length) this.learn(waiting.map(({ id }) => id)).catch(() => undefined);
   }
 
   /** Follows a market's order book and trades. Returns what ends it. */

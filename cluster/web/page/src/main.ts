@@ -5,8 +5,10 @@ import type { ConnectDialog } from './connect-dialog';
 import './event-list';
 import './event-page';
 import { exchange } from './exchange';
+import './leaderboard-page';
 import { dollars, shortAddress } from './numbers';
 import './operator-page';
+import './payout-notices';
 import './portfolio-page';
 import { entitle, follow, go, parts } from './routes';
 import { redraw, View } from './view';
@@ -46,14 +48,16 @@ export class Page extends View {
           <span>Quorumbook</span></a
         >
         <nav aria-label="Main">
-          ${link('Events', '/', page === 'events')}
+          ${link('Events', '/', page === 'events' || page === 'series')}
+          ${exchange.status?.history ? link('Leaders', '/leaderboard', page === 'leaderboard') : ''}
           ${isOperator ? link('Operator', '/operator', page === 'operator') : link('Portfolio', '/portfolio', page === 'portfolio')}
         </nav>
         ${this.#connection()} ${this.#account()}
         <button class="theme" aria-label="Change theme" @click=${changeTheme}></button>
       </header>
       <main id="main" tabindex="-1">${this.#page(page)}</main>
-      <connect-dialog></connect-dialog>`;
+      <connect-dialog></connect-dialog>
+      <payout-notices></payout-notices>`;
   }
 
   #connection(): TemplateResult {
@@ -86,6 +90,8 @@ export class Page extends View {
   #page(page: string): TemplateResult {
     const [, slug] = parts();
     if (page === 'events' && slug) return html`<event-page .slug=${slug}></event-page>`;
+    if (page === 'series' && slug) return html`<event-page follows .slug=${slug}></event-page>`;
+    if (page === 'leaderboard') return html`<leaderboard-page></leaderboard-page>`;
     if (page === 'portfolio') return html`<portfolio-page></portfolio-page>`;
     if (page === 'operator') return html`<operator-page></operator-page>`;
     if (page === 'events') return html`<event-list></event-list>`;

@@ -1,7 +1,7 @@
 // How events and markets are named, and what their prices mean in words.
 import { html, type TemplateResult } from 'lit';
 import type { Event, Market, Outcome, Side, Ticker } from './contract';
-import { cents, chance, complement, decimal, volume } from './numbers';
+import { cents, chance, complement, decimal, shortTime, volume } from './numbers';
 
 /** Of an event with one market, the title is whichever name is a question. */
 export const titleOf = ({ name, markets }: Event): string =>
@@ -19,9 +19,33 @@ export const subtitleOf = (event: Event): string =>
 export const tradedIn = (markets: Market[]): string =>
   `${volume(markets.reduce((sum, market) => sum + Number(market.volume), 0))} traded`;
 
-/** "closes 11 Mar" or "closed 11 Mar"; empty without a closing time. */
-export const closingWords = (markets: Market[], time: number | null, write: (time: number) => string): string =>
-  time ? `${markets.every(isOver) ? 'closed' : 'closes'} ${write(time)}` : '';
+/** "starts 18:30" for a match, else "closes 11 Mar" or "closed 11 Mar"; empty without a time. */
+export function timeWords(
+  { closes_at: end, series }: Event,
+  markets: Market[],
+  write: (time: number) => string,
+): string {
+  const start = !series && markets.find((market) => !isOver(market))?.starts_at;
+  if (start) return `${start > Date.now() ? 'starts' : 'started'} ${shortTime(start)}`;
+  return end ? `${markets.every(isOver) ? 'closed' : 'closes'} ${write(end)}` : '';
+}
+
+/** "Bergen v Oslo · Draw" */
+export const fullNameOf = (market: Market): string => [eventNameOf(market), market.name].filter(Boolean).join(' · ');
+
+/** The event's picture, or else its first letter. The title beside it says the same. */
+export function pictureView(event: Event): TemplateResult {
+  const picture = event.picture ?? event.markets.find((market) => market.picture)?.picture;
+  return picture
+    ? html`<img class="picture" src=${picture} alt="" loading="lazy" />`
+    : html`<span class="picture" aria-hidden="true">${[...(event.category || titleOf(event))][0]}</span>`;
+}
+
+/** Markets that trade by their chance, then the others by their result. */
+export function likeliestFirst(markets: Market[]): Market[] {
+  const rank = (market: Market): number => (isOver(market) ? 0 : 2) + Number(market.result ?? chanceOf(market));
+  return markets.toSorted((a, b) => rank(b) - rank(a));
+}
 
 /** What a share costs now: what sellers ask. */
 export const ask = ({ bid, ask: offer }: Pick<Ticker, 'bid' | 'ask'>, outcome: Outcome): string | null =>
@@ -44,7 +68,11 @@ export const priceText = (market: Market, outcome: Outcome, side: Side = 'buy'):
 };
 
 /** The chance of YES: the last price, as far as present offers agree with it, or their middle before the first trade. */
-export function chanceOf({ last_price: last, bid: low, ask: high }: Market): string | null {
+export function chanceOf({
+  last_price: last,
+  bid: low,
+  ask: high,
+}: Pick<Ticker, 'last_price' | 'bid' | 'ask'>): string | null {
   if (last === null) return low && high ? decimal((Number(low) + Number(high)) / 2) : null;
   if (low && Number(low) > Number(last)) return low;
   return high && Number(high) < Number(last) ? high : last;
@@ -72,6 +100,6 @@ export function chanceView(market: Market): TemplateResult {
 export function changeView({ change_24h: change }: Market): TemplateResult | string {
   if (change === null) return '';
   const points = Math.round(Number(change) * 100);
-  if (!points) return html`<span class="soft">0 today</span>`;
+  if (!points) return '';
   return html`<span class=${points > 0 ? 'up' : 'down'}>${points > 0 ? '+' : '−'}${Math.abs(points)} today</span>`;
 }

@@ -114,5 +114,20 @@ export const closing = (time: number): string => moment.format(time).replace(' a
 /** 14:15 */
 export const hour = (time: number): string => clock.format(time);
 
+/** 14:15 today, 22 Dec 14:15 on other days. */
+export const shortTime = (time: number): string => `${isToday(time) ? '' : `${date(time)} `}${clock.format(time)}`;
+
+/** 0:42, 1:05:00 or 3 d 4 h */
+export function duration(ms: number): string {
+  const all = Math.ceil(ms / 1_000);
+  const [days, hours, minutes] = [Math.floor(all / 86_400), Math.floor(all / 3_600) % 24, Math.floor(all / 60) % 60];
+  const two = (value: number): string => String(value).padStart(2, '0');
+  return days ? `${days} d ${hours} h` : `${hours ? `${hours}:${two(minutes)}` : minutes}:${two(all % 60)}`;
+}
+
+/** 97,123.456: a reading of a source, with all its digits. */
+export const figure = (text: string): string =>
+  minus(text.replace(/\.\d$/, '$&0').replace(/^-?\d+/, (digits) => digits.replace(/\B(?=(\d{3})+$)/g, ',')));
+
 /** 0x71C4…09aE */
 export const shortAddress = (address: string): string => `${address.slice(0, 6)}…${address.slice(-4)}`;

@@ -3,15 +3,18 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { Failure, newKey, post, reason } from './api';
 import { askApproval, obtainApproval } from './approval-dialog';
 import { loadApprovals, pageApproval } from './approvals';
+import { connect } from './connect-dialog';
 import type { Market, NewOrder, Outcome, PlacedOrder, Preview, Side } from './contract';
 import { exchange } from './exchange';
-import { eventNameOf, priceText } from './market-words';
+import { eventNameOf, isOver, priceText } from './market-words';
 import { dollars, shares } from './numbers';
 import { type Draft, firstPrice, type Kind, orderOf, stepPrice, type Unit } from './order-draft';
+import { REJECTIONS } from './rejections';
 import { go } from './routes';
 import { accepted, previewRows, sentence, totals } from './order-words';
 import { choice } from './tabs';
 import { View } from './view';
+import { testWalletOnOffer, walletTrouble } from './wallet';
 
 interface Answer {
   title: string;
@@ -41,7 +44,7 @@ export class OrderTicket extends View {
   @state() private unit: Unit = 'money';
   @state() private amount = '100';
   @state() private price = '';
-  @state() private sending = false;
+  @state() private sending = '';
   @state() private answer?: Answer;
   #touched = false; // from then on the price stays as it is
   #preview?: { order: string; value: Preview };
@@ -155,7 +158,8 @@ export class OrderTicket extends View {
     const stop = this.#obstacle(order, preview);
     const submit = (event: SubmitEvent): void => {
       event.preventDefault();
-      if (!exchange.session?.address) this.dispatchEvent(new Event('connect', { bubbles: true }));
+      if (testWalletOnOffer()) void this.#sendWithPlayMoney();
+      else if (!exchange.session?.address) this.dispatchEvent(new Event('connect', { bubbles: true }));
       else if (!exchange.session.account) go('/portfolio');
       else if (needsApproval(preview)) void this.#approve(preview!);
       else if (typeof order !== 'string') void this.#send(order);
@@ -204,8 +208,8 @@ export class OrderTicket extends View {
         <div class="last" ?inert=${Boolean(this.answer)}>
           <dl class="preview">${previewRows(side, name, sum, exchange.position(market.id)?.average_price)}</dl>
           <p class="note" role="status">${this.#note(order, preview)}</p>
-          <button class="send" ?disabled=${Boolean(stop) || this.sending}>
-            ${this.sending ? 'Sending…' : stop || this.#offer(preview, `${side === 'buy' ? 'Buy' : 'Sell'} ${name} for ${dollars(sum?.total ?? 0)}`)}
+          <button class="send" ?disabled=${Boolean(stop) || Boolean(this.sending)}>
+            ${this.sending || stop || this.#offer(preview, `${side === 'buy' ? 'Buy' : 'Sell'} ${name} for ${dollars(sum?.total ?? 0)}`)}
           </button>
         </div>
         <div class="answer" role="alert">
@@ -295,6 +299,7 @@ export class OrderTicket extends View {
   /** What the button does. */
   #offer(preview: Preview | undefined, order: string): string {
     if (needsApproval(preview)) return UNAPPROVED.includes(preview!.code) ? 'Set a limit to trade' : 'Raise your limit';
+    if (testWalletOnOffer()) return `Buy ${this.outcome.toUpperCase()} with play money`;
     if (!exchange.session?.address) return 'Connect a wallet to trade';
     return exchange.session.account ? order : 'Deposit cash to trade';
   }
@@ -303,13 +308,14 @@ export class OrderTicket extends View {
   #obstacle(order: NewOrder | string, preview?: Preview): string {
     const { state } = this.market;
     if (exchange.stream.state !== 'live') return 'Waiting for live prices';
+    if (isOver(this.market)) return 'Trading is over';
     if (state === 'halted') return 'Trading is paused';
     if (state === 'created' || state === 'uncrossing') return 'Trading has not begun';
     if (typeof order === 'string')
       return order === 'Set a price' && this.kind === 'market'
         ? `Nobody ${this.side === 'buy' ? 'sells' : 'buys'} now`
         : order;
-    if (!exchange.session?.account) return '';
+    if (!exchange.session?.account) return this.side === 'sell' ? 'You hold no shares' : '';
     if (this.side === 'sell' && Number(order.shares) > this.#held)
       return `You hold ${shares(this.#held)} ${this.outcome.toUpperCase()}`;
     if (!preview) return this.#trouble ? 'Waiting for the exchange' : 'One moment…';
@@ -330,7 +336,8 @@ export class OrderTicket extends View {
       return html`<a href="/portfolio">Deposit</a> first, or buy less.`;
     if (UNAPPROVED.includes(preview.code)) return 'Your wallet signs once. After that, orders need no signature.';
     if (ABOVE_LIMIT.includes(preview.code)) return 'This order and your open ones are above your trading limit.';
-    if (preview.code !== 'ok') return sentence(preview.message);
+    if (preview.code !== 'ok') return REJECTIONS[preview.code] ?? sentence(preview.message);
+    if (testWalletOnOffer()) return 'You get a test wallet with $1,000.00 of play money, and this order is placed.';
     if (this.market.state === 'auction') return 'Orders are collected now, and fill together when trading begins.';
     const [filled, rests] = [Number(preview.filled), Number(preview.rests)];
     if (rests)
@@ -361,8 +368,27 @@ export class OrderTicket extends View {
     this.requestUpdate();
   }
 
+  /** Makes a test wallet, and places the order at the prices of then, unless the next period has begun. */
+  async #sendWithPlayMoney(): Promise<void> {
+    const market = this.market.id;
+    this.sending = 'Getting play money…';
+    try {
+      await connect(testWalletOnOffer()!);
+      const order = orderOf(this.#draft);
+      if (typeof order !== 'string' && order.market === market && this.isConnected) await this.#send(order);
+    } catch (error) {
+      this.answer = {
+        title: '✕ Not placed',
+        text: walletTrouble(error),
+        next: 'Try again',
+        act: () => this.#startAgain(),
+      };
+    }
+    this.sending = '';
+  }
+
   async #send(order: NewOrder, key = newKey()): Promise<void> {
-    this.sending = true;
+    this.sending = 'Sending…';
     sessionStorage.setItem(SENT, JSON.stringify({ order, key }));
     const done = { next: 'New order', act: () => this.#startAgain() };
     try {
@@ -391,7 +417,7 @@ export class OrderTicket extends View {
         };
       }
     }
-    this.sending = false;
+    this.sending = '';
   }
 
   /** While the sheet is open, the rest of the page cannot be reached. */

@@ -7,6 +7,7 @@ import { Loading } from './loading';
 import { answerOf, bid, eventNameOf, isOver, worthOf } from './market-words';
 import './money-panel';
 import { average, cents, dollars, gain, shares, shortAddress, when } from './numbers';
+import './profit-chart';
 import { entitle } from './routes';
 import { tabs } from './tabs';
 import { View } from './view';
@@ -102,6 +103,7 @@ export class PortfolioPage extends View {
             ${total('Cash to trade with', dollars(cash || 0))} ${total('Set aside in orders', dollars(locked || 0))}
             ${knowsPaid ? total('Profit on your shares', text, `${tone} live`) : ''}
           </dl>
+          ${session?.account && exchange.status?.history ? html`<profit-chart></profit-chart>` : ''}
           ${tabs('portfolio', 'Portfolio', { positions: `Positions ${held.length || ''}`, orders: `Open orders ${orders.length || ''}`, history: 'History' }, this.tab, (tab) => this.#show(tab))}
           <div id="portfolio-panel" role="tabpanel" tabindex="0" aria-labelledby="portfolio-${this.tab}">
             ${{ positions: () => positionsView(held), orders: () => this.#orders(orders), history: () => (exchange.status?.history ? this.#history.show(() => this.#activityView()) : html`<p class="empty">This exchange keeps no history.</p>`) }[this.tab]()}

@@ -1,15 +1,33 @@
 import { html, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import uPlot from 'uplot';
-import { chance, when } from './numbers';
+import { chance, gain, when } from './numbers';
+import type { Point } from './tickers';
 import { View } from './view';
 
-/** Points are pairs of a time and a chance between 0 and 1. */
 export interface Line {
   name: string;
-  points: [time: number, chance: number][];
+  points: Point[];
   chosen: boolean;
 }
+
+/** How values are written and coloured, and which range shows them. */
+interface Scale {
+  write: (value: number) => string;
+  limits: (low: number, high: number) => [number, number];
+  line: string;
+  area: string;
+  labelRoom: number;
+}
+
+const CHANCES: Scale = { write: chance, limits: chanceLimits, line: 'yes', area: 'yes-tint', labelRoom: 48 };
+export const MONEY: Scale = {
+  write: (value) => gain(value).text,
+  limits: (low, high) => uPlot.rangeNum(Math.min(0, low), Math.max(0.01, high), 0.1, true) as [number, number],
+  line: 'ink',
+  area: 'raised',
+  labelRoom: 96,
+};
 
 const HEIGHT = { tall: 260, low: 200 };
 const NAMES = { wide: 140, narrow: 100 }; // room for them at the right
@@ -28,10 +46,11 @@ const STRONG = '600 13px system-ui, sans-serif';
 
 type Colors = Record<'yes' | 'tint' | 'line' | 'edge' | 'soft', string>;
 
-/** Chances over time: the chosen line blue, others grey, each named where it ends. */
+/** Values over time: the chosen line in colour, others grey, each named where it ends. */
 @customElement('price-chart')
 export class PriceChart extends View {
   @property({ attribute: false }) lines: Line[] = [];
+  @property({ attribute: false }) scale = CHANCES;
   #plot?: uPlot;
   #shape = '';
   #drawn = '';
@@ -45,9 +64,10 @@ export class PriceChart extends View {
   }
 
   protected override render(): TemplateResult {
+    const { write } = this.scale;
     const words = this.lines.map(({ name, points }) => {
       const [first, last] = [points[0], points.at(-1)];
-      return first && last ? `${name}: from ${chance(first[1])} on ${when(first[0])} to ${chance(last[1])} now.` : '';
+      return first && last ? `${name}: from ${write(first[1])} on ${when(first[0])} to ${write(last[1])} now.` : '';
     });
     return html`<div class="chart" role="img" aria-label=${words.join(' ') || 'No trades yet'}></div>`;
   }
@@ -59,7 +79,7 @@ export class PriceChart extends View {
     const drawn = JSON.stringify(this.lines.map(({ points }) => [points.length, points[0], points.at(-1)]));
     if (shape === this.#shape && drawn === this.#drawn && this.#plot) return;
     const data = uPlot.join(
-      this.lines.map(({ points }) => [points.map(([time]) => time / 1000), points.map(([, value]) => value * 100)]),
+      this.lines.map(({ points }) => [points.map(([time]) => time / 1000), points.map(([, value]) => value)]),
     );
     if (shape === this.#shape && this.#plot) this.#plot.setData(data);
     else {
@@ -83,8 +103,8 @@ export class PriceChart extends View {
       return getComputedStyle(this).color;
     };
     const colors = {
-      yes: read('yes'),
-      tint: read('yes-tint'),
+      yes: read(this.scale.line),
+      tint: read(this.scale.area),
       line: read('line'),
       edge: read('edge'),
       soft: read('soft'),
@@ -101,7 +121,7 @@ export class PriceChart extends View {
       padding: [8, alone ? 0 : nameRoom(), 0, 0],
       legend: { show: false },
       cursor: { y: false, points: { size: 8 }, drag: { setScale: false } },
-      scales: { y: { range: (_, low, high) => limits(low, high) } },
+      scales: { y: { range: (_, low, high) => this.scale.limits(low, high) } },
       axes: [
         {
           ...axis,
@@ -115,11 +135,12 @@ export class PriceChart extends View {
         {
           ...axis,
           side: 1,
-          size: alone ? 48 : 0,
+          size: alone ? this.scale.labelRoom : 0,
           gap: 8,
           grid: { stroke: colors.line, width: 1 },
           splits: (_, __, low, high) => [low, (low + high) / 2, high],
-          values: (plot, splits) => splits.map((value) => (alone && !this.#covered(plot, value) ? `${value}%` : '')),
+          values: (plot, splits) =>
+            splits.map((value) => (alone && !this.#covered(plot, value) ? this.scale.write(value) : '')),
         },
       ],
       series: [
@@ -139,8 +160,8 @@ export class PriceChart extends View {
 
   /** Whether the label of the present chance takes the place of the axis' own. */
   #covered({ scales, height }: uPlot, value: number): boolean {
-    const { min = 0, max = 100 } = scales.y!;
-    const last = 100 * (this.lines[0]?.points.at(-1)?.[1] ?? -1);
+    const { min = 0, max = 1 } = scales.y!;
+    const last = this.lines[0]?.points.at(-1)?.[1] ?? NaN;
     return (height * Math.abs(value - last)) / (max! - min!) < LABEL_GAP;
   }
 
@@ -154,8 +175,8 @@ export class PriceChart extends View {
         return last
           ? [
               {
-                text: alone ? chance(last[1]) : `${name} ${chance(last[1])}`,
-                y: plot.valToPos(last[1] * 100, 'y', true),
+                text: `${alone ? '' : `${name} `}${this.scale.write(last[1])}`,
+                y: plot.valToPos(last[1], 'y', true),
                 chosen,
               },
             ]
@@ -190,19 +211,20 @@ export class PriceChart extends View {
     }
     label.hidden = value == null;
     if (value == null || idx == null) return;
-    label.textContent = `${chance(value / 100)} · ${when(plot.data[0][idx]! * 1000)}`;
+    label.textContent = `${this.scale.write(value)} · ${when(plot.data[0][idx]! * 1000)}`;
     const room = plot.over.clientWidth - label.offsetWidth;
     label.style.left = `${Math.max(0, Math.min(room, (left ?? 0) - label.offsetWidth / 2))}px`;
   }
 }
 
 /** The smallest range of two round steps that has room for the lines. */
-function limits(low: number, high: number): [number, number] {
+function chanceLimits(lowest: number, highest: number): [number, number] {
+  const [low, high] = [100 * lowest, 100 * highest];
   for (const step of [5, 10, 25]) {
     const start = Math.max(0, step * (Math.ceil(low / step) - 1)); // below the line, which would hide on the axis
-    if (high <= start + 2 * step && start + 2 * step <= 100) return [start, start + 2 * step];
+    if (high <= start + 2 * step && start + 2 * step <= 100) return [start / 100, (start + 2 * step) / 100];
   }
-  return [0, 100];
+  return [0, 1];
 }
 
 const nameRoom = (): number => (innerWidth < 760 ? NAMES.narrow : NAMES.wide);

@@ -8,10 +8,15 @@ export const parts = (): string[] => location.pathname.split('/').filter(Boolean
 
 export const parameter = (name: string): string => new URLSearchParams(location.search).get(name) ?? '';
 
-export const eventPath = (slug: string, more: Record<string, string | number> = {}): string => {
-  const query = new URLSearchParams(Object.entries(more).map(([name, value]) => [name, String(value)])).toString();
-  return `/events/${encodeURIComponent(slug)}${query && `?${query}`}`;
-};
+function pathOf(page: string, name: string, more: Record<string, string | number> = {}): string {
+  const query = new URLSearchParams(Object.entries(more).map(([key, value]) => [key, String(value)])).toString();
+  return `/${page}/${encodeURIComponent(name)}${query && `?${query}`}`;
+}
+
+export const eventPath = (slug: string, more?: Record<string, string | number>): string => pathOf('events', slug, more);
+
+export const seriesPath = (name: string, more?: Record<string, string | number>): string =>
+  pathOf('series', name, more);
 
 export function go(path: string, replace = false): void {
   history[replace ? 'replaceState' : 'pushState'](null, '', path);

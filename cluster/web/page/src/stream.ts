@@ -25,6 +25,7 @@ export class Stream {
   connected = false;
   #socket?: WebSocket;
   #wait = 250;
+  #clockError = 0;
   readonly #topics = new Map<string, Topic>();
 
   constructor(readonly changed: () => void) {
@@ -36,6 +37,11 @@ export class Stream {
   get state(): 'live' | 'reconnecting' | 'stale' {
     if (Date.now() - this.heard > SILENCE_MS) return 'stale';
     return this.connected ? 'live' : 'reconnecting';
+  }
+
+  /** The server's time: a countdown must be right where this device's clock is not. */
+  now(): number {
+    return Date.now() + this.#clockError;
   }
 
   /** Calls `receive` with the present state, then with each change. Returns what ends it. */
@@ -88,7 +94,10 @@ export class Stream {
     this.#send({ op: 'subscribe', channel, market, after: sequence });
   }
 
-  #receive(message: Message & { live?: boolean }): void {
+  #receive(message: Message & { live?: boolean; time?: number }): void {
+    // A smaller difference is the heartbeat's delay.
+    if (message.live !== undefined && message.time && Math.abs(message.time - this.now()) > 1_000)
+      this.#clockError = message.time - Date.now();
     const was = this.state;
     if (message.live !== false) {
       this.heard = Date.now();

@@ -17,6 +17,16 @@ export function redraw(): void {
   }, PAUSE_MS);
 }
 
+let soon: ReturnType<typeof setTimeout> | undefined;
+
+/** Renders again after a while, for what changes with the time alone. */
+export function redrawSoon(afterMs: number): void {
+  soon ??= setTimeout(() => {
+    soon = undefined;
+    redraw();
+  }, afterMs);
+}
+
 /** A part of the page. It shows what `exchange` knows, and renders into the page itself: page.css styles all parts. */
 export abstract class View extends LitElement {
   protected override createRenderRoot(): HTMLElement {

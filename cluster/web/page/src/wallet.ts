@@ -46,6 +46,15 @@ export function wallets(): Wallet[] {
 /** The wallet that logged in last. */
 export const currentWallet = (): Wallet | undefined => wallets().find(({ id }) => id === localStorage.wallet);
 
+/** The test wallet, for a visitor who has not logged in, and has never used another wallet here. */
+export const testWalletOnOffer = (): Wallet | undefined =>
+  exchange.status?.test_wallet &&
+  exchange.session &&
+  !exchange.session.address &&
+  (localStorage.wallet ?? TEST) === TEST
+    ? testWallet
+    : undefined;
+
 export const isTestWallet = ({ id }: Wallet): boolean => id === TEST;
 
 function hexadecimal(byte: number): string {

@@ -1,0 +1,59 @@
+"""Realized profit: its course for one account, and its sum for several."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Final
+
+from quorumbook.client.history.database import Transaction
+from quorumbook.client.history.records import Standing
+
+POINTS: Final = 200
+_ACCOUNTS_AT_ONCE: Final = 500
+_GAINS: Final = """
+    SELECT MAX(stamp_ns), SUM(gain) FROM (
+        SELECT stamp_ns, (stamp_ns - ?) / ? AS step, profit - COALESCE(
+            LAG(profit) OVER (PARTITION BY market ORDER BY stamp_ns, log_index, ordinal, part),
+            (SELECT profit FROM history_entries b WHERE b.account = e.account
+             AND b.market = e.market AND b.stamp_ns < ?
+             ORDER BY stamp_ns DESC, log_index DESC, ordinal DESC, part DESC LIMIT 1),
+            0) AS gain
+        FROM history_entries e WHERE account = ? AND stamp_ns >= ? AND market > 0) gains
+    WHERE gain <> 0 GROUP BY step ORDER BY step"""
+"""An entry has the profit of its market so far. Its gain is the change from the entry before."""
+
+
+def read_profits(transaction: Transaction, account: int, since_ns: int) -> list[tuple[int, int]]:
+    """Return the answer of `History.profits`."""
+    first, last = (
+        transaction.row(
+            "SELECT stamp_ns FROM history_entries WHERE account = ? "  # noqa: S608 - our own words
+            f"ORDER BY stamp_ns {order} LIMIT 1",
+            (account,),
+        )
+        for order in ("ASC", "DESC")
+    )
+    if first is None or last is None:
+        return []
+    since_ns = max(since_ns, first[0])
+    step_ns = 1 + max(0, last[0] - since_ns) // POINTS
+    gains = transaction.rows(_GAINS, (since_ns, step_ns, since_ns, account, since_ns))
+    total = sum(one.profit for one in read_standings(transaction, [account]))
+    course = [(since_ns, total - sum(int(gain) for _, gain in gains))]
+    for at_ns, gain in gains:
+        course.append((at_ns, course[-1][1] + int(gain)))
+    return course
+
+
+def read_standings(transaction: Transaction, accounts: Sequence[int]) -> list[Standing]:
+    """Return the answer of `History.standings`."""
+    found: list[Standing] = []
+    for start in range(0, len(accounts), _ACCOUNTS_AT_ONCE):
+        some = tuple(accounts[start : start + _ACCOUNTS_AT_ONCE])
+        rows = transaction.rows(
+            "SELECT account, SUM(profit), SUM(volume), SUM(fees) FROM history_positions "  # noqa: S608 - only placeholders
+            f"WHERE account IN ({', '.join('?' * len(some))}) GROUP BY account",
+            some,
+        )
+        found += [Standing(*map(int, row)) for row in rows]
+    return found

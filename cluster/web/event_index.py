@@ -1,0 +1,117 @@
+"""The events that are not archived, in the order in which lists show them."""
+
+from collections.abc import Callable
+from typing import Final, NamedTuple
+
+from quorumbook.client.record_types.records import EventRecord
+from quorumbook.cluster.web.catalogue import Catalogue, Kind
+from quorumbook.cluster.web.venue.market_lists import SETTLED_STATES
+from quorumbook.cluster.web.venue.markets import Markets
+from quorumbook.cluster.web.views.about import SeriesPeriod
+from quorumbook.node.domain.terms import MarketState
+
+EVENTS_SORTED_EACH_TIME: Final = 500
+KEPT_SECONDS: Final = 5.0
+"""How old the index of a larger exchange may be. Prices and states in an answer are never old."""
+_TRADING: Final = frozenset(
+    {MarketState.OPEN, MarketState.AUCTION, MarketState.UNCROSSING, MarketState.HALTED}
+)
+_PREFERRED: Final = {"open": 0, "new": 1, "closed": 2, "over": 2}
+
+
+class Row(NamedTuple):
+    """What lists select and sort an event by. Texts are case-folded."""
+
+    number: int
+    volume: int
+    stage: str
+    category: str
+    period: SeriesPeriod | None
+    text: str
+
+
+class EventIndex:
+    """Makes rows of what the process holds. Call `Services.fresh` first."""
+
+    def __init__(self, markets: Markets, catalogue: Catalogue, clock: Callable[[], float]) -> None:
+        """Start with none."""
+        self._markets = markets
+        self._catalogue = catalogue
+        self._clock = clock
+        self._made_at = float("-inf")
+        self._rows: list[Row] = []
+        self._series: dict[str, list[Row]] = {}
+        self._categories: dict[str, int] = {}
+
+    def rows(self) -> list[Row]:
+        """Return all rows, the most traded first."""
+        self._refresh()
+        return self._rows
+
+    def categories(self) -> dict[str, int]:
+        """Return how many events each category has."""
+        self._refresh()
+        return self._categories
+
+    def series(self) -> dict[str, list[Row]]:
+        """Return the periods of each series, the most traded first."""
+        self._refresh()
+        return self._series
+
+    def current(self, periods: list[Row]) -> Row:
+        """Return the open period that ends first, or else the next one, or else the last one."""
+
+        def rank(row: Row) -> tuple[int, int]:
+            assert row.period is not None
+            place = _PREFERRED[self.stage(row.number)]
+            return place, row.period.ends_at if place < _PREFERRED["over"] else -row.period.ends_at
+
+        found = min(periods, key=rank)
+        return found._replace(stage=self.stage(found.number))
+
+    def stage(self, event: int) -> str:
+        """Return `new`, `open`, `closed` while a result is missing, or `over`."""
+        markets = self._markets
+        if event not in markets.events:
+            return "over"  # It was archived.
+        states = {markets.state(one) for one in markets.of_event.get(event, ())}
+        if states & _TRADING:
+            return "open"
+        if MarketState.CLOSED in states:
+            return "closed"
+        return "over" if states and states <= SETTLED_STATES else "new"
+
+    def volume(self, event: int) -> int:
+        """Return the lots that the markets of an event have traded."""
+        tickers, records = self._markets.tickers, self._markets.markets
+        numbers = self._markets.of_event.get(event, ())
+        return sum((tickers.get(one) or records[one]).volume for one in numbers)
+
+    def row(self, event: EventRecord) -> Row:
+        """Return the row of an event that the process holds, archived or not."""
+        number, catalogue, markets = event.number, self._catalogue, self._markets
+        about = catalogue.about(Kind.EVENT, number, event.name)
+        names = (catalogue.title(markets.markets[one]) for one in markets.of_event.get(number, ()))
+        texts = (about.title, about.category, about.description, *names)
+        return Row(
+            number,
+            self.volume(number),
+            self.stage(number),
+            about.category.casefold(),
+            about.series,
+            " ".join(texts).casefold(),
+        )
+
+    def _refresh(self) -> None:
+        now = self._clock()
+        if len(self._rows) > EVENTS_SORTED_EACH_TIME and now - self._made_at < KEPT_SECONDS:
+            return
+        events = self._markets.lists.current_events()
+        self._rows = sorted(map(self.row, events), key=lambda one: (-one.volume, -one.number))
+        self._made_at, self._series, self._categories = now, {}, {}
+        for row in self._rows:
+            if row.period:
+                self._series.setdefault(row.period.name, []).append(row)
+        for event in events:
+            if name := self._catalogue.about(Kind.EVENT, event.number, event.name).category:
+                self._categories[name] = self._categories.get(name, 0) + 1

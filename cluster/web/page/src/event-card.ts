@@ -1,0 +1,94 @@
+// An event on the front page.
+import { html, type TemplateResult } from 'lit';
+import type { Event, Market, Outcome } from './contract';
+import { exchange } from './exchange';
+import {
+  answerOf,
+  chanceOf,
+  changeView,
+  isOver,
+  likeliestFirst,
+  pictureView,
+  priceText,
+  timeWords,
+  titleOf,
+} from './market-words';
+import { chance, date, volume } from './numbers';
+import { eventPath, seriesPath } from './routes';
+import { periodView, resultSigns, seriesOf } from './series';
+import { sparkline } from './sparklines';
+
+const ANSWERS_SHOWN = 2;
+const RESULTS_SHOWN = 6;
+type Path = (more?: Record<string, string | number>) => string;
+
+/** With `follows`, the card of a series moves on to each new period. */
+export function cardView(listed: Event, follows: boolean): TemplateResult {
+  const name = follows ? listed.series?.name : undefined;
+  const series = name ? seriesOf(name) : undefined;
+  const event = series?.current ?? listed;
+  const path: Path = (more) => (name ? seriesPath(name, more) : eventPath(event.slug, more));
+  // The order is that of the time of loading: rows must not move under a finger.
+  const shown = likeliestFirst(event.markets)
+    .slice(0, ANSWERS_SHOWN)
+    .map((market) => exchange.fresh((!name && exchange.markets.get(market.id)) || market));
+  if (!name) exchange.learnResults(shown);
+  const others = event.markets.length - shown.length;
+  const traded = event.markets.length === 1 ? shown[0]!.volume : event.volume;
+  return html`<li class="card">
+    <header>
+      ${pictureView(event)}
+      <h2><a href=${path()}>${titleOf(event)}</a></h2>
+    </header>
+    ${name && shown[0] ? periodView(event, shown[0]) : ''}
+    ${event.markets.length === 1 ? oneAnswer(shown[0]!, path) : severalAnswers(shown, path)}
+    <footer>
+      <span>${volume(traded)} traded${others ? ` · ${others} more` : ''}</span>
+      ${name ? resultSigns(series?.past ?? [], RESULTS_SHOWN) : html`<span>${timeWords(event, shown, date)}</span>`}
+    </footer>
+  </li>`;
+}
+
+const chanceText = (market: Market): string => {
+  const price = chanceOf(market);
+  return price ? chance(price) : '–';
+};
+
+function oneAnswer(market: Market, path: Path): TemplateResult {
+  if (isOver(market)) return html`${sparkline([market])}${resultView(market)}`;
+  const button = (outcome: Outcome): TemplateResult =>
+    html`<a class="button ${outcome}" href=${path({ side: outcome })}
+      >${outcome.toUpperCase()} <b class="live">${priceText(market, outcome)}</b></a
+    >`;
+  const words = chanceOf(market) ? (!market.series && changeView(market)) || 'chance' : 'No price yet';
+  return html`<div class="trend">
+      <p><b class="live">${chanceText(market)}</b><small>${words}</small></p>
+      ${sparkline([market])}
+    </div>
+    <div class="both">${button('yes')}${button('no')}</div>`;
+}
+
+function severalAnswers(markets: Market[], path: Path): TemplateResult {
+  const button = (market: Market, outcome: Outcome): TemplateResult =>
+    html`<a
+      class="button ${outcome}"
+      aria-label="Buy ${outcome.toUpperCase()} of ${market.name}"
+      href=${path({ market: market.id, side: outcome })}
+      >${outcome.toUpperCase()}</a
+    >`;
+  return html`${sparkline(markets)}
+    <ul class="leading">
+      ${markets.map(
+        (market) =>
+          html`<li>
+            <span>${market.name}</span>
+            ${isOver(market) ? resultView(market) : html`<b class="live">${chanceText(market)}</b>${button(market, 'yes')}${button(market, 'no')}`}
+          </li>`,
+      )}
+    </ul>`;
+}
+
+function resultView(market: Market): TemplateResult {
+  const answer = answerOf(market);
+  return html`<p class="result ${{ YES: 'yes', NO: 'no' }[answer] ?? ''}">${answer}</p>`;
+}

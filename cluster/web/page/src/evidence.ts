@@ -1,0 +1,57 @@
+// Why a market has its answer: the text whose hash is in the exchange's log.
+import { html, type TemplateResult } from 'lit';
+import { visible } from './api';
+import type { Market } from './contract';
+import { figure } from './numbers';
+
+/** What resolvers write, in the order in which people read it. */
+const NAMES: Record<string, string> = {
+  price_to_beat: 'Price to beat',
+  value: 'Final price',
+  start_time: 'Start',
+  time: 'End',
+  source: 'Source',
+  rule: 'Rule',
+  result: 'A YES share pays',
+};
+
+/** The fields of a flat JSON object; none for any other text. */
+function fieldsOf(text: string): [string, string][] {
+  try {
+    const fields: unknown = JSON.parse(text, visible);
+    if (!fields || typeof fields !== 'object' || Array.isArray(fields)) return [];
+    const entries = Object.entries(fields);
+    return entries.every(([, value]) => typeof value === 'string') ? entries : [];
+  } catch {
+    return [];
+  }
+}
+
+export function evidenceView({ evidence }: Market): TemplateResult | string {
+  if (!evidence) return '';
+  const fields = new Map(fieldsOf(evidence.text));
+  const write = (key: string, value: string): string =>
+    key === 'result' ? `$${value}` : key === 'value' || key === 'price_to_beat' ? figure(value) : value;
+  const rows = Object.entries(NAMES).filter(([key]) => fields.has(key));
+  return html`<section>
+    <h2>Evidence</h2>
+    ${
+      rows.length
+        ? html`<dl class="facts">
+            ${rows.map(
+              ([key, name]) =>
+                html`<dt>${name}</dt>
+                  <dd>${write(key, fields.get(key)!)}</dd>`,
+            )}
+          </dl>`
+        : html`<p class="text">${evidence.text}</p>`
+    }
+    <details class="changes">
+      <summary>Check it yourself</summary>
+      <small>The exact text</small>
+      <p class="text"><code>${evidence.text}</code></p>
+      <small>Its BLAKE3 hash, as the exchange's log has it</small>
+      <p class="text"><code>${evidence.hash}</code></p>
+    </details>
+  </section>`;
+}

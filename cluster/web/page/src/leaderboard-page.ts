@@ -1,0 +1,128 @@
+import { html, type TemplateResult } from 'lit';
+import { customElement, state } from 'lit/decorators.js';
+import { get, post, put, reason, remove } from './api';
+import type { Leader, List } from './contract';
+import { exchange } from './exchange';
+import { Loading } from './loading';
+import { dollars, gain } from './numbers';
+import { sentence } from './order-words';
+import { entitle } from './routes';
+import { choice } from './tabs';
+import { View } from './view';
+
+const ORDERS = { profit: 'Profit', volume: 'Traded' };
+const SHOWN = 100;
+const RELOAD_MS = 10_000;
+const OWN = '/v1/leaderboard/me';
+
+/** The traders who have chosen to appear, and the form to join or leave them. */
+@customElement('leaderboard-page')
+export class LeaderboardPage extends View {
+  @state() private sort: keyof typeof ORDERS = 'profit';
+  @state() private trouble = '';
+  #account?: number | null;
+  #timer?: ReturnType<typeof setInterval>;
+  readonly #leaders = new Loading(() => get<List<Leader>>(`/v1/leaderboard?sort=${this.sort}&limit=${SHOWN}`));
+  readonly #own = new Loading(() => get<{ name: string | null }>(OWN));
+
+  override connectedCallback(): void {
+    super.connectedCallback();
+    void this.#leaders.start();
+    this.#timer = setInterval(() => document.hidden || this.#leaders.start(), RELOAD_MS);
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    clearInterval(this.#timer);
+  }
+
+  protected override willUpdate(): void {
+    const account = exchange.session?.account;
+    if (account === this.#account) return;
+    this.#account = account;
+    this.#own.value = undefined;
+    if (account) void this.#own.start();
+  }
+
+  protected override render(): TemplateResult {
+    entitle('Leaderboard');
+    return html`<div class="split">
+      <div>
+        <section>
+          <div class="bar">
+            <h1>Leaderboard</h1>
+            ${choice('sort', 'Rank by', ORDERS, this.sort, (sort) => {
+              this.sort = sort;
+              void this.#leaders.start();
+            })}
+          </div>
+          <p class="soft">Profit counts when shares are sold or paid out, after fees.</p>
+          ${this.#leaders.show(({ data }) => this.#table(data))}
+        </section>
+      </div>
+      <section class="panel money" aria-labelledby="appear">
+        <h2 id="appear">Your place</h2>
+        ${this.#account ? this.#own.show(({ name }) => this.#form(name), 2) : html`<p>Only traders who choose to appear are listed. <a href="/portfolio">Make a first deposit</a> to join them.</p>`}
+      </section>
+    </div>`;
+  }
+
+  #table(leaders: Leader[]): TemplateResult {
+    if (!leaders.length) return html`<p class="empty">Nobody has chosen to appear yet.</p>`;
+    const isOperator = exchange.session?.scopes.includes('operator');
+    return html`<table class="wide leaders">
+      <thead>
+        <tr>
+          <th>Rank</th>
+          <th>Trader</th>
+          <th>Profit</th>
+          <th>Traded</th>
+        </tr>
+      </thead>
+      <tbody>
+        ${leaders.map(({ rank, name, profit, volume }) => {
+          const { text, tone } = gain(profit);
+          const takeOff = () => this.#change(post('/v1/operator/leaderboard/remove', { name }));
+          return html`<tr>
+            <td>${rank}</td>
+            <td>
+              <b><bdi>${name}</bdi></b> ${name === this.#own.value?.name ? html`<span class="soft">(you)</span>` : ''}
+              ${isOperator ? html`<button class="plain link" @click=${takeOff}>Remove</button>` : ''}
+            </td>
+            <td class=${tone}>${text}</td>
+            <td>${dollars(volume)}</td>
+          </tr>`;
+        })}
+      </tbody>
+    </table>`;
+  }
+
+  #form(name: string | null): TemplateResult {
+    const submit = (event: SubmitEvent): void => {
+      event.preventDefault();
+      void this.#change(put(OWN, { name: this.querySelector<HTMLInputElement>('#name')!.value }));
+    };
+    return html`<p>
+        ${
+          name
+            ? html`You appear as <b><bdi>${name}</bdi></b
+                >.`
+            : 'You do not appear.'
+        }
+        Others see a name, its profit and how much it has traded, but not your wallet. You can leave at any time.
+      </p>
+      <form @submit=${submit}>
+        <label for="name"><b>Public name</b></label>
+        <input type="text" id="name" required maxlength="24" autocomplete="off" .value=${name ?? ''} />
+        <button class="main">${name ? 'Change the name' : 'Join the leaderboard'}</button>
+        <p class="down" role="alert">${this.trouble}</p>
+      </form>
+      ${name ? html`<button @click=${() => this.#change(remove(OWN))}>Leave the leaderboard</button>` : ''}`;
+  }
+
+  async #change(request: Promise<unknown>): Promise<void> {
+    this.trouble = '';
+    await request.catch((error) => (this.trouble = sentence(reason(error))));
+    await Promise.all([this.#leaders.start(), this.#account && this.#own.start()]);
+  }
+}

@@ -1,0 +1,55 @@
+// The small charts of cards. They come after the cards, in one request, and may be missing.
+import { html, svg, type TemplateResult } from 'lit';
+import { get } from './api';
+import type { Market } from './contract';
+import { exchange } from './exchange';
+import { chanceOf, isOver } from './market-words';
+import { redraw } from './view';
+
+const AT_ONCE = 200;
+const KEPT_MS = 60_000;
+const LEAST_SPAN = 0.1; // a move of one cent must not look like a crash
+const [WIDTH, HEIGHT] = [100, 40];
+const known = new Map<number, { prices: number[]; askedAt: number }>();
+const wanted: number[] = [];
+
+function pricesOf(market: Market): number[] {
+  const line = known.get(market.id) ?? { prices: [], askedAt: -Infinity };
+  const period = market.series ? market.series.ends_at - market.series.starts_at : Infinity;
+  if (exchange.status?.history && performance.now() - line.askedAt > Math.min(KEPT_MS, period / 20)) {
+    known.set(market.id, Object.assign(line, { askedAt: performance.now() }));
+    if (wanted.push(market.id) === 1) setTimeout(load);
+  }
+  const now = isOver(market) ? market.result : chanceOf(market);
+  const prices = now === null ? line.prices : [...line.prices, Number(now)];
+  return prices.length === 1 ? [...prices, ...prices] : prices;
+}
+
+async function load(): Promise<void> {
+  for (const [market, { askedAt }] of known) if (performance.now() - askedAt > 10 * KEPT_MS) known.delete(market);
+  const markets = wanted.splice(0, AT_ONCE);
+  if (wanted.length) setTimeout(load);
+  const { data } = await get<{ data: Record<number, string[]> }>(`/v1/sparklines?markets=${markets}`).catch(() => ({
+    data: {},
+  }));
+  for (const [market, prices] of Object.entries(data))
+    known.set(Number(market), { prices: prices.map(Number), askedAt: performance.now() });
+  redraw();
+}
+
+/** The chances of some markets over time. The first one stands out. */
+export function sparkline(markets: Market[]): TemplateResult {
+  const lines = markets.map(pricesOf);
+  const [low, high] = [Math.min(...lines.flat()), Math.max(...lines.flat())];
+  const [middle, span] = [(low + high) / 2, Math.max(LEAST_SPAN, high - low)];
+  const path = (prices: number[]): string =>
+    prices
+      .map((price, index) => [(WIDTH * index) / (prices.length - 1), HEIGHT * (0.5 - (0.9 * (price - middle)) / span)])
+      .map(([x, y], index) => `${index ? 'L' : 'M'}${x!.toFixed(1)} ${y!.toFixed(1)}`)
+      .join('');
+  const [first = [], ...others] = lines;
+  return html`<svg class="spark" viewBox="0 0 ${WIDTH} ${HEIGHT}" preserveAspectRatio="none" aria-hidden="true">
+    ${first.length && !others.length ? svg`<path class="area" d="${path(first)}V${HEIGHT}H0z"/>` : ''}
+    ${others.map((prices) => svg`<path class="other" d="${path(prices)}"/>`)} ${svg`<path d="${path(first)}"/>`}
+  </svg>`;
+}

@@ -1,0 +1,86 @@
+"""Operations of the leaderboard. Nobody appears on it without asking."""
+
+from typing import Annotated, Final, Literal
+
+import msgspec
+from msgspec import Meta
+
+from quorumbook.cluster.web.http.lists import Page, PageQuery
+from quorumbook.cluster.web.http.operations import Access, Call, Operations, require_wallet
+from quorumbook.cluster.web.views.amounts import money_text
+
+operations: Final = Operations("Leaderboard")
+
+
+class LeadersQuery(PageQuery, frozen=True):
+    """Which page, and what counts."""
+
+    sort: Literal["profit", "volume"] = "profit"
+
+
+class Leader(msgspec.Struct, frozen=True):
+    """A trader's realized profit after fees, and the USDC traded. `name` is plain text."""
+
+    rank: int
+    name: str
+    profit: str
+    volume: str
+
+
+class ChosenName(msgspec.Struct, forbid_unknown_fields=True):
+    """A name on the leaderboard, of up to 24 characters."""
+
+    name: Annotated[str, Meta(max_length=200)]
+
+
+class Appearance(msgspec.Struct, frozen=True):
+    """The name on the leaderboard; null for somebody who does not appear."""
+
+    name: str | None
+
+
+@operations.get("/v1/leaderboard")
+async def list_leaders(call: Call, query: LeadersQuery) -> Page[Leader]:
+    """List the traders who have chosen to appear, the best first."""
+    traders = await call.services.leaderboard.traders()
+    ranked = sorted(traders, key=lambda one: (-getattr(one, query.sort), one.name))
+    begin = query.cursor or 0
+    end = begin + query.limit
+    leaders = [
+        Leader(rank, one.name, money_text(one.profit), money_text(one.volume))
+        for rank, one in enumerate(ranked[begin:end], begin + 1)
+    ]
+    return Page(leaders, str(end) if end < len(ranked) else None)
+
+
+@operations.get("/v1/leaderboard/me", Access.READ)
+async def get_appearance(call: Call) -> Appearance:
+    """Get the own name on the leaderboard. Needs a wallet's login."""
+    require_wallet(call.caller)
+    return Appearance(await call.services.leaderboard.name_of(call.caller.address))
+
+
+@operations.put("/v1/leaderboard/me")
+async def join_leaderboard(call: Call, body: ChosenName) -> Appearance:
+    """Appear on the leaderboard, or change the name. Needs a wallet's login.
+
+    Everybody then sees the name, the realized profit and the volume, but not the address.
+    """
+    require_wallet(call.caller)
+    _ = call.account  # Raises Problem before the first deposit.
+    return Appearance(await call.services.leaderboard.join(call.caller.address, body.name))
+
+
+@operations.delete("/v1/leaderboard/me")
+async def leave_leaderboard(call: Call) -> Appearance:
+    """Leave the leaderboard, which deletes the name. Needs a wallet's login."""
+    require_wallet(call.caller)
+    await call.services.leaderboard.remove(address=call.caller.address)
+    return Appearance(None)
+
+
+@operations.post("/v1/operator/leaderboard/remove", Access.OPERATOR)
+async def remove_leader(call: Call, body: ChosenName) -> Appearance:
+    """Take a name off the leaderboard."""
+    await call.services.leaderboard.remove(name=body.name)
+    return Appearance(None)

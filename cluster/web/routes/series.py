@@ -1,0 +1,78 @@
+"""Operations about series: events that repeat, period after period."""
+
+from typing import Annotated, Final
+
+import msgspec
+from msgspec import Meta
+
+from quorumbook.cluster.web.catalogue import Kind
+from quorumbook.cluster.web.http.operations import Call, Operations
+from quorumbook.cluster.web.http.problems import not_found
+from quorumbook.cluster.web.routes.public import show_event
+from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.venue.market_lists import SETTLED_STATES
+from quorumbook.cluster.web.views.amounts import price_text
+from quorumbook.cluster.web.views.market_views import EventView
+
+operations: Final = Operations("Markets")
+
+
+class SeriesQuery(msgspec.Struct, frozen=True):
+    """How many past periods."""
+
+    past: Annotated[int, Meta(ge=0, le=100)] = 12
+
+
+class PastPeriod(msgspec.Struct, frozen=True):
+    """A period, and what YES pays in each of its markets; null until that is final."""
+
+    event: int
+    slug: str
+    starts_at: int
+    ends_at: int
+    results: list[str | None]
+
+
+class SeriesView(msgspec.Struct, frozen=True):
+    """A series. `current` is the open period that ends first, or else the next or the last one."""
+
+    name: str
+    current: EventView
+    past: list[PastPeriod]
+    """The newest first."""
+
+
+@operations.get("/v1/series/{name}")
+async def get_series(call: Call, query: SeriesQuery) -> SeriesView:
+    """Get the present period of a series, and the results of those before it."""
+    services, name = call.services, call.path["name"]
+    number = await current_period(services, name)
+    if not number:
+        raise not_found("series")
+    earlier = await services.catalogue.periods(name, number, query.past)
+    await services.load(Kind.EVENT, [number, *earlier])
+    past = [one for event in earlier if (one := _past_period(services, name, event))]
+    return SeriesView(name, await show_event(services, services.markets.events[number]), past)
+
+
+async def current_period(services: Services, name: str) -> int:
+    """Return the event that stands for a series now, and hold it; 0 if there is no such series."""
+    await services.fresh()
+    if periods := services.index.series().get(name):
+        numbers = [services.index.current(periods).number]
+    else:
+        numbers = await services.catalogue.periods(name, services.markets.last_event + 1, 1)
+    await services.load(Kind.EVENT, numbers)
+    return next((one for one in numbers if _past_period(services, name, one)), 0)
+
+
+def _past_period(services: Services, series: str, number: int) -> PastPeriod | None:
+    """Return a period; None if a restore has given its number to another event."""
+    known = services.markets
+    event = known.events.get(number)
+    about = services.catalogue.about(Kind.EVENT, number, event.name) if event else None
+    if about is None or about.series is None or about.series.name != series:
+        return None
+    markets = [known.markets[one] for one in known.of_event[number]]
+    results = [price_text(one.price) if one.state in SETTLED_STATES else None for one in markets]
+    return PastPeriod(number, about.slug, about.series.starts_at, about.series.ends_at, results)
