@@ -69,7 +69,7 @@ async def reconcile_venue(chain: Chain, exchange: VenueClient) -> list[Differenc
     if state is None:
         return []
     judge = AnyVerifier(chain, exchange)
-    await judge.follow(state)
+    await _follow_to(judge, state, exchange)
     assert judge.ledger is not None
     if (
         await chain.terms()
@@ -81,6 +81,18 @@ async def reconcile_venue(chain: Chain, exchange: VenueClient) -> list[Differenc
     for piece in pieces:
         judge.ledger.settle_part(read(piece))
     return compare_venue(judge.ledger, books)
+
+
+async def _follow_to(judge: AnyVerifier, state: VaultRecord, exchange: VenueClient) -> None:
+    """Verify up to the last batch of `state`, though the node deletes final ones meanwhile."""
+    await judge.follow(state)
+    while judge.sequence < state.sequence:
+        newer = await exchange.state()
+        oldest = min(newer.oldest if newer else 0, state.sequence + 1)
+        if oldest <= state.oldest:
+            raise DeploymentError(f"the node does not have batch {judge.sequence + 1}; try again")
+        state = state._replace(oldest=oldest)  # Those before it are read from the chain.
+        await judge.follow(state)
 
 
 async def _state_and_pieces(exchange: VenueClient) -> tuple[VaultRecord | None, list[bytes]]:

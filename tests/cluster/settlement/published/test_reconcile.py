@@ -1,5 +1,6 @@
 """`reconcile` with a vault of version 3, the real engine and real settlers."""
 
+import asyncio
 from pathlib import Path
 from typing import Any
 
@@ -7,7 +8,7 @@ import pytest
 
 from quorumbook.cluster.settlement.chain.web3_chain import Web3Chain
 from quorumbook.cluster.settlement.reconciling import reconcile_vault, reconcile_venue
-from tests.support.settlement.root_settlers import RootSettlers, quiet_chain
+from tests.support.settlement.root_settlers import RootSettlers, quiet_chain, until
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
 
@@ -26,6 +27,33 @@ def test_reconcile_counts_the_pieces_of_the_open_batch_and_finds_a_wrong_balance
         world.vault.accounts[2].cash += 1
         (found,) = await reconcile_venue(chain, exchange)
         assert (found.account, found.found - found.by_batches) == (2, 1)
+
+    with quiet_chain() as url:
+        world = RootSettlers(url, tmp_path)
+        world.chain.run(work)
+
+
+def test_reconcile_reads_batches_from_the_chain_that_the_node_deletes_meanwhile(
+    tmp_path: Path,
+) -> None:
+    async def work(chain: Web3Chain) -> None:
+        exchange: Any = world.exchanges[0]
+        async with world.running(0, 1, 2):
+            await world.settle(1)
+            await world.settle(2)
+            answers = [await exchange.state()] * 2  # Before and after it reads the accounts.
+            world.finalize()
+            await until(lambda: world.vault.final == 2)
+            while await exchange.batch(1) is not None:
+                world.close_batch()
+                await asyncio.sleep(0.02)
+        current = exchange.state
+
+        async def state() -> Any:
+            return answers.pop() if answers else await current()
+
+        exchange.state = state
+        assert await reconcile_venue(chain, exchange) == []
 
     with quiet_chain() as url:
         world = RootSettlers(url, tmp_path)
