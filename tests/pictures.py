@@ -1,11 +1,20 @@
-"""Makes the project's pictures with Chromium: `python -m tests.pictures examples`."""
+"""Makes the project's pictures with Chromium: `python -m tests.pictures examples|front-page`."""
 
+import argparse
 import shutil
+import time
+from contextlib import ExitStack
 from pathlib import Path
+from tempfile import TemporaryDirectory
 
 from playwright.sync_api import Page, sync_playwright
 
-_EXAMPLES = Path(__file__).parent.parent / "config" / "examples" / "pictures"
+from tests.support.demo import running_demo
+from tests.support.paths import ROOT
+
+_EXAMPLES = ROOT / "config" / "examples" / "pictures"
+_TRADING_SECONDS = 300
+"""Until the charts have a few points, and the series has results."""
 
 
 def draw_examples(page: Page) -> None:
@@ -15,13 +24,36 @@ def draw_examples(page: Page) -> None:
         drawing.screenshot(path=_EXAMPLES / f"{drawing.get_attribute('id')}.png")
 
 
+def photograph_front_page(page: Page, url: str | None) -> None:
+    """Save the README's screenshot, of the exchange at `url` or of a new demonstration."""
+    with ExitStack() as stack:
+        if url is None:
+            folder = stack.enter_context(TemporaryDirectory(prefix="quorumbook-"))
+            demo = stack.enter_context(running_demo(Path(folder)))
+            demo.await_report()
+            url = demo.url
+            time.sleep(_TRADING_SECONDS)
+        time.sleep((20 - time.time()) % 60)  # A period of the series is under way then.
+        page.goto(url, wait_until="networkidle")
+        page.locator(".card img").first.wait_for()
+        page.screenshot(path=ROOT / "docs" / "front-page.png")
+
+
 def main() -> None:
-    """Make the pictures."""
+    """Make the pictures that are named."""
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("what", choices=["examples", "front-page"])
+    parser.add_argument("--url", help="of a demonstration that runs already")
+    options = parser.parse_args()
     with sync_playwright() as playwright:
         browser = playwright.chromium.launch(
             executable_path=shutil.which("chromium"), args=["--no-sandbox"]
         )
-        draw_examples(browser.new_page())
+        page = browser.new_page(viewport={"width": 1440, "height": 720})
+        if options.what == "examples":
+            draw_examples(page)
+        else:
+            photograph_front_page(page, options.url)
 
 
 if __name__ == "__main__":

@@ -9,12 +9,14 @@ from quorumbook.cluster.load.example_exchange import PageAnswers
 from quorumbook.cluster.output.console import shares, usdc
 
 _WIDTH: Final = 80
+_DIFFERENCES_MAX: Final = 5
 
 
 def report_lines(story: DemoReport, page: PageAnswers | None, *, details: bool) -> list[str]:
     """Return the checks, the main figures, and on request all others."""
     checks = [("ok" if one.held else "FAILED", one.text) for one in story.claims()]
     findings = [("finding:", one) for one in story.audit.all_findings()]
+    findings += [("finding:", str(one)) for one in story.settlement.differences[:_DIFFERENCES_MAX]]
     figures = _figures(story, page) + (_details(story) if details else [])
     more = [] if details else ["", "`quorumbook demo --details` adds latencies and digests."]
     return ["", *_listed(checks, 7), *_listed(findings, 9), "", *_listed(figures, 14), *more]

@@ -18,6 +18,7 @@ from blake3 import blake3
 
 from quorumbook import config
 from quorumbook.client import Client, ClientError
+from quorumbook.client.history.location import history_address
 from quorumbook.cluster.history.embedded import start_history
 from quorumbook.cluster.load.simulated_traders import SimulatedTraders
 from quorumbook.cluster.local.addresses import in_use
@@ -25,6 +26,7 @@ from quorumbook.cluster.local.deployment import LOCAL_HOST, Deployment, ensure_k
 from quorumbook.cluster.local.side_processes import CLAIMER, SideProcess, require
 from quorumbook.cluster.markets.embedded import run_markets
 from quorumbook.cluster.markets.file import MarketsFile, read_markets_file
+from quorumbook.cluster.markets.texts import CatalogueAccess
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.settlement.chain import wallet
 from quorumbook.cluster.settlement.claimer.embedded import start_claimer
@@ -82,6 +84,7 @@ def example_exchange(deployment: Deployment) -> Iterator[str]:
                 print_lines(line, err=True)
         url = web.result()
     require(SideProcess(root / CLAIMER, ()))
+    _name_traders(root)
     accounts = read(root, _accounts_of_traders)
     trade(root, lambda client: _open_trading(SimulatedTraders(client, file, accounts)), _KEY)
     ended = threading.Event()
@@ -92,6 +95,15 @@ def example_exchange(deployment: Deployment) -> Iterator[str]:
         yield url
     finally:
         ended.set()
+
+
+def _name_traders(root: Path) -> None:
+    """Put the simulated traders on the leaderboard."""
+    from quorumbook.cluster.web.leaderboard import write_name
+
+    with closing(CatalogueAccess(history_address(root))) as database, database.writing() as writing:
+        for number, owner in enumerate(_OWNERS, 1):
+            write_name(writing, owner, f"Simulated trader {number}")
 
 
 async def _accounts_of_traders(client: Client) -> list[int]:
