@@ -6,12 +6,15 @@ Random bytes seldom get this far: a field matters only if the rest of the comman
 import random
 import struct
 from collections.abc import Iterator
+from dataclasses import replace
 
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.commands import KEY_REGISTER, PLACE_WITH_TERMS
 from quorumbook.node.domain.terms import Intent, TimeInForce
 from quorumbook.node.engine.venue import Venue, restore
 from tests.node.engine.properties.test_every_command import Tour
+from tests.node.engine.test_approvals import BROKER, VICTIM, Approving
+from tests.support.commands import approvals as p
 from tests.support.commands import basic as c
 from tests.support.engine.venue_driver import SECOND_NS
 
@@ -99,3 +102,20 @@ def test_commands_with_boundary_values_do_not_raise() -> None:
             for frame in variants(group[GROUP_HEADER + 8 :], choice):
                 copies.apply(number, frame)
         venue.apply(index, group)
+
+
+def test_approvals_with_boundary_values_do_not_raise() -> None:
+    driver, choice, saved = Approving(), random.Random(1), dict[bytes, bytes]()
+    terms = p.Terms(BROKER, 1, slot=1, own_account=1, amount=10**6)
+    assert driver.approve(terms) == Code.OK
+    state = driver.venue.state
+    approval = (state.treasury.accounts, state.key_count)
+    copies = Copies(driver.venue, saved)
+    for session, frame in (
+        (0, driver.signed(replace(terms, nonce=2))[8:]),
+        (driver.victim, p.ApprovalSet(VICTIM, replace(terms, nonce=2, slot=2)).frame(0)),
+        (driver.broker, p.ApprovalTighten(*approval).frame(0)),
+        (driver.broker, p.ApprovalEnd(*approval).frame(0)),
+    ):
+        for changed in variants(frame, choice):
+            copies.apply(session, changed)
