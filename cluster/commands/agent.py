@@ -101,6 +101,8 @@ def create(
 
     One approval opens its subaccount and moves --spend there. The key is shown once.
 
+    The NAME of an agent that has ended starts it again, with its shares and a new key.
+
     Example: quorumbook agent create alice scout --spend 50 --hours 24
     """
     from quorumbook.cluster.web.agents import create_agent, web_address
@@ -176,6 +178,7 @@ def stop(account: str, name: str, *, data: Path) -> Result:
     """End the agent NAME of ACCOUNT. Its orders are cancelled, and its cash returns.
 
     Its shares stay in its subaccount, and their payout returns when their markets resolve.
+    To have it sell them, start it again with `agent create`.
 
     Example: quorumbook agent stop alice scout
     """

@@ -12,7 +12,13 @@ from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.procedures.wallet_registration import approve
 from quorumbook.cluster.venue.clients import read, trade
-from quorumbook.cluster.web.administration import create_key, key_label, refusals_of
+from quorumbook.cluster.web.administration import (
+    create_key,
+    key_label,
+    list_keys,
+    refusals_of,
+    revoke_named,
+)
 from quorumbook.cluster.web.http.operations import Access
 from quorumbook.cluster.web.login.refusals import RefusedAttempt
 from quorumbook.cluster.web.processes import find_web
@@ -71,22 +77,17 @@ def agents_of(data: Path, owner: Owner) -> list[Agent]:
 def create_agent(
     data: Path, owner: Owner, name: str, terms: ApprovalTerms, wallet: Path | None
 ) -> str:
-    """Approve an agent in a free slot, and return its key as ID:SECRET.
+    """Approve an agent, and return its key as ID:SECRET.
 
     Without a wallet, the owner's key approves. Raises DeploymentError, ClientError.
     """
-    if any(one.name == name and not one.approval.has_ended for one in agents_of(data, owner)):
-        raise DeploymentError(
-            f"the agent {name!r} exists, and no money has moved. Choose another name, or end it "
-            "with `quorumbook agent stop`"
-        )
-    taken = {0, *(one.slot for one in _approvals(data, owner))}
-    terms = terms._replace(slot=secrets.choice([n for n in range(MAX_SLOT + 1) if n not in taken]))
+    terms = terms._replace(slot=_prepare_slot(data, owner, name, terms.broker))
     if wallet is None:
         trade(data, lambda client: client.accounts.approve(terms), owner.key)
     else:
         approve(data, wallet, terms, owner.account, 0)
-    (account,) = (one.account for one in _approvals(data, owner) if one.slot == terms.slot)
+    place = (terms.slot, terms.broker)
+    (account,) = (one.account for one in _approvals(data, owner) if (one.slot, one.broker) == place)
     try:
         key, secret = create_key(data, account, name, Access.TRADE, [], 0, terms.slot)
     except (DeploymentError, OSError, DatabaseError) as error:
@@ -95,6 +96,26 @@ def create_agent(
             f"{terms.slot}` returns the cash"
         ) from error
     return f"{key.id}:{secret}"
+
+
+def _prepare_slot(data: Path, owner: Owner, name: str, broker: bytes) -> int:
+    """Return the slot of the ended agent with this name, or else a free one.
+
+    No subaccount is ever closed, and that of an ended agent may still have shares.
+    """
+    earlier = [one.approval for one in agents_of(data, owner) if one.name == name]
+    if not all(one.has_ended for one in earlier):
+        raise DeploymentError(
+            f"the agent {name!r} exists, and no money has moved. Choose another name, or end it "
+            "with `quorumbook agent stop`"
+        )
+    ended = next((one for one in reversed(earlier) if one.broker == broker), None)
+    if ended is None:
+        taken = {0, *(one.slot for one in _approvals(data, owner))}
+        return secrets.choice([n for n in range(MAX_SLOT + 1) if n not in taken])
+    # The new approval would revive the old key, which may be why the agent was stopped.
+    revoke_named(data, [one.id for one in list_keys(data, ended.account) if one.slot == ended.slot])
+    return ended.slot
 
 
 def stop_agent(data: Path, owner: Owner, agent: Agent) -> None:

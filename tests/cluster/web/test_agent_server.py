@@ -27,6 +27,7 @@ from tests.support.agents.conversation import (
 from tests.support.paths import ROOT
 from tests.support.terminal import settle
 from tests.support.web.browser import Browser
+from tests.support.web.web_process import program
 
 pytestmark = pytest.mark.integration
 
@@ -229,6 +230,24 @@ def test_stopped_agent_loses_its_orders_and_the_owner_gets_the_cash(
     (shown,) = venue.terminal("agent", "report", "alice", agent.name)["agents"]
     assert (shown["state"], shown["result"]) == ("ended", 0)
     assert shown["ends_ns"] >= int(started) * 10**9
+
+
+def test_stopped_agent_starts_again_with_its_shares_and_without_its_old_key(
+    venue: Venue, agent: Agent
+) -> None:
+    async def order(environment: dict[str, str], terms: dict[str, Any]) -> dict[str, Any]:
+        async with in_process(environment) as tools:
+            return await tools.order(**terms)
+
+    asyncio.run(order(agent.entry["env"], agent.buy(0.5, 10)))
+    venue.terminal("agent", "stop", "alice", agent.name)
+    made = venue.terminal("agent", "create", "alice", agent.name, "--spend", "1")
+    sale = {**agent.buy(0.4, 10), "side": "sell"}
+    assert asyncio.run(order(made["mcpServers"]["quorumbook"]["env"], sale))["total_usdc"] == "4"
+    old = program(venue.url, *agent.key.split(":"))
+    settle(lambda: old("GET", "/v1/budget").status == 401)
+    (shown,) = venue.terminal("agent", "report", "alice", agent.name)["agents"]
+    assert (shown["state"], shown["cash"], shown["result"]) == ("active", 5_000_000, -1_000_000)
 
 
 @pytest.mark.slow
