@@ -171,8 +171,9 @@ def _fresh(data: Path, base_port: int | None) -> Deployment:
         _require_replaceable(open_deployment(data))
         stop_side_processes(data)
     if base_port is None:
-        while port_in_use(base_port := free_base_port()):
-            pass
+        base_port = free_base_port()
+        while port_in_use(base_port):
+            base_port = free_base_port()
     elif taken := port_in_use(base_port):
         raise DeploymentError(
             f"an address of the demonstration, {taken}. Choose another --base-port, or none"
