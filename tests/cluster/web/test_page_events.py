@@ -99,8 +99,9 @@ def test_new_market_has_a_chart_line_in_every_time_range(visitor: Visitor) -> No
     offer(venue.trader(), match.home, "yes", "0.6", "10")
     settle(lambda: bool(venue.reader("GET", f"/v1/markets/{match.home}/candles").json["data"]))
     page.goto(f"/events/{match.event}?market={match.home}")
-    for name in ("Day", "Week", "Month", "All"):
-        with page.expect_response("**/v1/candles?*interval=1m*"):
+    expect(page.get_by_label("Hour", exact=True)).to_be_checked()
+    for name in ("Day", "Week", "Month", "All", "Hour"):
+        with page.expect_response("**/v1/candles?*interval=1s*"):
             page.get_by_text(name, exact=True).click()
         page.wait_for_function(HAS_LINE)
         expect(page.get_by_role("img", name="Home: from 60%")).to_be_visible()

@@ -157,7 +157,7 @@ export class EventPage extends View {
             event.series
               ? html`<section class="panel bar">
                   ${periodView(event, market)}
-                  ${series && series.current.id !== event.id ? html`<a class="button main" href=${seriesPath(series.name)}>Go to the present period</a>` : ''}
+                  ${series && series.current.id !== event.id ? html`<a class="button main" href=${seriesPath(series.name)}>Go to the present period</a>` : html`<p class="soft">YES wins if the price ends above the price to beat, NO if below.</p>`}
                 </section>`
               : ''
           }

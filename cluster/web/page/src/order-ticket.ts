@@ -47,7 +47,7 @@ export class OrderTicket extends View {
   @state() private sending = '';
   @state() private answer?: Answer;
   #touched = false; // from then on the price stays as it is
-  #preview?: { order: string; value: Preview };
+  #preview?: { order: string; price: string; value: Preview };
   #trouble = '';
   #asked = { order: '', state: '', time: 0, waits: false };
   #timer?: ReturnType<typeof setTimeout>;
@@ -135,7 +135,7 @@ export class OrderTicket extends View {
     this.#asked = { order: text, state: now, time: Date.now(), waits: true };
     post<Preview>('/v1/orders/preview', order)
       .then((value) => {
-        this.#preview = { order: text, value };
+        this.#preview = { order: text, price: order.price, value };
         this.#trouble = '';
       })
       .catch((error) => {
@@ -148,12 +148,18 @@ export class OrderTicket extends View {
       });
   }
 
+  /** A worst price that follows the market keeps its preview until the next one comes, or the button would blink. */
+  #previewOf(order: NewOrder): Preview | undefined {
+    const known = this.#preview;
+    const price = known && this.kind === 'market' && !this.#touched ? known.price : order.price;
+    return known?.order === previewKey({ ...order, price }) ? known.value : undefined;
+  }
+
   protected override render(): TemplateResult {
     const { market, outcome, side } = this;
     const name = outcome.toUpperCase();
     const order = orderOf(this.#draft);
-    const preview =
-      typeof order !== 'string' && this.#preview?.order === previewKey(order) ? this.#preview.value : undefined;
+    const preview = typeof order === 'string' ? undefined : this.#previewOf(order);
     const sum = typeof order === 'string' || !preview ? undefined : totals(market, order, preview);
     const stop = this.#obstacle(order, preview);
     const submit = (event: SubmitEvent): void => {
