@@ -76,6 +76,8 @@ def test_visitor_buys_in_two_clicks_and_the_series_moves_on(
     expect(page.locator(".results a")).to_contain_text("YES")
     assert Axe().run(page).response["violations"] == []
 
+    page.goto("/?state=over")
+    expect(page.locator(".card").first).to_be_visible()
     page.goto("/?state=over&search=gold")
     expect(page.locator(".card .result")).to_have_text("YES")
     page.get_by_role("link", name="Portfolio").click()

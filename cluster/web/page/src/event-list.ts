@@ -19,21 +19,26 @@ const LOOKS_APART = 6; // while there are cards
 
 const state = (): string => parameter('state') || 'open';
 /** A series is one card. A search among past events finds its single periods. */
-const groupsSeries = (): boolean => state() === 'open' || !parameter('search');
+const groupsSeries = (): boolean => state() === 'open' || (state() === 'over' && !parameter('search'));
 const keyOf = ({ id, series }: Event): string | number => (series && state() === 'open' ? series.name : id);
 
-async function loadEvents(from: string | null): Promise<List<Event>> {
+interface Found extends List<Event> {
+  isGrouped: boolean;
+}
+
+async function loadEvents(from: string | null, isGrouped = groupsSeries()): Promise<Found> {
   const sort = parameter('sort') || (state() === 'open' ? 'volume' : 'new');
-  const query = new URLSearchParams({ state: state(), sort, periods: groupsSeries() ? 'current' : 'all' });
+  const query = new URLSearchParams({ state: state(), sort, periods: isGrouped ? 'current' : 'all' });
   for (const name of ['search', 'category']) if (parameter(name)) query.set(name, parameter(name));
-  const found: List<Event> = { data: [], next_cursor: from };
+  const found: Found = { data: [], next_cursor: from, isGrouped };
   for (let requests = 0; requests < MOST_REQUESTS; requests++) {
     if (found.next_cursor) query.set('cursor', found.next_cursor);
     const page = await get<List<Event>>(`/v1/events?${query}&limit=${CARDS}`);
     Object.assign(found, page);
     if (page.data.length || !page.next_cursor) break;
   }
-  return found;
+  // Where only periods of series are resolved, they are what there is to show.
+  return state() === 'over' && isGrouped && !from && !found.data.length ? loadEvents(null, false) : found;
 }
 
 /** The front page: cards of events, with search and categories. The address keeps what was chosen. */
@@ -85,10 +90,10 @@ export class EventList extends View {
     this.requestUpdate();
   }
 
-  async #more(shown: List<Event>): Promise<void> {
+  async #more(shown: Found): Promise<void> {
     this.#trouble = '';
     try {
-      const { data, next_cursor: next } = await loadEvents(shown.next_cursor);
+      const { data, next_cursor: next } = await loadEvents(shown.next_cursor, shown.isGrouped);
       const known = new Set(shown.data.map(keyOf)); // the order may have changed meanwhile
       shown.data.push(...data.filter((event) => !known.has(keyOf(event))));
       shown.next_cursor = next;
@@ -144,7 +149,7 @@ export class EventList extends View {
       ${this.#list.show((list) => this.#cards(list, list.state === 'open'), 8)}`;
   }
 
-  #cards(list: List<Event>, isOpen: boolean): TemplateResult {
+  #cards(list: Found, isOpen: boolean): TemplateResult {
     if (!list.data.length && !list.next_cursor) return this.#none(isOpen);
     return html`${this.#hasNews ? html`<p class="news"><button class="main" @click=${this.#start}>Show new events</button></p>` : ''}
       <ul class="cards">
