@@ -75,9 +75,10 @@ async def find_funds(client: Client, chain: Chain | None, account: int, address:
     holders = {at_vault.holder}
     if vault is not None and not at_vault.holder:
         holders = {one.number for one in await client.vault.accounts() if one.owner == address}
-    for _ in range(
-        _TRIES
-    ):  # A deposit that is credited meanwhile would count twice, or not at all.
+    accounts: list[AccountFunds] = []
+    leaving: list[Transfer] = []
+    # A deposit that is credited meanwhile would count twice, or not at all.
+    for _ in range(_TRIES):
         before = vault
         accounts, leaving = await _at_exchange(client, family, holders, at_vault.batch)
         vault = await client.vault.state(linearizable=True)
