@@ -7,10 +7,10 @@ from quorumbook.client.record_types.records import AccountRecord
 from quorumbook.client.record_types.vault_records import VaultRecord
 from quorumbook.cluster.settlement.chain.vault_interface import vault_interface
 from quorumbook.cluster.venue.holdings import accounts_of_owner
-from quorumbook.cluster.venue.withdrawals import unsettled_withdrawals
 from quorumbook.cluster.web.venue.chain import Chain, ChainError
 from quorumbook.cluster.web.venue.vault_events import VaultEvent, find_events
 from quorumbook.cluster.web.venue.vault_queue import QueuedWithdrawal, read_queue
+from quorumbook.cluster.web.venue.withdrawals import unsettled_withdrawals
 from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import PRICE_SCALE
 

@@ -16,7 +16,6 @@ from quorumbook.client.commands.depositing import Call as ChainCall
 from quorumbook.client.commands.depositing import deposit_calls
 from quorumbook.client.record_types.vault_records import VaultRecord
 from quorumbook.client.wallet import KeyRegistry
-from quorumbook.cluster.venue.withdrawals import unsettled_withdrawals
 from quorumbook.cluster.web.http.json_input import JsonDecoder
 from quorumbook.cluster.web.http.operations import Access, Call, Operations, Weight, require_wallet
 from quorumbook.cluster.web.http.problems import Problem, invalid, not_found
@@ -31,6 +30,7 @@ from quorumbook.cluster.web.venue.vault_queue import (
     read_payments,
     read_queue,
 )
+from quorumbook.cluster.web.venue.withdrawals import unsettled_withdrawals
 from quorumbook.cluster.web.views.amounts import MONEY_PLACES, Amount, money_text
 from quorumbook.cluster.web.views.order_views import read_units
 from quorumbook.node.domain.rights import Rights

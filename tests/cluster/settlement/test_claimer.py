@@ -32,7 +32,7 @@ FIRST_OWNER: Final = 4
 """The development account that has the vault's account 2."""
 
 
-class Scene:
+class QueuedVault:
     """A vault with a withdrawal for each of some owners, and a clock that the test moves."""
 
     def __init__(self, url: str, folder: Path, version: int, *amounts: int) -> None:
@@ -70,29 +70,29 @@ class Scene:
 def test_payable_withdrawals_arrive_except_small_and_blocked_ones(
     chain_url: str, tmp_path: Path, version: int
 ) -> None:
-    scene = Scene(chain_url, tmp_path, version, 7_000, LEAST - 1, 5_000)
-    chain, claimer = scene.chain, scene.claimer()
+    queue = QueuedVault(chain_url, tmp_path, version, 7_000, LEAST - 1, 5_000)
+    chain, claimer = queue.chain, queue.claimer()
     blocked = chain.accounts[FIRST_OWNER].address
     chain.do(0, chain.usdc.functions.blacklist(blocked, True))
-    claimer.claim_due(scene.vault)
-    assert scene.received() == [0, 0, 0]
+    claimer.claim_due(queue.vault)
+    assert queue.received() == [0, 0, 0]
 
-    scene.wait(601)
+    queue.wait(601)
     chain.do(GUARDIAN, chain.vault.functions.pause(3_600))
-    claimer.claim_due(scene.vault)
+    claimer.claim_due(queue.vault)
     assert claimer.status.waiting == {"paused": 2, "too_small": 1}
 
     chain.do(GUARDIAN, chain.vault.functions.unpause())
-    scene.wait(31)
-    claimer.claim_due(scene.vault)
-    assert scene.received() == [0, 0, 5_000]
+    queue.wait(31)
+    claimer.claim_due(queue.vault)
+    assert queue.received() == [0, 0, 5_000]
     assert claimer.status.waiting == {"refused": 1, "too_small": 1}
     assert claimer.status.late_seconds == 0
 
     chain.do(0, chain.usdc.functions.blacklist(blocked, False))
-    scene.wait(601)
-    claimer.claim_due(scene.vault)
-    assert scene.received() == [7_000, 0, 5_000]
+    queue.wait(601)
+    claimer.claim_due(queue.vault)
+    assert queue.received() == [7_000, 0, 5_000]
     assert claimer.status.claims == {"paid": 2, "reverted": 0}
 
 
@@ -101,47 +101,47 @@ def test_daily_limit_is_not_claimed_in_crumbs_and_a_small_rest_is_paid(
     chain_url: str, tmp_path: Path
 ) -> None:
     amount = 1_000_000 + LEAST // 2  # The vault pays 1,000,000 a day.
-    scene = Scene(chain_url, tmp_path, 1, amount)
-    claimer = scene.claimer()
-    scene.wait(601)
+    queue = QueuedVault(chain_url, tmp_path, 1, amount)
+    claimer = queue.claimer()
+    queue.wait(601)
     for _ in range(2):
-        claimer.claim_due(scene.vault)
-        scene.time += 61
-    assert scene.received() == [1_000_000]
+        claimer.claim_due(queue.vault)
+        queue.time += 61
+    assert queue.received() == [1_000_000]
     assert claimer.status.waiting == {"daily_limit": 1}
     assert claimer.status.claims["paid"] == 1
 
-    scene.wait(24 * PART_SECONDS)
-    scene.claimer().claim_due(scene.vault)  # after a restart
-    assert scene.received() == [amount]
+    queue.wait(24 * PART_SECONDS)
+    queue.claimer().claim_due(queue.vault)  # after a restart
+    assert queue.received() == [amount]
 
 
 def test_claims_stop_without_budget_or_ether_and_a_lost_race_costs_one_transaction(
     chain_url: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    scene = Scene(chain_url, tmp_path, 2, 5_000, 6_000)
-    scene.wait(601)
-    eth = scene.chain.web3.eth
+    queue = QueuedVault(chain_url, tmp_path, 2, 5_000, 6_000)
+    queue.wait(601)
+    eth = queue.chain.web3.eth
     with pytest.raises(BudgetUsedError):
-        scene.claimer(daily=1).claim_due(scene.vault)
+        queue.claimer(daily=1).claim_due(queue.vault)
     poor = Claimer(b"\x07" * 32, Budget(tmp_path / "poor.json", ETH), LEAST)
     with pytest.raises(InsufficientGasFundsError, match=poor.sender.address):
-        poor.claim_due(scene.vault)
+        poor.claim_due(queue.vault)
     assert poor.status.waiting == {"due": 2}
 
-    loser, send = scene.claimer(), eth.send_raw_transaction
+    loser, send = queue.claimer(), eth.send_raw_transaction
     before = eth.get_balance(loser.sender.address)
 
     def send_after_the_other_claimer(transaction: bytes) -> Any:
         monkeypatch.undo()
-        scene.claimer(6).claim_due(scene.vault)
+        queue.claimer(6).claim_due(queue.vault)
         return send(transaction)
 
     monkeypatch.setattr(eth, "send_raw_transaction", send_after_the_other_claimer)
     for _ in range(3):
-        loser.claim_due(scene.vault)
-        scene.wait(20)
-    assert scene.received() == [5_000, 6_000]
+        loser.claim_due(queue.vault)
+        queue.wait(20)
+    assert queue.received() == [5_000, 6_000]
     assert loser.status.claims == {"paid": 0, "reverted": 1}
     assert not loser.status.waiting
     spent = Budget(tmp_path / "7.json", ETH).spent(0)
