@@ -18,6 +18,11 @@ _BY_CODE: Final = {
     "insufficient_shares": (
         "See list_positions, and list_orders for shares on offer. To bet against YES, buy NO."
     ),
+    "terms_not_accepted": "Only your owner can accept them. Tell your owner.",
+    **dict.fromkeys(
+        ("country_blocked", "country_unknown", "network_blocked", "wallet_blocked"),
+        "Stop buying, and tell your owner.",
+    ),
     "approval_ended": _ENDED,
     "approval_missing": _ENDED,
     "key_invalid": _ENDED,

@@ -12,16 +12,19 @@ from quorumbook.cluster.commands.options.subjects import (
     account_at,
     account_number,
     account_record,
+    payee_record,
     typed_address,
 )
 from quorumbook.cluster.commands.options.timestamps import Timestamp
 from quorumbook.cluster.commands.options.values import is_number, owner_of
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
+from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.output.console import print_json, print_lines
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.times import at_text
 from quorumbook.cluster.venue import clients
+from quorumbook.contracts.addresses import checksummed, parse_address
 from quorumbook.node.domain.commands import MAX_SLOT
 
 
@@ -233,6 +236,54 @@ def revoke(
         print_json({"keys": revoked, "logins": ended})
     else:
         print_lines(f"API keys revoked: {revoked}; logins ended: {ended}")
+
+
+@command.command("terms", short_help="list who has accepted the terms")
+@click.argument("account", required=False)
+@data_option
+@prints_result
+def terms(account: str | None, *, data: Path) -> Result:
+    """List who has accepted which version of the terms, and when; or only for ACCOUNT.
+
+    ACCOUNT may be a wallet's address. --json adds the IP address, the API key and the text's hash.
+
+    Example: quorumbook web terms alice
+    """
+    from quorumbook.cluster.web.administration import acceptances_of
+
+    with failures_explained(ClientError, ValueError):
+        wallet = None
+        if account is not None:
+            is_address = account.strip().lower().startswith("0x")
+            wallet = parse_address(account) if is_address else payee_record(data, account).address
+        found = acceptances_of(data, wallet)
+    records = [{**one._asdict(), "address": checksummed(one.address)} for one in found]
+    rows = [
+        (checksummed(one.address), one.version, at_text(one.accepted_at * 10**6), one.country)
+        for one in found
+    ]
+    table = Table(("wallet", "version", "accepted", "country"), rows)
+    return Result({"acceptances": records}, table if rows else "no acceptances")
+
+
+@command.command("check-list", short_help="check a list of blocked addresses")
+@click.argument("file", type=click.Path(exists=True, dir_okay=False, path_type=Path))
+@prints_result
+def check_list(file: Path) -> Result:
+    """Read FILE as a web process reads its `block_list`. Exit with 1 if a line is wrong.
+
+    Example: quorumbook web check-list blocked.csv
+    """
+    from quorumbook.cluster.web.admission.block_list import read_entries
+
+    found = read_entries(file)
+    record = {
+        "wallets": sorted(map(checksummed, found.wallets)),
+        "networks": sorted(map(str, found.networks)),
+        "problems": found.problems,
+    }
+    counts = f"wallets: {len(found.wallets):,}, IP addresses and networks: {len(found.networks):,}"
+    return Result(record, counts, *found.problems, failed=bool(found.problems))
 
 
 @command.command("describe", short_help="set the texts about an event or a market")

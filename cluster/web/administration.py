@@ -19,6 +19,7 @@ from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.venue.clients import trade
 from quorumbook.cluster.venue.market_rules import change_terms
 from quorumbook.cluster.venue.roles import has_rules
+from quorumbook.cluster.web.admission.terms import Acceptance, find_acceptances
 from quorumbook.cluster.web.adoption import adopt, read_subjects
 from quorumbook.cluster.web.catalogue_tables import Kind, Subjects, write_entry, write_picture
 from quorumbook.cluster.web.embedded import server_key_file
@@ -100,6 +101,12 @@ def refusals_of(data: Path, account: int, slot: int) -> list[RefusedAttempt]:
     owner = asyncio.run(_owner_of(data, account))
     with _store(data) as store:
         return asyncio.run(Refusals(store, lambda _: owner).of(account, slot))
+
+
+def acceptances_of(data: Path, address: bytes | None) -> list[Acceptance]:
+    """Return when a wallet, or anybody, has accepted which terms, the oldest first."""
+    with _store(data) as store, store.database.transaction(read_only=True) as transaction:
+        return find_acceptances(transaction, address)
 
 
 def revoke_named(data: Path, ids: Sequence[str]) -> tuple[int, int]:

@@ -27,6 +27,7 @@ from quorumbook.cluster.web.pages import Pages
 from quorumbook.cluster.web.polymarket.routes import clob_routes
 from quorumbook.cluster.web.reference import STYLE, make_page
 from quorumbook.cluster.web.routes import (
+    access,
     account,
     approvals,
     catalogue_editing,
@@ -48,8 +49,8 @@ from quorumbook.cluster.web.settings import origin_of
 
 _TOPICS: Final = (
     *(orders, shares, public, past_operations, account, approvals, money, session),
-    *(catalogue_editing, development_wallet, operator, revenue, system),
     *(series, leaderboard),
+    *(access, catalogue_editing, development_wallet, operator, revenue, system),
 )
 OPERATIONS: Final[list[Operation]] = [one for module in _TOPICS for one in module.operations.all]
 _SAFE: Final = {

@@ -25,7 +25,7 @@ _FORWARDED: Final = ("x-forwarded-for", "forwarded", "x-real-ip")
 
 def checks_of(services: Services) -> dict[str, bool]:
     """Return which parts work, without asking any of them: see docs/exchange/monitoring.md."""
-    permissions = services.permissions
+    permissions, block_list = services.permissions, services.admission.block_list
     return {
         "exchange": services.exchange.is_connected,
         "accounts": services.owners.is_current,
@@ -34,6 +34,7 @@ def checks_of(services: Services) -> dict[str, bool]:
         "database": not services.store.failure,
         "copy": permissions.is_durable and not permissions.copy_failure,
         "history": not services.past.mismatch,
+        **({} if block_list is None else {"block_list": not block_list.failure}),
     }
 
 

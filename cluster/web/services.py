@@ -16,6 +16,7 @@ from quorumbook.client.record_types.vault_records import VaultRecord
 from quorumbook.client.streams.reader import Reader
 from quorumbook.client.timing import ClientTiming
 from quorumbook.client.transport.connection import Address
+from quorumbook.cluster.web.admission.policy import Admission
 from quorumbook.cluster.web.adoption import Adoption
 from quorumbook.cluster.web.catalogue import Catalogue, Kind, Subjects
 from quorumbook.cluster.web.event_index import EventIndex
@@ -96,6 +97,7 @@ class Services:
         self.idempotency: Final = Idempotency()
         self.shared_requests: Final = SharedRequests(self.store)
         self.refusals: Final = Refusals(self.store, self.owners.last_owner_of)
+        self.admission: Final = Admission(settings, self.store, client.queries)
         rates = settings.rates
         self.rates: Final = RateLimits(
             Rate(rates.reads, rates.reads * rates.burst_seconds),
@@ -117,6 +119,7 @@ class Services:
             self.logins.streams,
             self.shared_requests,
             self.refusals,
+            self.admission,
         ):
             self.keep_running(part.run())
 

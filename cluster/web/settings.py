@@ -2,11 +2,12 @@
 
 import ipaddress
 from pathlib import Path
-from typing import Annotated, Final
+from typing import Annotated, Final, Literal
 from urllib.parse import urlsplit
 
 from msgspec import Meta, Struct
 
+from quorumbook.cluster.web.admission.countries import read_place
 from quorumbook.config import ConfigError, Endpoint
 from quorumbook.config.loading import convert, read
 
@@ -16,6 +17,7 @@ _PRIVATE_NETWORKS: Final = (
     *("::1/128", "fc00::/7"),
 )
 Positive = Annotated[float, Meta(gt=0)]
+HeaderName = Annotated[str, Meta(pattern="^[A-Za-z0-9_-]*$")]
 
 
 class ChainSettings(Struct, frozen=True, forbid_unknown_fields=True):
@@ -56,6 +58,41 @@ class RateSettings(Struct, frozen=True, forbid_unknown_fields=True):
     """Requests that change something."""
     burst_seconds: Positive = 4.0
     """The requests of this many seconds may be sent at once."""
+
+
+class AccessSettings(Struct, frozen=True, forbid_unknown_fields=True):
+    """Who may buy and deposit. Everybody may cancel, sell and withdraw."""
+
+    terms: str = ""
+    """The text file with the terms that users must accept."""
+    terms_version: Annotated[str, Meta(max_length=64)] = ""
+    """The name of these terms. After a change, everybody accepts again."""
+    country_header: HeaderName = ""
+    """The header in which `proxies` name the client's country."""
+    region_header: HeaderName = ""
+    """The header in which they name its state or province."""
+    blocked_countries: tuple[str, ...] = ()
+    """Codes of countries and regions, such as US or CA-ON."""
+    unknown_country: Literal["block", "allow"] = "block"
+    """What holds for a request whose country no trusted proxy names."""
+    block_list: str = ""
+    """The file with blocked wallets and IP networks."""
+
+    @property
+    def blocked_places(self) -> frozenset[str]:
+        """Return `blocked_countries` in capitals. Raises ValueError."""
+        return frozenset(map(read_place, self.blocked_countries))
+
+    def check(self, *, has_proxies: bool) -> None:
+        """Raise ValueError for a setting that could have no effect."""
+        if bool(self.terms) != bool(self.terms_version):
+            raise ValueError("access: `terms` and `terms_version` need each other")
+        if self.blocked_places and not self.country_header:
+            raise ValueError("access: `blocked_countries` needs `country_header`")
+        if any("-" in one for one in self.blocked_places) and not self.region_header:
+            raise ValueError("access: a region in `blocked_countries` needs `region_header`")
+        if self.country_header and not has_proxies:
+            raise ValueError("access: `country_header` needs `proxies`, who alone may send it")
 
 
 class WebSettings(Struct, frozen=True, forbid_unknown_fields=True):
@@ -102,6 +139,7 @@ class WebSettings(Struct, frozen=True, forbid_unknown_fields=True):
     """From where /metrics may be read."""
     chain: ChainSettings | None = None
     rates: RateSettings = RateSettings()
+    access: AccessSettings = AccessSettings()
 
     @property
     def own(self) -> Endpoint:
@@ -152,8 +190,14 @@ def load_settings(file: Path) -> WebSettings:
         value = given.get(name)
         if isinstance(value, str) and value and "://" not in value:
             given[name] = str((file.parent / value).resolve())
+    access = given.get("access")
+    for name in ("terms", "block_list"):
+        if isinstance(access, dict) and isinstance(access.get(name), str) and access[name]:
+            # Not resolved: the list may be a link that is pointed at each new version.
+            access[name] = str((file.parent / access[name]).absolute())
     loaded = convert(given, WebSettings, str(file))
     try:
+        loaded.access.check(has_proxies=bool(loaded.proxies))
         for one in (loaded.listen, *loaded.nodes, *loaded.status):
             endpoint_of(one)
         for one in (*loaded.proxies, *loaded.metrics_networks):

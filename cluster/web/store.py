@@ -98,6 +98,17 @@ def _add_leaderboard(transaction: Transaction) -> None:
     )
 
 
+def _add_acceptances(transaction: Transaction) -> None:
+    transaction.execute(
+        "CREATE TABLE web_acceptances (address BYTEA NOT NULL, version TEXT NOT NULL, "
+        "accepted_at BIGINT NOT NULL, text_sha256 TEXT NOT NULL, api_key TEXT NOT NULL, "
+        "peer TEXT NOT NULL, country TEXT NOT NULL, PRIMARY KEY (address, version))"
+    )
+    transaction.execute(
+        "CREATE INDEX web_acceptances_by_time ON web_acceptances (version, accepted_at)"
+    )
+
+
 MIGRATIONS: Final = [
     _create,
     _add_access,
@@ -106,6 +117,7 @@ MIGRATIONS: Final = [
     _add_titles,
     _add_refusals,
     _add_leaderboard,
+    _add_acceptances,
 ]
 
 

@@ -88,7 +88,8 @@ class Endpoint:
         headers = combine(scope["headers"])
         body = await read_body(headers, receive)
         services, operation = self.services, self.operation
-        peer = services.peer_of(headers, scope["client"][0] if scope["client"] else "")
+        hop = scope["client"][0] if scope["client"] else ""
+        peer = services.peer_of(headers, hop)
         try:
             caller = Caller()
             if operation.knows_caller:
@@ -100,7 +101,7 @@ class Endpoint:
             call = Call(
                 services, caller, scope["path_params"], _idempotency_key(headers), peer, headers
             )
-            call.response_headers = extra
+            call.response_headers, call.hop = extra, hop
             arguments = self._input.read(scope["query_string"], headers, body)
             if not self._is_write or not caller.account:
                 return await self._call(call, arguments)

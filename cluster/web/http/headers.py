@@ -29,6 +29,11 @@ class Proxies:
         """Trust these networks."""
         self._networks = [ip_network(one) for one in networks]
 
+    def includes(self, peer: str) -> bool:
+        """Return whether a connection's other end is one of them."""
+        address = _read_address(peer)
+        return address is not None and any(address in one for one in self._networks)
+
     def client_address(self, headers: Mapping[bytes, bytes], peer: str) -> str:
         """Return the address of the last hop that is not a trusted proxy.
 

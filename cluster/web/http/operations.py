@@ -37,6 +37,8 @@ class Call:
     response_headers: list[tuple[bytes, bytes]] = field(default_factory=list)
     signature: str = ""
     """Of a write that is signed with an API key, in lower case."""
+    hop: str = ""
+    """The other end of the connection: a proxy, or the client itself."""
 
     @property
     def account(self) -> int:
@@ -94,9 +96,11 @@ class Operations:
         self.tag: Final = tag
         self.all: Final[list[Operation]] = []
 
-    def get(self, path: str, access: Access = Access.PUBLIC) -> Callable[[_Handler], _Handler]:
+    def get(
+        self, path: str, access: Access = Access.PUBLIC, *, knows_caller: bool = False
+    ) -> Callable[[_Handler], _Handler]:
         """Add an operation that changes nothing."""
-        return self._added("GET", path, access, Weight.READ)
+        return self._added("GET", path, access, Weight.READ, knows_caller=knows_caller)
 
     def post(
         self,

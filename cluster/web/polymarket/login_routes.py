@@ -23,6 +23,15 @@ class ApiKeys(msgspec.Struct, frozen=True, rename="camel"):
     api_keys: list[str]
 
 
+class Geoblock(msgspec.Struct, frozen=True):
+    """Where a request comes from. What is not known is empty."""
+
+    blocked: bool
+    ip: str
+    country: str
+    region: str
+
+
 class BanStatus(msgspec.Struct, frozen=True):
     """Whether an account may only reduce its positions."""
 
@@ -96,4 +105,12 @@ async def delete_key(call: Call) -> str:
 async def get_ban_status(call: Call) -> BanStatus:
     """Get whether the account may only reduce its positions."""
     found = await call.services.exchange.client.queries.trading_limits(call.account)
-    return BanStatus(any(one.reduce_only for one in found))
+    is_refused = await call.services.admission.refusal(call) is not None
+    return BanStatus(is_refused or any(one.reduce_only for one in found))
+
+
+@operations.get("/polymarket/api/geoblock")
+async def get_geoblock(call: Call) -> Geoblock:
+    """Get whether purchases from the caller's country or network are refused."""
+    admission = call.services.admission
+    return Geoblock(bool(admission.blocked_origin(call)), call.peer, *admission.place_of(call))

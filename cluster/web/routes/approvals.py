@@ -22,7 +22,7 @@ from quorumbook.cluster.web.http.problems import (
 from quorumbook.cluster.web.login.refusals import RefusedAttempt
 from quorumbook.cluster.web.routes.account import read_balances, read_positions
 from quorumbook.cluster.web.routes.money import HexSignature, Transaction, owner_of, registry_of
-from quorumbook.cluster.web.venue.acting import act
+from quorumbook.cluster.web.venue.acting import act, require_admission
 from quorumbook.cluster.web.venue.approvals import (
     approval_in,
     approvals_of,
@@ -96,6 +96,8 @@ async def list_approvals(call: Call) -> Approvals:
 @operations.post("/v1/approvals/prepare", Access.READ, Weight.READ)
 async def prepare_approval(call: Call, body: ApprovalRequest) -> PreparedApproval:
     """Prepare an approval, for the wallet to sign. It replaces the one in its slot."""
+    if body.deposit is not None:  # Selling and withdrawing may need any other approval.
+        await require_admission(call, "give cash to an agent")
     broker = call.services.broker
     known = await approvals_of(call)
     slot = await _free_slot(call, known) if body.slot == "new" else body.slot

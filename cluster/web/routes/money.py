@@ -20,7 +20,7 @@ from quorumbook.cluster.web.http.json_input import JsonDecoder
 from quorumbook.cluster.web.http.operations import Access, Call, Operations, Weight, require_wallet
 from quorumbook.cluster.web.http.problems import Problem, invalid, not_found
 from quorumbook.cluster.web.login.exchange_orders import signer_of
-from quorumbook.cluster.web.venue.acting import act_once
+from quorumbook.cluster.web.venue.acting import act_once, require_admission
 from quorumbook.cluster.web.venue.approvals import require_approvals
 from quorumbook.cluster.web.venue.chain import ChainError
 from quorumbook.cluster.web.venue.forwarded_login import ForwardedLogin
@@ -188,6 +188,7 @@ async def prepare_deposit(call: Call, body: AmountRequest) -> Transactions:
 
     The cash arrives once the nodes have seen the deposit. A first deposit opens the account.
     """
+    await require_admission(call, "deposit")
     vault, owner = await _vault(call), await owner_of(call)
     chain = call.services.chain
     if chain is None:

@@ -14,13 +14,21 @@ from quorumbook.cluster.web.http.operations import Access, Call, Operations, Wei
 from quorumbook.cluster.web.http.problems import Problem, ProblemAnswer, not_found, problem_of
 from quorumbook.cluster.web.routes.order_copies import order_id_for_key, use_first_key
 from quorumbook.cluster.web.venue.account_feed import AccountFeed
-from quorumbook.cluster.web.venue.acting import act, act_many, note_rejection
+from quorumbook.cluster.web.venue.acting import (
+    act,
+    act_many,
+    is_purchase,
+    note_rejection,
+    refusal_of,
+    require_admission,
+)
 from quorumbook.cluster.web.venue.estimate import estimate
 from quorumbook.cluster.web.venue.placing import (
     TERMS,
     earlier_answer,
     feed_for_orders,
     first_answer,
+    learn_earlier_orders,
     place_order,
     placed,
 )
@@ -118,8 +126,11 @@ async def preview_order(call: Call, body: OrderRequest) -> Previewed:
     found = await call.services.exchange.client.queries.preview(
         account=call.account, slot=call.caller.slot, linearizable=False, **terms
     )
+    shown, refusal = previewed(found, order.intent), await refusal_of(call, order)
+    if refusal is not None:
+        return msgspec.structs.replace(shown, code=refusal.code, message=refusal.message)
     note_rejection(call, order, found.code)
-    return previewed(found, order.intent)
+    return shown
 
 
 @operations.get("/v1/orders", Access.READ)
@@ -154,6 +165,8 @@ async def change_order(call: Call, body: OrderChange) -> Placed:
     price, lots = require_change(body)
     feed = await call.services.feed_of(call.account)
     order_id, account = call.path["order_id"], call.account
+    if await call.services.admission.refusal(call) and await _buys_more(call, price, lots):
+        await require_admission(call, f"change order {order_id}")
     reply = await act(
         call,
         lambda orders: orders.amend(0, order_id=order_id, price=price, lots=lots, account=account),
@@ -193,7 +206,13 @@ async def place_orders(call: Call, body: Batch) -> BatchPlaced:
     await use_first_key(call, body.orders)
     orders = [one.terms(_client_order_id(call, number)) for number, one in enumerate(body.orders)]
     feed = await feed_for_orders(call.services, call.account, may_repeat=bool(call.idempotency_key))
-    earlier = [_earlier(call, feed, *both) for both in zip(orders, body.orders, strict=True)]
+    refusals = [await refusal_of(call, one) for one in orders]
+    if any(refusals) and call.idempotency_key:
+        await learn_earlier_orders(feed)
+    earlier = [
+        _earlier(call, feed, order, request) or (refusal.answer() if refusal else None)
+        for order, request, refusal in zip(orders, body.orders, refusals, strict=True)
+    ]
     new = [order for order, before in zip(orders, earlier, strict=True) if before is None]
     if feed is not None:
         for order in new:
@@ -245,6 +264,14 @@ async def _result(
     except Problem as problem:
         return problem.answer()
     return before or problem_of(reply).answer()
+
+
+async def _buys_more(call: Call, price: int, lots: int) -> bool:
+    """Return whether a change makes a purchase larger, or raises its price."""
+    order = await _queries(call).order(call.path["order_id"], call.account)
+    if order is None:
+        raise not_found("open order")
+    return is_purchase(order.intent) and (price > order.price or lots > order.lots)
 
 
 async def _estimated(call: Call, order: NewOrder) -> Previewed:

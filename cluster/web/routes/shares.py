@@ -49,6 +49,7 @@ async def split_shares(call: Call, body: SharesRequest) -> Exchanged:
         call,
         lambda orders: orders.split(market, lots, account=call.account),
         f"split {body.shares} in market {market}",
+        opens_position=True,
     )
     return Exchanged(reply.log_index, money_text(-PRICE_SCALE * lots))
 
@@ -77,6 +78,7 @@ async def convert_shares(call: Call, body: ConvertRequest) -> Exchanged:
         call,
         lambda orders: orders.convert(event, lots, ordinals, account=call.account),
         f"convert {body.shares} in event {event}",
+        opens_position=True,
     )
     return Exchanged(reply.log_index, money_text(reply.result))
 

@@ -1,7 +1,8 @@
 """The one way in which this process acts for an account: in the slot of the caller's approval.
 
 Every route that trades goes through `act`. So an API key with a budget cannot leave it
-through any API, and its owner sees what it was refused.
+through any API, and its owner sees what it was refused. A route that can open or grow a position
+asks `refusal_of` or `require_admission` first.
 """
 
 from __future__ import annotations
@@ -12,7 +13,7 @@ from typing import TYPE_CHECKING, Final, TypeVar
 from quorumbook.client import ClientError, NewOrder, OutcomeUnknownError, RejectedError, Reply
 from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, code_name, explain
 from quorumbook.cluster.web.views.amounts import money_text, price_text, shares_text
-from quorumbook.cluster.web.views.order_views import SIDES
+from quorumbook.cluster.web.views.order_views import SIDES, Side
 from quorumbook.node.domain.codes import Code
 
 if TYPE_CHECKING:
@@ -51,7 +52,11 @@ async def act_many(
 
 
 async def act_once(
-    call: Call, command: Callable[[OrderEntry], Awaitable[Reply]], action: str
+    call: Call,
+    command: Callable[[OrderEntry], Awaitable[Reply]],
+    action: str,
+    *,
+    opens_position: bool = False,
 ) -> Reply:
     """Send a command unless a request with this idempotency key or signature may have sent it.
 
@@ -67,11 +72,36 @@ async def act_once(
         )
         raise Problem(504, "outcome_unknown", message, status=UNKNOWN)
     try:
+        if opens_position:
+            await require_admission(call, action)
         return await act(call, command, action)
     except (ClientError, Problem) as error:
         if names and not isinstance(error, OutcomeUnknownError):
             await shared.release(names)
         raise
+
+
+async def refusal_of(call: Call, action: NewOrder | str) -> Problem | None:
+    """Return why the caller may not open or grow a position, if so. A sale is never refused."""
+    if not isinstance(action, str) and not is_purchase(action.intent):
+        return None
+    refusal = await call.services.admission.refusal(call)
+    if refusal is not None and call.caller.slot:
+        text = action if isinstance(action, str) else _order_text(action)
+        call.services.refusals.add(call.caller, text, refusal.code, refusal.message)
+    return refusal
+
+
+async def require_admission(call: Call, action: str) -> None:
+    """Raise Problem unless the caller may open or grow a position."""
+    refusal = await refusal_of(call, action)
+    if refusal is not None:
+        raise refusal
+
+
+def is_purchase(intent: int) -> bool:
+    """Return whether an order buys. Nobody can sell shares that they do not have."""
+    return SIDES[intent][0] is Side.BUY
 
 
 def note_rejection(call: Call, action: NewOrder | str, code: Code) -> None:

@@ -15,7 +15,7 @@ from blake3 import blake3
 from quorumbook.client import ClientError, NewOrder, RejectedError, Reply
 from quorumbook.client.event_types.private_events import OrderFilled
 from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, refused
-from quorumbook.cluster.web.venue.acting import act
+from quorumbook.cluster.web.venue.acting import act, refusal_of
 from quorumbook.cluster.web.venue.past_events import past_executions
 from quorumbook.cluster.web.venue.past_orders import PastOrder, PastOrders
 from quorumbook.cluster.web.views.order_views import Placed, placed_with
@@ -36,6 +36,7 @@ CHECK_SECONDS: Final = 10.0
 """To find out whether an order was placed before. After that it is refused."""
 EVENTS_MAX: Final = 8_192
 """How far back to look for an order whose id the exchange still knows."""
+_NOT_SHOWN: Final = "the exchange has not shown in time whether this order was placed before"
 _CHECKED_AFTER_ID: Final = frozenset(
     {Code.INSUFFICIENT_FUNDS, Code.INSUFFICIENT_SHARES, Code.WOULD_CROSS, Code.CANNOT_FILL}
 )
@@ -63,6 +64,13 @@ async def place_order(
     feed = await feed_for_orders(services, account, may_repeat=may_repeat)
     before = earlier_answer(feed, order, is_own_id=is_own_id) if may_repeat else None
     if before is not None:
+        return before
+    refusal = await refusal_of(call, order)
+    if refusal is not None:
+        await learn_earlier_orders(feed if may_repeat else None)
+        before = earlier_answer(feed, order, is_own_id=is_own_id) if may_repeat else None
+        if before is None:
+            raise refusal
         return before
     terms = {name: getattr(order, name) for name in TERMS}
     if feed is not None:
@@ -98,9 +106,23 @@ async def feed_for_orders(
             if recent.has_other_senders or not feed.is_fresh:
                 await feed.catch_up()
     except TimeoutError as error:
-        message = "the exchange has not shown in time whether this order was placed before"
-        raise refused("exchange_unavailable", message) from error
+        raise refused("exchange_unavailable", _NOT_SHOWN) from error
     return feed
+
+
+async def learn_earlier_orders(feed: AccountFeed | None) -> None:
+    """Have a feed know all recent orders, before one is refused without asking the exchange.
+
+    It may be the retry of an order that ran before its owner was blocked. Raises Problem.
+    """
+    if feed is None:
+        return
+    try:
+        async with asyncio.timeout(CHECK_SECONDS):
+            await feed.recent_orders.load()
+            await feed.catch_up()
+    except TimeoutError as error:
+        raise refused("exchange_unavailable", _NOT_SHOWN) from error
 
 
 def earlier_answer(feed: AccountFeed | None, order: NewOrder, *, is_own_id: bool) -> Placed | None:
