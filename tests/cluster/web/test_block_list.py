@@ -19,7 +19,7 @@ ONE, OTHER = "ab" * 20, "cd" * 20
         f"0x{ONE}\n192.0.2.0/24",
         f"# From the lawyers\r\n\r\n  0X{ONE.upper()}  # since May\r\n192.0.2.7/24\r\n",
         (
-            f'Blocked wallets\n\nAddress;Why;Since\n"0x{ONE.title()}";fraud;12.03.2026 10:30:00\n;;\n'
+            f'Blocked\n\nAddress;Why;Since\n"0x{ONE.title()}";fraud;12.03.2026 10:30:00\n;;\n'
             "::ffff:192.0.2.0/120;;3/4/2026"
         ),
         f"name,wallet,ip,evidence\nA Ltd,{ONE},192.0.2.0/24,0x{'12' * 32}\n",
