@@ -24,7 +24,7 @@ _HEADERS: Final = {
     "Referrer-Policy": "no-referrer",
 }
 _PAGES: Final = re.compile(
-    r"(index\.html|events(/[^/]+)?|series/[^/]+|leaderboard|portfolio|operator)?/?"
+    r"(index\.html|events(/[^/]+)?|series/[^/]+|leaderboard|agents|portfolio|operator)?/?"
 )
 """The paths that page/src/main.ts shows something for."""
 _TITLE: Final = b"<title>Quorumbook</title>"

@@ -1,5 +1,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { customElement } from 'lit/decorators.js';
+import './access';
+import './agents-page';
 import './connect-dialog';
 import type { ConnectDialog } from './connect-dialog';
 import './event-list';
@@ -51,11 +53,12 @@ export class Page extends View {
           ${link('Events', '/', page === 'events' || page === 'series')}
           ${exchange.status?.history ? link('Leaders', '/leaderboard', page === 'leaderboard') : ''}
           ${isOperator ? link('Operator', '/operator', page === 'operator') : link('Portfolio', '/portfolio', page === 'portfolio')}
+          ${isOperator ? '' : html`<span class="far">${link('Agents', '/agents', page === 'agents')}</span>`}
         </nav>
         ${this.#connection()} ${this.#account()}
         <button class="theme" aria-label="Change theme" @click=${changeTheme}></button>
       </header>
-      <main id="main" tabindex="-1">${this.#page(page)}</main>
+      <main id="main" tabindex="-1"><access-notice></access-notice>${this.#page(page)}</main>
       <connect-dialog></connect-dialog>
       <payout-notices></payout-notices>`;
   }
@@ -93,6 +96,7 @@ export class Page extends View {
     if (page === 'series' && slug) return html`<event-page follows .slug=${slug}></event-page>`;
     if (page === 'leaderboard') return html`<leaderboard-page></leaderboard-page>`;
     if (page === 'portfolio') return html`<portfolio-page></portfolio-page>`;
+    if (page === 'agents') return html`<agents-page></agents-page>`;
     if (page === 'operator') return html`<operator-page></operator-page>`;
     if (page === 'events') return html`<event-list></event-list>`;
     entitle('Not found');

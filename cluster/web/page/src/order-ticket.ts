@@ -1,5 +1,6 @@
 import { html, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
+import { askTerms, isBlocked, NEEDS_TERMS } from './access';
 import { Failure, newKey, post, reason } from './api';
 import { askApproval, obtainApproval } from './approval-dialog';
 import { loadApprovals, pageApproval } from './approvals';
@@ -29,7 +30,8 @@ const UNAPPROVED = ['approval_missing', 'approval_ended'];
 const ABOVE_LIMIT = ['agent_spend_exceeded', 'agent_order_too_large', 'agent_market_not_allowed'];
 const SENT = 'sent-order'; // survives that the page is loaded again before the answer came
 
-const needsApproval = (preview?: Preview): boolean => [...UNAPPROVED, ...ABOVE_LIMIT].includes(preview?.code ?? '');
+const needsApproval = (preview?: Preview): boolean =>
+  [...UNAPPROVED, ...ABOVE_LIMIT, NEEDS_TERMS].includes(preview?.code ?? '');
 
 /** A preview holds for one order under one approval. */
 const previewKey = (order: NewOrder): string => JSON.stringify([order, pageApproval()?.expires_at]);
@@ -304,6 +306,7 @@ export class OrderTicket extends View {
 
   /** What the button does. */
   #offer(preview: Preview | undefined, order: string): string {
+    if (preview?.code === NEEDS_TERMS) return 'Read the terms to trade';
     if (needsApproval(preview)) return UNAPPROVED.includes(preview!.code) ? 'Set a limit to trade' : 'Raise your limit';
     if (testWalletOnOffer()) return `Buy ${this.outcome.toUpperCase()} with play money`;
     if (!exchange.session?.address) return 'Connect a wallet to trade';
@@ -327,6 +330,7 @@ export class OrderTicket extends View {
     if (!preview) return this.#trouble ? 'Waiting for the exchange' : 'One moment…';
     if (preview.code === 'insufficient_funds') return 'Not enough cash';
     if (needsApproval(preview)) return '';
+    if (isBlocked(preview.code)) return 'You can only sell';
     if (preview.code !== 'ok') return 'Not possible now';
     return Number(preview.filled) || Number(preview.rests) ? '' : 'Nothing at this price';
   }
@@ -340,6 +344,7 @@ export class OrderTicket extends View {
     if (!preview) return this.#trouble;
     if (preview.code === 'insufficient_funds' && exchange.session?.address)
       return html`<a href="/portfolio">Deposit</a> first, or buy less.`;
+    if (preview.code === NEEDS_TERMS) return 'Accept the exchange’s terms before you buy.';
     if (UNAPPROVED.includes(preview.code)) return 'Your wallet signs once. After that, orders need no signature.';
     if (ABOVE_LIMIT.includes(preview.code)) return 'This order and your open ones are above your trading limit.';
     if (preview.code !== 'ok') return REJECTIONS[preview.code] ?? sentence(preview.message);
@@ -360,7 +365,8 @@ export class OrderTicket extends View {
   async #approve({ code }: Preview): Promise<void> {
     try {
       await loadApprovals();
-      if (!UNAPPROVED.includes(code)) await askApproval();
+      if (code === NEEDS_TERMS) await askTerms();
+      else if (!UNAPPROVED.includes(code)) await askApproval();
       else if (!pageApproval()) await obtainApproval();
     } catch (error) {
       this.answer = {

@@ -96,7 +96,7 @@ export class PortfolioPage extends View {
         <section>
           <div class="bar">
             <h1>Portfolio</h1>
-            ${session?.address ? html`<small>Wallet ${shortAddress(session.address)} <button class="plain link" @click=${() => exchange.leave()}>Log out</button></small>` : ''}
+            ${session?.address ? html`<small>Wallet ${shortAddress(session.address)} · <a href="/agents">Your agents</a> · <button class="plain link" @click=${() => exchange.leave()}>Log out</button></small>` : ''}
           </div>
           <dl class="totals">
             ${total('All together', dollars((cash || 0) + (locked || 0) + (leaving || 0) + worth), 'live')}

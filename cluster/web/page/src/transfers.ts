@@ -1,4 +1,5 @@
 // Deposits, and other transactions that the wallet sends.
+import { withTerms } from './access';
 import { post } from './api';
 import type { Transaction } from './contract';
 import { exchange } from './exchange';
@@ -56,7 +57,7 @@ export enum Step {
 export async function deposit(wallet: Wallet, amount: string, reached: (step: Step) => void): Promise<void> {
   reached(Step.Wallet);
   const arrived = exchange.session?.account ? exchange.next('deposited') : undefined;
-  await send(wallet, '/v1/deposits/prepare', { amount }, () => reached(Step.Network));
+  await withTerms(() => send(wallet, '/v1/deposits/prepare', { amount }, () => reached(Step.Network)));
   reached(Step.Exchange);
   if (arrived) await arrived;
   else while (!(await exchange.loadSession()).account) await pause();
