@@ -116,4 +116,46 @@ SETTLEMENT: Final = (
         "            purge_account(state, account, terms.CLOSE_BY_LEAVING)\n",
         breaks=("batches settle",),
     ),
+    Mutant(
+        "batch-not-saved",
+        "a settler signs a batch that it has not saved, and a reorganisation removes the only copy",
+        "cluster/settlement/settler/root_verifier.py",
+        "            self._save(batch, books)\n",
+        "",
+        breaks=("batches settle",),
+    ),
+    Mutant(
+        "first-piece-left-out",
+        "a settler nets a batch without its first piece",
+        "cluster/settlement/settler/root_verifier.py",
+        "[*pieces, batch.payload]",
+        "[*pieces[1:], batch.payload]",
+        breaks=("batches settle",),
+    ),
+    Mutant(
+        "lost-chunk-not-sent-again",
+        "a settler publishes a chunk only once, although the chain may lose it",
+        "cluster/settlement/settler/batch_submitter.py",
+        "            if await self._chain.missing_chunks([keccak(chunk)]):\n",
+        '            sent = self.__dict__.setdefault("chunks", set())\n'
+        "            if chunk not in sent:\n"
+        "                sent.add(chunk)\n",
+        breaks=("batches settle",),
+    ),
+    Mutant(
+        "stale-account-leaf",
+        "the root has an account's old leaf, so its owner could not prove the new one",
+        "cluster/settlement/state_tree/tree.py",
+        "            *difference.amounts.values(),\n",
+        "",
+        breaks=("batches settle",),
+    ),
+    Mutant(
+        "exit-never-ended",
+        "a batch pays an owner who leaves, and does not tell the vault that the exit has ended",
+        "cluster/settlement/state_tree/root_ledger.py",
+        "ends_exit=ledger.balances.get(CASH, account) == 0",
+        "ends_exit=False",
+        breaks=("batches settle",),
+    ),
 )

@@ -20,9 +20,10 @@ from quorumbook.chaos.simulation.world import World
 from quorumbook.chaos.workloads import orders
 from quorumbook.chaos.workloads.knowledge import Knowledge
 from quorumbook.chaos.workloads.registry import OPERATOR, REPLICA, TRADER
-from quorumbook.chaos.workloads.vaults import SETTLERS
+from quorumbook.chaos.workloads.vaults import SETTLERS, cross
 from quorumbook.chaos.workloads.workload import Workload
 from quorumbook.node.consensus.raft.timing import Timing
+from quorumbook.node.domain.commands import PLACE
 
 TRADERS = 3
 MARKETS = 3
@@ -30,6 +31,10 @@ WALLET = 10
 """The number of the client that is an owner's wallet."""
 UPGRADER = 11
 """The number of the client that switches the rules."""
+CROWD = 12
+"""The client that makes fills for a vault of version 3 to net."""
+_CROWD_LONGER_NS = 600_000_000
+"""It trades after the faults, too: deposits often arrive only then."""
 READER = 9
 """The number of the client that only reads."""
 
@@ -134,7 +139,7 @@ class Cluster(World):
             await operator.session.drained()
             operator.trade()
             if self.settlement is not None:
-                self.settlement.open()
+                self._open_settlement(self.settlement)
             elif self.setting.has_vault:
                 for number in SETTLERS:
                     replica = self._client(number, trader_key(number), REPLICA)
@@ -154,11 +159,20 @@ class Cluster(World):
 
         operator.loop.create_task(set_up())
 
+    def _open_settlement(self, settlement: Settlement) -> None:
+        settlement.open()
+        if settlement.has_root:
+            crowd = self._client(CROWD, self.setting.operator, (Workload(PLACE, 1, cross),))
+            crowd.open(crowd.trade)
+
     def stop_clients(self) -> None:
         """Stop all clients from writing."""
         self.closing = True
         for client in self.clients:
-            client.stop()
+            if client.number == CROWD:
+                self.scheduler.after(_CROWD_LONGER_NS, client.stop)
+            else:
+                client.stop()
 
     # Events of the hosts.
 

@@ -10,6 +10,7 @@ from typing import Final, NamedTuple
 
 from quorumbook.chaos.invocation import invocation
 from quorumbook.chaos.report.run_report import Moment
+from quorumbook.chaos.simulation.chain.root_vault import small_chunks
 from quorumbook.chaos.simulation.cluster import Cluster
 from quorumbook.chaos.simulation.fault_plan import PlannedFault, draw_plan
 from quorumbook.chaos.simulation.faults.injection import Injection
@@ -103,6 +104,7 @@ class SeedResult:
         return not self.invariant
 
 
+@small_chunks()
 def run_case(
     case: Case,
     *,

@@ -7,18 +7,21 @@ from nacl.signing import SigningKey
 
 from quorumbook.chaos.simulation.chain.blocks import SimulatedChain
 from quorumbook.chaos.simulation.chain.chain_node import ChainNodeFaults, SimulatedChainNode
-from quorumbook.chaos.simulation.chain.vault import SimulatedVault
+from quorumbook.chaos.simulation.chain.root_vault import new_vault
 from quorumbook.chaos.simulation.settler_host import SettlerHost
 from quorumbook.chaos.simulation.world import World
 from quorumbook.chaos.workloads.vaults import CHAIN, FEE_OWNER, VAULT, address_of
-from quorumbook.cluster.settlement.chain.vault_chain import VaultSettings
+from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION, VaultSettings
+from quorumbook.node.domain.groups import RULES_VERSION
 
 FAULTS: Final = {
-    "settler-kill": "End a settler and start it again with nothing that it knew.",
+    "settler-kill": "End a settler and start it again with nothing but its saved batches.",
+    "settler-wipe": "Also delete those batches, on one machine of a cluster.",
     "chain-reorg": "Forget blocks that are not final, and mine their transactions anew, or not.",
     "chain-silent": "Let a settler's chain node not answer.",
     "chain-behind": "Let it tell of the chain as it was a while ago.",
     "chain-drop": "Let it take a transaction that nobody ever hears of again.",
+    "chunk-lost": "Let it lose the transaction that publishes a chunk.",
     "chain-stuck": "Let a transaction wait until it is replaced.",
     "chain-lie": "Let it tell of deposits that are larger than they are.",
     "chain-receipt": "Let it drop a batch and say that the vault has settled it.",
@@ -68,8 +71,12 @@ class Settlement:
         ]
         signers = tuple(sorted(one.signer.address for one in self.settlers))
         threshold = len(signers) // 2 + 1
-        self.chain.terms = VaultSettings(CHAIN, VAULT, FEE_OWNER, threshold, signers, 1)
-        self.chain.vault = SimulatedVault(self.chain.terms)
+        setting = world.setting
+        self.has_root = setting.is_upgraded or setting.genesis.rules_version > RULES_VERSION
+        """Whether the vault is of version 3. Before an upgrade, it runs under the first rules."""
+        version = ROOT_VERSION if self.has_root else 1
+        self.chain.terms = VaultSettings(CHAIN, VAULT, FEE_OWNER, threshold, signers, 1, version)
+        self.chain.vault = new_vault(self.chain.terms)
 
     @property
     def keys(self) -> list[SigningKey]:
@@ -106,12 +113,18 @@ class Settlement:
         elif action < 13:
             self._forget(lost=0.3)
         elif action < 18:
-            settler = random.choice(self.settlers)
-            self._world.note("chain", "kill", f"settler {settler.number} starts again")
-            self._count("settler-kill")
-            settler.start(hasty=random.random() < 0.5)
+            self._kill(random.choice(self.settlers))
         elif action < 26:
             random.choice(self.settlers).chain.weather = self._draw_faults()
+
+    def _kill(self, settler: SettlerHost) -> None:
+        """Restart a settler. The second one loses its files: a majority has each posted batch."""
+        self._world.note("chain", "kill", f"settler {settler.number} starts again")
+        self._count("settler-kill")
+        if settler in self.settlers[1:2] and settler.files.saved:
+            self._count("settler-wipe")
+            settler.files.saved.clear()
+        settler.start(hasty=self._random.random() < 0.5)
 
     def _forget(self, lost: float) -> None:
         orphans = self.chain.reorganise(lost)
@@ -126,6 +139,10 @@ class Settlement:
             posted, final = self.chain.progress("latest"), self.chain.progress("finalized")
             if posted.sequence > final.sequence and self._random.random() < 0.5:
                 self._forget(lost=0.6)
+                # The nodes may have deleted the batch's pieces. Then only files have it.
+                if self.has_root and self._random.random() < 0.5:
+                    for settler in self.settlers:
+                        self._kill(settler)
         else:
             self._clear_up(dropped=0.0, stuck_s=0.0)
 

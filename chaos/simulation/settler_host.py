@@ -6,11 +6,13 @@ from random import Random
 from nacl.signing import SigningKey
 
 from quorumbook.chaos.simulation.chain.chain_node import SimulatedChainNode
+from quorumbook.chaos.simulation.chain.settler_files import SimulatedBatchFiles
 from quorumbook.chaos.simulation.client_host import TIMING
 from quorumbook.chaos.simulation.setting import CLIENT_PORT
 from quorumbook.chaos.simulation.virtual_loop import VirtualLoop
 from quorumbook.chaos.simulation.world import World
 from quorumbook.client import Client
+from quorumbook.cluster.settlement.settler.root_verifier import Resources
 from quorumbook.cluster.settlement.settler.settler import PollIntervals, Settler
 from quorumbook.cluster.settlement.settler.venue_client import SdkVenueClient
 from quorumbook.cluster.settlement.signers.key_signers import KeySigner
@@ -32,6 +34,7 @@ class SettlerHost:
         self.chain = chain
         self.key = SigningKey(f"simulated settler {number}".encode().ljust(32, b"."))
         self.signer = KeySigner(bytes([number]) * 32)
+        self.files = SimulatedBatchFiles()
         self.settler: Settler | None = None
         self._name = f"settler {number}"
         self._world = world
@@ -40,7 +43,7 @@ class SettlerHost:
         self._pace = _PACE
 
     def start(self, *, hasty: bool = False) -> None:
-        """Start a settler without any data; a running one is killed.
+        """Start a settler with nothing but its saved batches; a running one is killed.
 
         A `hasty` one does not wait for its time slot.
         """
@@ -55,7 +58,9 @@ class SettlerHost:
         setting = self._world.setting
         own = [(setting.address(self.number), CLIENT_PORT)]
         exchange = SdkVenueClient(lambda: self._client(setting.client_addresses), self._client(own))
-        self.settler = Settler(self.chain, exchange, [self.signer], pace=self._pace)
+        self.settler = Settler(
+            self.chain, exchange, [self.signer], pace=self._pace, resources=Resources(self.files)
+        )
         assert self._loop is not None
         self._loop.create_task(self.settler.run()).add_done_callback(self._ended)
 

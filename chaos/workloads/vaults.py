@@ -73,6 +73,13 @@ def bind_vault(frames: CommandFrames, keys: list[bytes]) -> None:
         frames.key_grant(terms.REPLICA, 0, key)
 
 
+def cross(frames: CommandFrames, random: Random, known: Knowledge) -> None:
+    """Buy either side at one price for any trader, so that batches have positions to net."""
+    account, market = random.randint(1, known.accounts), random.randint(1, known.markets)
+    intent, lots = random.choice((terms.BUY_YES, terms.BUY_NO)), random.randint(1, 3)
+    frames.place(account, market, known.new_client_order_id(), 5_000, intent, terms.GTC, lots)
+
+
 def see_entry(frames: CommandFrames, random: Random, known: Knowledge) -> None:
     """Report one of the next inbox entries."""
     known.learn(frames.next_sequence, known.note_cursor)

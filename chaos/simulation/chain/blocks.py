@@ -4,6 +4,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from random import Random
 
+from quorumbook.chaos.simulation.chain.root_vault import new_vault
 from quorumbook.chaos.simulation.chain.vault import SimulatedVault
 from quorumbook.cluster.settlement.chain.vault_chain import (
     Depth,
@@ -48,7 +49,7 @@ class SimulatedChain:
 
     def __post_init__(self) -> None:
         """Deploy the vault."""
-        self.vault = SimulatedVault(self.terms)
+        self.vault = new_vault(self.terms)
 
     def send(self, change: Change, after_s: float = 0.0) -> Transaction:
         """Have something happen to the vault in the first block after a while."""
@@ -120,7 +121,7 @@ class SimulatedChain:
         orphans = [block.transaction for block in self._blocks[len(kept) :]]
         if not orphans:
             return 0
-        self.vault = SimulatedVault(self.terms)
+        self.vault = new_vault(self.terms)
         self._blocks = []
         for block in kept:
             self._mine(block.transaction)

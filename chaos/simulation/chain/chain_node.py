@@ -1,12 +1,13 @@
 """One settler's chain node, whose answers can be late, stale, missing or false."""
 
 import asyncio
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from random import Random
 
 import msgspec
 
-from quorumbook.chaos.simulation.chain.blocks import SimulatedChain, Transaction
+from quorumbook.chaos.simulation.chain.blocks import Change, SimulatedChain, Transaction
+from quorumbook.chaos.simulation.chain.root_vault import SimulatedRootVault
 from quorumbook.chaos.simulation.chain.vault import SimulatedVault
 from quorumbook.cluster.settlement.chain.typed_data import entry_hash
 from quorumbook.cluster.settlement.chain.vault_chain import (
@@ -20,6 +21,8 @@ from quorumbook.cluster.settlement.chain.vault_chain import (
     SettledPart,
     VaultSettings,
 )
+from quorumbook.cluster.settlement.state_tree.merkle import root_from
+from quorumbook.node.wallet.keccak import keccak
 
 
 class ChainNodeFaults(msgspec.Struct):
@@ -46,7 +49,7 @@ def _ignore_effect(_kind: str) -> None:
 
 
 class SimulatedChainNode:
-    """Implements `Chain` for one settler."""
+    """Implements `RootChain` for one settler."""
 
     def __init__(
         self, chain: SimulatedChain, random: Random, count: Callable[[str], None] = _ignore_effect
@@ -144,23 +147,45 @@ class SimulatedChainNode:
         if self.weather.drops_and_lies:
             self._untrue = header.sequence, digest
             return digest
+        self.sent += 1
+        self._send(lambda vault: vault.settle(header, payload, signatures), lost="chain-drop")
+        return digest
+
+    async def publish(self, chunk: bytes) -> bytes:
+        """Send a chunk; a transaction that waits is replaced."""
+        await self._answer()
+        self._send(lambda vault: _with_root(vault).publish(chunk), lost="chunk-lost")
+        return keccak(chunk)
+
+    async def chunks(self, hashes: Sequence[bytes]) -> list[bytes]:
+        """Return published chunks."""
+        if await self.missing_chunks(hashes):
+            raise ChainError("the simulated chain does not show a chunk")
+        return [_with_root(self._chain.vault).published[one] for one in hashes]
+
+    async def missing_chunks(self, hashes: Sequence[bytes]) -> list[bytes]:
+        """Return the hashes of chunks that are not published."""
+        await self._answer()
+        return [one for one in hashes if one not in _with_root(self._chain.vault).published]
+
+    async def verify(self, root: bytes, leaf: bytes, path: Sequence[bytes]) -> bool | None:
+        """Return whether the vault accepts the proof of a leaf; None if it has another root."""
+        await self._answer()
+        return root_from(leaf, path) == root if _with_root(self._chain.vault).root == root else None
+
+    def _send(self, change: Change, lost: str) -> None:
+        """Send a transaction; count the fault `lost` if it is dropped."""
         after_s = 0.25 * self._random.random() + self.weather.stuck_s
         if self.weather.stuck_s:
             self._note_effect("chain-stuck")
         if self._pending is not None and self._chain.is_pending(self._pending):
             self._chain.drop(self._pending)
             after_s = 0.0
-
-        def change(vault: SimulatedVault) -> None:
-            vault.settle(header, payload, signatures)
-
-        self.sent += 1
         self._pending = self._chain.send(change, after_s)
         if self._random.random() < self.weather.dropped:
-            self._note_effect("chain-drop")
+            self._note_effect(lost)
             self._chain.drop(self._pending)
             self._pending = None
-        return digest
 
     async def succeeded(self, transaction: bytes) -> bool | None:
         """Return whether the last transaction has succeeded: settlers ask about no other."""
@@ -169,6 +194,11 @@ class SimulatedChainNode:
         if self._pending is None or self._chain.is_pending(self._pending):
             return None
         return not self._pending.refusal
+
+
+def _with_root(vault: SimulatedVault) -> SimulatedRootVault:
+    assert isinstance(vault, SimulatedRootVault), "only version 3 has chunks"
+    return vault
 
 
 def _inflated(entries: list[Entry]) -> list[Entry]:

@@ -1,9 +1,11 @@
 """Invariants between the venue and the vault that holds its money."""
 
+from quorumbook.chaos.simulation.chain.root_vault import SimulatedRootVault
 from quorumbook.chaos.simulation.chain.vault import SimulatedVault
 from quorumbook.chaos.simulation.committed_log import Applied
 from quorumbook.chaos.simulation.host import Host
 from quorumbook.chaos.simulation.invariants.invariant import Invariant
+from quorumbook.chaos.simulation.invariants.published_data import rebuilt_ledger
 from quorumbook.chaos.simulation.settlement import Settlement
 from quorumbook.client.record_types.vault_records import (
     parse_position_changes,
@@ -15,6 +17,8 @@ from quorumbook.cluster.settlement.ledger.vault_balances import CASH
 from quorumbook.cluster.settlement.old_vaults.liabilities import Liabilities
 from quorumbook.cluster.settlement.reconciling import compare_venue
 from quorumbook.cluster.settlement.settler.venue_client import VenueBooks
+from quorumbook.cluster.settlement.state_tree.difference import DataError
+from quorumbook.cluster.settlement.state_tree.solvency import SolvencyError
 from quorumbook.node.gateway.queries.venue_reads import VenueReads
 from quorumbook.node.protocol import messages
 
@@ -23,7 +27,7 @@ class BatchesSettle(Invariant):
     """Batches are gapless and unique, each settles once, and the vault then has what the venue has.
 
     Whatever the chain does, nobody is credited what no block holds in the end, and nobody is paid
-    twice.
+    twice. With version 3, the chain's data alone gives each root, and the vault covers each state.
     """
 
     name = "batches settle"
@@ -56,12 +60,18 @@ class BatchesSettle(Invariant):
         self.require(settlement.is_idle, f"it does not come to rest: {settlement.describe()}")
         leaving = list(settlement.chain.vault.leaving)
         self.require(not leaving, f"accounts {leaving} asked to leave and were not answered")
-        self._compare(settlement)
+        vault = settlement.chain.vault
+        if isinstance(vault, SimulatedRootVault):
+            try:
+                self._compare(vault, rebuilt_ledger(vault))
+            except (DataError, RefusedError, SolvencyError) as error:
+                self.require(holds=False, what=f"owners cannot leave by the chain's data: {error}")
+        else:
+            self._compare(vault, vault.ledger)
+            self._look_at_roots(vault)
         self._settle_again(settlement)
-        self._look_at_roots(settlement.chain.vault)
 
-    def _compare(self, settlement: Settlement) -> None:
-        chain = settlement.chain.vault
+    def _compare(self, chain: SimulatedVault, ledger: Ledger) -> None:
         for host in self.cluster.hosts.values():
             if host.node is None:
                 continue
@@ -70,7 +80,7 @@ class BatchesSettle(Invariant):
                 parse_vault_accounts(_all(reads, messages.HOLDERS)),
                 parse_position_changes(_all(reads, messages.LANES)),
             )
-            found = compare_venue(chain.ledger, books)
+            found = compare_venue(ledger, books)
             self.require(not found, f"node {host.number} and the vault differ: {found[:3]}")
         sequences = [batch.header.sequence for batch in chain.batches]
         self.require(
