@@ -27,6 +27,7 @@ from tests.benchmarks.restart import measure as measure_restart
 from tests.benchmarks.restart import say_restart
 from tests.benchmarks.settlement import measure as measure_settlement
 from tests.benchmarks.settlement import say_settlement
+from tests.benchmarks.settlement_runs import FULL, SHORT, say_runs
 from tests.benchmarks.web import measure as measure_web
 from tests.benchmarks.web import say_web
 
@@ -109,10 +110,9 @@ def fanout(full: bool) -> list[dict[str, Any]]:
 
 def settlement(full: bool) -> list[dict[str, object]]:
     """Measure what a fill costs to settle, and how many can settle in a second."""
-    del full
     found = measure_settlement()
     say_settlement(found)
-    return [one._asdict() for one in found]
+    return [one._asdict() for one in found] + say_runs(FULL if full else SHORT)
 
 
 def history(full: bool) -> dict[str, float]:

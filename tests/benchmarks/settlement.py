@@ -1,4 +1,4 @@
-"""What a fill costs to settle, and how many fills a second can settle in the long run.
+"""What a fill costs in version 2 of the vault, and how many a second can settle in the long run.
 
 `python -m tests.benchmarks settlement` runs it. Crowds trade in the real engine, which gives the
 fills in a batch. Real settlers give the batches in a second. Nothing depends on the clock, so every
@@ -15,10 +15,8 @@ from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.domain.limits import BATCH_GAS, BATCHES_PENDING
 from tests.benchmarks.crowds import CROWDS, Crowd
 from tests.benchmarks.settled_stage import SettledVenue
-from tests.benchmarks.settler_pace import FINALITY_S, Pace, measure_pace
+from tests.benchmarks.settler_pace import CHAIN_GAS, FINALITY_S, Pace, measure_pace
 
-CHAIN_GAS: Final = 10_000_000
-"""Gas a second above which Arbitrum One's price keeps rising, for all of its users together."""
 FILLS: Final = 50_000
 """Measured fills of each crowd. As many come before them, to fill the vault's storage."""
 
@@ -56,10 +54,6 @@ def cost_in_version_2(crowd: Crowd, fills: int) -> Cost:
     return Cost(fills, len(payloads), gas, sum(map(len, payloads)))
 
 
-COSTS: Final[dict[int, Callable[[Crowd, int], Cost]]] = {2: cost_in_version_2}
-"""How to measure the cost, by version of the vault. Version 1 takes the batches of version 2."""
-
-
 def figures_of(version: int, crowd: Crowd, cost: Cost, pace: Pace, one_dead: Pace) -> Figures:
     """Convert batches a second and gas a second into fills a second."""
     per_batch, chain = cost.fills / cost.batches, CHAIN_GAS * cost.fills / cost.gas
@@ -82,13 +76,11 @@ def figures_of(version: int, crowd: Crowd, cost: Cost, pace: Pace, one_dead: Pac
 
 
 def measure() -> list[Figures]:
-    """Measure every crowd with every version of the vault."""
+    """Measure every crowd with version 2. Version 1 takes the same batches."""
     pending = default_limits()[BATCHES_PENDING]
     pace, one_dead = measure_pace(pending), measure_pace(pending, one_dead=True)
     return [
-        figures_of(version, crowd, cost(crowd, FILLS), pace, one_dead)
-        for version, cost in COSTS.items()
-        for crowd in CROWDS
+        figures_of(2, crowd, cost_in_version_2(crowd, FILLS), pace, one_dead) for crowd in CROWDS
     ]
 
 

@@ -4,14 +4,18 @@ The settlers have their default intervals. Processor time does not count, so the
 """
 
 import asyncio
+from random import Random
 from typing import Final, NamedTuple
 
+from quorumbook.chaos.simulation.chain.blocks import SimulatedChain
 from quorumbook.chaos.simulation.chain.chain_node import SimulatedChainNode
 from quorumbook.cluster.settlement.chain.vault_chain import Header
 from quorumbook.cluster.settlement.settler.settler import PollIntervals
 from quorumbook.config.settler import EVERY_MS
 from tests.support.reference_model.settlement import SettlementWorld
 
+CHAIN_GAS: Final = 10_000_000
+"""Gas a second above which Arbitrum One's price keeps rising, for all of its users together."""
 FINALITY_S: Final = 1_200
 ROUND_TRIP_S: Final = 0.05
 """Mean time of one request to a chain node."""
@@ -30,8 +34,16 @@ class Pace(NamedTuple):
     """Made final in the long run, with that limit."""
 
 
-class _RemoteNode(SimulatedChainNode):
+class RemoteNode(SimulatedChainNode):
     """Takes as many round trips as `Web3Chain` does."""
+
+    def __init__(self, chain: SimulatedChain, random: Random) -> None:
+        super().__init__(chain, random)
+        self.weather.delay_s = 2 * _ROUND_TRIPS_OF_READ * ROUND_TRIP_S  # The mean is half of it.
+
+    async def publish(self, chunk: bytes) -> bytes:
+        await asyncio.sleep((_ROUND_TRIPS_OF_SEND - _ROUND_TRIPS_OF_READ) * ROUND_TRIP_S)
+        return await super().publish(chunk)
 
     async def settle(self, header: Header, payload: bytes, signatures: bytes) -> bytes:
         await asyncio.sleep((_ROUND_TRIPS_OF_SEND - _ROUND_TRIPS_OF_READ) * ROUND_TRIP_S)
@@ -42,8 +54,7 @@ def default_world(seed: int = 1) -> SettlementWorld:
     """Return three settlers with default intervals and remote chain nodes, and funded owners."""
     world = SettlementWorld(seed=seed, pace=PollIntervals(every_s=EVERY_MS / 1_000))
     for number in range(len(world.nodes)):
-        node = world.nodes[number] = _RemoteNode(world.chain, world.random)
-        node.weather.delay_s = 2 * _ROUND_TRIPS_OF_READ * ROUND_TRIP_S  # The mean is half of it.
+        world.nodes[number] = RemoteNode(world.chain, world.random)
         world.start(number)
     world.deposit(1, 10**12)
     world.deposit(2, 10**12)

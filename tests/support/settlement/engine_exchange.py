@@ -19,12 +19,12 @@ class EngineExchange:
 
     def __init__(self, driver: VenueDriver, number: int) -> None:
         """Grant the key of replica 0, 1 or 2."""
-        self._driver = driver
+        self._driver, self._venue = driver, driver.venue
         self._key = driver.execute(c.KeyGrant(REPLICAS[number], Role.REPLICA)).result
         self._session = driver.open_session(REPLICAS[number])
 
     def _ask(self, subject: int, number: int = 0, identifier: int = 0) -> bytes:
-        found = find_of_vault(self._driver.venue.state.vault, subject, number, identifier, 0, 10**7)
+        found = find_of_vault(self._venue.state.vault, subject, number, identifier, 0, 10**7)
         return b"" if found is None else found.records
 
     async def key(self) -> int:
