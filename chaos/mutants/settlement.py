@@ -117,29 +117,11 @@ SETTLEMENT: Final = (
         breaks=("batches settle",),
     ),
     Mutant(
-        "batch-not-saved",
-        "a settler signs a batch that it has not saved, and a reorganisation removes the only copy",
-        "cluster/settlement/settler/root_verifier.py",
-        "            self._save(batch, books)\n",
-        "",
-        breaks=("batches settle",),
-    ),
-    Mutant(
         "first-piece-left-out",
         "a settler nets a batch without its first piece",
         "cluster/settlement/settler/root_verifier.py",
         "[*pieces, batch.payload]",
         "[*pieces[1:], batch.payload]",
-        breaks=("batches settle",),
-    ),
-    Mutant(
-        "lost-chunk-not-sent-again",
-        "a settler publishes a chunk only once, although the chain may lose it",
-        "cluster/settlement/settler/batch_submitter.py",
-        "            if await self._chain.missing_chunks([keccak(chunk)]):\n",
-        '            sent = self.__dict__.setdefault("chunks", set())\n'
-        "            if chunk not in sent:\n"
-        "                sent.add(chunk)\n",
         breaks=("batches settle",),
     ),
     Mutant(

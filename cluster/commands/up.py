@@ -120,7 +120,7 @@ _LOOK_EVERY_SECONDS = 0.25
 )
 @click.option(
     "--withdrawal-delay",
-    type=click.IntRange(0, 7 * 86_400),
+    type=click.IntRange(0, 3 * 86_400),
     metavar="SECONDS",
     help="With a development chain and version 3: time until a withdrawal can be claimed.  "
     "[default: 600]",

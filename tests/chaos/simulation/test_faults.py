@@ -201,9 +201,10 @@ def test_corrupted_peer_frame_only_causes_a_reconnect(cluster: Cluster) -> None:
 
 def test_chain_faults_are_counted_when_they_take_effect() -> None:
     quiet_logs.silence()
-    found = set(run_case(Case(77)).faults)
+    found = {kind for seed in (65, 105, 341) for kind in run_case(Case(seed)).faults}
     calm = set(run_case(Case(2)).faults)
     structlog.reset_defaults()
 
     assert {"chain-reorg", "chain-drop", "chain-stuck", "settler-kill"} <= found <= KINDS
+    assert {"chunk-lost", "settler-wipe"} <= found
     assert not calm & set(FAULTS_OF_CHAINS)
