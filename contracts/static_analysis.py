@@ -18,7 +18,7 @@ _VERSION: Final = "slither-analyzer==0.11.6"
 _FINDINGS: Final = FOLDER / "out" / "slither.json"
 ANSWERED: Final = {
     "assembly": 17,
-    "constable-states": 22,
+    "constable-states": 21,
     "divide-before-multiply": 3,
     "missing-zero-check": 1,
     "naming-convention": 1,
