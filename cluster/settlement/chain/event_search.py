@@ -136,7 +136,7 @@ class EventSearch:
         pieces = [range(max(blocks.start, stop - size), stop) for stop in stops]
         questions = [logs_question(self._vault, one, ["0x" + topic.hex()]) for one in pieces]
         final = int((await view.web3.eth.get_block("finalized"))["number"])
-        count, found = counts[blocks[-1]], {}
+        count, found, reached = counts[blocks[-1]], {}, blocks[-1]
         for piece, answer in zip(pieces, await view.node.provider.ask(questions), strict=True):
             if "error" in answer and piece is pieces[0]:
                 if size == 1:
