@@ -84,7 +84,7 @@ def demo(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Demo]:
 
 def buy_the_winner(page: Page) -> None:
     """Buy with two clicks, early in a period. The simulated price tells who will win."""
-    settle(lambda: 2 <= time.time() % 60 <= 20, 120)
+    settle(lambda: 2 <= time.time() % 60 <= 30, 120)
     series = read_markets_file(EXAMPLE).series[0]
     source = parse_source(series.source or {})
     assert isinstance(source, Simulated)
@@ -95,6 +95,8 @@ def buy_the_winner(page: Page) -> None:
     card.get_by_role("link", name=re.compile(rf"^(Buy )?{outcome}\b")).click()
     page.get_by_role("button", name=f"Buy {outcome} with play money").click()
     expect(page.get_by_role("heading", name="✓ Bought")).to_be_visible()
+    if (close := page.get_by_role("button", name="Close")).is_visible():  # On a phone.
+        close.click()
 
 
 def wallet_balance(page: Page) -> Decimal:
@@ -147,7 +149,7 @@ class TestRunningDemo:
             buy_the_winner(page)
             expect(page.locator(".notices")).to_contain_text("was paid into your cash")
 
-            page.get_by_role("link", name=re.compile("^Cash")).click()
+            page.get_by_role("link", name="Portfolio").first.click()
             before = wallet_balance(page)
             page.get_by_role("tab", name="Withdraw").click()
             page.get_by_label("Amount in USDC").fill("300")
