@@ -18,7 +18,7 @@ _GAINS: Final = """
              AND b.market = e.market AND b.stamp_ns < ?
              ORDER BY stamp_ns DESC, log_index DESC, ordinal DESC, part DESC LIMIT 1),
             0) AS gain
-        FROM history_entries e WHERE account = ? AND stamp_ns >= ? AND market > 0) gains
+        FROM history_entries e WHERE account = ? AND stamp_ns >= ?) gains
     WHERE gain <> 0 GROUP BY step ORDER BY step"""
 """An entry has the profit of its market so far. Its gain is the change from the entry before."""
 

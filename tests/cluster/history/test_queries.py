@@ -166,6 +166,19 @@ def test_market_statistics_match_the_trades_and_leaders_are_sorted(
         history.leaders(by="luck")
 
 
+def test_course_of_profit_goes_from_zero_to_the_standing(past: tuple[History, Past]) -> None:
+    history, _ = past
+    leaders = history.leaders()
+    assert sorted(history.standings([one.account for one in leaders])) == sorted(leaders)
+    for one in leaders:
+        course = history.profits(one.account)
+        assert (course[0][1], course[-1][1]) == (0, one.profit)
+        middle = len(course) // 2
+        if middle:
+            at_ns, total = course[middle]
+            assert history.profits(one.account, since_ns=at_ns + 1)[0] == (at_ns + 1, total)
+
+
 def test_empty_database_error_explains_how_to_start_recording(address: str) -> None:
     open_database(address).close()
     with pytest.raises(DatabaseError, match="quorumbook up --history"):
