@@ -7,7 +7,7 @@ asynchronous method.
 from __future__ import annotations
 
 from collections.abc import Callable, Coroutine
-from functools import wraps
+from functools import update_wrapper, wraps
 from typing import Any, Concatenate, Generic, ParamSpec, Protocol, TypeVar
 
 from quorumbook.client.commands.accounts import Accounts
@@ -72,9 +72,11 @@ class BlockingOrderEntry(Blocking[OrderEntry]):
     merge_outcomes = blocking(OrderEntry.merge_outcomes)
     redeem = blocking(OrderEntry.redeem)
 
-    @wraps(OrderEntry.in_slot, ("__doc__",))
-    def in_slot(self, slot: int) -> BlockingOrderEntry:  # noqa: D102 - it has that of OrderEntry
+    def in_slot(self, slot: int) -> BlockingOrderEntry:
+        """Return these methods for a broker that acts under the owners' approvals in a slot."""
         return BlockingOrderEntry(self._client, self._methods.in_slot(slot))
+
+    update_wrapper(in_slot, OrderEntry.in_slot, ())  # As a decorator, it would confuse mypy.
 
 
 class BlockingOrderGroups(Blocking[OrderGroups]):

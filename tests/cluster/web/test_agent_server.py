@@ -235,7 +235,7 @@ def test_stopped_agent_loses_its_orders_and_the_owner_gets_the_cash(
 def test_stopped_agent_starts_again_with_its_shares_and_without_its_old_key(
     venue: Venue, agent: Agent
 ) -> None:
-    async def order(environment: dict[str, str], terms: dict[str, Any]) -> dict[str, Any]:
+    async def order(environment: dict[str, str], terms: dict[str, Any]) -> Any:
         async with in_process(environment) as tools:
             return await tools.order(**terms)
 
@@ -253,7 +253,7 @@ def test_stopped_agent_starts_again_with_its_shares_and_without_its_old_key(
 @pytest.mark.slow
 def test_example_agents_quote_and_trade_on_news(agent: Agent, tmp_path: Path) -> None:
     def run(example: str, *words: object) -> list[str]:
-        command = [sys.executable, ROOT / "docs" / "examples" / example, *map(str, words)]
+        command = [sys.executable, f"{ROOT}/docs/examples/{example}", *map(str, words)]
         environment = {**os.environ, **agent.entry["env"]}
         return subprocess.check_output(command, env=environment, text=True).splitlines()
 

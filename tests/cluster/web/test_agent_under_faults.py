@@ -49,7 +49,7 @@ def kill_leader_or_web(terminal: Terminal, number: int) -> None:
         os.kill(process, signal.SIGKILL)
         settle(lambda: running(terminal.data / "web-1") is None)
     # In a process of its own, because `up` sets signal handlers, which a thread cannot.
-    words = ["-m", "quorumbook.cluster", "up", "--detach", "--web", "--data", terminal.data]
+    words = ["-m", "quorumbook.cluster", "up", "--detach", "--web", "--data", str(terminal.data)]
     subprocess.run([sys.executable, *words], check=True)
 
 

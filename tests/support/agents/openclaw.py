@@ -28,7 +28,14 @@ def install(folder: Path) -> str | None:
         create = ["micromamba", "create", "-qy", "-p", f"{folder}/node", "-c", "conda-forge"]
         subprocess.run([*create, f"nodejs={NODE_VERSION}"], check=True)
     if not (folder / "node_modules" / ".bin" / "openclaw").exists():
-        words = ["npm", "install", "--ignore-scripts", "--prefix", folder, f"openclaw@{VERSION}"]
+        words = [
+            "npm",
+            "install",
+            "--ignore-scripts",
+            "--prefix",
+            str(folder),
+            f"openclaw@{VERSION}",
+        ]
         subprocess.run(words, check=True, env={**os.environ, "PATH": path})
     return path
 
