@@ -97,7 +97,9 @@ EXPLANATIONS: Final[dict[Code, str]] = {
         "there is nothing to redeem; the venue pays settled positions automatically"
     ),
     Code.SUBACCOUNT_OF_SUBACCOUNT: "a subaccount cannot open subaccounts; use the parent account",
-    Code.TOO_MANY_SUBACCOUNTS: "the owner has reached its limit of subaccounts",
+    Code.TOO_MANY_SUBACCOUNTS: (
+        "the owner has reached its limit of subaccounts; reuse one, or start an ended agent again"
+    ),
     Code.OWNERS_DIFFER: "transfers are only possible between accounts of one owner",
     Code.TRANSFER_ID_INVALID: (
         "the transfer number must be from 1 to one hour ahead of the time in ns"

@@ -3,6 +3,7 @@
 from typing import Final
 
 from quorumbook.client.agent.exchange import NO_BUDGET
+from quorumbook.client.agent.start import KEY_VARIABLE, URL_VARIABLE
 from quorumbook.client.agent.web_api import ApiError
 
 _OWNER_DECIDES: Final = "Only your owner can raise a limit."
@@ -28,7 +29,12 @@ _BY_CODE: Final = {
     "key_invalid": _ENDED,
     "key_stopped": _ENDED,
     NO_BUDGET: "Ask your owner for an agent's key, from `quorumbook agent create` or the page.",
-    "wrong_address": "Ask your owner to correct QUORUMBOOK_URL.",
+    "wrong_address": f"Ask your owner to correct {URL_VARIABLE}.",
+    "signature_invalid": (
+        f"This exchange does not know your key. Ask your owner to check {KEY_VARIABLE} and "
+        f"{URL_VARIABLE}."
+    ),
+    "timestamp_invalid": "Ask your owner to correct the clock of this server's machine.",
     "not_found": "Take numbers from search_events or list_orders.",
     "unknown_market": "Take the number of a market from search_events.",
     "unknown_order": "The order has filled, expired or been cancelled. See list_orders.",

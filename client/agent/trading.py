@@ -58,8 +58,7 @@ class TradingTools:
         ] = REST_MINUTES,
     ) -> str:
         """Check an order and show what it would do now. Nothing is traded until confirm_order."""
-        if bool(shares) == bool(spend):
-            raise ToolError("Give either `shares` or `spend`.")
+        _check_size(side, shares, spend)
         await self._check_may_order()
         api, now = self._exchange.api, int(time.time())
         valid_until = now + TICKET_SECONDS
@@ -187,6 +186,16 @@ class TradingTools:
             rest_is_open_until=utc(ticket.expires_at * 1_000) if may_rest else None,
             placed_by_an_earlier_call=placed["repeated"] or None,
         )
+
+
+def _check_size(side: str, shares: float, spend: float) -> None:
+    if bool(shares) == bool(spend):
+        raise ToolError("Give either `shares` or `spend`.")
+    if spend and side == "sell":
+        raise ToolError("`spend` is only for a buy. To sell, give `shares`.")
+    for name, amount, places in (("shares", shares, 2), ("spend", spend, 6)):
+        if round(amount, places) != amount:
+            raise ToolError(f"Round `{name}` down to at most {places} decimals.")
 
 
 def _money(fills: Json) -> Json:

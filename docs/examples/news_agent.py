@@ -78,7 +78,7 @@ async def trade(client: Client, line: str) -> str:
 
 async def main(lines: list[str]) -> None:
     """Start the MCP server, and go through the news."""
-    words = ["-m", "quorumbook.client.agent"]
+    words = ["-P", "-m", "quorumbook.client.agent"]
     server = StdioServerParameters(command=sys.executable, args=words, env=dict(os.environ))
     async with Client(server) as client:
         for line in filter(str.strip, lines):

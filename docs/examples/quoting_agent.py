@@ -52,7 +52,7 @@ async def quote(client: Client, market: int, fair: Decimal) -> None:
 
 async def main(market: int, fair: Decimal, rounds: int) -> None:
     """Start the MCP server, and quote."""
-    words = ["-m", "quorumbook.client.agent"]
+    words = ["-P", "-m", "quorumbook.client.agent"]
     server = StdioServerParameters(command=sys.executable, args=words, env=dict(os.environ))
     async with Client(server) as client:
         for number in range(rounds):

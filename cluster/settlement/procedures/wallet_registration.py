@@ -6,6 +6,7 @@ from typing import Final, NamedTuple
 
 from quorumbook.client.approvals import ApprovalTerms
 from quorumbook.client.errors import LoginRefusedError, NotRegisteredError
+from quorumbook.client.explanations import EXPLANATIONS
 from quorumbook.client.wallet import KeyRegistry, Registered, Wallet
 from quorumbook.cluster.local.deployment import ensure_key, open_deployment, read_key
 from quorumbook.cluster.output.failure import DeploymentError
@@ -21,6 +22,10 @@ from quorumbook.node.protocol.refusals import Refusal
 from quorumbook.node.wallet.registration import NO_VAULT
 
 _OWN_KEY_DAYS: Final = 3_650
+_WHY_NOT_APPROVED: Final = {
+    Code.UNKNOWN_COMMAND: "approvals need rules 3: quorumbook config rules 3",
+    Code.INSUFFICIENT_FUNDS: "the account has less free cash than the subaccount is to get",
+}
 
 
 class KeyOptions(NamedTuple):
@@ -78,9 +83,8 @@ def approve(data: Path, file: Path, terms: ApprovalTerms, account: int, nonce: i
     try:
         return asyncio.run(run())
     except NotRegisteredError as error:
-        if error.code is Code.UNKNOWN_COMMAND:
-            raise DeploymentError("approvals need rules 3: quorumbook config rules 3") from error
-        raise
+        why = _WHY_NOT_APPROVED.get(error.code) or f"{error.code.name}: {EXPLANATIONS[error.code]}"
+        raise DeploymentError(why) from error
 
 
 def _vault_of(root: Path) -> tuple[int, bytes]:

@@ -142,6 +142,8 @@ def test_only_a_key_with_a_budget_gets_in(venue: Venue, agent: Agent, server_url
         async with in_process({**agent.entry["env"], KEY_VARIABLE: unlimited}) as tools:
             assert "key_without_budget" in await tools.error("prepare_order", **agent.buy(0.5, 1))
             assert "key_without_budget" in await tools.error("cancel_all")
+        async with in_process({**agent.entry["env"], KEY_VARIABLE: agent.key[:-1]}) as tools:
+            assert KEY_VARIABLE in await tools.error("get_balance")
 
     asyncio.run(converse())
 
@@ -154,6 +156,7 @@ def test_misspelt_arguments_and_changed_or_old_tickets_trade_nothing(
             await tools.order(**agent.buy(0.1, 1))
             assert "takes market" in await tools.error("cancel_all", market_id=agent.market + 1)
             assert "less than 1" in await tools.error("prepare_order", **agent.buy(50, 1))
+            assert "2 decimals" in await tools.error("prepare_order", **agent.buy(0.3, 2 / 0.3))
             small = (await tools("prepare_order", **agent.buy(0.5, 1)))["ticket"]
             large = (await tools("prepare_order", **agent.buy(0.5, 2)))["ticket"]
             mixed = f"{large.split('.')[0]}.{small.split('.')[1]}"
