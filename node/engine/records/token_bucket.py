@@ -5,12 +5,14 @@ from __future__ import annotations
 from typing import Final
 
 from librt.strings import BytesWriter, write_i64_le
-from mypy_extensions import i64
+from mypy_extensions import i64, mypyc_attr
 
 TOKEN: Final = 1_000_000_000
 """A token in billionths. At one token a second, one of these becomes available each nanosecond."""
 
 
+# Each order with a rate limit creates one, so compiled code reuses it and does not track it.
+@mypyc_attr(free_list_len=1, acyclic=True)
 class RateLimit:
     """Tokens per second, and how many may be used at once."""
 
