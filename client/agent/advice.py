@@ -3,7 +3,6 @@
 from typing import Final
 
 from quorumbook.client.agent.exchange import NO_BUDGET
-from quorumbook.client.agent.start import KEY_VARIABLE, URL_VARIABLE
 from quorumbook.client.agent.web_api import ApiError
 
 _OWNER_DECIDES: Final = "Only your owner can raise a limit."
@@ -29,10 +28,10 @@ _BY_CODE: Final = {
     "key_invalid": _ENDED,
     "key_stopped": _ENDED,
     NO_BUDGET: "Ask your owner for an agent's key, from `quorumbook agent create` or the page.",
-    "wrong_address": f"Ask your owner to correct {URL_VARIABLE}.",
+    "wrong_address": "Ask your owner to correct QUORUMBOOK_URL.",
     "signature_invalid": (
-        f"This exchange does not know your key. Ask your owner to check {KEY_VARIABLE} and "
-        f"{URL_VARIABLE}."
+        "This exchange does not know your key. Ask your owner to check QUORUMBOOK_AGENT_KEY and "
+        "QUORUMBOOK_URL."
     ),
     "timestamp_invalid": "Ask your owner to correct the clock of this server's machine.",
     "not_found": "Take numbers from search_events or list_orders.",
