@@ -17,7 +17,7 @@ from urllib.parse import urlsplit
 from blake3 import blake3
 
 from quorumbook import config
-from quorumbook.client import Client, ClientError
+from quorumbook.client import Client, ClientError, RejectedError
 from quorumbook.client.history.location import history_address
 from quorumbook.cluster.history.embedded import start_history
 from quorumbook.cluster.load.simulated_traders import SimulatedTraders
@@ -34,6 +34,7 @@ from quorumbook.cluster.settlement.embedded import DEVELOPMENT, SettlementOption
 from quorumbook.cluster.venue.clients import read, trade
 from quorumbook.cluster.venue.roles import grant_role
 from quorumbook.config import Endpoint
+from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.identifiers import ADDRESS_SIZE
 from quorumbook.node.domain.terms import MarketState, Role
 from quorumbook.node.domain.units import MICRO_USDC_PER_USDC
@@ -138,9 +139,24 @@ def void_event(root: Path, event: int) -> None:
         for market in markets:
             if market.state in {MarketState.OPEN, MarketState.HALTED}:
                 await client.admin.close_market(market.number)
-        await client.admin.void_market(markets[0].number)  # This voids all of an exclusive event.
+        for market in await client.queries.markets(event):
+            if market.state == MarketState.CLOSED:
+                await _void_market(client, market.number)
 
     trade(root, work)
+
+
+async def _void_market(client: Client, market: int) -> None:
+    """Void a closed market once its open orders are cancelled."""
+    while True:
+        try:
+            await client.admin.void_market(market)
+        except RejectedError as error:
+            if error.code is not Code.MARKET_SWEEPING:
+                raise
+            await asyncio.sleep(_ASK_SECONDS)
+        else:
+            return
 
 
 @dataclass(slots=True)
