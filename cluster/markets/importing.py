@@ -209,6 +209,7 @@ def _differences(listings: list[Listing], entries: dict[Key, Entry]) -> Iterator
                 continue
             entry, terms = entries.get((Kind.MARKET.value, found.number), {}), market.terms
             texts = planned_entry(one.plan, market) if entry.get("title") else {}
+            texts.pop("game_start", None)  # "in 48h" is another time at each import.
             other = [name for name, text in texts.items() if text and text != entry[name]]
             if is_corrected(entry.get("title", ""), market.title, found.name):
                 other.remove("title")

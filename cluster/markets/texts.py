@@ -90,6 +90,8 @@ def planned_entry(event: EventPlan, market: MarketPlan | None) -> Entry:
     if period := event.period:
         entry |= {"series": period.series, "period_start": str(period.start_ns)}
         entry["period_end"] = str(period.end_ns)
+    if market and market.starts_ns and not market.rule:
+        entry["game_start"] = str(market.starts_ns)
     if market and market.rule and market.rule.above is not None:
         entry["price_to_beat"] = f"{market.rule.above:f}"
     return entry

@@ -82,6 +82,7 @@ def _about(entry: Entry, number: int, name: str) -> About:
         picture=f"/v1/pictures/{picture}" if picture else None,
         series=period,
         price_to_beat=entry["price_to_beat"] or None,
+        game_start_ns=int(entry["game_start"] or 0),
         evidence=tuple(
             (one["price"], Evidence(digest, one["text"]))
             for digest, one in orjson.loads(entry["evidence"] or "{}").items()

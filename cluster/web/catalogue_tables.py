@@ -25,6 +25,7 @@ _EDITED: Final = ("title", "slug", "category", *_BINDING[1:], "picture")
 _FIELDS: Final = (
     *_EDITED,
     *("series", "period_start", "period_end", "price_to_beat", "evidence", "changes"),
+    "game_start",
 )
 """`evidence` is JSON with the price and text of each hash, `changes` with each original text."""
 _NUMBERS_AT_ONCE: Final = 500

@@ -71,7 +71,7 @@ def _add_requests(transaction: Transaction) -> None:
 
 def _add_titles(transaction: Transaction) -> None:
     for column in (
-        *("title", "changes", "evidence"),
+        *("title", "changes", "evidence", "game_start"),
         *("series", "period_start", "period_end", "price_to_beat"),
     ):
         transaction.execute(

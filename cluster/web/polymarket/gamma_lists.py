@@ -135,7 +135,10 @@ class Row:
     @property
     def starts_at_ns(self) -> int:
         """Return when the game starts; 0 for none."""
-        return min(self._times("starts_at_ns"), default=0)
+        known, about = self._services.markets.markets, self._services.catalogue.about
+        planned = (about(Kind.MARKET, one, known[one].name).game_start_ns for one in self.markets)
+        times = list(self._times("starts_at_ns")) or filter(None, planned)
+        return min(times, default=0)
 
     @property
     def resolution_status(self) -> str:

@@ -173,7 +173,7 @@ async def _market(services: Services, number: int) -> Json:
         "accepting_order_timestamp": opens_at,
         "enable_order_book": True,
         "end_date_iso": moment_text(times.closes_at_ns) if times else None,
-        "game_start_time": moment_text(times.starts_at_ns) if times else None,
+        "game_start_time": moment_text((times.starts_at_ns if times else 0) or about.game_start_ns),
         "seconds_delay": 0,
         "minimum_order_size": known.least_lots / SHARE,
         "minimum_tick_size": known.tick / PRICE_SCALE,

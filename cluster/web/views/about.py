@@ -45,6 +45,8 @@ class About(msgspec.Struct, frozen=True):
     picture: str | None = None
     series: SeriesPeriod | None = None
     price_to_beat: str | None = None
+    game_start_ns: int = 0
+    """As in the markets file. The engine deletes its own time once the game has started."""
     evidence: tuple[tuple[int, Evidence], ...] = ()
     """With the price that each speaks for, the oldest first."""
     changes: tuple[TextChange, ...] = ()

@@ -78,7 +78,7 @@ class MarketView(msgspec.Struct, frozen=True):
     be disputed for `challenge_seconds`. `rules_hash` is the SHA-256 of its rules, from the log.
     `rules_changed` says that its rules, or those of its event, are no longer those with which
     trading began. `name` is the title; `log_name` is the name in the log, of up to 64 bytes.
-    `starts_at` is when a match begins, until it has begun.
+    `starts_at` is when a match begins; afterwards, the time that its markets file gave.
     """
 
     id: int
@@ -262,7 +262,7 @@ def market_view(known: Known) -> MarketView:
         change_24h=None if change is None else write_amount(change, PRICE_PLACES),
         opens_at=time_ms(times.opens_at_ns) if times else None,
         closes_at=time_ms(times.closes_at_ns) if times else None,
-        starts_at=time_ms(times.starts_at_ns) if times else None,
+        starts_at=time_ms((times.starts_at_ns if times else 0) or about.game_start_ns),
         result=price_text(record.price) if record.state in _FINAL else None,
         proposal=_proposal(details.resolution),
         challenge_seconds=terms.challenge_seconds if terms else None,
