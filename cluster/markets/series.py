@@ -151,10 +151,11 @@ class Series:
         )
 
     def _usual_rules(self, period: Period, above: Decimal | None, tie: int) -> str:
-        mark = f"its value at {at_text(period.start_ns)}" if above is None else f"{above:,f}"
+        start, end = (self._fill(one, period, above) for one in ("{start}", "{end}"))
+        mark = f"its value at {start}" if above is None else f"{above:,f}"
         return (
             f"YES wins if the value of {self.texts.source or 'the source'} at "
-            f"{at_text(period.end_ns)} is above {mark}, and NO wins if it is below. If they are "
+            f"{end} is above {mark}, and NO wins if it is below. If they are "
             f"equal, {_TIES[tie]}. If the source fails, the result is delayed."
         )
 
