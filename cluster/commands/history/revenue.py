@@ -76,7 +76,10 @@ def revenue(since_ns: int, until_ns: int, markets: int, maker: str | None, *, da
         ],
     }
     by_day = [(day, *_cells(one)) for day, one in (*days, ("total", found.total))]
-    by_market = [(market, name, *_cells(one)) for market, name, _, one in found.markets]
+    by_market = [
+        (market, name if event in name else f"{event}: {name}", *_cells(one))
+        for market, name, event, one in found.markets
+    ]
     return Result(
         record,
         Table(("day", *_COLUMNS), by_day),

@@ -10,6 +10,7 @@ from msgspec import Meta
 
 from quorumbook.client.history.revenue import DAY_NS, Figures
 from quorumbook.cluster.web.http.operations import Access, Call, Operations
+from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.settings import WebSettings
 from quorumbook.cluster.web.views.amounts import money_text, shares_text
 
@@ -84,10 +85,19 @@ async def get_revenue(call: Call, query: RevenueQuery) -> RevenueView:
             for at, one in found.days
         ],
         [
-            RevenueMarket(number, name, event, view(one))
+            RevenueMarket(number, *(_titles(services, number) or (name, event)), view(one))
             for number, name, event, one in found.markets
         ],
     )
+
+
+def _titles(services: Services, number: int) -> tuple[str, str] | None:
+    """Return the titles of a market and its event. The history has only the names in the log."""
+    known, title = services.markets, services.catalogue.title
+    market = known.markets.get(number)
+    if market is None or market.event not in known.events:
+        return None
+    return title(market), title(known.events[market.event])
 
 
 def _maker(settings: WebSettings) -> bytes:
