@@ -79,7 +79,7 @@ def test_visitor_buys_in_two_clicks_and_the_series_moves_on(
     page.goto("/?state=over")
     expect(page.locator(".card").first).to_be_visible()
     page.goto("/?state=over&search=gold")
-    expect(page.locator(".card .result")).to_have_text("YES")
+    expect(page.locator(".card .result")).to_have_text("Result: YES")
     page.get_by_role("link", name="Portfolio").click()
     expect(page.get_by_role("img", name=re.compile(r"Profit: .* to \+\$100.00"))).to_be_visible()
 

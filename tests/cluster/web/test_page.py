@@ -173,6 +173,7 @@ def test_user_withdraws_and_deposits_on_the_page(visitor: Visitor) -> None:
     page.get_by_label("Amount in USDC").fill("300")
     page.get_by_role("button", name="Withdraw $300.00").click()
     expect(page.get_by_text("$300.00 will be paid out.")).to_be_visible()
+    expect(page.get_by_label("Amount in USDC")).to_be_empty()
     expect(page.get_by_role("heading", name="On its way to you")).to_be_visible()
     expect(page.get_by_role("link", name="Cash $700.00")).to_be_visible()
 

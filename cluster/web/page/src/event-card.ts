@@ -55,7 +55,7 @@ const chanceText = (market: Market): string => {
 };
 
 function oneAnswer(market: Market, path: Path): TemplateResult {
-  if (isOver(market)) return html`${sparkline([market])}${resultView(market)}`;
+  if (isOver(market)) return html`${sparkline([market])}${resultView(market, 'Result: ')}`;
   const button = (outcome: Outcome): TemplateResult =>
     html`<a class="button ${outcome}" href=${path({ side: outcome })}
       >${outcome.toUpperCase()} <b class="live">${priceText(market, outcome)}</b></a
@@ -88,7 +88,9 @@ function severalAnswers(markets: Market[], path: Path): TemplateResult {
     </ul>`;
 }
 
-function resultView(market: Market): TemplateResult {
+/** Without `label`, a lone YES or NO looks like a button that buys. */
+function resultView(market: Market, label = ''): TemplateResult {
   const answer = answerOf(market);
-  return html`<p class="result ${{ YES: 'yes', NO: 'no' }[answer] ?? ''}">${answer}</p>`;
+  const tone = { YES: 'yes', NO: 'no' }[answer];
+  return html`<p class="result ${tone ?? ''}">${tone ? label : ''}${answer}</p>`;
 }

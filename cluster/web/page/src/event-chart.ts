@@ -57,9 +57,11 @@ export class EventChart extends View {
     const price = chanceOf(chosen);
     const now = isOver(chosen)
       ? html`<p class="now"><b>${answerOf(chosen)}</b></p>`
-      : html`<p class="now">
-          <b class="live">${price ? chance(price) : '–'}</b> chance of YES ${chosen.series ? '' : changeView(chosen)}
-        </p>`;
+      : price
+        ? html`<p class="now">
+            <b class="live">${chance(price)}</b> chance of YES ${chosen.series ? '' : changeView(chosen)}
+          </p>`
+        : html`<p class="now">No price yet</p>`;
     const lines = this.#shown.map((market) => ({
       name: market.name,
       chosen: market === chosen,

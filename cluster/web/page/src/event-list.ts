@@ -37,8 +37,11 @@ async function loadEvents(from: string | null, isGrouped = groupsSeries()): Prom
     Object.assign(found, page);
     if (page.data.length || !page.next_cursor) break;
   }
-  // Where only periods of series are resolved, they are what there is to show.
-  return state() === 'over' && isGrouped && !from && !found.data.length ? loadEvents(null, false) : found;
+  if (state() !== 'over' || !isGrouped || found.next_cursor) return found;
+  // Resolved periods of series follow the other events, which they would otherwise crowd out.
+  const all = await loadEvents(null, false);
+  const periods = all.data.filter(({ id, series }) => series && !found.data.some((event) => event.id === id));
+  return { ...all, data: [...found.data, ...periods] };
 }
 
 /** The front page: cards of events, with search and categories. The address keeps what was chosen. */
@@ -93,10 +96,10 @@ export class EventList extends View {
   async #more(shown: Found): Promise<void> {
     this.#trouble = '';
     try {
-      const { data, next_cursor: next } = await loadEvents(shown.next_cursor, shown.isGrouped);
+      const { data, ...rest } = await loadEvents(shown.next_cursor, shown.isGrouped);
       const known = new Set(shown.data.map(keyOf)); // the order may have changed meanwhile
       shown.data.push(...data.filter((event) => !known.has(keyOf(event))));
-      shown.next_cursor = next;
+      Object.assign(shown, rest);
     } catch (error) {
       this.#trouble = reason(error);
     }

@@ -27,11 +27,15 @@ function fieldsOf(text: string): [string, string][] {
   }
 }
 
+function write(key: string, value: string): string {
+  if (key === 'result') return `$${value}`;
+  if (key === 'value' || key === 'price_to_beat') return figure(value);
+  return key.endsWith('time') ? value.replace(/^([\d-]+)T([\d:.]+)Z$/, '$1 $2 UTC') : value;
+}
+
 export function evidenceView({ evidence }: Market): TemplateResult | string {
   if (!evidence) return '';
   const fields = new Map(fieldsOf(evidence.text));
-  const write = (key: string, value: string): string =>
-    key === 'result' ? `$${value}` : key === 'value' || key === 'price_to_beat' ? figure(value) : value;
   const rows = Object.entries(NAMES).filter(([key]) => fields.has(key));
   return html`<section>
     <h2>Evidence</h2>

@@ -24,6 +24,8 @@ function changeTheme(): void {
   redraw(); // charts read their colours
 }
 
+matchMedia('(prefers-color-scheme: dark)').addEventListener('change', redraw);
+
 /** The frame of every page: its top bar, and the page that the address names. */
 @customElement('quorumbook-page')
 export class Page extends View {

@@ -194,6 +194,7 @@ export class MoneyPanel extends View {
     try {
       if (this.tab === 'withdraw') {
         if (await withdraw(wallet, session.address, decimal(amount))) {
+          this.amount = ''; // or one more click would withdraw it again
           await this.#readWithdrawals();
           this.done = `${dollars(amount)} will be paid out.`;
         }
