@@ -69,6 +69,7 @@ def test_visitor_buys_in_two_clicks_and_the_series_moves_on(
     expect(page.get_by_role("heading", name="✓ Bought 200 YES")).to_be_visible()
     page.get_by_role("button", name="Close").click()
     expect(page.get_by_label("Hour", exact=True)).to_be_checked()
+    expect(page.get_by_text("You hold 200 YES")).to_be_visible()  # The account's stream is open.
 
     resolve_yes(venue, first)
     expect(page.get_by_text("$200.00 was paid into your cash")).to_be_visible()
