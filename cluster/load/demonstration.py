@@ -171,7 +171,9 @@ def free_base_port() -> int:
     """
     draw = SystemRandom()
     for _ in range(_DRAWS_MAX):
-        base = draw.randrange(10_000, 30_000, 50)  # Below the ports that outgoing connections get.
+        # Below the ports that outgoing connections get. The web API is 100 above a base port, so
+        # that is never another base port.
+        base = draw.randrange(10_000, 30_000, 200) + draw.choice((0, 50))
         claim = socket.socket(socket.AF_UNIX)
         with suppress(OSError):
             claim.bind(f"\0quorumbook-base-port-{base}")

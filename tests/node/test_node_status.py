@@ -10,9 +10,9 @@ from quorumbook.node.telemetry.readings import Build
 def test_open_order_count_is_cached_for_one_second() -> None:
     now = [100.0]
     market = SimpleNamespace(order_count=3)
-    machine: Any = SimpleNamespace(
-        venue=SimpleNamespace(state=SimpleNamespace(markets=[None, market, market]))
-    )
+    archive = SimpleNamespace(current_markets=[1, 2])
+    state = SimpleNamespace(markets=[None, market, market], archive=archive)
+    machine: Any = SimpleNamespace(venue=SimpleNamespace(state=state))
     nothing: Any = None
     unread = (nothing, nothing, nothing, nothing, nothing)
     status = NodeStatus(Build("0", "pure"), 1, nothing, machine, *unread, lambda: now[0])
