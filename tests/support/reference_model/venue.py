@@ -48,6 +48,8 @@ class ModelVenue(ModelAuctions, ModelOwners, ModelArchive):
             outcome: Outcome = getattr(self, "_" + type(command).__name__.lower())(command)
         except RejectedError as rejection:
             return Outcome(self._code_if_archived(command, rejection.code))
+        if outcome.code == Code.UNKNOWN_MARKET:  # A quote returns its rejection, with the leg.
+            return outcome._replace(code=self._code_if_archived(command, outcome.code))
         return outcome
 
     def begin_group(self, now_ns: int) -> list[Fact]:
