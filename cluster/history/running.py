@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import random
-import signal
 from collections.abc import Awaitable, Callable, Iterator, Sequence
 from contextlib import ExitStack, suppress
 from functools import partial
@@ -26,6 +25,7 @@ from quorumbook.cluster.history.progress import PublisherProgress
 from quorumbook.cluster.history.publisher import BrokerSetupError, keep_publishing
 from quorumbook.cluster.history.recorder import Recorder
 from quorumbook.cluster.local.deployment import read_key
+from quorumbook.cluster.local.signals import stopping_with
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.log_rotation import reopen_on_signal
 from quorumbook.cluster.settlement.settler.metrics import serve
@@ -128,9 +128,7 @@ async def until_stopped(
         if metrics is not None:
             ending.callback(serve(figures, *metrics, trouble=figures.trouble))
         task = asyncio.ensure_future(work())
-        loop = asyncio.get_running_loop()
-        for number in (signal.SIGTERM, signal.SIGINT):
-            loop.add_signal_handler(number, task.cancel)
+        ending.enter_context(stopping_with(task.cancel))
         reopen_on_signal()
         with suppress(asyncio.CancelledError):
             await task

@@ -136,7 +136,7 @@ def test_settler_and_signer_units_run_unprivileged_without_forbidden_system_call
                 )
             settle(partial(has_logged, output, started), STARTED_SECONDS)
         for process in reversed(processes):
-            signal_all(process, signal.SIGTERM)
+            terminate_repeatedly(process)
         codes = [process.wait(SETTLE_SECONDS) for process in processes]
     finally:
         for process in processes:
@@ -205,6 +205,16 @@ def signal_all(process: "subprocess.Popen[bytes]", number: signal.Signals) -> No
     """Signal a command and what it has started, unless it has ended: strace passes nothing on."""
     if process.poll() is None:
         os.killpg(process.pid, number)
+
+
+def terminate_repeatedly(process: "subprocess.Popen[bytes]") -> None:
+    """Send SIGTERM until a command has ended, so that one arrives in each phase of its stop."""
+
+    def has_ended() -> bool:
+        signal_all(process, signal.SIGTERM)
+        return process.poll() is not None
+
+    settle(has_ended)
 
 
 def has_logged(log: Path, event: str) -> bool:

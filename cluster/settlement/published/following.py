@@ -1,7 +1,6 @@
 """An audit that follows the chain, with a log, metrics and a health check."""
 
 import asyncio
-import signal
 import time
 from collections.abc import Iterator
 from contextlib import ExitStack, suppress
@@ -12,6 +11,7 @@ from prometheus_client import ProcessCollector
 from prometheus_client.core import GaugeMetricFamily, Metric
 from prometheus_client.registry import Collector
 
+from quorumbook.cluster.local.signals import stopping_with
 from quorumbook.cluster.settlement.chain.vault_chain import ChainError
 from quorumbook.cluster.settlement.log_rotation import reopen_on_signal
 from quorumbook.cluster.settlement.published.audit import KINDS, Audit, Finding
@@ -96,10 +96,8 @@ async def follow(audit: Audit, every_s: float, metrics: tuple[str, int] | None) 
     """Follow the chain until SIGTERM or SIGINT. Raises OSError if `metrics` cannot be served."""
     follower, work = Follower(audit), asyncio.current_task()
     assert work is not None
-    for number in (signal.SIGTERM, signal.SIGINT):
-        asyncio.get_running_loop().add_signal_handler(number, work.cancel)
     reopen_on_signal()
-    with ExitStack() as ending, suppress(asyncio.CancelledError):
+    with stopping_with(work.cancel), ExitStack() as ending, suppress(asyncio.CancelledError):
         if metrics is not None:
             ending.callback(serve(follower, *metrics, follower.trouble))
         _log.info("audit_started")

@@ -1,7 +1,6 @@
 """The composition root of a settler: its clients, its chain, its keys, and its end."""
 
 import asyncio
-import signal
 from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager, suppress
 from pathlib import Path
@@ -10,6 +9,7 @@ import structlog
 
 from quorumbook.client import Client, load_key
 from quorumbook.cluster.local.deployment import GENESIS_CLUSTER_ID
+from quorumbook.cluster.local.signals import stopping_with
 from quorumbook.cluster.settlement.chain.web3_chain import Settings, Web3Chain
 from quorumbook.cluster.settlement.log_rotation import reopen_on_signal
 from quorumbook.cluster.settlement.settler.batch_files import BatchFiles
@@ -51,8 +51,12 @@ async def run(config: SettlerConfig) -> None:
             metrics = SettlerMetrics(settler, _cluster_id(Path(node.data)), price)
             ending.callback(serve(metrics, node.own.host, config.http_port, metrics.trouble))
         addresses = ["0x" + signer.address.hex() for signer in signers]
+        work = asyncio.create_task(settler.run())
+        ending.enter_context(stopping_with(work.cancel))
+        reopen_on_signal()
         _log.info("settler_started", node=node.number, signers=addresses, vault=config.chain.vault)
-        await _until_told(settler)
+        with suppress(asyncio.CancelledError):
+            await work
         _log.info("settler_stopped", node=node.number)
 
 
@@ -88,16 +92,6 @@ def open_chain(config: SettlerConfig) -> Web3Chain:
         logs_range=chain.logs_range,
     )
     return Web3Chain(settings, private_key(config.sender) if config.sender else None)
-
-
-async def _until_told(settler: Settler) -> None:
-    work = asyncio.create_task(settler.run())
-    loop = asyncio.get_running_loop()
-    for number in (signal.SIGTERM, signal.SIGINT):
-        loop.add_signal_handler(number, work.cancel)
-    reopen_on_signal()
-    with suppress(asyncio.CancelledError):
-        await work
 
 
 def _cluster_id(data: Path) -> str:

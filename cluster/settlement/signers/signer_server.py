@@ -3,7 +3,6 @@
 import asyncio
 import fcntl
 import os
-import signal
 import socket as sockets
 import stat
 from collections.abc import Iterator
@@ -15,6 +14,7 @@ import msgspec
 import structlog
 from coincurve import PrivateKey
 
+from quorumbook.cluster.local.signals import stopping_with
 from quorumbook.cluster.settlement.chain.typed_data import digest_by_hash, domain_separator
 from quorumbook.cluster.settlement.log_rotation import reopen_on_signal
 from quorumbook.cluster.settlement.signers.remote_signer import (
@@ -52,9 +52,11 @@ class SignerServer:
         hands its group on (setgid).
         """
         stop = asyncio.Event()
-        for number in (signal.SIGTERM, signal.SIGINT):
-            asyncio.get_running_loop().add_signal_handler(number, stop.set)
-        reopen_on_signal()
+        with stopping_with(stop.set):
+            reopen_on_signal()
+            await self._serve_until(stop, socket)
+
+    async def _serve_until(self, stop: asyncio.Event, socket: Path) -> None:
         try:
             with _free(socket):
                 shared = socket.parent.stat().st_mode & stat.S_ISGID
