@@ -1,0 +1,70 @@
+"""The claimer's alerts, triggered on a running cluster with a vault."""
+
+import time
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Final
+
+import pytest
+
+from quorumbook.cluster.local.deployment import LOCAL_HOST, PORTS_PER_NODE
+from quorumbook.cluster.local.processes import stop_all
+from quorumbook.cluster.local.side_processes import CLAIMER, stop_side_processes
+from quorumbook.cluster.settlement.claimer.budget import DAY_SECONDS, open_budget
+from quorumbook.cluster.settlement.claimer.embedded import METRICS_PORT
+from tests.cluster.web.conftest import Venue
+from tests.support.monitoring.alert_stack import alert_stack
+from tests.support.monitoring.caused_alerts import CausedAlerts
+from tests.support.terminal import Terminal, settle
+from tests.support.web.browser import Browser, approve
+
+pytestmark = [pytest.mark.integration, pytest.mark.soak]
+
+DOWN: Final = {"QuorumbookClaimerDown"}
+LATE: Final = {"QuorumbookClaimsLate"}
+ETH: Final = 10**18
+
+
+@pytest.fixture
+def venue(tmp_path: Path) -> Iterator[Venue]:
+    """Return a running exchange with a claimer, whose withdrawals are payable at once."""
+    data = tmp_path / "cluster"
+    try:
+        yield Venue(data, "--claimer", "--vault-version", "3", "--withdrawal-delay", "0")
+    finally:
+        if data.exists():
+            stop_all(Terminal(data).deployment)
+
+
+@pytest.mark.timeout(600)
+def test_claimer_that_is_down_or_has_no_budget_raises_its_alerts(
+    venue: Venue, tmp_path: Path
+) -> None:
+    cluster, wallet, alice = venue.terminal, venue.wallet(), Browser(venue.url)
+    alice.log_in(wallet)
+    approve(alice, wallet)
+    port = cluster.deployment.members[0].client_port - PORTS_PER_NODE + METRICS_PORT
+    jobs = {"quorumbook-claimer": [f"{LOCAL_HOST}:{port}"]}
+    budget_file = cluster.data / CLAIMER / "budget.json"
+    with alert_stack(tmp_path, cluster.deployment, jobs) as stack:
+        alerts = CausedAlerts(stack)
+        settle(lambda: stack.value("quorumbook_claimer_ready") == 1, 120)
+        alerts.await_silence(DOWN | LATE)
+
+        stop_side_processes(cluster.data, {CLAIMER})
+        alerts.await_firing(DOWN)
+
+        with open_budget(budget_file, ETH) as budget:
+            # Spent tomorrow, so that no new budget begins if the test runs at midnight.
+            assert budget.reserve(0, ETH, time.time() + DAY_SECONDS)
+            budget.settle(ETH)
+        cluster("up", "--detach")
+        alerts.await_silence(DOWN)
+        alice("POST", "/v1/withdrawals", {"amount": "70"})
+        alerts.await_firing(DOWN | LATE)
+
+        stop_side_processes(cluster.data, {CLAIMER})
+        budget_file.unlink()
+        cluster("up", "--detach")
+        settle(lambda: stack.value("quorumbook_claimer_paid_micro_usdc_total") == 70_000_000, 120)
+        alerts.await_clear()
