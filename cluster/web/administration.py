@@ -115,22 +115,19 @@ def revoke_named(data: Path, ids: Sequence[str]) -> tuple[int, int]:
     Raises DeploymentError for an unknown one.
     """
     with _copy(data) as copy:
-        copy.end(KEYS, [one.id for one in copy.find(KEYS, ids)])
-        copy.end(LOGINS, [one.name for one in copy.find(LOGINS, ids)])
+        valid_keys = _end_in_copy(copy, KEYS, copy.find(KEYS, ids))
+        valid_logins = _end_in_copy(copy, LOGINS, copy.find(LOGINS, ids))
         with _shared(data) as store, store.database.transaction() as transaction:
-            keys = [one.id for one in KEYS.find(transaction, ids)]
-            logins = [one.name for one in LOGINS.find(transaction, ids)]
-            copy.end(KEYS, keys)
-            copy.end(LOGINS, logins)
-            counts = (
-                KEYS.end(transaction, keys, now_ms()),
-                LOGINS.end(transaction, logins, now_ms()),
-            )
-    if unknown := set(ids) - {*keys, *logins}:
+            keys, logins = KEYS.find(transaction, ids), LOGINS.find(transaction, ids)
+            valid_keys |= _end_in_copy(copy, KEYS, keys)
+            valid_logins |= _end_in_copy(copy, LOGINS, logins)
+            KEYS.end(transaction, [one.id for one in keys], now_ms())
+            LOGINS.end(transaction, [one.name for one in logins], now_ms())
+    if unknown := set(ids) - {one.id for one in keys} - {one.name for one in logins}:
         raise DeploymentError(
             f"there is no API key {', '.join(sorted(unknown))}, and no such login"
         )
-    return counts
+    return len(valid_keys), len(valid_logins)
 
 
 def revoke_all(data: Path, account: int, address: bytes) -> tuple[int, int]:
@@ -141,10 +138,13 @@ def revoke_all(data: Path, account: int, address: bytes) -> tuple[int, int]:
     keys = ("account = ?", (account,)) if account or address else ("1 = 1", ())
     logins = ("address = ?", (address,)) if account or address else ("1 = 1", ())
     with _copy(data) as copy:
-        copy.end(KEYS, [one.id for one in copy.select(KEYS, *keys)])
-        copy.end(LOGINS, [one.name for one in copy.select(LOGINS, *logins)])
+        own_keys = _end_in_copy(copy, KEYS, copy.select(KEYS, *keys))
+        own_logins = _end_in_copy(copy, LOGINS, copy.select(LOGINS, *logins))
         with _shared(data) as store:
-            return _end_all(store, copy, KEYS, *keys), _end_all(store, copy, LOGINS, *logins)
+            return (
+                len(own_keys | _end_all(store, copy, KEYS, *keys)),
+                len(own_logins | _end_all(store, copy, LOGINS, *logins)),
+            )
 
 
 def describe(
@@ -187,11 +187,20 @@ def _end_all(
     table: Table[Permission],
     condition: str,
     values: Sequence[object],
-) -> int:
+) -> set[str]:
     with store.database.transaction() as transaction:
-        names = [row[0] for row in table.select(transaction, condition, values)]
-        copy.end(table, names)
-        return table.end(transaction, names, now_ms())
+        rows = table.select(transaction, condition, values)
+        table.end(transaction, [row[0] for row in rows], now_ms())
+        return _end_in_copy(copy, table, rows)
+
+
+def _end_in_copy(copy: LocalCopy, table: Table[Permission], rows: list[Permission]) -> set[str]:
+    """End rows in this machine's copy, and return the names of those that were valid.
+
+    The database cannot count them later: a web process may pass these ends on first.
+    """
+    copy.end(table, [row[0] for row in rows])
+    return {row[0] for row in rows if not row[-1]}
 
 
 @contextmanager

@@ -2,6 +2,7 @@
 
 import secrets
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Final
 
@@ -64,7 +65,8 @@ class Venue:
         if not self._wallets:
             self._wallets = [Wallet(secrets.token_bytes(32)) for _ in range(WALLETS)]
             owners = [bytes.fromhex(one.address[2:]) for one in self._wallets]
-            deposit(self.terminal.data, owners, 1_000_000_000)
+            with ThreadPoolExecutor(1) as thread:  # Playwright's event loop may run in this one.
+                thread.submit(deposit, self.terminal.data, owners, 1_000_000_000).result()
         return self._wallets.pop()
 
     def trader(self) -> Browser:

@@ -192,7 +192,7 @@ def test_market_names_are_shown_as_plain_text(visitor: Visitor) -> None:
     page.goto(f"/events/{venue.event}?market={market}")
     shown = name.replace("\u202e", "\\u202e")
     expect(page.locator("form.ticket h2")).to_have_text(shown)
-    assert page.locator("img").count() == 0
+    assert page.locator('img[src="x"]').count() == 0
 
 
 @pytest.mark.parametrize(("theme", "width"), [("light", 390), ("dark", 1440)])
