@@ -16,6 +16,7 @@ from tests.support.monitoring.exposition import (
     audit_series,
     history_series,
     parse,
+    program_series,
     settler_series,
     unmatched,
 )
@@ -47,9 +48,9 @@ def web_series(cluster: Terminal) -> list[Series]:
         return parse(connection.getresponse().read().decode())
 
 
-def test_every_alert_rule_uses_metrics_that_exist(cluster: Terminal) -> None:
+def test_every_alert_rule_uses_metrics_that_exist(cluster: Terminal, tmp_path: Path) -> None:
     exposed = [*node_series(cluster), *settler_series(), *history_series(), *web_series(cluster)]
-    exposed += audit_series()
+    exposed += [*audit_series(), *program_series(tmp_path)]
     missing = {rule.alert: unmatched(rule.expr, exposed) for rule in read_rules()}
 
     assert {alert: selectors for alert, selectors in missing.items() if selectors} == {}

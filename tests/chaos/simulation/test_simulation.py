@@ -41,7 +41,7 @@ def test_every_invariant_holds_under_random_faults(nodes: int) -> None:
     acknowledged = 0
     kinds: set[str] = set()
     looked: set[str] = set()
-    for seed in SEEDS if nodes == 3 else SEEDS[len(SEEDS) // 2 :]:
+    for seed in SEEDS if nodes == 3 else SEEDS[len(SEEDS) // 3 :]:
         result = run_case(Case(seed, nodes))
         assert result.held, f"{result.case.command()}: {result.invariant}: {result.what}"
         looked |= {name for name, times in result.checks.items() if times}

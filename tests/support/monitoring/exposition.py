@@ -1,18 +1,32 @@
 """The series that nodes and settlers expose, and the selectors of PromQL that must find some."""
 
 import re
-from typing import Final, NamedTuple
+from pathlib import Path
+from typing import Any, Final, NamedTuple
 
 from prometheus_client import CollectorRegistry, generate_latest
 from prometheus_client.parser import text_string_to_metric_families
 from prometheus_client.registry import Collector
 
+from quorumbook.client.agent.exchange import Exchange
+from quorumbook.client.agent.http_server import Readings
+from quorumbook.client.agent.server import AgentServer
 from quorumbook.cluster.history.metrics import PublisherMetrics, RecorderMetrics
 from quorumbook.cluster.history.progress import Progress, PublisherProgress
+from quorumbook.cluster.markets.file import read_markets_file
+from quorumbook.cluster.markets.maker.maker import MakerStatus
+from quorumbook.cluster.markets.maker.metrics import MakerMetrics
+from quorumbook.cluster.markets.resolvers.metrics import ResolverMetrics
+from quorumbook.cluster.markets.resolvers.resolver import ResolverStatus
+from quorumbook.cluster.markets.scheduler import Scheduler
 from quorumbook.cluster.settlement.chain.web3_chain import Settings, Web3Chain
+from quorumbook.cluster.settlement.claimer.budget import Budget
+from quorumbook.cluster.settlement.claimer.claimer import ClaimerStatus
+from quorumbook.cluster.settlement.claimer.metrics import ClaimerMetrics
 from quorumbook.cluster.settlement.published.audit import Audit
 from quorumbook.cluster.settlement.published.following import Follower
 from quorumbook.cluster.settlement.settler.metrics import SettlerMetrics
+from tests.support.paths import ROOT
 from tests.support.reference_model.settlement import SettlementWorld
 
 _SELECTOR: Final = re.compile(r"\b((?:quorumbook|process)_\w+)(?:\{([^}]*)\})?")
@@ -64,6 +78,20 @@ def history_series() -> list[Series]:
         registry.register(collector)
         series += parse(generate_latest(registry).decode())
     return series
+
+
+def program_series(folder: Path) -> list[Series]:
+    """Return what scheduler, resolver, maker, claimer and MCP server expose as they start."""
+    unused: Any = None
+    markets = read_markets_file(ROOT / "config" / "examples" / "markets.toml")
+    collectors: list[Any] = [
+        Scheduler(markets, unused, unused),
+        ResolverMetrics(ResolverStatus()),
+        MakerMetrics(MakerStatus()),
+        ClaimerMetrics(ClaimerStatus(), Budget(folder / "budget.json", 1)),
+        Readings(AgentServer(Exchange(unused, None)), is_ready=False),
+    ]
+    return [one for found in collectors for one in parse(generate_latest(found).decode())]
 
 
 def unmatched(expression: str, exposed: list[Series]) -> list[str]:
