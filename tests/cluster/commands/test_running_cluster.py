@@ -338,6 +338,7 @@ def test_two_node_processes_cannot_run_on_one_folder(
     assert await_stopped(qb.deployment, [3]) == []
 
 
+@pytest.mark.slow
 def test_demo_survives_a_leader_kill_and_all_its_checks_pass(tmp_path: Path) -> None:
     data = tmp_path / "demo"
     create_deployment(data, Plan(1, free_base_port(), "default"))

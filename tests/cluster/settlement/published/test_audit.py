@@ -25,7 +25,7 @@ from tests.support.free_ports import free_ports
 from tests.support.settlement.rpc_provider import refused
 from tests.support.terminal import settle
 
-pytestmark = pytest.mark.integration
+pytestmark = [pytest.mark.integration, pytest.mark.slow]
 
 BAD_BATCHES: dict[str, tuple[dict[str, Any], set[str]]] = {
     "wrong root": ({"cash": {}, "root": bytes(32)}, {"wrong_root"}),
@@ -158,7 +158,6 @@ def test_follower_is_unhealthy_if_its_node_shows_only_old_blocks(vault: Exchange
         assert "the last checked block is" in vault.run(work)
 
 
-@pytest.mark.slow
 def test_audit_process_serves_its_alarm_and_ends_on_sigterm(vault: Exchange) -> None:
     (port,) = free_ports(1)
 
