@@ -200,7 +200,7 @@ REGISTERED_ACCOUNT: Final = 20  # i32
 REGISTERED_LOG_INDEX: Final = 24  # i64
 REGISTERED_SIZE: Final = 32
 
-APPROVE: Final = 278
+APPROVE: Final = 274
 """Approves a broker before any login.
 
 The owner's wallet has signed it. The answer is REGISTERED.
@@ -292,7 +292,7 @@ MARKET_BY_KEY: Final = 46
 ARCHIVED_EVENTS: Final = 47
 ARCHIVED_MARKETS: Final = 48
 
-LAST_MESSAGE: Final = 278
+LAST_MESSAGE: Final = 277
 
 CLIENT_MESSAGE_SIZES: Final[dict[int, int]] = {
     LOGIN: LOGIN_SIZE,
@@ -409,6 +409,6 @@ class MessageType(IntEnum):
     TICKER = TICKER
     BOOK_ORDERS = BOOK_ORDERS
     TRACE_CONTEXT = TRACE_CONTEXT
+    APPROVE = APPROVE
     REGISTER = REGISTER
     REGISTERED = REGISTERED
-    APPROVE = APPROVE
