@@ -210,10 +210,12 @@ REPLICA: Final = (
 EVERY: Final = frozenset(
     CommandType(kind).name
     for kind in (*(one.kind for one in (*TRADER, *OPERATOR, *REPLICA)), commands.RULES_SET)
+    if kind != commands.PROTECT
 )
-"""The names of all types of commands that are simulated.
+"""The names of all types of commands that a simulation must carry out.
 
-RULES_SET has no workload: `quorumbook.chaos.simulation.rolling_upgrade` sends it.
+RULES_SET has no workload: `quorumbook.chaos.simulation.rolling_upgrade` sends it. PROTECT is only
+voted for, because a simulated exchange has one operator.
 """
 
 
