@@ -136,6 +136,7 @@ def test_disk_thread_takes_over_after_a_slow_write(tmp_path: Path, synced: list[
 def test_flush_and_kernel_sync_report_disk_errors() -> None:
     async def scenario(disk: Ext4Disk) -> None:
         writer = Writer(disk.path / "journal")
+        writer.journal.disk.make_room()  # Or the thread might do it when the power fails.
         await writer.write(b"first")
         await writer.write(b"second")
         sync = KernelSync()
