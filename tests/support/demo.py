@@ -62,7 +62,8 @@ class Demo:
 def running_demo(data: Path, *options: str, prelude: str = "pass") -> Iterator[Demo]:
     """Run a demonstration during the block."""
     demo = Demo(data, *options, prelude=prelude)
-    try:
-        yield demo
-    finally:
-        demo.interrupt()
+    with demo.process:  # Closes its output, also if it has ended by itself.
+        try:
+            yield demo
+        finally:
+            demo.interrupt()
