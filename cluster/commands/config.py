@@ -1,10 +1,14 @@
 """`quorumbook config`: checks a node's configuration file, and changes limits of the venue."""
 
+import asyncio
+import time
 from pathlib import Path
+from typing import Final
 
 import click
 import msgspec
 
+from quorumbook.client import Client, CommandRefusedError
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
@@ -14,6 +18,9 @@ from quorumbook.cluster.local.status import poll_status
 from quorumbook.config import load_node, load_profile, profile_names
 from quorumbook.node.domain.groups import NEWEST_RULES, RULES_VERSION
 from quorumbook.node.domain.limits import LIMIT_RANGES, Limit
+from quorumbook.node.protocol.refusals import Refusal
+
+_CONNECT_SECONDS: Final = 10.0
 
 
 @click.group("config", short_help="check a node's configuration, set limits of the venue")
@@ -128,7 +135,7 @@ def rules(version: int | None, *, data: Path) -> Result:
             f"not running, or without support for rules {version}: node {', '.join(lacking)}; "
             "start or upgrade it first"
         )
-    index = trade(data, lambda client: client.admin.set_rules(version)).log_index
+    index = trade(data, lambda client: _switch_rules(client, version))
     return Result(
         {"rules": version, "log_index": index}, f"rules {version} apply after log index {index}"
     )
@@ -146,3 +153,18 @@ def _flat(path: str, value: object) -> list[tuple[str, str]]:
             row for number, inner in enumerate(value) for row in _flat(f"{path}[{number}]", inner)
         ]
     return [(path, str(value))]
+
+
+async def _switch_rules(client: Client, version: int) -> int:
+    """Switch to the rules, and return the log index of the switch.
+
+    A node that has just started answers us before it has told the leader which rules it supports.
+    """
+    deadline = time.monotonic() + _CONNECT_SECONDS
+    while True:
+        try:
+            return (await client.admin.set_rules(version)).log_index
+        except CommandRefusedError as error:
+            if error.reason != Refusal.RULES_UNSUPPORTED or time.monotonic() > deadline:
+                raise
+        await asyncio.sleep(0.2)

@@ -18,6 +18,7 @@ from quorumbook.node.consensus.journal.journal import Flush, Journal, read_entri
 from quorumbook.node.consensus.journal.journal_files import RESERVED_BYTES
 from quorumbook.node.consensus.journal.kernel_disk import KernelDisk, open_disk
 from quorumbook.node.consensus.journal.kernel_sync import KernelSync
+from tests.support.consensus.three_replicas import wait_until
 
 FLUSHES = 20
 
@@ -37,7 +38,7 @@ class Writer:
         self._ended.set_result(None)
 
     def _failed(self, error: BaseException) -> None:
-        self._ended.set_exception(error)
+        self._ended.get_loop().call_soon_threadsafe(self._ended.set_exception, error)
 
     async def write(self, payload: bytes) -> None:
         """Make one more entry durable. Raises OSError if the disk fails."""
@@ -136,8 +137,9 @@ def test_disk_thread_takes_over_after_a_slow_write(tmp_path: Path, synced: list[
 def test_flush_and_kernel_sync_report_disk_errors() -> None:
     async def scenario(disk: Ext4Disk) -> None:
         writer = Writer(disk.path / "journal")
-        writer.journal.disk.make_room()  # Or the thread might do it when the power fails.
         await writer.write(b"first")
+        # The thread allocates the next segment after a flush. The power must not fail during that.
+        await wait_until(lambda: writer.journal.disk._has_next)
         await writer.write(b"second")
         sync = KernelSync()
         with (disk.path / "file").open("wb", buffering=0) as file:
