@@ -36,9 +36,14 @@ COLUMNS = ("what", "median a second", "p50 ms", "p99 ms", "most ms", "core", "co
 @click.option(
     "--runs", type=click.IntRange(min=1), default=3, show_default=True, help="Runs of each load."
 )
+@click.option(
+    "--vault",
+    is_flag=True,
+    help="Settle every fill on a development chain, with a settler beside each node.",
+)
 @wide_option
 @json_option
-def command(file: Path | None, rows: int, runs: int, *, as_json: bool) -> None:
+def command(file: Path | None, rows: int, runs: int, *, as_json: bool, vault: bool = False) -> None:
     """Measure the throughput and latency of three nodes on this machine.
 
     The cluster gets a folder of its own and writes every command to disk. The load generator runs
@@ -48,11 +53,13 @@ def command(file: Path | None, rows: int, runs: int, *, as_json: bool) -> None:
     commands a second. At the fixed rate, latency counts from the time at which a command was due.
     In a checkout, `make bench` also measures the engine alone, failover and the other parts.
 
-    Example: quorumbook bench --runs 5 --json
+    Example: quorumbook bench --vault --runs 5 --json
     """
     with failures_explained(FlowError, FlowSetupError, ClientError):
         flow = read_flow(file) if file is not None else generate_flow(rows)
-        measured = measure_cluster(flow, runs, lambda text: None if as_json else print_lines(text))
+        measured = measure_cluster(
+            flow, runs, lambda text: None if as_json else print_lines(text), vault=vault
+        )
     figures = [one.as_dict() for one in measured]
     Result(
         {"machine": machine(), "core": build_form(), "flow": flow.name, "cluster": figures},
@@ -71,7 +78,7 @@ def describe(facts: dict[str, Any]) -> str:
 def row(form: str, figures: dict[str, Any]) -> tuple[object, ...]:
     """Return the figures of one load as a row under COLUMNS."""
     return (
-        f"cluster of three, {figures['load']}",
+        f"cluster of three{' with a vault' if figures.get('vault') else ''}, {figures['load']}",
         f"{figures['median_per_second']:,}",
         *(
             f"{figures[name] / 1e6:.2f}"

@@ -17,6 +17,8 @@ from quorumbook.cluster.load.flow import Flow
 from quorumbook.cluster.load.replaying import LoadOptions, ReplayResult, replay_flow
 from quorumbook.cluster.local.deployment import Deployment, Plan, create_deployment
 from quorumbook.cluster.local.processes import await_leader, start_node, stop_all
+from quorumbook.cluster.local.side_processes import stop_side_processes
+from quorumbook.cluster.settlement import embedded
 
 MANY_CONNECTIONS: Final = 8
 OPEN_LOOP_RATE: Final = 5_000
@@ -39,11 +41,13 @@ class Measurement:
 
     load: Load
     results: tuple[ReplayResult, ...]
+    vault: bool = False
 
     def as_dict(self) -> dict[str, Any]:
         """Return the figures as JSON types."""
         return {
             "load": self.load.name,
+            "vault": self.vault,
             "connections": self.load.pace.connections,
             "rate": self.load.pace.rate,
             "window": self.load.pace.window,
@@ -74,34 +78,43 @@ LOADS: Final = (
 )
 
 
-def measure_cluster(flow: Flow, runs: int, print_line: Callable[[str], None]) -> list[Measurement]:
+def measure_cluster(
+    flow: Flow, runs: int, print_line: Callable[[str], None], *, vault: bool = False
+) -> list[Measurement]:
     """Drive a fresh cluster of three with every load, `runs` times each."""
     measurements = []
     for load in LOADS:
-        with temporary_cluster() as deployment:
+        with temporary_cluster(vault=vault) as deployment:
             sent = Flow(flow.name, flow.runners, flow.rows[: load.rows])
             results = []
             for number in range(runs):
                 result = uvloop.run(replay_flow(deployment, sent, load.pace))
                 print_line(f"{load.name}, run {number + 1}: {result.per_second:,} a second")
                 results.append(result)
-        measurements.append(Measurement(load, tuple(results)))
+        measurements.append(Measurement(load, tuple(results), vault))
     return measurements
 
 
 @contextmanager
-def temporary_cluster(nodes: int = 3) -> Iterator[Deployment]:
-    """Run a cluster that is deleted afterwards, with its data."""
+def temporary_cluster(nodes: int = 3, *, vault: bool = False) -> Iterator[Deployment]:
+    """Run a cluster that is deleted afterwards, with its data.
+
+    With `vault`, a development chain holds its money, and a settler runs beside each node.
+    """
+    options = embedded.SettlementOptions(embedded.DEVELOPMENT if vault else embedded.NONE)
     with TemporaryDirectory(prefix="quorumbook-bench-") as folder:
         deployment = create_deployment(
             Path(folder) / "cluster", Plan(nodes, free_base_port(), "default")
         )
         try:
+            embedded.begin(deployment, options)
             for member in deployment.members:
                 start_node(deployment, member.number)
             await_leader(deployment)
+            embedded.complete(deployment, options)
             yield deployment
         finally:
+            stop_side_processes(deployment.root)
             stop_all(deployment)
 
 

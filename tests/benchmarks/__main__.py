@@ -62,11 +62,15 @@ def engine(full: bool) -> list[dict[str, Any]] | None:
 
 
 def cluster(full: bool) -> list[dict[str, Any]]:
-    """Measure throughput and latency of a cluster of three."""
+    """Measure throughput and latency of a cluster of three, with a vault and without."""
     named = os.environ.get("FLOW", "")
     flow = read_flow(Path(named)) if named else generate_flow(CLUSTER_ROWS)
     runs = FULL_RUNS if full else FEW_RUNS
-    clusters = [one.as_dict() for one in measure_cluster(_long_enough(flow), runs, _say)]
+    clusters = [
+        one.as_dict()
+        for vault in (True, False)
+        for one in measure_cluster(_long_enough(flow), runs, _say, vault=vault)
+    ]
     print_table(describe(machine()), COLUMNS, [row(build_form(), one) for one in clusters])
     return clusters
 

@@ -2,7 +2,8 @@
 
 A machine's speed can vary by a third within an hour. So both builds run at once, and take short
 rounds of the same load in the order A B B A. Each pair of rounds gives one ratio. `PART=sdk`
-selects a comparison, and `ROUNDS=50` sets the number of pairs. The last line is everything as JSON.
+selects a comparison, `ROUNDS=50` sets the number of pairs, and `FLOW=file` takes a recording for
+the pipelined loads. The last line is everything as JSON.
 """
 
 import json
@@ -19,10 +20,13 @@ import uvloop
 
 from quorumbook.cluster.commands.bench import describe
 from quorumbook.cluster.load.benchmark import LOADS, machine
+from quorumbook.cluster.load.flow import read_flow
 from quorumbook.cluster.load.flow_generator import generate_flow
 from quorumbook.cluster.load.replaying import replay_flow
 from quorumbook.cluster.local.side_processes import running
 from quorumbook.cluster.output.console import print_table
+from quorumbook.cluster.settlement.embedded import await_settled, bound_vault
+from quorumbook.node.domain.codes import Code
 from tests.benchmarks import web
 from tests.benchmarks.builds import THIS, Build
 
@@ -30,6 +34,7 @@ Figures = dict[str, float]
 Round = Callable[[], Figures]
 PIPELINED_ROWS: Final = 150_000
 REST_ORDERS: Final = 3_200
+VAULT_FIGURE: Final = "pipelined with a vault, against this checkout without one"
 
 
 class Comparison(NamedTuple):
@@ -37,6 +42,8 @@ class Comparison(NamedTuple):
 
     start: Callable[[Build], AbstractContextManager[Round]]
     rounds: int
+    baseline: Callable[[Build], AbstractContextManager[Round]] | None = None
+    """Takes the place of `start` for the other build."""
 
 
 class Ratio(NamedTuple):
@@ -79,12 +86,35 @@ def sdk(build: Build) -> Iterator[Round]:
 
 
 @contextmanager
-def pipelined(build: Build) -> Iterator[Round]:
-    """Send generated orders over eight connections. This checkout makes the load for both."""
-    flow, pace = generate_flow(PIPELINED_ROWS), LOADS[1].pace
-    with build.cluster() as deployment:
-        name = "eight pipelined connections, commands a second"
-        yield lambda: {name: uvloop.run(replay_flow(deployment, flow, pace)).per_second}
+def _pipelined(build: Build, name: str, *options: str) -> Iterator[Round]:
+    """Send orders over eight connections. This checkout makes the load for every build."""
+    recorded = os.environ.get("FLOW")
+    flow = read_flow(Path(recorded)) if recorded else generate_flow(PIPELINED_ROWS)
+    with build.cluster(*options) as deployment:
+
+        def measure() -> Figures:
+            result = uvloop.run(replay_flow(deployment, flow, LOADS[1].pace))
+            assert Code.SETTLEMENT_BEHIND.name not in result.codes
+            if bound_vault(deployment.root):  # Or its settlers would slow the other's round.
+                await_settled(deployment.root)
+            return {name: result.per_second}
+
+        yield measure
+
+
+def pipelined(build: Build) -> AbstractContextManager[Round]:
+    """Send the orders of 1,000 accounts in 8 markets to a cluster without a vault."""
+    return _pipelined(build, "eight pipelined connections, commands a second")
+
+
+def with_vault(build: Build) -> AbstractContextManager[Round]:
+    """Send them to a cluster whose settlers and development chain run on this machine too."""
+    return _pipelined(build, VAULT_FIGURE, "--chain", "dev")
+
+
+def without_vault(_: Build) -> AbstractContextManager[Round]:
+    """Send them to this checkout without a vault, so that the ratio is the vault's cost."""
+    return _pipelined(THIS, VAULT_FIGURE)
 
 
 @contextmanager
@@ -123,6 +153,7 @@ def rest(build: Build) -> Iterator[Round]:
 COMPARISONS: Final = {
     "sdk": Comparison(sdk, 40),
     "pipelined": Comparison(pipelined, 10),
+    "vault": Comparison(with_vault, 10, without_vault),
     "rest": Comparison(rest, 10),
 }
 
@@ -154,10 +185,10 @@ def main(commit: str, names: Sequence[str]) -> None:
     for build in (other, THIS):
         print(f"{build.name}: {build.run('--version').strip()}", file=sys.stderr)
     for name in names or COMPARISONS:
-        start, rounds = COMPARISONS[name]
+        start, rounds, baseline = COMPARISONS[name]
         rounds = max(2, int(os.environ.get("ROUNDS") or rounds))
         print(f"{name}: {rounds} rounds of each build", file=sys.stderr)
-        with start(other) as theirs, start(THIS) as ours:
+        with (baseline or start)(other) as theirs, start(THIS) as ours:
             ratios += take_turns(theirs, ours, rounds)
     rows = [
         (figure, f"{theirs:,.0f}", f"{ours:,.0f}", f"{ratio:.2f}", f"{low:.2f} to {high:.2f}")

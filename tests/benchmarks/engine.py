@@ -21,6 +21,8 @@ from quorumbook.node.consensus.log_group import build_group
 from quorumbook.node.domain import commands, terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.genesis import Genesis, default_limits
+from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.engine.settlement.pieces import ROOT_VERSION
 from quorumbook.node.engine.venue import Venue
 from quorumbook.node.protocol.command_frames import CommandFrames
 from quorumbook.node.protocol.encoding import encode_session_open
@@ -100,7 +102,7 @@ def _apply(venue: Venue, groups: list[bytes]) -> float:
 
 
 def _stage(flow: Flow, *, bound: bool) -> Venue:
-    venue = Venue(Genesis(b"benchmark-engine", 0, OPERATOR_KEY, default_limits()))
+    venue = Venue(Genesis(b"benchmark-engine", 0, OPERATOR_KEY, default_limits(), NEWEST_RULES))
     opening = encode_session_open(OPERATOR_KEY, 8_192, bytes(32), bytes(64))
     venue.apply(1, build_group([opening], 1, STAMP_NS))
     out = CommandFrames(1)
@@ -125,7 +127,7 @@ def _stage(flow: Flow, *, bound: bool) -> Venue:
 def _fund_by_vault(venue: Venue, out: CommandFrames) -> None:
     """Bind a vault whose account numbers are the venue's, with one replica that sees deposits."""
     first = (1).to_bytes(20, "big")
-    out.vault_bind(1, b"vault".ljust(20, b"."), first)
+    out.vault_bind(1, b"vault".ljust(20, b"."), first, ROOT_VERSION)
     out.key_grant(terms.REPLICA, 0, REPLICA_KEY)
     venue.apply(4, _group_of(out))
     opening = encode_session_open(REPLICA_KEY, 8_192, bytes(32), bytes(64))
