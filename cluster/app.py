@@ -26,6 +26,7 @@ _COMMANDS = {
     "top": "watch nodes, latency, markets, settlement and alerts",
     "doctor": "check this machine and suggest what to change",
     "node": "start, stop or kill one node; read its log",
+    "restart": "restart a running cluster, node by node",
     "upgrade": "take a running cluster to this version, node by node",
     "account": "open accounts, deposit, withdraw, show balances",
     "event": "create, close, resolve and show events (groups of markets)",

@@ -95,7 +95,7 @@ def restore(backup: Path, target: Path) -> Result:
     """
     from quorumbook.node.audit.archive import restore_backup
 
-    keep_owner(target.parent if target.match("node-[1-9]") and not target.exists() else target)
+    keep_owner(target.parent if target.match("node-[1-9]*") and not target.exists() else target)
     with damage_explained(), locked(target), Progress(quiet=True) as progress:
         progress(f"reading and copying {backup}")
         manifest = restore_backup(backup, target)

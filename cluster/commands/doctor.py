@@ -10,7 +10,12 @@ import click
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option, wide_option
-from quorumbook.cluster.local.deployment import Deployment, holds_cluster, open_deployment
+from quorumbook.cluster.local.deployment import (
+    Deployment,
+    holds_cluster,
+    node_folders,
+    open_deployment,
+)
 from quorumbook.cluster.local.status import poll_status
 from quorumbook.cluster.monitoring import file_checks, machine_checks
 from quorumbook.cluster.monitoring.finding import Finding
@@ -49,7 +54,7 @@ def _findings(root: Path) -> Iterator[Finding]:
     """Yield the result of each check."""
     yield machine_checks.check_program()
     yield machine_checks.check_clock()
-    folders = sorted(root.glob("node-[1-9]")) or [_existing(root)]
+    folders = node_folders(root) or [_existing(root)]
     for folder in {folder.stat().st_dev: folder for folder in folders}.values():
         yield from machine_checks.check_disk(folder)
     deployment = open_deployment(root) if holds_cluster(root) else None

@@ -134,13 +134,14 @@ def _confirm(deployment: Deployment, number: int, *, as_json: bool) -> None:
     """
     if not deployment.members:
         return
-    answering = {one for one, status in poll_status(deployment).items() if status is not None}
-    needed = len(deployment.members) // 2 + 1
+    statuses, voters = poll_status(deployment), deployment.voters
+    answering = {one for one in voters if statuses[one] is not None}
+    needed = len(voters) // 2 + 1
     left = len(answering - {number})
     if number not in answering or len(answering) < needed or left >= needed:
         return
     loss = (
-        f"without node {number}, {left} of {len(deployment.members)} nodes run: no majority, "
+        f"without node {number}, {left} of {len(voters)} nodes run: no majority, "
         "so the cluster accepts no orders until another node starts"
     )
     if sys.stdin.isatty() and not as_json:

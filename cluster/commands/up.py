@@ -293,7 +293,7 @@ def _startable(deployment: Deployment) -> tuple[list[int], int]:
     without them.
     """
     unreadable = deployment.unreadable()
-    spare = (len(deployment.members) - 1) // 2 - len(unreadable)
+    spare = (len(deployment.voters) - 1) // 2 - len(unreadable.keys() & deployment.voters)
     if spare < 0:
         raise DeploymentError("; ".join(unreadable.values()))
     warn_unreadable(deployment)

@@ -42,6 +42,8 @@ CLUSTER_KEY: Final = "cluster.key"
 CLUSTER_KEY_SIZE: Final = 32
 IDENTITY_SEAL: Final = "identity.seal"
 """The checksums of a node's genesis and cluster key, which detect any change."""
+BASE_PORT: Final = "base-port"
+"""Written before the members first change: until then the first node's port tells it."""
 _FOLDER_MODE: Final = 0o700
 _DRAFT: Final = ".draft"
 _OPERATOR_KEY: Final = "operator.key"
@@ -73,6 +75,22 @@ class Deployment:
     members: tuple[Member, ...]
     cluster_id: str
     """The id in its genesis, in hexadecimal. It distinguishes clusters at the same addresses."""
+    learners: frozenset[int] = frozenset()
+    """The members that have no vote yet."""
+
+    @property
+    def voters(self) -> list[int]:
+        """Return the numbers of the members that count for a majority."""
+        return [one.number for one in self.members if one.number not in self.learners]
+
+    @property
+    def base_port(self) -> int:
+        """Return the port from which those of all programs on this machine are counted."""
+        try:
+            return int((self.root / BASE_PORT).read_text())
+        except (FileNotFoundError, ValueError):
+            first = self.members[0]
+            return first.client_port - PORTS_PER_NODE * first.number
 
     def folder(self, number: int) -> Path:
         """Return the data folder of one node."""
@@ -107,7 +125,7 @@ class Deployment:
 
     def numbers_here(self) -> list[int]:
         """Return the nodes whose folders are here, even with invalid settings."""
-        return [int(folder.name.removeprefix("node-")) for folder in _node_folders(self.root)]
+        return [int(_suffix(folder)) for folder in node_folders(self.root)]
 
     def starting(self, number: int) -> str:
         """Return the progress that a node reports while it loads its data, or ""."""
@@ -182,18 +200,23 @@ def open_to_stop(root: Path) -> Deployment:
     try:
         return open_deployment(root)
     except (ConfigError, DeploymentError):
-        if not _node_folders(root):
+        if not node_folders(root):
             raise
         return Deployment(root, (), "")
 
 
-def _node_folders(root: Path) -> list[Path]:
+def node_folders(root: Path) -> list[Path]:
     """Return the folders of the nodes without reading them, because a disk may have failed."""
-    return sorted(root.glob("node-[1-9]"))
+    found = (folder for folder in root.glob("node-[1-9]*") if _suffix(folder).isdecimal())
+    return sorted(found, key=lambda folder: int(_suffix(folder)))
+
+
+def _suffix(folder: Path) -> str:
+    return folder.name.removeprefix("node-")
 
 
 def _settings(root: Path) -> list[Path]:
-    return [file for folder in _node_folders(root) if _is_there(file := folder / "node.toml")]
+    return [file for folder in node_folders(root) if _is_there(file := folder / "node.toml")]
 
 
 def _is_there(path: Path) -> bool:
@@ -344,7 +367,7 @@ def _cluster_id(root: Path) -> str:
     So one invalid file does not matter.
     """
     found: Counter[str] = Counter()
-    for folder in _node_folders(root):
+    for folder in node_folders(root):
         with suppress(OSError):
             content = (folder / "genesis.bin").read_bytes()
             if content.startswith(GENESIS_MAGIC[:-1]):

@@ -124,7 +124,7 @@ def _has_cluster(folder: Path) -> bool:
 
 def _is_foreign(folder: Path) -> bool:
     """Return whether another user runs the programs here, judging by locks and folders."""
-    for pattern in ("node.lock", "node-[1-9]/node.lock", "node-[1-9]", "settler-[1-9]"):
+    for pattern in ("node.lock", "node-[1-9]*/node.lock", "node-[1-9]*", "settler-[1-9]"):
         if found := list(folder.glob(pattern)):
             return any(one.stat().st_uid != 0 for one in found)
     return folder.stat().st_uid != 0

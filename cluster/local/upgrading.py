@@ -1,7 +1,8 @@
 """Takes a running cluster to another installation of Quorumbook, one node after the other.
 
 A node is restarted only while all others have the same state, and the leader last, so the cluster
-changes its leader once. If a node does not work with the new program, it gets its old one back.
+changes its leader once: a leader that is stopped hands its leadership over first. If a node
+does not work with the new program, it gets its old one back.
 """
 
 from collections.abc import Callable, Mapping
@@ -30,6 +31,7 @@ class Upgrade:
         """Change nothing yet; `tell` gets one line for each step."""
         self._deployment = deployment
         self._tell = tell
+        self._work = "upgrade"
         self._record = UpgradeRecord(deployment.root)
         self._beside = SideUpgrade(deployment, self._record, tell)
 
@@ -44,6 +46,21 @@ class Upgrade:
         self._record.begin(target)
         nodes = self._move_nodes(lambda _: target, every=every)
         return nodes + self._beside.run(lambda _: target, every=every)
+
+    def restart(self) -> list[str]:
+        """Restart all processes with the programs that they run, and return their names.
+
+        The way back from the last upgrade is kept. Raises DeploymentError if a step fails.
+        """
+        self._require_readable()
+        self._work = "restart"
+
+        def same(name: str) -> Program | None:
+            stopped = self._record.moving.get(name)
+            running = stopped.running if stopped else self._running(int(name.removeprefix("node-")))
+            return running.program if running else None
+
+        return self._move_nodes(same, every=True) + self._beside.run(lambda _: None, every=True)
 
     def back(self) -> list[str]:
         """Take all processes back to what they ran before the last upgrade, and return their names.
@@ -79,7 +96,7 @@ class Upgrade:
                 running, program = self._running(number), choose(_name(number))
                 if running is None and _name(number) not in self._record.moving:
                     raise DeploymentError(
-                        f"the upgrade has stopped, because node {number} ended: "
+                        f"the {self._work} has stopped, because node {number} ended: "
                         f"{last_error_line(self._deployment, number)}. Start it, and repeat the "
                         "command"
                     )
@@ -108,7 +125,7 @@ class Upgrade:
                 )
             if running is not None or _name(number) in self._record.moving:
                 numbers.append(number)
-            else:
+            elif any(member.number == number for member in self._deployment.members):
                 self._tell(f"node {number} does not run here, and is left out")
         if not numbers:
             raise DeploymentError(f"no node of {self._deployment.root} runs on this machine")
@@ -123,19 +140,20 @@ class Upgrade:
             running = structs.replace(running, variables={})  # A node reads none of them.
             self._record.stopping({name: Earlier(running, self._newest_rules(number))})
         old = running.program
-        self._tell(f"node {number}: stopping {old.place}, starting {program.place}")
+        change = f"stopping {old.place}, starting {program.place}"
+        self._tell(f"node {number}: {'restarting' if old.is_same(program) else change}")
         try:
             leader = self._restart(number, program)
         except (DeploymentError, OSError) as error:
             if isinstance(error, NodeFailedError) and error.number != number:
                 self._record.started()  # Another restart would only take the majority away.
                 raise DeploymentError(
-                    f"the upgrade has stopped after node {number}: {error}. Start that node, and "
-                    "repeat the command"
+                    f"the {self._work} has stopped after node {number}: {error}. Start that "
+                    "node, and repeat the command"
                 ) from error
             self._restore(number, old, reason_of(error))
             raise DeploymentError(
-                f"the upgrade has stopped at node {number}: {reason_of(error)}. The node runs "
+                f"the {self._work} has stopped at node {number}: {reason_of(error)}. The node runs "
                 f"{old.place} again, and the cluster works"
             ) from error
         self._record.started()
@@ -156,8 +174,8 @@ class Upgrade:
             self._restart(number, old)
         except (DeploymentError, OSError) as error:
             raise DeploymentError(
-                f"the upgrade has stopped at node {number}: {reason}. With {old.place} it fails, "
-                f"too: {reason_of(error)}. The other nodes go on"
+                f"the {self._work} has stopped at node {number}: {reason}. With {old.place} it "
+                f"fails, too: {reason_of(error)}. The other nodes go on"
             ) from error
         self._record.started()
 
@@ -171,8 +189,9 @@ class Upgrade:
     def _require_majority(self, number: int) -> None:
         """Raise DeploymentError if the cluster would stop while this node restarts."""
         statuses = poll_status(self._deployment)
-        silent = [str(one) for one, status in statuses.items() if status is None]
-        if len(statuses) - len(silent) - 1 <= len(statuses) // 2:
+        voters = self._deployment.voters
+        silent = [str(one) for one in voters if statuses[one] is None]
+        if number in voters and len(voters) - len(silent) - 1 <= len(voters) // 2:
             raise DeploymentError(
                 f"no majority would be left without node {number}, because these do not answer: "
                 f"node {', '.join(silent)}. Start them first"

@@ -16,7 +16,7 @@ from blake3 import blake3
 
 from quorumbook.client import Client
 from quorumbook.client.history.location import history_address
-from quorumbook.cluster.local.deployment import LOCAL_HOST, PORTS_PER_NODE, Deployment, ensure_key
+from quorumbook.cluster.local.deployment import LOCAL_HOST, Deployment, ensure_key
 from quorumbook.cluster.local.secret_files import replace
 from quorumbook.cluster.local.side_processes import (
     OF_MARKETS,
@@ -94,7 +94,7 @@ def _start(deployment: Deployment, file: MarketsFile) -> list[str]:
     root = deployment.root
     _remember(root, file.path)
     if file.series:
-        port = deployment.members[0].client_port - PORTS_PER_NODE + _METRICS_PORT
+        port = deployment.base_port + _METRICS_PORT
         words = ("series", "run", str(file.path), "--metrics", f"{LOCAL_HOST}:{port}")
         start(SideProcess(root / "scheduler", (*words, "--data", str(root), "--json")))
     lines = start_resolvers(deployment, file) + start_maker(deployment, file)

@@ -7,7 +7,7 @@ from itertools import chain
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.local.deployment import Deployment
+from quorumbook.cluster.local.deployment import Deployment, node_folders
 from quorumbook.cluster.local.status import NodeStatus
 from quorumbook.cluster.monitoring.finding import Finding
 from quorumbook.node.tls.files import AUTHORITIES
@@ -53,7 +53,7 @@ def check_owners(root: Path) -> Finding:
     """
     strangers = [
         file
-        for folder in sorted(root.glob("node-[1-9]"))
+        for folder in node_folders(root)
         for file in chain(folder.iterdir(), (folder / "journal").glob("*"))
         if file.lstat().st_uid != folder.stat().st_uid and file.name != _OF_THE_DISK
     ]

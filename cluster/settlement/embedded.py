@@ -17,7 +17,13 @@ from nacl.signing import SigningKey
 
 from quorumbook.client import Client, RejectedError
 from quorumbook.cluster.local.addresses import in_use, is_free
-from quorumbook.cluster.local.deployment import LOCAL_HOST, Deployment, ensure_key, read_key
+from quorumbook.cluster.local.deployment import (
+    LOCAL_HOST,
+    PORTS_PER_NODE,
+    Deployment,
+    ensure_key,
+    read_key,
+)
 from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.local.processes import POLL_SECONDS, PROGRESS_SECONDS
 from quorumbook.cluster.local.secret_files import make_folder, replace
@@ -264,7 +270,7 @@ def _chain(deployment: Deployment, kind: str) -> SideProcess:
 
 
 def _chain_end(deployment: Deployment) -> Endpoint:
-    return Endpoint(LOCAL_HOST, deployment.members[0].client_port + CHAIN_PORT)
+    return Endpoint(LOCAL_HOST, deployment.base_port + PORTS_PER_NODE + CHAIN_PORT)
 
 
 def _chain_url(deployment: Deployment) -> str:

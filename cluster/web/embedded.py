@@ -17,7 +17,6 @@ from quorumbook.client.history.location import history_address
 from quorumbook.cluster.local.addresses import in_use
 from quorumbook.cluster.local.deployment import (
     LOCAL_HOST,
-    PORTS_PER_NODE,
     Deployment,
     ensure_key,
     read_key,
@@ -104,7 +103,7 @@ def _announce_claimer(root: Path, file: Path) -> None:
 
 def _written(deployment: Deployment) -> str:
     """Return the settings of a new web process."""
-    base = deployment.members[0].client_port - PORTS_PER_NODE
+    base = deployment.base_port
     authorities = deployment.client_authorities()
     address = history_address(deployment.root)
     database = address if "://" in address else str(Path(address).resolve())

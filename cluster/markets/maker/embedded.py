@@ -13,7 +13,7 @@ from quorumbook.client import Client
 from quorumbook.client.record_types.records import AccountRecord
 from quorumbook.client.wallet import Wallet
 from quorumbook.cluster.history.embedded import start_history
-from quorumbook.cluster.local.deployment import LOCAL_HOST, PORTS_PER_NODE, Deployment
+from quorumbook.cluster.local.deployment import LOCAL_HOST, Deployment
 from quorumbook.cluster.local.secret_files import create, make_folder, replace
 from quorumbook.cluster.local.side_processes import SideProcess, start
 from quorumbook.cluster.markets.file import MarketsFile
@@ -47,7 +47,7 @@ def start_maker(deployment: Deployment, file: MarketsFile) -> list[str]:
     make_folder(root / "web")
     replace(root / "web" / "maker.address", f"0x{address.hex()}\n".encode())  # for its revenue page
     lines = _fund(deployment, address, needed)
-    port = deployment.members[0].client_port - PORTS_PER_NODE + METRICS_PORT
+    port = deployment.base_port + METRICS_PORT
     options = ("--metrics", f"{LOCAL_HOST}:{port}", "--data", str(root), "--json")
     start(SideProcess(key.parent, ("maker", "run", str(file.path), *options)))
     return lines

@@ -47,7 +47,7 @@ def start_resolvers(deployment: Deployment, file: MarketsFile) -> list[str]:
         *(one.terms.quorum for event in file.events for one in event.markets if one.rule),
     )
     names = [f"resolver-{number + 1}" for number in range(min(_COUNT_MAX, max(COUNT, quorum)))]
-    base = deployment.members[0].client_port - PORTS_PER_NODE
+    base = deployment.base_port
     for number, name in enumerate(names, 1):
         grant_role(root, Role.RESOLVER, bytes(ensure_key(deployment.key_file(name)).verify_key))
         metrics = f"{LOCAL_HOST}:{base + PORTS_PER_NODE * number + METRICS_PORT}"

@@ -6,7 +6,7 @@ DATA/claimer/   gas.key, which pays the gas, budget.json, and the process's log
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.local.deployment import LOCAL_HOST, PORTS_PER_NODE, Deployment
+from quorumbook.cluster.local.deployment import LOCAL_HOST, Deployment
 from quorumbook.cluster.local.secret_files import make_folder
 from quorumbook.cluster.local.side_processes import CLAIMER, SideProcess, start
 from quorumbook.cluster.output.failure import DeploymentError
@@ -47,7 +47,7 @@ def start_claimer(deployment: Deployment) -> None:
     key = read_key(file) if file.exists() else make_key(file)
     if vault.usdc:
         _give_ether(vault, key)
-    port = deployment.members[0].client_port - PORTS_PER_NODE + METRICS_PORT
+    port = deployment.base_port + METRICS_PORT
     daily = _DEVELOPMENT_DAILY_GAS if vault.usdc else DAILY_GAS
     limits = ("--least", claimed_from(root), "--daily-gas", daily)
     place = ("--metrics", f"{LOCAL_HOST}:{port}", "--data", str(root), "--json")

@@ -74,6 +74,18 @@ def test_node_is_rolled_back_when_the_new_version_does_not_start(old: Old, tmp_p
     assert {node["environment"] for node in checked["nodes"]} == {old.place}
 
 
+def test_restart_keeps_the_version_of_each_process(old: Old) -> None:
+    before = old("status")
+    processes = {number: old.deployment.running(number) for number in (1, 2, 3)}
+
+    restarted = old("restart")["restarted"]
+
+    assert sorted(restarted) == ["history", "node-1", "node-2", "node-3"]
+    assert all(old.deployment.running(number) != one for number, one in processes.items())
+    assert old.places() == {old.place}
+    assert old("status")["nodes"][0]["term"] > before["nodes"][0]["term"]
+
+
 def test_upgrade_stops_when_another_node_dies(old: Old, tmp_path: Path) -> None:
     """With one node dead, restarting another would lose the majority."""
     new = install(tmp_path / "new")
