@@ -10,10 +10,11 @@ from typing import TYPE_CHECKING, Any, Final
 import click
 
 from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.local_nodes import folder_here, folders_here
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.local.deployment import Deployment, open_deployment
+from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.output.console import print_json, print_lines
 
 if TYPE_CHECKING:
@@ -69,12 +70,11 @@ def show(
     wanted = {"event": event, "address": address}
     chosen = log or book
     with failures_explained(FileNotFoundError):
-        deployment = open_deployment(data)
-        deployment.member(number)
+        folder = folder_here(data, number)
         lines = [
             line
             for name in ([chosen] if chosen else LOGS)
-            for line in _newest(deployment.folder(number) / "audit" / name, wanted, key, last)
+            for line in _newest(folder / "audit" / name, wanted, key, last)
         ]
     lines.sort(key=lambda line: line["time_ms"])
     for line in lines[-last:]:
@@ -117,29 +117,27 @@ def _in_words(line: dict[str, Any]) -> str:
 @data_option
 @prints_result
 def verify(against: Path | None, *, data: Path) -> Result:
-    """Check the audit logs of all nodes for lines that were changed, removed or lost.
+    """Check the audit logs on this machine for lines that were changed, removed or lost.
 
-    The logs of admin commands are also compared between the nodes. Exits with code 1 if anything is
-    found.
+    The logs of admin commands are also compared between the nodes here. Exits with code 1 if
+    anything is found.
 
     Example: quorumbook audit verify --json > /media/safe/audit.json
     """
     from quorumbook.node.audit.trail import compare_acts
 
     with failures_explained(FileNotFoundError, ValueError):
-        deployment = open_deployment(data)
+        folders = folders_here(open_deployment(data))
         noted = _heads(against) if against is not None else {}
-        books = _verify_all(deployment, noted)
+        if noted and not any(node in folders for node, _ in noted):
+            raise ValueError(f"{against} is about the nodes of another machine")
+        books = _verify_all(folders, noted)
         findings = [
             f"node {node}, {name}: {finding}"
             for (node, name), book in books.items()
             for finding in book.findings
         ]
-        folders = {
-            member.number: deployment.folder(member.number) / "audit" / "acts"
-            for member in deployment.members
-        }
-        findings += compare_acts(folders)
+        findings += compare_acts({node: one / "audit" / "acts" for node, one in folders.items()})
     heads = [[node, name, *book.head] for (node, name), book in books.items()]
     rows = [
         (node, name, book.lines, book.first, book.head.number, book.head.digest[:_DIGITS])
@@ -154,16 +152,15 @@ def verify(against: Path | None, *, data: Path) -> Result:
 
 
 def _verify_all(
-    deployment: Deployment, noted: dict[tuple[int, str], "Head"]
+    folders: dict[int, Path], noted: dict[tuple[int, str], "Head"]
 ) -> dict[tuple[int, str], "AuditLogReport"]:
     from quorumbook.node.audit.trail import verify_audit_log
 
     return {
-        (member.number, name): verify_audit_log(
-            deployment.folder(member.number) / "audit" / name,
-            [noted[member.number, name]] if (member.number, name) in noted else [],
+        (node, name): verify_audit_log(
+            folder / "audit" / name, [noted[node, name]] if (node, name) in noted else []
         )
-        for member in deployment.members
+        for node, folder in folders.items()
         for name in LOGS
     }
 

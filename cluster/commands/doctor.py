@@ -13,12 +13,12 @@ from quorumbook.cluster.commands.reporting.output_options import json_option, wi
 from quorumbook.cluster.local.deployment import (
     Deployment,
     holds_cluster,
-    node_folders,
     open_deployment,
 )
 from quorumbook.cluster.local.status import poll_status
 from quorumbook.cluster.monitoring import file_checks, machine_checks
 from quorumbook.cluster.monitoring.finding import Finding
+from quorumbook.cluster.monitoring.key_placement import check_key_placement
 from quorumbook.cluster.monitoring.protection_checks import check_protection
 from quorumbook.cluster.output.console import FAILED, print_json, print_table
 from quorumbook.cluster.output.version import installed_version
@@ -34,8 +34,8 @@ def command(*, data: Path, as_json: bool) -> None:
     """Check the clock, the disk, limits, versions, keys and protection, and change nothing.
 
     Run it on each machine, before the first start and whenever something is slow; without a
-    cluster in the folder, it checks the machine alone. It writes to the disk for up to 3 seconds.
-    Code 1 if it finds an error.
+    cluster in the folder, it checks the machine alone. Where a node is, it writes to the disk for
+    up to 3 seconds. Code 1 if it finds an error.
 
     Example: quorumbook doctor --data /var/lib/quorumbook
     """
@@ -54,28 +54,41 @@ def _findings(root: Path) -> Iterator[Finding]:
     """Yield the result of each check."""
     yield machine_checks.check_program()
     yield machine_checks.check_clock()
-    folders = node_folders(root) or [_existing(root)]
-    for folder in {folder.stat().st_dev: folder for folder in folders}.values():
-        yield from machine_checks.check_disk(folder)
     deployment = open_deployment(root) if holds_cluster(root) else None
-    here = deployment.numbers_here() if deployment else []
-    processes = [process for one in here if deployment and (process := deployment.running(one))]
-    yield machine_checks.check_open_files(processes, _connections(deployment))
-    yield machine_checks.check_swap(processes)
+    if deployment is None or deployment.numbers_here():
+        yield from _fitness_for_nodes(root, deployment)
     if deployment is None:
+        if any(root.glob("web-*/web.toml")):
+            yield file_checks.check_secrets(root)
         return
     yield file_checks.check_settings(deployment)
     yield file_checks.check_secrets(root)
     yield file_checks.check_owners(root)
+    if deployment.members_elsewhere():
+        yield from check_key_placement(deployment)
     asked = poll_status(deployment)
     statuses = [one for one in asked.values() if one is not None]
-    if statuses and (silent := [str(number) for number, one in asked.items() if one is None]):
-        found = f"no answer from node {', '.join(silent)}"
-        yield Finding("nodes", "warning", found, "`quorumbook node start N` starts a node")
+    silent = [str(number) for number, one in asked.items() if one is None]
+    if silent and (statuses or not deployment.numbers_here()):
+        advice = "`quorumbook node start N` starts a node"
+        if deployment.is_spread:
+            advice = "start it on its machine, or let this machine reach its port for HTTP"
+        yield Finding("nodes", "warning", f"no answer from node {', '.join(silent)}", advice)
     yield file_checks.check_versions(statuses, installed_version())
     if any(one.role == "leader" and one.ready for one in statuses):
         vault = bound_vault(root)
         yield from check_protection(deployment, is_development=bool(vault and vault.usdc))
+
+
+def _fitness_for_nodes(root: Path, deployment: Deployment | None) -> Iterator[Finding]:
+    """Yield the checks that matter only on a machine that runs a node, or is going to."""
+    here = deployment.numbers_here() if deployment else []
+    folders = [root / f"node-{number}" for number in here] or [_existing(root)]
+    for folder in {folder.stat().st_dev: folder for folder in folders}.values():
+        yield from machine_checks.check_disk(folder)
+    processes = [process for one in here if deployment and (process := deployment.running(one))]
+    yield machine_checks.check_open_files(processes, _connections(deployment))
+    yield machine_checks.check_swap(processes)
 
 
 def _connections(deployment: Deployment | None) -> int:

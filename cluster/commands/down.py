@@ -8,8 +8,10 @@ from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
 from quorumbook.cluster.local.deployment import open_to_stop
+from quorumbook.cluster.local.placement import machines_of
 from quorumbook.cluster.local.processes import stop_all
 from quorumbook.cluster.local.unreadable_nodes import warn_unreadable
+from quorumbook.cluster.output.console import print_lines
 
 
 @click.command("down", short_help="stop every node of the cluster")
@@ -26,6 +28,9 @@ def command(*, data: Path) -> Result:
         deployment = open_to_stop(data)
         warn_unreadable(deployment)
         stopped = stop_all(deployment)
+        deployment.require_a_node_here()
+    if others := deployment.members_elsewhere():
+        print_lines(f"not stopped, because on other machines: {machines_of(others)}", err=True)
     numbers = ", ".join(map(str, stopped))
     return Result(
         {"stopped": stopped}, f"stopped nodes {numbers}" if stopped else "no node was running"

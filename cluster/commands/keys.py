@@ -4,11 +4,11 @@ All of them are files that only their owner may read.
 """
 
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import click
 from nacl.signing import SigningKey
 
+from quorumbook.cluster.commands.node_keys import export, install, make, rotate
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.renamed_commands import RenamedGroup
 from quorumbook.cluster.commands.options.subjects import public_key
@@ -18,15 +18,11 @@ from quorumbook.cluster.commands.reporting.result import Result, Table, prints_r
 from quorumbook.cluster.commands.settlement.approve import approve
 from quorumbook.cluster.commands.venue_access import read, trade
 from quorumbook.cluster.local.deployment import open_deployment, read_key, write_key
-from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.local.secret_files import make_folder
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.venue.clients import OPERATOR
 from quorumbook.node.domain.rights import Rights
 from quorumbook.node.domain.terms import Role
-
-if TYPE_CHECKING:
-    from quorumbook.cluster.local.certificates import Certificates
 
 _ROLES = {role.name.lower(): role for role in Role if role is not Role.TRADER}
 """The roles of keys that belong to no account. A trader's key gets its role with the account."""
@@ -75,78 +71,11 @@ def init(name: str, *, data: Path) -> Result:
     )
 
 
-@command.command("issue-certificates", short_help="create missing certificates")
-@data_option
-@prints_result
-def make(*, data: Path) -> Result:
-    """Create the missing certificates: the cluster's own authority, and one for each node.
-
-    A new cluster has them all. An older cluster uses them once `[tls]` in each node.toml turns them
-    on.
-
-    Example: quorumbook keys issue-certificates
-    """
-    with failures_explained():
-        certificates = _certificates(data)
-        with locked(data):
-            made = [str(path) for path in certificates.make()]
-    return Result({"made": made}, *(made or ["no certificate was missing"]))
-
-
-@command.command("rotate", short_help="replace keys and certificates")
-@click.option(
-    "--authority",
-    "step",
-    type=click.Choice(["announce", "switch", "drop"]),
-    help="Replace the certificate authority instead, in three steps.",
-)
-@data_option
-@prints_result
-def rotate(step: str | None, *, data: Path) -> Result:
-    """Give every node a new key and certificate, which new connections use.
-
-    With --authority, replace the certificate authority without stopping a node: `announce` creates
-    the next one and trusts it beside the old one, `switch` lets it sign for all nodes, `drop` stops
-    trusting the old one. The key that all nodes share (cluster.key) changes with it.
-
-    Example: quorumbook keys rotate --authority announce
-    """
-    from quorumbook.cluster.local.cluster_key import ClusterKey
-
-    with failures_explained():
-        certificates = _certificates(data)
-        with locked(data):
-            if step is None:
-                certificates.renew()
-            else:
-                deployment = open_deployment(data)
-                getattr(ClusterKey(deployment.root, deployment.members), step)()
-                getattr(certificates, step)()
-    return Result(
-        {"rotated": step or "certificates"}, _ROTATED[step or "certificates"].format(data=data)
-    )
-
-
-_NODES_ELSEWHERE = "Copy the new folder node-N/tls to nodes on other machines."
-_KEY_ELSEWHERE = (
-    "On other machines, replace node-N/tls and node-N/cluster.key with the new ones, and "
-    "delete identity.seal."
-)
-_ROTATED = {
-    "certificates": f"every node has new certificates. {_NODES_ELSEWHERE}",
-    "announce": f"both authorities are trusted. {_KEY_ELSEWHERE} Clients on other machines need "
-    f"{{data}}/authority/authorities.pem. Then run: quorumbook keys rotate "
-    "--authority switch",
-    "switch": f"the new authority signs for all nodes. {_KEY_ELSEWHERE} Then run: quorumbook "
-    "keys rotate --authority drop",
-    "drop": f"only the new authority is trusted. {_KEY_ELSEWHERE} Clients on other machines may "
-    f"need {{data}}/authority/authorities.pem again.",
-}
-
-
 @command.command("show", short_help="list names and public keys")
 @click.option(
-    "--certificates", is_flag=True, help="List the certificates and their expiry dates instead."
+    "--certificates",
+    is_flag=True,
+    help="List the certificates here with expiry dates instead.",
 )
 @data_option
 @prints_result
@@ -257,7 +186,8 @@ def register(
     )
 
 
-command.add_command(approve)
+for _other in (approve, make, rotate, export, install):
+    command.add_command(_other)
 
 
 @command.command("grant", short_help="give a key a role")
@@ -311,16 +241,12 @@ def _in_folder(data: Path) -> list[tuple[str, str, str]]:
     return [(file.stem, bytes(read_key(file).verify_key).hex(), str(file)) for file in files]
 
 
-def _certificates(data: Path) -> "Certificates":
+def _show_certificates(data: Path) -> Result:
     from quorumbook.cluster.local.certificates import Certificates
 
-    deployment = open_deployment(data)
-    return Certificates(deployment.root, deployment.members)
-
-
-def _show_certificates(data: Path) -> Result:
     with failures_explained():
-        shown = _certificates(data).shown()
+        deployment = open_deployment(data)
+        shown = Certificates(deployment.root, deployment.members).shown()
     rows = [(one.name, one.ends.isoformat(), one.fingerprint, str(one.file)) for one in shown]
     names = ("name", "ends", "fingerprint", "file")
     return Result(

@@ -8,10 +8,10 @@ from tempfile import TemporaryDirectory
 import click
 
 from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.local_nodes import folder_here
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.output.console import print_json
 from quorumbook.cluster.output.failure import reason_of
 from quorumbook.cluster.output.progress import Progress
@@ -37,10 +37,9 @@ def info(number: int, *, data: Path) -> Result:
     from quorumbook.node.audit.log import log_info
 
     with failures_explained():
-        deployment = open_deployment(data)
-        deployment.member(number)
+        folder = folder_here(data, number)
         with damage_explained():
-            facts = log_info(deployment.folder(number))
+            facts = log_info(folder)
     return Result(
         {"node": number, **facts},
         Table(("what", "value"), list(facts.items()), f"journal of node {number}"),
@@ -64,11 +63,10 @@ def verify_log(number: int, *, data: Path) -> Result:
     from quorumbook.node.audit.log import entry_findings
 
     with failures_explained():
-        deployment = open_deployment(data)
-        deployment.member(number)
+        folder = folder_here(data, number)
     with damage_explained(), TemporaryDirectory() as scratch, Progress(quiet=True) as progress:
         progress(f"reading the journal and the snapshot of node {number}")
-        found = open_node(deployment.folder(number), Path(scratch))
+        found = open_node(folder, Path(scratch))
     entries, snapshot = found.journal.entries, found.snapshot_index
     findings = entry_findings(found.entries)
     facts = {"entries": entries, "snapshot_index": snapshot, "findings": findings}
@@ -93,10 +91,9 @@ def dump(number: int, first: int, last: int | None, *, data: Path, as_json: bool
 
     del as_json  # The output is always JSON.
     with failures_explained():
-        deployment = open_deployment(data)
-        deployment.member(number)
+        folder = folder_here(data, number)
     with damage_explained():
-        for entry in log_dump(deployment.folder(number), first, last):
+        for entry in log_dump(folder, first, last):
             print_json(entry)
 
 

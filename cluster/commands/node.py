@@ -11,6 +11,7 @@ from typing import TextIO
 import click
 
 from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.local_nodes import folder_here
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
@@ -98,9 +99,7 @@ def logs(number: int, lines: int, *, follow: bool, data: Path, as_json: bool) ->
     """
     del as_json  # The log is always JSON.
     with failures_explained():
-        deployment = open_deployment(data)
-        deployment.member(number)
-        file = deployment.folder(number) / "log" / "node.jsonl"
+        file = folder_here(data, number) / "log" / "node.jsonl"
         if not file.exists():
             raise DeploymentError(f"node {number} has not written a log yet")
     content = file.read_text(errors="replace").splitlines()
@@ -115,6 +114,7 @@ def _end(number: int, data: Path, number_of_signal: signal.Signals, *, as_json: 
     with failures_explained():
         deployment = open_to_stop(data)
         warn_unreadable(deployment)
+        deployment.require_here(number)
         _confirm(deployment, number, as_json=as_json)
         process = signal_node(deployment, number, number_of_signal)
         if await_stopped(deployment, [number]):

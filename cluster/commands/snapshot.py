@@ -9,6 +9,7 @@ import uvloop
 
 from quorumbook.client import ClientError
 from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.local_nodes import folders_here
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.load.flow_setup import FlowSetupError, execute
@@ -48,7 +49,7 @@ def create(*, data: Path) -> Result:
 @data_option
 @prints_result
 def list_snapshots(*, data: Path) -> Result:
-    """List each node's snapshot on disk and check it for damage. Nodes may be running.
+    """List the snapshots on this machine and check them for damage. Nodes may be running.
 
     Exits with code 1 if a snapshot cannot be read; the others are still listed.
 
@@ -60,17 +61,17 @@ def list_snapshots(*, data: Path) -> Result:
     rows: list[dict[str, object]] = []
     failures = []
     with failures_explained():
-        deployment = open_deployment(data)
-    for member in deployment.members:
+        folders = folders_here(open_deployment(data))
+    for number, folder in folders.items():
         try:
             with TemporaryDirectory() as scratch:
-                probe = open_node(deployment.folder(member.number), Path(scratch)).probe
+                probe = open_node(folder, Path(scratch)).probe
         except UNREADABLE as error:  # The snapshots of the other nodes now matter even more.
-            failures.append(f"node {member.number}: {error}")
-            rows.append({"node": member.number, "error": str(error)})
+            failures.append(f"node {number}: {error}")
+            rows.append({"node": number, "error": str(error)})
             continue
         facts = asdict(probe) if probe is not None and probe.index else {"index": 0}
-        rows.append({"node": member.number, **facts})
+        rows.append({"node": number, **facts})
     if failures:
         print_lines(*failures, err=True)
     columns = ("node", "index", "page_count", "size_bytes", "state_digest", "ledger_digest")

@@ -28,6 +28,7 @@ from quorumbook.cluster.local.deployment import (
     remove_deployment,
 )
 from quorumbook.cluster.local.folder_lock import locked
+from quorumbook.cluster.local.placement import machines_of
 from quorumbook.cluster.local.processes import (
     Watch,
     await_leader,
@@ -292,14 +293,23 @@ def _startable(deployment: Deployment) -> tuple[list[int], int]:
     Raises DeploymentError if too many nodes lack valid settings; otherwise the cluster starts
     without them.
     """
-    unreadable = deployment.unreadable()
-    spare = (len(deployment.voters) - 1) // 2 - len(unreadable.keys() & deployment.voters)
+    others, unreadable = deployment.members_elsewhere(), deployment.unreadable()
+    spare = (len(deployment.voters) - 1) // 2 - sum(
+        one.number in deployment.voters for one in others
+    )
+    if spare < 0:
+        raise DeploymentError(
+            f"`up` starts a cluster on one machine. This one has {machines_of(others)}: start each "
+            "node on its machine, with `systemctl start quorumbook-node@N` or `quorumbook node "
+            "start N`"
+        )
+    spare -= len(unreadable.keys() & deployment.voters)
     if spare < 0:
         raise DeploymentError("; ".join(unreadable.values()))
     warn_unreadable(deployment)
     startable = [
         member.number
-        for member in deployment.members
+        for member in deployment.members_here()
         if member.number not in unreadable and deployment.running(member.number) is None
     ]
     return startable, spare

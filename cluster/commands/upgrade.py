@@ -52,6 +52,7 @@ def command(*, back: bool, every: bool, check: bool, data: Path) -> Result:
         deployment = open_deployment(data)
         if check:
             return _checked(deployment)
+        deployment.require_a_node_here()
         with locked(data / FOLDER):
             upgrade = Upgrade(deployment, lambda line: print_lines(line, err=True))
             try:

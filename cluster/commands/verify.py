@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 import click
 
 from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.local_nodes import folders_here
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option, wide_option
 from quorumbook.cluster.commands.reporting.result import Result, Table
@@ -36,9 +37,9 @@ def command(
 ) -> None:
     """Replay the log of every node offline and compare the results.
 
-    Reads the nodes of --data, or the node directories and backups in DIRECTORIES. Nodes may be
-    running. Exits with code 1 if anything is damaged, differs between nodes or does not add up, or
-    if an acknowledged command is missing.
+    Reads the nodes of --data that are on this machine, or the node directories and backups in
+    DIRECTORIES. Nodes may be running. Exits with code 1 if anything is damaged, differs between
+    nodes or does not add up, or if an acknowledged command is missing.
 
     Example: quorumbook verify --json | jq .agreement
     """
@@ -46,16 +47,11 @@ def command(
     from quorumbook.node.audit.verify import verify
 
     with failures_explained(AcknowledgementError), Progress(quiet=as_json) as progress:
-        roots = directories or _node_folders(data)
+        roots = directories or tuple(folders_here(open_deployment(data)).values())
         report = verify(roots, acknowledgements=acknowledgements, tell=progress)
     if report.acknowledgements is not None and not report.acknowledgements.total:
         print_lines(f"{acknowledgements} contains no replies: nothing was checked", err=True)
     Result(report.to_dict(), *audit_text(report), failed=not report.ok).show(as_json=as_json)
-
-
-def _node_folders(data: Path) -> tuple[Path, ...]:
-    deployment = open_deployment(data)
-    return tuple(deployment.folder(member.number) for member in deployment.members)
 
 
 def audit_text(report: "AuditReport") -> list[str | Table]:
@@ -89,7 +85,7 @@ def audit_text(report: "AuditReport") -> list[str | Table]:
             )
         )
     text: list[str | Table] = [Table(columns, rows)]
-    if report.agreement is not None:
+    if report.agreement is not None and len(report.nodes) > 1:
         same = "agree" if report.agreement.equal else "DIFFER"
         text.append(f"all logs reach index {report.agreement.index}: the nodes {same} there")
     if report.acknowledgements is not None:

@@ -12,7 +12,7 @@ import ipaddress
 from collections.abc import Iterable, Sequence
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
-from typing import Final, NamedTuple
+from typing import Final, Literal, NamedTuple
 
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes
@@ -25,6 +25,7 @@ from cryptography.hazmat.primitives.serialization import (
 )
 from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 
+from quorumbook.cluster.local.placement import nodes_elsewhere
 from quorumbook.cluster.local.secret_files import make_folder, replace
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.config import Member
@@ -63,8 +64,29 @@ class Certificates:
         """Name the files of the nodes whose folders are here; nothing is read or written yet."""
         self._root = root
         self._folder = root / AUTHORITY_FOLDER
-        # The others were lost, or are on other machines.
-        self._members = [one for one in members if (root / f"node-{one.number}").exists()]
+        self._others = nodes_elsewhere(root, members)
+        # The rest were lost, or are on other machines.
+        self._present = [one for one in members if (root / f"node-{one.number}").exists()]
+        # Who still keeps the keys of a node elsewhere copies them there after a rotation.
+        self._members = [
+            one
+            for one in self._present
+            if one not in self._others or (self._of(one) / PEERS).exists()
+        ]
+
+    def can_sign(self) -> bool:
+        """Return whether the authority's key is here."""
+        return (self._folder / _OWN).exists()
+
+    def last_step(self) -> Literal["announce", "switch", "drop"]:
+        """Return how far a change of the authority is; "drop" if none is under way."""
+        if len(self._believed()) == 1:
+            return "drop"
+        return "announce" if (self._folder / _NEXT).exists() else "switch"
+
+    def files_for(self, member: Member) -> dict[str, bytes]:
+        """Return new content for a node's folder `tls`, by file name, and write nothing."""
+        return self._issued(member, self._signer(_OWN))
 
     def make(self) -> list[Path]:
         """Create all missing certificates, and return the new files.
@@ -73,7 +95,12 @@ class Certificates:
         one.
         """
         made = []
-        if not (self._folder / _OWN).exists():
+        if not self.can_sign():
+            if self._others and (self._folder / AUTHORITIES).exists():
+                raise DeploymentError(
+                    f"nodes believe an authority whose key is not here: put {self._folder / _OWN} "
+                    f"back. If it is lost for good, remove {self._folder / AUTHORITIES}"
+                )
             if any((self._of(member) / AUTHORITIES).exists() for member in self._members):
                 raise DeploymentError(
                     f"nodes believe an authority whose key is not here: put {self._folder / _OWN} "
@@ -157,16 +184,23 @@ class Certificates:
 
     def _believe(self, authorities: Iterable[x509.Certificate]) -> None:
         content = _public(authorities)
-        for member in self._members:
-            replace(self._of(member) / AUTHORITIES, content)
+        for member in self._present:
+            if member in self._members or (self._of(member) / AUTHORITIES).exists():
+                replace(self._of(member) / AUTHORITIES, content)
         replace(self._folder / AUTHORITIES, content)
 
     def _certify(self, member: Member, signer: Signer) -> None:
         folder = self._of(member)
         make_folder(folder)
-        replace(folder / AUTHORITIES, _public(self._believed()))
-        replace(folder / PEERS, make_peer(signer, member.number))
-        replace(folder / CLIENTS, make_client_port(signer, member.host))
+        for name, content in self._issued(member, signer).items():
+            replace(folder / name, content)
+
+    def _issued(self, member: Member, signer: Signer) -> dict[str, bytes]:
+        return {
+            AUTHORITIES: _public(self._believed()),
+            PEERS: make_peer(signer, member.number),
+            CLIENTS: make_client_port(signer, member.host),
+        }
 
 
 def make_authority(days: int = AUTHORITY_DAYS) -> Signer:

@@ -23,6 +23,12 @@ from nacl.signing import SigningKey
 from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.local.own_key import own_key_file
 from quorumbook.cluster.local.ownership import keep_owner_of_new_cluster
+from quorumbook.cluster.local.placement import (
+    is_spread,
+    is_there,
+    machines_of,
+    nodes_elsewhere,
+)
 from quorumbook.cluster.local.process_table import lock_holder
 from quorumbook.cluster.local.secret_files import create, sync_folder
 from quorumbook.cluster.output.failure import DeploymentError
@@ -124,8 +130,46 @@ class Deployment:
         return lock_holder(self.lock_file(number))
 
     def numbers_here(self) -> list[int]:
-        """Return the nodes whose folders are here, even with invalid settings."""
-        return [int(_suffix(folder)) for folder in node_folders(self.root)]
+        """Return the nodes that have their data here, even with invalid settings."""
+        others = {member.number for member in self.members_elsewhere()}
+        numbers = (int(_suffix(folder)) for folder in node_folders(self.root))
+        return [number for number in numbers if number not in others]
+
+    @property
+    def is_spread(self) -> bool:
+        """Return whether the cluster runs on several machines."""
+        return is_spread(self.root, self.members)
+
+    def members_elsewhere(self) -> list[Member]:
+        """Return the nodes that run on other machines."""
+        return nodes_elsewhere(self.root, self.members)
+
+    def members_here(self) -> list[Member]:
+        """Return the nodes that belong on this machine, even if their folders are lost."""
+        others = self.members_elsewhere()
+        return [member for member in self.members if member not in others]
+
+    def is_elsewhere(self, number: int) -> bool:
+        """Return whether a node runs on another machine."""
+        return any(member.number == number for member in self.members_elsewhere())
+
+    def require_here(self, number: int) -> None:
+        """Raise DeploymentError if there is no such node, or if it is on another machine."""
+        if number in self.numbers_here():
+            return
+        host = self.member(number).host
+        if self.is_elsewhere(number):
+            raise DeploymentError(
+                f"node {number} has no data in {self.root}: run this command on its machine, {host}"
+            )
+
+    def require_a_node_here(self) -> None:
+        """Raise DeploymentError if all nodes are on other machines."""
+        if self.members and not self.members_here():
+            raise DeploymentError(
+                f"no node has its data in {self.root}: run this command on a node's machine "
+                f"({machines_of(self.members)})"
+            )
 
     def starting(self, number: int) -> str:
         """Return the progress that a node reports while it loads its data, or ""."""
@@ -135,9 +179,11 @@ class Deployment:
             return ""
 
     def unreadable(self) -> dict[int, str]:
-        """Return, by node and in sentences, whose settings cannot be used and why."""
+        """Return, by node and in sentences, whose settings here cannot be used and why."""
         reasons = {}
         for number in sorted({*self.numbers_here(), *(one.number for one in self.members)}):
+            if self.is_elsewhere(number) and not is_there(self.config_file(number)):
+                continue
             try:
                 self.config(number)
             except ConfigError as error:
@@ -216,15 +262,7 @@ def _suffix(folder: Path) -> str:
 
 
 def _settings(root: Path) -> list[Path]:
-    return [file for folder in node_folders(root) if _is_there(file := folder / "node.toml")]
-
-
-def _is_there(path: Path) -> bool:
-    """Return whether there is such a file; one on a disk that fails counts as there."""
-    try:
-        return path.exists()
-    except OSError:
-        return True
+    return [file for folder in node_folders(root) if is_there(file := folder / "node.toml")]
 
 
 def create_deployment(root: Path, plan: Plan) -> Deployment:

@@ -214,6 +214,7 @@ def _require_startable(deployment: Deployment, number: int) -> None:
 
 def _require_files(deployment: Deployment, number: int) -> None:
     """Raise DeploymentError, naming the files to put there, for a folder without settings."""
+    deployment.require_here(number)
     folder = deployment.folder(number)
     if deployment.config_file(number).exists():
         make_folder(folder / "log")
@@ -300,8 +301,7 @@ def signal_node(deployment: Deployment, number: int, number_of_signal: signal.Si
 
     DeploymentError when it does not run, or cannot be reached from here.
     """
-    if number not in deployment.numbers_here():
-        deployment.member(number)  # The error lists the existing nodes.
+    deployment.require_here(number)
     try:
         holder = signal_lock_holder(deployment.lock_file(number), number_of_signal)
     except UnseenProcessError as error:

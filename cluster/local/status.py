@@ -150,6 +150,8 @@ def why_unserved(deployment: Deployment) -> list[str]:
     statuses = [status for status in poll_status(deployment).values() if status is not None]
     if not strangers and not any(one.role == "leader" and one.ready for one in statuses):
         answering = f"{len(statuses)} of {len(deployment.members)} nodes answer"
+        if deployment.is_spread:
+            return [f"{answering} and none leads: start the missing nodes on their machines"]
         return [f"{answering} and none leads: `quorumbook up` starts the missing nodes"]
     return strangers
 

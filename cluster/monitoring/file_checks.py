@@ -21,6 +21,8 @@ _SECRETS: Final = (
     "settler-*/*.key",
     "settler-*/settler.toml",  # Addresses of chain nodes contain access keys.
     "chain/*.key",
+    "web/server.key",
+    "web-*/*.key",
 )
 _FOR_OTHERS: Final = 0o077
 _OF_THE_DISK: Final = "lost+found"
