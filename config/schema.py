@@ -13,6 +13,9 @@ Milliseconds = Annotated[int, Meta(ge=1, le=600_000)]
 Count = Annotated[int, Meta(ge=1, le=1_000_000)]
 Bytes = Annotated[int, Meta(ge=4_096, le=1 << 42)]
 Name = Annotated[str, Meta(min_length=1, max_length=253)]
+MAX_NODE_NUMBER = 9_999
+MAX_FOUNDING_NUMBER = 5
+NodeNumber = Annotated[int, Meta(ge=1, le=MAX_NODE_NUMBER)]
 
 
 class Endpoint(NamedTuple):
@@ -34,7 +37,7 @@ def listening_hosts(host: str) -> str | tuple[str, ...]:
 class Member(Struct, frozen=True, forbid_unknown_fields=True):
     """Where one node of the cluster listens: for clients, for its peers, and for HTTP."""
 
-    number: Annotated[int, Meta(ge=1, le=5)]
+    number: NodeNumber
     """The node's number."""
     host: Name
     """A name, an IPv4 or an IPv6 address."""
@@ -70,6 +73,8 @@ class Timing(Struct, frozen=True, forbid_unknown_fields=True):
     """The shortest silence of the leader before an election; at least three heartbeats."""
     election_max_ms: Milliseconds
     """The longest such silence. Each node waits a random time between the two."""
+    catch_up_ms: Annotated[int, Meta(ge=100, le=600_000)] = 10_000
+    """How long a learner must keep up with the leader before it becomes a voter."""
 
     def __post_init__(self) -> None:
         """Refuse timers under which a healthy leader would be deposed."""
@@ -200,11 +205,11 @@ class Profile(Struct, frozen=True, forbid_unknown_fields=True):
 class NodeConfig(Struct, frozen=True, forbid_unknown_fields=True):
     """All that one node needs to start. `data` is absolute once loaded."""
 
-    number: Annotated[int, Meta(ge=1, le=5)]
+    number: NodeNumber
     """Which of the members this node is."""
     data: Name
     """The node's data folder."""
-    members: Annotated[list[Member], Meta(min_length=1, max_length=5)]
+    members: Annotated[list[Member], Meta(min_length=1, max_length=16)]
     timing: Timing
     groups: Groups
     gateway: Gateway
@@ -212,6 +217,8 @@ class NodeConfig(Struct, frozen=True, forbid_unknown_fields=True):
     logging: Logging
     tls: Tls = Tls()
     tracing: Tracing = Tracing()
+    joins: bool = False
+    """The node was added to a running cluster: `members` only says where to look for it."""
 
     def __post_init__(self) -> None:
         """Refuse a membership that repeats a number or an address, or leaves this node out."""
@@ -220,8 +227,13 @@ class NodeConfig(Struct, frozen=True, forbid_unknown_fields=True):
             raise ValueError(f"members {numbers} repeat a number")
         if self.number not in numbers:
             raise ValueError(f"node {self.number} is not among the members {numbers}")
-        if len(self.members) not in {1, 3, 5}:
+        if not self.joins and len(self.members) not in {1, 3, 5}:
             raise ValueError(f"a cluster has 3 or 5 members (1 for tests), not {len(self.members)}")
+        if not self.joins and max(numbers) > MAX_FOUNDING_NUMBER:
+            raise ValueError(
+                f"a new cluster has numbers up to {MAX_FOUNDING_NUMBER}, not {max(numbers)}; "
+                "a node that `quorumbook members` has added needs `joins = true`"
+            )
         endpoints = [
             end for member in self.members for end in (member.client, member.peer, member.http)
         ]
