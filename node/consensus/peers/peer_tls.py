@@ -73,6 +73,16 @@ def require_certificate(stream: asyncio.BaseTransport, peer: int) -> None:
         raise CertificateRefusedError(f"a node says that it is {peer} but has another certificate")
 
 
+def channel_binding(stream: asyncio.BaseTransport | None) -> bytes | None:
+    """Return a value that only the two ends of this TLS connection share; None without TLS.
+
+    It is the dialer's Finished message, a MAC over the whole TLS handshake. The ssl module has no
+    exporter (RFC 9266). If two TLS libraries ever disagree on it, frames keep their keyed hash.
+    """
+    tls: ssl.SSLObject | None = None if stream is None else stream.get_extra_info("ssl_object")
+    return None if tls is None else tls.get_channel_binding("tls-unique")
+
+
 def explain_disconnect(peer: int) -> CertificateRefusedError:
     """Return the most likely reason why a node closed the connection after the TLS handshake."""
     return CertificateRefusedError(

@@ -19,6 +19,7 @@ from quorumbook.node.consensus.peers.peer_messages import MemberList, Message
 from quorumbook.node.consensus.peers.peer_tls import (
     PeerTls,
     PeerTlsHandshake,
+    channel_binding,
     explain_disconnect,
     explain_tls_failure,
     require_certificate,
@@ -136,7 +137,7 @@ class PeerConnection(asyncio.Protocol):
         if handshake.keys is None:
             return b""
         self.peer = handshake.peer
-        self._wire = PeerWire(handshake.keys)
+        self._wire = PeerWire(handshake.keys, channel_binding(self._stream))
         self._handshake = None
         self.send(MemberList(list_bits(self._owner.identity.members)))  # Before any other message.
         return handshake.rest

@@ -14,6 +14,7 @@ from quorumbook.cluster.local.certificates import Signer, make_authority
 from quorumbook.node.consensus.errors import ConsensusError
 from quorumbook.node.consensus.peers.peer_transport import MAX_PENDING_CONNECTIONS
 from quorumbook.node.consensus.replica import Replica
+from quorumbook.node.tls.files import peer_name
 from tests.support.consensus.replica_process import TIMING
 from tests.support.consensus.three_replicas import DEADLINE, ThreeReplicas, wait_until
 from tests.support.node.certificate_files import credentials
@@ -66,6 +67,46 @@ def test_small_and_maximum_size_entries_replicate_over_tls(tmp_path: Path) -> No
         await leader.propose(b"x" * (8 << 20))
         await cluster.wait_until_equal()
         assert len(cluster.machines[3].groups) == 2
+
+    run(scenario, tmp_path)
+
+
+def relies_on_tls(replica: Replica) -> dict[int, bool]:
+    """Return for each connected peer whether its frames go without a keyed hash."""
+    connections = replica._transport._connections.items()
+    return {peer: one._wire is not None and one._wire.relies_on_tls for peer, one in connections}
+
+
+def test_direct_connections_drop_the_keyed_hash_and_relayed_ones_keep_it(tmp_path: Path) -> None:
+    """The relay has the certificates of both nodes, but not the cluster key."""
+
+    async def copy(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        with suppress(OSError):
+            while data := await reader.read(1 << 16):
+                writer.write(data)
+        writer.transport.abort()
+
+    async def scenario(cluster: TlsReplicas) -> None:
+        as_one, as_three = (credentials(cluster.root / f"as-{n}", OURS, n).peers for n in (1, 3))
+        assert as_one is not None
+        assert as_three is not None
+
+        async def relay(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+            back, on = await asyncio.open_connection(
+                "127.0.0.1", cluster.ports[0], ssl=as_three().dialling, server_hostname=peer_name(1)
+            )
+            await asyncio.gather(copy(reader, on), copy(back, writer))
+
+        server = await asyncio.start_server(relay, "127.0.0.1", 0, ssl=as_one().listening)
+        direct = cluster.ports[0]
+        cluster.ports[0] = server.sockets[0].getsockname()[1]
+        third = await cluster.start(3)
+        cluster.ports[0] = direct
+        await wait_until(lambda: relies_on_tls(third) == {1: False, 2: True})
+        await (await cluster.leader()).propose(b"on both kinds of connection")
+        await cluster.wait_until_equal()
+        assert relies_on_tls(third) == {1: False, 2: True}
+        server.close()
 
     run(scenario, tmp_path)
 
