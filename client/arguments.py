@@ -103,6 +103,8 @@ class Rule(NamedTuple):
 
     holds: Callable[[Any], bool]
     allowed: str
+    usual: tuple[Any, int, int] = (None, 0, 0)
+    """A type, and the least and the most of it that pass: most values need no call of `holds`."""
 
     def check(self, name: str, value: object) -> None:
         """Raise ArgumentError unless `value` may be the argument `name`."""
@@ -135,16 +137,27 @@ def _checked(
         for name, annotation in method.__annotations__.items()
         if name != "return"
     }
-    in_order = list(rules.items())
+    in_order = list(rules)
+    count = len(in_order)
+    usual = {name: rule.usual for name, rule in rules.items()}
+    usual_in_order = list(usual.values())
 
     @wraps(method)
-    async def looking(self: object, *values: object, **named: object) -> Result:
-        for (name, rule), value in zip(in_order, values, strict=False):
-            if not rule.holds(value):
-                rule.check(name, value)
+    async def looking(self: object, *values: Any, **named: Any) -> Result:  # noqa: ANN401
+        # Python itself says what is no argument at all.
+        place = 0
+        for value in values[:count]:
+            kind, least, most = usual_in_order[place]
+            if type(value) is not kind or not least <= value <= most:
+                rules[in_order[place]].check(in_order[place], value)
+            place += 1  # noqa: SIM113 - faster than enumerate()
+        if not named:
+            return await method(self, *values)
         for name, value in named.items():
-            if name in rules and not rules[name].holds(value):
-                rules[name].check(name, value)  # Python itself says what is no argument at all.
+            if name in usual:
+                kind, least, most = usual[name]
+                if type(value) is not kind or not least <= value <= most:
+                    rules[name].check(name, value)
         return await method(self, *values, **named)
 
     return looking
@@ -155,7 +168,8 @@ def check_fields(record: object, kind: type, name: str = "") -> None:
     check_kind(record, kind, name)
     for field, rule in _rules_of(kind).items():
         value = getattr(record, field)
-        if not rule.holds(value):
+        usual, least, most = rule.usual
+        if type(value) is not usual or not least <= value <= most:
             rule.check(f"{field} of {name}" if name else field, value)
 
 
@@ -184,7 +198,9 @@ def rule_of(name: str, annotation: str, method: str = "") -> Rule:
     rule = _rule(name, kind, is_wide=not _WIDE.isdisjoint({name, f"{method}.{name}"}))
     if not none:
         return rule
-    return Rule(lambda value: value is None or rule.holds(value), f"{rule.allowed}, or None")
+    return Rule(
+        lambda value: value is None or rule.holds(value), f"{rule.allowed}, or None", rule.usual
+    )
 
 
 def _rule(name: str, kind: str, *, is_wide: bool) -> Rule:
@@ -193,11 +209,14 @@ def _rule(name: str, kind: str, *, is_wide: bool) -> Rule:
         return Rule(
             lambda value: whole.holds(value) or isinstance(value, str | Decimal),
             f"{_EXACT[kind]}, {_OR_TEXT}",
+            whole.usual,
         )
     if kind in {"MarketId", "EventId"}:
         number = _rule(name, "int", is_wide=False)
         return Rule(
-            lambda value: number.holds(value) or _is_name(value), f"{number.allowed}, or a name"
+            lambda value: number.holds(value) or _is_name(value),
+            f"{number.allowed}, or a name",
+            number.usual,
         )
     if kind == "int":
         most = (1 << (63 if is_wide or name.endswith("_ns") else 31)) - 1
@@ -208,6 +227,7 @@ def _rule(name: str, kind: str, *, is_wide: bool) -> Rule:
         return Rule(
             lambda value: isinstance(value, int) and least <= value <= most,
             f"a whole number from {least} to {most}{unit}",
+            (int, least, most),
         )
     if kind == "bytes":
         size = _SIZES[name]
@@ -223,6 +243,7 @@ def _rule(name: str, kind: str, *, is_wide: bool) -> Rule:
         return Rule(
             lambda value: isinstance(value, int) and value in choice.__members__.values(),
             f"a {kind}: {', '.join(choice.__members__)}",
+            (choice, min(choice), max(choice)),
         )
     if kind == "tuple[int, ...]":
         return Rule(

@@ -9,6 +9,8 @@ from quorumbook.client.formats import messages as formats
 from quorumbook.node.domain.codes import Code
 
 REPLY_BYTES = formats.REPLY.size
+_new = tuple.__new__
+"""Makes a named tuple without its constructor, which is interpreted."""
 
 
 @prints(code=Code)
@@ -39,4 +41,6 @@ class Reply(NamedTuple):
 
 def parse_replies(frames: bytes) -> list[Reply]:
     """Read all reply frames in `frames`."""
-    return [Reply._make(fields) for fields in formats.REPLY.iter_unpack(frames)]
+    if len(frames) == REPLY_BYTES:
+        return [_new(Reply, formats.REPLY.unpack(frames))]
+    return [_new(Reply, fields) for fields in formats.REPLY.iter_unpack(frames)]

@@ -6,93 +6,23 @@ import asyncio
 from collections.abc import Callable, Iterable
 from typing import NamedTuple
 
+from quorumbook.client.commands.reply_waiters import ReplyWaiters
 from quorumbook.client.errors import (
     ArgumentError,
     ClientError,
     NotConnectedError,
     OutcomeUnknownError,
-    SessionLostError,
 )
-from quorumbook.client.replies import Reply, parse_replies
+from quorumbook.client.replies import Reply
 from quorumbook.client.streams.named_markets import NamedMarkets
 from quorumbook.client.tracing import current_frame
 from quorumbook.client.transport.deadline import Deadline
 from quorumbook.client.transport.session import TradeSession
 from quorumbook.node.protocol.command_frames import CommandFrames
 
+__all__ = ["CommandSender", "ReplyWaiters", "Sent", "SlotSender", "Write"]
 Write = Callable[[CommandFrames], None]
 """Writes one command."""
-
-
-class ReplyWaiters:
-    """The calls that wait for replies, by sequence number."""
-
-    def __init__(self) -> None:
-        """Start without any."""
-        self._futures: dict[int, asyncio.Future[Reply]] = {}
-        self.log_index = 0
-        """Of the newest reply that a call has got."""
-
-    def take_replies(self, frames: bytes) -> None:
-        """Pass replies to the calls that wait for them."""
-        if not self._futures:
-            return
-        for reply in parse_replies(frames):
-            future = self._futures.pop(reply.sequence, None)
-            if future is not None and not future.done():
-                future.set_result(reply)
-                self.log_index = max(self.log_index, reply.log_index)
-
-    def take_loss(self, first: int, last: int, reason: str) -> None:
-        """Tell the calls that wait for these sequence numbers that no reply will come."""
-        for sequence in [number for number in self._futures if first <= number <= last]:
-            future = self._futures.pop(sequence)
-            if not future.done():
-                future.set_exception(SessionLostError(sequence, reason))
-                future.exception()  # Seen, even if nobody waits any more.
-
-    def expect(self, sequence: int) -> asyncio.Future[Reply]:
-        """Return a future for the reply to `sequence`."""
-        future: asyncio.Future[Reply] = asyncio.get_running_loop().create_future()
-        self._futures[sequence] = future
-        return future
-
-    def forget(self, sequence: int) -> None:
-        """Stop waiting for the reply to `sequence`."""
-        self._futures.pop(sequence, None)
-
-    async def reply_to(self, sequence: int, seconds: float) -> Reply:
-        """Return the reply to `sequence`, or raise OutcomeUnknownError after `seconds`."""
-        return await self.reply_within(seconds, sequence, self.expect(sequence))
-
-    async def reply_within(
-        self, seconds: float, sequence: int, reply: asyncio.Future[Reply]
-    ) -> Reply:
-        """Return the reply that `expect` returned a future for, or raise OutcomeUnknownError.
-
-        Call `expect` before you start a task for this: the reply may come before the task runs.
-        """
-        try:
-            return await self.reply_by(sequence, reply, Deadline(seconds))
-        except TimeoutError as error:
-            raise OutcomeUnknownError(sequence, f"no reply within {seconds} s") from error
-        finally:
-            self.forget(sequence)
-
-    async def reply_by(
-        self, sequence: int, reply: asyncio.Future[Reply], deadline: Deadline
-    ) -> Reply:
-        """Return the reply that `expect` returned a future for, or raise TimeoutError."""
-        while True:
-            try:
-                async with asyncio.timeout_at(deadline.at):
-                    return await reply
-            except TimeoutError:
-                if not reply.cancelled():  # It came in the same step of the loop.
-                    return reply.result()
-                if not deadline.is_put_off():
-                    raise
-            reply = self.expect(sequence)
 
 
 class Sent(NamedTuple):
@@ -118,6 +48,7 @@ class CommandSender:
         self._session = session
         self._waiters = waiters
         self._reply_seconds = reply_seconds
+        self._accept = session.accepted
 
     @property
     def account(self) -> int:
@@ -126,9 +57,10 @@ class CommandSender:
 
     def owner(self, account: int | None) -> int:
         """Return `account`, or the key's own account if it is None."""
-        self.check_open()
-        owner = self.account if account is None else account
-        if not owner:
+        session = self._session
+        owner = session.account if account is None else account
+        if not owner or not session.number:
+            self.check_open()
             raise ArgumentError("account", account, "given: this key has no account of its own")
         return owner
 
@@ -154,11 +86,24 @@ class CommandSender:
         and OutcomeUnknownError if no reply came in time: then it may have been executed. After any
         other error, nothing has changed.
         """
-        self.check_open()
-        await self._session.wait_for_room(self._reply_seconds)
-        sequence = self._write(write)
-        reply = await self._waiters.reply_to(sequence, self._reply_seconds)
-        return self._session.accepted(reply)
+        if self._session.room <= 0:
+            self.check_open()
+            await self._session.wait_for_room(self._reply_seconds)
+        return await self.submit(write)
+
+    def submit(self, write: Write) -> asyncio.Future[Reply]:
+        """Send a command at once, and return a future for what `execute` returns or raises.
+
+        It needs no task and no timer. It does not wait for room in the session's window: commands
+        beyond it wait in memory. If this call raises an error, nothing was sent.
+        """
+        session = self._session
+        binding = session.binding
+        binding.check()
+        if not session.number:
+            self._check_was_opened()
+        loop = binding.loop or asyncio.get_running_loop()
+        return self._waiters.outcome_of(self._write(write), self._reply_seconds, self._accept, loop)
 
     async def execute_many(
         self, commands: Iterable[Write | ClientError]
@@ -189,12 +134,7 @@ class CommandSender:
                     self._waiters.forget(one.sequence)
 
     def _write(self, write: Write) -> int:
-        context = current_frame()  # First: if it fails, nothing has been written.
-        sequence = self._session.write(write)
-        if context:
-            self._session.trace(sequence, context)
-        self._session.flush_soon()
-        return sequence
+        return self._session.send(write, current_frame())
 
     async def _send(self, write: Write) -> Sent:
         await self._session.wait_for_room(self._reply_seconds)

@@ -9,6 +9,7 @@ from random import Random
 from quorumbook.client.arguments import ORDINAL, check_fields, check_kind, checked, rule_of
 from quorumbook.client.commands.batch import NewOrder, QuoteLeg
 from quorumbook.client.commands.command_sender import CommandSender, ReplyWaiters, SlotSender, Write
+from quorumbook.client.commands.random_ids import id_source
 from quorumbook.client.errors import ArgumentError, ClientError
 from quorumbook.client.replies import Reply
 from quorumbook.client.units import (
@@ -21,7 +22,6 @@ from quorumbook.client.units import (
     money_units,
     price_units,
 )
-from quorumbook.client.wide_numbers import ID_BITS
 from quorumbook.node.domain.commands import QUOTE_LEGS
 from quorumbook.node.domain.identifiers import OUTCOMES_SIZE
 from quorumbook.node.domain.terms import Intent, SelfTrade, Side, TimeInForce
@@ -46,13 +46,15 @@ class OrderEntry:
 
     def __init__(self, sender: CommandSender, random: Random) -> None:
         """Send with `sender`, and draw client order IDs from `random`."""
-        self._sender = sender
+        self._new_id = id_source(random)
         self._random = random
+        self.sender = sender
+        """For programs that encode commands themselves: see `CommandSender.submit`."""
 
     def in_slot(self, slot: int) -> OrderEntry:
         """Return these methods for a broker that acts under the owners' approvals in a slot."""
         _SLOT.check("slot", slot)
-        return OrderEntry(SlotSender(self._sender, slot), self._random)
+        return OrderEntry(SlotSender(self.sender, slot), self._random)
 
     async def place(  # noqa: PLR0913 - an order has as many terms as it has
         self,
@@ -88,18 +90,18 @@ class OrderEntry:
         for.
         """
         if isinstance(market, str):
-            market = await self._sender.names.market(market)
+            market = await self.sender.names.market(market)
         if not isinstance(price, int):
             price = price_units(price)
         if shares is not None:
             lots = lots_of(lots, shares)
         if not isinstance(spend, int):
             spend = money_units(spend, "spend")
-        name = self._name(client_order_id)
-        owner = self._sender.owner(account)
+        name = self._new_id() if client_order_id is None else client_order_id
+        owner = self.sender.owner(account)
         terms = (owner, market, name, price, intent, time_in_force, lots)
         more = (expiry_ns, accept_by_ns, self_trade, flags, spend, group)
-        return await self._sender.execute(_placing(terms, more))
+        return await self.sender.execute(_placing(terms, more))
 
     async def place_many(
         self, orders: Iterable[NewOrder], *, account: int | None = None
@@ -109,13 +111,13 @@ class OrderEntry:
         They are sent together and executed in order. A rejected order does not stop the others. As
         many as the session's window are sent at a time.
         """
-        owner = self._sender.owner(account)
+        owner = self.sender.owner(account)
         rows = list(orders)
         for number, one in enumerate(rows):
             check_kind(one, NewOrder, f"order {number + 1}")
             if isinstance(one.market, str):
-                rows[number] = replace(one, market=await self._sender.names.market(one.market))
-        return await self._sender.execute_many(self._placing(owner, one) for one in rows)
+                rows[number] = replace(one, market=await self.sender.names.market(one.market))
+        return await self.sender.execute_many(self._placing(owner, one) for one in rows)
 
     def _placing(self, owner: int, one: NewOrder) -> Write | ClientError:
         """Return what places an order of a batch, or what is wrong with its terms."""
@@ -136,14 +138,14 @@ class OrderEntry:
         `result` is the ID of the first order; the others have the following IDs. If one order is
         invalid, none is placed, and the RejectedError's `result` is its position, from 1.
         """
-        owner = self._sender.owner(account)
+        owner = self.sender.owner(account)
         wanted = list(legs)
         if not 1 <= len(wanted) <= QUOTE_LEGS:
             raise ArgumentError("the number of legs", len(wanted), f"1 to {QUOTE_LEGS}")
         for number, one in enumerate(wanted):
             check_kind(one, QuoteLeg, f"leg {number + 1}")
             if isinstance(one.market, str):
-                wanted[number] = replace(one, market=await self._sender.names.market(one.market))
+                wanted[number] = replace(one, market=await self.sender.names.market(one.market))
             check_fields(wanted[number], QuoteLeg, f"leg {number + 1}")
         rows = [
             (
@@ -158,7 +160,7 @@ class OrderEntry:
             )
             for one in wanted
         ]
-        return await self._sender.execute(lambda frames: frames.quote(owner, rows, accept_by_ns))
+        return await self.sender.execute(lambda frames: frames.quote(owner, rows, accept_by_ns))
 
     async def cancel_many(
         self, order_ids: Iterable[int], *, account: int | None = None
@@ -167,8 +169,8 @@ class OrderEntry:
 
         They are sent and executed as in `place_many`.
         """
-        owner = self._sender.owner(account)
-        return await self._sender.execute_many(_cancelling(owner, one) for one in order_ids)
+        owner = self.sender.owner(account)
+        return await self.sender.execute_many(_cancelling(owner, one) for one in order_ids)
 
     async def cancel(
         self,
@@ -183,9 +185,9 @@ class OrderEntry:
         Here and in the methods below, `market` is the order's market, or 0 if you do not know it.
         """
         if isinstance(market, str):
-            market = await self._sender.names.market(market)
-        owner = self._sender.owner(account)
-        return await self._sender.execute(
+            market = await self.sender.names.market(market)
+        owner = self.sender.owner(account)
+        return await self.sender.execute(
             lambda frames: frames.cancel(owner, market, order_id, client_order_id)
         )
 
@@ -204,10 +206,10 @@ class OrderEntry:
         An order that is reduced to 0 is cancelled.
         """
         if isinstance(market, str):
-            market = await self._sender.names.market(market)
+            market = await self.sender.names.market(market)
         lots = lots_of(lots, shares)
-        owner = self._sender.owner(account)
-        return await self._sender.execute(
+        owner = self.sender.owner(account)
+        return await self.sender.execute(
             lambda frames: frames.reduce(owner, market, order_id, client_order_id, lots)
         )
 
@@ -235,12 +237,12 @@ class OrderEntry:
         time priority.
         """
         if isinstance(market, str):
-            market = await self._sender.names.market(market)
+            market = await self.sender.names.market(market)
         if not isinstance(price, int):
             price = price_units(price)
         lots = lots_of(lots, shares)
-        owner = self._sender.owner(account)
-        return await self._sender.execute(
+        owner = self.sender.owner(account)
+        return await self.sender.execute(
             lambda frames: frames.amend(
                 owner, market, order_id, client_order_id, price, lots, accept_by_ns, expiry_ns
             )
@@ -267,13 +269,13 @@ class OrderEntry:
         0, the new order has the old one's expiry.
         """
         if isinstance(market, str):
-            market = await self._sender.names.market(market)
+            market = await self.sender.names.market(market)
         if not isinstance(price, int):
             price = price_units(price)
         lots = lots_of(lots, shares)
-        owner = self._sender.owner(account)
+        owner = self.sender.owner(account)
         name = self._name(new_client_order_id)
-        return await self._sender.execute(
+        return await self.sender.execute(
             lambda frames: frames.replace(
                 *(owner, market, order_id, client_order_id, price, lots),
                 *(name, accept_by_ns, expiry_ns),
@@ -295,11 +297,11 @@ class OrderEntry:
         cannot trade any more.
         """
         if isinstance(market, str):
-            market = await self._sender.names.market(market)
+            market = await self.sender.names.market(market)
         if isinstance(event, str):
-            event = await self._sender.names.event(event)
-        owner = self._sender.owner(account)
-        return await self._sender.execute(
+            event = await self.sender.names.event(event)
+        owner = self.sender.owner(account)
+        return await self.sender.execute(
             lambda frames: frames.cancel_all(owner, market, event, side or 0)
         )
 
@@ -313,10 +315,10 @@ class OrderEntry:
     ) -> Reply:
         """Split cash into complete sets, each one share of YES and one of NO."""
         if isinstance(market, str):
-            market = await self._sender.names.market(market)
+            market = await self.sender.names.market(market)
         lots = lots_of(lots, shares)
-        owner = self._sender.owner(account)
-        return await self._sender.execute(lambda frames: frames.split(owner, market, lots))
+        owner = self.sender.owner(account)
+        return await self.sender.execute(lambda frames: frames.split(owner, market, lots))
 
     async def merge(
         self,
@@ -328,10 +330,10 @@ class OrderEntry:
     ) -> Reply:
         """Merge complete sets into cash."""
         if isinstance(market, str):
-            market = await self._sender.names.market(market)
+            market = await self.sender.names.market(market)
         lots = lots_of(lots, shares)
-        owner = self._sender.owner(account)
-        return await self._sender.execute(lambda frames: frames.merge(owner, market, lots))
+        owner = self.sender.owner(account)
+        return await self.sender.execute(lambda frames: frames.merge(owner, market, lots))
 
     async def convert(
         self,
@@ -348,15 +350,15 @@ class OrderEntry:
         micro-USDC: 1 USDC per share for every outcome but one, less the fee.
         """
         if isinstance(event, str):
-            event = await self._sender.names.event(event)
+            event = await self.sender.names.event(event)
         lots = lots_of(lots, shares)
-        owner = self._sender.owner(account)
+        owner = self.sender.owner(account)
         bits = 0
         for ordinal in ordinals:
             ORDINAL.check("one of ordinals", ordinal)
             bits |= 1 << ordinal
         outcomes = bits.to_bytes(OUTCOMES_SIZE, "little")
-        return await self._sender.execute(
+        return await self.sender.execute(
             lambda frames: frames.convert(owner, event, lots, outcomes)
         )
 
@@ -370,10 +372,10 @@ class OrderEntry:
     ) -> Reply:
         """Merge YES of all outcomes of an exclusive event into cash, 1 USDC per share."""
         if isinstance(event, str):
-            event = await self._sender.names.event(event)
+            event = await self.sender.names.event(event)
         lots = lots_of(lots, shares)
-        owner = self._sender.owner(account)
-        return await self._sender.execute(lambda frames: frames.merge_outcomes(owner, event, lots))
+        owner = self.sender.owner(account)
+        return await self.sender.execute(lambda frames: frames.merge_outcomes(owner, event, lots))
 
     async def redeem(self, market: MarketId, *, account: int | None = None) -> Reply:
         """Redeem the shares of a resolved market now, before the exchange does so by itself.
@@ -381,12 +383,12 @@ class OrderEntry:
         Rejected with NOTHING_TO_REDEEM if it has done so already.
         """
         if isinstance(market, str):
-            market = await self._sender.names.market(market)
-        owner = self._sender.owner(account)
-        return await self._sender.execute(lambda frames: frames.redeem(owner, market))
+            market = await self.sender.names.market(market)
+        owner = self.sender.owner(account)
+        return await self.sender.execute(lambda frames: frames.redeem(owner, market))
 
     def _name(self, client_order_id: int | None) -> int:
-        return self._random.getrandbits(ID_BITS) + 1 if client_order_id is None else client_order_id
+        return self._new_id() if client_order_id is None else client_order_id
 
 
 def _placing(terms: Terms, more: MoreTerms) -> Write:

@@ -5,7 +5,8 @@ from __future__ import annotations
 import asyncio
 from typing import Final
 
-_STOPPED_SECONDS: Final = 1.0
+STOPPED_SECONDS: Final = 1.0
+"""A timer that is so late shows that the program was stopped."""
 
 
 class Deadline:
@@ -24,7 +25,7 @@ class Deadline:
     def is_put_off(self) -> bool:
         """Tell, behind a timeout, whether the program was stopped; it then begins anew."""
         now = self._loop.time()
-        if now - self.at < _STOPPED_SECONDS:
+        if now - self.at < STOPPED_SECONDS:
             return False
         self.at = now + self._seconds
         return True

@@ -75,6 +75,13 @@ class ResendQueue:
             self.next_sequence += count
         return first
 
+    def add_sent(self, frames: bytes, count: int) -> None:
+        """Append frames that the caller sends itself. No others may be outstanding."""
+        first = self.next_sequence
+        chunk = tuple.__new__(Chunk, (first, count, frames))  # Faster than its constructor.
+        self._on_their_way.append(chunk)
+        self.next_sequence = self.sent = self.unsent = first + count
+
     def _pieces(self, chunk: Chunk) -> Iterator[Chunk]:
         """Yield a chunk in pieces that fit into the window: whatever cuts one copies its rest."""
         if chunk.commands <= self.window:
@@ -139,7 +146,12 @@ class ResendQueue:
     def take(self, replies: bytes) -> FreshReplies:
         """Sift `replies` for those not seen before, and forget the commands that they answer."""
         fresh = FreshReplies(replies, self.base)
-        self._forget_before(min(fresh.base, self.next_sequence))
+        if fresh.base == self.next_sequence:  # All are answered.
+            self.base = self.sent = self.next_sequence
+            self._on_their_way.clear()
+            self._waiting.clear()
+        else:
+            self._forget_before(min(fresh.base, self.next_sequence))
         return fresh
 
     def skip(self, sequence: int) -> None:

@@ -8,7 +8,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Callable, Sequence
 from random import Random
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Final
 
 from quorumbook.client.errors import (
     LoginRefusedError,
@@ -42,6 +42,9 @@ if TYPE_CHECKING:
     from quorumbook.client.replies import Reply
     from quorumbook.client.timing import ClientTiming
     from quorumbook.client.transport.tls import Tls
+
+_LONE_FLUSHES: Final = 8
+"""After so many commands in a row that were alone, the next one is expected to be alone too."""
 
 
 class TradeSession:
@@ -84,7 +87,9 @@ class TradeSession:
         self._turns = WindowTurns()
         self._idle = asyncio.Event()
         self._idle.set()
+        self._is_draining = False
         self._flush_scheduled = False
+        self._lone_flushes = 0
         self._closing = False
         self.failure: SessionLostError | None = None
         """Why nothing can be sent any more; None while all is well."""
@@ -189,7 +194,9 @@ class TradeSession:
     @property
     def room(self) -> int:
         """How many commands can be written before the window is full."""
-        return self._queue.room - self.frames.count
+        queue = self._queue
+        room = queue.window - queue.next_sequence + queue.base
+        return (room if room > 0 else 0) - self.frames.count  # noqa: FURB136 - faster than max()
 
     async def wait_for_room(self, seconds: float | None = None) -> None:
         """Return when at least one more command fits into the window.
@@ -225,6 +232,7 @@ class TradeSession:
         while self._queue.outstanding:
             self._raise_failure()
             self._idle.clear()
+            self._is_draining = True
             await self._idle.wait()
         self._raise_failure()
 
@@ -245,6 +253,27 @@ class TradeSession:
             raise
         return sequence
 
+    def send(self, write: Callable[[CommandFrames], None], context: bytes = b"") -> int:
+        """Send the command that `write` writes, with a trace context; return its sequence.
+
+        It leaves at the end of this step of the loop, with the others of that step. If the program
+        has been sending one command after another, it leaves at once. Raises SessionOverError.
+        """
+        if self.failure is not None:
+            self._check_not_over()
+        sequence = self.write(write)
+        if context:
+            self._traced.add(sequence, context)
+        queue, connection = self._queue, self._connection
+        is_alone = queue.base == sequence and self._lone_flushes >= _LONE_FLUSHES
+        if is_alone and not context and connection is not None and connection.is_open:
+            count, frame = self.frames.count, self.frames.take()
+            queue.add_sent(frame, count)
+            connection.write(frame)
+        else:
+            self.flush_soon()
+        return sequence
+
     def trace(self, sequence: int, context: bytes) -> None:
         """Tell nodes that trace to which span the command belongs that `write` has just written."""
         self._traced.add(sequence, context)
@@ -257,6 +286,8 @@ class TradeSession:
         self._flush_scheduled = False
         count = self.frames.count
         if count:
+            is_alone = count == 1 and not self._queue.outstanding
+            self._lone_flushes = self._lone_flushes + 1 if is_alone else 0
             self._queue.add(self.frames.take(), count)
         self._send()
 
@@ -314,16 +345,20 @@ class TradeSession:
 
     def take_replies(self, frames: bytes) -> None:
         """Hand on what is new, and send what the window lets go now."""
-        fresh = self._queue.take(frames)
-        if self._traced:
-            self._traced.forget_before(self._queue.base)
+        queue = self._queue
+        fresh = queue.take(frames)
+        if self._traced.contexts:
+            self._traced.forget_before(queue.base)
         if fresh.trouble:
             self._trouble(fresh.trouble, fresh.trouble_sequence)
-        self._send()
+        if queue.sent < queue.next_sequence:
+            self._send()
         if fresh.frames:
             self._on_replies(fresh.frames)
-        self._turns.wake(self.room)
-        if not self._queue.outstanding:
+        if self._turns.waiting:
+            self._turns.wake(self.room)
+        if self._is_draining and not queue.outstanding:
+            self._is_draining = False
             self._idle.set()
 
     def take_events(self, frames: bytes) -> None:

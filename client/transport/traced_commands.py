@@ -15,25 +15,25 @@ class TracedCommands:
 
     def __init__(self) -> None:
         """Start without any."""
-        self._contexts: deque[tuple[int, bytes]] = deque()
+        self.contexts: deque[tuple[int, bytes]] = deque()
 
     def __bool__(self) -> bool:
         """Return whether there are any."""
-        return bool(self._contexts)
+        return bool(self.contexts)
 
     def add(self, sequence: int, context: bytes) -> None:
         """Send `context` before the command with this sequence, which is the highest so far."""
-        self._contexts.append((sequence, context))
+        self.contexts.append((sequence, context))
 
     def forget_before(self, sequence: int) -> None:
         """Forget the commands before `sequence`, because they are answered."""
-        while self._contexts and self._contexts[0][0] < sequence:
-            self._contexts.popleft()
+        while self.contexts and self.contexts[0][0] < sequence:
+            self.contexts.popleft()
 
     def insert_into(self, frames: bytes, first: int, end: int) -> bytes:
         """Return the commands from `first` up to `end`, each with its context before it."""
         parts, done, start, at = [], 0, 0, first
-        for sequence, context in self._contexts:
+        for sequence, context in self.contexts:
             if first <= sequence < end:
                 while at < sequence:
                     start += field_i32(frames, start) & _LENGTH  # Each frame begins with it.

@@ -17,17 +17,17 @@ class WindowTurns:
 
     def __init__(self) -> None:
         """Start with nobody."""
-        self._waiting: OrderedDict[object, asyncio.Future[None]] = OrderedDict()
+        self.waiting: OrderedDict[object, asyncio.Future[None]] = OrderedDict()
 
     def wake(self, count: int) -> None:
         """Wake the first `count` of those who wait."""
-        for turn in islice(self._waiting.values(), max(0, count)):
+        for turn in islice(self.waiting.values(), max(0, count)):
             if not turn.done():
                 turn.set_result(None)
 
     def wake_all(self) -> None:
         """Wake everybody: no reply will make room any more."""
-        self.wake(len(self._waiting))
+        self.wake(len(self.waiting))
 
     async def wait(self, place: object, deadline: Deadline | None) -> None:
         """Return when it is the turn of `place`, which stays in the queue until `leave`.
@@ -35,10 +35,10 @@ class WindowTurns:
         Raises TimeoutError.
         """
         turn = asyncio.get_running_loop().create_future()
-        self._waiting[place] = turn  # Who has waited before keeps the place.
+        self.waiting[place] = turn  # Who has waited before keeps the place.
         async with asyncio.timeout_at(None if deadline is None else deadline.at):
             await turn
 
     def leave(self, place: object) -> None:
         """Take `place` out of the queue, if it is there."""
-        self._waiting.pop(place, None)
+        self.waiting.pop(place, None)

@@ -66,7 +66,8 @@ async def test_client_work_grows_linearly_with_the_number_of_orders(
         for place in (place_in_a_batch, place_one_by_one):
             some = await calls_during(place(trader, few))
             many = await calls_during(place(trader, 4 * few))
-            assert many < 5 * some
+            # The first window never waits for room: 7 times as many do. A square gives 16.
+            assert many < 7 * some
 
 
 def test_resend_queue_tracks_at_most_one_window_of_commands_in_flight() -> None:
