@@ -6,13 +6,14 @@ fails in `apply` ends the process.
 """
 
 import asyncio
+from collections.abc import Callable
 from pathlib import Path
 from typing import Final, NamedTuple
 
 import structlog
 
 from quorumbook.config import NodeConfig
-from quorumbook.node.consensus.errors import ConsensusError
+from quorumbook.node.consensus.errors import ConsensusError, RemovedError
 from quorumbook.node.consensus.journal.disk_thread import DiskFactory, DiskThread
 from quorumbook.node.consensus.journal.file_system import FileSystem
 from quorumbook.node.consensus.peers.peer_handshake import ClusterKeys
@@ -30,6 +31,7 @@ from quorumbook.node.gateway.interfaces import GatewayIdentity
 from quorumbook.node.gateway.queries.venue_reads import VenueReads
 from quorumbook.node.gateway.refusal_log import RefusalLog
 from quorumbook.node.machine import DivergenceAlarm, Machine, Stop, fail_stop
+from quorumbook.node.membership.member_list import Address, Membership
 from quorumbook.node.proposer import LeadershipView, Proposer
 from quorumbook.node.rules_build import rules_build
 from quorumbook.node.storage.checkpointer import Checkpointer
@@ -77,6 +79,8 @@ class Resources(NamedTuple):
     """The folder for events that memory has no room for; None to keep none."""
     traces: TraceExporter | None = None
     """Where traces are sent; None to trace nothing."""
+    on_members: Callable[[Membership], None] | None = None
+    """Gets the member list of the log, at the start and whenever a newer one is committed."""
 
 
 class Assembly:
@@ -139,6 +143,7 @@ class Assembly:
             self.replica.on_stored = tracer.stored
             self.machine.trace = tracer.batches.applied
         self._tell_what_is_missing()
+        self._members_committed(self.replica.membership)
         self.replica.journal.sync()
         self.replica.journal.disk.make_room()
         self._leadership.replica = self.replica
@@ -221,13 +226,21 @@ class Assembly:
             on_refusal=self._peer_refused,
             digest_at=self.machine.digest_at,
             on_divergence=self.divergence.report,
-            fail=lambda error: ground.stop("replica_failed", error),
+            fail=self._replica_failed,
             recovering=recovering,
             segment_bytes=config.storage.journal_segment_bytes,
             surroundings=ground.surroundings,
             files=ground.files,
             disk=ground.disk,
+            addresses={member.number: Address.of(member) for member in config.members},
+            joins=config.joins,
+            snapshot_members=self._stored_members,
+            on_members=self._members_committed,
         )
+
+    def _stored_members(self) -> bytes:
+        latest = self.store.latest()
+        return b"" if latest is None else latest.membership
 
     def _tell_what_is_missing(self) -> None:
         dropped = self.replica.journal.dropped_bytes
@@ -277,6 +290,28 @@ class Assembly:
         if leads and ready:
             self.gateway.leadership_gained()
 
+    def _replica_failed(self, error: BaseException) -> None:
+        event = "node_removed" if isinstance(error, RemovedError) else "replica_failed"
+        self._ground.stop(event, error)
+
+    def _members_committed(self, committed: Membership) -> None:
+        self.divergence.set_voters(committed.voters)
+        if committed.version == 0:
+            return
+        log.info(
+            "members_changed",
+            version=committed.version,
+            voters=list(committed.voters),
+            learners=list(committed.learners),
+            key=committed.key,
+        )
+        if self._ground.on_members is not None:
+            self._ground.on_members(committed)
+
+    def _snapshot_members(self, index: int) -> Membership:
+        """Return the list as of `index`: a newer one may still be cut."""
+        return self.replica.membership_at(index)
+
     def _peer_refused(self, error: ConsensusError) -> None:
         self._refusals.write(reason=str(error))
         self._ground.note_login("peer_refused", kind=type(error).__name__, reason=str(error))
@@ -285,6 +320,7 @@ class Assembly:
         index = checkpoint.log_index
         term = self.replica.term_at(index)
         assert term, f"the journal has let go of {index}, which no snapshot holds yet"
+        listed = self._snapshot_members(index)
         return SnapshotMeta(
             index,
             term,
@@ -295,7 +331,8 @@ class Assembly:
             checkpoint.page_count,
             checkpoint.stamp_ns,
             self._genesis_hash,
-            tuple((member.number, str(member.peer)) for member in self._config.members),
+            tuple((member.number, str(member.address.peer)) for member in listed.members),
+            listed.encode() if listed.version > 0 else b"",
         )
 
     def _checkpoint_durable(self, meta: SnapshotMeta, elapsed_ns: int) -> None:
@@ -323,6 +360,7 @@ def consensus_timing(config: NodeConfig) -> Timing:
         heartbeat=timing.heartbeat_ms / 1_000,
         election_least=timing.election_min_ms / 1_000,
         election_most=timing.election_max_ms / 1_000,
+        catch_up=timing.catch_up_ms / 1_000,
         group_bytes=groups.bytes_max,
         groups_in_flight=groups.in_flight_max,
         margin_bytes=config.storage.journal_margin_bytes,

@@ -5,7 +5,7 @@ The venue, its events and replies, and the checkpoints that the log calls for.
 
 import os
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from contextlib import suppress
 from pathlib import Path
 from typing import Final, NoReturn
@@ -149,10 +149,16 @@ class DivergenceAlarm:
         now: Callable[[], float],
     ) -> None:
         """Watch over a cluster of `members` nodes; `now` is a monotonic clock in seconds."""
+        self._voters: Collection[int] | None = None
         self._members = members
         self._stop = stop
         self._now = now
         self._heard_at: dict[int, float] = {}
+
+    def set_voters(self, voters: Collection[int]) -> None:
+        """Stop only for a majority of these nodes from now on. Others still raise the alarm."""
+        self._voters = voters
+        self._members = len(voters)
 
     def peers(self) -> int:
         """Return how many peers have differed since the start. May be called in any thread.
@@ -169,5 +175,7 @@ class DivergenceAlarm:
         now = self._now()
         self._heard_at[peer] = now
         differing = [member for member, at in self._heard_at.items() if now - at < _CLAIM_SECONDS]
-        if self._members - len(differing) <= self._members // 2:
+        if self._voters is not None:
+            differing = [member for member in differing if member in self._voters]
+        if len(differing) > self._members // 2:
             self._stop("digest_in_minority", index=index, peers=differing)

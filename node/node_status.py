@@ -99,7 +99,7 @@ class NodeStatus:
 
     def _rules(self) -> RulesReading:
         rules = self._replica.guard.rules
-        peers = {number: rules.newest(number) for number in self._replica.guard.peers}
+        peers = {number: rules.newest(number) for number in self._replica.guard.peers.copy()}
         return RulesReading(self._machine.venue.rules_version, rules.own, peers)
 
     def _standing(self) -> RaftStatus:

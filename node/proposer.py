@@ -98,7 +98,7 @@ class LeadershipView:
     """The leadership, in the form that the gateway uses."""
 
     def __init__(self, config: NodeConfig, proposer: Proposer) -> None:
-        """Use the leaders' addresses from `config`; `replica` is set before the first call."""
+        """Use the addresses of `config` until members change; `replica` is set before any call."""
         self.replica: Replica | None = None
         self._addresses = {
             member.number: LeaderAddress(member.number, member.host, member.client_port)
@@ -122,8 +122,12 @@ class LeadershipView:
 
         None while it is unknown, or while this node leads but is not ready.
         """
-        leader = self.replica.leader if self.replica is not None else None
-        return self._addresses.get(leader) if leader is not None else None
+        if self.replica is None or (leader := self.replica.leader) is None:
+            return None
+        member = self.replica.membership.member(leader)
+        if member is None:
+            return self._addresses.get(leader)
+        return LeaderAddress(leader, member.address.host, member.address.client_port)
 
     def without_rules(self, version: int) -> int:
         """Return a node that does not support these rules, or is not connected; 0 for none."""

@@ -24,7 +24,10 @@ from quorumbook.node.environment import Environment
 from quorumbook.node.gateway.memory import within_memory
 from quorumbook.node.gateway.open_files import within_open_files
 from quorumbook.node.machine import Machine, fail_stop
+from quorumbook.node.membership.member_list import Membership
+from quorumbook.node.membership.members_file import MEMBERS_FILE, members_text
 from quorumbook.node.node_status import NodeStatus
+from quorumbook.node.storage import durable
 from quorumbook.node.storage.data_directory import DataDirectory, genesis_hash
 from quorumbook.node.storage.errors import StorageError
 from quorumbook.node.storage.first_start import note_started, require_votes
@@ -97,6 +100,7 @@ class Runtime:
                 notice=self._notice,
                 past_events=self.directory.events,
                 traces=self._traces,
+                on_members=self._write_members,
             ),
             consensus_timing(config),
             recovering=recovering,
@@ -135,6 +139,16 @@ class Runtime:
             return keys
 
         return Current((directory.cluster_key,), read, (StorageError, OSError)).get
+
+    def _write_members(self, committed: Membership) -> None:
+        """Replace the file without a sync, which would block the loop. Each start writes it."""
+        path = self.directory.root / MEMBERS_FILE
+        unfinished = path.with_name(path.name + durable.TEMPORARY_SUFFIX)
+        try:
+            unfinished.write_text(members_text(committed))
+            unfinished.replace(path)
+        except OSError as error:  # No reason to stop trading: consensus never reads the file.
+            log.warning("members_not_written", reason=str(error))
 
     def _open_store(self, genesis: bytes) -> SnapshotStore:
         if self.directory.snapshot.exists():

@@ -42,8 +42,8 @@ CONSENSUS: Final = (
         "quorum-off-by-one",
         "one node fewer than a majority commits",
         "node/consensus/raft/log_replication.py",
-        "        self._quorum = (len(peers) + 1) // 2 + 1",
-        "        self._quorum = (len(peers) + 1) // 2",
+        "[self._voters.majority - 1]",
+        "[self._voters.majority - 2]",
         breaks=("durable on a quorum",),
     ),
     Mutant(
@@ -217,8 +217,8 @@ CONSENSUS: Final = (
         "old-terms-commit-by-counting",
         "a leader commits entries of older terms because a quorum holds them (figure 8)",
         "node/consensus/raft/log_replication.py",
-        "        durable = sorted(matches, reverse=True)[self._quorum - 1]\n",
-        "        durable = sorted(matches, reverse=True)[self._quorum - 1]\n"
+        "        durable = sorted(matches, reverse=True)[self._voters.majority - 1]\n",
+        "        durable = sorted(matches, reverse=True)[self._voters.majority - 1]\n"
         "        if durable > self._core.commit_index:\n"
         "            self._core._SyncObj__raftCommitIndex = durable\n"
         "            self._journal.commit = durable\n",

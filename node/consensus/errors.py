@@ -66,6 +66,17 @@ class MembersChangedError(ConsensusError):
         )
 
 
+class RemovedError(ConsensusError):
+    """The cluster has removed this node. Its number is never a member again."""
+
+    def __init__(self, node: int) -> None:
+        """Name the node."""
+        super().__init__(
+            f"node {node} was removed from the cluster: disable its service. To use this machine "
+            "again, add it as a new node with `quorumbook members add`"
+        )
+
+
 class NotLeaderError(ConsensusError):
     """This replica is not the leader, or lost the leadership before it could answer."""
 
@@ -102,14 +113,28 @@ class MemberListError(PeerRefusedError):
 
     kind = "members"
 
-    def __init__(self, peer: int, difference: str, theirs: Collection[int] = ()) -> None:
+    def __init__(
+        self,
+        peer: int,
+        difference: str,
+        theirs: Collection[int] = (),
+        advice: str = (
+            "write the same [[members]] into every node.toml, and restart the nodes whose file was "
+            "wrong"
+        ),
+    ) -> None:
         """Store how the lists differ; `theirs` is empty if the peer has not sent its list."""
-        super().__init__(
-            f"{difference}: write the same [[members]] into every node.toml, and restart the nodes "
-            "whose file was wrong"
-        )
+        super().__init__(f"{difference}: {advice}")
         self.peer = peer
         self.theirs = frozenset(theirs)
+
+
+class RemovedPeerError(PeerRefusedError):
+    """A node that was removed has connected. It is told so, and stops."""
+
+    def __init__(self, peer: int) -> None:
+        """Name the node."""
+        super().__init__(f"node {peer} was removed from the cluster")
 
 
 class WireError(ConsensusError):

@@ -11,7 +11,12 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 
 from quorumbook.node.consensus.clock_watch import ClockWatch
-from quorumbook.node.consensus.errors import ConsensusError, MemberListError
+from quorumbook.node.consensus.errors import (
+    ConsensusError,
+    MemberListError,
+    NotLeaderError,
+    RemovedError,
+)
 from quorumbook.node.consensus.fail_stop import stop_process
 from quorumbook.node.consensus.journal.disk_thread import Disk, DiskFactory, DiskThread
 from quorumbook.node.consensus.journal.file_system import FileSystem
@@ -25,23 +30,25 @@ from quorumbook.node.consensus.peers.peer_messages import Appended, Message
 from quorumbook.node.consensus.peers.peer_tls import PeerTls
 from quorumbook.node.consensus.peers.peer_transport import PeerTransport
 from quorumbook.node.consensus.raft.leader_clock import LeaderClock
-from quorumbook.node.consensus.raft.raft_core import GROUP, RaftCore
+from quorumbook.node.consensus.raft.raft_core import GROUP, PLACEHOLDERS, RaftCore
 from quorumbook.node.consensus.raft.raft_guard import RaftGuard, ignore_divergence
 from quorumbook.node.consensus.raft.timing import Timing
 from quorumbook.node.consensus.read_barriers import ReadBarriers
 from quorumbook.node.consensus.recovery_marker import RecoveryMarker
 from quorumbook.node.consensus.replica_interfaces import GroupSource, Role, StateMachine
+from quorumbook.node.consensus.replica_members import ReplicaMembers
 from quorumbook.node.consensus.replica_stats import ReplicaStats
 from quorumbook.node.consensus.replica_status import ReplicaStatus
 from quorumbook.node.consensus.snapshot_port import FileSnapshots, SnapshotSource
 from quorumbook.node.environment import Environment
+from quorumbook.node.membership.member_list import Address, Membership
+from quorumbook.node.membership.requests import VOTER_COUNTS, MemberRequest
 
 __all__ = ["GroupSource", "Replica", "Role", "SnapshotSource", "StateMachine"]
 
 DEFAULT_TIMING = Timing()
 DEFAULT_SURROUNDINGS = Environment()
 DEFAULT_FILES = FileSystem()
-_MEMBER_COUNTS = frozenset({3, 5})
 
 
 class Replica(ReplicaStatus):
@@ -73,6 +80,10 @@ class Replica(ReplicaStatus):
         surroundings: Environment = DEFAULT_SURROUNDINGS,
         files: FileSystem = DEFAULT_FILES,
         disk: DiskFactory = DiskThread,
+        addresses: Mapping[int, Address] | None = None,
+        joins: bool = False,
+        snapshot_members: Callable[[], bytes] = lambda: b"",
+        on_members: Callable[[Membership], None] = lambda _committed: None,
     ) -> None:
         """Open the journal in `directory`; the machine must hold the state of `snapshots.latest()`.
 
@@ -82,11 +93,17 @@ class Replica(ReplicaStatus):
         index, ours, theirs)` tells two digests that differ. `fail` must not return: the process
         ends there. With `recovering`, a node that lost its journal does not vote until it has
         caught up; nor does one that `may_have_lost_votes`. `files` and `disk` say what the journal
-        is written to and by whom. Raises JournalDamageError, SnapshotGapError or
-        MembersChangedError when the data directory cannot be used, OSError when the disk cannot be
-        read or written.
+        is written to and by whom.
+
+        `members` are the voters until the log has a member list, which takes their other ports
+        from `addresses`. For a node that `joins`, they only say where to look for the cluster.
+        `snapshot_members` returns the list in the snapshot, `on_members` gets each newer list that
+        is committed.
+
+        Raises JournalDamageError, SnapshotGapError, MembersChangedError or RemovedError when the
+        data directory cannot be used, OSError when the disk cannot be read or written.
         """
-        assert len(members) in _MEMBER_COUNTS, f"{len(members)} members"
+        assert joins or len(members) in VOTER_COUNTS, f"{len(members)} members"
         assert node in members
         self.node = node
         self.members = dict(members)
@@ -99,32 +116,34 @@ class Replica(ReplicaStatus):
         self._fail = fail
         self._surroundings = surroundings
         self._make_disk = disk
-        self._member_record = MemberRecord(files, directory, members)
+        self._snapshot_members = snapshot_members
+        self._on_members = on_members
+        identity = PeerIdentity(
+            node, frozenset(members), genesis_hash, cluster_keys, members_change=True
+        )
+        settings = addresses or {
+            number: Address(host, 0, port, 0) for number, (host, port) in members.items()
+        }
+        files.make_directory(directory)
+        self._members = ReplicaMembers(identity, settings, files, directory, joins=joins)
         marker = RecoveryMarker(files, directory)
         if recovering:
             # Before the journal exists: a crash in between must not make the node a voter.
             marker.set()
         self.journal = self._open_journal(directory / "journal", files, segment_bytes)
-        latest = snapshots.latest()
-        position = (latest.index, latest.term) if latest is not None else (0, 0)
-        self.may_have_lost_votes = may_have_lost_votes(self.journal, *position)
-        if self.may_have_lost_votes:
-            marker.set()  # Before anything is written to the journal.
-        align(self.journal, *position)
-        peers = sorted(number for number in members if number != node)
-        self._core = RaftCore(node, peers, self.journal, self._apply)
+        self._snapshots = snapshots
         self.clock = LeaderClock(surroundings.wall_ns, surroundings.monotonic_ns, len(members))
         self._clock_watch = ClockWatch(self.clock)
-        self._snapshots = snapshots
-        if latest is not None:
-            self._core.start_at(latest.index)
-            self.clock.not_before(latest.stamp_ns)
-        identity = PeerIdentity(node, frozenset(members), genesis_hash, cluster_keys)
+        self._continue_from_snapshot(marker)
+        self._member_record: MemberRecord | None = None
+        if self._members.counts_by_settings:
+            self._member_record = MemberRecord(files, directory, members)
         self._transport = self._transport_of(identity, tls)
         self._port = FileSnapshots(
             snapshots, directory / "incoming.snapshot", self._restore, self.failed, files
         )
-        self.guard = self._guard_of(peers, marker)
+        self.guard = self._guard_of(marker)
+        self._follow_members()
         self.guard.digest_at = digest_at
         self.guard.on_divergence = on_divergence
         # `_heard_more`: anything else than acknowledgements since the last pause.
@@ -153,6 +172,19 @@ class Replica(ReplicaStatus):
             reserved_bytes=RESERVED_BYTES,
         )
 
+    def _continue_from_snapshot(self, marker: RecoveryMarker) -> None:
+        latest = self._snapshots.latest()
+        position = (latest.index, latest.term) if latest is not None else (0, 0)
+        self.may_have_lost_votes = may_have_lost_votes(self.journal, *position)
+        if self.may_have_lost_votes:
+            marker.set()  # Before anything is written to the journal.
+        align(self.journal, *position)
+        self._core = RaftCore(self.node, PLACEHOLDERS, self.journal, self._apply)
+        if latest is not None:
+            self._core.start_at(latest.index)
+            self.clock.not_before(latest.stamp_ns)
+        self._load_members(position[0])
+
     def _transport_of(self, identity: PeerIdentity, tls: PeerTls | None) -> PeerTransport:
         return PeerTransport(
             identity,
@@ -163,12 +195,14 @@ class Replica(ReplicaStatus):
             silence_seconds=self._timing.silence_timeout,
             random_bytes=self._surroundings.random_bytes,
             tls=tls,
+            dial_back_seconds=self._timing.dial_back,
+            admission=self._members,
         )
 
-    def _guard_of(self, peers: list[int], marker: RecoveryMarker) -> RaftGuard:
+    def _guard_of(self, marker: RecoveryMarker) -> RaftGuard:
         guard = RaftGuard(
             self._core,
-            peers,
+            (),
             send=self._transport.send,
             port=self._port,
             timing=self._timing,
@@ -176,9 +210,59 @@ class Replica(ReplicaStatus):
             random=self._surroundings.random,
             clock=self.clock,
             recovering=marker.is_set,
+            history=self._members.history,
         )
         guard.recovery.on_recovered = marker.clear
         return guard
+
+    # Members.
+
+    def _load_members(self, snapshot_index: int) -> None:
+        """Take the lists from snapshot and log: at the start, and after an installed snapshot."""
+        members = self._members
+        members.history.load(snapshot_index, self._snapshot_members(), self.journal.entries)
+        members.learn(members.history.at(self._core.commit_index))
+
+    def _follow_members(self) -> None:
+        self._core.on_members_applied = self._members.applied
+        self.guard.receiver.on_installed = self._load_members
+        self.guard.on_members_told = self._members_told
+        self.guard.on_members_changed = self._dial_members
+        self._members.on_committed = self._members_committed
+        self._dial_members()
+
+    def _dial_members(self) -> None:
+        self._transport.dialler.set_peers(self._members.peer_addresses())
+
+    def _members_told(self, committed: Membership) -> None:
+        try:
+            self._members.learn(committed)
+        except RemovedError as error:  # The transport would only close the connection.
+            self._fail(error)
+
+    def _members_committed(self, committed: Membership) -> None:
+        self._member_record = None
+        self.guard.tell_members(committed)
+        self._dial_members()
+        self._on_members(committed)
+
+    def request_members(self, request: MemberRequest) -> Membership:
+        """Append the member list that `request` asks for, and return it. It may still be cut.
+
+        Raises ChangeRefusedError or NotLeaderError; then nothing has changed.
+        """
+        if not self._core.is_leader or self._stopping:
+            raise NotLeaderError("only the leader changes the members")
+        appended = self.guard.changes.request(request)
+        self.schedule_pass()
+        return appended
+
+    async def change_members(self, request: MemberRequest) -> Membership:
+        """Return the member list that `request` asks for, once it is applied.
+
+        Raises ChangeRefusedError, or NotLeaderError: then the next leader may have the list or not.
+        """
+        return await self._members.when_applied(self.request_members(request))
 
     # Life.
 
@@ -203,6 +287,7 @@ class Replica(ReplicaStatus):
         while self.journal.flushing:  # noqa: ASYNC110 - the thread's last report is on its way.
             await asyncio.sleep(0)
         self._barriers.fail()
+        self._members.fail_requests()
         self.journal.close()
 
     def failed(self, error: BaseException) -> None:
@@ -219,7 +304,8 @@ class Replica(ReplicaStatus):
                 self._hinted_at = now + 1
                 self.journal.cover()
                 self._clock_watch.check()
-                self._member_record.update(self._core.commit_index)
+                if self._member_record is not None:
+                    self._member_record.update(self._core.commit_index)
         except BaseException as error:  # noqa: BLE001 - fail-stop.
             self._fail(error)
         self.schedule_pass()
@@ -352,11 +438,13 @@ class Replica(ReplicaStatus):
         now = (core.state, self.ready)
         if now != self._told:
             self._told = now
+            if not core.is_leader:
+                self._members.fail_requests()
             self._on_role(Role(core.state), self.ready)
             self.schedule_pass()
 
     def transfer_leadership(self, to: int | None = None) -> bool:
-        """Start to transfer the leadership to node `to`, or to the best follower.
+        """Start to transfer the leadership to node `to`, or to the best voter.
 
         Return whether a node can take it.
         """

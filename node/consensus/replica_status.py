@@ -5,6 +5,9 @@ from quorumbook.node.consensus.peers.peer_transport import PeerTransport
 from quorumbook.node.consensus.raft.raft_core import RaftCore
 from quorumbook.node.consensus.raft.raft_guard import RaftGuard
 from quorumbook.node.consensus.replica_interfaces import Role
+from quorumbook.node.consensus.replica_members import ReplicaMembers
+from quorumbook.node.membership.member_list import Membership
+from quorumbook.node.membership.progress import MemberProgress
 
 
 class ReplicaStatus:
@@ -16,6 +19,7 @@ class ReplicaStatus:
     """Whether the journal was behind the snapshot at this start, so that votes may be lost."""
     _core: RaftCore
     _transport: PeerTransport
+    _members: ReplicaMembers
     _proposed: list[int]
     _ready_term: int
     _ready_index: int
@@ -91,7 +95,26 @@ class ReplicaStatus:
         if not self._core.is_leader:
             return {}
         last = self.journal.last_index
-        return {peer: last - progress.match_index for peer, progress in self.guard.peers.items()}
+        peers = self.guard.peers.copy()  # In one step, because the HTTP thread calls this.
+        return {peer: last - progress.match_index for peer, progress in peers.items()}
+
+    @property
+    def membership(self) -> Membership:
+        """The newest member list that is known to be committed."""
+        return self._members.committed
+
+    @property
+    def newest_membership(self) -> Membership:
+        """The newest member list in this node's snapshot or log, by which it counts."""
+        return self._members.history.newest
+
+    def membership_at(self, index: int) -> Membership:
+        """Return the member list as of `index`, which must not be before the snapshot."""
+        return self._members.history.at(index)
+
+    def member_progress(self) -> dict[int, MemberProgress]:
+        """Return how far each member of the newest list is; empty unless this node leads."""
+        return self.guard.changes.progress() if self._core.is_leader else {}
 
     def term_at(self, index: int) -> int | None:
         """Return the term of the entry at `index`, or None if it is not in the journal."""

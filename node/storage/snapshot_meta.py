@@ -6,10 +6,12 @@ from typing import Final
 
 import google_crc32c
 
+from quorumbook.node.membership.member_list import decode_membership
 from quorumbook.node.storage.errors import NewerVersionError
 
 _MAGIC: Final = b"QBSNAP01"
-"""A later format has a higher number."""
+_MAGIC_WITH_LIST: Final = b"QBSNAP02"
+"""The same, followed by the member list of the log. A later format has a higher number."""
 _LAYOUT: Final = struct.Struct("<8sqqqqq32s32s32s32si")
 """magic, index, both terms, page count, stamp, three digests, genesis hash, member count."""
 _MEMBER: Final = struct.Struct("<iH")
@@ -22,7 +24,8 @@ class SnapshotMeta:
 
     `previous_term` is the term of the entry at `index - 1` (consensus aligns its journal with
     both); digests have 32 bytes; `members` is (node number, peer address as "host:port"), by
-    number.
+    number, for people to read. `membership` is the encoded list that the log had at `index`, which
+    consensus counts by; b"" if the log had none.
     """
 
     index: int
@@ -35,12 +38,13 @@ class SnapshotMeta:
     stamp_ns: int
     genesis_hash: bytes
     members: tuple[tuple[int, str], ...] = ()
+    membership: bytes = b""
 
     def encode(self) -> bytes:
-        """Return the record: the fixed part, the members, and a CRC32C over both."""
+        """Return the record: the fixed part, the members, and a CRC32C over all."""
         parts = [
             _LAYOUT.pack(
-                _MAGIC,
+                _MAGIC_WITH_LIST if self.membership else _MAGIC,
                 self.index,
                 self.term,
                 self.previous_term,
@@ -56,7 +60,7 @@ class SnapshotMeta:
         for number, address in self.members:
             encoded = address.encode()
             parts += [_MEMBER.pack(number, len(encoded)), encoded]
-        body = b"".join(parts)
+        body = b"".join(parts) + self.membership
         return body + _CHECKSUM.pack(google_crc32c.value(body))
 
 
@@ -74,12 +78,12 @@ def decode_meta(record: bytes) -> SnapshotMeta:
     magic, index, term, previous_term, pages, stamp, chain, state, ledger, genesis, count = (
         _LAYOUT.unpack_from(body)
     )
-    if magic[:-2] == _MAGIC[:-2] and magic[-2:].isdigit() and magic > _MAGIC:
+    if magic[:-2] == _MAGIC[:-2] and magic[-2:].isdigit() and magic > _MAGIC_WITH_LIST:
         raise NewerVersionError(
             "the snapshot has a newer format than this program knows: install a newer version of "
             "Quorumbook"
         )
-    if magic != _MAGIC:
+    if magic not in {_MAGIC, _MAGIC_WITH_LIST}:
         raise ValueError(f"its meta record begins with {magic!r}, not {_MAGIC!r}")
     if count < 0:
         raise ValueError(f"its meta record counts {count} members")
@@ -92,8 +96,12 @@ def decode_meta(record: bytes) -> SnapshotMeta:
         offset += _MEMBER.size
         members.append((number, body[offset : offset + length].decode()))
         offset += length
-    if offset != len(body):
+    listed = body[offset:]
+    if magic == _MAGIC_WITH_LIST:
+        decode_membership(listed)
+    elif offset != len(body):
         raise ValueError(f"its meta record has {len(body)} bytes where its members end at {offset}")
+    digests = (chain, state, ledger)
     return SnapshotMeta(
-        index, term, previous_term, chain, state, ledger, pages, stamp, genesis, tuple(members)
+        index, term, previous_term, *digests, pages, stamp, genesis, tuple(members), listed
     )

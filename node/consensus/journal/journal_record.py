@@ -30,6 +30,9 @@ MAX_KIND: Final = 6
 
 END_OF_FLUSH: Final = 1
 
+MEMBERS_ENTRY: Final = b"\x10"
+"""First byte of the payload of an entry with a member list."""
+
 MAX_PAYLOAD: Final = 1 << 28
 MAGIC: Final = 0x4C4A4251
 MAGIC_BYTES: Final = MAGIC.to_bytes(4, "little")

@@ -1,11 +1,11 @@
 """Two member lists in one cluster: each could have a majority of its own, and so a leader."""
 
 from collections.abc import Callable, Collection
-from typing import Final
+from typing import Final, Protocol
 
 from quorumbook.node.consensus.errors import MemberListError, in_words
 from quorumbook.node.consensus.peers.peer_handshake import PeerIdentity
-from quorumbook.node.consensus.peers.peer_messages import MemberList
+from quorumbook.node.consensus.peers.peer_messages import MemberList, Message
 
 _REMEMBERED_SECONDS: Final = 30.0
 """A node that is refused dials ten times a second."""
@@ -25,11 +25,45 @@ def require_same_list(identity: PeerIdentity, peer: int, message: MemberList) ->
     if message.bits == list_bits(identity.members):
         return
     theirs = [number for number in range(1, 9) if message.bits >> number - 1 & 1]
+    if identity.node not in theirs:
+        raise MemberListError(peer, f"this node is not among the members of node {peer}")
     difference = (
         f"node {peer} has the members {in_words(theirs)}, this node has "
         f"{in_words(identity.members)}"
     )
     raise MemberListError(peer, difference, theirs)
+
+
+class Admission(Protocol):
+    """Decides by the first message of each side whether two nodes work together."""
+
+    def first_message(self) -> Message:
+        """Return what this node says first on a connection."""
+
+    def require_admissible(self, peer: int, first: Message) -> None:
+        """Return if `peer`, which began with `first`, may connect. Raises PeerRefusedError."""
+
+
+class FixedMembers:
+    """The admission while no log has a member list: all nodes' settings must name the same."""
+
+    def __init__(self, identity: PeerIdentity) -> None:
+        """Admit the members of `identity`."""
+        self._identity = identity
+
+    def first_message(self) -> Message:
+        """Return this node's list."""
+        return MemberList(list_bits(self._identity.members))
+
+    def require_admissible(self, peer: int, first: Message) -> None:
+        """Raise MemberListError for another list. Older nodes do not send theirs."""
+        members = self._identity.members
+        if peer not in members:
+            raise MemberListError(
+                peer, f"node {peer} is not among the members {in_words(members)} of this node"
+            )
+        if isinstance(first, MemberList):
+            require_same_list(self._identity, peer, first)
 
 
 class MemberLists:

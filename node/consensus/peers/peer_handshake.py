@@ -46,6 +46,8 @@ class PeerIdentity(NamedTuple):
     members: Collection[int]
     genesis_hash: bytes
     cluster_keys: ClusterKeys
+    members_change: bool = False
+    """Whether other numbers than `members` pass the handshake. Their first message decides."""
 
 
 class SessionKeys(NamedTuple):
@@ -154,7 +156,7 @@ class Handshake:
             )
         if hello.sender == identity.node:
             raise PeerRefusedError(f"another node says that it is node {hello.sender}, too")
-        if hello.sender not in identity.members:
+        if hello.sender < 1 or not (identity.members_change or hello.sender in identity.members):
             members = in_words(identity.members)
             raise MemberListError(
                 hello.sender, f"node {hello.sender} is not among the members {members} of this node"

@@ -9,6 +9,7 @@ from typing import Final, NamedTuple
 
 from quorumbook.node.consensus.errors import WireError
 from quorumbook.node.consensus.journal.journal_recovery import Entry
+from quorumbook.node.membership.member_list import Membership, decode_membership
 
 
 class Append(NamedTuple):
@@ -71,6 +72,16 @@ class MemberList(NamedTuple):
     """
 
     bits: int
+
+
+class KnownMembers(NamedTuple):
+    """The newest member list that the sender knows to be committed; of version 0 for none.
+
+    Once members have changed, it is the first message on a connection in place of `MemberList`.
+    It is sent again for each newer list.
+    """
+
+    committed: Membership
 
 
 class PreVote(NamedTuple):
@@ -175,6 +186,7 @@ Message = (
     | Vote
     | PreVoteRequest
     | MemberList
+    | KnownMembers
     | PreVote
     | NewerTerm
     | TimeoutNow
@@ -190,6 +202,7 @@ Message = (
 
 _APPEND: Final = 1
 _CHUNK: Final = 2
+_KNOWN_MEMBERS: Final = 17
 _APPEND_HEAD = struct.Struct("<BxxxIQQQQqQ")
 _ENTRY_HEAD = struct.Struct("<QQ")
 _CHUNK_HEAD = struct.Struct("<BxxxIQQ")
@@ -224,6 +237,8 @@ def encode_message(message: Message) -> list[bytes]:
     if isinstance(message, SnapshotChunk):
         term, transfer, offset, data = message
         return [_CHUNK_HEAD.pack(_CHUNK, transfer, term, offset), data]
+    if isinstance(message, KnownMembers):
+        return [bytes([_KNOWN_MEMBERS]), message.committed.encode()]
     kind, layout = _KINDS[type(message)]
     return [layout.pack(kind, *message)]
 
@@ -253,6 +268,11 @@ def decode_message(body: bytes) -> Message:
             raise WireError("a snapshot chunk without bytes")
         _, transfer, term, offset = _CHUNK_HEAD.unpack_from(body)
         return SnapshotChunk(term, transfer, offset, body[_CHUNK_HEAD.size :])
+    if kind == _KNOWN_MEMBERS:
+        try:
+            return KnownMembers(decode_membership(body[1:]))
+        except ValueError as error:
+            raise WireError(str(error)) from error
     known = _FIXED.get(kind)
     if known is None or len(body) != known[1].size:
         raise WireError(f"a message of kind {kind} with {len(body)} bytes")

@@ -1,19 +1,18 @@
 """Connections between the nodes of a cluster.
 
-One a pair, dialled by the higher number, authenticated.
+One a pair, authenticated.
 """
 
 import asyncio
 import socket
 import ssl
 from collections.abc import Callable, Mapping
-from contextlib import suppress
 from typing import Protocol
 
 from quorumbook.config.schema import listening_hosts
 from quorumbook.node.consensus.errors import ConsensusError, PeerRefusedError
-from quorumbook.node.consensus.peers.member_lists import list_bits, require_same_list
-from quorumbook.node.consensus.peers.peer_address import PeerAddress
+from quorumbook.node.consensus.peers.member_lists import Admission, FixedMembers
+from quorumbook.node.consensus.peers.peer_dialler import PeerDialler
 from quorumbook.node.consensus.peers.peer_handshake import Handshake, PeerIdentity
 from quorumbook.node.consensus.peers.peer_messages import MemberList, Message
 from quorumbook.node.consensus.peers.peer_tls import (
@@ -139,20 +138,14 @@ class PeerConnection(asyncio.Protocol):
         self.peer = handshake.peer
         self._wire = PeerWire(handshake.keys, channel_binding(self._stream))
         self._handshake = None
-        self.send(MemberList(list_bits(self._owner.identity.members)))  # Before any other message.
+        self.send(self._owner.admission.first_message())  # Before any other message.
         return handshake.rest
 
     def _be_admitted(self, first: Message) -> None:
-        """Admit the connection.
-
-        The first message has shown whether the peer has the same member list.
-
-        Older nodes do not send theirs.
-        """
+        """Admit the connection, unless the peer's first message shows that it does not belong."""
         assert self.peer is not None
         assert self._deadline is not None
-        if isinstance(first, MemberList):
-            require_same_list(self._owner.identity, self.peer, first)
+        self._owner.admission.require_admissible(self.peer, first)
         self._deadline.cancel()
         self._is_admitted = True
         self._owner.admit(self)
@@ -234,14 +227,23 @@ class PeerTransport:
         silence_seconds: float,
         random_bytes: Callable[[int], bytes],
         tls: PeerTls | None = None,
+        dial_back_seconds: float = 5.0,
+        admission: Admission | None = None,
     ) -> None:
-        """Connect `identity.node` with the nodes at the other `addresses`."""
+        """Connect `identity.node` with the nodes at the other `addresses`.
+
+        `dialler.set_peers` changes them later.
+        """
         self.identity = identity
         self.events = events
         self.handshake_seconds = handshake_seconds
         self.random_bytes = random_bytes
-        self._addresses = addresses
-        self._dial_seconds = dial_seconds
+        self.admission = admission or FixedMembers(identity)
+        self._own_address = addresses[identity.node]
+        self.dialler = PeerDialler(identity.node, self, dial_seconds, dial_back_seconds)
+        self.dialler.set_peers(
+            {peer: [address] for peer, address in addresses.items() if peer != identity.node}
+        )
         self._look_seconds = silence_seconds / _SILENT_LOOKS
         self._tls = tls
         self._connections: dict[int, PeerConnection] = {}
@@ -255,11 +257,9 @@ class PeerTransport:
     async def start(self) -> None:
         """Listen and connect to the peers. Raises OSError if the address is in use."""
         loop = asyncio.get_running_loop()
-        host, port = self._addresses[self.identity.node]
+        host, port = self._own_address
         self._server = await loop.create_server(self._accept, listening_hosts(host), port)
-        for peer in self._addresses:
-            if peer < self.identity.node:
-                self._tasks.append(loop.create_task(self._keep_dialling(peer)))
+        self.dialler.start()
         self._tasks.append(loop.create_task(self._keep_looking()))
 
     def _accept(self) -> PeerConnection | PeerTlsHandshake:
@@ -295,21 +295,22 @@ class PeerTransport:
         if isinstance(error, ssl.SSLError):
             self.events.peer_refused(explain_tls_failure(entrance.peer_name, error))
 
-    async def _keep_dialling(self, peer: int) -> None:
-        loop = asyncio.get_running_loop()
-        address = PeerAddress(*self._addresses[peer])
-        while True:
-            self._reached.discard(peer)
-            with suppress(OSError, TimeoutError):
-                host = await address.find()  # For as long as the resolver allows.
-                async with asyncio.timeout(self.handshake_seconds):
-                    _stream, connection = await loop.create_connection(
-                        lambda: self._connection(peer), host, address.port
-                    )
-                await connection.closed.wait()
-            if peer not in self._reached:
-                address.failed()
-            await asyncio.sleep(self._dial_seconds)
+    async def dial(self, peer: int, host: str, port: int) -> bool:
+        """Connect and wait for the end; return whether the connection was admitted.
+
+        Raises OSError or TimeoutError.
+        """
+        self._reached.discard(peer)
+        async with asyncio.timeout(self.handshake_seconds):
+            _stream, connection = await asyncio.get_running_loop().create_connection(
+                lambda: self._connection(peer), host, port
+            )
+        await connection.closed.wait()
+        return peer in self._reached
+
+    def connection_to(self, peer: int) -> PeerConnection | None:
+        """Return the connection in use for `peer`, if there is one."""
+        return self._connections.get(peer)
 
     async def _keep_looking(self) -> None:
         """Close connections without incoming data.
@@ -362,6 +363,7 @@ class PeerTransport:
         """Stop listening and connecting, and close all connections."""
         for task in self._tasks:
             task.cancel()
+        await self.dialler.stop()
         await asyncio.gather(*self._tasks, return_exceptions=True)
         open_now = [*self._connections.values(), *self._pending_connections]
         for connection in open_now:

@@ -10,9 +10,8 @@ from quorumbook.node.consensus.journal.journal import Journal
 
 
 class VoteListener(Protocol):
-    """Receives the messages that the core still sends itself."""
+    """Receives the one message that the core still sends itself."""
 
-    on_vote_request: Callable[[int], None]
     on_vote: Callable[[int, int], None]
 
 
@@ -78,18 +77,15 @@ class CoreLog:
 
 
 class CoreOutbox(Transport):  # type: ignore[misc]
-    """Hands the two messages that the core still sends to `on_vote_request` and `on_vote`."""
+    """Hands the core's votes to `on_vote`."""
 
     def __init__(self, core: VoteListener, me: PeerNode, others: set[PeerNode]) -> None:
         super().__init__(core, me, others)
         self._core = core
 
     def send(self, node: PeerNode, message: dict[str, Any]) -> bool:
-        """Forward votes and vote requests, and drop the messages that the guard sends itself."""
-        kind = message["type"]
-        if kind == "request_vote":
-            self._core.on_vote_request(node.id)
-        elif kind == "response_vote":
+        """Forward votes, and drop the messages that the guard sends itself."""
+        if message["type"] == "response_vote":
             self._core.on_vote(node.id, message["term"])
         return True
 

@@ -15,6 +15,7 @@ from quorumbook.node.consensus.peers.peer_messages import (
 from quorumbook.node.consensus.raft.peer_progress import NEVER, Progress
 from quorumbook.node.consensus.raft.raft_core import CANDIDATE, RaftCore
 from quorumbook.node.consensus.raft.timing import Timing
+from quorumbook.node.consensus.raft.voters import Voters
 
 
 class Election:
@@ -31,18 +32,20 @@ class Election:
         timing: Timing,
         now: Callable[[], float],
         random: Random,
+        voters: Voters | None = None,
     ) -> None:
-        """Elect for `core` among `peers`."""
+        """Elect for `core` among `peers`. Without `voters`, all of them vote."""
         self._core = core
         self._outbound = outbound
-        self._peers = peers
         self._timing = timing
         self._now = now
         self._random = random
-        self._quorum = (len(peers) + 1) // 2 + 1
+        self._voters: Voters = voters or Voters(core.number, peers)
         self._contact_at = NEVER
         self._pre_votes: set[int] = set()
         self._pre_term = 0
+        self._votes: set[int] = set()
+        self.is_leaving: Callable[[int], bool] = lambda _peer: False
         self.may_vote: Callable[[], bool] = lambda: True
         self.may_campaign: Callable[[], bool] = lambda: True
         self.is_second_choice: Callable[[], bool] = lambda: False
@@ -56,7 +59,6 @@ class Election:
         """Time without a leader before an election; another random time after each attempt."""
         self.deadline = 0.0
         self._wait()
-        core.on_vote_request = self._ask_for_vote
         core.on_vote = self._vote
 
     def _wait(self) -> None:
@@ -101,13 +103,23 @@ class Election:
             if self._core.state == CANDIDATE:
                 self._core.step_down()  # Votes that arrive later than this no longer count.
             defers = now < self._defer_until and self.is_second_choice()
-            if self.may_vote() and self.may_campaign() and not defers:
+            if self._may_stand() and not defers:
                 self._ask_for_pre_votes()
+
+    def _may_stand(self) -> bool:
+        return self._voters.include_this_node and self.may_vote() and self.may_campaign()
+
+    def _electors(self) -> list[Progress]:
+        """Return who is asked for a vote, and whose vote counts: no learner."""
+        return self._voters.others
+
+    def _is_elected_by(self, peers: set[int]) -> bool:
+        return self._voters.is_majority([one.peer for one in self._electors() if one.peer in peers])
 
     def _check_quorum(self, now: float) -> None:
         least = now - self._timing.election_most
-        heard = sum(progress.last_answer_at > least for progress in self._peers.values())
-        if heard + 1 < self._quorum:
+        heard = [one.peer for one in self._voters.others if one.last_answer_at > least]
+        if not self._voters.is_majority(heard):
             self._core.step_down()
         elif self.transferring_to is not None:
             self._continue_transfer(now)
@@ -123,7 +135,7 @@ class Election:
         self._pre_term = self._core.term + 1
         self._pre_votes = set()
         message = PreVoteRequest(self._pre_term, journal.last_index, journal.last_term)
-        for progress in self._peers.values():
+        for progress in self._electors():
             if progress.connected:
                 self._outbound.send_when_durable(progress.peer, message)
 
@@ -153,7 +165,7 @@ class Election:
         ):
             return
         self._pre_votes.add(peer)
-        if len(self._pre_votes) + 1 >= self._quorum and self.may_vote() and self.may_campaign():
+        if self._is_elected_by(self._pre_votes) and self._may_stand():
             self._campaign()
 
     # Votes.
@@ -162,12 +174,15 @@ class Election:
         self._pre_term = 0
         self.campaigns += 1
         self._wait()
+        term = self._core.term
         self._core.campaign()
-
-    def _ask_for_vote(self, peer: int) -> None:
+        if self._core.term == term:
+            return  # Nobody is connected.
+        self._votes = set()
         journal = self._core.journal
         message = VoteRequest(self._core.term, journal.last_index, journal.last_term)
-        self._outbound.send_when_durable(peer, message)
+        for progress in self._electors():
+            self._outbound.send_when_durable(progress.peer, message)
 
     def receive_vote_request(self, peer: int, message: VoteRequest) -> None:
         """Vote for `peer` if Raft and our own state allow it."""
@@ -187,25 +202,28 @@ class Election:
 
     def receive_vote(self, progress: Progress, message: Vote) -> None:
         """Count a vote, once for each peer and term."""
-        if progress.voted_term < message.term:
-            progress.voted_term = message.term
-            self._core.receive_vote(progress.peer, message.term)
+        if self._core.state != CANDIDATE or message.term != self._core.term:
+            return
+        self._votes.add(progress.peer)
+        if self._is_elected_by(self._votes):
+            self._core.win_election()
 
     # Handing over.
 
     def transfer(self, peer: int | None) -> bool:
-        """Start to transfer the leadership to `peer`, or to the most up-to-date follower.
+        """Start to transfer the leadership to `peer`, or to the most up-to-date voter that stays.
 
         Return whether a node can take it.
         """
         candidates = [
             progress
-            for progress in self._peers.values()
+            for progress in self._voters.others
             if progress.connected and not progress.recovering and peer in {None, progress.peer}
         ]
         if not self._core.is_leader or not candidates:
             return False
-        best = max(candidates, key=lambda progress: (progress.match_index, -progress.peer))
+        staying = [progress for progress in candidates if not self.is_leaving(progress.peer)]
+        best = max(staying or candidates, key=lambda one: (one.match_index, -one.peer))
         self.transferring_to = best.peer
         now = self._now()
         self._transfer_until = now + self._timing.election_most
@@ -218,12 +236,13 @@ class Election:
         if now >= self._transfer_until:
             self.transferring_to = None
             return
-        progress = self._peers[self.transferring_to]
-        if progress.match_index == self._core.journal.last_index:
-            self._outbound.send_now(progress.peer, TimeoutNow(self._core.term))
+        last = self._core.journal.last_index
+        for progress in self._voters.others:
+            if progress.peer == self.transferring_to and progress.match_index == last:
+                self._outbound.send_now(progress.peer, TimeoutNow(self._core.term))
 
     def receive_timeout_now(self, peer: int, message: TimeoutNow) -> None:
         """Start an election at once, because the leader asks for it."""
         asked = message.term == self._core.term and peer == self._core.leader
-        if asked and self.may_vote() and self.may_campaign() and not self.is_second_choice():
+        if asked and self._may_stand() and not self.is_second_choice():
             self._campaign()

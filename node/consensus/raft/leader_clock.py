@@ -1,6 +1,6 @@
 """The time that a leader stamps on groups: log time, which follows the clocks of a majority."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from typing import Final
 
 OFF_LIMIT_NS: Final = 500_000_000
@@ -48,6 +48,11 @@ class LeaderClock:
         self._anchored = False
         self._floor = 0
         self._jumped_ns = 0
+
+    def set_voters(self, voters: Collection[int]) -> None:
+        """Follow a majority of these nodes from now on, and forget the clocks of others."""
+        self._quorum = len(voters) // 2 + 1
+        self._heard = {peer: heard for peer, heard in self._heard.items() if peer in voters}
 
     def wall_ns(self) -> int:
         """Return this node's wall clock, as sent to peers."""

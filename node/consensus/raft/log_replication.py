@@ -9,6 +9,7 @@ from quorumbook.node.consensus.peers.peer_messages import Append, Appended
 from quorumbook.node.consensus.raft.peer_progress import Progress
 from quorumbook.node.consensus.raft.raft_core import RaftCore
 from quorumbook.node.consensus.raft.timing import Timing
+from quorumbook.node.consensus.raft.voters import Voters
 
 
 class LogReplication:
@@ -25,10 +26,11 @@ class LogReplication:
         timing: Timing,
         now: Callable[[], float],
         stamp_ns: Callable[[], int],
+        voters: Voters | None = None,
     ) -> None:
         """Send for `core` to `peers`.
 
-        `stamp_ns` returns the leader's time, which every message has.
+        `stamp_ns` returns the leader's time, which every message has. Without `voters`, all vote.
         """
         self._core = core
         self._journal: Journal = core.journal
@@ -37,7 +39,7 @@ class LogReplication:
         self._timing = timing
         self._now = now
         self._stamp_ns = stamp_ns
-        self._quorum = (len(peers) + 1) // 2 + 1
+        self._voters: Voters = voters or Voters(core.number, peers)
         self.rewinds = 0
         self.durable_index = 0
         """The index that a quorum has stored durably, at the last `count` in this term."""
@@ -203,15 +205,16 @@ class LogReplication:
     def count(self) -> None:
         """Report to the core what a quorum has stored durably.
 
-        This node counts only up to what its own disk has. The core counts itself for every entry,
-        so matches are limited to what the true quorum has.
+        This node counts only up to what its own disk has.
         """
         matches = [self._journal.synced_index]
-        matches.extend(progress.match_index for progress in self._peers.values())
-        durable = sorted(matches, reverse=True)[self._quorum - 1]
-        for progress in self._peers.values():
-            counted = min(progress.match_index, durable)
-            if counted > progress.counted_index:
-                progress.counted_index = counted
-                self._core.set_match(progress.peer, counted)
-        self.durable_index = durable
+        for progress in self._counted_peers():
+            matches.append(progress.match_index)  # noqa: PERF401 - faster when compiled
+        durable = sorted(matches, reverse=True)[self._voters.majority - 1]
+        if durable != self.durable_index:
+            self.durable_index = durable
+            self._core.set_durable_index(durable)
+
+    def _counted_peers(self) -> list[Progress]:
+        """Return whose acknowledgements count: a learner's do not."""
+        return self._voters.others

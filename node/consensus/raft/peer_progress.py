@@ -16,6 +16,10 @@ class Progress:
     def __init__(self, peer: int) -> None:
         """Start without any knowledge of the peer."""
         self.peer = peer
+        self.is_listed = False
+        """It is a member of the newest list in this node's log."""
+        self.is_removed = False
+        """A committed list has removed it: nothing that it says is heard."""
         self.connected = False
         self.recovering = False
         """The peer has lost its disk: its messages do not count towards a quorum."""
@@ -24,8 +28,8 @@ class Progress:
         self.next_index = 1
         self.match_index = 0
         """The peer has stored our entries durably up to this index."""
-        self.counted_index = 0
-        """The match index that the core knows."""
+        self.rounds_kept_up = 0
+        """Rounds in a row after which it had all that the leader had before the round."""
         self.probe = 0
         self.probing = True
         """It is unknown whether its log agrees with ours, so only one message is sent at a time."""
@@ -35,7 +39,6 @@ class Progress:
         self.progress_at = NEVER
         self.sent_at = NEVER
         self.commit_sent = 0
-        self.voted_term = 0
         self.read_number = 0
         self.transfer: OutgoingTransfer | None = None
         self.transfer_at = NEVER
@@ -65,7 +68,7 @@ class Progress:
     def start_term(self, next_index: int, now: float) -> None:
         """Start over as the leader of a new term."""
         self.match_index = 0
-        self.counted_index = 0
+        self.rounds_kept_up = 0
         self.read_number = 0
         self.last_answer_at = now
         self.hold_index = None

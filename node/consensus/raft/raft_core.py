@@ -4,6 +4,9 @@ What stays pysyncobj's: terms, votes, the log's rules on a follower, counting co
 is replaced, by overriding the private methods named in `PRIVATE_NAMES`: sending entries (its loop
 cannot be flow-controlled and falls back to pickled snapshots), applying (it retries a failed
 command for ever and never yields), and compaction (it serialises the whole state in the loop).
+
+pysyncobj counts among a fixed set of peers, and members change. So `Voters` decides what a majority
+is, and the core is then told that all of its peers agree. These need not be real nodes.
 """
 
 from collections.abc import Callable, Sequence
@@ -13,6 +16,7 @@ import pysyncobj.syncobj
 from pysyncobj import SyncObj, SyncObjConf
 
 from quorumbook.node.consensus.journal.journal import Journal
+from quorumbook.node.consensus.journal.journal_record import MEMBERS_ENTRY
 from quorumbook.node.consensus.journal.journal_recovery import Entry
 from quorumbook.node.consensus.raft.core_adapters import CoreLog, CoreOutbox, NoPoller, PeerNode
 from quorumbook.node.consensus.raft.core_pin import PINNED_VERSION
@@ -23,7 +27,11 @@ GROUP: Final = b"\x00"
 """First byte of an entry with a group (pysyncobj's REGULAR)."""
 NO_OP: Final = b"\x01"
 """The entry with which a leader starts its term."""
+MEMBERS: Final = MEMBERS_ENTRY
+"""First byte of an entry with a member list."""
 FOLLOWER, CANDIDATE, LEADER = 0, 1, 2
+PLACEHOLDERS: Final = (1 << 32, 1 << 33)
+"""Peers for the core, with numbers that no node can have."""
 
 PRIVATE_NAMES: Final = (
     "_SyncObj__applyLogEntries",
@@ -73,7 +81,7 @@ def _configuration(on_state: Callable[[int, int], None]) -> SyncObjConf:
 class RaftCore(SyncObj):  # type: ignore[misc]
     """One replica's Raft state, driven by calls: it never waits, sends or reads a clock.
 
-    The caller sets the four `on_` callbacks before the first call. `apply` may raise an exception:
+    The caller sets the `on_` callbacks before the first call. `apply` may raise an exception:
     then the replica must stop, and nothing is retried here.
     """
 
@@ -89,7 +97,8 @@ class RaftCore(SyncObj):  # type: ignore[misc]
         self.journal = journal
         self._apply = apply
         self._peers = {peer: PeerNode(peer) for peer in peers}
-        self.on_vote_request: Callable[[int], None] = lambda _peer: None
+        self._nodes = dict(self._peers)
+        self.on_members_applied: Callable[[int], None] = lambda _index: None
         self.on_vote: Callable[[int, int], None] = lambda _peer, _term: None
         self.on_state: Callable[[int], None] = lambda _state: None
         self._outbox: CoreOutbox
@@ -160,20 +169,26 @@ class RaftCore(SyncObj):  # type: ignore[misc]
 
     # Events.
 
+    def _node(self, peer: int) -> PeerNode:
+        node = self._nodes.get(peer)
+        if node is None:
+            node = self._nodes[peer] = PeerNode(peer)
+        return node
+
     def connect(self, peer: int) -> None:
         """Record a connection to `peer`."""
-        self._outbox.node_connected(self._peers[peer])
+        self._outbox.node_connected(self._node(peer))
 
     def disconnect(self, peer: int) -> None:
         """Record that `peer` is not connected."""
-        self._outbox.node_disconnected(self._peers[peer])
+        self._outbox.node_disconnected(self._node(peer))
 
     def receive_append(
         self, peer: int, term: int, previous: tuple[int, int], entries: list[Entry], commit: int
     ) -> None:
         """Add `entries` after `previous`, an (index, term) in the log; advance the commit index."""
         self._outbox.deliver(
-            self._peers[peer],
+            self._node(peer),
             {
                 "type": "append_entries",
                 "term": term,
@@ -195,7 +210,7 @@ class RaftCore(SyncObj):  # type: ignore[misc]
     def receive_vote_request(self, peer: int, term: int, last_index: int, last_term: int) -> None:
         """Vote for `peer` if Raft allows it: then `on_vote` is called."""
         self._outbox.deliver(
-            self._peers[peer],
+            self._node(peer),
             {
                 "type": "request_vote",
                 "term": term,
@@ -206,7 +221,17 @@ class RaftCore(SyncObj):  # type: ignore[misc]
 
     def receive_vote(self, peer: int, term: int) -> None:
         """Count the vote of `peer`, which must be its first in `term`."""
-        self._outbox.deliver(self._peers[peer], {"type": "response_vote", "term": term})
+        self._outbox.deliver(self._node(peer), {"type": "response_vote", "term": term})
+
+    def win_election(self) -> None:
+        """Lead the current term, as the candidate for which a majority has voted."""
+        for peer in self._peers:
+            self.receive_vote(peer, self.term)
+
+    def set_durable_index(self, index: int) -> None:
+        """Record that a majority has stored the entries up to `index`, as the leader."""
+        for peer in self._peers:
+            self.set_match(peer, index)
 
     def set_match(self, peer: int, index: int) -> None:
         """Count `peer` for entries up to `index`, as the leader.
@@ -220,7 +245,7 @@ class RaftCore(SyncObj):  # type: ignore[misc]
         self.doTick(0)
 
     def campaign(self) -> None:
-        """Start an election in the next term: `on_vote_request` is called for every peer."""
+        """Start an election in the next term, unless no peer is connected."""
         self._SyncObj__raftElectionDeadline = -1.0
         self.doTick(0)
 
@@ -281,6 +306,8 @@ class RaftCore(SyncObj):  # type: ignore[misc]
         kind = payload[:1]
         if kind == GROUP:
             self._apply(index, term, payload[1:])
+        elif kind == MEMBERS:
+            self.on_members_applied(index)
         else:
             assert kind == NO_OP, f"entry {index} is of kind {kind!r}"
 

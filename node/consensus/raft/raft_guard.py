@@ -18,6 +18,7 @@ from quorumbook.node.consensus.peers.peer_messages import (
     Append,
     Appended,
     Gossip,
+    KnownMembers,
     Message,
     NewerTerm,
     PreVote,
@@ -37,8 +38,11 @@ from quorumbook.node.consensus.raft.election import Election
 from quorumbook.node.consensus.raft.leader_clock import LeaderClock
 from quorumbook.node.consensus.raft.log_matching import LogMatching
 from quorumbook.node.consensus.raft.log_replication import LogReplication
+from quorumbook.node.consensus.raft.member_changes import MemberChanges
+from quorumbook.node.consensus.raft.member_history import MemberHistory
 from quorumbook.node.consensus.raft.peer_progress import Progress
 from quorumbook.node.consensus.raft.peer_rules import PeerRules
+from quorumbook.node.consensus.raft.peer_table import PeerTable
 from quorumbook.node.consensus.raft.raft_core import LEADER, RaftCore
 from quorumbook.node.consensus.raft.read_index import Answer, ReadIndex
 from quorumbook.node.consensus.raft.recovery_mode import RecoveryMode
@@ -48,6 +52,8 @@ from quorumbook.node.consensus.raft.snapshot_transfer import (
     SnapshotSender,
 )
 from quorumbook.node.consensus.raft.timing import Timing
+from quorumbook.node.consensus.raft.voters import Voters
+from quorumbook.node.membership.member_list import Address, Membership, Wanted
 
 NO_DIGEST: Final = bytes(32)
 
@@ -74,26 +80,43 @@ class RaftGuard:
         random: Random,
         clock: LeaderClock,
         recovering: bool = False,
+        history: MemberHistory | None = None,
     ) -> None:
-        """Guard `core`; `send` must drop messages to peers that are not connected."""
+        """Guard `core`; `send` must drop messages to peers that are not connected.
+
+        The members are those of `history`; without it, this node and `peers`.
+        """
         self.core = core
         self.journal = core.journal
         self.clock = clock
-        self.peers = {peer: Progress(peer) for peer in peers}
+        nowhere = Address("", 0, 0, 0)
+        self.history: MemberHistory = history or MemberHistory(
+            Membership.founding(dict.fromkeys([core.number, *peers], nowhere))
+        )
+        self._table = PeerTable(core.number)
+        self._known: dict[int, Progress] = self._table.known
+        self.peers: dict[int, Progress] = self._table.listed
+        """The other members of the newest list, learners too."""
+        self.voters = Voters(core.number, self.peers)
         self._timing = timing
         self._now = now
         self.outbound = Outbound(core.journal, send)
         self.replication = LogReplication(
-            core, self.outbound, self.peers, timing, now, clock.next_stamp_ns
+            core, self.outbound, self.peers, timing, now, clock.next_stamp_ns, self.voters
         )
         self.matching = LogMatching(core, core.journal)
-        self.election = Election(core, self.outbound, self.peers, timing, now, random)
-        self.reads = ReadIndex(core, self.outbound, self.peers)
+        self.election = Election(core, self.outbound, self.peers, timing, now, random, self.voters)
+        self.reads = ReadIndex(core, self.outbound, self.peers, self.voters)
         self.sender = SnapshotSender(core, self.outbound, port, timing, now)
         self.receiver = SnapshotReceiver(core, self.outbound, port)
         self.recovery = RecoveryMode(core, self.outbound, timing, now, active=recovering)
         self.member_lists = MemberLists(core.number, now)
         self.rules = PeerRules(self.peers)
+        self.changes = MemberChanges(
+            core, self.history, self.peers, self.election, self.rules, timing, now
+        )
+        self.on_members_changed: Callable[[], None] = lambda: None
+        self.on_members_told: Callable[[Membership], None] = lambda _committed: None
         self.digest_at: Callable[[int], bytes | None] = lambda _index: None
         self.on_divergence: Callable[[int, int, bytes, bytes], None] = ignore_divergence
         self._claims: dict[int, tuple[int, bytes]] = {}
@@ -105,6 +128,11 @@ class RaftGuard:
         election.may_vote = self._may_vote
         election.may_campaign = lambda: clock.has_peer_clocks and not self.receiver.installing
         election.is_second_choice = lambda: clock.differs_from_quorum
+        election.is_leaving = self._is_leaving
+        self.journal.on_member_list = self.history.append
+        self.journal.on_cut = self.history.cut
+        self.history.on_change = self._follow_newest_list
+        self._follow_newest_list()
         self._of_leader: dict[type, Callable[[Progress, Any], None]] = {
             Append: self._receive_append,
             ReadProbe: self._receive_read_probe,
@@ -122,19 +150,46 @@ class RaftGuard:
             Vote: election.receive_vote,
             PreVoteRequest: lambda peer, m: election.receive_pre_vote_request(peer.peer, m),
             PreVote: lambda peer, m: election.receive_pre_vote(peer.peer, m),
-            NewerTerm: lambda _peer, m: self._see_term(m.term),
+            NewerTerm: self._receive_newer_term,
+            KnownMembers: lambda _peer, m: self.on_members_told(m.committed),
             Gossip: self._receive_gossip,
             RecoveryRequest: self._receive_recovery_question,
             RecoveryResponse: lambda _peer, m: self.recovery.receive_answer(m),
         }
 
+    # Members.
+
+    def _follow_newest_list(self) -> None:
+        newest = self.history.newest
+        added, dropped = self._table.follow(newest)
+        for progress in dropped:
+            self.sender.cancel(progress)
+        self.voters.replace(newest.voters)
+        self.clock.set_voters(newest.voters)
+        if self.core.is_leader:
+            for progress in added:
+                progress.start_term(self.journal.last_index, self._now())
+            self.replication.count()
+            self.reads.answer_confirmed()
+        self.on_members_changed()
+
+    def _is_leaving(self, peer: int) -> bool:
+        member = self.history.newest.member(peer)
+        return member is not None and member.wanted is Wanted.LEAVE
+
+    def tell_members(self, committed: Membership) -> None:
+        """Send a committed list to all who are connected, and ignore those that it has removed."""
+        for progress in self._known.values():
+            if progress.connected:
+                self.outbound.send_now(progress.peer, KnownMembers(committed))
+                progress.is_removed = committed.has_removed(progress.peer)
+
     # Connections.
 
     def connect(self, peer: int) -> None:
         """Record a new connection to `peer`. Messages in flight on an older one are lost."""
-        progress = self.peers[peer]
-        if progress.connected:
-            self.disconnect(peer)
+        self.disconnect(peer)
+        progress = self._table.progress_of(peer)
         self.member_lists.remove_conflict(peer)
         progress.connect(self.journal.last_index)
         self.core.connect(peer)
@@ -142,8 +197,8 @@ class RaftGuard:
 
     def disconnect(self, peer: int) -> None:
         """Record that the connection to `peer` is lost."""
-        progress = self.peers[peer]
-        if not progress.connected:
+        progress = self._known.get(peer)
+        if progress is None or not progress.connected:
             return
         self.sender.cancel(progress)
         self.receiver.disconnect(peer)
@@ -151,14 +206,17 @@ class RaftGuard:
         progress.disconnect(self._now())
         self.rules.remove(peer)
         self.core.disconnect(peer)
+        self._table.forget_if_gone(progress)
 
     # Messages.
 
     def receive(self, peer: int, message: Message) -> None:
         """Process a message from a connected peer."""
-        progress = self.peers[peer]
+        progress = self._known[peer]
         kind = type(message)
-        if kind is not Gossip and not self.rules.may_take_part(peer):
+        if progress.is_removed:
+            return
+        if kind is not Gossip and kind is not KnownMembers and not self.rules.may_take_part(peer):
             return
         handle = self._of_leader.get(kind)
         if handle is not None:
@@ -167,7 +225,7 @@ class RaftGuard:
             return
         handle = self._to_leader.get(kind)
         if handle is not None:
-            if self._check_follower_term(message.term):  # type: ignore[union-attr]
+            if progress.is_listed and self._check_follower_term(message.term):  # type: ignore[union-attr]
                 handle(progress, message)
             return
         self._others[kind](progress, message)
@@ -195,6 +253,10 @@ class RaftGuard:
     def _see_term(self, term: int) -> None:
         if term > self.core.term:
             self.core.enter_term(term)
+
+    def _receive_newer_term(self, progress: Progress, message: NewerTerm) -> None:
+        if progress.is_listed:
+            self._see_term(message.term)
 
     def _receive_append(self, progress: Progress, message: Append) -> None:
         self.election.record_leader_contact()
@@ -235,6 +297,7 @@ class RaftGuard:
     # Roles.
 
     def _may_vote(self) -> bool:
+        # A learner votes when it is asked: it may not know yet that it is a voter.
         connected = [peer for peer, progress in self.peers.items() if progress.connected]
         return not self.recovery.active and self.member_lists.may_elect(connected)
 
@@ -256,6 +319,7 @@ class RaftGuard:
         if self.core.is_leader:
             for progress in self.peers.values():
                 self.sender.heartbeat(progress)
+            self.changes.heartbeat()
         now = self._now()
         if now >= self._gossip_at:
             self._gossip_at = now + self._timing.gossip
@@ -340,8 +404,8 @@ class RaftGuard:
     def _gossip(self) -> None:
         applied = self.core.applied_index
         message = self._gossip_of(applied, self.digest_at(applied) or NO_DIGEST)
-        for progress in self.peers.values():
-            if progress.connected:
+        for progress in self._known.values():
+            if progress.connected and not progress.is_removed:
                 self.outbound.send_now(progress.peer, message)
         self._check_claims()
 
@@ -349,7 +413,8 @@ class RaftGuard:
         return Gossip(self.rules.own, self.rules.build, self.clock.wall_ns(), index, digest)
 
     def _receive_gossip(self, progress: Progress, message: Gossip) -> None:
-        self.clock.update_from_peer(progress.peer, message.clock_ns)
+        if progress.peer in self.voters.numbers:
+            self.clock.update_from_peer(progress.peer, message.clock_ns)
         self.rules.update(progress.peer, message.rules, message.build)
         if message.digest != NO_DIGEST:
             self._claims.setdefault(progress.peer, (message.applied, message.digest))

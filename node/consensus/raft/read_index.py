@@ -10,6 +10,7 @@ from quorumbook.node.consensus.peers.outbound import Outbound
 from quorumbook.node.consensus.peers.peer_messages import ReadProbe, ReadProbed
 from quorumbook.node.consensus.raft.peer_progress import Progress
 from quorumbook.node.consensus.raft.raft_core import RaftCore
+from quorumbook.node.consensus.raft.voters import Voters
 
 Answer = Callable[[int | None], None]
 
@@ -20,12 +21,18 @@ class ReadIndex:
     One round confirms all earlier requests.
     """
 
-    def __init__(self, core: RaftCore, outbound: Outbound, peers: dict[int, Progress]) -> None:
-        """Confirm `core`'s leadership with `peers`."""
+    def __init__(
+        self,
+        core: RaftCore,
+        outbound: Outbound,
+        peers: dict[int, Progress],
+        voters: Voters | None = None,
+    ) -> None:
+        """Confirm `core`'s leadership with `peers`. Without `voters`, all of them vote."""
         self._core = core
         self._outbound = outbound
         self._peers = peers
-        self._needed = (len(peers) + 1) // 2
+        self._voters: Voters = voters or Voters(core.number, peers)
         self._number = 0
         self._term = 0
         self._asked: list[Answer] = []
@@ -61,13 +68,18 @@ class ReadIndex:
     def receive_answer(self, progress: Progress, message: ReadProbed) -> None:
         """Count a confirmation in the current term."""
         progress.read_number = max(progress.read_number, message.number)
+        self.answer_confirmed()
+
+    def answer_confirmed(self) -> None:
+        """Answer the requests whose round a majority has confirmed."""
+        needed = self._voters.majority - 1
         numbers = sorted(
-            (other.read_number for other in self._peers.values() if not other.recovering),
+            (other.read_number for other in self._voters.others if not other.recovering),
             reverse=True,
         )
-        if len(numbers) < self._needed or self._term != self._core.term:
+        if len(numbers) < needed or self._term != self._core.term:
             return
-        confirmed = numbers[self._needed - 1]
+        confirmed = numbers[needed - 1]
         while self._waiting and self._waiting[0][0] <= confirmed:
             _number, index, answer = self._waiting.popleft()
             answer(index)

@@ -177,6 +177,7 @@ class SnapshotReceiver:
         self._size = 0
         self.installing = False
         self.installed = 0
+        self.on_installed: Callable[[int], None] = lambda _index: None
 
     def receive_offer(self, peer: int, message: SnapshotOffer) -> None:
         """Prepare for a snapshot that is ahead of us."""
@@ -240,6 +241,7 @@ class SnapshotReceiver:
         index, term = installed
         self._core.install(index, term)
         self.installed += 1
+        self.on_installed(index)
         # This is a promise: it is sent when the journal's reset is durable.
         self._outbound.send_when_durable(
             peer, SnapshotAck(self._core.term, transfer, index + 1, INSTALLED)

@@ -32,6 +32,14 @@ class Timing:
     """
     dial: float = 0.1
     """Between two attempts to connect to a peer."""
+    dial_back: float = 5.0
+    """The same for a peer with a higher number, which usually dials this node."""
+    catch_up: float = 10.0
+    """For which a learner must keep up with the leader before it votes."""
+    answered_within: float = 1.0
+    """A member list is appended only if a majority of its voters has answered this recently."""
+    silent_voter: float = 10.0
+    """Silence of a voter that shall leave, after which it leaves before its successor votes."""
     apply_slice: float = 0.005
     """Of applying entries before the loop gets to breathe."""
     frame_bytes: int = 1 << 20

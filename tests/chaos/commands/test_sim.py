@@ -49,7 +49,7 @@ def broken(
         on_cluster(cluster)
         for host in cluster.hosts.values():
             assert host.node is not None
-            host.node.replica.guard.replication._quorum -= 1
+            host.node.replica.guard.voters.majority -= 1
 
     return run_case(case, record=record, on_cluster=plant)
 

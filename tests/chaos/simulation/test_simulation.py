@@ -100,7 +100,7 @@ def plant(cluster: Cluster) -> None:
     """Have every node commit with one disk fewer than a majority."""
     for host in cluster.hosts.values():
         assert host.node is not None
-        host.node.replica.guard.replication._quorum -= 1
+        host.node.replica.guard.voters.majority -= 1
 
 
 def broken_run(case: Case) -> SeedResult:

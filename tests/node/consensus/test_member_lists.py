@@ -10,7 +10,7 @@ import pytest
 import uvloop
 
 from quorumbook.node.consensus.errors import ConsensusError, MemberListError, MembersChangedError
-from quorumbook.node.consensus.peers import peer_transport
+from quorumbook.node.consensus.peers import member_lists
 from quorumbook.node.consensus.peers.member_lists import MemberLists, list_bits
 from quorumbook.node.consensus.peers.peer_messages import (
     MemberList,
@@ -163,7 +163,7 @@ def test_peers_that_send_no_member_list_are_accepted(
 
     async def play() -> None:
         async with divided(tmp_path) as cluster:
-            monkeypatch.setattr(peer_transport, "list_bits", lambda _members: 0)
+            monkeypatch.setattr(member_lists, "list_bits", lambda _members: 0)
             await cluster.start(1, THREE)
             await cluster.start(2, THREE)
             await wait_until(lambda: any(one.replica.ready for one in cluster.machines.values()))

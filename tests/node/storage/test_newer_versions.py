@@ -70,7 +70,7 @@ def test_journal_of_a_later_format_is_refused_as_newer(node: Path) -> None:
             recover(FileSystem(), node / "journal")
 
 
-@pytest.mark.parametrize("mark", [b"QBSNAP01", b"QBSNAP02"])
+@pytest.mark.parametrize("mark", [b"QBSNAP01", b"QBSNAP03"])
 def test_snapshot_with_later_rules_or_format_is_refused_as_newer(
     mark: bytes, node: Path, tmp_path: Path
 ) -> None:

@@ -45,17 +45,22 @@ class ListSnapshots:
         if not self.path.exists():
             return None
         with self.path.open("rb") as file:
-            return Position(*map(int, file.readline().split()))
+            return Position(*map(int, file.readline().split()[:3]))
+
+    def members(self) -> bytes:
+        """Return the member list in it, b"" for none."""
+        words = self.path.read_bytes().partition(b"\n")[0].split() if self.path.exists() else []
+        return bytes.fromhex(b"".join(words[3:]).decode())
 
     def load(self) -> list[bytes]:
         """Return the groups in it."""
         return self.path.read_bytes().split(b"\n")[1:-1] if self.path.exists() else []
 
-    def commit(self, position: Position, groups: list[bytes]) -> None:
+    def commit(self, position: Position, groups: list[bytes], members: bytes = b"") -> None:
         """Replace it, durably."""
         new = self.path.with_suffix(".new")
         with new.open("wb") as file:
-            file.write(b"%d %d %d\n" % position)
+            file.write(b"%d %d %d %s\n" % (*position, members.hex().encode()))
             file.writelines(group + b"\n" for group in groups)
             file.flush()
             os.fsync(file.fileno())
@@ -109,7 +114,9 @@ class ListMachine:
         self.since_snapshot += 1
         if self.since_snapshot >= self.snapshot_every:
             self.since_snapshot = 0
-            self.snapshots.commit(Position(index, term), self.groups)
+            listed = self.replica.membership_at(index)
+            members = listed.encode() if listed.version else b""
+            self.snapshots.commit(Position(index, term), self.groups, members)
             asyncio.get_running_loop().call_soon(self.replica.snapshot_committed, index)
 
     def restore_from(self, snapshot_file: Path) -> None:
@@ -150,6 +157,7 @@ def make_replica(
         "genesis_hash": b"g" * 32,
         "cluster_keys": lambda: (b"k" * 32,),
         "timing": TIMING,
+        "snapshot_members": machine.snapshots.members,
         "members": {number: ("127.0.0.1", port) for number, port in enumerate(ports, 1)},
         **more,
     }

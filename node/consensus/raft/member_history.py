@@ -1,0 +1,53 @@
+"""The member lists of one node's snapshot and log."""
+
+from collections.abc import Callable, Iterable
+
+from quorumbook.node.consensus.journal.journal_record import MEMBERS_ENTRY
+from quorumbook.node.consensus.journal.journal_recovery import Entry
+from quorumbook.node.membership.member_list import Membership, decode_membership
+
+
+class MemberHistory:
+    """A list counts from the moment that its entry is appended, until that entry is cut."""
+
+    def __init__(self, first: Membership) -> None:
+        """Use `first` while neither snapshot nor log has a list."""
+        self._first = first
+        self._lists = [(0, first)]
+        """Each with the index from which on it counts."""
+        self.on_change: Callable[[], None] = lambda: None
+
+    @property
+    def newest(self) -> Membership:
+        """The list that this node counts by."""
+        return self._lists[-1][1]
+
+    @property
+    def newest_index(self) -> int:
+        """The index of its entry; 0 if it comes from the snapshot or the settings."""
+        return self._lists[-1][0]
+
+    def at(self, index: int) -> Membership:
+        """Return the list as of `index`, which must not be before the snapshot that was loaded."""
+        return next(listed for since, listed in reversed(self._lists) if since <= index)
+
+    def load(self, snapshot_index: int, snapshot_list: bytes, entries: Iterable[Entry]) -> None:
+        """Start over with a snapshot's list, b"" for none, and the entries after that snapshot."""
+        self._lists = [(0, decode_membership(snapshot_list) if snapshot_list else self._first)]
+        self._lists += [
+            (index, decode_membership(payload[1:]))
+            for payload, index, _term in entries
+            if payload.startswith(MEMBERS_ENTRY) and index > snapshot_index
+        ]
+        self.on_change()
+
+    def append(self, index: int, payload: bytes) -> None:
+        """Count by the list in the entry that the journal has just appended."""
+        self._lists.append((index, decode_membership(payload[1:])))
+        self.on_change()
+
+    def cut(self, index: int) -> None:
+        """Forget the lists from `index` on, whose entries the journal has removed."""
+        if self.newest_index >= index:
+            self._lists = [one for one in self._lists if one[0] < index]
+            self.on_change()
