@@ -52,7 +52,7 @@ _COMMANDS = {
     "settlement": "deploy the vault, run a development chain, sign batches",
     "verify": "replay the nodes' logs offline and compare all digests",
     "snapshot": "create and list snapshots",
-    "backup": "back up a stopped node, verify and restore backups",
+    "backup": "back up the exchange, try and restore backups",
     "log": "inspect a node's journal offline",
     "audit": "read and verify the audit logs: connections and admin commands",
     "keys": "create, show and rotate keys and certificates; grant roles",

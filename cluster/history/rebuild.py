@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 from typing import Final
 
@@ -31,21 +31,30 @@ def rebuild(database: Database, folders: Sequence[Path]) -> Iterator[int]:
     Raises DeploymentError while a recorder works with the database, HistoryMismatchError if the
     database has events of another log, and what reading a log does.
     """
+    yield from record_replay(database, read_genesis(folders).cluster_id, replay_events(folders))
+
+
+def record_replay(
+    database: Database, cluster_id: bytes, replay: Iterable[tuple[int, bytes]], start: int = 0
+) -> Iterator[int]:
+    """Do the same with the events of each entry after `start`, up to which all is recorded."""
     give_up = database.claim("recorder")
     if give_up is None:
         raise DeploymentError(f"a recorder works with {database.name}: stop it first")
     try:
         prepare(database)
-        mark, cluster_id = read_mark(database), read_genesis(folders).cluster_id
+        mark = read_mark(database)
         check_not_rewinding(mark)
         check_cluster(mark, cluster_id)
         newest = mark.newest
         writer = HistoryWriter(database)
         unverified = newest.log_index if newest else 0
         recorded = min(unverified, *(one.complete_index for one in writer.positions.values()))
+        if unverified <= start:
+            unverified = 0  # The replay does not have that event.
         waiting: list[bytes] = []
         size = last = 0
-        for index, events in replay_events(folders):
+        for index, events in replay:
             last = index
             if newest is not None and 0 < unverified <= index:
                 _require_event(events, newest)

@@ -385,6 +385,32 @@ groups:
           summary: "A withdrawal has been payable for over ten minutes, and is not paid"
           runbook_url: docs/exchange/back-office.md#when-withdrawals-do-not-arrive
 
+  - name: quorumbook-backup
+    rules:
+      - alert: QuorumbookBackupFailing
+        expr: up{job="quorumbook-backup"} == 0 or quorumbook_backup_ready == 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} does not copy log, database or backups"
+          runbook_url: docs/on-call/restore.md#when-backups-fail
+
+      - alert: QuorumbookBackupMissing
+        expr: time() - max(max_over_time(quorumbook_backup_newest_timestamp_seconds[1d])) > 1.25 * max(last_over_time(quorumbook_backup_period_seconds[1d])) or (count(up{job="quorumbook-backup"}) unless count(last_over_time(quorumbook_backup_period_seconds[1d])))
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "The newest backup is overdue"
+          runbook_url: docs/on-call/restore.md#when-backups-fail
+
+      - alert: QuorumbookBackupUntried
+        expr: min(quorumbook_backup_untried_seconds) > 2 * 86400
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "No backup has passed a trial for two days"
+          runbook_url: docs/on-call/restore.md#when-backups-fail
+
   - name: quorumbook-maker
     rules:
       - alert: QuorumbookMakerDown

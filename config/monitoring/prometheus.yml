@@ -32,6 +32,11 @@ scrape_configs:
   #   static_configs:
   #     - targets: ["127.0.0.1:9100", "127.0.0.1:9101"]
 
+  # For backups: the address after --metrics of each `quorumbook backup run`.
+  # - job_name: quorumbook-backup
+  #   static_configs:
+  #     - targets: ["127.0.0.1:9105"]
+
   # For series: the address after --metrics of `quorumbook series run`.
   # - job_name: quorumbook-scheduler
   #   static_configs:

@@ -1,39 +1,93 @@
-"""Backups of a stopped node, and a data directory from one."""
+"""Backups of a node, and a data directory from one."""
 
 from pathlib import Path
 
+from quorumbook.node.consensus.errors import JournalDamageError
 from quorumbook.node.consensus.journal.file_system import FileSystem
 from quorumbook.node.consensus.journal.journal_recovery import recover
 from quorumbook.node.domain.genesis import newer_rules
 from quorumbook.node.domain.groups import GROUP_RULES_VERSION, GROUP_SHARD, NEWEST_RULES
 from quorumbook.node.storage import backup as backups
-from quorumbook.node.storage.backup import BackupManifest, create_backup, verify_backup
+from quorumbook.node.storage.backup import (
+    MANIFEST_NAME,
+    Additions,
+    BackupFile,
+    BackupManifest,
+    CopyOutdatedError,
+    create_backup,
+    decode_manifest,
+    verify_backup,
+)
 from quorumbook.node.storage.data_directory import DataDirectory, genesis_hash
-from quorumbook.node.storage.errors import NewerVersionError, StorageError
+from quorumbook.node.storage.durable import hash_file, sync_file
+from quorumbook.node.storage.errors import BackupDamagedError, NewerVersionError, StorageError
 from quorumbook.node.storage.probe import probe_file
 from quorumbook.node.storage.snapshot_store import SnapshotStore
+from quorumbook.node.telemetry.disk_reserve import room_for_others
 
-__all__ = ["BackupManifest", "back_up", "restore_backup", "verify_backup"]
+__all__ = [
+    "MANIFEST_NAME",
+    "BackupDamagedError",
+    "BackupFile",
+    "BackupManifest",
+    "back_up",
+    "back_up_live",
+    "decode_manifest",
+    "hash_file",
+    "is_running",
+    "restore_backup",
+    "room_for_others",
+    "sync_file",
+    "verify_backup",
+]
 
 
-def back_up(root: Path, destination: Path) -> BackupManifest:
+def back_up(root: Path, destination: Path, add: Additions | None = None) -> BackupManifest:
     """Back up the node whose data directory is `root` to the new directory `destination`.
 
     Raises DirectoryLockedError while the node runs, SnapshotDamagedError when its snapshot is
     damaged, StorageError when there is no node or the destination exists.
     """
-    directory = DataDirectory(root)
+    directory = _node_at(root)
     genesis = directory.read_genesis()
-    if not directory.journal.is_dir():
-        raise StorageError(f"{root} has no journal: there is nothing to back up")
     with directory.locked():
         if directory.snapshot.exists():
             probe_file(directory.snapshot)
         store = SnapshotStore(root, genesis_hash=genesis_hash(genesis))
         try:
-            return create_backup(store, directory, destination)
+            return create_backup(store, directory, destination, add)
         finally:
             store.close()
+
+
+def back_up_live(root: Path, destination: Path, add: Additions | None = None) -> BackupManifest:
+    """Do the same without the node's lock: the node may run, start or stop meanwhile."""
+    return backups.create_live_backup(_node_at(root), destination, _require_journal_from, add)
+
+
+def is_running(root: Path) -> bool:
+    """Return whether a process, also one in another container, runs the node at `root`."""
+    return DataDirectory(root).in_use()
+
+
+def _node_at(root: Path) -> DataDirectory:
+    directory = DataDirectory(root)
+    directory.read_genesis()
+    if not directory.journal.is_dir():
+        raise StorageError(f"{root} has no journal: there is nothing to back up")
+    if directory.recovering.exists():
+        # Restored from such a backup, it would vote without the entries that it has lost.
+        raise StorageError(f"{root} is still recovering from the other nodes: back up one of those")
+    return directory
+
+
+def _require_journal_from(journal: Path, snapshot_index: int) -> None:
+    try:
+        base_index = recover(FileSystem(), journal).base_index
+    except JournalDamageError as error:  # As when a segment began during the copy.
+        raise CopyOutdatedError(str(error)) from error
+    if base_index > max(snapshot_index, 1):
+        raise CopyOutdatedError("the node deleted its log up to a newer snapshot")
 
 
 def restore_backup(backup: Path, target: Path) -> BackupManifest:

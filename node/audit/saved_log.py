@@ -35,11 +35,11 @@ LOG_ERRORS: Final = (AuditError, InvariantError, JournalDamageError, StorageErro
 _GENESIS: Final = "genesis.bin"
 
 
-def archive_segments(node: Path, archive: Path) -> int:
+def archive_segments(node: Path, archive: Path, first: int = 0) -> int:
     """Copy the closed segments of the node at `node` that `archive` lacks; return how many.
 
     The node may run. It never writes to a closed segment again, so on the same file system the copy
-    is a second name for it.
+    is a second name for it. Segments with a number below `first` are left out.
     """
     journal = node / "journal"
     archive.mkdir(mode=0o700, parents=True, exist_ok=True)
@@ -48,8 +48,8 @@ def archive_segments(node: Path, archive: Path) -> int:
     begun = [number for path in journal.iterdir() if (number := mark_number(path.name)) is not None]
     newest = max(begun, default=0)
     count = 0
-    for number, path in sorted(_segments(journal).items()):
-        if number < newest and not (archive / path.name).exists():
+    for number, path in sorted(segments_in(journal).items()):
+        if first <= number < newest and not (archive / path.name).exists():
             try:
                 _copy(path, archive)
             except FileNotFoundError:
@@ -90,7 +90,7 @@ def committed_entries(folders: Sequence[Path]) -> Iterator[JournalEntry]:
     segments: dict[int, Path] = {}
     for folder in folders:
         journal = folder / "journal"
-        segments |= _segments(journal if journal.is_dir() else folder)
+        segments |= segments_in(journal if journal.is_dir() else folder)
     log = _Log()
     for number in sorted(segments):
         path = segments[number]
@@ -155,7 +155,8 @@ def replay_events(folders: Sequence[Path]) -> Iterator[tuple[int, bytes]]:
             yield entry.index, venue.events
 
 
-def _segments(folder: Path) -> dict[int, Path]:
+def segments_in(folder: Path) -> dict[int, Path]:
+    """Return the segments in a folder, by their numbers."""
     return {
         number: path
         for path in folder.iterdir()

@@ -18,7 +18,15 @@ from blake3 import blake3
 
 from quorumbook.node.storage import durable
 from quorumbook.node.storage.data_directory import DIRECTORY_MODE, FILE_MODE, DataDirectory
-from quorumbook.node.storage.errors import BackupDamagedError, BackupError, NewerVersionError
+from quorumbook.node.storage.errors import (
+    BackupDamagedError,
+    BackupError,
+    NewerVersionError,
+    SnapshotUncheckedError,
+)
+from quorumbook.node.storage.probe import copy_live
+from quorumbook.node.storage.snapshot_file import read_meta
+from quorumbook.node.storage.snapshot_meta import SnapshotMeta
 from quorumbook.node.storage.snapshot_store import SNAPSHOT_NAME, SnapshotStore
 from quorumbook.node.telemetry.disk_reserve import require_room_to_copy
 from quorumbook.node.telemetry.live_file import settled_size
@@ -31,12 +39,21 @@ _ATTEMPTS: Final = 5
 _PART_BYTES: Final = 1 << 20
 
 
+class CopyOutdatedError(Exception):
+    """The node changed its files during a copy, which must be repeated."""
+
+
 class BackupFile(NamedTuple):
     """One file of a backup: its path within, its size and its blake3 in hex."""
 
     path: str
     size: int
     blake3: str
+
+    @property
+    def is_of_node(self) -> bool:
+        """Return whether the file belongs into a node's data directory."""
+        return self.path in {_GENESIS, SNAPSHOT_NAME} or self.path.startswith(f"{_JOURNAL}/")
 
 
 class BackupManifest(NamedTuple):
@@ -46,6 +63,8 @@ class BackupManifest(NamedTuple):
     genesis_hash: str
     snapshot_index: int
     files: tuple[BackupFile, ...]
+    snapshot_stamp_ns: int = 0
+    """The log's time at the snapshot. Backups of released versions do not name it."""
 
     @property
     def size_bytes(self) -> int:
@@ -53,21 +72,86 @@ class BackupManifest(NamedTuple):
         return sum(file.size for file in self.files)
 
 
-def create_backup(store: SnapshotStore, source: DataDirectory, destination: Path) -> BackupManifest:
+Additions = Callable[[Path], None]
+"""Writes more files into the folder of a backup, once the node's data is copied."""
+
+
+def create_backup(
+    store: SnapshotStore, source: DataDirectory, destination: Path, add: Additions | None = None
+) -> BackupManifest:
     """Write a backup of `source`, whose store is open, to the new directory `destination`.
 
     Blocks until everything is copied, so call it in a thread. Raises BackupError if the destination
     exists.
     """
+
+    def copy(target: Path) -> SnapshotMeta | None:
+        before = store.latest()
+        if before is not None:
+            _copy_snapshot(store, target)
+        _copy_journal(source.journal, target)
+        if store.latest() != before:
+            raise CopyOutdatedError("it changed its snapshot")
+        return before
+
+    return _write_backup(source, destination, copy, add)
+
+
+def create_live_backup(
+    source: DataDirectory,
+    destination: Path,
+    check_journal: Callable[[Path, int], None],
+    add: Additions | None = None,
+) -> BackupManifest:
+    """Write a backup of a node that another process may run. The node does nothing for it.
+
+    `check_journal` gets the copied journal and the index of the copied snapshot, and raises
+    CopyOutdatedError unless they fit together.
+    """
+
+    def copy(target: Path) -> SnapshotMeta | None:
+        meta = None
+        if source.snapshot.exists():
+            try:
+                copy_live(source.snapshot, target / SNAPSHOT_NAME)
+            except SnapshotUncheckedError as error:  # As when the node enlarges the file.
+                raise CopyOutdatedError(error.reason) from error
+            meta = read_meta(target / SNAPSHOT_NAME)
+        if meta is None:
+            (target / SNAPSHOT_NAME).unlink(missing_ok=True)
+        _copy_journal(source.journal, target)
+        check_journal(target / _JOURNAL, meta.index if meta is not None else 0)
+        return meta
+
+    return _write_backup(source, destination, copy, add)
+
+
+def _write_backup(
+    source: DataDirectory,
+    destination: Path,
+    copy: Callable[[Path], SnapshotMeta | None],
+    add: Additions | None,
+) -> BackupManifest:
+    """Write a whole backup or nothing. `copy` puts snapshot and journal into a folder."""
     if destination.exists():
         raise BackupError(
             f"{destination} exists; a backup is never written over: name a new directory"
         )
     unfinished = destination.with_name(destination.name + durable.TEMPORARY_SUFFIX)
     try:
-        index, files = _copy_consistently(store, source, unfinished)
-        genesis = blake3((unfinished / _GENESIS).read_bytes()).hexdigest()
-        manifest = BackupManifest(time.time_ns(), genesis, index, tuple(files))
+        meta = _copy_consistently(source, unfinished, copy)
+        if add is not None:
+            add(unfinished)
+        paths = sorted(_files_in(unfinished))
+        for path in paths:
+            durable.sync_file(path)
+        manifest = BackupManifest(
+            time.time_ns(),
+            blake3((unfinished / _GENESIS).read_bytes()).hexdigest(),
+            meta.index if meta is not None else 0,
+            tuple(_describe(unfinished, path) for path in paths),
+            meta.stamp_ns if meta is not None else 0,
+        )
         durable.write_whole(unfinished / MANIFEST_NAME, _encode(manifest), FILE_MODE)
         durable.sync_directory(unfinished)
         unfinished.rename(destination)
@@ -80,33 +164,24 @@ def create_backup(store: SnapshotStore, source: DataDirectory, destination: Path
 
 
 def _copy_consistently(
-    store: SnapshotStore, source: DataDirectory, target: Path
-) -> tuple[int, list[BackupFile]]:
-    """Copy until no new snapshot interferes; return the index of the copied one, and the files."""
+    source: DataDirectory, target: Path, copy: Callable[[Path], SnapshotMeta | None]
+) -> SnapshotMeta | None:
+    """Copy until the node does not interfere; return what the copied snapshot says of itself."""
+    reason = ""
     for _ in range(_ATTEMPTS):
         shutil.rmtree(target, ignore_errors=True)
-        before = store.latest()
+        target.mkdir(mode=DIRECTORY_MODE, parents=True)
+        (target / _JOURNAL).mkdir(mode=DIRECTORY_MODE)
         try:
-            files = _copy_all(store, source, target)
-        except FileNotFoundError:
-            continue  # The node deleted a segment that we were about to copy.
-        if store.latest() == before:
-            return (before.index if before is not None else 0), files
-    raise BackupError(
-        f"{source.root} changed its snapshot during each of {_ATTEMPTS} "
-        "attempts to copy it; try again"
-    )
-
-
-def _copy_all(store: SnapshotStore, source: DataDirectory, target: Path) -> list[BackupFile]:
-    (target / _JOURNAL).mkdir(mode=DIRECTORY_MODE, parents=True)
-    sizes = [path.stat().st_size for path in (source.snapshot, *source.journal.iterdir())]
-    require_room_to_copy(source.snapshot, target, sum(sizes))
-    durable.write_whole(target / _GENESIS, source.genesis.read_bytes(), FILE_MODE)
-    files = [_describe(target, target / _GENESIS)]
-    if store.latest() is not None:
-        files.append(_copy_snapshot(store, target))
-    return files + _copy_journal(source.journal, target)
+            paths = (*source.root.glob(SNAPSHOT_NAME), *source.journal.iterdir())
+            require_room_to_copy(source.genesis, target, sum(one.stat().st_size for one in paths))
+            durable.write_whole(target / _GENESIS, source.genesis.read_bytes(), FILE_MODE)
+            return copy(target)
+        except FileNotFoundError as error:
+            reason = f"{error.filename} was deleted"
+        except CopyOutdatedError as error:
+            reason = str(error)
+    raise BackupError(f"{source.root} could not be copied in {_ATTEMPTS} attempts: {reason}")
 
 
 def verify_backup(backup: Path) -> BackupManifest:
@@ -167,7 +242,7 @@ def _restore_files(backup: Path, manifest: BackupManifest, directory: DataDirect
             f"the backup has {manifest.size_bytes} bytes, and the disk of {directory.root} has "
             f"{free} free: make room"
         )
-    for file in manifest.files:
+    for file in (one for one in manifest.files if one.is_of_node):
         copied = directory.root / file.path
         shutil.copyfile(backup / file.path, copied)
         copied.chmod(FILE_MODE)
@@ -192,7 +267,7 @@ def is_backup(path: Path) -> bool:
     return (path / MANIFEST_NAME).is_file()
 
 
-def _copy_snapshot(store: SnapshotStore, destination: Path) -> BackupFile:
+def _copy_snapshot(store: SnapshotStore, destination: Path) -> None:
     copied = store.copy()
     target = destination / SNAPSHOT_NAME
     try:
@@ -204,19 +279,14 @@ def _copy_snapshot(store: SnapshotStore, destination: Path) -> BackupFile:
     file = BackupFile(SNAPSHOT_NAME, copied.size, copied.blake3.hex())
     if _describe(destination, target) != file:
         raise BackupError(f"{target} differs from the snapshot after copying; check the disk")
-    return file
 
 
-def _copy_journal(journal: Path, destination: Path) -> list[BackupFile]:
-    files = []
+def _copy_journal(journal: Path, destination: Path) -> None:
     for segment in sorted(journal.iterdir()):
         if not segment.is_file() or segment.name.endswith(durable.TEMPORARY_SUFFIX):
             continue
-        target = destination / _JOURNAL / segment.name
-        _copy_prefix(segment, target)
-        files.append(_describe(destination, target))
+        _copy_prefix(segment, destination / _JOURNAL / segment.name)
     durable.sync_directory(destination / _JOURNAL)
-    return files
 
 
 def _copy_prefix(source: Path, target: Path) -> None:
@@ -246,6 +316,7 @@ def _encode(manifest: BackupManifest) -> bytes:
         "created_ns": manifest.created_ns,
         "genesis_hash": manifest.genesis_hash,
         "snapshot_index": manifest.snapshot_index,
+        "snapshot_stamp_ns": manifest.snapshot_stamp_ns,
         "files": [file._asdict() for file in manifest.files],
     }
     text = json.dumps(body, indent=1, sort_keys=True)
@@ -259,6 +330,11 @@ def _read_manifest(backup: Path) -> BackupManifest:
         raise BackupError(
             f"{backup} holds no {MANIFEST_NAME}: it is not a finished backup"
         ) from error
+    return decode_manifest(backup, content)
+
+
+def decode_manifest(backup: Path, content: bytes) -> BackupManifest:
+    """Return the manifest of `backup`. Raises BackupDamagedError, or NewerVersionError."""
     text, _, checksum = content.removesuffix(b"\n").rpartition(b"\n")
     if not content.endswith(b"\n") or checksum != f"{google_crc32c.value(text):08x}".encode():
         raise BackupDamagedError(backup, [f"the checksum of {MANIFEST_NAME} is wrong"])
@@ -268,9 +344,14 @@ def _read_manifest(backup: Path) -> BackupManifest:
             f"{backup} has the format {body['format']!r}, and this program reads {_FORMAT!r}: "
             "install a newer version of Quorumbook"
         )
+    files = tuple(BackupFile(**file) for file in body["files"])
+    outside = [one.path for one in files if {"/", ".."} & set(Path(one.path).parts)]
+    if outside:
+        raise BackupDamagedError(backup, [f"{path} is outside of the backup" for path in outside])
     return BackupManifest(
         body["created_ns"],
         body["genesis_hash"],
         body["snapshot_index"],
-        tuple(BackupFile(**file) for file in body["files"]),
+        files,
+        body.get("snapshot_stamp_ns", 0),
     )

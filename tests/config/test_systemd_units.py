@@ -64,7 +64,7 @@ def text_of(unit: Path) -> str:
 
 
 def test_systemd_accepts_each_unit(tmp_path: Path) -> None:
-    for unit in UNITS:
+    for unit in (*UNITS, *UNITS[0].parent.glob("*.timer")):
         (tmp_path / unit.name).write_text(text_of(unit))
     files = sorted(tmp_path.iterdir())
 

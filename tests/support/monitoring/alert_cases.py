@@ -21,6 +21,7 @@ _SCHEDULER: Final = 'instance="scheduler-1",job="quorumbook-scheduler"'
 _RESOLVER: Final = 'instance="resolver-1",job="quorumbook-resolver"'
 _MAKER: Final = 'instance="maker",job="quorumbook-maker"'
 _CLAIMER: Final = 'instance="claimer",job="quorumbook-claimer"'
+_BACKUP: Final = 'instance="backup-1",job="quorumbook-backup"'
 _WEB: Final = 'instance="web-1",job="quorumbook-web"'
 _DAY: Final = 86_400
 
@@ -185,6 +186,14 @@ CASES: Final[dict[str, Case]] = {
     },
     "QuorumbookClaimerDown": {f"quorumbook_claimer_ready{{{_CLAIMER}}}": gauge(1, 0)},
     "QuorumbookClaimsLate": {f"quorumbook_claimer_late_seconds{{{_CLAIMER}}}": gauge(0, 900)},
+    "QuorumbookBackupFailing": {f"quorumbook_backup_ready{{{_BACKUP}}}": gauge(1, 0)},
+    "QuorumbookBackupMissing": {
+        f"quorumbook_backup_newest_timestamp_seconds{{{_BACKUP}}}": gauge(-_DAY, -_DAY),
+        f"quorumbook_backup_period_seconds{{{_BACKUP}}}": gauge(_DAY, _DAY // 2),
+    },
+    "QuorumbookBackupUntried": {
+        f"quorumbook_backup_untried_seconds{{{_BACKUP}}}": gauge(_DAY, 3 * _DAY)
+    },
     "QuorumbookMakerDown": {f"up{{{_MAKER}}}": gauge(1, 0)},
     "QuorumbookMakerRejected": {f"quorumbook_maker_hindered_markets{{{_MAKER}}}": gauge(0, 3)},
     "QuorumbookHistoryStopped": {f"quorumbook_history_recording{{{_RECORDER}}}": gauge(1, 0)},

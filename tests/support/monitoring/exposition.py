@@ -11,6 +11,8 @@ from prometheus_client.registry import Collector
 from quorumbook.client.agent.exchange import Exchange
 from quorumbook.client.agent.http_server import Readings
 from quorumbook.client.agent.server import AgentServer
+from quorumbook.cluster.backups.metrics import BackupMetrics
+from quorumbook.cluster.backups.schedule import Periods, Schedule
 from quorumbook.cluster.history.metrics import PublisherMetrics, RecorderMetrics
 from quorumbook.cluster.history.progress import Progress, PublisherProgress
 from quorumbook.cluster.markets.file import read_markets_file
@@ -81,7 +83,7 @@ def history_series() -> list[Series]:
 
 
 def program_series(folder: Path) -> list[Series]:
-    """Return what scheduler, resolver, maker, claimer and MCP server expose as they start."""
+    """Return what the other long-running programs expose as they start."""
     unused: Any = None
     markets = read_markets_file(ROOT / "config" / "examples" / "markets.toml")
     collectors: list[Any] = [
@@ -89,6 +91,7 @@ def program_series(folder: Path) -> list[Series]:
         ResolverMetrics(ResolverStatus()),
         MakerMetrics(MakerStatus()),
         ClaimerMetrics(ClaimerStatus(), Budget(folder / "budget.json", 1)),
+        BackupMetrics(Schedule(folder, folder, unused, None, Periods())),
         Readings(AgentServer(Exchange(unused, None)), is_ready=False),
     ]
     return [one for found in collectors for one in parse(generate_latest(found).decode())]

@@ -1,0 +1,165 @@
+"""Brings a database, new or surviving, in line with a restored cluster."""
+
+import shutil
+from collections.abc import Iterator
+from pathlib import Path
+from typing import NamedTuple
+
+from blake3 import blake3
+
+from quorumbook.client.history.database import Database
+from quorumbook.client.history.log_marks import check_cluster, read_mark
+from quorumbook.cluster.backups.contents import HISTORY_FILE, TABLES_FILE
+from quorumbook.cluster.backups.files import StoreError
+from quorumbook.cluster.backups.replaying import Start, Tell, entries_after, newest_start
+from quorumbook.cluster.backups.restore_point import RestorePoint
+from quorumbook.cluster.backups.store import DAMAGE, Store, TablesCopy
+from quorumbook.cluster.backups.web_tables import (
+    PICTURES,
+    KeyCounts,
+    count_keys,
+    load_tables,
+    revoke_keys_made_between,
+)
+from quorumbook.cluster.history.rebuild import record_replay
+from quorumbook.cluster.history.rewind import rewind
+from quorumbook.cluster.local.deployment import CLUSTER_ID_SIZE, GENESIS_CLUSTER_ID
+from quorumbook.cluster.local.secret_files import sync_folder
+from quorumbook.node.audit.archive import sync_file
+
+
+class RestoredTables(NamedTuple):
+    """The web tables after a restore."""
+
+    copied_ns: int
+    """The time of the copy. Only a surviving database knows what was revoked later."""
+    keys: KeyCounts
+    later_keys: int
+    """Revoked because they were made after the restored point."""
+
+
+def cluster_of(store: Store, point: RestorePoint | None) -> bytes:
+    """Return the id of a store's cluster. Raises StoreError if `point` is of another one."""
+    identity = store.identity()
+    backup = store.required_backups()[-1]
+    genesis = identity.genesis if identity else store.files.read(backup.file("genesis.bin"))
+    if point is not None and point.genesis_hash != blake3(genesis).hexdigest():
+        raise StoreError(f"{store.address} has the backups of another cluster")
+    return genesis[GENESIS_CLUSTER_ID:][:CLUSTER_ID_SIZE]
+
+
+def require_own(database: Database, cluster_id: bytes) -> None:
+    """Raise HistoryMismatchError if a database has the history of another cluster."""
+    check_cluster(read_mark(database), cluster_id)
+
+
+def restore_tables(
+    store: Store, database: Database, point: RestorePoint | None, scratch: Path, warn: Tell
+) -> RestoredTables:
+    """Load the newest copy of the web tables, whatever the point is: it has every revocation."""
+    in_backups = _copies_in_backups(store, TABLES_FILE, warn)
+    file = scratch / TABLES_FILE
+    newest = _fetch_first(store, sorted([*in_backups, *store.tables_copies()])[::-1], file, warn)
+    if newest is None:
+        raise StoreError(f"{store.address} has no undamaged copy of the database")
+    load_tables(file, database)
+    file = scratch / f"pictures-{TABLES_FILE}"
+    if newest not in in_backups and _fetch_first(store, in_backups[::-1], file, warn):
+        load_tables(file, database, only=PICTURES)
+    later = 0
+    if point is not None and point.cut_ns:
+        later = revoke_keys_made_between(database, point.cut_ns, point.restored_ns)
+    return RestoredTables(newest.created_ns, count_keys(database), later)
+
+
+def restore_history_file(
+    store: Store, target: Path, point: RestorePoint | None, warn: Tell
+) -> None:
+    """Create the SQLite file `target` with the history of a backup, if one has it."""
+    copies = _copies_in_backups(store, HISTORY_FILE, warn)
+    cut_ns = point.cut_ns if point is not None else 0
+    # Adding events to an earlier copy is faster than rewinding a later one.
+    later = [one for one in copies if 0 < cut_ns < one.created_ns]
+    earlier = [one for one in copies if one not in later]
+    target.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+    draft = target.with_name(f"{target.name}.new")
+    try:
+        if _fetch_first(store, [*reversed(earlier), *later], draft, warn):
+            sync_file(draft)
+            for ending in ("-wal", "-shm"):  # Of the lost file: they would damage this one.
+                target.with_name(target.name + ending).unlink(missing_ok=True)
+            shutil.move(draft, target)
+            sync_folder(target.parent)
+    finally:
+        draft.unlink(missing_ok=True)
+
+
+def align_history(
+    store: Store, database: Database, point: RestorePoint, scratch: Path, tell: Tell, warn: Tell
+) -> str:
+    """Make the history end at the restored point, and return what was done, in words.
+
+    The restored nodes have no past events, so a recorder could not add what is missing.
+    """
+    mark, index = read_mark(database), point.log_index
+    if mark.newest is not None and mark.newest.stamp_ns > point.restored_ns:
+        return "has events of the restored cluster already, and is unchanged"
+    newest = mark.newest.log_index if mark.newest is not None else 0
+    if mark.is_rewinding or max(newest, mark.complete_index) > index:
+        done = rewind(database, lambda: index, lambda events: tell(f"{events:,} events kept"))
+        return f"rewound to log index {done.log_index}; the lost events are in {done.copy}"
+    if mark.complete_index == index:
+        return f"ends at log index {index} already"
+    start = newest_start(store, scratch, tell, warn, index=mark.complete_index, time_ns=None)
+    if start is None:
+        raise StoreError(
+            f"the web tables are restored, but the history in {database.name} ends at log index "
+            f"{mark.complete_index}, before the oldest backup. Restore a newer dump of it and run "
+            "this again, or leave it with --no-history"
+        )
+    cluster_id = start.state.genesis.cluster_id
+    events = _events_until(store, start, index, tell)
+    *_, recorded = record_replay(database, cluster_id, events, start.state.index)
+    if recorded < index:
+        raise StoreError(f"the log in {store.address} ends at {recorded}, before index {index}")
+    return f"recorded from log index {mark.complete_index} to {recorded}"
+
+
+def _events_until(
+    store: Store, start: Start, index: int, tell: Tell
+) -> Iterator[tuple[int, bytes]]:
+    for entry in entries_after(store, start, tell):
+        events = start.state.apply(entry)
+        if events is not None:
+            yield entry.index, events
+        if entry.index >= index:
+            return
+
+
+def _copies_in_backups(store: Store, name: str, warn: Tell) -> list[TablesCopy]:
+    found = []
+    for backup in store.required_backups():
+        try:
+            files = store.manifest(backup).files
+        except DAMAGE as error:
+            warn(f"a backup is left out: {error}")
+            continue
+        found += [
+            TablesCopy(backup.created_ns, backup.file(name), file.blake3)
+            for file in files
+            if file.path == name
+        ]
+    return found
+
+
+def _fetch_first(
+    store: Store, copies: list[TablesCopy], target: Path, warn: Tell
+) -> TablesCopy | None:
+    for copy in copies:
+        try:
+            store.fetch(copy.name, copy.blake3, target)
+        except DAMAGE as error:
+            warn(f"a copy of the database is left out: {error}")
+        else:
+            return copy
+    return None

@@ -1,0 +1,133 @@
+"""Where backups are kept: named files that appear whole or not at all, in a folder or in S3."""
+
+import os
+import re
+import shutil
+from abc import ABC, abstractmethod
+from collections.abc import Iterable
+from contextlib import suppress
+from pathlib import Path
+from typing import Final, NamedTuple
+
+from quorumbook.cluster.local.secret_files import make_folder, sync_folder
+from quorumbook.cluster.output.failure import DeploymentError
+
+_ADDRESS: Final = re.compile(r"[A-Za-z][\w+]*:/")
+
+
+class StoreError(DeploymentError):
+    """The store cannot be used now; the message says why."""
+
+
+class MissingFileError(StoreError):
+    """The store answers, and has no file of that name."""
+
+
+class StoredFile(NamedTuple):
+    """A file, with its name from the root of the store."""
+
+    name: str
+    size: int
+    written_ns: int
+
+
+class Files(ABC):
+    """Files by names such as `log/1-9`. All methods block, and raise StoreError or OSError."""
+
+    address: str
+
+    @abstractmethod
+    def below(self, folder: str) -> list[StoredFile]:
+        """Return all files below a folder, sorted by name."""
+
+    @abstractmethod
+    def read(self, name: str) -> bytes:
+        """Return a file's content. Raises MissingFileError."""
+
+    @abstractmethod
+    def download(self, name: str, target: Path) -> None:
+        """Copy a file of any size to this machine. Raises MissingFileError."""
+
+    @abstractmethod
+    def write(self, name: str, content: bytes | Path) -> None:
+        """Write or replace a file durably, with these bytes or those of a local file."""
+
+    @abstractmethod
+    def delete(self, names: Iterable[str]) -> None:
+        """Delete files, if they exist."""
+
+    def create(self) -> None:  # noqa: B027 - a bucket needs nothing
+        """Prepare a new store for its first file."""
+
+
+class FolderFiles(Files):
+    """A folder of this machine, usually a mounted one."""
+
+    def __init__(self, root: Path) -> None:
+        self._root = root
+        self.address = str(root)
+
+    def create(self) -> None:
+        """Create the folder. Nothing else does, so a disk that is no longer mounted is noticed."""
+        self._root.mkdir(mode=0o700, parents=True, exist_ok=True)
+
+    def below(self, folder: str) -> list[StoredFile]:
+        """Return all files below a folder, sorted by name."""
+        self._root.stat()
+        found = []
+        with suppress(FileNotFoundError), os.scandir(self._root / folder) as entries:
+            for entry in entries:
+                name = f"{folder}/{entry.name}"
+                with suppress(FileNotFoundError):  # Another node's program has deleted it.
+                    if entry.is_dir():
+                        found += self.below(name)
+                    else:
+                        found.append(
+                            StoredFile(name, entry.stat().st_size, entry.stat().st_mtime_ns)
+                        )
+        return sorted(found)
+
+    def read(self, name: str) -> bytes:
+        """Return a file's content."""
+        return self._existing(name).read_bytes()
+
+    def download(self, name: str, target: Path) -> None:
+        """Copy a file."""
+        shutil.copyfile(self._existing(name), target)
+
+    def _existing(self, name: str) -> Path:
+        if not (self._root / name).is_file():
+            raise MissingFileError(f"{self._root / name} is missing")
+        return self._root / name
+
+    def write(self, name: str, content: bytes | Path) -> None:
+        """Write under another name, and rename when it is durable."""
+        for folder in reversed(Path(name).parents[:-1]):
+            make_folder(self._root / folder)
+        target = self._root / name
+        draft = target.with_name(f"{target.name}.{os.urandom(4).hex()}.new")
+        try:
+            draft.touch(0o600)
+            if isinstance(content, Path):
+                shutil.copyfile(content, draft)
+            else:
+                draft.write_bytes(content)
+            with draft.open("rb") as written:
+                os.fsync(written.fileno())
+            draft.replace(target)
+        finally:
+            draft.unlink(missing_ok=True)
+        sync_folder(target.parent)
+
+    def delete(self, names: Iterable[str]) -> None:
+        """Delete files, and the folders of a backup once they are empty."""
+        for name in names:
+            (self._root / name).unlink(missing_ok=True)
+            with suppress(OSError):
+                for folder in Path(name).parents[:-2]:
+                    (self._root / folder).rmdir()
+
+
+def is_address(text: str) -> bool:
+    """Return whether a text begins like s3://, and so does not mean a folder."""
+    return _ADDRESS.match(text) is not None

@@ -1,0 +1,44 @@
+"""What the backup program tells Prometheus."""
+
+from collections.abc import Iterator
+from typing import Final
+
+from prometheus_client import ProcessCollector
+from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
+from prometheus_client.registry import Collector
+
+from quorumbook.cluster.backups.schedule import Schedule
+
+PREFIX: Final = "quorumbook_backup"
+
+
+class BackupMetrics(Collector):
+    """Reads a schedule whenever Prometheus asks."""
+
+    def __init__(self, schedule: Schedule) -> None:
+        self._schedule = schedule
+        self._process = ProcessCollector(registry=None)
+
+    def trouble(self) -> str:
+        """Return why the process is not healthy; "" if it is."""
+        return self._schedule.trouble()
+
+    def collect(self) -> Iterator[Metric]:
+        """Yield every figure; docs/on-call/metrics.md has the same list."""
+        now = self._schedule
+        gauges = (
+            ("ready", "1 while all parts are copied in time", not now.trouble()),
+            ("newest_timestamp_seconds", "When the newest backup was made", now.newest_backup_at),
+            ("untried_seconds", "Since a backup last passed a trial", now.untried_seconds),
+            ("period_seconds", "The time between two backups", now.periods.backup),
+            ("log_index", "The last log index in the store", now.log.last_index),
+            ("held_bytes", "Segments that are kept for the store", now.log.held_bytes),
+        )
+        for name, text, value in gauges:
+            yield GaugeMetricFamily(f"{PREFIX}_{name}", text, value=value)
+        yield CounterMetricFamily(f"{PREFIX}_log_gaps", "Gaps in the log", value=now.log.gaps)
+        failures = CounterMetricFamily(f"{PREFIX}_failures", "Failed attempts", labels=["part"])
+        for job in now.jobs:
+            failures.add_metric([job.name], job.failures)
+        yield failures
+        yield from self._process.collect()

@@ -1,0 +1,31 @@
+"""Lets a backup use only the processor time that a node leaves."""
+
+import os
+from collections.abc import Callable
+from concurrent.futures import Future
+from threading import Thread
+from typing import Final, TypeVar
+
+_T = TypeVar("_T")
+_LOWEST: Final = 19
+
+
+def lower_priority() -> None:
+    """Lower the priority of this thread, and of the threads and processes that it starts."""
+    if os.getpriority(os.PRIO_PROCESS, 0) < _LOWEST:  # The unit has done it, and forbids the call.
+        os.setpriority(os.PRIO_PROCESS, 0, _LOWEST)
+
+
+def with_low_priority(work: Callable[[], _T]) -> _T:
+    """Return what `work` returns in a thread of its own: a priority cannot be raised again."""
+    result: Future[_T] = Future()
+
+    def run() -> None:
+        try:
+            lower_priority()
+            result.set_result(work())
+        except BaseException as error:  # noqa: BLE001 - the caller gets it
+            result.set_exception(error)
+
+    Thread(target=run, daemon=True).start()
+    return result.result()

@@ -1,0 +1,161 @@
+"""Makes a new cluster with the state that an old one had at some point."""
+
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from typing import Final, NamedTuple
+
+from blake3 import blake3
+
+from quorumbook.cluster.backups.files import StoreError
+from quorumbook.cluster.backups.replaying import LogGapError, Tell, entries_after, newest_start
+from quorumbook.cluster.backups.restore_point import RestorePoint, write_point
+from quorumbook.cluster.backups.store import Store
+from quorumbook.cluster.local.deployment import (
+    CLUSTER_KEY,
+    Plan,
+    create_deployment,
+    holds_cluster,
+    open_deployment,
+    remove_deployment,
+)
+from quorumbook.cluster.local.secret_files import make_folder, replace
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.output.times import at_text
+from quorumbook.node.audit.archive import is_running
+from quorumbook.node.audit.past_state import PastState, stamp_of
+
+OPERATOR_KEY: Final = "operator.key"
+_GENESIS: Final = "genesis.bin"
+_NOT_TAKEN: Final = ("node-*", "authority", "machines")
+"""With the keys of the first two, old nodes could join. `create --secrets` takes the third's."""
+
+
+class Reached(NamedTuple):
+    """The state at the point that was asked for."""
+
+    state: PastState
+    cut_ns: int
+    """See `RestorePoint`."""
+
+
+def replay_to(
+    store: Store, scratch: Path, tell: Tell, warn: Tell, *, index: int | None, time_ns: int | None
+) -> Reached:
+    """Return the state at an index, at a time, or else the newest. Raises StoreError."""
+    start = newest_start(store, scratch, tell, warn, index=index, time_ns=time_ns)
+    if start is None:
+        oldest = store.required_backups()[0]
+        stamp_ns = store.manifest(oldest).snapshot_stamp_ns
+        raise StoreError(
+            f"that point is before the oldest snapshot in {store.address}, which is of index "
+            f"{oldest.snapshot_index}" + (f" and {at_text(stamp_ns)}" if stamp_ns else "")
+        )
+    state = start.state
+    try:
+        for entry in entries_after(store, start, tell):
+            if time_ns is not None and stamp_of(entry) > time_ns:
+                return Reached(state, time_ns)
+            if index is None or entry.index <= index:
+                state.apply(entry)
+            elif stamp_of(entry):  # Until then, the exchange was in this state.
+                return Reached(state, stamp_of(entry))
+    except LogGapError:
+        if state.index != index:
+            raise
+        return Reached(state, 0)
+    if (index is not None and state.index < index) or (time_ns or 0) > state.stamp_ns:
+        raise StoreError(
+            f"the log in {store.address} ends before that point, with index {state.index} at "
+            f"{at_text(state.stamp_ns)}; --latest restores up to there"
+        )
+    return Reached(state, time_ns or 0)
+
+
+@contextmanager
+def new_cluster(target: Path, plan: Plan) -> Iterator[list[Path]]:
+    """Yield the nodes' folders of the cluster in `target`, or of a new one that an error removes.
+
+    Raises DeploymentError unless all of them are there and have never run.
+    """
+    if holds_cluster(target):
+        nodes = _node_folders(target)
+        is_new = all((one / "fresh").exists() and not is_running(one) for one in nodes)
+        if not is_new or len(nodes) != len(open_deployment(target).members):
+            raise DeploymentError(
+                f"{target} has a cluster that has run or is incomplete; restore into an empty "
+                "folder, or into one that `quorumbook create` has just written"
+            )
+        yield nodes
+        return
+    if target.exists() and any(one.name != "lost+found" for one in target.iterdir()):
+        raise DeploymentError(f"{target} is not empty; a restore makes a new cluster")
+    create_deployment(target, plan)
+    try:
+        yield _node_folders(target)
+    except BaseException:
+        remove_deployment(target)
+        raise
+
+
+def _node_folders(root: Path) -> list[Path]:
+    """Return those that will run. A folder without the key only tells others where a node is."""
+    return sorted(key.parent for key in root.glob(f"**/node-*/{CLUSTER_KEY}"))
+
+
+def read_secrets(folder: Path) -> dict[Path, bytes]:
+    """Return the keys in a copy of an old cluster's folder, by their paths from there."""
+    paths = (one.relative_to(folder) for one in sorted(folder.rglob("*.key")) if one.is_file())
+    found = {
+        path: (folder / path).read_bytes()
+        for path in paths
+        if path.name != CLUSTER_KEY
+        and not any(one.match(name) for one in path.parents[:-1] for name in _NOT_TAKEN)
+    }
+    if not found:
+        raise DeploymentError(f"{folder} has no keys such as {OPERATOR_KEY}")
+    return found
+
+
+def give_state(
+    root: Path,
+    nodes: list[Path],
+    store: Store,
+    reached: Reached,
+    scratch: Path,
+    secrets: dict[Path, bytes],
+) -> RestorePoint:
+    """Turn the cluster in `root`, which never ran, into the restored one."""
+    state, identity = reached.state, store.identity()
+    genesis = state.genesis.encode()
+    if any((node / _GENESIS).read_bytes() == genesis for node in nodes):
+        raise DeploymentError(
+            f"{root} has the keys of the old nodes, which could join the restored cluster; "
+            "restore into a new folder"
+        )
+    digests = state.write_nodes(nodes, scratch)
+    copies = sorted(root.rglob(_GENESIS))
+    for file in copies:
+        replace(file, genesis)
+    if (root / OPERATOR_KEY).exists():  # The restored exchange does not know it.
+        (root / OPERATOR_KEY).rename(root / f"{OPERATOR_KEY}.unused")
+    for path, content in secrets.items():
+        for folder in reversed(path.parents[:-1]):
+            make_folder(root / folder)
+        replace(root / path, content)
+    point = RestorePoint(
+        identity.id if identity is not None else "",
+        blake3(genesis).hexdigest(),
+        digests.index,
+        state.stamp_ns,
+        reached.cut_ns,
+        time.time_ns(),
+        digests.chain.hex(),
+        digests.state.hex(),
+        digests.ledger.hex(),
+    )
+    # Into the folder of each machine too: `restore-database` may run on any of them.
+    for folder in {*nodes, *(file.parents[1] for file in copies), root}:
+        write_point(folder, point)
+    return point

@@ -1,0 +1,118 @@
+"""Tries the newest backup of a store as a restore would use it, in a scratch folder."""
+
+import shutil
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
+from pathlib import Path
+from typing import NamedTuple
+
+from quorumbook.client.history.database import open_database
+from quorumbook.cluster.backups.contents import TABLES_FILE
+from quorumbook.cluster.backups.database_restore import restore_tables
+from quorumbook.cluster.backups.files import StoreError
+from quorumbook.cluster.backups.replaying import (
+    LogGapError,
+    Tell,
+    entries_after,
+    newest_start,
+    start_at,
+)
+from quorumbook.cluster.backups.store import DAMAGE, Backup, Store
+from quorumbook.node.audit.archive import BackupManifest
+from quorumbook.node.audit.past_state import snapshot_digests
+from quorumbook.node.audit.replay import StateDigests
+
+
+class Trial(NamedTuple):
+    """A trial that has passed."""
+
+    backup: Backup
+    compared_from: int | None
+    """The index from which the log was replayed to the backup's digests; None if it was not."""
+    digests: StateDigests
+    """Of the newest state that can be restored."""
+    stamp_ns: int
+    keys: int | None
+    """Valid API keys; None without a database."""
+
+
+def try_newest(store: Store, scratch: Path, tell: Tell, warn: Tell) -> Trial:
+    """Restore the newest point, and record that in the store. Raises at the first fault."""
+    backup = store.required_backups()[-1]
+    tell(f"reading {store.place_of(backup)}")
+    manifest = store.fetch_backup(backup, scratch / "newest")
+    expected = snapshot_digests(scratch / "newest")
+    shutil.rmtree(scratch / "newest")
+    compared_from = _compare(store, expected, scratch, tell, warn) if expected else None
+    start = start_at(store, backup, scratch)
+    for entry in entries_after(store, start, tell):
+        start.state.apply(entry)
+    tell("writing a node's folder")
+    digests = start.state.write_nodes([scratch / "node"], scratch)
+    keys = None
+    if any(file.path == TABLES_FILE for file in manifest.files) or store.tables_copies():
+        with closing(open_database(scratch / "restored.db")) as database:
+            keys = restore_tables(store, database, None, scratch, _fail).keys.valid
+    if backup.folder:
+        store.note_trial(backup)
+    return Trial(backup, compared_from, digests, start.state.stamp_ns, keys)
+
+
+def _compare(
+    store: Store, expected: StateDigests, scratch: Path, tell: Tell, warn: Tell
+) -> int | None:
+    """Replay from an earlier snapshot to the digests that the node computed; return its index."""
+    start = newest_start(store, scratch, tell, warn, index=expected.index - 1, time_ns=None)
+    if start is None:
+        return None
+    state, begin = start.state, start.state.index
+    try:
+        for entry in entries_after(store, start, tell):
+            state.apply(entry)
+            if state.index == expected.index:
+                break
+    except LogGapError as error:  # The newest backup does not need those entries.
+        warn(str(error))
+    if state.index < expected.index:
+        return None
+    found = state.digests()
+    if found != expected:
+        raise StoreError(
+            f"the log from index {begin} leads to the state digest {found.state.hex()} and the "
+            f"chain digest {found.chain.hex()} at {found.index}; the newest backup has "
+            f"{expected.state.hex()} and {expected.chain.hex()}"
+        )
+    return begin
+
+
+def verify_store(store: Store, scratch: Path, tell: Tell) -> BackupManifest:
+    """Read every file of a store, and return the newest manifest. Raises with all damage."""
+    backups = store.required_backups()
+    findings: list[str] = []
+    for backup in backups:
+        tell(f"reading {store.place_of(backup)}")
+        with _noted(findings):
+            store.fetch_backup(backup, scratch / "backup")
+        shutil.rmtree(scratch / "backup", ignore_errors=True)
+    for segment in store.segments():
+        tell(f"reading the log: index {segment.first:,}")
+        with _noted(findings):
+            store.entries_in(segment)
+    for copy in store.tables_copies():
+        with _noted(findings):
+            store.fetch(copy.name, copy.blake3, scratch / TABLES_FILE)
+    if findings:
+        raise StoreError("; ".join(findings))
+    return store.manifest(backups[-1])
+
+
+@contextmanager
+def _noted(findings: list[str]) -> Iterator[None]:
+    try:
+        yield
+    except DAMAGE as error:
+        findings.append(str(error))
+
+
+def _fail(reason: str) -> None:
+    raise StoreError(reason)

@@ -1,0 +1,150 @@
+"""API keys, catalogue and the other web tables: copied to a SQLite file, and back to a database."""
+
+import sqlite3
+from collections.abc import Iterator
+from contextlib import closing
+from pathlib import Path
+from typing import Final, NamedTuple
+
+from blake3 import blake3
+
+from quorumbook.client.history.database import (
+    MAINTENANCE_LIMITS,
+    Database,
+    DatabaseError,
+    Row,
+    Transaction,
+    open_database,
+)
+from quorumbook.cluster.web.store import MIGRATIONS, SCHEMA, now_ms
+
+PICTURES: Final = "web_pictures"
+_NEVER_COPIED: Final = ("web_logins", "web_requests")
+"""People log in again, so no login that has ended can return. Requests expire in minutes."""
+_LEADERBOARD: Final = "web_leaderboard"
+_ROWS: Final = 200
+"""In memory at a time; a picture is a row."""
+
+
+class KeyCounts(NamedTuple):
+    """The API keys of a database."""
+
+    valid: int
+    revoked: int
+
+
+def copy_tables(database: Database, target: Path, *, pictures: bool = True) -> bytes:
+    """Write one state of the web tables to the new file `target`; return a digest of the rows.
+
+    The file has the version of the database's tables. Raises DatabaseError.
+    """
+    version = database.version(SCHEMA)
+    if version > len(MIGRATIONS):
+        raise DatabaseError(f"a newer version wrote {database.name}: back it up with that version")
+    digest = blake3()
+    with closing(open_database(target, limits=MAINTENANCE_LIMITS)) as copy:
+        copy.migrate(SCHEMA, MIGRATIONS[:version])
+        with (
+            database.transaction(read_only=True, limits=MAINTENANCE_LIMITS) as source,
+            copy.transaction() as written,
+        ):
+            for table, columns in _tables_in(written).items():
+                if pictures or table != PICTURES:
+                    for rows in _rows_of(source, table, columns):
+                        written.insert(table, columns, rows)
+                        digest.update(repr((table, rows)).encode())
+    _keep_one_file(target)
+    return digest.digest()
+
+
+def remove_tables_rows(file: Path) -> None:
+    """Leave only the history in a copy of a SQLite database: the web tables have their own file."""
+    with (
+        closing(open_database(file, limits=MAINTENANCE_LIMITS)) as copy,
+        copy.transaction() as transaction,
+    ):
+        transaction.rows("PRAGMA secure_delete = ON")
+        for table in (*_tables_in(transaction), *_NEVER_COPIED):
+            if transaction.has_table(table):
+                transaction.execute(f"DELETE FROM {table}")  # noqa: S608 - names from the program
+    _keep_one_file(file)
+
+
+def _keep_one_file(file: Path) -> None:
+    """Move the write-ahead log into the file, so that reading it later adds no other files."""
+    with closing(sqlite3.connect(file)) as connection:
+        connection.execute("PRAGMA journal_mode = DELETE")
+
+
+def load_tables(file: Path, database: Database, *, only: str = "") -> None:
+    """Add what a database lacks from a copy, which is changed to this version's tables.
+
+    A key is revoked afterwards if it is in either of the two. Raises DatabaseError.
+    """
+    database.migrate(SCHEMA, MIGRATIONS)
+    with closing(open_database(file, create=False, limits=MAINTENANCE_LIMITS)) as copy:
+        copy.migrate(SCHEMA, MIGRATIONS)
+        with (
+            copy.transaction(read_only=True) as source,
+            database.transaction(limits=MAINTENANCE_LIMITS) as target,
+        ):
+            tables = _tables_in(source)
+            if only:
+                tables = {only: tables[only]}
+            else:
+                _take_changes(source, target)
+                if target.row(f"SELECT 1 FROM {_LEADERBOARD} LIMIT 1"):  # noqa: S608
+                    del tables[_LEADERBOARD]  # Whoever it lacks may have left it.
+            for table, columns in tables.items():
+                statement = (
+                    f"INSERT INTO {table} ({', '.join(columns)}) "  # noqa: S608
+                    f"VALUES ({', '.join('?' * len(columns))}) ON CONFLICT DO NOTHING"
+                )
+                for rows in _rows_of(source, table, columns):
+                    target.execute_many(statement, rows)
+
+
+def _take_changes(source: Transaction, target: Transaction) -> None:
+    """Revoke the keys that the copy knows as revoked, and drop texts that it has newer ones for."""
+    target.execute_many(
+        "UPDATE web_keys SET revoked_at = ? WHERE id = ? AND revoked_at = 0",
+        source.rows("SELECT revoked_at, id FROM web_keys WHERE revoked_at > 0"),
+    )
+    target.execute_many(
+        "DELETE FROM web_catalogue WHERE kind = ? AND number = ? AND changed_at < ?",
+        source.rows("SELECT kind, number, changed_at FROM web_catalogue"),
+    )
+
+
+def revoke_keys_made_between(database: Database, after_ns: int, before_ns: int) -> int:
+    """Revoke keys, and return how many. They stay listed, so every machine learns of their end."""
+    with database.transaction() as transaction:
+        return transaction.execute(
+            "UPDATE web_keys SET revoked_at = ? "
+            "WHERE created_at > ? AND created_at <= ? AND revoked_at = 0",
+            (now_ms(), after_ns // 10**6, before_ns // 10**6),
+        )
+
+
+def count_keys(database: Database) -> KeyCounts:
+    """Return how many keys a database with web tables has."""
+    with database.transaction(read_only=True) as transaction:
+        ((total, revoked),) = transaction.rows(
+            "SELECT count(*), count(NULLIF(revoked_at, 0)) FROM web_keys"
+        )
+    return KeyCounts(total - revoked, revoked)
+
+
+def _tables_in(file: Transaction) -> dict[str, list[str]]:
+    """Return the columns of each web table of a SQLite file, so a new table is never forgotten."""
+    names = file.rows("SELECT name FROM sqlite_master WHERE type = 'table' AND name GLOB 'web_*'")
+    return {
+        table: [row[0] for row in file.rows("SELECT name FROM pragma_table_info(?)", (table,))]
+        for (table,) in sorted(names)
+        if table not in _NEVER_COPIED
+    }
+
+
+def _rows_of(transaction: Transaction, table: str, columns: list[str]) -> Iterator[list[Row]]:
+    statement = f"SELECT {', '.join(columns)} FROM {table} ORDER BY 1, 2"  # noqa: S608
+    return transaction.iterate(statement, size=_ROWS)

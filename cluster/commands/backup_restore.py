@@ -1,0 +1,230 @@
+"""`quorumbook backup restore` and `restore-database`."""
+
+from contextlib import closing
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+import click
+import msgspec
+
+from quorumbook.cluster.commands.options.backup_options import (
+    PastTime,
+    backup_failures_explained,
+    database_address,
+    open_store,
+    scratch_folder,
+    scratch_option,
+    store_argument,
+    warn,
+    web_config_option,
+)
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.local.deployment import DEFAULT_BASE_PORT, Plan
+from quorumbook.cluster.local.folder_lock import locked
+from quorumbook.cluster.local.ownership import keep_owner
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.output.progress import Progress
+from quorumbook.cluster.output.times import at_text
+
+if TYPE_CHECKING:
+    from quorumbook.node.audit.archive import BackupManifest
+
+_NEVER_IN_BACKUPS: Final = {
+    "node.toml": "the node's own file, or another node's with `number` changed to this node's",
+    "cluster.key": "the same file for all nodes: copy it from another node",
+    "tls": "the node's own folder; if it is lost, `quorumbook keys issue-certificates` creates "
+    "a new one",
+}
+
+
+@click.command("restore", short_help="restore one node, or a new cluster at a point in time")
+@click.argument("backup")
+@click.argument("target", type=click.Path(file_okay=False, path_type=Path))
+@click.option("--latest", is_flag=True, help="Make a new cluster with all that BACKUP has.")
+@click.option("--to-index", type=click.IntRange(1), help="The same, up to this log index.")
+@click.option(
+    "--to-time",
+    type=PastTime(),
+    help='The same, up to a time such as "2027-01-31 14:00 UTC" or "10 minutes ago".',
+)
+@click.option(
+    "--secrets",
+    type=click.Path(exists=True, file_okay=False, path_type=Path),
+    help="A copy of the old cluster's folder, whose keys the new cluster gets.",
+)
+@scratch_option
+@prints_result
+def restore(
+    backup: str,
+    target: Path,
+    *,
+    latest: bool,
+    to_index: int | None,
+    to_time: int | None,
+    secrets: Path | None,
+    scratch: Path | None,
+) -> Result:
+    """Verify BACKUP and restore it to the data directory TARGET, which must be empty or missing.
+
+    The backup includes the node's votes. Use it only to replace the node that it was made from, and
+    only once that node's own data can never run again. A backup has no settings and no keys: the
+    command prints what to add before the node can start.
+
+    With --latest, --to-index or --to-time it makes a new cluster instead, from a backup or a whole
+    store. TARGET is then a folder that `quorumbook create` has just written, or an empty one for
+    three nodes on this machine.
+
+    Example: quorumbook backup restore s3://backups/exchange new --to-time "2027-01-31 14:00 UTC"
+    """
+    from quorumbook.cluster.backups.files import is_address
+
+    points = [latest, to_index is not None, to_time is not None].count(True)
+    if points > 1:
+        raise click.UsageError("choose one of --latest, --to-index and --to-time")
+    if secrets is not None and not points:
+        raise click.UsageError("--secrets needs --latest, --to-index or --to-time")
+    if not is_address(backup) and not Path(backup).is_dir():
+        raise click.BadParameter(f"there is no directory {backup!r}", param_hint="'BACKUP'")
+    with backup_failures_explained():
+        if points:
+            return _restore_cluster(backup, target, to_index, to_time, secrets, scratch)
+        return _restore_node(backup, target, scratch)
+
+
+def _restore_node(address: str, target: Path, scratch: Path | None) -> Result:
+    from quorumbook.cluster.backups.files import is_address
+    from quorumbook.node.audit.archive import restore_backup
+
+    store = open_store(address)
+    if store.backups():
+        raise DeploymentError(
+            f"{store.address} has many backups: add --latest, --to-index or --to-time for a new "
+            "cluster, or name one that `quorumbook backup list` shows to restore its node"
+        )
+    keep_owner(target.parent if target.match("node-[1-9]*") and not target.exists() else target)
+    with locked(target), Progress(quiet=True) as progress:
+        progress(f"reading and copying {store.address}")
+        if is_address(address):
+            with scratch_folder(scratch) as folder:
+                store.fetch_backup(store.required_backups()[0], folder / "backup")
+                manifest = restore_backup(folder / "backup", target)
+        else:
+            manifest = restore_backup(Path(address), target)
+    missing = {name: why for name, why in _NEVER_IN_BACKUPS.items() if not (target / name).exists()}
+    hints = [
+        "Before you start the node, add to this folder:",
+        *(f"  {name:<11}  {why}" for name, why in missing.items()),
+        "Then start it without --recover, which would discard the restored data.",
+    ]
+    done = f"{target}: backup restored"
+    return backup_result(done, target, manifest, *(hints if missing else []), missing=[*missing])
+
+
+def backup_result(
+    done: str, folder: Path | str, manifest: "BackupManifest", *hints: str, **more: object
+) -> Result:
+    """Return what a command says about one backup."""
+    facts = {"size_bytes": manifest.size_bytes, "snapshot_index": manifest.snapshot_index}
+    return Result(
+        {"directory": str(folder), "files": len(manifest.files), **facts, **more},
+        f"{done}: {len(manifest.files)} files, {manifest.size_bytes:,} bytes, "
+        f"snapshot at index {manifest.snapshot_index}",
+        *hints,
+    )
+
+
+def _restore_cluster(
+    address: str,
+    target: Path,
+    index: int | None,
+    time_ns: int | None,
+    secrets: Path | None,
+    scratch: Path | None,
+) -> Result:
+    from quorumbook.cluster.backups import restoring
+
+    store = open_store(address)
+    keys = restoring.read_secrets(secrets) if secrets is not None else {}
+    with (
+        locked(target),
+        scratch_folder(scratch) as folder,
+        restoring.new_cluster(target, Plan(3, DEFAULT_BASE_PORT, "default")) as nodes,
+        Progress() as progress,
+    ):
+        reached = restoring.replay_to(store, folder, progress, warn, index=index, time_ns=time_ns)
+        progress("writing the nodes' folders")
+        point = restoring.give_state(target, nodes, store, reached, folder, keys)
+    steps = [
+        "make sure that no node, settler or web process of the old cluster runs",
+        *([] if keys else [f"copy operator.key and the other keys into {target}"]),
+        f"quorumbook backup restore-database {store.address} --data {target}",
+        "start the nodes; with a vault, run `quorumbook pause halted` before anybody can connect",
+        "give `backup run` a new folder or prefix",
+    ]
+    return Result(
+        {"directory": str(target), "nodes": len(nodes), **msgspec.to_builtins(point)},
+        f"{target}: a new cluster of {len(nodes)} nodes at log index {point.log_index} of "
+        f"{at_text(point.stamp_ns)}",
+        "Next, as docs/on-call/restore.md explains:",
+        *(f"  {number}. {step}" for number, step in enumerate(steps, 1)),
+    )
+
+
+@click.command("restore-database", short_help="restore API keys, catalogue and history")
+@store_argument
+@web_config_option
+@click.option("--no-history", is_flag=True, help="Restore only the web tables.")
+@scratch_option
+@data_option
+@prints_result
+def restore_database(
+    store: str, *, web_config: Path | None, no_history: bool, scratch: Path | None, data: Path
+) -> Result:
+    """Add what the database lacks from STORE. It may be empty, or have survived.
+
+    If --data has the restored.json of a new cluster, API keys that were made after its point are
+    revoked, and the history is made to end there. A revoked key stays revoked. Run it before web
+    processes and recorder start; it may be repeated.
+
+    Example: quorumbook backup restore-database s3://backups/exchange --data new
+    """
+    from quorumbook.client.history.database import MAINTENANCE_LIMITS, open_database
+    from quorumbook.cluster.backups import database_restore
+    from quorumbook.cluster.backups.restore_point import FILE, read_point
+
+    with backup_failures_explained(), scratch_folder(scratch) as folder, Progress() as progress:
+        opened, point = open_store(store), read_point(data)
+        if point is None and not any(data.glob("node-[1-9]*")):
+            raise DeploymentError(f"{data} has no {FILE} and no cluster: name one with --data")
+        address = database_address(data, web_config)
+        cluster_id = database_restore.cluster_of(opened, point)
+        if "://" not in address and not Path(address).exists() and not no_history:
+            progress("reading the history")
+            database_restore.restore_history_file(opened, Path(address), point, warn)
+        with closing(open_database(address, limits=MAINTENANCE_LIMITS)) as database:
+            database_restore.require_own(database, cluster_id)
+            tables = database_restore.restore_tables(opened, database, point, folder, warn)
+            history = "was not compared with the log" + ("" if point else f": {data} has no {FILE}")
+            if point is not None and not no_history:
+                history = database_restore.align_history(
+                    opened, database, point, folder, progress, warn
+                )
+    return Result(
+        {
+            "database": database.name,
+            "copied_ns": tables.copied_ns,
+            "valid_keys": tables.keys.valid,
+            "revoked_keys": tables.keys.revoked,
+            "later_keys": tables.later_keys,
+            "history": history,
+        },
+        f"{database.name}: {tables.keys.valid:,} valid API keys; {tables.later_keys:,} were "
+        "revoked because they are younger than the restored point",
+        f"The copy is of {at_text(tables.copied_ns)}. Only a surviving database or "
+        "permissions.db knows of later revocations.",
+        f"History: {history}",
+    )
+
+
+COMMANDS: Final = (restore, restore_database)

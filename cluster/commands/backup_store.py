@@ -1,0 +1,202 @@
+"""`quorumbook backup run`, `list` and `try`: scheduled backups in a folder or in S3."""
+
+import asyncio
+from functools import partial
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+import click
+
+from quorumbook.client.transport.connection import Address
+from quorumbook.cluster.commands.history.recorder import metrics_option
+from quorumbook.cluster.commands.options.backup_options import (
+    Period,
+    backup_failures_explained,
+    database_options,
+    database_to_back_up,
+    open_store,
+    scratch_folder,
+    scratch_option,
+    store_argument,
+    warn,
+)
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.reporting.output_options import json_option
+from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.local.deployment import Deployment, open_deployment
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.output.progress import Progress
+from quorumbook.cluster.output.times import at_text
+
+if TYPE_CHECKING:
+    from quorumbook.cluster.backups.schedule import Schedule
+
+_period: Final = partial(click.option, type=Period(), show_default=True)
+
+
+@click.command("run", short_help="keep backups and the log in a folder or in S3")
+@click.argument("number", type=int)
+@store_argument
+@_period("--every", default="1d", help="The time between two backups.")
+@_period("--keep", default="14d", help="How far back a restore can go.")
+@_period("--log-every", default="10s", help="How often new log entries are copied.")
+@_period("--database-every", default="1m", help="How often API keys and catalogue are copied.")
+@click.option("--once", is_flag=True, help="Copy the log, make one backup, and end.")
+@database_options
+@metrics_option
+@data_option
+@json_option
+def run(  # noqa: PLR0913 - one argument for each option
+    number: int,
+    store: str,
+    *,
+    every: float,
+    keep: float,
+    log_every: float,
+    database_every: float,
+    once: bool,
+    web_config: Path | None,
+    no_database: bool,
+    metrics: Address | None,
+    data: Path,
+    as_json: bool,
+) -> None:
+    """Back up node NUMBER, its log and the database to STORE until stopped; delete old backups.
+
+    STORE is a folder or s3://BUCKET/PREFIX, by default QUORUMBOOK_BACKUPS. S3 takes
+    AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_REGION and AWS_ENDPOINT_URL. Run it on the node's
+    machine. It may be killed at any time, and run for several nodes with one STORE.
+
+    Example: quorumbook backup run 3 s3://backups/exchange --metrics 127.0.0.1:9105
+    """
+    from quorumbook.cluster.backups.node_watch import await_commit_record, require_current
+    from quorumbook.cluster.backups.priority import with_low_priority
+    from quorumbook.cluster.backups.schedule import Periods, Schedule, work_folder
+    from quorumbook.cluster.settlement.logs import log_to_output
+
+    log_to_output(as_json=as_json)
+    with backup_failures_explained():
+        deployment = open_deployment(data)
+        node = node_folder(deployment, number)
+        database = database_to_back_up(data, web_config, no_database=no_database)
+        if database is None and not no_database:
+            raise DeploymentError(
+                f"{data} has no database, so API keys would not be backed up: name it with "
+                "QUORUMBOOK_HISTORY or --web-config, or add --no-database"
+            )
+        periods = Periods(every, keep, log_every, database_every)
+        opened = open_store(store)
+        with work_folder(node / "backup") as work:
+            check = partial(require_current, deployment, number)
+            schedule = Schedule(node, work, opened, database, periods, check)
+            if once:
+                await_commit_record(deployment, number)
+                with_low_priority(schedule.run_once)
+            else:
+                asyncio.run(_serve(schedule, metrics))
+
+
+def node_folder(deployment: Deployment, number: int) -> Path:
+    """Return the folder of a node of this machine, also if it joined after the others."""
+    if not (deployment.folder(number) / "journal").is_dir():
+        deployment.member(number)
+        deployment.require_here(number)
+        raise DeploymentError(
+            f"{deployment.folder(number)} has no journal: there is nothing to back up"
+        )
+    return deployment.folder(number)
+
+
+async def _serve(schedule: "Schedule", metrics: Address | None) -> None:
+    from quorumbook.cluster.backups.metrics import BackupMetrics
+    from quorumbook.cluster.history.running import until_stopped
+
+    async def work() -> None:
+        with schedule.running():
+            await asyncio.Event().wait()
+
+    await until_stopped(work, BackupMetrics(schedule), metrics)
+
+
+@click.command("list", short_help="show the backups and the log in a store")
+@store_argument
+@prints_result
+def list_backups(store: str) -> Result:
+    """Show the backups in STORE, and which entries of the log it has.
+
+    Example: quorumbook backup list s3://backups/exchange
+    """
+    from quorumbook.cluster.backups.store import ranges_of
+    from quorumbook.node.audit.past_state import stamp_of
+
+    with backup_failures_explained():
+        opened = open_store(store)
+        backups, trials, segments = opened.required_backups(), opened.trials(), opened.segments()
+        newest = max(segments, key=lambda one: one.last, default=None)
+        stamp_ns = max(map(stamp_of, opened.entries_in(newest))) if newest else 0
+    ranges = ranges_of(segments)
+    records = [
+        {
+            "address": opened.place_of(one),
+            "created_ns": one.created_ns,
+            "snapshot_index": one.snapshot_index,
+            "tried_ns": trials.get(one.folder),
+        }
+        for one in backups
+    ]
+    rows = [
+        (
+            at_text(one.created_ns // 10**9 * 10**9),
+            one.snapshot_index,
+            "yes" if one.folder in trials else "no",
+            one.folder or ".",
+        )
+        for one in backups
+    ]
+    log = ", ".join(f"{first} to {last}" for first, last in ranges) or "none"
+    return Result(
+        {"backups": records, "log": ranges, "newest_stamp_ns": stamp_ns or None},
+        Table(("made", "snapshot", "tried", "folder"), rows),
+        f"log entries: {log}" + (f"; the newest is of {at_text(stamp_ns)}" if stamp_ns else ""),
+    )
+
+
+@click.command("try", short_help="restore the newest backup in a scratch folder, compare digests")
+@store_argument
+@scratch_option
+@prints_result
+def try_backup(store: str, *, scratch: Path | None) -> Result:
+    """Restore the newest backup of STORE, the log after it and the database in a scratch folder.
+
+    It also replays the log from the backup before, and compares the digests with those that the
+    node computed. Exits with code 1 and names the fault if anything differs or is missing.
+
+    Example: quorumbook backup try s3://backups/exchange
+    """
+    from quorumbook.cluster.backups.trial import try_newest
+
+    with backup_failures_explained(), scratch_folder(scratch) as folder, Progress() as progress:
+        opened = open_store(store)
+        trial = try_newest(opened, folder, progress, warn)
+    compared = (
+        "no earlier snapshot leads to it, so only its own digests were checked"
+        if trial.compared_from is None
+        else f"the log from index {trial.compared_from} leads to the same digests"
+    )
+    return Result(
+        {
+            "backup": opened.place_of(trial.backup),
+            "compared_from_index": trial.compared_from,
+            "log_index": trial.digests.index,
+            "stamp_ns": trial.stamp_ns,
+            "state_digest": trial.digests.state.hex(),
+            "ledger_digest": trial.digests.ledger.hex(),
+            "api_keys": trial.keys,
+        },
+        f"{opened.place_of(trial.backup)}: passed; {compared}",
+        f"restored to log index {trial.digests.index} of {at_text(trial.stamp_ns)}, "
+        + ("without a database" if trial.keys is None else f"with {trial.keys:,} API keys"),
+    )
+
+
+COMMANDS: Final = (run, list_backups, try_backup)

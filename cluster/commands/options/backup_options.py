@@ -1,0 +1,126 @@
+"""The arguments of `quorumbook backup`: where backups are, which database, and which time."""
+
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import TYPE_CHECKING, Any, Final, TypeVar
+
+import click
+
+from quorumbook.cluster.commands.options.timestamps import Timestamp
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.output.console import print_lines
+
+if TYPE_CHECKING:
+    from quorumbook.cluster.backups.store import Store
+
+_Decorated = TypeVar("_Decorated", bound=Callable[..., Any])
+
+store_argument: Final = click.argument("store", envvar="QUORUMBOOK_BACKUPS")
+scratch_option: Final = click.option(
+    "--scratch",
+    type=click.Path(exists=True, file_okay=False, path_type=Path),
+    help="Where downloads go meanwhile. By default TMPDIR.",
+)
+web_config_option: Final = click.option(
+    "--web-config",
+    type=click.Path(exists=True, dir_okay=False, path_type=Path),
+    help="A web.toml, which names the database. By default QUORUMBOOK_HISTORY, or that of --data.",
+)
+
+
+def database_options(command: _Decorated) -> _Decorated:
+    """Add the options that say which database is backed up."""
+    none = click.option("--no-database", is_flag=True, help="Back up only the node.")
+    return web_config_option(none(command))
+
+
+def database_address(data: Path, web_config: Path | None) -> str:
+    """Return the address of the exchange's database, which may not exist. Raises ConfigError."""
+    from quorumbook.client.history.location import history_address
+    from quorumbook.cluster.web.settings import load_settings
+
+    return history_address(data) if web_config is None else load_settings(web_config).database
+
+
+def database_to_back_up(data: Path, web_config: Path | None, *, no_database: bool) -> str | None:
+    """Return its address; None with --no-database, or if none is named and `data` has none."""
+    if no_database and web_config is not None:
+        raise click.UsageError("--no-database contradicts --web-config")
+    address = None if no_database else database_address(data, web_config)
+    if address is None or "://" in address or Path(address).exists():
+        return address
+    return None if Path(address).is_relative_to(data) and web_config is None else address
+
+
+def open_store(address: str) -> "Store":
+    """Return the backups in a folder or at s3://BUCKET/PREFIX."""
+    from quorumbook.cluster.backups import store
+
+    return store.open_store(address)
+
+
+@contextmanager
+def backup_failures_explained() -> Iterator[None]:
+    """End with code 1 and one sentence if a store, a node's files or a database cannot be used."""
+    from quorumbook.client import ClientError
+    from quorumbook.node.audit.verify import UNREADABLE, UNREPLAYABLE
+
+    with failures_explained(ClientError, *UNREADABLE, *UNREPLAYABLE):
+        yield
+
+
+@contextmanager
+def scratch_folder(below: Path | None) -> Iterator[Path]:
+    """Yield an empty folder, which is deleted afterwards, also after SIGTERM."""
+    from quorumbook.cluster.local.signals import end_on_sigterm
+
+    end_on_sigterm()
+    with TemporaryDirectory(prefix="quorumbook-backup-", dir=below) as name:
+        yield Path(name)
+
+
+def warn(text: str) -> None:
+    """Print a warning."""
+    print_lines(f"warning: {text}", err=True)
+
+
+class PastTime(Timestamp):
+    """A time with its zone, written in any usual way, or a span such as `10 minutes ago`."""
+
+    def convert(self, value: Any, param: click.Parameter | None, ctx: click.Context | None) -> int:  # noqa: ANN401
+        """Return `value` in ns since 1970."""
+        from quorumbook.cluster.parsing import written_times
+
+        text = str(value).strip()
+        try:
+            if text.lower().endswith("ago"):
+                return time.time_ns() - written_times.written_duration(text[:-3])
+            try:
+                return super().convert(value, param, ctx)
+            except click.BadParameter:
+                moment = written_times.written_time(text)
+        except ValueError as error:
+            self.fail(str(error), param, ctx)
+        if moment.tzinfo is None:
+            self.fail(f"{text!r} has no time zone; add one, as in {moment} UTC", param, ctx)
+        return written_times.nanoseconds_of(moment)
+
+
+class Period(click.ParamType[float]):
+    """A duration above zero, such as 30s, 1h 30m or 2 days, in seconds."""
+
+    name = "duration"
+
+    def convert(
+        self, value: object, param: click.Parameter | None, ctx: click.Context | None
+    ) -> float:
+        """Return `value` in seconds."""
+        from quorumbook.cluster.parsing.written_times import written_duration
+
+        try:
+            return written_duration(str(value)) / 1e9 or self.fail("it must not be 0", param, ctx)
+        except ValueError as error:
+            self.fail(str(error), param, ctx)

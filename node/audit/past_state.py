@@ -1,0 +1,152 @@
+"""The state at a past index: a snapshot and the entries after it. It can start a new cluster."""
+
+import shutil
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Final
+
+from quorumbook.node.audit.directory import AuditError
+from quorumbook.node.audit.replay import GROUP_KIND, StateDigests, whole_checkpoint
+from quorumbook.node.consensus.journal.journal import Journal
+from quorumbook.node.consensus.journal.journal_recovery import JournalEntry
+from quorumbook.node.domain.groups import GROUP_COUNT, GROUP_STAMP
+from quorumbook.node.engine.snapshot.format import NewerRulesError
+from quorumbook.node.engine.venue import Venue, restore
+from quorumbook.node.storage import durable
+from quorumbook.node.storage.data_directory import (
+    FILE_MODE,
+    DataDirectory,
+    decode_genesis,
+    genesis_hash,
+)
+from quorumbook.node.storage.first_start import declare_fresh
+from quorumbook.node.storage.probe import probe_file
+from quorumbook.node.storage.snapshot_file import read_meta, read_pages
+from quorumbook.node.storage.snapshot_meta import SnapshotMeta
+from quorumbook.node.storage.snapshot_store import SNAPSHOT_NAME, SnapshotStore
+
+__all__ = ["JournalEntry", "PastState", "snapshot_digests", "stamp_of"]
+
+
+def stamp_of(entry: JournalEntry) -> int:
+    """Return the log's time in an entry; 0 for an entry without commands."""
+    is_group = entry.kind == GROUP_KIND
+    return int.from_bytes(entry.payload[GROUP_STAMP:GROUP_COUNT], "little") if is_group else 0
+
+
+def snapshot_digests(backup: Path) -> StateDigests | None:
+    """Return the digests that a node wrote into the snapshot of a verified backup, if any."""
+    file = DataDirectory(backup).snapshot
+    meta = read_meta(file) if file.exists() else None
+    return None if meta is None else _digests_in(meta)
+
+
+def _digests_in(meta: SnapshotMeta) -> StateDigests:
+    return StateDigests(
+        meta.index, meta.chain_digest, meta.state_digest, meta.ledger_digest, meta.page_count
+    )
+
+
+class PastState:
+    """One venue that is fed committed entries. Unlike `Replay`, it keeps nothing of each entry."""
+
+    def __init__(self, genesis: bytes, backup: Path | None = None) -> None:
+        """Start at the snapshot of a verified backup, or else before the first entry."""
+        self.genesis: Final = decode_genesis(genesis)
+        file = DataDirectory(backup).snapshot if backup is not None else None
+        self._pages: dict[bytes, bytes] = {}
+        self._terms = (0, 0)
+        """Of the entry that the venue applied last, and of the one before it."""
+        meta = None
+        if file is not None and file.exists():
+            probe_file(file)
+            meta = read_meta(file)
+        if file is None or meta is None:
+            self._venue = Venue(self.genesis)
+        else:
+            self._pages = dict(read_pages(file))
+            self._venue = restore(self.genesis, self._pages.items())
+            self._terms = (meta.term, meta.previous_term)
+        self._last_term = self._terms[0]
+        self.index: int = self._venue.log_index
+        """Of the last entry, which may be one that does not reach the venue."""
+
+    @property
+    def stamp_ns(self) -> int:
+        """Return the log's time in the last entry with commands."""
+        return self._venue.stamp_ns
+
+    def apply(self, entry: JournalEntry) -> bytes | None:
+        """Apply the next entry. Return its events, or None for an entry without commands."""
+        assert entry.index == self.index + 1, f"entry {entry.index} after {self.index}"
+        previous_term, self._last_term, self.index = self._last_term, entry.term, entry.index
+        if entry.kind != GROUP_KIND:
+            return None
+        self._venue.apply(entry.index, entry.payload)
+        if self._venue.state.unknown_rules:
+            raise NewerRulesError(self._venue.state.unknown_rules)
+        self._terms = (entry.term, previous_term)
+        return self._venue.events
+
+    def digests(self) -> StateDigests:
+        """Return the digests of the state as it is now."""
+        return _digests_in(self._checkpoint())
+
+    def _checkpoint(self) -> SnapshotMeta:
+        """Bring the pages up to date. The result names no members: a new cluster has its own."""
+        checkpoint = whole_checkpoint(self._venue)
+        for key, value in checkpoint.changes:
+            if value:
+                self._pages[key] = value
+            else:
+                self._pages.pop(key, None)
+        return SnapshotMeta(
+            checkpoint.log_index,
+            *self._terms,
+            checkpoint.chain_digest,
+            checkpoint.state_digest,
+            checkpoint.ledger_digest,
+            checkpoint.page_count,
+            checkpoint.stamp_ns,
+            genesis_hash(self.genesis),
+        )
+
+    def write_nodes(self, folders: Sequence[Path], scratch: Path) -> StateDigests:
+        """Give this state and its genesis to nodes that have never run.
+
+        The snapshot is checked as a node checks it at its start. After an interruption no node can
+        start with another state: each is either complete, or lacks both `fresh` and a journal.
+        """
+        meta = self._checkpoint()
+        snapshot = self._write_snapshot(meta, scratch) if meta.index else None
+        directories = [DataDirectory(folder) for folder in folders]
+        for directory in directories:
+            durable.remove(directory.fresh)
+        for directory in directories:
+            directory.create()
+            durable.write_whole(directory.genesis, self.genesis.encode(), FILE_MODE)
+            if snapshot is None:
+                declare_fresh(directory)
+                continue
+            shutil.copyfile(snapshot, directory.snapshot)
+            directory.snapshot.chmod(FILE_MODE)
+            durable.sync_file(directory.snapshot)
+            durable.sync_directory(directory.root)
+            if durable.hash_file(directory.snapshot) != durable.hash_file(snapshot):
+                raise AuditError(f"{directory.snapshot} differs after copying; check the disk")
+            journal = Journal(directory.journal)
+            journal.save_vote(meta.term, 0)
+            journal.reset(meta.index, meta.term)
+            journal.close()
+        return _digests_in(meta)
+
+    def _write_snapshot(self, meta: SnapshotMeta, scratch: Path) -> Path:
+        store = SnapshotStore(scratch)
+        try:
+            store.commit(sorted(self._pages.items()), meta)
+            copy = store.copy().path
+        finally:
+            store.close()
+        (scratch / SNAPSHOT_NAME).unlink()
+        probe_file(copy)
+        return copy

@@ -1,0 +1,1 @@
+"""Backups in a store, and restores to a point in time."""

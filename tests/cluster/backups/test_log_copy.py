@@ -1,0 +1,166 @@
+"""A store gets each committed entry of a node once, and never one of another log."""
+
+import shutil
+from pathlib import Path
+
+import pytest
+
+from quorumbook.cluster.backups.files import StoreError
+from quorumbook.cluster.backups.store import Store, ranges_of
+from quorumbook.node.audit import log_tail
+from quorumbook.node.consensus.errors import JournalDamageError
+from tests.support.backups import ENTRIES, LOG, GrowingNode, flip_bit, stored_entries
+
+
+def test_each_entry_is_copied_once_across_segments_and_restarts(
+    node: GrowingNode, store: Store
+) -> None:
+    copy = node.log_copy(store)
+    for last in range(1, 100):
+        node.grow(last)
+        copy = node.log_copy(store) if last % 17 == 0 else copy
+        copy.copy()
+        assert copy.last_index == last
+
+    assert stored_entries(store) == ENTRIES[:99]
+
+
+def test_entry_that_another_leader_replaces_is_never_copied(
+    node: GrowingNode, store: Store
+) -> None:
+    copy = node.log_copy(store)
+    node.grow(10)
+    for index in range(11, 60):  # More than a segment.
+        node.journal.append(b"\x00" + bytes(200), index, 1)
+        node.journal.sync()
+    copy.copy()
+    assert copy.last_index == 10
+
+    node.journal.truncate_from(11)
+    node.grow(30, commit=25)
+    copy.copy()
+
+    assert stored_entries(store) == ENTRIES[:25]
+
+
+def test_snapshot_from_another_node_leaves_a_gap_and_commits_no_old_entry(
+    node: GrowingNode, store: Store
+) -> None:
+    copy = node.log_copy(store)
+    node.grow(10)
+    node.journal.append(b"\x00never committed", 11, 1)
+    node.journal.reset(40, 1)
+    node.grow(50)
+    copy.copy()
+
+    assert stored_entries(store) == ENTRIES[:10] + ENTRIES[40:50]
+    assert (copy.gaps, copy.first_index) == (1, 41)
+
+
+def test_segments_that_the_node_deletes_are_held_until_the_store_is_back(
+    node: GrowingNode, store: Store, tmp_path: Path
+) -> None:
+    copy = node.log_copy(store)
+    node.grow(10)
+    copy.copy()
+    (tmp_path / "store").rename(tmp_path / "unmounted")
+    node.grow(110)
+    with pytest.raises(FileNotFoundError):
+        copy.copy()
+    copy.hold()
+    held_bytes = copy.held_bytes
+    node.snapshot()
+    assert len(list(node.folder.glob("journal/segment-*"))) <= 2
+
+    (tmp_path / "unmounted").rename(tmp_path / "store")
+    copy = node.log_copy(store)
+    copy.copy()
+    copy.hold()
+
+    assert stored_entries(store) == ENTRIES[:110]
+    assert copy.held_bytes < held_bytes / 3
+
+
+def test_held_segments_give_way_on_a_full_disk_and_the_gap_is_counted(
+    node: GrowingNode, store: Store, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    copy = node.log_copy(store)
+    node.grow(10)
+    copy.copy()
+    node.grow(110)
+    copy.hold()
+    node.snapshot()
+    monkeypatch.setattr(log_tail, "room_for_others", lambda _folder: -1)
+    copy.hold()
+    copy.copy()
+
+    assert (copy.held_bytes, copy.gaps) == (0, 1)
+    assert ranges_of(store.segments()) == [(1, 10), (copy.first_index, 110)]
+
+
+def test_copy_goes_on_after_the_node_recovered_with_a_new_journal(
+    node: GrowingNode, store: Store
+) -> None:
+    copy = node.log_copy(store)
+    node.grow(60)
+    copy.hold()
+    copy.copy()
+    node.journal.close()
+    shutil.rmtree(node.folder / "journal")
+    node.journal = GrowingNode(node.folder).journal
+    node.journal.reset(55, 1)
+    node.grow(65)
+    copy.hold()
+    copy.copy()
+
+    assert stored_entries(store) == ENTRIES[:65]
+
+
+def test_log_that_differs_from_the_store_is_refused(
+    node: GrowingNode, store: Store, tmp_path: Path
+) -> None:
+    node.grow(30)
+    node.log_copy(store).copy()
+    restored = GrowingNode(tmp_path / "restored")
+    restored.grow(20)
+    copy = restored.log_copy(store)
+    with pytest.raises(StoreError, match="only up to 20"):
+        copy.copy()
+
+    for index in range(21, 40):
+        restored.journal.append(LOG[index][0], index, 1)
+    restored.grow(39)
+    restored.journal.close()
+    for _ in range(2):
+        with pytest.raises(StoreError, match="differs from this node at 30"):
+            copy.copy()
+
+    assert not copy.is_same_log
+    assert stored_entries(store) == ENTRIES[:30]
+
+
+def test_store_of_another_cluster_is_refused(node: GrowingNode, store: Store) -> None:
+    store.create(b"another genesis")
+    with pytest.raises(StoreError, match="another cluster"):
+        node.log_copy(store).copy()
+
+
+def test_damaged_newest_file_is_copied_again_after_a_restart(
+    node: GrowingNode, store: Store, tmp_path: Path
+) -> None:
+    node.grow(30)
+    node.log_copy(store).copy()
+    flip_bit(tmp_path / "store" / store.segments()[-1].name)
+    node.log_copy(store).copy()
+
+    assert stored_entries(store) == ENTRIES[:30]
+
+
+def test_damaged_journal_is_reported_and_not_copied(node: GrowingNode, store: Store) -> None:
+    node.grow(60)
+    flip_bit(node.folder / "journal" / "segment-00000002.journal")
+    copy = node.log_copy(store)
+    with pytest.raises(JournalDamageError):
+        copy.copy()
+
+    assert stored_entries(store) == ENTRIES[: copy.last_index]

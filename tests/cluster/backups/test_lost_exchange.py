@@ -1,0 +1,101 @@
+"""An exchange is backed up while it trades, lost with all its files, and restored to a point."""
+
+import shutil
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+import pytest
+
+from quorumbook.cluster.backups.store import open_store
+from quorumbook.cluster.load.demonstration import free_base_port
+from quorumbook.cluster.local.deployment import Plan, create_deployment
+from quorumbook.cluster.local.processes import stop_all
+from quorumbook.cluster.local.status import poll_status
+from tests.support.backups import backup_command, backup_program
+from tests.support.terminal import Terminal, running_cluster, settle
+from tests.support.web.web_process import (
+    at,
+    is_ready,
+    new_program,
+    new_trader,
+    revoke_itself,
+    status_of,
+)
+
+pytestmark = pytest.mark.integration
+ORDER = {"market": 1, "side": "buy", "outcome": "yes", "price": "0.4", "shares": "10"}
+
+
+@contextmanager
+def restored(old: Path, store: Path, *point: object) -> Iterator[Terminal]:
+    """Restore beside the old cluster's folder, and stop the new cluster afterwards."""
+    deployment = create_deployment(old.with_name("new"), Plan(3, free_base_port(), "dev"))
+    backup_command("restore", store, deployment.root, *point, "--secrets", old)
+    try:
+        yield Terminal(deployment.root)
+    finally:
+        stop_all(deployment)
+
+
+def commit_index(terminal: Terminal) -> int:
+    return max(one.commit_index for one in poll_status(terminal.deployment).values() if one)
+
+
+@pytest.mark.slow
+def test_running_node_is_backed_up_and_a_new_cluster_goes_on_from_there(tmp_path: Path) -> None:
+    with running_cluster(tmp_path / "old") as old:
+        old("account", "create", "alice", "--deposit", "70")
+        old("snapshot", "create")
+        old("account", "deposit", "alice", "7")
+        assert old("backup", "create", "1", str(tmp_path / "backup"))["database"] is False
+        assert "add --no-database" in old("backup", "run", "1", str(tmp_path / "store"), code=1)
+        before = old("account", "show", "alice")
+
+    with restored(old.data, tmp_path / "backup", "--latest") as new:
+        new("up", "--detach")
+        assert new("account", "show", "alice") == before
+        new("account", "deposit", "alice", "1")
+
+
+@pytest.mark.soak
+def test_keys_catalogue_and_history_follow_a_restore_to_an_index(tmp_path: Path) -> None:
+    store = tmp_path / "store"
+    with running_cluster(tmp_path / "old") as old:
+        old("up", "--detach", "--web")
+        url = old("status")["web"][0]["url"]
+        old("event", "create", "Weather", "--independent")
+        old("market", "create", "1", "Rain", "--open")
+        alice = new_trader(old, url)
+        stolen = new_program(alice)
+        old("snapshot", "create")
+        with backup_program(old, store, "--database-every", "0.2s") as program:
+            settle(lambda: status_of(program, "/readyz") == 200, 300)
+            old("web", "describe", "market", "1", "--rules", "If it rains", "--slug", "rain")
+            early = new_program(alice)
+            assert early("POST", "/v1/orders", ORDER).status < 300
+            index = commit_index(old)
+            assert early("POST", "/v1/orders", ORDER).status < 300
+            late = new_program(alice)
+            assert revoke_itself(stolen) == 200
+            settle(lambda: backup_command("try", store)["api_keys"] == 2, 300)
+            settle(lambda: open_store(str(store)).segments()[-1].last > index)
+            old("node", "stop", "2")
+            settle(lambda: status_of(program, "/readyz") == 503)
+    shutil.rmtree(old.data / "history")
+
+    with restored(old.data, store, "--to-index", index) as new:
+        result = new("backup", "restore-database", str(store))
+        assert (result["valid_keys"], result["later_keys"]) == (1, 1)
+        new("up", "--detach", "--web")
+        url = new("status")["web"][0]["url"]
+        settle(lambda: is_ready(url), 120)
+        bot = at(url, early)
+
+        assert [status_of(at(url, one)) for one in (early, late, stolen)] == [200, 401, 401]
+        assert len(bot("GET", "/v1/orders").json["data"]) == 1
+        assert bot("GET", "/v1/markets/1").json["slug"] == "rain"
+        assert bot("POST", "/v1/orders", ORDER).status < 300
+        settle(lambda: len(new("history", "orders", "1")) == 2, 120)
+        assert "unchanged" in new("backup", "restore-database", str(store))["history"]
+        assert "was restored from" in new("backup", "run", "1", str(store), "--once", code=1)
