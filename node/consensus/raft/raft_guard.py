@@ -41,7 +41,7 @@ from quorumbook.node.consensus.raft.log_replication import LogReplication
 from quorumbook.node.consensus.raft.member_changes import MemberChanges
 from quorumbook.node.consensus.raft.member_history import MemberHistory
 from quorumbook.node.consensus.raft.peer_progress import Progress
-from quorumbook.node.consensus.raft.peer_rules import PeerRules
+from quorumbook.node.consensus.raft.peer_rules import FIRST_RULES, PeerRules
 from quorumbook.node.consensus.raft.peer_table import PeerTable
 from quorumbook.node.consensus.raft.raft_core import LEADER, RaftCore
 from quorumbook.node.consensus.raft.read_index import Answer, ReadIndex
@@ -194,6 +194,9 @@ class RaftGuard:
         progress.connect(self.journal.last_index)
         self.core.connect(peer)
         self._gossip_at = 0.0  # The peer waits to hear which rules this node supports.
+        if self.rules.required() > FIRST_RULES:
+            # Until it has heard that, it would ignore entries, votes and a snapshot's offer.
+            self.outbound.send_now(peer, self._gossip_of(self.core.applied_index, NO_DIGEST))
 
     def disconnect(self, peer: int) -> None:
         """Record that the connection to `peer` is lost."""
