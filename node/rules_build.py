@@ -11,8 +11,9 @@ from blake3 import blake3
 
 from quorumbook.node.domain.groups import NEWEST_RULES
 
-RELEASED_RULES: Final = 2
-"""The newest rules that no later version changes. Raise it with each release."""
+RELEASED_RULES: Final = 3
+"""The newest rules that no later version changes. Raise it with each release, and store their logs
+with `python -m tests.released.rule_logs`."""
 _CORE: Final = ("domain", "engine", "protocol")
 
 

@@ -92,7 +92,7 @@ def from_wheel(environment: Environment, project: Path) -> Path:
     run([*pip, project])
     (wheel,) = wheels.glob("*.whl")
     tops = {name.split("/")[0].split(".")[0] for name in zipfile.ZipFile(wheel).namelist()}
-    others = tops - {"quorumbook", "quorumbook__mypyc", "quorumbook-old-names", "quorumbook-0"}
+    others = {name for name in tops if not name.startswith("quorumbook")}
     assert not others, others
     environment.install(f"{wheel}[settlement,web]", "config")  # PyPI has a package of that name.
     return environment.command()
@@ -100,10 +100,7 @@ def from_wheel(environment: Environment, project: Path) -> Path:
 
 def from_git(environment: Environment, project: Path) -> Path:
     """Install from a repository."""
-    environment.install(f"git+file://{project}")
-    about = tomllib.loads((project / "pyproject.toml").read_text())["project"]
-    extras = about["optional-dependencies"]
-    environment.install(*extras["settlement"], *extras["web"])
+    environment.install(f"quorumbook[settlement,web] @ git+file://localhost{project}")
     return environment.command()
 
 

@@ -21,7 +21,8 @@ NEW_EVENT, NEW_COMMAND = (
     one.replace("NOTE", "SAMPLE")
     .replace("Note", "Sample")
     .replace("= 209", "= 223")
-    .replace("= 68", "= 127")
+    .replace("= 104", "= 127")
+    .replace("since = 4", "since = 3")
     for one in EXAMPLES
     if one.startswith("[MARKET_NOTE")
 )
