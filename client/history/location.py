@@ -8,6 +8,7 @@ from typing import Final
 
 FOLDER: Final = "history"
 ADDRESS_FILE: Final = "address"
+DATABASE_FILE: Final = "history.db"
 VARIABLE: Final = "QUORUMBOOK_HISTORY"
 
 
@@ -24,4 +25,4 @@ def history_address(data: Path) -> str:
     try:
         return (folder / ADDRESS_FILE).read_text(encoding="utf-8").strip()
     except FileNotFoundError:
-        return str(folder / "history.db")
+        return str(folder / DATABASE_FILE)

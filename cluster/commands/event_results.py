@@ -243,7 +243,7 @@ def _keep_evidence(data: Path, cluster_id: bytes, decision: Decision, text: str)
         with catalogue_of(data) as catalogue, catalogue.writing() as transaction:
             for market, price in decision.prices.items():
                 write_evidence(transaction, market, subjects, evidence_hash(text), text, price)
-    except ClientError as error:
+    except (ClientError, DeploymentError) as error:
         print_lines(f"warning: traders cannot see the evidence: {error}", err=True)
 
 

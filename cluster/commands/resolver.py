@@ -7,7 +7,7 @@ from pathlib import Path
 import click
 
 from quorumbook.client import ClientError
-from quorumbook.client.history.location import VARIABLE, history_address
+from quorumbook.client.history.location import VARIABLE
 from quorumbook.client.transport.connection import Address
 from quorumbook.cluster.commands.history.recorder import metrics_option, node_options
 from quorumbook.cluster.commands.options.data_folder import data_option
@@ -54,9 +54,10 @@ def run(
     from quorumbook.cluster.markets.file import read_markets_file
     from quorumbook.cluster.markets.resolvers.running import run_resolver
     from quorumbook.cluster.settlement.logs import log_to_output
+    from quorumbook.cluster.web.installation import catalogue_address
 
     log_to_output(as_json=as_json)
     with failures_explained(ClientError):
         markets, exchange = read_markets_file(file), find_source(data, nodes, key, authorities)
-        database = os.environ.get(VARIABLE) if nodes else history_address(data)
+        database = os.environ.get(VARIABLE) if nodes else catalogue_address(data)
         asyncio.run(run_resolver(exchange, markets, database, metrics))

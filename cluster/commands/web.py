@@ -17,9 +17,11 @@ from quorumbook.cluster.commands.options.subjects import (
 )
 from quorumbook.cluster.commands.options.timestamps import Timestamp
 from quorumbook.cluster.commands.options.values import is_number, owner_of
+from quorumbook.cluster.commands.options.web_settings import web_settings_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.local.deployment import holds_cluster
 from quorumbook.cluster.output.console import print_json, print_lines
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.times import at_text
@@ -68,6 +70,7 @@ def run(*, file: Path, as_json: bool) -> None:
 
 
 @command.command("login", short_help="print an address that opens the operator's page")
+@web_settings_option
 @data_option
 @json_option
 def login(*, data: Path, as_json: bool) -> None:
@@ -107,6 +110,7 @@ def login(*, data: Path, as_json: bool) -> None:
     default=0,
     help="Trade within the budget of ACCOUNT's approval in this slot.",
 )
+@web_settings_option
 @data_option
 @json_option
 def key(
@@ -143,6 +147,7 @@ def key(
 
 @command.command("keys", short_help="list the API keys and logins of an account")
 @click.argument("account")
+@web_settings_option
 @data_option
 @json_option
 def keys(account: str, *, data: Path, as_json: bool) -> None:
@@ -207,6 +212,7 @@ def _user(data: Path, account: str) -> tuple[list[int], bytes]:
     help="Revoke all keys of this account or address and its agents, and end its logins.",
 )
 @click.option("--all", "is_all", is_flag=True, help="Revoke all keys, and end all logins.")
+@web_settings_option
 @data_option
 @json_option
 def revoke(
@@ -240,6 +246,7 @@ def revoke(
 
 @command.command("terms", short_help="list who has accepted the terms")
 @click.argument("account", required=False)
+@web_settings_option
 @data_option
 @prints_result
 def terms(account: str | None, *, data: Path) -> Result:
@@ -301,6 +308,7 @@ def check_list(file: Path) -> Result:
     type=click.Path(exists=True, dir_okay=False, path_type=Path),
     help="Image file.",
 )
+@web_settings_option
 @data_option
 @json_option
 def describe(
@@ -315,7 +323,10 @@ def describe(
     """
     from quorumbook.cluster.web.administration import describe as write
     from quorumbook.cluster.web.catalogue import CatalogueError, Kind
+    from quorumbook.cluster.web.installation import find_settings
 
+    if not is_number(subject) and find_settings(data) and not holds_cluster(data):
+        raise click.UsageError(f"give the {kind}'s number, or the cluster's folder as --data")
     accepted: click.ParamType[int] = MARKET if kind == "market" else EVENT
     number = accepted.convert(subject, None, click.get_current_context())
     changes = {name: text for name, text in texts.items() if text is not None}

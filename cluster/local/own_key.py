@@ -43,5 +43,5 @@ def own_key_file(root: Path, *, sends: bool = True, preferred: str = "") -> Path
             return root / one
     raise DeploymentError(
         f"there is no key 'operator' in {root}, and no keys/stopper.key; `quorumbook --as KEY` "
-        "names another key"
+        "names another key. Or run this command on the operator's machine"
     )

@@ -1,10 +1,12 @@
 """Runs work with a client of the cluster, using a key from the cluster's folder."""
 
 import asyncio
-from collections.abc import Awaitable, Callable
-from contextlib import suppress
+from collections.abc import Awaitable, Callable, Iterator
+from contextlib import contextmanager, suppress
 from pathlib import Path
-from typing import Final, TypeVar
+from typing import Final, NamedTuple, TypeVar
+
+from nacl.signing import SigningKey
 
 from quorumbook.client import Client, ClientError, RejectedError
 from quorumbook.client.errors import (
@@ -34,6 +36,51 @@ _UNSERVED: Final = (
 )
 
 
+class Route(NamedTuple):
+    """How to reach a cluster without its folder."""
+
+    nodes: list[Address]
+    authorities: Path | None
+    reading_key: Path | None
+    """For queries, in place of the machine's own key."""
+
+
+_routes: list[Route | None] = [None]
+
+
+@contextmanager
+def routed(route: Route | None) -> Iterator[None]:
+    """Reach the cluster in this way during a block; with None, as its folder says."""
+    _routes.append(route)
+    try:
+        yield
+    finally:
+        _routes.pop()
+
+
+def find_access(
+    data: Path, key: str = OPERATOR, *, sends: bool
+) -> tuple[list[Address], SigningKey, Path | None]:
+    """Return the nodes, the key of that name, and the authorities. Raises DeploymentError."""
+    route = _routes[-1]
+    is_local = False
+    if route is None:
+        deployment = open_deployment(data)
+        nodes = [Address(*member.client) for member in deployment.members]
+        route = Route(nodes, deployment.client_authorities(), None)
+        is_local = not deployment.is_spread or (data / "operator.key").exists()
+    if key == OPERATOR:
+        file = (not sends and route.reading_key) or own_key_file(data, sends=sends)
+    elif not (file := data / "keys" / f"{key}.key").exists():
+        raise DeploymentError(
+            f"there is no key {key!r}; `quorumbook account create {key}` makes one"
+            if is_local
+            else f"there is no key {key!r} in {data}: give the account's number, or run this "
+            "command on the machine that has the key"
+        )
+    return route.nodes, read_key(file), route.authorities
+
+
 def trade(data: Path, work: Callable[[Client], Awaitable[_T]], key: str = OPERATOR) -> _T:
     """Run `work` in an open session of `key`. Raises DeploymentError with the reason."""
     return _run(data, key, work, opened=True)
@@ -46,15 +93,8 @@ def read(data: Path, work: Callable[[Client], Awaitable[_T]], key: str = OPERATO
 
 def _run(data: Path, key: str, work: Callable[[Client], Awaitable[_T]], *, opened: bool) -> _T:
     async def run() -> _T:
-        deployment = open_deployment(data)
-        is_own = key == OPERATOR
-        file = own_key_file(deployment.root, sends=opened) if is_own else deployment.key_file(key)
-        if not file.exists():
-            raise DeploymentError(
-                f"there is no key {key!r}; `quorumbook account create {key}` makes one"
-            )
-        addresses = [Address(*member.client) for member in deployment.members]
-        client = Client(addresses, read_key(file), tls=deployment.client_authorities())
+        nodes, signing, authorities = find_access(data, key, sends=opened)
+        client = Client(nodes, signing, tls=authorities)
         try:
             if opened:
                 await client.open()
@@ -71,7 +111,7 @@ def _run(data: Path, key: str, work: Callable[[Client], Awaitable[_T]], *, opene
     except RejectedError as error:
         raise DeploymentError(advised(error)) from error
     except _UNSERVED as error:
-        reasons = why_unserved(open_deployment(data))
+        reasons = [] if _routes[-1] else why_unserved(open_deployment(data))
         raise DeploymentError("; ".join([str(error), *reasons])) from error
     except ClientError as error:
         raise DeploymentError(reason_of(error)) from error

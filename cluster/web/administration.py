@@ -2,29 +2,32 @@
 
 import asyncio
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import closing, contextmanager
+from contextlib import AbstractContextManager, closing, contextmanager
 from pathlib import Path
 from random import Random
 
 from quorumbook.client import Client, NotConnectedError
 from quorumbook.client.history.database import DatabaseError, open_database
-from quorumbook.client.history.location import history_address
 from quorumbook.client.queries import Queries
 from quorumbook.client.streams.reader import Reader
 from quorumbook.client.timing import ClientTiming
-from quorumbook.client.transport.connection import Address
-from quorumbook.cluster.local.deployment import open_deployment, read_key
-from quorumbook.cluster.local.own_key import own_key_file
+from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.venue.clients import trade
+from quorumbook.cluster.venue.clients import find_access, trade
 from quorumbook.cluster.venue.market_rules import change_terms
 from quorumbook.cluster.venue.roles import has_rules
 from quorumbook.cluster.web.admission.terms import Acceptance, find_acceptances
 from quorumbook.cluster.web.adoption import adopt, read_subjects
 from quorumbook.cluster.web.catalogue_tables import Kind, Subjects, write_entry, write_picture
-from quorumbook.cluster.web.embedded import server_key_file
 from quorumbook.cluster.web.http.operations import Access
-from quorumbook.cluster.web.login.local_copy import LocalCopy
+from quorumbook.cluster.web.installation import (
+    catalogue_address,
+    existing_server_key,
+    find_installation,
+    find_settings,
+    is_known,
+)
+from quorumbook.cluster.web.login.local_copy import FILE, LocalCopy
 from quorumbook.cluster.web.login.logins import (
     key_secret,
     new_key,
@@ -32,9 +35,8 @@ from quorumbook.cluster.web.login.logins import (
     read_networks,
 )
 from quorumbook.cluster.web.login.refusals import Refusals, RefusedAttempt
-from quorumbook.cluster.web.login.server_key import read_server_key
 from quorumbook.cluster.web.login.tables import KEYS, LOGINS, ApiKey, Login, Permission, Table
-from quorumbook.cluster.web.processes import find_web
+from quorumbook.cluster.web.processes import STOPPED, find_web, health_of
 from quorumbook.cluster.web.store import Store, now_ms
 from quorumbook.cluster.web.venue.owners import owner_text
 
@@ -50,6 +52,7 @@ def create_key(
 ) -> tuple[ApiKey, str]:
     """Return a new API key and its secret. Raises DeploymentError, ValueError for a bad network."""
     allowed = read_networks(networks)
+    server_key = existing_server_key(data)
     key = new_key(
         account,
         asyncio.run(_owner_of(data, account)),
@@ -59,7 +62,7 @@ def create_key(
         expires_at,
         slot=slot,
     )
-    secret = key_secret(read_server_key(server_key_file(data)), key.id)
+    secret = key_secret(server_key, key.id)
     with _store(data) as store, store.database.transaction() as transaction:
         KEYS.insert(transaction, key)
     with _copy(data) as copy:
@@ -159,7 +162,11 @@ def describe(
         if await has_rules(client):
             await change_terms(client, number, rules=changes["rules"])
 
-    with _store(data) as store:
+    settings = find_settings(data)
+    address = settings.database if settings else catalogue_address(data)
+    if settings is None:
+        open_deployment(data)
+    with _opened(address, create=settings is None) as store:
         subjects = asyncio.run(_subjects(data, store))
         if subjects is not None and not subjects.of(kind, number):
             raise DeploymentError(f"there is no {kind.value} {number}")
@@ -174,11 +181,14 @@ def describe(
 
 def operator_address(data: Path) -> str:
     """Return the address that logs a browser in as the operator. Raises DeploymentError."""
-    running = [one for one in find_web(open_deployment(data).root) if one.process]
-    if not running:
+    settings = find_settings(data)
+    started = [one for one in find_web(data) if settings and one.url == settings.url]
+    if started and all(health_of(data, one) == STOPPED for one in started):
         raise DeploymentError("no web process runs here: `quorumbook up --web` starts one")
-    token = new_operator_token(read_server_key(server_key_file(data)))
-    return f"{running[0].url}/operator#{token}"
+    token = new_operator_token(existing_server_key(data))
+    if settings is None:
+        raise DeploymentError(f"no web process has its settings in {data}: name them with --config")
+    return f"{settings.url}/operator#{token}"
 
 
 def _end_all(
@@ -203,9 +213,18 @@ def _end_in_copy(copy: LocalCopy, table: Table[Permission], rows: list[Permissio
     return {row[0] for row in rows if not row[-1]}
 
 
+def _store(data: Path) -> AbstractContextManager[Store]:
+    return _opened(find_installation(data).database, create=False)
+
+
 @contextmanager
-def _store(data: Path) -> Iterator[Store]:
-    with closing(Store(open_database(history_address(open_deployment(data).root)))) as store:
+def _opened(address: str, *, create: bool) -> Iterator[Store]:
+    if not create and not is_known(address):
+        raise DeploymentError(
+            f"there is no database {address}: start the web process once, or run this command on "
+            "its machine"
+        )
+    with closing(Store(open_database(address))) as store:
         store.migrate()
         yield store
 
@@ -217,6 +236,11 @@ def _shared(data: Path) -> Iterator[Store]:
         with _store(data) as store:
             yield store
     except DatabaseError as error:
+        if not (find_installation(data).state / FILE).exists():
+            raise DeploymentError(
+                f"{error}. Nothing is revoked. Run this command on each web process's machine: "
+                "there it works without the database"
+            ) from error
         raise DeploymentError(
             f"{error}. Web processes on this machine refuse what you have revoked. Others may "
             "accept it until the database is back: run this again then"
@@ -224,18 +248,14 @@ def _shared(data: Path) -> Iterator[Store]:
 
 
 def _copy(data: Path) -> closing[LocalCopy]:
-    return closing(LocalCopy(server_key_file(open_deployment(data).root).parent))
+    """Open this machine's copy; where no web process has run, an empty one that is not kept."""
+    folder = find_installation(data).state
+    return closing(LocalCopy(folder if (folder / FILE).exists() else None))
 
 
 def _reader(data: Path) -> Reader:
-    deployment = open_deployment(data)
-    return Reader(
-        [Address(*member.client) for member in deployment.members],
-        read_key(own_key_file(deployment.root, sends=False)),
-        timing=ClientTiming(reply=5.0),
-        random=Random(),
-        tls=deployment.client_authorities(),
-    )
+    nodes, key, authorities = find_access(data, sends=False)
+    return Reader(nodes, key, timing=ClientTiming(reply=5.0), random=Random(), tls=authorities)
 
 
 async def _owner_of(data: Path, account: int) -> str:

@@ -20,6 +20,7 @@ from quorumbook.cluster.web.administration import (
     revoke_named,
 )
 from quorumbook.cluster.web.http.operations import Access
+from quorumbook.cluster.web.installation import existing_server_key
 from quorumbook.cluster.web.login.refusals import RefusedAttempt
 from quorumbook.cluster.web.processes import find_web
 from quorumbook.cluster.web.venue.approvals import FIRST_RULES
@@ -81,6 +82,7 @@ def create_agent(
 
     Without a wallet, the owner's key approves. Raises DeploymentError, ClientError.
     """
+    existing_server_key(data)  # Before any money moves.
     terms = terms._replace(slot=_prepare_slot(data, owner, name, terms.broker))
     if wallet is None:
         trade(data, lambda client: client.accounts.approve(terms), owner.key)

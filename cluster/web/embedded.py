@@ -34,7 +34,10 @@ from quorumbook.cluster.local.status import TIMEOUT_SECONDS
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.claimer.embedded import claimed_from
 from quorumbook.cluster.settlement.embedded import BoundVault, bound_vault
+from quorumbook.cluster.venue.clients import read
 from quorumbook.cluster.venue.roles import grant_role
+from quorumbook.cluster.web.installation import find_settings
+from quorumbook.cluster.web.installation import server_key_file as server_key_file  # noqa: PLC0414 - a released name
 from quorumbook.cluster.web.processes import FILE
 from quorumbook.cluster.web.settings import load_settings
 from quorumbook.config import Endpoint
@@ -69,17 +72,20 @@ def start_web(deployment: Deployment) -> str:
     return settings.url
 
 
-def server_key_file(root: Path) -> Path:
-    """Return where the key is that all web processes of a cluster share."""
-    return root / "web" / "server.key"
-
-
 def broker_public_key(root: Path) -> bytes:
-    """Return the public key with which a cluster's web process trades. Raises DeploymentError."""
-    file = root / _FOLDER / "broker.key"
-    if not file.exists():
+    """Return the public key with which a cluster's web processes trade. Raises DeploymentError.
+
+    On a machine without their key, that is the exchange's only broker.
+    """
+    settings = find_settings(root)
+    file = Path(settings.key) if settings else root / _FOLDER / "broker.key"
+    if file.exists():
+        return bytes(read_key(file).verify_key)
+    keys = read(root, lambda client: client.queries.keys()) if settings else []
+    brokers = [one.public_key for one in keys if one.role == Role.BROKER and not one.revoked]
+    if len(brokers) != 1:
         raise DeploymentError(f"there is no web process in {root}: name the broker's key")
-    return bytes(read_key(file).verify_key)
+    return brokers[0]
 
 
 def prepare_web(deployment: Deployment) -> SideProcess:

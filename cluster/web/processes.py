@@ -7,12 +7,13 @@ from typing import Final, NamedTuple
 
 import orjson
 
-from quorumbook.cluster.local.side_processes import running
+from quorumbook.cluster.local.side_processes import lock_file, running
 from quorumbook.cluster.local.status import TIMEOUT_SECONDS
 from quorumbook.cluster.web.settings import load_settings
 from quorumbook.config import ConfigError
 
 FILE: Final = "web.toml"
+STOPPED: Final = "stopped"
 
 
 class WebProcess(NamedTuple):
@@ -37,8 +38,10 @@ def find_web(root: Path) -> list[WebProcess]:
 
 def health_of(root: Path, web: WebProcess) -> str:
     """Return what a web process says about itself, such as `ok` or `degraded: database`."""
-    if web.process is None:
-        return "stopped"
+    # Only a process that `up` started has a lock. systemd or another machine may run the others.
+    is_ours = lock_file(root, web.name).exists()
+    if web.process is None and is_ours:
+        return STOPPED
     try:
         address = load_settings(root / web.name / FILE).own
         with closing(HTTPConnection(*address, timeout=TIMEOUT_SECONDS)) as connection:

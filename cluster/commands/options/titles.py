@@ -10,7 +10,9 @@ from quorumbook.client.record_types.records import EventRecord, MarketRecord
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.output.console import print_lines
+from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.parsing.titles import log_name
+from quorumbook.config import ConfigError
 
 if TYPE_CHECKING:
     from quorumbook.cluster.markets.texts import CatalogueAccess
@@ -31,12 +33,12 @@ class Titles(NamedTuple):
         return known.get(record.number, record.name)
 
 
-def catalogue_of(data: Path) -> "closing[CatalogueAccess]":
+def catalogue_of(data: Path, *, writes: bool = True) -> "closing[CatalogueAccess]":
     """Return the catalogue of the cluster in `data`. Most commands start faster without it."""
-    from quorumbook.client.history.location import history_address
     from quorumbook.cluster.markets.texts import CatalogueAccess
+    from quorumbook.cluster.web.installation import catalogue_address
 
-    return closing(CatalogueAccess(history_address(data)))
+    return closing(CatalogueAccess(catalogue_address(data, writes=writes)))
 
 
 def read_titles(
@@ -50,9 +52,9 @@ def read_titles(
         cluster_id, {one.number: one for one in events}, {one.number: one for one in markets}
     )
     try:
-        with catalogue_of(data) as catalogue:
+        with catalogue_of(data, writes=False) as catalogue:
             entries = catalogue.entries(subjects)
-    except (ClientError, OSError) as error:
+    except (ClientError, ConfigError, DeploymentError, OSError) as error:
         print_lines(f"warning: titles are missing: {error}", err=True)
         entries = {}
     found: dict[str, dict[int, str]] = {"event": {}, "market": {}}

@@ -49,6 +49,8 @@ class LocalCopy:
     def close(self) -> None:
         """Close the file."""
         self._database.close()
+        if not self.is_durable:
+            self._temporary.cleanup()
 
     def find(self, table: Table[Permission], names: Sequence[str]) -> list[Permission]:
         """Return the rows with these names; those on the list of ends have their end."""

@@ -1,0 +1,31 @@
+"""The option `--config` of the commands that act for the web processes."""
+
+from collections.abc import Callable
+from functools import wraps
+from pathlib import Path
+from typing import Any, TypeVar
+
+import click
+
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+
+_T = TypeVar("_T")
+
+
+def web_settings_option(command: Callable[..., _T]) -> Callable[..., _T]:
+    """Add `--config FILE` to a command that has `--data`, and run it with those settings."""
+
+    @wraps(command)
+    def run(*arguments: object, web_settings: Path | None, **options: Any) -> _T:  # noqa: ANN401
+        from quorumbook.cluster.web.installation import chosen_settings
+
+        with failures_explained(), chosen_settings(options["data"], web_settings):
+            return command(*arguments, **options)
+
+    option = click.option(
+        "--config",
+        "web_settings",
+        type=click.Path(exists=True, dir_okay=False, path_type=Path),
+        help="Settings of a web process.  [default: web-N/web.toml in --data]",
+    )
+    return option(run)
