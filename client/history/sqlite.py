@@ -151,7 +151,8 @@ class SqliteDatabase(Database):
                     os.close(os.open(path.resolve(), os.O_CREAT | os.O_EXCL | os.O_CLOEXEC, 0o600))
             elif not path.exists():
                 raise DatabaseError(
-                    f"there is no database {path}; `quorumbook up --history` makes one"
+                    f"there is no database {path}; `quorumbook up --history` makes one. For one "
+                    "on another machine, set QUORUMBOOK_HISTORY to its address"
                 )
 
     def claim(self, name: str, seconds: float = CLAIM_SECONDS) -> Claim | None:  # noqa: ARG002 - it ends with the machine

@@ -22,6 +22,7 @@ from quorumbook.cluster.commands.reporting.result import Result, Table, prints_r
 from quorumbook.cluster.commands.settlement.vault_options import Access, key_option, rpc_option
 from quorumbook.cluster.commands.venue_access import read, trade
 from quorumbook.cluster.local.deployment import ensure_key, open_deployment
+from quorumbook.cluster.local.own_key import require_operator
 from quorumbook.cluster.local.status import find_other_processes
 from quorumbook.cluster.output.console import usdc
 from quorumbook.cluster.output.failure import DeploymentError
@@ -84,8 +85,10 @@ def create(name: str, mode: str, amount: int, wallet: Path | None, *, data: Path
     Example: quorumbook account create alice --deposit 1000
     """
     with failures_explained():
-        public = _public_key(data, name)
         settled = bound_vault(data) is not None
+        if not settled:  # Before a key is created that no account would have.
+            require_operator(open_deployment(data).root)
+        public = _public_key(data, name)
         if wallet is not None:
             address = wallet_address(wallet)
         else:

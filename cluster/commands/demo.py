@@ -188,7 +188,7 @@ def _fresh(data: Path, base_port: int | None) -> Deployment:
 def _require_replaceable(earlier: Deployment) -> None:
     data = earlier.root
     running = [one.number for one in earlier.members if earlier.running(one.number) is not None]
-    if running:
+    if running and not earlier.is_spread:
         page = "".join(f", with the page at {one.url}" for one in find_web(data) if one.process)
         raise DeploymentError(
             f"nodes {running} still run in {data}{page}; `quorumbook down --data {data}` stops them"

@@ -21,6 +21,7 @@ from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.markets.maker.wallet import wallet_file
 from quorumbook.cluster.output.console import usdc
+from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.node.wallet.registration import NO_VAULT
 
 _FILE: Final = click.Path(dir_okay=False, path_type=Path)
@@ -120,6 +121,11 @@ def report(*, wallet: Path | None, limit: int, data: Path) -> Result:
     from quorumbook.cluster.markets.maker.report import read_report
 
     with failures_explained(ClientError):
+        if wallet is None and not wallet_file(data).exists():
+            raise DeploymentError(
+                f"there is no key file {wallet_file(data)}: run this command on the maker's "
+                "machine, or give --wallet"
+            )
         owner = Wallet.load(wallet or wallet_file(data)).address
         with closing(open_database(history_address(data), create=False)) as database:
             account, cash, events = read_report(database, owner)

@@ -28,8 +28,9 @@ from quorumbook.cluster.load.replaying import (
     replay_flow,
 )
 from quorumbook.cluster.local.deployment import Deployment, open_deployment
+from quorumbook.cluster.local.own_key import require_operator
 from quorumbook.cluster.local.processes import await_leader
-from quorumbook.cluster.local.same_state import await_same_state
+from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.progress import Progress
 
@@ -88,7 +89,7 @@ def command(
     with failures_explained(FlowError, FlowSetupError, ClientError), ExitStack() as stack:
         flow = read_flow(file)
         deployment = open_deployment(data)
-        deployment.require_a_node_here()  # Its log explains the rejections.
+        require_operator(data)
         # Opened before anything is sent, because the replies arrive only once.
         kept = stack.enter_context(_opened(save_replies)) if save_replies is not None else None
         result = uvloop.run(replay_flow(deployment, flow, LoadOptions(connections, rate, window)))
@@ -111,18 +112,19 @@ def _opened(file: Path) -> BinaryIO:
 
 
 def _explained(deployment: Deployment, result: ReplayResult) -> list[Rejection]:
-    """Explain the rejections by replaying a log offline: the leader's, if it is here."""
+    """Explain the rejections by replaying the leader's log offline."""
     from quorumbook.node.audit.executions import Executions
     from quorumbook.node.audit.verify import replay_log
 
     accounts = result.stage.accounts
     executions = Executions(orders_in_question(result.sent, accounts))
     if executions:
-        leader = await_leader(deployment)
-        node = leader.node
+        node = await_leader(deployment).node
         if deployment.is_elsewhere(node):
-            node = deployment.members_here()[0].number
-            await_same_state(deployment, [leader.node, node])
+            print_lines(
+                "warning: the leader's log is not here, so rejections are not explained", err=True
+            )
+            return explain_rejections(result.sent, accounts, executions)
         with damage_explained(), Progress(quiet=True) as progress:
             progress(f"explaining rejections: replaying the log of node {node}")
             replay_log(deployment.folder(node), executions.observe)

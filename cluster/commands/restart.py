@@ -31,6 +31,7 @@ def command(*, data: Path) -> Result:
     end_on_sigterm()
     with failures_explained():
         deployment = open_deployment(data)
+        deployment.require_a_node_here()
         with locked(data / FOLDER):
             moved = Upgrade(deployment, lambda line: print_lines(line, err=True)).restart()
     return Result({"restarted": moved}, f"restarted: {', '.join(moved)}")

@@ -15,6 +15,7 @@ from quorumbook.cluster.commands.reporting.result import Result, Table, prints_r
 from quorumbook.cluster.load.flow_setup import FlowSetupError, execute
 from quorumbook.cluster.load.replaying import operator_session
 from quorumbook.cluster.local.deployment import Deployment, open_deployment
+from quorumbook.cluster.local.own_key import require_operator
 from quorumbook.cluster.output.console import print_lines
 
 
@@ -38,7 +39,9 @@ def create(*, data: Path) -> Result:
     Example: quorumbook snapshot create
     """
     with failures_explained(FlowSetupError, ClientError):
-        index = uvloop.run(_checkpoint(open_deployment(data)))
+        deployment = open_deployment(data)
+        require_operator(data)
+        index = uvloop.run(_checkpoint(deployment))
     return Result(
         {"index": index},
         f"snapshot requested at log index {index}; `quorumbook snapshot list` shows it",

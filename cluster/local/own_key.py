@@ -45,3 +45,19 @@ def own_key_file(root: Path, *, sends: bool = True, preferred: str = "") -> Path
         f"there is no key 'operator' in {root}, and no keys/stopper.key; `quorumbook --as KEY` "
         "names another key. Or run this command on the operator's machine"
     )
+
+
+def substitute_advice(root: Path) -> str:
+    """Return what to do if a stopper's or reader's key stands in for the operator's, else ""."""
+    if _chosen[-1] or (root / "operator.key").exists():
+        return ""
+    return (
+        f"{root} has no operator.key: run this command on the operator's machine, or name another "
+        "key with `quorumbook --as KEY`"
+    )
+
+
+def require_operator(root: Path) -> None:
+    """Raise DeploymentError where only a stopper's or a reader's key would be used."""
+    if advice := substitute_advice(root):
+        raise DeploymentError(advice)

@@ -18,12 +18,13 @@ from quorumbook.client.errors import (
 )
 from quorumbook.client.transport.connection import Address
 from quorumbook.cluster.local.deployment import open_deployment, read_key
-from quorumbook.cluster.local.own_key import own_key_file
+from quorumbook.cluster.local.own_key import own_key_file, substitute_advice
 from quorumbook.cluster.local.status import why_unserved
 from quorumbook.cluster.output.error_hints import advised
 from quorumbook.cluster.output.failure import DeploymentError, VotesMissingError, reason_of
 from quorumbook.cluster.venue.votes import id_text, waiting_commands
 from quorumbook.node.domain.codes import Code
+from quorumbook.node.protocol.refusals import Refusal
 
 _T = TypeVar("_T")
 OPERATOR: Final = "operator"
@@ -106,11 +107,20 @@ def _run(data: Path, key: str, work: Callable[[Client], Awaitable[_T]], *, opene
         finally:
             await client.close()
 
+    advice = substitute_advice(data) if key == OPERATOR else ""
     try:
         return asyncio.run(run())
     except RejectedError as error:
+        if error.code is Code.NOT_PERMITTED and advice:
+            raise DeploymentError(f"{error}; {advice}") from error
         raise DeploymentError(advised(error)) from error
     except _UNSERVED as error:
+        if (
+            isinstance(error, QueryRefusedError)
+            and error.reason is Refusal.NOT_PERMITTED
+            and advice
+        ):
+            raise DeploymentError(f"{error}; {advice}") from error
         reasons = [] if _routes[-1] else why_unserved(open_deployment(data))
         raise DeploymentError("; ".join([str(error), *reasons])) from error
     except ClientError as error:

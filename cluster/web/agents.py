@@ -62,7 +62,10 @@ def web_address(data: Path) -> str:
     """Return where agents reach the web API. Raises DeploymentError."""
     found = [one for one in find_web(open_deployment(data).root) if one.url]
     if not found:
-        raise DeploymentError("agents trade through the web API: `quorumbook up --web` starts it")
+        way = "`quorumbook up --web` starts it"
+        if open_deployment(data).is_spread:
+            way = "run this command on a machine that has the settings of a web process"
+        raise DeploymentError(f"agents trade through the web API: {way}")
     return max(found, key=lambda one: bool(one.process)).url
 
 
