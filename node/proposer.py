@@ -67,7 +67,10 @@ class Proposer:
 
     def has_group(self) -> bool:
         """Return whether `take_group` would return one."""
-        return self.waiting() > 0 or (not self.in_flight() and self._time_has_work())
+        if self.waiting() > 0:
+            return True
+        self._waiting_since_ns = 0  # Commands are dropped when the leadership is lost.
+        return self._time_has_work() and not self.in_flight()
 
     def _room(self, max_bytes: int) -> int:
         """Return the largest size of the next group: smaller for a while after a slow one.

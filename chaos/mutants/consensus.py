@@ -209,8 +209,8 @@ CONSENSUS: Final = (
         "applied-before-it-is-committed",
         "a node executes what its own log holds",
         "node/consensus/raft/raft_core.py",
-        "        while self.raftLastApplied < self.raftCommitIndex:\n",
-        "        while self.raftLastApplied < journal.last_index:\n",
+        "        while self._SyncObj__raftLastApplied < self._SyncObj__raftCommitIndex:\n",
+        "        while self._SyncObj__raftLastApplied < journal.last_index:\n",
         breaks=("commit never goes back", "durable on a quorum"),
     ),
     Mutant(

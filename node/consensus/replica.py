@@ -3,7 +3,8 @@
 Whatever happens (bytes from a peer, a finished sync, a waiting group, a timer) ends in one *pass*
 per iteration of the loop: propose, let the core count, send, start a sync, apply. Entries leave
 before this node's own sync, and replies to clients before followers are told of the commit. A sync
-or an acknowledgement that lets nothing be committed or sent needs no pass.
+or an acknowledgement that lets nothing be committed or sent needs no pass, and a follower that has
+received entries makes its pass at once.
 """
 
 import asyncio
@@ -206,7 +207,7 @@ class Replica(ReplicaStatus):
             send=self._transport.send,
             port=self._port,
             timing=self._timing,
-            now=self._surroundings.monotonic,
+            now=self._now,
             random=self._surroundings.random,
             clock=self.clock,
             recovering=marker.is_set,
@@ -348,7 +349,17 @@ class Replica(ReplicaStatus):
             self._telling = self._loop.call_later(delay, self._tell_commit, index)
 
     def _tell_commit(self, index: int) -> None:
+        if self._kicked and self._loop is not None:
+            # The waiting pass may send entries, which carry the index. A message just before them
+            # would cost each follower an answer while a client waits.
+            self._loop.call_soon(self._tell_commit_now, index)
+        else:
+            self._tell_commit_now(index)
+
+    def _tell_commit_now(self, index: int) -> None:
         self._telling = None
+        if self._stopping:
+            return
         try:
             self.guard.send_commit_index(index)
             self._tell_commit_later()  # For entries that were committed since.
@@ -363,6 +374,7 @@ class Replica(ReplicaStatus):
             len(self._proposed) < timing.groups_in_flight
             and self.ready
             and self.guard.election.transferring_to is None
+            and self.has_group()
         ):
             group = self._source.take_group(timing.group_bytes)
             if group is None:
@@ -376,7 +388,7 @@ class Replica(ReplicaStatus):
             return
         if self.guard.receiver.installing:
             return  # The state is about to be replaced by a later one.
-        self._slice_ends = self._surroundings.monotonic() + self._timing.apply_slice
+        self._slice_ends = self._now() + self._timing.apply_slice
         self.stats.entries_applied += core.apply_committed(self._slice_over)
         done = core.applied_index
         while self._proposed and self._proposed[0] <= done:
@@ -385,7 +397,11 @@ class Replica(ReplicaStatus):
             self.schedule_pass()
 
     def _slice_over(self) -> bool:
-        return self._surroundings.monotonic() >= self._slice_ends
+        return self._now() >= self._slice_ends
+
+    def _now(self) -> float:
+        """Return `Environment.monotonic`, which is not compiled."""
+        return self._surroundings.monotonic_ns() / 1e9
 
     def _apply(self, index: int, term: int, group: bytes) -> None:
         self.clock.not_before(group_stamp_ns(group))
@@ -487,11 +503,13 @@ class Replica(ReplicaStatus):
 
     def messages_delivered(self) -> None:
         """Continue after all messages that arrived together."""
-        if self._heard_more:
-            self._heard_more = False
+        heard_more, self._heard_more = self._heard_more, False
+        if not heard_more:
+            self._kick_if_useful()
+        elif self._kicked or self._core.is_leader or not self.journal.dirty:
             self.schedule_pass()
         else:
-            self._kick_if_useful()
+            self._pass()  # Only the leader sends entries: nothing else could join this flush.
 
     def peer_refused(self, error: ConsensusError) -> None:
         """Report a refused connection."""

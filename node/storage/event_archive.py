@@ -178,9 +178,9 @@ class EventArchive:
             self._sizes[newest] = 0
         if self._file is None:
             self._file = FileIO(newest, "a")
-        block = _HEADER.pack(after, last, len(body), _digest(after, last, body)) + body
-        if self._file.write(block) != len(block):
-            raise OSError(ENOSPC, "the disk took only part of a block")
+        for part in (_HEADER.pack(after, last, len(body), _digest(after, last, body)), body):
+            if self._file.write(part) != len(part):
+                raise OSError(ENOSPC, "the disk took only part of a block")
         offset = self._sizes[newest] + _HEADER.size
         self._sizes[newest] = offset + len(body)
         with self._lock:
@@ -328,7 +328,7 @@ def _end(block: _Block) -> int:
 
 
 def _digest(after: int, last: int, body: bytes) -> bytes:
-    return blake3(_RUN.pack(after, last) + body).digest()
+    return blake3(_RUN.pack(after, last)).update(body).digest()
 
 
 def _blocks_in(path: Path) -> Iterator[_Block]:

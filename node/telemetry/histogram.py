@@ -43,7 +43,8 @@ class Histogram:
 
     def observe(self, value: int) -> None:
         """Count `value`; a negative one (a clock that was set back) counts as 0."""
-        value = max(value, 0)
+        if value < 0:  # noqa: PLR1730 - faster than max()
+            value = 0
         bucket = value.bit_length()
         self.counts[bucket if bucket < BUCKETS else BUCKETS - 1] += 1
         self.total += value

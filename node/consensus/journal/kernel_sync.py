@@ -35,6 +35,8 @@ class KernelSync:
         self._call(self._setup, _ONE, ctypes.byref(self._context))
         self.event: Final = os.eventfd(0, os.EFD_NONBLOCK | os.EFD_CLOEXEC)
         self._request = ctypes.create_string_buffer(_REQUEST.size)
+        self._descriptor = -1
+        """The one in the request."""
         self._requests = (ctypes.c_void_p * 1)(ctypes.addressof(self._request))
         self._result = ctypes.create_string_buffer(_RESULT.size)
         try:
@@ -54,8 +56,10 @@ class KernelSync:
 
     def begin(self, descriptor: int) -> None:
         """Begin to make the data written to `descriptor` durable."""
-        fields = (0, 0, 0, _SYNC_DATA, 0, descriptor, 0, 0, 0, 0, _TELL_EVENT, self.event)
-        _REQUEST.pack_into(self._request, 0, *fields)
+        if descriptor != self._descriptor:
+            self._descriptor = descriptor
+            fields = (0, 0, 0, _SYNC_DATA, 0, descriptor, 0, 0, 0, 0, _TELL_EVENT, self.event)
+            _REQUEST.pack_into(self._request, 0, *fields)
         self._call(self._submit, self._context, _ONE, self._requests)
 
     def end(self) -> None:

@@ -5,7 +5,7 @@ index is sent.
 """
 
 import struct
-from typing import Final, NamedTuple
+from typing import Any, Final, NamedTuple
 
 from quorumbook.node.consensus.errors import WireError
 from quorumbook.node.consensus.journal.journal_recovery import Entry
@@ -200,6 +200,8 @@ Message = (
     | RecoveryResponse
 )
 
+_new: Final[Any] = tuple.__new__
+"""Makes a named tuple without its constructor, which is interpreted."""
 _APPEND: Final = 1
 _CHUNK: Final = 2
 _KNOWN_MEMBERS: Final = 17
@@ -279,7 +281,7 @@ def decode_message(body: bytes) -> Message:
     if kind == _PRE_VOTE_REQUEST and body[1]:
         return MemberList(body[1])
     made, layout = known
-    message: Message = made(*layout.unpack(body)[1:])
+    message: Message = _new(made, layout.unpack(body)[1:])
     return message
 
 
@@ -303,4 +305,6 @@ def _decode_append(body: bytes) -> Append:
         entries.append((payload, previous_index + 1 + number, entry_term))
     if offset != len(body):
         raise WireError(f"{len(body) - offset} bytes behind the last entry")
-    return Append(term, probe, previous_index, previous_term, commit, stamp_ns, entries)
+    fields = (term, probe, previous_index, previous_term, commit, stamp_ns, entries)
+    message: Append = _new(Append, fields)
+    return message

@@ -98,18 +98,13 @@ class PeerConnection(asyncio.Protocol):
         raw = transport.get_extra_info("socket")
         if raw is not None:
             raw.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-        self._stream_write([self._handshake.start()])
+        self._write_handshake(self._handshake.start())
         loop = asyncio.get_running_loop()
         self._deadline = loop.call_later(self._owner.handshake_seconds, self.abort)
 
-    def _stream_write(self, parts: list[bytes]) -> None:
-        stream = self._stream
-        if stream is None or stream.is_closing() or not any(parts):
-            return
-        if self._plain is None:
-            stream.writelines(parts)
-        else:
-            stream.write(b"".join(parts))  # Not a TLS record for each.
+    def _write_handshake(self, data: bytes) -> None:
+        if data and self._stream is not None and not self._stream.is_closing():
+            self._stream.write(data)
 
     def data_received(self, data: bytes) -> None:
         """Process received bytes. Anything that is not valid closes the connection."""
@@ -132,7 +127,7 @@ class PeerConnection(asyncio.Protocol):
         if self._plain is not None and handshake.peer is not None:
             assert self._stream is not None
             require_certificate(self._stream, handshake.peer)  # Before anything is sent to it.
-        self._stream_write([answer])
+        self._write_handshake(answer)
         if handshake.keys is None:
             return b""
         self.peer = handshake.peer
@@ -165,7 +160,7 @@ class PeerConnection(asyncio.Protocol):
 
     def _refuse(self, error: ConsensusError) -> None:
         if self._handshake is not None:
-            self._stream_write([self._handshake.final_message])
+            self._write_handshake(self._handshake.final_message)
         if isinstance(error, PeerRefusedError) or self._wire is not None:
             self._owner.events.peer_refused(error)
         if self._stream is not None:
@@ -174,12 +169,17 @@ class PeerConnection(asyncio.Protocol):
 
     def send(self, message: Message) -> None:
         """Send a message to the authenticated peer."""
-        assert self._wire is not None
-        assert self._stream is not None
-        if unsent(self._stream, self._plain) > MAX_UNSENT_BYTES:
+        wire, stream = self._wire, self._stream
+        assert wire is not None
+        assert stream is not None
+        if unsent(stream, self._plain) > MAX_UNSENT_BYTES:
             self.abort()
+        elif stream.is_closing():
             return
-        self._stream_write(self._wire.encode_frame(message))
+        elif self._plain is None:
+            stream.writelines(wire.encode_frame(message))
+        else:
+            stream.write(b"".join(wire.encode_frame(message)))  # Not a TLS record for each part.
 
     def close_if_silent(self) -> None:
         """Close the connection if no byte has arrived since the last few checks.

@@ -23,7 +23,11 @@ class PeerNode(Node):  # type: ignore[misc]
 
     def __hash__(self) -> int:
         """Return the number."""
-        return int(self.id)
+        return self._id  # type: ignore[no-any-return]
+
+    def __ne__(self, other: object) -> bool:
+        """Compare by number. pysyncobj does for each message."""
+        return self is not other and not self == other
 
     def __eq__(self, other: object) -> bool:
         """Compare by number."""

@@ -10,7 +10,8 @@ is, and the core is then told that all of its peers agree. These need not be rea
 """
 
 from collections.abc import Callable, Sequence
-from typing import Final
+from operator import attrgetter
+from typing import Any, Final
 
 import pysyncobj.syncobj
 from pysyncobj import SyncObj, SyncObjConf
@@ -41,6 +42,7 @@ PRIVATE_NAMES: Final = (
     "_SyncObj__setState",
     "_SyncObj__setCurrentTerm",
     "_SyncObj__tryLogCompaction",
+    "_checkCommandsToApply",
     "_getLeader",
     "_isLeader",
 )
@@ -76,6 +78,11 @@ def _configuration(on_state: Callable[[int, int], None]) -> SyncObjConf:
         dynamicMembershipChange=False,
         onStateChanged=on_state,
     )
+
+
+def _field(name: str) -> Any:  # noqa: ANN401 - the field's type
+    """Return a read-only property that runs no interpreted code: an order reads these 30 times."""
+    return property(attrgetter(name))
 
 
 class RaftCore(SyncObj):  # type: ignore[misc]
@@ -117,7 +124,7 @@ class RaftCore(SyncObj):  # type: ignore[misc]
             super().__init__(
                 PeerNode(node),
                 set(self._peers.values()),
-                conf=_configuration(lambda _old, new: self.on_state(new)),
+                conf=_configuration(self._state_changed),
                 nodeClass=PeerNode,
                 transportClass=make_outbox,
             )
@@ -136,30 +143,20 @@ class RaftCore(SyncObj):  # type: ignore[misc]
 
     # State of the core.
 
-    @property
-    def term(self) -> int:
-        """The current term."""
-        return self._SyncObj__raftCurrentTerm  # type: ignore[no-any-return]
+    term: int = _field("_SyncObj__raftCurrentTerm")
+    """The current term."""
+    commit_index: int = _field("_SyncObj__raftCommitIndex")
+    """The index of the last entry known to be committed."""
+    applied_index: int = _field("_SyncObj__raftLastApplied")
+    """The last entry applied."""
+    state: int = _field("_SyncObj__raftState")
+    """FOLLOWER, CANDIDATE or LEADER."""
+    is_leader = False
+    """Whether this node is the leader of the current term, as far as it knows."""
 
-    @property
-    def commit_index(self) -> int:
-        """Return the index of the last entry known to be committed."""
-        return self._SyncObj__raftCommitIndex
-
-    @property
-    def applied_index(self) -> int:
-        """The last entry applied."""
-        return self._SyncObj__raftLastApplied
-
-    @property
-    def is_leader(self) -> bool:
-        """Return whether this node is the leader of the current term, as far as it knows."""
-        return self._SyncObj__raftState == LEADER  # type: ignore[no-any-return]
-
-    @property
-    def state(self) -> int:
-        """Return FOLLOWER, CANDIDATE or LEADER."""
-        return self._SyncObj__raftState  # type: ignore[no-any-return]
+    def _state_changed(self, _old: int, new: int) -> None:
+        self.is_leader = new == LEADER
+        self.on_state(new)
 
     @property
     def leader(self) -> int | None:
@@ -290,10 +287,10 @@ class RaftCore(SyncObj):  # type: ignore[misc]
         """
         applied = 0
         journal = self.journal
-        while self.raftLastApplied < self.raftCommitIndex:
-            payload, index, term = journal.entries[self.raftLastApplied + 1 - journal.base_index]
-            self._SyncObj__doApplyCommand((payload, index, term))
-            self._SyncObj__raftLastApplied = index
+        while self._SyncObj__raftLastApplied < self._SyncObj__raftCommitIndex:
+            entry = journal.entries[self._SyncObj__raftLastApplied + 1 - journal.base_index]
+            self._SyncObj__doApplyCommand(entry)
+            self._SyncObj__raftLastApplied = entry[1]
             applied += 1
             if most():
                 break
@@ -316,6 +313,9 @@ class RaftCore(SyncObj):  # type: ignore[misc]
 
     def _SyncObj__sendAppendEntries(self) -> None:
         return None
+
+    def _checkCommandsToApply(self) -> None:
+        """Skip pysyncobj's queue of commands: `propose` does not use it."""
 
     def _SyncObj__tryLogCompaction(self) -> None:
         return None
