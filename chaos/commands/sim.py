@@ -19,7 +19,8 @@ from quorumbook.chaos.report.run_report import Figure, RunReport
 from quorumbook.chaos.report.target import TARGET_FILE
 from quorumbook.chaos.simulation.campaign import Tally, WorkerDiedError, run_cases
 from quorumbook.chaos.simulation.cases import Cases
-from quorumbook.chaos.simulation.faults.registry import FAULTS
+from quorumbook.chaos.simulation.faults.members import COMPLETED, LEADER_FAULTS
+from quorumbook.chaos.simulation.faults.registry import FAULTS, MEMBER_CHANGES, PLANNED, FaultKind
 from quorumbook.chaos.simulation.invariants.registry import INVARIANTS
 from quorumbook.chaos.simulation.quiet_logs import silence
 from quorumbook.chaos.simulation.rolling_upgrade import FAULTS as UPGRADES
@@ -35,6 +36,7 @@ _MANY: Final = 500
 """Number of seeds from which on every fault and every invariant must have been exercised."""
 _MANY_CHAINS: Final = 4 * _MANY
 """The same for the faults of chains: one seed in four has a chain."""
+_USUAL_FAULTS: Final = (*PLANNED, *LEADER_FAULTS, *UPGRADES)
 _MOST_SECONDS: Final = 600.0
 _MOST_MINUTES: Final = 100_000.0
 _LINES: Final = 60
@@ -136,11 +138,18 @@ def command(
 
 
 def _list_faults() -> None:
-    planned = {name: (kind.inject.__doc__ or "").split("\n")[0] for name, kind in FAULTS.items()}
-    click.echo("\n".join(f"{name:22} {what}" for name, what in planned.items()))
-    click.echo("\nof their own accord, in every fourth seed:")
-    unplanned = {**UPGRADES, **FAULTS_OF_CHAINS}
-    click.echo("\n".join(f"{name:22} {what}" for name, what in unplanned.items()))
+    groups = {
+        "": _described(FAULTS),
+        "\nin every fifth seed, or in all if --faults names one:\n": _described(MEMBER_CHANGES),
+        "\nin most of these changes:\n": LEADER_FAULTS,
+        "\nof their own accord, in every fourth seed:\n": {**UPGRADES, **FAULTS_OF_CHAINS},
+    }
+    for title, faults in groups.items():
+        click.echo(title + "\n".join(f"{name:22} {what}" for name, what in faults.items()))
+
+
+def _described(faults: dict[str, FaultKind]) -> dict[str, str]:
+    return {name: (kind.inject.__doc__ or "").split("\n")[0] for name, kind in faults.items()}
 
 
 def _check_script(script: str | None, nodes: str, *, others: bool) -> None:
@@ -239,16 +248,24 @@ def _print_progress(text: str) -> None:
 
 def _figures(report: RunReport) -> list[Figure]:
     """Return the figures that many seeds must reach: a check that never runs proves nothing."""
-    kinds = [*FAULTS, *UPGRADES, *(FAULTS_OF_CHAINS if report.seeds >= _MANY_CHAINS else ())]
+    kinds = [*_USUAL_FAULTS, *(FAULTS_OF_CHAINS if report.seeds >= _MANY_CHAINS else ())]
     injected = [kind for kind in kinds if report.faults.get(kind)]
     missing = sorted(EVERY - report.commands.keys())
     looked = [one.name for one in INVARIANTS if report.checks.get(one.name)]
+    completed = [kind for kind in COMPLETED if report.member_changes.get(kind)]
     return [
         Figure(
             "kinds of faults that struck",
             f"{len(injected)} of {len(kinds)}",
             "all",
             len(injected) == len(kinds),
+            report.command,
+        ),
+        Figure(
+            "kinds of member changes that were completed",
+            f"{len(completed)} of {len(COMPLETED)}",
+            "all",
+            len(completed) == len(COMPLETED),
             report.command,
         ),
         Figure(
@@ -273,7 +290,7 @@ def _untouched(report: RunReport) -> dict[str, str]:
     """Return what a short run has not covered."""
     found = {
         "faults that never struck": [
-            kind for kind in (*FAULTS, *UPGRADES, *FAULTS_OF_CHAINS) if not report.faults.get(kind)
+            kind for kind in (*_USUAL_FAULTS, *FAULTS_OF_CHAINS) if not report.faults.get(kind)
         ],
         "commands that were never carried out": sorted(EVERY - report.commands.keys()),
         "invariants that never looked": [

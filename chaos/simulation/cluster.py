@@ -9,6 +9,7 @@ from nacl.signing import SigningKey
 
 from quorumbook.chaos.simulation.client_host import ClientHost
 from quorumbook.chaos.simulation.host import Host
+from quorumbook.chaos.simulation.member_operator import MemberOperator
 from quorumbook.chaos.simulation.probes import attach_probes
 from quorumbook.chaos.simulation.reader_host import ReaderHost
 from quorumbook.chaos.simulation.rolling_upgrade import RollingUpgrade
@@ -24,6 +25,7 @@ from quorumbook.chaos.workloads.vaults import SETTLERS, cross
 from quorumbook.chaos.workloads.workload import Workload
 from quorumbook.node.consensus.raft.timing import Timing
 from quorumbook.node.domain.commands import PLACE
+from quorumbook.node.membership.member_list import Membership
 
 TRADERS = 3
 MARKETS = 3
@@ -35,6 +37,8 @@ CROWD = 12
 """The client that makes fills for a vault of version 3 to net."""
 _CROWD_LONGER_NS = 600_000_000
 """It trades after the faults, too: deposits often arrive only then."""
+MEMBER_OPERATOR = 13
+"""The number of the client that changes the members."""
 READER = 9
 """The number of the client that only reads."""
 
@@ -63,9 +67,10 @@ class Cluster(World):
         *,
         record: bool,
         timing: Timing | None = None,
+        changes_members: bool = False,
     ) -> None:
         """Start all nodes and the clients. With `record`, keep a timeline; `timing` is drawn."""
-        super().__init__(seed, nodes, record=record, timing=timing)
+        super().__init__(seed, nodes, record=record, timing=timing, changes_members=changes_members)
         self.converged = False
         self.invariants = [invariant(self) for invariant in invariants]
         for one in self.invariants:
@@ -96,9 +101,38 @@ class Cluster(World):
         """Scripts have none, because they decide themselves which nodes run."""
         if self.setting.is_upgraded and timing is None:
             self.upgrade = RollingUpgrade(self, UPGRADER, Random(~seed))
+        self.changes: MemberOperator | None = None
+        if changes_members:
+            self.changes = changes = MemberOperator(self, MEMBER_OPERATOR, Random(~seed))
+            self._checks.setdefault("appends_list", []).append(
+                lambda leader, _membership: changes.on_list(leader)
+            )
         for host in self.hosts.values():
             host.start()
         self._add_clients()
+
+    # Machines that come and go.
+
+    def add_host(self, listed: Membership) -> Host:
+        """Return a new machine for the node that `listed` has added; nothing runs on it yet."""
+        number = listed.numbers[-1]
+        config = self.setting.joining_config(number, [one.as_setting() for one in listed.members])
+        random = Random(self.random.random())
+        host = Host(number, self.setting, self.scheduler, self.network, random, self, config)
+        self.hosts[number] = host
+        return host
+
+    def destroy(self, host: Host) -> None:
+        """Cut a machine's power for good."""
+        host.lose_power()
+        host.is_destroyed = True
+        self.retire(host)
+
+    def move_settlers(self) -> None:
+        """Move each settler whose node leaves, or has moved, beside the newest voter that stays."""
+        if self.settlement is not None:
+            staying = [one for one in self.lists.current.final_voters if one in self.hosts]
+            self.settlement.move_settlers([self.hosts[number].address for number in staying])
 
     # Clients.
 
@@ -197,7 +231,7 @@ class Cluster(World):
         """End all faults and start all stopped nodes."""
         self.healed_at_ns = self.scheduler.now_ns
         self.network.heal()
-        for host in self.hosts.values():
+        for host in list(self.hosts.values()):  # A removed node retires when it refuses to start.
             host.heal()
         if self.settlement is not None:
             self.settlement.heal()
@@ -212,6 +246,7 @@ class Cluster(World):
             is_idle = is_idle and all(reader.is_idle for reader in self.readers)
             is_idle = is_idle and (self.wallet is None or self.wallet.is_idle)
             is_idle = is_idle and (self.upgrade is None or self.upgrade.is_idle)
+            is_idle = is_idle and (self.changes is None or self.changes.is_idle)
             settled = self.settlement is None or self.settlement.is_idle
             if is_idle and settled and self.agree():
                 self.converged = True
@@ -239,7 +274,7 @@ class Cluster(World):
     @property
     def work(self) -> dict[str, int]:
         """How much was simulated, by name."""
-        hosts = self.hosts.values()
+        hosts = self.all_hosts
         return {
             "steps": self.scheduler.steps,
             "segments sent": self.network.segments,

@@ -4,13 +4,15 @@ from collections.abc import Collection
 from random import Random
 from typing import NamedTuple
 
-from quorumbook.chaos.simulation.faults.registry import FAULTS
+from quorumbook.chaos.simulation.faults.registry import FAULTS, MEMBER_CHANGES
 
 _FIRST_MS = 350.0
 """Time without faults in most runs, for the first election and the first logins.
 
 Later ones are disturbed too.
 """
+_CHANGE_SPACING_MS = 250.0
+"""Less than most member changes take, so that one is under way for most of a run."""
 
 
 class PlannedFault(NamedTuple):
@@ -40,3 +42,19 @@ def draw_plan(
             return plan
         (kind,) = random.choices(names, weights)
         plan.append(PlannedFault(len(plan), at_ms, kind, random.getrandbits(32)))
+
+
+def draw_changes(
+    seed: int, seconds: float, kinds: Collection[str] | None, first_number: int
+) -> list[PlannedFault]:
+    """Draw the member changes of a run, numbered from `first_number`."""
+    random = Random(seed ^ 0x5EED_C4A6)
+    names = [name for name in MEMBER_CHANGES if kinds is None or name in kinds]
+    weights = [MEMBER_CHANGES[name].weight for name in names]
+    at_ms = _FIRST_MS * random.uniform(0.5, 1.2)
+    plan: list[PlannedFault] = []
+    while at_ms < seconds * 1_000:
+        (kind,) = random.choices(names, weights)
+        plan.append(PlannedFault(first_number + len(plan), at_ms, kind, random.getrandbits(32)))
+        at_ms += random.expovariate(1 / _CHANGE_SPACING_MS)
+    return plan

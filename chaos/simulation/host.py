@@ -6,6 +6,8 @@ from pathlib import Path
 from random import Random
 from typing import Any, NoReturn, Protocol
 
+from msgspec.structs import replace
+
 from quorumbook.chaos.simulation.disk import SimulatedDisk
 from quorumbook.chaos.simulation.durable_log import DurableLog
 from quorumbook.chaos.simulation.network import Network
@@ -13,6 +15,7 @@ from quorumbook.chaos.simulation.scheduler import Action, Scheduler
 from quorumbook.chaos.simulation.setting import Setting
 from quorumbook.chaos.simulation.state_store import SimulatedStore
 from quorumbook.chaos.simulation.virtual_loop import ProcessEndedError, VirtualLoop, new_loop
+from quorumbook.config import NodeConfig
 from quorumbook.node.assembly import Assembly, Resources
 from quorumbook.node.consensus.errors import ConsensusError
 from quorumbook.node.consensus.journal.journal import Flush
@@ -111,15 +114,19 @@ class Host:
         network: Network,
         random: Random,
         watcher: Watcher,
+        config: NodeConfig | None = None,
     ) -> None:
-        """Own an empty disk; nothing runs."""
+        """Own an empty disk; nothing runs. Only a node that joins later needs a `config`."""
         self.number = number
         self.setting = setting
         self.scheduler = scheduler
         self.network = network
         self.random = random
         self.watcher = watcher
-        self.address = setting.address(number)
+        self.config = config or setting.config(number)
+        self.address = self.config.own.host
+        self.is_destroyed = False
+        """Whether nothing runs here ever again."""
         self.disk = SimulatedDisk(random)
         self.store = SimulatedStore(ROOT, self.disk)
         self.durable_log = DurableLog(self.disk, JOURNAL)
@@ -216,7 +223,7 @@ class Host:
 
     def start(self) -> None:
         """Start a node process on the data of the disk."""
-        if self.alive:
+        if self.alive or self.is_destroyed:
             return
         self.lives += 1
         self.network.power_up(self.address)
@@ -233,7 +240,7 @@ class Host:
         setting = self.setting
         try:
             self.node = Assembly(
-                setting.config(self.number),
+                self.config,
                 setting.genesis,
                 lambda: (setting.cluster_key,),
                 ground,
@@ -286,6 +293,16 @@ class Host:
         if self.loop.paused:
             self.loop.resume()
         self.start()
+
+    def move(self, address: str) -> None:
+        """Give a machine on which no node runs another address, and put it into `node.toml`."""
+        assert not self.alive
+        self.address = address
+        members = [
+            replace(member, host=address) if member.number == self.number else member
+            for member in self.config.members
+        ]
+        self.config = replace(self.config, members=members)
 
     def repair(self) -> None:
         """End the failures of the disk; from now on nothing excuses a node that ends itself."""

@@ -12,9 +12,9 @@ from quorumbook.chaos.invocation import invocation
 from quorumbook.chaos.report.run_report import Moment
 from quorumbook.chaos.simulation.chain.root_vault import small_chunks
 from quorumbook.chaos.simulation.cluster import Cluster
-from quorumbook.chaos.simulation.fault_plan import PlannedFault, draw_plan
+from quorumbook.chaos.simulation.fault_plan import PlannedFault, draw_changes, draw_plan
 from quorumbook.chaos.simulation.faults.injection import Injection
-from quorumbook.chaos.simulation.faults.registry import FAULTS
+from quorumbook.chaos.simulation.faults.registry import MEMBER_CHANGES, PLANNED
 from quorumbook.chaos.simulation.invariants.registry import INVARIANTS
 from quorumbook.chaos.simulation.scripts.registry import SCRIPTS
 from quorumbook.chaos.simulation.scripts.script import PATIENT
@@ -22,6 +22,10 @@ from quorumbook.chaos.simulation.world import START_NS, ViolationError
 
 LEAST_SECONDS: Final = 0.6
 MOST_SECONDS: Final = 1.4
+SEEDS_PER_CHANGING: Final = 5
+"""One of so many seeds changes members."""
+_CHANGING_SECONDS: Final = 0.4
+"""Such a seed injects faults for so much longer."""
 _ENDS_OF_LEADERS: Final = ("kill-leader", "power-loss-leader")
 REST_SECONDS: Final = 12.0
 """Time after the end of all faults within which progress is required."""
@@ -47,17 +51,29 @@ class Case(NamedTuple):
         return self.kinds is None and self.kept is None and not self.script
 
     @property
+    def changes_members(self) -> bool:
+        """Whether members change: in some seeds, or in all if `kinds` or the script say so."""
+        if self.script:
+            return SCRIPTS[self.script].changes_members
+        if self.kinds is not None:
+            return any(kind in MEMBER_CHANGES for kind in self.kinds)
+        return (self.seed + 1) % SEEDS_PER_CHANGING == 0
+
+    @property
     def duration(self) -> float:
         """How long faults injection, in seconds."""
         if self.seconds:
             return self.seconds
-        return round(Random(self.seed).uniform(LEAST_SECONDS, MOST_SECONDS), 3)
+        longer = _CHANGING_SECONDS if self.changes_members else 0.0
+        return round(Random(self.seed).uniform(LEAST_SECONDS, MOST_SECONDS) + longer, 3)
 
     def plan(self) -> list[PlannedFault]:
         """Return the faults that injection."""
         if self.script:
             return []
         drawn = draw_plan(self.seed, self.duration, self.kinds)
+        if self.changes_members:
+            drawn += draw_changes(self.seed, self.duration, self.kinds, len(drawn))
         return [one for one in drawn if self.kept is None or one.number in self.kept]
 
     def command(self) -> str:
@@ -97,6 +113,8 @@ class SeedResult:
     checks: dict[str, int] = field(default_factory=dict)
     failovers_ms: list[float] = field(default_factory=list)
     timeline: list[Moment] = field(default_factory=list)
+    member_changes: dict[str, int] = field(default_factory=dict)
+    """The number of completed changes by kind."""
 
     @property
     def held(self) -> bool:
@@ -117,7 +135,14 @@ def run_case(
     cluster: Cluster | None = None
     try:
         timing = PATIENT if case.script else None
-        cluster = Cluster(case.seed, case.nodes, INVARIANTS, record=record, timing=timing)
+        cluster = Cluster(
+            case.seed,
+            case.nodes,
+            INVARIANTS,
+            record=record,
+            timing=timing,
+            changes_members=case.changes_members,
+        )
         on_cluster(cluster)
         faults = _schedule(cluster, case.plan())
         if case.script:
@@ -168,7 +193,7 @@ def _schedule(cluster: Cluster, plan: list[PlannedFault]) -> dict[str, int]:
             cluster.leaders_ended_at_ns.append(cluster.scheduler.now_ns)
 
     def injection(planned: PlannedFault) -> None:
-        FAULTS[planned.kind].inject(Injection(cluster, planned.kind, planned.fault_seed, count))
+        PLANNED[planned.kind].inject(Injection(cluster, planned.kind, planned.fault_seed, count))
 
     for planned in plan:
         at_ns = START_NS + round(planned.at_ms * 1e6)
@@ -195,6 +220,8 @@ def _result(case: Case, cluster: Cluster, faults: dict[str, int]) -> SeedResult:
         result.acknowledged += len(client.history) - rejected
         result.rejected += rejected
         result.unknown += client.outstanding
+    if cluster.changes is not None:
+        result.member_changes = dict(cluster.changes.completed)
     result.reads = sum(reader.answers for reader in cluster.readers)
     result.failovers_ms = _failovers_ms(cluster)
     return result
@@ -217,5 +244,5 @@ def kinds_named(names: Collection[str]) -> tuple[str, ...]:
     Raises KeyError.
     """
     for name in names:
-        FAULTS[name]
-    return tuple(name for name in FAULTS if name in names)
+        PLANNED[name]
+    return tuple(name for name in PLANNED if name in names)

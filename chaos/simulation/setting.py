@@ -60,10 +60,24 @@ class Setting:
     """Whether some nodes begin with a program that supports the first trading rules only."""
     epoch_ns: int = EPOCH_NS
     _configs: dict[int, NodeConfig] = field(default_factory=dict)
+    changes_members: bool = False
+
+    def allow_member_changes(self) -> None:
+        """Choose rules that have member changes, and waits that fit into a run."""
+        self.changes_members = True
+        drawn, limits = self.genesis.cluster_id, self.genesis.limits
+        if not self.is_upgraded:
+            self.genesis = Genesis(drawn, 0, bytes(_OPERATOR.verify_key), limits, NEWEST_RULES)
+        self.timing = replace_timing(
+            self.timing,
+            catch_up=0.1,
+            silent_voter=(0.15, 60.0)[drawn[6] % 2],
+            dial_back=0.3,
+        )
 
     @property
     def numbers(self) -> list[int]:
-        """The node numbers."""
+        """The numbers of the nodes that the cluster is created with."""
         return list(range(1, self.nodes + 1))
 
     @property
@@ -77,16 +91,16 @@ class Setting:
         return self.genesis.limits[Limit.REPLIES_PER_SESSION]
 
     def address(self, number: int) -> str:
-        """Return the host of a node."""
+        """Return the first host of one of these nodes."""
         return f"10.0.0.{number}"
 
     @property
     def client_addresses(self) -> list[tuple[str, int]]:
-        """Where clients connect."""
+        """The addresses that clients are given."""
         return [(self.address(number), CLIENT_PORT) for number in self.numbers]
 
     def config(self, number: int) -> NodeConfig:
-        """Return a node's configuration."""
+        """Return the first configuration of one of these nodes."""
         known = self._configs.get(number)
         if known is None:
             profile = _profile()
@@ -104,6 +118,10 @@ class Setting:
                 profile.logging,
             )
         return known
+
+    def joining_config(self, number: int, members: list[Member]) -> NodeConfig:
+        """Return the configuration of a node that was added to `members`."""
+        return replace(self.config(1), number=number, members=members, joins=True)
 
 
 def _storage(profile: Profile, segment_bytes: int) -> Storage:

@@ -92,6 +92,14 @@ class Settlement:
             self._deposit(owner, self._random.choice((2_000_000, 60_000_000)))
         self._go_on()
 
+    def move_settlers(self, addresses: list[str]) -> None:
+        """Start each settler whose node is at none of `addresses` beside the last of them."""
+        for settler in self.settlers:
+            if settler.node_address not in addresses:
+                settler.node_address = addresses[-1]
+                if self.is_open:
+                    settler.start()
+
     def _count(self, kind: str) -> None:
         self.faults[kind] = self.faults.get(kind, 0) + 1
 

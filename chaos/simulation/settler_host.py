@@ -31,6 +31,8 @@ class SettlerHost:
         """Serve node `number`; nothing runs before `start`."""
         self.number = number
         self.address = f"10.0.2.{number}"
+        self.node_address = world.setting.address(number)
+        """Where its own node is; a change counts from the next start."""
         self.chain = chain
         self.key = SigningKey(f"simulated settler {number}".encode().ljust(32, b"."))
         self.signer = KeySigner(bytes([number]) * 32)
@@ -56,7 +58,7 @@ class SettlerHost:
 
     def _make(self) -> None:
         setting = self._world.setting
-        own = [(setting.address(self.number), CLIENT_PORT)]
+        own = [(self.node_address, CLIENT_PORT)]
         exchange = SdkVenueClient(lambda: self._client(setting.client_addresses), self._client(own))
         self.settler = Settler(
             self.chain, exchange, [self.signer], pace=self._pace, resources=Resources(self.files)

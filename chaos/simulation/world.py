@@ -13,7 +13,8 @@ from quorumbook.chaos.checkers.log_event import events_of
 from quorumbook.chaos.report.run_report import Moment
 from quorumbook.chaos.simulation.committed_log import Applied, CommittedLog
 from quorumbook.chaos.simulation.following import Following
-from quorumbook.chaos.simulation.host import DAMAGED, Host
+from quorumbook.chaos.simulation.host import DAMAGED, Host, restart_host
+from quorumbook.chaos.simulation.member_lists import MemberLists
 from quorumbook.chaos.simulation.network import Network
 from quorumbook.chaos.simulation.scheduler import Scheduler
 from quorumbook.chaos.simulation.setting import Setting, draw_setting
@@ -21,7 +22,7 @@ from quorumbook.chaos.simulation.virtual_loop import VirtualLoop, new_loop
 from quorumbook.client.streams.order_queues import OrderQueues
 from quorumbook.client.streams.tickers import Ticker
 from quorumbook.node.audit.replay import Replay
-from quorumbook.node.consensus.errors import JournalDamageError, LogContradictionError
+from quorumbook.node.consensus.errors import JournalDamageError, LogContradictionError, RemovedError
 from quorumbook.node.consensus.journal.journal import JournalEntry
 from quorumbook.node.consensus.raft.timing import Timing
 from quorumbook.node.storage.errors import SnapshotContradictionError
@@ -30,6 +31,7 @@ START_NS = 1_000_000_000
 REPLAY_EQUALS_LIVE = "replay equals live"
 CONTRADICTIONS = (AssertionError, LogContradictionError, SnapshotContradictionError)
 """Errors with which a node ends itself because its data contradicts itself."""
+_RESTART_NS = 50_000_000
 _TRACE = Struct("<qqqq")
 
 
@@ -60,12 +62,25 @@ class Answered:
 class World:
     """What hosts, clients and probes use of a run, and where they report. `Cluster` adds them."""
 
-    def __init__(self, seed: int, nodes: int, *, record: bool, timing: Timing | None) -> None:
+    def __init__(
+        self,
+        seed: int,
+        nodes: int,
+        *,
+        record: bool,
+        timing: Timing | None,
+        changes_members: bool = False,
+    ) -> None:
         """Draw the settings from `seed`. With `record`, keep a timeline."""
         self.random = Random(seed)
         self.scheduler = Scheduler(START_NS)
         self.setting: Setting = draw_setting(self.random, nodes, has_vault=seed % 2 == 1)
         self.setting.timing = timing or self.setting.timing
+        if changes_members:
+            # A run with a given timing is a script, and has no rolling upgrade.
+            self.setting.is_upgraded &= timing is None
+            self.setting.allow_member_changes()
+        self.lists = MemberLists(self.setting)
         self.network = Network(self.scheduler, Random(self.random.random()), self._arrived)
         self.log = CommittedLog()
         self.replay = Replay(self.setting.genesis)
@@ -83,6 +98,24 @@ class World:
         self.newest_seen = 0
         """The highest log index that any client has seen."""
         self.hosts: dict[int, Host] = {}
+        """The machines in service. A removed node's is among them until the node is told."""
+        self.retired: list[Host] = []
+
+    @property
+    def all_hosts(self) -> list[Host]:
+        """Every machine that the cluster ever had."""
+        return [*self.hosts.values(), *self.retired]
+
+    @property
+    def leading(self) -> list[Host]:
+        """The machines whose node believes that it leads."""
+        hosts = self.hosts.values()
+        return [host for host in hosts if host.node is not None and host.node.replica.is_leader]
+
+    def retire(self, host: Host) -> None:
+        """Take a machine out of service."""
+        del self.hosts[host.number]
+        self.retired.append(host)
 
     def begin_process(self, address: str, who: str) -> VirtualLoop:
         """Return the loop of a new process beside the nodes, whose threads take no time."""
@@ -158,20 +191,33 @@ class World:
             self.note("cluster", "violation", str(violation))
 
     def stopped_itself(self, host: Host, event: str, error: BaseException | None) -> None:
-        """Handle a node that ended its own process. Only a fault of its disk excuses it."""
+        """Handle a node that ended its own process. Its removal or a disk fault excuses it."""
         self.note(host.lane, "stop", f"stops itself: {event}: {error!r}")
-        if not (host.excused and isinstance(error, OSError) and error.errno == host.excused):
+        if isinstance(error, RemovedError):
+            self._learned_of_removal(host)
+        elif not (host.excused and isinstance(error, OSError) and error.errno == host.excused):
             ours = isinstance(error, CONTRADICTIONS)
             broken = "no node contradicts itself" if ours else "nodes do not stop"
             self.violate(ViolationError(broken, f"node {host.number}: {error!r}"))
 
     def refused_to_start(self, host: Host, error: Exception) -> None:
-        """Handle a node that refuses to start. Only a damaged disk excuses it."""
+        """Handle a node that refuses to start. Its removal or a damaged disk excuses it."""
         self.note(host.lane, "refuse", f"refuses to start: {error}")
         damaged = host.excused == DAMAGED and isinstance(error, JournalDamageError)
         failed = isinstance(error, OSError) and error.errno == host.excused
-        if not (damaged or failed):
+        if isinstance(error, RemovedError):
+            self._learned_of_removal(host)
+        elif not (damaged or failed):
             self.violate(ViolationError("nodes start", f"node {host.number}: {error!r}"))
+
+    def _learned_of_removal(self, host: Host) -> None:
+        """Retire a machine, and try to start its node after a loss of power: it must refuse."""
+        if host.number not in self.hosts:
+            return
+        self.watch("learned_of_removal", host)
+        self.retire(host)
+        host.disk.lose_power()
+        self.scheduler.after(_RESTART_NS, partial(restart_host, host))
 
     def broke_promise(self, host: Host, what: str) -> None:
         """Handle a node that relies on a disk which it may not trust."""

@@ -15,6 +15,7 @@ from click.testing import CliRunner
 
 from quorumbook.chaos.commands.mutants import command
 from quorumbook.chaos.disks.workplace import remove_leftovers
+from quorumbook.chaos.mutants.members import MEMBERS
 from quorumbook.chaos.mutants.mutant import Mutant
 from quorumbook.chaos.mutants.planting import SOURCES, StalePatchError, patched, planted
 from quorumbook.chaos.mutants.registry import MUTANTS
@@ -122,6 +123,14 @@ def test_simulation_catches_planted_bugs_within_a_few_seeds(name: str) -> None:
 
     assert verdict.caught, verdict
     assert "--seeds" in verdict.reproduce
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("mutant", MEMBERS, ids=[mutant.name for mutant in MEMBERS])
+def test_simulation_catches_planted_bugs_of_member_changes(mutant: Mutant) -> None:
+    verdict = Trials(range(20), 120).run(mutant)
+
+    assert verdict.caught, verdict
 
 
 @pytest.mark.slow

@@ -38,6 +38,10 @@ class Injection:
             self._counted = True
             self._count(self.kind)
 
+    def causing(self, kind: str) -> "Injection":
+        """Return the injection of another fault that this one causes."""
+        return Injection(self.cluster, kind, self.random.getrandbits(32), self._count)
+
     def note(self, lane: str, text: str, until_ms: float = -1.0) -> None:
         """Put the fault on the timeline."""
         self.cluster.trace(7, len(text))
@@ -45,7 +49,7 @@ class Injection:
 
     @property
     def hosts(self) -> list["Host"]:
-        """All machines."""
+        """All machines that are in service."""
         return list(self.cluster.hosts.values())
 
     @property
@@ -56,9 +60,12 @@ class Injection:
     @property
     def leaders(self) -> list["Host"]:
         """Machines whose node believes that it leads."""
-        return [
-            host for host in self.alive if host.node is not None and host.node.replica.is_leader
-        ]
+        return self.cluster.leading
+
+    @property
+    def disks_are_whole(self) -> bool:
+        """Whether no machine has lost data, or is about to lose it."""
+        return not any(host.excused or host.misses_promises for host in self.hosts)
 
     @property
     def clients(self) -> "list[ClientHost | ReaderHost]":

@@ -32,14 +32,20 @@ def _duration(injection: Injection) -> float:
     return injection.random.choice((0.05, 0.2, 0.5, 1.0))
 
 
-def _isolate(injection: Injection, host: Host) -> None:
+def cut_off(injection: Injection, host: Host, others: list[Host]) -> None:
+    """Interrupt the links between a node and `others` for a while."""
     seconds = _duration(injection)
     ways = []
-    for other in injection.hosts:
-        if other is not host:
-            ways += [(host.address, other.address), (other.address, host.address)]
+    for other in others:
+        ways += [(host.address, other.address), (other.address, host.address)]
     until = _cut(injection, ways, seconds)
-    injection.note(host.lane, f"is cut off from all other nodes for {seconds:.2f} s", until)
+    is_alone = len(others) == len(injection.hosts) - 1
+    whom = "all other nodes" if is_alone else f"nodes {sorted(one.number for one in others)}"
+    injection.note(host.lane, f"is cut off from {whom} for {seconds:.2f} s", until)
+
+
+def _isolate(injection: Injection, host: Host) -> None:
+    cut_off(injection, host, [other for other in injection.hosts if other is not host])
 
 
 def isolate(injection: Injection) -> None:

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from typing import Final, NamedTuple
 
-from quorumbook.chaos.simulation.faults import disks, links, processes
+from quorumbook.chaos.simulation.faults import disks, links, members, processes
 from quorumbook.chaos.simulation.faults.injection import Injection
 
 
@@ -47,3 +47,15 @@ FAULTS: Final[dict[str, FaultKind]] = {
     "bit-flip": FaultKind(3, disks.flip_bit),
     "segment-loss": FaultKind(2, disks.lose_segment),
 }
+MEMBER_CHANGES: Final[dict[str, FaultKind]] = {
+    "join": FaultKind(2, members.join),
+    "leave": FaultKind(2, members.leave),
+    "replace": FaultKind(5, members.replace),
+    "replace-dead": FaultKind(4, members.replace_dead),
+    "move": FaultKind(3, members.move),
+    "cancel": FaultKind(3, members.cancel),
+    "resize": FaultKind(4, members.resize),
+    "hand-over": FaultKind(2, members.hand_over),
+}
+"""Planned beside the others, in runs that change members."""
+PLANNED: Final = FAULTS | MEMBER_CHANGES

@@ -5,6 +5,7 @@ from typing import TYPE_CHECKING, Final
 from quorumbook.chaos.simulation.committed_log import Applied
 from quorumbook.chaos.simulation.host import Host
 from quorumbook.chaos.simulation.invariants.invariant import Invariant
+from quorumbook.node.consensus.journal.journal import Journal
 from quorumbook.node.consensus.log_group import group_stamp_ns
 from quorumbook.node.consensus.peers.peer_messages import Appended, Vote
 from quorumbook.node.consensus.raft.raft_core import LEADER
@@ -35,7 +36,7 @@ class ElectionSafety(Invariant):
 
 
 class LeadersAreElected(Invariant):
-    """Every leader of a term has received the votes of a quorum in it, including its own."""
+    """A leader is a voter of its newest list, and has the votes of a majority of these voters."""
 
     name = "leaders are elected"
 
@@ -55,10 +56,12 @@ class LeadersAreElected(Invariant):
         if state != LEADER or host.node is None:
             return
         term = host.node.replica.term
-        voters = self._voters.get((term, host.number), {host.number})
+        votes = self._voters.get((term, host.number), {host.number})
+        voters = self.cluster.lists.newest_of(host).membership.voters
         self.require(
-            len(voters) > len(self.cluster.hosts) // 2,
-            f"node {host.number} leads term {term} with the votes of {sorted(voters)} only",
+            host.number in voters and len(votes.intersection(voters)) > len(voters) // 2,
+            f"node {host.number} leads term {term} with the votes of {sorted(votes)} only; the "
+            f"voters are {voters}",
         )
 
 
@@ -102,6 +105,7 @@ class LeaderCompleteness(Invariant):
         if state != LEADER or host.node is None:
             return
         journal = host.node.replica.journal
+        self._check_lists(host.number, journal)
         groups = self.cluster.log.by_index
         newest = groups.get(self.cluster.log.last_index)
         while newest is not None and newest.term > journal.term:
@@ -114,6 +118,16 @@ class LeaderCompleteness(Invariant):
             f"node {host.number} leads term {journal.term} without entry {newest.index} of term "
             f"{newest.term}, which node {newest.by} has applied",
         )
+
+    def _check_lists(self, leader: int, journal: Journal) -> None:
+        lists = self.cluster.lists
+        for index, term, membership in lists.committed[1:]:
+            if index >= journal.base_index and lists.commit_of(index).term < journal.term:
+                self.require(
+                    journal.holds(index) and journal.term_at(index) == term,
+                    f"node {leader} leads term {journal.term} without list {membership.version} "
+                    f"in entry {index}, which is committed",
+                )
 
 
 class ReplicasAgree(Invariant):
@@ -224,21 +238,32 @@ class CommitNeverGoesBack(Invariant):
 
 
 class DurableOnAQuorum(Invariant):
-    """Everything that is applied, and so everything acknowledged, is on the disks of a quorum."""
+    """Everything that is applied, and so everything acknowledged, is on the disks of a quorum.
+
+    That is a majority of the voters in the newest list of the leader that committed it.
+    """
 
     name = "durable on a quorum"
 
     def applied(self, host: Host, applied: Applied, *, first: bool) -> None:
         """Look at every disk."""
-        if not first:
-            return
-        cluster = self.cluster
+        if first:
+            self._check(f"node {host.number} applied", applied.index, applied.term)
+
+    def committed(self, host: Host, index: int) -> None:
+        """Look at every disk: the entry may be a member list, which is not applied as a group."""
+        assert host.node is not None
+        term = host.node.replica.journal.term_at(index)
+        self._check(f"node {host.number} committed", index, term)
+
+    def _check(self, what: str, index: int, term: int) -> None:
+        voters = self.cluster.lists.commit_of(index).voters
         holders = [
-            other.number
-            for other in cluster.hosts.values()
-            if other.holds(applied.index, applied.term)
+            host.number
+            for host in self.cluster.all_hosts
+            if host.number in voters and host.holds(index, term)
         ]
         self.require(
-            len(holders) > len(cluster.hosts) // 2,
-            f"node {host.number} applied {applied.index}, durable only on {holders}",
+            len(holders) > len(voters) // 2,
+            f"{what} {index}, durable only on {holders} of the voters {voters}",
         )

@@ -14,6 +14,7 @@ if TYPE_CHECKING:
     from quorumbook.client.streams.order_queues import OrderQueues
     from quorumbook.client.streams.tickers import Ticker
     from quorumbook.node.consensus.peers.peer_messages import Appended, Vote
+    from quorumbook.node.membership.member_list import Membership
 
 
 OCCASIONS: Final = (
@@ -22,6 +23,11 @@ OCCASIONS: Final = (
     "state_changed",
     "stamped",
     "applied",
+    "committed",
+    "appends_list",
+    "log_changed",
+    "yielded",
+    "learned_of_removal",
     "answered",
     "received_events",
     "received_market_data",
@@ -88,6 +94,23 @@ class Invariant:
 
     def applied(self, host: "Host", applied: "Applied", *, first: bool) -> None:
         """Look at a node that has just applied a group; `first` when no other has before."""
+
+    # The next five occur only in runs that change members.
+
+    def committed(self, host: "Host", index: int) -> None:
+        """Look at a leader that has just advanced its commit index to `index`."""
+
+    def appends_list(self, host: "Host", membership: "Membership") -> None:
+        """Check a member list that a leader is about to append."""
+
+    def log_changed(self, host: "Host") -> None:
+        """Look at a node whose log or snapshot has changed."""
+
+    def yielded(self, host: "Host", peer: int) -> None:
+        """Look at a node whose term or leadership has ended with a message from `peer`."""
+
+    def learned_of_removal(self, host: "Host") -> None:
+        """Look at a machine whose node has stopped because it is no member any more."""
 
     def answered(self, answer: "Answered") -> None:
         """Check an answer to a reader."""

@@ -24,6 +24,12 @@ from quorumbook.chaos.simulation.invariants.fills import FillsAreFair
 from quorumbook.chaos.simulation.invariants.groups import GroupsKeepTheirLimits
 from quorumbook.chaos.simulation.invariants.invariant import Invariant
 from quorumbook.chaos.simulation.invariants.markets import MarketsAreAsShown
+from quorumbook.chaos.simulation.invariants.members import (
+    ChangesEnd,
+    NodesCountByTheirLogs,
+    OneVoterAtATime,
+    RemovedMeansGone,
+)
 from quorumbook.chaos.simulation.invariants.promises import PromisesAreKept
 from quorumbook.chaos.simulation.invariants.reads import FeedsAreExact, ReadsAreLinearizable
 from quorumbook.chaos.simulation.invariants.rules import RulesAreSupported
@@ -45,6 +51,10 @@ INVARIANTS: Final[tuple[type[Invariant], ...]] = (
     LogTimeAdvances,
     CommitNeverGoesBack,
     DurableOnAQuorum,
+    OneVoterAtATime,
+    NodesCountByTheirLogs,
+    RemovedMeansGone,
+    ChangesEnd,
     RulesAreSupported,
     MoneyIsConserved,
     BooksAreSound,

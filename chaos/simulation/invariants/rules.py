@@ -4,11 +4,13 @@ from typing import TYPE_CHECKING
 
 from quorumbook.chaos.simulation.invariants.invariant import Invariant
 from quorumbook.node.domain.groups import GROUP_RULES_VERSION
+from quorumbook.node.membership.member_list import MEMBER_RULES
 
 if TYPE_CHECKING:
     from quorumbook.chaos.simulation.cluster import Cluster
     from quorumbook.chaos.simulation.committed_log import Applied
     from quorumbook.chaos.simulation.host import Host
+    from quorumbook.node.membership.member_list import Membership
 
 
 class RulesAreSupported(Invariant):
@@ -21,6 +23,13 @@ class RulesAreSupported(Invariant):
         super().__init__(cluster)
         self._current = cluster.setting.genesis.rules_version
         """Those that the next entry is executed by."""
+
+    def appends_list(self, host: "Host", membership: "Membership") -> None:
+        """Check that programs which stop at a member list are shut out."""
+        self.require(
+            self._current >= MEMBER_RULES,
+            f"node {host.number} appends list {membership.version} under rules {self._current}",
+        )
 
     def applied(self, host: "Host", applied: "Applied", *, first: bool) -> None:
         """Compare the entry with the state before it, and the state with the node's program."""

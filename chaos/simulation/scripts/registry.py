@@ -6,10 +6,12 @@ from quorumbook.chaos.simulation.scripts.attested_apart import AttestedApart
 from quorumbook.chaos.simulation.scripts.deposed_leader import DeposedLeader
 from quorumbook.chaos.simulation.scripts.figure_8 import Figure8
 from quorumbook.chaos.simulation.scripts.new_fees import NewFees
+from quorumbook.chaos.simulation.scripts.rival_lists import RivalLists
 from quorumbook.chaos.simulation.scripts.script import Script
 from quorumbook.chaos.simulation.scripts.short_log import ShortLog
 from quorumbook.chaos.simulation.scripts.stale_vote import StaleVote
 from quorumbook.chaos.simulation.scripts.stopped_maker import StoppedMaker
+from quorumbook.chaos.simulation.scripts.unaware_voter import UnawareVoter
 
 SCRIPTS: Final[dict[str, type[Script]]] = {
     "figure-8": Figure8,
@@ -19,4 +21,6 @@ SCRIPTS: Final[dict[str, type[Script]]] = {
     "attested-apart": AttestedApart,
     "stopped-maker": StoppedMaker,
     "new-fees": NewFees,
+    "unaware-voter": UnawareVoter,
+    "rival-lists": RivalLists,
 }

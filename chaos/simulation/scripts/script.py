@@ -46,6 +46,7 @@ class Script:
 
     nodes = 3
     """How many machines it is for."""
+    changes_members = False
 
     def __init__(self, cluster: "Cluster") -> None:
         """Take control of the cluster before anything happens in it."""
@@ -65,7 +66,7 @@ class Script:
         setting = self.cluster.setting
         usual = Timing()
         setting.timing = replace(
-            PATIENT, election_least=usual.election_least, election_most=usual.election_most
+            setting.timing, election_least=usual.election_least, election_most=usual.election_most
         )
         for host in self.hosts.values():
             if host.alive:

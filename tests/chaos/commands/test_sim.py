@@ -15,7 +15,8 @@ from click.testing import CliRunner, Result
 from quorumbook.chaos.commands import sim
 from quorumbook.chaos.report.run_report import from_json
 from quorumbook.chaos.simulation.cluster import Cluster
-from quorumbook.chaos.simulation.faults.registry import FAULTS
+from quorumbook.chaos.simulation.faults.members import LEADER_FAULTS
+from quorumbook.chaos.simulation.faults.registry import PLANNED
 from quorumbook.chaos.simulation.rolling_upgrade import FAULTS as UPGRADES
 from quorumbook.chaos.simulation.seed_run import Case, SeedResult, run_case
 from quorumbook.chaos.simulation.settlement import FAULTS as FAULTS_OF_CHAINS
@@ -262,4 +263,5 @@ def test_short_simulation_lists_the_faults_that_were_never_injected(tmp_path: Pa
     assert outcome.exit_code == 0, outcome.output
     report = from_json(file.read_bytes())
     named = report.left_out["faults that never struck"].split(", ")
-    assert set(named) == {*FAULTS, *UPGRADES, *FAULTS_OF_CHAINS} - set(report.faults)
+    kinds = {*PLANNED, *LEADER_FAULTS, *UPGRADES, *FAULTS_OF_CHAINS}
+    assert set(named) == kinds - set(report.faults)

@@ -1,0 +1,135 @@
+"""The operator who changes the members of a simulated cluster, one change after the other."""
+
+import asyncio
+from collections import Counter, deque
+from collections.abc import Awaitable, Callable
+from random import Random
+from typing import TYPE_CHECKING, Final
+
+from quorumbook.chaos.simulation.host import Host
+from quorumbook.chaos.simulation.setting import CLIENT_PORT, HTTP_PORT, PEER_PORT
+from quorumbook.node.consensus.errors import NotLeaderError
+from quorumbook.node.membership.member_list import Address, Membership
+from quorumbook.node.membership.requests import Change, ChangeRefusedError, MemberRequest, Refusal
+
+if TYPE_CHECKING:
+    from quorumbook.chaos.simulation.cluster import Cluster
+
+_POLL_SECONDS: Final = 0.01
+_FIRST_NEW_ADDRESS: Final = 21
+_TEMPORARY: Final = frozenset({Refusal.OLD_RULES, Refusal.STALE, Refusal.BUSY, Refusal.NO_MAJORITY})
+
+
+class MemberOperator:
+    """Asks any node that believes it leads, and repeats each request until it is committed."""
+
+    def __init__(self, cluster: "Cluster", number: int, random: Random) -> None:
+        """Wait for changes to carry out. The operator is client `number`."""
+        self.completed: Counter[str] = Counter()
+        """The changes that have ended, by kind."""
+        self.needs_all_disks = False
+        """Whether only two voters may be left for a while: then neither may lose its data."""
+        self.on_list: Callable[[Host], None] = lambda _leader: None
+        """Called when a leader appends a list, before it sends it."""
+        self._cluster = cluster
+        self._random = random
+        self._waiting: deque[Callable[[], Awaitable[None]]] = deque()
+        self._is_working = False
+        self._next_address = _FIRST_NEW_ADDRESS
+        self._name = f"client {number}"
+        self._loop = cluster.begin_process(f"10.0.1.{number}", self._name)
+
+    @property
+    def is_idle(self) -> bool:
+        """Whether no change is under way, its own or that of a script."""
+        return not self._is_working and self._has_ended()
+
+    def carry_out(self, change: Callable[[], Awaitable[None]]) -> None:
+        """Begin `change` after the earlier ones, unless all faults have ended by then."""
+        self._waiting.append(change)
+        if not self._is_working:
+            self._is_working = True
+            self._loop.run_inside(
+                lambda: self._loop.create_task(self._work()).add_done_callback(self._report_error)
+            )
+
+    async def _work(self) -> None:
+        while self._waiting and not self._cluster.closing:
+            await self._waiting.popleft()()
+            self.on_list = lambda _leader: None
+        self._is_working = False
+
+    def _report_error(self, work: "asyncio.Task[None]") -> None:
+        if work.exception() is not None:
+            report = {"message": "a member change failed", "exception": work.exception()}
+            self._cluster.uncaught(self._name, report)
+
+    def new_address(self) -> Address:
+        """Return an address that no machine has had."""
+        self._next_address += 1
+        return Address(f"10.0.0.{self._next_address - 1}", CLIENT_PORT, PEER_PORT, HTTP_PORT)
+
+    async def wait_until(self, holds: Callable[[], bool]) -> None:
+        """Wait for as long as it takes: the invariant "changes end" has the time limit."""
+        while not holds():  # noqa: ASYNC110 - it polls, as the command line does
+            await asyncio.sleep(_POLL_SECONDS)
+
+    async def ask(
+        self, change: Change, *numbers: int, address: Address | None = None
+    ) -> Membership:
+        """Return the list that a request has made, once it is committed.
+
+        Raises ChangeRefusedError if it is refused for good.
+        """
+        lists = self._cluster.lists
+        appended: list[Membership] = []
+        while True:
+            for one in lists.committed:
+                if one.membership in appended:
+                    return one.membership
+            leaders = [host for host in self._cluster.leading if not host.loop.paused]
+            if leaders:
+                request = MemberRequest(change, lists.current.version, numbers, address)
+                try:
+                    appended += request_at(self._random.choice(leaders), request)
+                except ChangeRefusedError as error:
+                    if error.refusal not in _TEMPORARY:
+                        raise
+                except NotLeaderError:
+                    pass
+            await asyncio.sleep(_POLL_SECONDS)
+
+    async def wait_for_end(self, kind: str) -> None:
+        """Wait until a change has ended, and count it."""
+        await self.wait_until(self._has_ended)
+        self.needs_all_disks = False
+        self.completed[kind] += 1
+        self._cluster.note("operator", "members", f"has completed {kind}")
+
+    def _has_ended(self) -> bool:
+        """Nothing is wanted, removed nodes have stopped, and nodes at new addresses take part."""
+        cluster = self._cluster
+        index, _term, listed = cluster.lists.committed[-1]
+        given = {host for host, _port in cluster.setting.client_addresses}
+        new_hosts = [host for host in cluster.hosts.values() if host.address not in given]
+        return (
+            listed.is_settled
+            and set(cluster.hosts) == set(listed.numbers)
+            and all(_has_applied(host, index) for host in new_hosts)
+        )
+
+
+def _has_applied(host: Host, index: int) -> bool:
+    return host.node is not None and host.node.replica.applied_index >= index
+
+
+def request_at(leader: Host, request: MemberRequest) -> list[Membership]:
+    """Return the list that a node appends for a request; none if its process ends meanwhile.
+
+    Raises ChangeRefusedError, NotLeaderError.
+    """
+    node = leader.node
+    assert node is not None
+    appended: list[Membership] = []
+    leader.loop.run_inside(lambda: appended.append(node.replica.request_members(request)))
+    return appended
