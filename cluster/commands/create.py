@@ -1,27 +1,35 @@
-"""`quorumbook create`: write the files of a new cluster whose nodes run on several machines."""
+"""`quorumbook create`: write the files of a new exchange that runs on several machines."""
 
-import ipaddress
-import re
 from pathlib import Path
-from typing import Final
+from typing import Any, Final
 
 import click
 
 from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.placement_options import (
+    COMPOSE_NODES,
+    PlacementOptions,
+    placement_options,
+)
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
+from quorumbook.cluster.commands.reporting.result import Result
 from quorumbook.cluster.local.deployment import (
     DEFAULT_BASE_PORT,
+    Deployment,
     Plan,
     create_deployment,
     holds_cluster,
 )
-from quorumbook.cluster.output.console import print_json, print_lines
+from quorumbook.cluster.machines.folders import Folders, create_exchange
+from quorumbook.cluster.machines.kept_keys import KeptKeys, read_kept_keys
+from quorumbook.cluster.machines.placement import Placement, checked_host
+from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.config import profile_names
+from quorumbook.contracts.addresses import AddressError
 
 _SIZES: Final = (3, 5)
-_NAME: Final = re.compile(r"(?=.{1,253}$)[A-Za-z0-9_](?:[A-Za-z0-9_.-]*[A-Za-z0-9_])?")
 
 
 @click.command("create", short_help="write the files of a new cluster for several machines")
@@ -29,7 +37,6 @@ _NAME: Final = re.compile(r"(?=.{1,253}$)[A-Za-z0-9_](?:[A-Za-z0-9_.-]*[A-Za-z0-
     "--host",
     "hosts",
     multiple=True,
-    required=True,
     help="For each node, in their order: the name or address at which the others reach it.",
 )
 @click.option(
@@ -47,6 +54,12 @@ _NAME: Final = re.compile(r"(?=.{1,253}$)[A-Za-z0-9_](?:[A-Za-z0-9_.-]*[A-Za-z0-
     help="Configuration profile.",
 )
 @click.option("--client-tls/--no-client-tls", default=True, help="Require TLS from clients.")
+@placement_options
+@click.option(
+    "--secrets",
+    type=click.Path(exists=True, file_okay=False, path_type=Path),
+    help="Before a restore: the copy of the lost exchange's folder, whose keys are used again.",
+)
 @data_option
 @json_option
 def command(
@@ -55,39 +68,61 @@ def command(
     profile: str,
     *,
     client_tls: bool,
+    secrets: Path | None,
     data: Path,
     as_json: bool,
+    **options: Any,  # noqa: ANN401 - those of PlacementOptions
 ) -> None:
-    """Write a folder for each node, with certificates, and the operator's key. Start nothing.
+    """Write the settings, keys and certificates of a new exchange. Start nothing.
 
-    Copy node-N to machine N, and keep operator.key and authority/ where no node runs.
+    With --url, machines/HOST has all that one machine needs, and the rest stays with the operator.
+    docs/exchange/deployment.md has the steps. With only --host, there is a folder for each node:
+    copy node-N to machine N, and keep operator.key and authority/ where no node runs.
 
     Example: quorumbook create --host 10.0.0.1 --host 10.0.0.2 --host 10.0.0.3 --data new
     """
-    with failures_explained():
+    given = PlacementOptions(**options)
+    if bool(hosts) == given.compose:
+        raise click.UsageError("give --host for each node, or --compose")
+    hosts = hosts or COMPOSE_NODES
+    with failures_explained(AddressError):
         if len(hosts) not in _SIZES:
             raise DeploymentError(f"a cluster has 3 or 5 nodes, and {len(hosts)} hosts were given")
         if holds_cluster(data):
             raise DeploymentError(f"there is a cluster in {data} already; choose another --data")
-        hosts = tuple(map(_checked, hosts))
+        if given.compose and base_port != DEFAULT_BASE_PORT:
+            raise DeploymentError("--base-port does not go with --compose")
+        hosts = tuple(map(checked_host, hosts))
         plan = Plan(len(hosts), base_port, profile, client_tls=client_tls, hosts=hosts)
-        deployment = create_deployment(data, plan)
-    if as_json:
-        nodes = {member.number: str(member.client) for member in deployment.members}
-        print_json({"cluster_id": deployment.cluster_id, "nodes": nodes})
-        return
-    if len(set(hosts)) < len(hosts):
+        placement = given.placement(base_port)
+        if placement is not None:
+            kept = read_kept_keys(secrets) if secrets else KeptKeys()
+            result = _about_machines(create_exchange(data, plan, placement, kept), placement)
+        elif secrets:
+            raise DeploymentError("--secrets needs --url, the address that traders open")
+        else:
+            result = _about_nodes(create_deployment(data, plan))
+    if len(set(hosts)) < len(hosts) and not as_json:
         print_lines("warning: nodes on one machine fail together", err=True)
-    for member in deployment.members:
-        print_lines(f"copy {deployment.folder(member.number)} to {member.host}")
+    result.show(as_json=as_json)
 
 
-def _checked(host: str) -> str:
-    """Return a host as it is written in settings. DeploymentError if it is none."""
-    name = host.strip().removeprefix("[").removesuffix("]")
-    try:
-        return str(ipaddress.ip_address(name))
-    except ValueError:
-        if _NAME.fullmatch(name):
-            return name
-    raise DeploymentError(f"{host!r} is no host: give a name or an address, without a port")
+def _record(deployment: Deployment) -> dict[str, object]:
+    nodes = {member.number: str(member.client) for member in deployment.members}
+    return {"cluster_id": deployment.cluster_id, "nodes": nodes}
+
+
+def _about_nodes(deployment: Deployment) -> Result:
+    lines = [f"copy {deployment.folder(one.number)} to {one.host}" for one in deployment.members]
+    return Result(_record(deployment), *lines)
+
+
+def _about_machines(folders: Folders, placement: Placement) -> Result:
+    root, gas = folders.deployment.root, folders.gas_addresses
+    lines = [f"{folders.folder(host)}: {', '.join(parts)}" for host, parts in folders.parts.items()]
+    lines += [f"send ETH for the gas of settler {number} to {one}" for number, one in gas.items()]
+    lines.append(f"keep a copy of all of {root} in a safe place: a restore needs its keys")
+    if not placement.backups:
+        lines.append("warning: without --backups, nothing is backed up")
+    record = {"url": placement.url, "machines": dict(folders.parts), "gas_addresses": gas}
+    return Result({**_record(folders.deployment), **record}, *lines)

@@ -8,6 +8,7 @@ from pathlib import Path
 import click
 from nacl.signing import SigningKey
 
+from quorumbook.cluster.commands.grant_all import grant_all
 from quorumbook.cluster.commands.node_keys import export, install, make, rotate
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.renamed_commands import RenamedGroup
@@ -186,7 +187,7 @@ def register(
     )
 
 
-for _other in (approve, make, rotate, export, install):
+for _other in (approve, make, rotate, export, install, grant_all):
     command.add_command(_other)
 
 

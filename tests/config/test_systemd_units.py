@@ -6,7 +6,6 @@ import shlex
 import shutil
 import signal
 import subprocess
-import sys
 from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -22,6 +21,9 @@ from quorumbook.cluster.settlement.signers.key_signers import make_key
 from quorumbook.cluster.web.embedded import prepare_web
 from quorumbook.cluster.web.settings import load_settings
 from tests.support.free_ports import free_ports
+from tests.support.history.exchange import Exchange
+from tests.support.history.nats_server import nats_server
+from tests.support.namespaces.sandbox import confined
 from tests.support.paths import ROOT
 from tests.support.terminal import SETTLE_SECONDS, Terminal, settle
 from tests.support.web.browser import Browser
@@ -35,12 +37,6 @@ EXPOSURE_MAX: Final = 1.1
 HOSTS: Final = [word for last in (1, 2, 3) for word in ("--host", f"127.0.0.{last}")]
 NOBODY: Final = 65_534
 STARTED_SECONDS: Final = 120.0
-CONFINED: Final = """
-import ctypes, os, sys
-ctypes.CDLL(None).prctl(65, 1, 0, 0, 0)
-os.execvp(sys.argv[1], sys.argv[1:])
-"""
-"""Runs a command that may not make memory executable (PR_SET_MDWE), if the kernel can forbid it."""
 SETTLER: Final = """
 node = "../node-1/node.toml"
 key = "settler.key"
@@ -201,6 +197,28 @@ def test_resolver_and_maker_units_run_unprivileged_without_forbidden_system_call
     assert trace.read_text() == ""
 
 
+@pytest.mark.slow
+def test_publisher_unit_runs_unprivileged_without_forbidden_system_calls(tmp_path: Path) -> None:
+    trace, (port,) = tmp_path / "calls", free_ports(1)
+    with TemporaryDirectory(dir="/tmp") as name, nats_server(tmp_path / "nats") as nats:
+        data = Path(name)
+        (data / "history").mkdir()
+        Exchange(data / "history").history().close()
+        command = started_by("quorumbook-publisher", data)
+        command[command.index("${METRICS}")] = f"127.0.0.1:{port}"
+        browser = Browser(f"http://127.0.0.1:{port}")
+        words = ["env", f"QUORUMBOOK_NATS={nats.address}", *as_ordinary_user(command, trace, data)]
+        process = subprocess.Popen(words, start_new_session=True)
+        try:
+            settle(lambda: process.poll() is not None or status_of(browser, "/readyz") == 200, 120)
+            assert process.poll() is None
+        finally:
+            signal_all(process, signal.SIGKILL)
+            process.wait()
+
+    assert trace.read_text() == ""
+
+
 def signal_all(process: "subprocess.Popen[bytes]", number: signal.Signals) -> None:
     """Signal a command and what it has started, unless it has ended: strace passes nothing on."""
     if process.poll() is None:
@@ -242,11 +260,7 @@ def as_ordinary_user(command: list[str], trace: Path, folder: Path) -> list[str]
     home.
     """
     trace.touch()
-    command = [sys.executable, "-c", CONFINED, *command]
-    if shutil.which("strace"):
-        allowed = ",".join(f"?{name}" for name in sorted(allowed_calls()))
-        traced = ["strace", "-f", "--seccomp-bpf", "-qqq", "-e", "signal=none"]
-        command = [*traced, "-e", f"trace=!{allowed}", "-o", str(trace), *command]
+    command = confined(command, str(trace))
     if os.geteuid() != 0:
         return command
     for path in (trace, folder, *folder.rglob("*")):
@@ -257,18 +271,3 @@ def as_ordinary_user(command: list[str], trace: Path, folder: Path) -> list[str]
         *(f"--inh-caps=-all,+{reading}", f"--ambient-caps=-all,+{reading}"),
         *(f"--bounding-set=-all,+{reading}", "--", *command),
     ]
-
-
-def allowed_calls() -> set[str]:
-    """Return the system calls that the units allow."""
-    return calls_of("@system-service") - calls_of("@privileged") - calls_of("@resources")
-
-
-def calls_of(group: str) -> set[str]:
-    """Return the system calls in a group of systemd's."""
-    result = subprocess.run(
-        ["systemd-analyze", "syscall-filter", group], capture_output=True, text=True, check=True
-    )
-    names = {line.strip() for line in result.stdout.splitlines()[1:]}
-    calls = {name for name in names if name and name[0] not in "@#"}
-    return calls.union(*(calls_of(name) for name in names if name.startswith("@")))

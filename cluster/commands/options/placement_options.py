@@ -1,0 +1,178 @@
+"""The options of `quorumbook create` that place the parts of an exchange on machines."""
+
+import os
+import ssl
+from collections.abc import Callable
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any, Final, TypeVar
+
+import click
+
+from quorumbook.cluster.machines.placement import (
+    Placement,
+    Vault,
+    checked_host,
+    checked_url,
+    is_address,
+)
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.config.settler import is_http_address
+from quorumbook.contracts.addresses import checksummed, parse_address
+
+_Decorated = TypeVar("_Decorated", bound=Callable[..., Any])
+
+COMPOSE_NODES: Final = ("node-1", "node-2", "node-3")
+_COMPOSE_PROXY: Final = "172.29.74.2"
+"""As in config/deployment/exchange-compose.yml."""
+_S3_KEYS: Final = ("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY")
+_S3_VARIABLES: Final = (
+    *_S3_KEYS,
+    "AWS_REGION",
+    "AWS_DEFAULT_REGION",
+    "AWS_ENDPOINT",
+    "AWS_ENDPOINT_URL",
+    "AWS_ENDPOINT_URL_S3",
+    "AWS_ALLOW_HTTP",
+)
+_OPTIONS: Final = (
+    click.option("--url", help="What traders open. With it, all parts get their settings."),
+    click.option("--web", multiple=True, help="Host of a web process; may be repeated."),
+    click.option("--proxy", help="IP address of the proxy's machine. Default: the first --web."),
+    click.option("--database", help="Host of PostgreSQL. Default: the first --web."),
+    click.option("--recorder", help="Host of recorder and publisher. Default: --database."),
+    click.option("--prometheus", help="Host of Prometheus. Default: --database."),
+    click.option(
+        "--certificate",
+        type=click.Path(exists=True, dir_okay=False, path_type=Path),
+        help="PEM file with the proxy's key and certificates. Default: the proxy obtains its own.",
+    ),
+    click.option("--backups", help="Where backups go: s3://BUCKET/PREFIX, with AWS_* set."),
+    click.option("--publish", is_flag=True, help="Publish events to NATS at QUORUMBOOK_NATS."),
+    click.option("--vault", help="Address of the vault, for settlers. Set QUORUMBOOK_RPC, too."),
+    click.option("--chain-id", type=click.IntRange(1, 2**63 - 1), help="ID of the vault's chain."),
+    click.option("--compose", is_flag=True, help="Run all parts in containers on one machine."),
+)
+
+
+def placement_options(command: _Decorated) -> _Decorated:
+    """Add the options whose values `PlacementOptions` takes."""
+    for option in reversed(_OPTIONS):
+        command = option(command)
+    return command
+
+
+@dataclass(frozen=True, slots=True)
+class PlacementOptions:
+    """The values as they were typed."""
+
+    url: str | None
+    web: tuple[str, ...]
+    proxy: str | None
+    database: str | None
+    recorder: str | None
+    prometheus: str | None
+    certificate: Path | None
+    backups: str | None
+    publish: bool
+    vault: str | None
+    chain_id: int | None
+    compose: bool
+
+    def placement(self, base_port: int) -> Placement | None:
+        """Return where the parts run; None for only nodes. Raises DeploymentError, AddressError."""
+        if self.compose:
+            return self._in_containers(base_port)
+        if self.url is None:
+            self._refuse(self.__slots__, "needs --url, the address that traders open")
+            return None
+        if not self.web:
+            raise DeploymentError("--url needs --web, the host of a web process")
+        web = tuple(map(checked_host, self.web))
+        proxy, database = checked_host(self.proxy or web[0]), checked_host(self.database or web[0])
+        if not is_address(proxy):
+            raise DeploymentError(
+                f"web processes know the proxy by its IP address: give --proxy that of {proxy}"
+            )
+        recorder = checked_host(self.recorder or database)
+        return Placement(
+            url=checked_url(self.url),
+            web=web,
+            proxy=proxy,
+            proxy_address=proxy,
+            database=database,
+            recorder=recorder,
+            publisher=recorder,
+            prometheus=checked_host(self.prometheus or database),
+            base_port=base_port,
+            nats=_variable("QUORUMBOOK_NATS", "--publish") if self.publish else "",
+            certificate=self._certificate(),
+            vault=self._vault(),
+            backups=self._backups(),
+        )
+
+    def _in_containers(self, base_port: int) -> Placement:
+        hosts = ("web", "proxy", "database", "recorder", "prometheus")
+        self._refuse((*hosts, "publish", "vault", "chain_id"), "does not go with --compose")
+        return Placement(
+            url=checked_url(self.url or "https://localhost:8443"),
+            web=("web",),
+            proxy="proxy",
+            proxy_address=_COMPOSE_PROXY,
+            database="postgresql",
+            recorder="recorder",
+            publisher="publisher",
+            prometheus="prometheus",
+            base_port=base_port,
+            nats="nats://nats:4222",
+            certificate=self._certificate(),
+            backups=self._backups() or {"QUORUMBOOK_BACKUPS": "/backups"},
+            in_containers=True,
+        )
+
+    def _refuse(self, names: tuple[str, ...], reason: str) -> None:
+        for name in names:
+            if getattr(self, name):
+                raise DeploymentError(f"--{name.replace('_', '-')} {reason}")
+
+    def _certificate(self) -> bytes:
+        if self.certificate is None:
+            return b""
+        try:
+            # With an empty password, an encrypted key fails instead of asking for one.
+            ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER).load_cert_chain(self.certificate, password="")
+        except ssl.SSLError:
+            raise DeploymentError(
+                f"{self.certificate} must have a certificate and its key without a password, as "
+                "PEM: cat fullchain.pem privkey.pem"
+            ) from None
+        return self.certificate.read_bytes()
+
+    def _vault(self) -> Vault | None:
+        if self.vault is None and self.chain_id is None:
+            return None
+        if self.vault is None or self.chain_id is None:
+            raise DeploymentError("--vault and --chain-id need each other")
+        urls = tuple(_variable("QUORUMBOOK_RPC", "--vault").split())
+        if not all(map(is_http_address, urls)):  # They may contain keys, and are not repeated.
+            raise DeploymentError("QUORUMBOOK_RPC must have addresses with http:// or https://")
+        return Vault(checksummed(parse_address(self.vault)), self.chain_id, urls)
+
+    def _backups(self) -> dict[str, str]:
+        if self.backups is None:
+            return {}
+        if not self.backups.startswith("s3://") or not self.backups[5:].partition("/")[0]:
+            raise DeploymentError("--backups must be like s3://BUCKET/PREFIX")
+        if os.environ.get("AWS_SESSION_TOKEN"):
+            raise DeploymentError("--backups needs a key that does not expire, not a session's")
+        for name in _S3_KEYS:
+            _variable(name, "--backups")
+        given = {name: os.environ[name] for name in _S3_VARIABLES if os.environ.get(name)}
+        return {"QUORUMBOOK_BACKUPS": self.backups, **given}
+
+
+def _variable(name: str, option: str) -> str:
+    """Return a value that may be secret, and therefore is no argument."""
+    if not (value := os.environ.get(name, "").strip()):
+        raise DeploymentError(f"{option} needs the environment variable {name}")
+    return value

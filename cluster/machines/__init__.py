@@ -1,0 +1,1 @@
+"""The files of an exchange on several machines, as `quorumbook create --url` writes them."""

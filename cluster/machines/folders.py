@@ -1,0 +1,244 @@
+"""Writes a folder for each machine of a new exchange, with only what that machine needs.
+
+    DATA/                       stays with the operator; its node-N/ have no secrets
+    DATA/machines/HOST/units    the systemd units that run there
+    DATA/machines/HOST/data/    becomes /var/lib/quorumbook
+    DATA/machines/HOST/env/     becomes /etc/quorumbook
+    DATA/machines/HOST/caddy/, prometheus/, postgresql/   the settings of these servers
+
+config/deployment/install.sh puts them in place.
+"""
+
+import secrets
+from collections import defaultdict
+from importlib.resources import files
+from pathlib import Path
+from typing import Final
+from urllib.parse import urlsplit
+
+from coincurve import PrivateKey
+from nacl.signing import SigningKey
+
+from quorumbook.client.history import location
+from quorumbook.cluster.local.certificates import AUTHORITY_FOLDER
+from quorumbook.cluster.local.deployment import (
+    CLUSTER_KEY,
+    Deployment,
+    Plan,
+    create_deployment,
+    remove_deployment,
+)
+from quorumbook.cluster.local.secret_files import make_folder, replace, sync_folder
+from quorumbook.cluster.machines import program_settings, server_settings
+from quorumbook.cluster.machines.kept_keys import KeptKeys
+from quorumbook.cluster.machines.placement import Placement, Vault
+from quorumbook.cluster.machines.roles import Grant, RoleName, write_grants
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.settlement.embedded import METRICS_PORT
+from quorumbook.cluster.settlement.signers.signatures import address
+from quorumbook.config import Endpoint
+from quorumbook.contracts.addresses import checksummed
+from quorumbook.node.tls.files import AUTHORITIES, FOLDER
+
+MACHINES: Final = "machines"
+_BACKUP_MACHINES: Final = 2
+"""Backups continue while one of them is lost."""
+_PUBLIC: Final = ("node.toml", "genesis.bin", f"{FOLDER}/{AUTHORITIES}")
+"""The files of a node by which programs on other machines find the cluster."""
+
+
+def create_exchange(root: Path, plan: Plan, placement: Placement, kept: KeptKeys) -> "Folders":
+    """Create all files of a new exchange in `root`, or none. Raises DeploymentError, OSError."""
+    if placement.vault is not None and len(set(plan.hosts)) < plan.nodes:
+        raise DeploymentError("with a vault, each node needs its own machine, for its signer")
+    folders = Folders(create_deployment(root, plan), placement, kept)
+    try:
+        folders.write_all(has_tls=plan.client_tls)
+    except BaseException:
+        remove_deployment(root)
+        raise
+    return folders
+
+
+class Folders:
+    """Distributes a cluster that was just created, and the other parts, over their machines."""
+
+    def __init__(self, deployment: Deployment, placement: Placement, kept: KeptKeys) -> None:
+        """Write nothing yet. Keys that are in `kept` are used in place of new ones."""
+        self.deployment: Final = deployment
+        self.parts: Final[dict[str, list[str]]] = defaultdict(list)
+        """By host: the names of its units and servers."""
+        self.gas_addresses: Final[dict[int, str]] = {}
+        """By settler: the address that pays for its transactions."""
+        self._kept = kept
+        self._root = deployment.root
+        self._placement = placement
+        self._units: dict[str, list[str]] = defaultdict(list)
+        self._jobs: dict[str, list[Endpoint]] = defaultdict(list)
+        self._grants: dict[str, Grant] = {}
+        self._password = secrets.token_hex(24)
+        self._database = server_settings.database_address(placement, self._password)
+
+    def folder(self, host: str) -> Path:
+        """Return the folder of one machine."""
+        return self._root / MACHINES / host
+
+    def write_all(self, *, has_tls: bool) -> None:
+        """Write every machine's folder, and complete the operator's."""
+        self._nodes()
+        if self._placement.vault is not None:
+            self._settlers(self._placement.vault)
+        self._web(has_tls=has_tls)
+        self._history()
+        if self._placement.backups:
+            self._backups()
+        self._servers()
+        for host in self.parts:
+            if self._units[host]:
+                self._name_cluster(self.folder(host) / "data")
+            self._write(self.folder(host) / "units", "".join(f"{u}\n" for u in self._units[host]))
+        self._write(self._root / location.FOLDER / location.ADDRESS_FILE, f"{self._database}\n")
+        write_grants(self._root, self._grants)
+        if self._placement.in_containers:
+            self._compose()
+
+    def _nodes(self) -> None:
+        first = self.deployment.folder(self.deployment.members[0].number)
+        # For the nodes that are added later.
+        self._write(self._root / AUTHORITY_FOLDER / CLUSTER_KEY, (first / CLUSTER_KEY).read_bytes())
+        stoppers: set[str] = set()
+        for member in self.deployment.members:
+            data = self._add(member.host, f"node@{member.number}", "quorumbook", member.http)
+            folder = self.deployment.folder(member.number)
+            self._make_folder(data)
+            moved = folder.rename(data / folder.name)
+            sync_folder(data)
+            self._copy_public(moved, folder)
+            if member.host not in stoppers:
+                stoppers.add(member.host)
+                key = self._key(f"stopper-{member.number}", "stopper")
+                self._write(data / "keys" / "stopper.key", key)
+
+    def _settlers(self, vault: Vault) -> None:
+        for member in self.deployment.members:
+            name = f"settler-{member.number}"
+            metrics = Endpoint(member.host, member.client_port + METRICS_PORT)
+            self._units[member.host].append("quorumbook-signer")
+            self.parts[member.host].append("signer")
+            data = self._add(member.host, f"settler@{member.number}", "quorumbook-settler", metrics)
+            settings = program_settings.settler_settings(member.number, metrics.port, vault)
+            self._write(data / name / "settler.toml", settings)
+            self._write(data / name / "settler.key", self._key(name, "replica"))
+            gas_key = self._kept.gas_keys.get(name) or PrivateKey().secret
+            self._write(data / name / "gas.key", f"{gas_key.hex()}\n")
+            self.gas_addresses[member.number] = checksummed(address(PrivateKey(gas_key)))
+
+    def _web(self, *, has_tls: bool) -> None:
+        # Approvals for agents name the broker's key, so all processes have the same one.
+        broker_key = self._key("web", "broker")
+        server_key = self._kept.server_key or f"{secrets.token_hex(32)}\n"
+        for number, end in enumerate(self._placement.web_ends, start=1):
+            data = self._add(end.host, f"web@{number}", "quorumbook-web", end)
+            settings = program_settings.web_settings(
+                self.deployment, self._placement, end, self._database, has_tls=has_tls
+            )
+            self._write(data / f"web-{number}" / "broker.key", broker_key)
+            self._name_database(data)
+            # The operator creates API keys and logins with the settings of the first process.
+            for root in (data, self._root) if number == 1 else (data,):
+                self._write(root / f"web-{number}" / "web.toml", settings)
+                self._write(root / "web" / "server.key", server_key)
+
+    def _history(self) -> None:
+        placement, job = self._placement, "quorumbook-history"
+        data = self._add(placement.recorder, "recorder", job, placement.recorder_metrics)
+        self._write(data / "keys" / "history.key", self._key("history", "reader"))
+        self._name_database(data)
+        self._variables(placement.recorder, "recorder", METRICS=placement.recorder_metrics)
+        if placement.nats:
+            host, metrics = placement.publisher, placement.publisher_metrics
+            self._name_database(self._add(host, "publisher", job, metrics))
+            self._variables(host, "publisher", METRICS=metrics, QUORUMBOOK_NATS=placement.nats)
+
+    def _backups(self) -> None:
+        placement = self._placement
+        variables = {**placement.backups, location.VARIABLE: self._database}
+        self.parts[placement.recorder].append("backup-trial")
+        self._units[placement.recorder].append("quorumbook-backup-trial.timer")
+        self._variables(placement.recorder, "backup", **variables)
+        nodes: dict[str, int] = {}
+        for member in self.deployment.members:
+            nodes.setdefault(member.host, member.number)
+        for host, number in list(nodes.items())[:_BACKUP_MACHINES]:
+            metrics = placement.backup_metrics(host)
+            self._add(host, f"backup@{number}", "quorumbook-backup", metrics)
+            self._variables(host, "backup", METRICS=metrics, **variables)
+
+    def _servers(self) -> None:
+        placement = self._placement
+        folder = self._server(placement.database, "postgresql")
+        self._write(folder / "setup.sql", server_settings.database_setup(self._password))
+        self._write(folder / "quorumbook.conf", server_settings.database_settings(placement))
+        folder = self._server(placement.proxy, "caddy")
+        self._write(folder / "Caddyfile", server_settings.caddyfile(placement))
+        if placement.certificate:
+            self._write(folder / "certificate.pem", placement.certificate)
+        folder = self._server(placement.prometheus, "prometheus")
+        self._write(folder / "prometheus.yml", server_settings.prometheus_settings(self._jobs))
+        alerts = files("quorumbook.config") / "monitoring" / "alerts.yml"
+        self._write(folder / "alerts.yml", alerts.read_bytes())
+
+    def _compose(self) -> None:
+        placement = self._placement
+        file = files("quorumbook.config") / "deployment" / "exchange-compose.yml"
+        self._write(self._root / "compose.yml", file.read_bytes())
+        port = urlsplit(placement.url).port or 443
+        self._write(self._root / ".env", program_settings.environment({"HTTPS_PORT": port}))
+        # Docker would create these folders for root, and the containers could not write there.
+        for name in ("backups", "caddy", "nats", "postgresql", "prometheus"):
+            self._make_folder(self._root / "volumes" / name)
+
+    def _add(self, host: str, unit: str, job: str, metrics: Endpoint) -> Path:
+        """Add a program to a machine and to Prometheus, and return the machine's data folder."""
+        self.parts[host].append(unit)
+        self._units[host].append(f"quorumbook-{unit}")
+        self._jobs[job].append(metrics)
+        return self.folder(host) / "data"
+
+    def _name_cluster(self, data: Path) -> None:
+        """Let the programs and commands on a machine find the nodes, and verify them."""
+        authorities = Path(AUTHORITY_FOLDER, AUTHORITIES)
+        self._write(data / authorities, (self._root / authorities).read_bytes())
+        if not any(data.glob("node-*")):
+            first = self.deployment.folder(self.deployment.members[0].number)
+            self._copy_public(first, data / first.name)
+
+    def _copy_public(self, node: Path, target: Path) -> None:
+        for name in _PUBLIC:
+            self._write(target / name, (node / name).read_bytes())
+
+    def _server(self, host: str, name: str) -> Path:
+        self.parts[host].append(name)
+        return self.folder(host) / name
+
+    def _key(self, name: str, role: RoleName) -> str:
+        """Return the file's text of a key, and note the role that it needs."""
+        key = self._kept.by_name.get(name) or SigningKey.generate()
+        self._grants[name] = Grant(role, bytes(key.verify_key).hex())
+        return bytes(key).hex() + "\n"
+
+    def _name_database(self, data: Path) -> None:
+        self._write(data / location.FOLDER / location.ADDRESS_FILE, f"{self._database}\n")
+
+    def _variables(self, host: str, name: str, **variables: object) -> None:
+        text = program_settings.environment(variables)
+        self._write(self.folder(host) / "env" / f"{name}.env", text)
+
+    def _make_folder(self, folder: Path) -> None:
+        if folder != self._root:
+            self._make_folder(folder.parent)
+            make_folder(folder)
+
+    def _write(self, file: Path, content: str | bytes) -> None:
+        self._make_folder(file.parent)
+        replace(file, content.encode() if isinstance(content, str) else content)

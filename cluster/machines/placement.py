@@ -1,0 +1,114 @@
+"""Which part of an exchange runs on which machine, and at which port."""
+
+import ipaddress
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import Final
+from urllib.parse import urlsplit
+
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.config import Endpoint
+
+DATABASE_PORT: Final = 5432
+PROMETHEUS_PORT: Final = 9090
+_BACKUP_PORT: Final = 3
+_RECORDER_PORT: Final = 4
+_PUBLISHER_PORT: Final = 5
+_WEB_PORT: Final = 100
+"""These four count from the base port."""
+_NAME: Final = re.compile(r"(?=.{1,253}$)[A-Za-z0-9_](?:[A-Za-z0-9_.-]*[A-Za-z0-9_])?")
+
+
+@dataclass(frozen=True, slots=True)
+class Vault:
+    """A vault that is deployed already."""
+
+    address: str
+    chain_id: int
+    urls: tuple[str, ...]
+    """Nodes of its chain. They may contain a provider's key."""
+
+
+@dataclass(frozen=True, slots=True)
+class Placement:
+    """The hosts of all parts but the nodes. Parts with the same host share a machine."""
+
+    url: str
+    """What traders open."""
+    web: tuple[str, ...]
+    proxy: str
+    proxy_address: str
+    """The IP address from which the proxy connects to web processes."""
+    database: str
+    recorder: str
+    publisher: str
+    prometheus: str
+    base_port: int
+    nats: str = ""
+    """Where the publisher sends events. Without it there is no publisher."""
+    certificate: bytes = b""
+    """The proxy's key and certificates. Without them the proxy obtains its own."""
+    vault: Vault | None = None
+    backups: Mapping[str, str] = field(default_factory=dict)
+    """The variables that say where backups go. Without them there are none."""
+    in_containers: bool = False
+    """The hosts are the services of config/deployment/exchange-compose.yml."""
+
+    def __post_init__(self) -> None:
+        """Raise DeploymentError if the ports do not fit."""
+        if self.web_ends[-1].port > 65_535:
+            raise DeploymentError(f"base port {self.base_port} leaves no port for web processes")
+
+    @property
+    def web_ends(self) -> list[Endpoint]:
+        """Return where each web process listens. Each has a port of its own, as nodes do."""
+        first = self.base_port + _WEB_PORT
+        return [Endpoint(host, port) for port, host in enumerate(self.web, first)]
+
+    def backup_metrics(self, host: str) -> Endpoint:
+        """Return where the backup process on a node's machine serves metrics."""
+        return Endpoint(host, self.base_port + _BACKUP_PORT)
+
+    @property
+    def recorder_metrics(self) -> Endpoint:
+        """Return where the recorder serves metrics."""
+        return Endpoint(self.recorder, self.base_port + _RECORDER_PORT)
+
+    @property
+    def publisher_metrics(self) -> Endpoint:
+        """Return where the publisher serves metrics."""
+        return Endpoint(self.publisher, self.base_port + _PUBLISHER_PORT)
+
+
+def checked_host(host: str) -> str:
+    """Return a host as it is written in settings. DeploymentError if it is none."""
+    name = host.strip().removeprefix("[").removesuffix("]")
+    if is_address(name):
+        return str(ipaddress.ip_address(name))
+    if _NAME.fullmatch(name):
+        return name
+    raise DeploymentError(f"{host!r} is no host: give a name or an address, without a port")
+
+
+def is_address(host: str) -> bool:
+    """Return whether a host is an IP address, not a name."""
+    try:
+        ipaddress.ip_address(host)
+    except ValueError:
+        return False
+    return True
+
+
+def checked_url(url: str) -> str:
+    """Return an address like https://trade.example. A bare name gets its scheme."""
+    text = url.strip().lower()
+    try:
+        parts = urlsplit(text if "://" in text else f"https://{text}")
+        host, port = checked_host(parts.hostname or ""), parts.port
+        has_more = parts.path.strip("/") or parts.query or parts.fragment or "@" in parts.netloc
+        if parts.scheme == "https" and port != 0 and not has_more:
+            return f"https://{Endpoint(host, port or 443)}".removesuffix(":443")
+    except (ValueError, DeploymentError):
+        pass
+    raise DeploymentError("--url must be like https://trade.example: with TLS, and without a path")

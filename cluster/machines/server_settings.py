@@ -1,0 +1,108 @@
+"""The settings of the servers that an exchange needs: Caddy, Prometheus and PostgreSQL."""
+
+from collections.abc import Mapping, Sequence
+from typing import Final
+
+import orjson
+
+from quorumbook.cluster.machines.placement import DATABASE_PORT, Placement
+from quorumbook.config import Endpoint
+
+_CADDYFILE: Final = """\
+# Written by `quorumbook create`. Caddy passes WebSockets on, and replaces X-Forwarded-For with
+# the client's address.
+{{
+	skip_install_trust
+}}
+
+(web) {{
+	to {upstreams}
+	# Rate limits are counted by each web process, so a client stays with one.
+	lb_policy ip_hash
+	transport http {{
+		dial_timeout 1s
+		# A web process closes an idle connection after 75 s, which could meet a new request.
+		keepalive 60s
+		keepalive_idle_conns_per_host 1024
+	}}
+}}
+
+{url} {{
+{tls}	reverse_proxy {{
+		import web
+		health_uri /readyz
+		health_interval 1s
+		health_timeout 1s
+	}}
+
+	# No process is ready (503). One that is not ready still takes cancels, and says what is wrong.
+	handle_errors {{
+		@unready expression {{err.status_code}} == 503
+		reverse_proxy @unready {{
+			import web
+		}}
+	}}
+}}
+"""
+_PROMETHEUS: Final = """\
+# Written by `quorumbook create`. alerts.yml needs these names of jobs.
+
+global:
+  scrape_interval: 5s
+  evaluation_interval: 5s
+
+rule_files: [alerts.yml]
+
+alerting:
+  alertmanagers:
+    - static_configs:
+        - targets: ["127.0.0.1:9093"]
+
+scrape_configs:
+"""
+_JOB: Final = """\
+  - job_name: {}
+    static_configs:
+      - targets: {}
+"""
+_DATABASE: Final = """\
+-- Written by `quorumbook create`, for psql. It may be run again, and keeps a database that exists.
+SELECT 'CREATE ROLE quorumbook' WHERE to_regrole('quorumbook') IS NULL \\gexec
+ALTER ROLE quorumbook LOGIN PASSWORD '{}';
+SELECT 'CREATE DATABASE quorumbook OWNER quorumbook TEMPLATE template0 ENCODING ''UTF8'''
+WHERE NOT EXISTS (SELECT FROM pg_database WHERE datname = 'quorumbook') \\gexec
+"""
+
+
+def caddyfile(placement: Placement) -> str:
+    """Return the settings of the proxy."""
+    return _CADDYFILE.format(
+        url=placement.url,
+        upstreams=" ".join(map(str, placement.web_ends)),
+        tls="\ttls /etc/caddy/certificate.pem /etc/caddy/certificate.pem\n\n"
+        if placement.certificate
+        else "",
+    )
+
+
+def prometheus_settings(jobs: Mapping[str, Sequence[Endpoint]]) -> str:
+    """Return prometheus.yml for the targets of each job."""
+    return _PROMETHEUS + "".join(
+        _JOB.format(job, orjson.dumps(list(map(str, ends))).decode()) for job, ends in jobs.items()
+    )
+
+
+def database_setup(password: str) -> str:
+    """Return the script that creates the exchange's user and database."""
+    return _DATABASE.format(password)
+
+
+def database_settings(placement: Placement) -> str:
+    """Return what is added to postgresql.conf."""
+    return f"listen_addresses = 'localhost,{placement.database}'\n"
+
+
+def database_address(placement: Placement, password: str) -> str:
+    """Return the address with which all parts log in."""
+    end = Endpoint(placement.database, DATABASE_PORT)
+    return f"postgresql://quorumbook:{password}@{end}/quorumbook"

@@ -1,0 +1,72 @@
+#!/bin/sh
+# Installs one machine's folder from `quorumbook create --url`. It runs as root on that machine:
+#   tar -C exchange/machines/HOST -c . | ssh root@HOST /opt/quorumbook/config/deployment/install.sh
+# It starts PostgreSQL, Caddy and Prometheus. The units in /etc/quorumbook/units are started
+# separately, because a restore fills the database first.
+set -eu
+here=$(dirname "$(readlink -f "$0")")
+data=/var/lib/quorumbook
+cd /
+
+fail() { echo "install.sh: $1" >&2; exit 1; }
+[ "$(id -u)" = 0 ] || fail "run it as root"
+[ ! -t 0 ] || fail "it reads the machine's folder from its input: tar -C machines/HOST -c . | ssh ..."
+
+given=$(mktemp -d /var/lib/quorumbook-install.XXXXXX)
+trap 'rm -rf "$given"' EXIT
+mkdir "$given/files"
+files=$given/files
+tar -C "$files" -x --no-same-owner
+[ -f "$files/units" ] || fail "the input is not a machine's folder: it has no file 'units'"
+
+# A node whose folder is replaced forgets its votes and its log.
+for entry in "$data"/*; do
+  [ ! -e "$entry" ] || [ "$entry" = "$data/lost+found" ] || fail "$data is not empty; nothing was changed"
+done
+for server in caddy prometheus postgresql; do
+  [ ! -d "$files/$server" ] || [ -d "/etc/$server" ] || fail "this machine needs: apt install $server"
+done
+
+systemd-sysusers "$here/sysusers.conf"
+for unit in "$here"/*.service "$here"/*.timer; do
+  [ ! -e "$unit" ] || install -m 0644 "$unit" /etc/systemd/system/
+done
+install -d /etc/quorumbook
+install -m 0644 "$files/units" /etc/quorumbook/
+[ ! -d "$files/env" ] || install -m 0600 "$files"/env/*.env /etc/quorumbook/
+
+# It listens on one address, which must be up before it starts.
+if [ -d "$files/postgresql" ]; then
+  install -d /etc/systemd/system/postgresql@.service.d
+  printf '[Unit]\nWants=network-online.target\nAfter=network-online.target\n' \
+    >/etc/systemd/system/postgresql@.service.d/quorumbook.conf
+fi
+systemctl daemon-reload
+
+if [ -d "$files/postgresql" ]; then
+  set -- /etc/postgresql/*/main
+  [ $# = 1 ] && [ -d "$1" ] || fail "expected one PostgreSQL cluster, /etc/postgresql/VERSION/main"
+  install -m 0644 "$files/postgresql/quorumbook.conf" "$1/conf.d/"
+  rule='hostssl quorumbook quorumbook all scram-sha-256'
+  grep -qxF "$rule" "$1/pg_hba.conf" || echo "$rule" >>"$1/pg_hba.conf"
+  systemctl restart postgresql
+  setpriv --reuid postgres --regid postgres --init-groups \
+    psql -qX -v ON_ERROR_STOP=1 <"$files/postgresql/setup.sql"
+fi
+if [ -d "$files/caddy" ]; then
+  install -m 0640 -g caddy "$files"/caddy/* /etc/caddy/
+  systemctl restart caddy
+fi
+if [ -d "$files/prometheus" ]; then
+  install -m 0644 "$files"/prometheus/* /etc/prometheus/
+  systemctl restart prometheus
+fi
+
+# Last, so that the script can be run again after a failure above.
+install -d -o quorumbook -g quorumbook -m 0700 "$data"
+if [ -d "$files/data" ]; then
+  chown -R quorumbook: "$files/data"
+  mv "$files"/data/* "$data/"
+fi
+sync -f "$data"
+echo "installed; not started yet: $(xargs <"$files/units")"

@@ -1,0 +1,229 @@
+"""`quorumbook create --url` gives each machine what it needs, and nothing else."""
+
+import shutil
+import stat
+import subprocess
+from pathlib import Path
+from typing import Final
+
+import pytest
+import yaml  # type: ignore[import-untyped]
+from coincurve import PrivateKey
+
+from quorumbook.client.local_cluster import find_cluster
+from quorumbook.cluster.local.certificates import make_authority, make_client_port
+from quorumbook.cluster.local.deployment import open_deployment, read_key
+from quorumbook.cluster.machines.placement import checked_url
+from quorumbook.cluster.machines.roles import read_grants
+from quorumbook.cluster.settlement.signers.key_signers import read_key as read_wallet_key
+from quorumbook.cluster.web.settings import load_settings
+from quorumbook.config.settler import load_settler
+from quorumbook.node.wallet.signature import address_of
+from tests.support.paths import ROOT
+from tests.support.terminal import Terminal
+
+NODES: Final = "--host 10.0.0.1 --host 10.0.0.2 --host 10.0.0.3"
+SMALLEST: Final = f"{NODES} --url trade.example --web 10.0.0.4"
+VAULT: Final = "0x" + "11" * 20
+EVERYTHING: Final = (
+    f"{SMALLEST} --web 10.0.0.5 --proxy 10.0.0.6 --database db.example --prometheus 10.0.0.8 "
+    f"--recorder 10.0.0.7 --publish --backups s3://bucket/first --vault {VAULT} --chain-id 42161"
+)
+VARIABLES: Final = {
+    "AWS_ACCESS_KEY_ID": "id",
+    "AWS_SECRET_ACCESS_KEY": "secret/+=",
+    "AWS_SESSION_TOKEN": "",
+    "QUORUMBOOK_NATS": "nats://10.0.0.10:4222",
+    "QUORUMBOOK_RPC": "https://one.example/key https://two.example",
+}
+
+
+@pytest.fixture(autouse=True)
+def _variables(monkeypatch: pytest.MonkeyPatch) -> None:
+    for name, value in VARIABLES.items():
+        monkeypatch.setenv(name, value)
+
+
+def create(folder: Path, options: str = EVERYTHING) -> Path:
+    """Create an exchange, and return its folder."""
+    Terminal(folder)("create", *options.split())
+    return folder
+
+
+def secrets_in(folder: Path) -> set[str]:
+    """Return the files with private keys, apart from those in the machines' folders below."""
+    files = [*folder.rglob("*.key"), *folder.rglob("*.pem")]
+    names = {str(file.relative_to(folder)) for file in files if file.name != "authorities.pem"}
+    return {name for name in names if not name.startswith("machines/")}
+
+
+def test_each_machine_has_only_its_own_keys_and_nobody_else_reads_them(tmp_path: Path) -> None:
+    root = create(tmp_path / "new")
+    found = {one.name: secrets_in(one / "data") for one in (root / "machines").iterdir()}
+
+    assert secrets_in(root) == {
+        *("operator.key", "authority/authority.pem", "authority/cluster.key", "web/server.key")
+    }
+    assert found["10.0.0.2"] == {
+        *("node-2/cluster.key", "node-2/tls/peers.pem", "node-2/tls/clients.pem"),
+        *("keys/stopper.key", "settler-2/settler.key", "settler-2/gas.key"),
+    }
+    assert found["10.0.0.5"] == {"web-2/broker.key", "web/server.key"}
+    assert found["10.0.0.7"] == {"keys/history.key"}
+    assert found["10.0.0.6"] == found["10.0.0.8"] == found["db.example"] == set()
+    assert {stat.S_IMODE(path.stat().st_mode) for path in root.rglob("*")} == {0o600, 0o700}
+
+
+def test_settings_of_every_program_load_and_name_files_that_exist(tmp_path: Path) -> None:
+    root = create(tmp_path / "new")
+    webs = [load_settings(file) for file in sorted(root.glob("machines/*/data/web-*/web.toml"))]
+    settler = load_settler(root / "machines/10.0.0.3/data/settler-3/settler.toml")
+
+    assert [web.listen for web in webs] == ["10.0.0.4:7500", "10.0.0.5:7501"]
+    assert {(web.urls, web.proxies) for web in webs} == {
+        (("https://trade.example",), ("10.0.0.6/32",))
+    }
+    assert len({(Path(web.key).read_text(), Path(web.server_key).read_text()) for web in webs}) == 1
+    assert settler.chain.urls == ("https://one.example/key", "https://two.example")
+    assert all(Path(name).exists() for name in (settler.node, settler.key, webs[1].authorities))
+    for data in (root, *root.glob("machines/*/data")):
+        cluster = find_cluster(data)
+        assert len(cluster.addresses) == 3
+        assert cluster.tls is not None
+        assert cluster.tls.exists()
+        assert open_deployment(data).cluster_id == open_deployment(root).cluster_id
+
+
+def test_printed_gas_address_is_that_of_the_settlers_key(tmp_path: Path) -> None:
+    output = Terminal(tmp_path / "new")("create", *EVERYTHING.split())
+    key = read_wallet_key(tmp_path / "new/machines/10.0.0.1/data/settler-1/gas.key")
+
+    assert (
+        output["gas_addresses"]["1"].lower() == f"0x{address_of(PrivateKey(key).public_key).hex()}"
+    )
+
+
+def test_every_unit_exists_and_prometheus_scrapes_every_program(tmp_path: Path) -> None:
+    root = create(tmp_path / "new")
+    units = {unit for file in root.glob("machines/*/units") for unit in file.read_text().split()}
+    shipped = {file.name.split("@")[0] for file in (ROOT / "config" / "deployment").iterdir()}
+    settings = yaml.safe_load((root / "machines/10.0.0.8/prometheus/prometheus.yml").read_text())
+    jobs = {
+        job["job_name"]: job["static_configs"][0]["targets"] for job in settings["scrape_configs"]
+    }
+
+    assert {one for one in units if not {one.split("@")[0], f"{one}.service"} & shipped} == set()
+    assert jobs == {
+        "quorumbook": ["10.0.0.1:7412", "10.0.0.2:7422", "10.0.0.3:7432"],
+        "quorumbook-settler": ["10.0.0.1:7413", "10.0.0.2:7423", "10.0.0.3:7433"],
+        "quorumbook-web": ["10.0.0.4:7500", "10.0.0.5:7501"],
+        "quorumbook-history": ["10.0.0.7:7404", "10.0.0.7:7405"],
+        "quorumbook-backup": ["10.0.0.1:7403", "10.0.0.2:7403"],
+    }
+
+
+def test_parts_without_a_host_share_the_first_web_machine(tmp_path: Path) -> None:
+    output = Terminal(tmp_path / "new")("create", *SMALLEST.split())
+
+    assert output["machines"]["10.0.0.4"] == [
+        "web@1",
+        "recorder",
+        "postgresql",
+        "caddy",
+        "prometheus",
+    ]
+
+
+@pytest.mark.integration
+@pytest.mark.parametrize("host", ["10.0.0.4", "2001:db8::4"])
+def test_caddy_and_prometheus_accept_their_settings(tmp_path: Path, host: str) -> None:
+    if not (shutil.which("caddy") and shutil.which("promtool")):
+        pytest.skip("apt install caddy prometheus")
+    machine = (
+        create(tmp_path / "new", f"{NODES} --url trade.example --web {host}") / "machines" / host
+    )
+
+    # `caddy adapt` only translates: it asks nobody for a certificate.
+    for words in (
+        "caddy adapt --config caddy/Caddyfile",
+        "promtool check config prometheus/prometheus.yml",
+    ):
+        result = subprocess.run(words.split(), cwd=machine, capture_output=True, check=False)
+        assert (result.returncode, result.stderr) == (0, b"")
+
+
+def test_secrets_of_a_lost_exchange_reach_machines_with_other_addresses(tmp_path: Path) -> None:
+    old = create(tmp_path / "old")
+    new = create(tmp_path / "new", f"{EVERYTHING.replace('10.0.0.', '10.1.1.')} --secrets {old}")
+
+    assert read_grants(new) == read_grants(old)
+    for name in ("4/data/web/server.key", "5/data/web-2/broker.key", "2/data/settler-2/gas.key"):
+        kept = (old / f"machines/10.0.0.{name}").read_text()
+        assert (new / f"machines/10.1.1.{name}").read_text() == kept
+    stopper = read_key(new / "machines/10.1.1.3/data/keys/stopper.key")
+    assert bytes(stopper.verify_key).hex() == read_grants(new)["stopper-3"].public_key
+
+
+def test_secrets_without_the_machines_folders_are_refused(tmp_path: Path) -> None:
+    old = create(tmp_path / "old")
+    shutil.rmtree(old / "machines" / "10.0.0.7")
+
+    refusal = Terminal(tmp_path / "new")("create", *SMALLEST.split(), "--secrets", str(old), code=1)
+
+    assert "lacks these keys: history." in refusal
+
+
+def test_certificate_needs_its_own_key(tmp_path: Path) -> None:
+    file, pem = tmp_path / "trade.pem", make_client_port(make_authority(), "trade.example")
+    file.write_bytes(pem[pem.index(b"-----BEGIN CERTIFICATE") :])
+    words = [*SMALLEST.split(), "--certificate", str(file)]
+    assert "a certificate and its key" in Terminal(tmp_path / "new")("create", *words, code=1)
+
+    file.write_bytes(pem)
+    Terminal(tmp_path / "new")("create", *words)
+
+    assert (tmp_path / "new/machines/10.0.0.4/caddy/certificate.pem").read_bytes() == pem
+
+
+@pytest.mark.parametrize(
+    ("typed", "url"),
+    [
+        (" HTTPS://Trade.Example:443/ ", "https://trade.example"),
+        ("localhost:8443", "https://localhost:8443"),
+        ("https://[2001:db8::1]", "https://[2001:db8::1]"),
+    ],
+)
+def test_url_is_written_as_browsers_write_it(typed: str, url: str) -> None:
+    assert checked_url(typed) == url
+
+
+@pytest.mark.parametrize(
+    ("options", "variable", "reason"),
+    [
+        (f"{NODES} --web 10.0.0.4", "", "--web needs --url"),
+        (f"{NODES} --url trade.example", "", "--url needs --web"),
+        (f"{NODES} --url trade.example --web web.example", "", "give --proxy"),
+        (f"{SMALLEST} --url http://trade.example", "", "with TLS"),
+        (f"{SMALLEST} --url https://trade.example/app", "", "without a path"),
+        (f"{SMALLEST} --database db:5432", "", "is no host"),
+        (f"{SMALLEST} --backups /mnt/backups", "", "s3://BUCKET"),
+        (f"{SMALLEST} --vault {VAULT}", "", "need each other"),
+        (f"{SMALLEST} --vault 0x11 --chain-id 1", "", "not an address"),
+        (f"{SMALLEST} --base-port 65500", "", "base port 65500"),
+        (EVERYTHING.replace("10.0.0.2", "10.0.0.1"), "", "needs its own machine"),
+        ("--compose --web 10.0.0.4", "", "--web does not go with --compose"),
+        ("--compose --base-port 8000", "", "--base-port does not go with --compose"),
+        (EVERYTHING, "AWS_SECRET_ACCESS_KEY=", "variable AWS_SECRET_ACCESS_KEY"),
+        (EVERYTHING, "AWS_SESSION_TOKEN=token", "does not expire"),
+        (EVERYTHING, "QUORUMBOOK_RPC=wss://one.example", "http:// or https://"),
+        (EVERYTHING, "QUORUMBOOK_NATS=nats://a:b$c@host", "QUORUMBOOK_NATS cannot contain"),
+    ],
+)
+def test_wrong_options_are_refused_and_leave_no_files(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, options: str, variable: str, reason: str
+) -> None:
+    if variable:
+        monkeypatch.setenv(*variable.split("="))
+
+    assert reason in Terminal(tmp_path / "new")("create", *options.split(), code=1)
+    assert list(tmp_path.glob("new/*")) == []

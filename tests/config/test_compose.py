@@ -1,0 +1,126 @@
+"""exchange-compose.yml is valid, and its services are an exchange when each runs in namespaces."""
+
+import json
+import re
+import shlex
+import shutil
+import subprocess
+import tomllib
+from pathlib import Path
+from typing import Any, Final
+
+import pytest
+import yaml  # type: ignore[import-untyped]
+
+from tests.support.namespaces.guide import WAIT_SECONDS, await_targets, blocks_of, first_book
+from tests.support.namespaces.network import Machine, Mount, Network, isolated_network
+from tests.support.paths import ROOT
+from tests.support.terminal import Terminal, settle
+
+FOLDER: Final = ROOT / "config" / "deployment"
+SERVICES: Final = yaml.safe_load((FOLDER / "exchange-compose.yml").read_text())["services"]
+USER: Final = {"quorumbook": 7_400}
+PROGRAMS: Final = ("caddy", "curl", "nats-server", "openssl", "pg_ctlcluster", "prometheus")
+JOBS: Final = {
+    "quorumbook": 3,
+    "quorumbook-web": 1,
+    "quorumbook-history": 2,
+    "quorumbook-backup": 2,
+}
+URL: Final = "https://localhost:8443"
+AUTHORITY: Final = "volumes/caddy/.local/share/caddy/pki/authorities/local/root.crt"
+
+
+@pytest.fixture
+def exchange(tmp_path: Path) -> Path:
+    Terminal(tmp_path / "exchange")("create", "--compose")
+    return tmp_path / "exchange"
+
+
+def mounts_of(service: dict[str, Any], exchange: Path) -> list[Mount]:
+    """Return the volumes of a service."""
+    parts = [volume.split(":") for volume in service["volumes"]]
+    return [(str(exchange / source), target, not mode) for source, target, *mode in parts]
+
+
+def test_create_writes_every_file_and_folder_that_a_service_uses(exchange: Path) -> None:
+    used = [source for one in SERVICES.values() for source, _, _ in mounts_of(one, exchange)]
+    used += [exchange / name for one in SERVICES.values() for name in one.get("env_file", [])]
+    web = tomllib.loads((exchange / "machines/web/data/web-1/web.toml").read_text())
+
+    assert [path for path in used if not Path(path).exists()] == []
+    assert web["proxies"] == [SERVICES["proxy"]["networks"]["default"]["ipv4_address"] + "/32"]
+
+
+def test_image_has_the_packages_of_every_part() -> None:
+    extras = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"][
+        "optional-dependencies"
+    ]
+    (installed,) = re.findall(r"/src\[(.+)\]", (FOLDER / "Containerfile").read_text())
+
+    assert set(installed.split(",")) == set(extras) - {"test", "docs", "developer"}
+
+
+@pytest.mark.integration
+def test_docker_compose_accepts_the_file(exchange: Path) -> None:
+    if shutil.which("docker-compose") is None:
+        pytest.skip("docker-compose is not installed")
+    words = ["docker-compose", "--profile", "cli", "config", "--quiet"]
+
+    result = subprocess.run(words, cwd=exchange, capture_output=True, text=True, check=False)
+
+    assert (result.returncode, result.stderr) == (0, "")
+
+
+def start_containers(network: Network, exchange: Path) -> dict[str, Machine]:
+    """Start the namespaces of each service. One with another's network runs in that one's."""
+    hosts = {name: one.get("network_mode", name).split(":")[-1] for name, one in SERVICES.items()}
+    network.names = {name: f"172.29.74.{last}" for last, name in enumerate(SERVICES, start=128)}
+    network.names["proxy"] = SERVICES["proxy"]["networks"]["default"]["ipv4_address"]
+    machines = {}
+    for host in set(hosts.values()):
+        guests = [SERVICES[name] for name in hosts if hosts[name] == host]
+        mounts = {mount for service in guests for mount in mounts_of(service, exchange)}
+        machines[host] = network.start(network.names[host], USER, sorted(mounts))
+    return {name: machines[host] for name, host in hosts.items()}
+
+
+def as_service(service: dict[str, Any], exchange: Path, command: str) -> str:
+    """Return a script that runs a command with the user, folder and variables of a service."""
+    variables = [f"{name}={value}" for name, value in service.get("environment", {}).items()]
+    for file in service.get("env_file", []):
+        variables += (exchange / file).read_text().splitlines()
+    return (
+        f'cd /data; PATH="$PATH:{FOLDER}" HOME=/data env {shlex.join(variables)} '
+        f"setpriv --reuid 7400 --regid 7400 --clear-groups bash -ec {shlex.quote(command)}"
+    )
+
+
+@pytest.mark.soak
+def test_services_become_healthy_and_trade_through_the_proxy(exchange: Path) -> None:
+    with isolated_network(exchange.parent / "containers", "172.29.74.1", PROGRAMS) as network:
+        subprocess.run(["chown", "-R", "7400:7400", exchange], check=True)
+        containers = start_containers(network, exchange)
+        containers["proxy"].run("echo 0 >/proc/sys/net/ipv4/ip_unprivileged_port_start")
+        for name, service in SERVICES.items():
+            if "profiles" not in service:
+                loop = f"until {service['command']}; do sleep 1; done"
+                containers[name].run(f"({as_service(service, exchange, loop)}) &>/var/log/{name} &")
+
+        def type_in_cli(commands: str) -> str:
+            limited = f"timeout {WAIT_SECONDS} bash -ec {shlex.quote(commands)}"
+            return containers["cli"].run(as_service(SERVICES["cli"], exchange, limited))
+
+        (first_steps,) = blocks_of("containers.md")
+        (exchange / "alice.api-key").write_text(type_in_cli(first_steps).splitlines()[-1] + "\n")
+        for name, service in SERVICES.items():
+            if "healthcheck" in service:
+                check = f"until {shlex.join(service['healthcheck']['test'][1:])}; do sleep 1; done"
+                containers[name].run(f"timeout {WAIT_SECONDS} sh -c {shlex.quote(check)}")
+        order = next(block for block in blocks_of("deployment.md") if "/v1/orders" in block)
+        options = f"--cacert {AUTHORITY} --connect-to ::proxy: {URL}"
+        answer = json.loads(type_in_cli(order.replace("https://trade.example", options)))
+
+        assert answer["status"] == "accepted"
+        settle(lambda: bool(first_book(URL, network.names["proxy"], exchange / AUTHORITY)["bids"]))
+        await_targets(containers["prometheus"], JOBS)

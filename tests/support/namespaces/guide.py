@@ -1,0 +1,64 @@
+"""Reads the commands of a page of the docs, and checks the exchange that they have started."""
+
+import json
+import re
+import socket
+import ssl
+import time
+from contextlib import suppress
+from pathlib import Path
+from typing import Any, Final
+from urllib.parse import urlsplit
+
+from websockets.sync.client import connect
+
+from tests.support.namespaces.network import Machine
+from tests.support.paths import ROOT
+from tests.support.terminal import settle
+
+WAIT_SECONDS: Final = 240.0
+
+
+def blocks_of(page: str) -> list[str]:
+    """Return the blocks marked `bash`. Those marked `sh` install packages or hold secrets."""
+    text = (ROOT / "docs" / "exchange" / page).read_text()
+    return re.findall(r"```bash\n(.*?)```", text, re.DOTALL)
+
+
+def first_book(url: str, address: str, authority: Path) -> Any:
+    """Return the snapshot of market 1 from a WebSocket through the proxy at `address`."""
+    parts = urlsplit(url)
+    with connect(
+        f"wss://{parts.netloc}/v1/stream",
+        sock=socket.create_connection((address, parts.port or 443)),
+        ssl=ssl.create_default_context(cafile=authority),
+        additional_headers={"Origin": url},
+        open_timeout=WAIT_SECONDS,
+    ) as stream:
+        stream.send(json.dumps({"op": "subscribe", "channel": "book", "market": 1}))
+        while (message := json.loads(stream.recv(WAIT_SECONDS)))["type"] != "snapshot":
+            assert message["type"] != "error", message
+        return message
+
+
+def await_targets(machine: Machine, expected: dict[str, int]) -> None:
+    """Wait until the Prometheus on a machine has scraped so many targets of each job, and rules."""
+
+    def ask(path: str) -> Any:
+        return json.loads(machine.run(f"curl -fsS http://127.0.0.1:9090/api/v1/{path}"))["data"]
+
+    def are_up() -> bool:
+        time.sleep(1)
+        with suppress(AssertionError):  # It is starting.
+            targets = ask("targets")["activeTargets"]
+            return bool(targets) and all(target["health"] == "up" for target in targets)
+        return False
+
+    with suppress(AssertionError):  # The comparison below says which target is down.
+        settle(are_up, WAIT_SECONDS)
+    found = [(one["labels"]["job"], one["lastError"]) for one in ask("targets")["activeTargets"]]
+    assert sorted(found) == sorted((job, "") for job, n in expected.items() for _ in range(n)), (
+        found
+    )
+    rules = {rule["name"] for group in ask("rules")["groups"] for rule in group["rules"]}
+    assert "QuorumbookNoLeader" in rules
