@@ -30,7 +30,7 @@ def expire(store: Store, good: Backup, keep_ns: int) -> list[Backup]:
     old = [one for one in backups if one.created_ns <= limit_ns and one.folder != good.folder]
     tried = [one for one in backups if one.folder in trials]
     # The newest of the old ones is where a restore to the start of the period begins.
-    needed = {*old[-1:], *tried[-1:], *_newest_with_tables(store, backups)}
+    needed = {*old[-1:], *tried[-1:], *newest_with_tables(store, backups)}
     expired = [one for one in old if one not in needed]
     kept = [one for one in backups if one not in expired]
     # Manifests first: a backup that has lost other files must not look finished.
@@ -46,7 +46,8 @@ def expire(store: Store, good: Backup, keep_ns: int) -> list[Backup]:
     return expired
 
 
-def _newest_with_tables(store: Store, backups: Sequence[Backup]) -> list[Backup]:
+def newest_with_tables(store: Store, backups: Sequence[Backup]) -> list[Backup]:
+    """Return the newest backup that has the web tables, if there is one."""
     for backup in reversed(backups):
         with suppress(*DAMAGE):
             if any(file.path == TABLES_FILE for file in store.manifest(backup).files):

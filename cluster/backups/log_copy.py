@@ -45,10 +45,11 @@ class LogCopy:
 
     def copy(self) -> None:
         """Copy all that is committed by now. After an error, the next call goes on."""
-        if not self._is_open:
-            self._open()
-        self._upload()
+        if self._pending:
+            self._upload()
         while True:
+            if not self._is_open:
+                self._open()
             self._pending = self._read()
             self._upload()
             if not self._tail.has_more:
@@ -69,7 +70,7 @@ class LogCopy:
         point = read_point(self._node)
         if point is not None and point.store_id == identity.id:
             raise StoreError(f"this cluster was restored from {store.address}: {_ADVICE}")
-        segments = store.segments()
+        segments, self._expected = store.segments(), None
         while segments:
             newest = max(segments, key=lambda one: one.last)
             try:
@@ -87,6 +88,7 @@ class LogCopy:
             return self._tail.read()
         except BaseException as error:
             self._tail, self._first_needed = LogTail(self._node, self._held), 0
+            self._is_open = self.is_same_log = False  # The node may have been restored.
             if isinstance(error, JournalReplacedError | FileNotFoundError):
                 return []  # The node recovers, or has just deleted a segment: look again.
             raise

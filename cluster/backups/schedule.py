@@ -15,11 +15,11 @@ import structlog
 
 from quorumbook.client.history.database import open_database
 from quorumbook.cluster.backups.contents import TABLES_FILE, Contents
-from quorumbook.cluster.backups.expiry import expire
+from quorumbook.cluster.backups.expiry import expire, newest_with_tables
 from quorumbook.cluster.backups.files import StoreError
 from quorumbook.cluster.backups.log_copy import LogCopy
 from quorumbook.cluster.backups.priority import lower_priority
-from quorumbook.cluster.backups.store import Store
+from quorumbook.cluster.backups.store import Backup, Store
 from quorumbook.cluster.backups.web_tables import copy_tables
 from quorumbook.cluster.output.failure import DeploymentError, reason_of
 from quorumbook.node.audit.archive import back_up_live
@@ -97,7 +97,6 @@ class Schedule:
         self._tables_digest = b""
         self._lacks_database = ""
         self._stopping = threading.Event()
-        self._log_is_open = threading.Event()
         self.periods: Final = periods
         self.log: Final = LogCopy(node, work / "held", store)
         self.newest_backup_at = 0.0
@@ -167,13 +166,11 @@ class Schedule:
     def _repeat(self, job: Job) -> None:
         if job is self._backup_job:  # The others are short, and must keep up with a busy node.
             lower_priority()
-        if job not in (self._log_job, self._hold_job):
-            while not self._log_is_open.wait(0.1):
-                if self._stopping.is_set():
-                    return
         retry_seconds = 0.5
         while True:
-            if job.run():
+            if job not in (self._log_job, self._hold_job) and not self.log.is_same_log:
+                pause = 0.1
+            elif job.run():
                 pause, retry_seconds = job.seconds, 0.5
             else:
                 pause = retry_seconds = min(2 * retry_seconds, job.retry_seconds_max)
@@ -183,11 +180,7 @@ class Schedule:
             job.run()
 
     def _copy_log(self) -> None:
-        try:
-            self.log.copy()
-        finally:
-            if self.log.is_same_log:
-                self._log_is_open.set()
+        self.log.copy()
         self._check_node()
 
     def _copy_tables(self) -> None:
@@ -216,13 +209,21 @@ class Schedule:
         self._tried_at = max(self._store.trials().values(), default=oldest_ns) / 1e9
         # After a gap, no older backup leads to the newest entries.
         reaches_log = any(one.snapshot_index + 1 >= self.log.first_index for one in backups)
-        if not reaches_log or time.time() - self.newest_backup_at >= self.periods.backup:
+        is_due = not reaches_log or time.time() - self.newest_backup_at >= self.periods.backup
+        if is_due or self._is_database_due(backups):
             self._check_node()
-            self._back_up()
-        elif self._lacks_database and time.time() - self.newest_backup_at >= _AGAIN_SECONDS:
             self._back_up()
         if self._lacks_database:
             raise DeploymentError(self._lacks_database)
+
+    def _is_database_due(self, backups: list[Backup]) -> bool:
+        """Return whether the recent backups lack the database, as those of other nodes may."""
+        if self._lacks_database:
+            return time.time() - self.newest_backup_at >= _AGAIN_SECONDS
+        return self._database is not None and not any(
+            time.time() - one.created_ns / 1e9 < self.periods.backup
+            for one in newest_with_tables(self._store, backups)
+        )
 
     def _back_up(self) -> None:
         began, contents = time.monotonic(), Contents(self._database)

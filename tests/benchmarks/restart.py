@@ -71,13 +71,8 @@ def measure(orders: int = ORDERS, accounts: int = ACCOUNTS, markets: int = MARKE
                 member.number: start_node(deployment, member.number)
                 for member in deployment.members
             }
-            await_leader(deployment)
-            uvloop.run(_fill(deployment, orders, accounts, markets))
-            leader = await_leader(deployment)
-            follower = leader.node % len(processes) + 1
-            uvloop.run(_take_snapshot(deployment))
-            _await_snapshot(deployment, follower, leader.applied_index)
-            time.sleep(SETTLE_SECONDS)
+            fill_and_save(deployment, orders, accounts, markets)
+            follower = await_leader(deployment).node % len(processes) + 1
             before = _memory_mib(processes[follower], "VmRSS")
             peak = _memory_mib(processes[follower], "VmHWM")
             stop_nodes(deployment, [follower])
@@ -96,6 +91,17 @@ def measure(orders: int = ORDERS, accounts: int = ACCOUNTS, markets: int = MARKE
             }
         finally:
             stop_all(deployment)
+
+
+def fill_and_save(deployment: Deployment, orders: int, accounts: int, markets: int) -> None:
+    """Rest orders in a running cluster, and wait until every node has saved them in a snapshot."""
+    await_leader(deployment)
+    uvloop.run(_fill(deployment, orders, accounts, markets))
+    index = await_leader(deployment).applied_index
+    uvloop.run(_take_snapshot(deployment))
+    for member in deployment.members:
+        _await_snapshot(deployment, member.number, index)
+    time.sleep(SETTLE_SECONDS)
 
 
 async def _fill(deployment: Deployment, orders: int, accounts: int, markets: int) -> None:

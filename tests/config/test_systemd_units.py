@@ -25,7 +25,8 @@ from tests.support.history.exchange import Exchange
 from tests.support.history.nats_server import nats_server
 from tests.support.namespaces.sandbox import confined
 from tests.support.paths import ROOT
-from tests.support.terminal import SETTLE_SECONDS, Terminal, settle
+from tests.support.s3_server import running_s3
+from tests.support.terminal import SETTLE_SECONDS, Terminal, running_cluster, settle
 from tests.support.web.browser import Browser
 from tests.support.web.web_process import status_of
 
@@ -215,6 +216,33 @@ def test_publisher_unit_runs_unprivileged_without_forbidden_system_calls(tmp_pat
         finally:
             signal_all(process, signal.SIGKILL)
             process.wait()
+
+    assert trace.read_text() == ""
+
+
+@pytest.mark.soak
+def test_backup_units_run_unprivileged_without_forbidden_system_calls(tmp_path: Path) -> None:
+    trace, (port,) = tmp_path / "calls", free_ports(1)
+    with TemporaryDirectory(dir="/tmp") as name, running_s3(tmp_path / "s3") as s3:
+        Path(name).chmod(0o755)
+        environment = {**os.environ, **s3.environment, "QUORUMBOOK_BACKUPS": s3.url("units")}
+        with running_cluster(Path(name, "quorumbook")) as terminal:
+            terminal("snapshot", "create")
+            command = started_by("quorumbook-backup@", terminal.data)
+            command[command.index("--metrics") + 1] = f"127.0.0.1:{port}"
+            command[command.index("$OPTIONS")] = "--no-database"
+            words = ["nice", "-n", "19", *as_ordinary_user(command, trace, terminal.data)]
+            process = subprocess.Popen(words, env=environment, start_new_session=True)
+            try:
+                browser = Browser(f"http://127.0.0.1:{port}")
+                settle(lambda: status_of(browser, "/readyz") == 200, 600)
+            finally:
+                signal_all(process, signal.SIGKILL)
+                process.wait()
+        assert trace.read_text() == ""
+        command = started_by("quorumbook-backup-trial", terminal.data)
+        command[command.index("--scratch") + 1] = name
+        subprocess.run(as_ordinary_user(command, trace, Path(name)), env=environment, check=True)
 
     assert trace.read_text() == ""
 

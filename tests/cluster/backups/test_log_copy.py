@@ -139,6 +139,24 @@ def test_log_that_differs_from_the_store_is_refused(
     assert stored_entries(store) == ENTRIES[:30]
 
 
+def test_node_that_is_restored_beside_the_running_program_is_refused(
+    node: GrowingNode, store: Store
+) -> None:
+    copy = node.log_copy(store)
+    node.grow(30)
+    copy.copy()
+    node.journal.close()
+    shutil.rmtree(node.folder / "journal")
+    node.journal = GrowingNode(node.folder).journal
+    for index in range(1, 40):
+        node.journal.append(LOG[index][0], index, 1)
+    node.grow(39)
+
+    with pytest.raises(StoreError, match="differs from this node at 30"):
+        copy.copy()
+    assert not copy.is_same_log
+
+
 def test_store_of_another_cluster_is_refused(node: GrowingNode, store: Store) -> None:
     store.create(b"another genesis")
     with pytest.raises(StoreError, match="another cluster"):

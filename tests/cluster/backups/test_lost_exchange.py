@@ -1,6 +1,7 @@
 """An exchange is backed up while it trades, lost with all its files, and restored to a point."""
 
 import shutil
+import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -12,6 +13,7 @@ from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.deployment import Plan, create_deployment
 from quorumbook.cluster.local.processes import stop_all
 from quorumbook.cluster.local.status import poll_status
+from quorumbook.node.audit.verify import verify
 from tests.support.backups import backup_command, backup_program
 from tests.support.terminal import Terminal, running_cluster, settle
 from tests.support.web.web_process import (
@@ -56,6 +58,52 @@ def test_running_node_is_backed_up_and_a_new_cluster_goes_on_from_there(tmp_path
         new("up", "--detach")
         assert new("account", "show", "alice") == before
         new("account", "deposit", "alice", "1")
+
+
+@pytest.mark.soak
+def test_history_that_survived_is_rewound_to_the_point(tmp_path: Path) -> None:
+    store = tmp_path / "store"
+    with running_cluster(tmp_path / "old") as old:
+        old("up", "--detach", "--history")
+        old("account", "create", "alice", "--deposit", "70")
+        time_ns = time.time_ns()
+        old("account", "deposit", "alice", "7")
+        lost = commit_index(old)
+        settle(lambda: old("history", "status")["recorded_index"] >= lost, 120)
+        old("backup", "run", "3", str(store), "--once")
+
+    with restored(old.data, store, "--to-time", time_ns) as new:
+        shutil.copytree(old.data / "history", new.data / "history")
+        assert "rewound" in new("backup", "restore-database", str(store))["history"]
+        new("up", "--detach", "--history")
+        new("account", "deposit", "alice", "1")
+        newest = commit_index(new)
+        settle(lambda: new("history", "status")["recorded_index"] >= newest, 120)
+        assert len(new("history", "statement", "alice")) == 2
+
+
+@pytest.mark.soak
+def test_backups_are_sound_while_the_node_cuts_its_journal_all_the_time(tmp_path: Path) -> None:
+    small = "\n[storage]\njournal_segment_bytes = 4096\njournal_margin_bytes = 16384\n"
+    store = tmp_path / "store"
+    with running_cluster(tmp_path / "old", small) as old:
+        old("account", "create", "alice")
+
+        def trade() -> None:
+            old("account", "deposit", "alice", "1")
+            old("snapshot", "create")
+
+        with backup_program(old, store, "--no-database", "--every", "1s") as program:
+            settle(lambda: status_of(program, "/readyz") == 200, 300)
+            while len(open_store(str(store)).backups()) < 6 or commit_index(old) < 300:
+                trade()
+        old("backup", "run", "2", str(store), "--once", "--no-database")
+        assert not (old.data / "node-2" / "journal" / "segment-00000001.journal").exists()
+
+    assert len(backup_command("list", store)["log"]) == 1
+    assert backup_command("try", store)["compared_from_index"]
+    for backup in (store / "backups").glob("*/manifest.json"):
+        assert verify([backup.parent]).ok
 
 
 @pytest.mark.soak

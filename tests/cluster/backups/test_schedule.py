@@ -1,0 +1,81 @@
+"""When the backup program makes a backup, and when it calls itself healthy."""
+
+import shutil
+from contextlib import closing
+from pathlib import Path
+
+import pytest
+
+from quorumbook.client.history.database import open_database
+from quorumbook.cluster.backups.schedule import Schedule, work_folder
+from quorumbook.cluster.backups.store import Store
+from quorumbook.cluster.output.failure import DeploymentError
+from tests.support.backups import GrowingNode
+from tests.support.terminal import settle
+
+
+def round_of(schedule: Schedule) -> str:
+    """Run each job once, and return the program's trouble."""
+    for job in schedule.jobs:
+        job.run()
+    return schedule.trouble()
+
+
+def test_restart_makes_no_backup_before_it_is_due(node: GrowingNode, store: Store) -> None:
+    node.grow(10)
+    assert "not copied yet" in node.schedule(store).trouble()
+    assert [round_of(node.schedule(store)) for _ in range(2)] == ["", ""]
+    assert len(store.backups()) == 1
+
+    round_of(node.schedule(store, backup=1e-6))
+    assert len(store.backups()) == 2
+
+
+def test_backup_without_the_database_does_not_count_for_a_program_that_has_one(
+    node: GrowingNode, store: Store, tmp_path: Path
+) -> None:
+    with closing(open_database(tmp_path / "web.db")) as database:
+        database.migrate("empty", [lambda _transaction: None])
+    round_of(node.schedule(store))
+    for _ in range(2):
+        assert round_of(node.schedule(store, str(tmp_path / "web.db"))) == ""
+
+    assert len(store.backups()) == 2
+
+
+@pytest.mark.integration
+def test_gap_in_the_log_is_followed_by_a_backup(node: GrowingNode, store: Store) -> None:
+    node.grow(10)
+    round_of(node.schedule(store))
+    node.grow(110)
+    index = node.snapshot()
+
+    assert round_of(node.schedule(store)) == ""
+    assert [one.snapshot_index for one in store.backups()] == [0, index]
+
+
+def test_store_that_was_emptied_is_not_healthy(node: GrowingNode, store: Store) -> None:
+    schedule = node.schedule(store)
+    round_of(schedule)
+    shutil.rmtree(store.address)
+    Path(store.address).mkdir()
+
+    assert "has lost its files" in round_of(schedule)
+
+
+def test_log_is_copied_once_more_at_the_end(node: GrowingNode, store: Store) -> None:
+    schedule = node.schedule(store, log=3_600)
+    with schedule.running():
+        settle(lambda: not schedule.trouble(), 120)
+        node.grow(10)
+
+    settle(lambda: schedule.log.last_index == 10)
+
+
+def test_second_program_for_one_node_is_refused(tmp_path: Path) -> None:
+    with (
+        work_folder(tmp_path),
+        pytest.raises(DeploymentError, match="another"),
+        work_folder(tmp_path),
+    ):
+        pass
