@@ -38,6 +38,7 @@ _CAUSES: Final = {
     "redirect": "AWS_REGION is not the bucket's region",
     "TimedOut": "the server does not answer in time",
     "ConnectionRefused": "the server refuses the connection",
+    "No CA certificates": "this machine has no certificates: install the package ca-certificates",
     "UnknownIssuer": "the server's certificate is not trusted; SSL_CERT_FILE names its authority",
 }
 """By a word in the library's message, which has many lines and may quote a signed request."""
