@@ -9,7 +9,7 @@ from nacl.signing import SigningKey
 
 from quorumbook.chaos.simulation.client_host import ClientHost
 from quorumbook.chaos.simulation.host import Host
-from quorumbook.chaos.simulation.member_operator import MemberOperator
+from quorumbook.chaos.simulation.members.member_operator import MemberOperator
 from quorumbook.chaos.simulation.probes import attach_probes
 from quorumbook.chaos.simulation.reader_host import ReaderHost
 from quorumbook.chaos.simulation.rolling_upgrade import RollingUpgrade

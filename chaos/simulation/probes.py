@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Final
 
 from quorumbook.chaos.simulation.committed_log import Applied
-from quorumbook.chaos.simulation.member_lists import list_in
+from quorumbook.chaos.simulation.members.member_lists import list_in
 from quorumbook.chaos.simulation.world import ViolationError, World
 from quorumbook.node.consensus.errors import ConsensusError, WireError
 from quorumbook.node.consensus.peers.peer_messages import Appended, Message, Vote

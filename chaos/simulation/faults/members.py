@@ -11,8 +11,8 @@ from typing import Final
 from quorumbook.chaos.simulation.faults import links
 from quorumbook.chaos.simulation.faults.injection import Injection
 from quorumbook.chaos.simulation.host import Host, ask_to_stop, restart_host
-from quorumbook.chaos.simulation.member_operator import MemberOperator
-from quorumbook.node.membership.member_list import Membership
+from quorumbook.chaos.simulation.members.member_operator import MemberOperator
+from quorumbook.node.membership.member_list import MEMBER_RULES, Membership
 from quorumbook.node.membership.requests import Change, ChangeRefusedError, Refusal
 
 COMPLETED: Final = (
@@ -90,6 +90,8 @@ async def replace(injection: Injection, operator: MemberOperator) -> None:
 @_member_change
 async def replace_dead(injection: Injection, operator: MemberOperator) -> None:
     """Destroy a voter's machine, and replace it by a new one."""
+    # The switch of the rules needs every node. Before it, only `--recover` replaces a machine.
+    await operator.wait_until(lambda: injection.cluster.replay.venue.rules_version >= MEMBER_RULES)
     await _keep_disks_whole(injection, operator)
     (old,) = _leavers(injection, 1)
     injection.note(f"node {old}", "is destroyed")

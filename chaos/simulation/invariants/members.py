@@ -4,7 +4,7 @@ from typing import TYPE_CHECKING
 
 from quorumbook.chaos.simulation.host import Host
 from quorumbook.chaos.simulation.invariants.invariant import Invariant
-from quorumbook.chaos.simulation.member_lists import is_removed
+from quorumbook.chaos.simulation.members.member_lists import is_removed
 from quorumbook.node.membership.member_list import Membership, Wanted
 
 if TYPE_CHECKING:
@@ -88,7 +88,7 @@ class RemovedMeansGone(Invariant):
     def __init__(self, cluster: "Cluster") -> None:
         """Know of no removal yet."""
         super().__init__(cluster)
-        self._told: set[int] = set()
+        self._stopped: set[int] = set()
 
     def appends_list(self, host: Host, membership: Membership) -> None:
         """Compare the numbers of new members with all earlier ones."""
@@ -118,7 +118,7 @@ class RemovedMeansGone(Invariant):
 
     def learned_of_removal(self, host: Host) -> None:
         """Check that the removal is committed."""
-        self._told.add(host.number)
+        self._stopped.add(host.number)
         self.require(
             is_removed(self.cluster.lists.current, host.number),
             f"node {host.number} stops as removed, and no committed list removes it",
@@ -126,8 +126,10 @@ class RemovedMeansGone(Invariant):
 
     def started(self, host: Host) -> None:
         """Check that the node has not been told of its removal."""
-        if self._told:
-            self.require(host.number not in self._told, f"removed node {host.number} starts again")
+        if self._stopped:
+            self.require(
+                host.number not in self._stopped, f"removed node {host.number} starts again"
+            )
 
 
 class ChangesEnd(Invariant):

@@ -1,6 +1,6 @@
 """Base class for scripts that change the members."""
 
-from quorumbook.chaos.simulation.member_operator import MemberOperator, request_at
+from quorumbook.chaos.simulation.members.member_operator import MemberOperator, request_at
 from quorumbook.chaos.simulation.scripts.script import STEP, Script
 from quorumbook.node.membership.member_list import Membership
 from quorumbook.node.membership.requests import Change, MemberRequest
