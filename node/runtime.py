@@ -106,6 +106,9 @@ class Runtime:
             recovering=recovering,
         )
         note_started(self.directory)
+        if self.replica.membership.version == 0 and not (config.joins or self.replica.recovering):
+            # It may be left from data that a restored backup has replaced.
+            (self.directory.root / MEMBERS_FILE).unlink(missing_ok=True)
         own = config.own
         self._expiry = ExpiryWatch(credentials, self._assembly.surroundings.wall_ns)
         self._status = self._build_status()

@@ -9,13 +9,16 @@ from typing import Any, Final
 
 from quorumbook.node.audit.directory import JournalSummary, read_journal
 from quorumbook.node.audit.replay import GROUP_KIND
+from quorumbook.node.consensus.journal.journal_record import MEMBERS_ENTRY
 from quorumbook.node.consensus.journal.journal_recovery import JournalEntry
 from quorumbook.node.domain.command_sizes import COMMAND_SIZES
 from quorumbook.node.domain.command_types import CommandType
 from quorumbook.node.domain.commands import RECORD_FRAME
 from quorumbook.node.domain.groups import GROUP_HEADER_SIZE
+from quorumbook.node.membership.member_list import decode_membership
 from quorumbook.node.storage.backup import is_backup, restore_backup
 
+_MEMBERS_KIND: Final = MEMBERS_ENTRY[0]
 _GROUP: Final = Struct("<ihhqii")
 _RECORD: Final = Struct("<iiihhq")
 """session, reserved, then the frame: length, type, flags, sequence."""
@@ -55,6 +58,9 @@ def entry_findings(entries: Iterable[JournalEntry]) -> list[str]:
                 f"entry {entry.index} has term {entry.term} behind term {previous.term}"
             )
         previous = entry
+        if entry.kind == _MEMBERS_KIND:
+            found = describe_members(entry.payload)["findings"]
+            findings += [f"entry {entry.index}: {finding}" for finding in found]
         if entry.kind != GROUP_KIND:
             continue
         group = describe_group(entry.payload)
@@ -75,7 +81,22 @@ def describe_entry(entry: JournalEntry) -> dict[str, Any]:
     }
     if entry.kind == GROUP_KIND:
         words["group"] = describe_group(entry.payload)
+    elif entry.kind == _MEMBERS_KIND:
+        words["member_list"] = describe_members(entry.payload)
     return words
+
+
+def describe_members(payload: bytes) -> dict[str, Any]:
+    """Return a member list, and in `findings` how it is malformed."""
+    try:
+        listed = decode_membership(payload)
+    except ValueError as error:
+        return {"members": [], "findings": [str(error)]}
+    members = [
+        {"number": number, **address._asdict(), "votes": votes, "wanted": wanted.name.lower()}
+        for number, address, votes, wanted in listed.members
+    ]
+    return {"version": listed.version, "key": listed.key, "members": members, "findings": []}
 
 
 def describe_group(group: bytes) -> dict[str, Any]:

@@ -16,7 +16,6 @@ from quorumbook.node.consensus.errors import (
     ConsensusError,
     MemberListError,
     NotLeaderError,
-    RemovedError,
 )
 from quorumbook.node.consensus.fail_stop import stop_process
 from quorumbook.node.consensus.journal.disk_thread import Disk, DiskFactory, DiskThread
@@ -25,7 +24,6 @@ from quorumbook.node.consensus.journal.journal import SEGMENT_BYTES, Flush, Jour
 from quorumbook.node.consensus.journal.journal_files import RESERVED_BYTES
 from quorumbook.node.consensus.journal.log_alignment import align, may_have_lost_votes
 from quorumbook.node.consensus.log_group import group_stamp_ns
-from quorumbook.node.consensus.member_record import MemberRecord
 from quorumbook.node.consensus.peers.peer_handshake import ClusterKeys, PeerIdentity
 from quorumbook.node.consensus.peers.peer_messages import Appended, Message
 from quorumbook.node.consensus.peers.peer_tls import PeerTls
@@ -117,8 +115,6 @@ class Replica(ReplicaStatus):
         self._fail = fail
         self._surroundings = surroundings
         self._make_disk = disk
-        self._snapshot_members = snapshot_members
-        self._on_members = on_members
         identity = PeerIdentity(
             node, frozenset(members), genesis_hash, cluster_keys, members_change=True
         )
@@ -126,7 +122,9 @@ class Replica(ReplicaStatus):
             number: Address(host, 0, port, 0) for number, (host, port) in members.items()
         }
         files.make_directory(directory)
-        self._members = ReplicaMembers(identity, settings, files, directory, joins=joins)
+        self._members = ReplicaMembers(
+            identity, settings, files, directory, snapshot_members, joins=joins
+        )
         marker = RecoveryMarker(files, directory)
         if recovering:
             # Before the journal exists: a crash in between must not make the node a voter.
@@ -136,15 +134,12 @@ class Replica(ReplicaStatus):
         self.clock = LeaderClock(surroundings.wall_ns, surroundings.monotonic_ns, len(members))
         self._clock_watch = ClockWatch(self.clock)
         self._continue_from_snapshot(marker)
-        self._member_record: MemberRecord | None = None
-        if self._members.counts_by_settings:
-            self._member_record = MemberRecord(files, directory, members)
         self._transport = self._transport_of(identity, tls)
         self._port = FileSnapshots(
             snapshots, directory / "incoming.snapshot", self._restore, self.failed, files
         )
         self.guard = self._guard_of(marker)
-        self._follow_members()
+        self._members.attach(self.guard, self._transport.dialler, on_members, fail)
         self.guard.digest_at = digest_at
         self.guard.on_divergence = on_divergence
         # `_heard_more`: anything else than acknowledgements since the last pause.
@@ -184,7 +179,7 @@ class Replica(ReplicaStatus):
         if latest is not None:
             self._core.start_at(latest.index)
             self.clock.not_before(latest.stamp_ns)
-        self._load_members(position[0])
+        self._members.load(position[0], self._core)
 
     def _transport_of(self, identity: PeerIdentity, tls: PeerTls | None) -> PeerTransport:
         return PeerTransport(
@@ -217,35 +212,6 @@ class Replica(ReplicaStatus):
         return guard
 
     # Members.
-
-    def _load_members(self, snapshot_index: int) -> None:
-        """Take the lists from snapshot and log: at the start, and after an installed snapshot."""
-        members = self._members
-        members.history.load(snapshot_index, self._snapshot_members(), self.journal.entries)
-        members.learn(members.history.at(self._core.commit_index))
-
-    def _follow_members(self) -> None:
-        self._core.on_members_applied = self._members.applied
-        self.guard.receiver.on_installed = self._load_members
-        self.guard.on_members_told = self._members_told
-        self.guard.on_members_changed = self._dial_members
-        self._members.on_committed = self._members_committed
-        self._dial_members()
-
-    def _dial_members(self) -> None:
-        self._transport.dialler.set_peers(self._members.peer_addresses())
-
-    def _members_told(self, committed: Membership) -> None:
-        try:
-            self._members.learn(committed)
-        except RemovedError as error:  # The transport would only close the connection.
-            self._fail(error)
-
-    def _members_committed(self, committed: Membership) -> None:
-        self._member_record = None
-        self.guard.tell_members(committed)
-        self._dial_members()
-        self._on_members(committed)
 
     def request_members(self, request: MemberRequest) -> Membership:
         """Append the member list that `request` asks for, and return it. It may still be cut.
@@ -305,8 +271,7 @@ class Replica(ReplicaStatus):
                 self._hinted_at = now + 1
                 self.journal.cover()
                 self._clock_watch.check()
-                if self._member_record is not None:
-                    self._member_record.update(self._core.commit_index)
+                self._members.record_settings(self._core.commit_index)
         except BaseException as error:  # noqa: BLE001 - fail-stop.
             self._fail(error)
         self.schedule_pass()

@@ -6,16 +6,19 @@ from pathlib import Path
 from typing import Final
 
 from quorumbook.node.consensus.errors import (
-    MemberListError,
     NotLeaderError,
     RemovedError,
     RemovedPeerError,
 )
 from quorumbook.node.consensus.journal.file_system import FileSystem
-from quorumbook.node.consensus.peers.member_lists import FixedMembers
+from quorumbook.node.consensus.member_record import MemberRecord
+from quorumbook.node.consensus.peers.member_lists import FixedMembers, require_founder
+from quorumbook.node.consensus.peers.peer_dialler import PeerDialler
 from quorumbook.node.consensus.peers.peer_handshake import PeerIdentity
-from quorumbook.node.consensus.peers.peer_messages import KnownMembers, Message
+from quorumbook.node.consensus.peers.peer_messages import KnownMembers, MemberList, Message
 from quorumbook.node.consensus.raft.member_history import MemberHistory
+from quorumbook.node.consensus.raft.raft_core import RaftCore
+from quorumbook.node.consensus.raft.raft_guard import RaftGuard
 from quorumbook.node.membership.member_list import NO_MEMBERS, Address, Membership
 
 REMOVED_MARKER: Final = "removed"
@@ -34,6 +37,7 @@ class ReplicaMembers:
         settings: Mapping[int, Address],
         files: FileSystem,
         directory: Path,
+        snapshot_members: Callable[[], bytes],
         *,
         joins: bool,
     ) -> None:
@@ -42,19 +46,61 @@ class ReplicaMembers:
         self._fixed = FixedMembers(identity)
         self._settings = settings
         self._files = files
-        self._marker = directory / REMOVED_MARKER
+        self._directory = directory
+        self._snapshot_members = snapshot_members
         self._joins = joins
+        self._record: MemberRecord | None = None
         self.committed = NO_MEMBERS if joins else Membership.founding(settings)
         self.history = MemberHistory(self.committed)
-        self.on_committed: Callable[[Membership], None] = lambda _membership: None
+        self._on_committed: Callable[[], None] = lambda: None
         self._asked: list[tuple[Membership, asyncio.Future[Membership]]] = []
-        if files.exists(self._marker):
+        if files.exists(directory / REMOVED_MARKER):
             raise RemovedError(self._node)
 
-    @property
-    def counts_by_settings(self) -> bool:
-        """Whether `node.toml` says who the members are, for all that is committed."""
-        return not self._joins and self.committed.version == 0
+    def load(self, snapshot_index: int, core: RaftCore) -> None:
+        """Take the lists from snapshot and log: at the start, and after an installed snapshot.
+
+        Raises RemovedError, or MembersChangedError if `node.toml` still counts and has changed.
+        """
+        self.history.load(snapshot_index, self._snapshot_members(), core.journal.entries)
+        self.learn(self.history.at(core.commit_index))
+        if self._record is None and not self._joins and self.committed.version == 0:
+            self._record = MemberRecord(self._files, self._directory, self._settings)
+
+    def attach(
+        self,
+        guard: RaftGuard,
+        dialler: PeerDialler,
+        on_members: Callable[[Membership], None],
+        fail: Callable[[BaseException], None],
+    ) -> None:
+        """Follow the lists that `guard` meets, and give each committed one to `on_members`."""
+
+        def dial() -> None:
+            dialler.set_peers(self._peer_addresses())
+
+        def told(committed: Membership) -> None:
+            try:
+                self.learn(committed)
+            except RemovedError as error:  # The transport would only close the connection.
+                fail(error)
+
+        def spread() -> None:
+            guard.tell_members(self.committed)
+            dial()
+            on_members(self.committed)
+
+        guard.core.on_members_applied = self._applied
+        guard.receiver.on_installed = lambda index: self.load(index, guard.core)
+        guard.on_members_told = told
+        guard.on_members_changed = dial
+        self._on_committed = spread
+        dial()
+
+    def record_settings(self, commit_index: int) -> None:
+        """Have the numbers of `node.toml` recorded, while they count: see `MemberRecord`."""
+        if self._record is not None and self.committed.version == 0:
+            self._record.update(commit_index)
 
     def learn(self, committed: Membership) -> None:
         """Take note of a committed list. Raises RemovedError if it has removed this node."""
@@ -62,10 +108,10 @@ class ReplicaMembers:
             return
         self.committed = committed
         if committed.has_removed(self._node):
-            self._files.close(self._files.create(self._marker))
-            self._files.sync_directory(self._marker.parent)
+            self._files.close(self._files.create(self._directory / REMOVED_MARKER))
+            self._files.sync_directory(self._directory)
             raise RemovedError(self._node)
-        self.on_committed(committed)
+        self._on_committed()
 
     # Requests that wait for their entry.
 
@@ -75,7 +121,7 @@ class ReplicaMembers:
         self._asked.append((appended, future))
         return future
 
-    def applied(self, index: int) -> None:
+    def _applied(self, index: int) -> None:
         """Continue after the entry at `index`, which has a list, was applied."""
         listed = self.history.at(index)
         self.learn(listed)
@@ -93,7 +139,7 @@ class ReplicaMembers:
 
     # Connections.
 
-    def peer_addresses(self) -> dict[int, list[tuple[str, int]]]:
+    def _peer_addresses(self) -> dict[int, list[tuple[str, int]]]:
         """Return where each peer may be, the newest address first."""
         lists = sorted((self.committed, self.history.newest), key=lambda one: -one.version)
         places = [(one.number, one.address) for listed in lists for one in listed.members]
@@ -118,15 +164,11 @@ class ReplicaMembers:
         if self.committed.has_removed(peer):
             raise RemovedPeerError(peer)
         if isinstance(first, KnownMembers):
-            return  # It counts by the log, or not at all.
-        listed = self.committed if self.committed.version > 0 else self.history.newest
-        if listed.version > 0:
-            if peer >= listed.first_joined:
-                # With a list of its own, it could elect a leader for another log.
-                raise MemberListError(
-                    peer,
-                    f"node {peer} is none of the cluster's first nodes",
-                    advice="add it with `quorumbook members add`, which sets `joins = true`",
-                )
+            if isinstance(own := self.first_message(), MemberList):
+                require_founder(first.committed, self._node, own, peer)
+        elif self.committed.version > 0:
+            require_founder(self.committed, peer, first, peer)
+        elif self.history.newest.version > 0:
+            require_founder(self.history.newest, peer, first, peer)
         elif not self._joins:
             self._fixed.require_admissible(peer, first)

@@ -2,7 +2,7 @@
 
 import struct
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from enum import IntEnum
 from typing import Final, NamedTuple, Self
 
@@ -13,8 +13,8 @@ MEMBER_RULES: Final = 3
 MAX_HOST_BYTES: Final = 64
 """REDIRECT has no room for more."""
 
-_HEAD: Final = struct.Struct("<QQIIB")
-"""version, key, next number, first number of a node that joined, member count."""
+_HEAD: Final = struct.Struct("<QQIIBB")
+"""version, key, next number, first number of a node that joined, founders as bits, member count."""
 _MEMBER: Final = struct.Struct("<I?BHHHB")
 """number, votes, wanted, three ports, length of the host that follows."""
 
@@ -85,13 +85,15 @@ class Membership:
     """Nodes with a lower number are those that the cluster was created with."""
     key: int = 0
     """The number of the key that asked for the last change."""
+    founders: tuple[int, ...] = field(default=(), compare=False)
+    """The numbers that the cluster was created with. Only consensus needs and knows them."""
 
     @classmethod
     def founding(cls, addresses: Mapping[int, Address]) -> Self:
         """Return the list of a cluster whose members have never changed."""
         members = tuple(ListedMember(number, addresses[number]) for number in sorted(addresses))
         next_number = max(addresses, default=0) + 1
-        return cls(0, members, next_number, next_number)
+        return cls(0, members, next_number, next_number, founders=tuple(sorted(addresses)))
 
     @property
     def numbers(self) -> tuple[int, ...]:
@@ -138,8 +140,8 @@ class Membership:
 
     def encode(self) -> bytes:
         """Return the bytes that log, snapshot and peers get."""
-        count = len(self.members)
-        parts = [_HEAD.pack(self.version, self.key, self.next_number, self.first_joined, count)]
+        head = (self.version, self.key, self.next_number, self.first_joined)
+        parts = [_HEAD.pack(*head, sum(1 << one for one in self.founders), len(self.members))]
         for number, (host, *ports), votes, wanted in self.members:
             name = host.encode()
             parts += [_MEMBER.pack(number, votes, wanted, *ports, len(name)), name]
@@ -154,7 +156,7 @@ def decode_membership(data: bytes) -> Membership:
     """Return the list that `Membership.encode` wrote. Raises ValueError if it is not one."""
     members = []
     try:
-        version, key, next_number, first_joined, count = _HEAD.unpack_from(data)
+        version, key, next_number, first_joined, bits, count = _HEAD.unpack_from(data)
         offset = _HEAD.size
         for _ in range(count):
             number, votes, wanted, *ports, length = _MEMBER.unpack_from(data, offset)
@@ -168,4 +170,5 @@ def decode_membership(data: bytes) -> Membership:
     numbers = [member.number for member in members]
     if numbers != sorted(set(numbers)) or not all(0 < number < next_number for number in numbers):
         raise ValueError(f"a member list with the numbers {numbers}, and {next_number} as the next")
-    return Membership(version, tuple(members), next_number, first_joined, key)
+    founders = tuple(number for number in range(8) if bits >> number & 1)
+    return Membership(version, tuple(members), next_number, first_joined, key, founders)

@@ -325,6 +325,17 @@ def test_node_stops_only_when_a_majority_has_another_digest() -> None:
     assert alarm.peers() == 2  # The metric keeps reporting the divergence.
 
 
+def test_node_stops_neither_for_learners_nor_for_half_of_the_voters() -> None:
+    stopped: list[str] = []
+    alarm = DivergenceAlarm(3, lambda event, **_: stopped.append(event), lambda: 0.0)  # type: ignore[arg-type]
+    alarm.set_voters((1, 2, 3, 4))
+    for peer in (2, 3, 5, 6):
+        alarm.report(peer, 10, b"a", b"b")
+    assert (stopped, alarm.peers()) == ([], 4)
+    alarm.report(4, 10, b"a", b"b")
+    assert stopped == ["digest_in_minority"]
+
+
 def find_all(reads: VenueReads, subject: int, number: int, most_bytes: int) -> list[bytes]:
     """Follow the cursor until nothing is left."""
     found: list[bytes] = []

@@ -6,6 +6,7 @@ from typing import Final, Protocol
 from quorumbook.node.consensus.errors import MemberListError, in_words
 from quorumbook.node.consensus.peers.peer_handshake import PeerIdentity
 from quorumbook.node.consensus.peers.peer_messages import MemberList, Message
+from quorumbook.node.membership.member_list import Membership
 
 _REMEMBERED_SECONDS: Final = 30.0
 """A node that is refused dials ten times a second."""
@@ -32,6 +33,24 @@ def require_same_list(identity: PeerIdentity, peer: int, message: MemberList) ->
         f"{in_words(identity.members)}"
     )
     raise MemberListError(peer, difference, theirs)
+
+
+def require_founder(listed: Membership, node: int, first: Message, peer: int) -> None:
+    """Return if `node`, which counts by its settings, names the cluster's first members in `first`.
+
+    With other numbers it could elect a leader for another log. Both ends of the connection to
+    `peer` check this. Raises MemberListError.
+    """
+    if listed.version == 0:
+        return
+    is_same = not isinstance(first, MemberList) or first.bits == list_bits(listed.founders)
+    if node not in listed.founders or not is_same:
+        raise MemberListError(
+            peer,
+            f"the node.toml of node {node} does not name the members {in_words(listed.founders)} "
+            "that the cluster was created with",
+            advice="the members have changed since, so set `joins = true` in it",
+        )
 
 
 class Admission(Protocol):

@@ -34,6 +34,14 @@ class PeerNode(Node):  # type: ignore[misc]
         return isinstance(other, PeerNode) and self.id == other.id
 
 
+class PeerNodes(dict[int, PeerNode]):
+    """The nodes by number, each made when it is first needed."""
+
+    def __missing__(self, number: int) -> PeerNode:
+        node = self[number] = PeerNode(number)
+        return node
+
+
 class CoreLog:
     """A Journal with the method names that pysyncobj calls."""
 

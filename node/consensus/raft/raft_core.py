@@ -6,7 +6,7 @@ cannot be flow-controlled and falls back to pickled snapshots), applying (it ret
 command for ever and never yields), and compaction (it serialises the whole state in the loop).
 
 pysyncobj counts among a fixed set of peers, and members change. So `Voters` decides what a majority
-is, and the core is then told that all of its peers agree. These need not be real nodes.
+is, and the core is then told that enough of its peers agree. These need not be real nodes.
 """
 
 from collections.abc import Callable, Sequence
@@ -19,7 +19,13 @@ from pysyncobj import SyncObj, SyncObjConf
 from quorumbook.node.consensus.journal.journal import Journal
 from quorumbook.node.consensus.journal.journal_record import MEMBERS_ENTRY
 from quorumbook.node.consensus.journal.journal_recovery import Entry
-from quorumbook.node.consensus.raft.core_adapters import CoreLog, CoreOutbox, NoPoller, PeerNode
+from quorumbook.node.consensus.raft.core_adapters import (
+    CoreLog,
+    CoreOutbox,
+    NoPoller,
+    PeerNode,
+    PeerNodes,
+)
 from quorumbook.node.consensus.raft.core_pin import PINNED_VERSION
 
 assert PINNED_VERSION  # Importing `core_pin` has checked the source that this file relies on.
@@ -104,7 +110,9 @@ class RaftCore(SyncObj):  # type: ignore[misc]
         self.journal = journal
         self._apply = apply
         self._peers = {peer: PeerNode(peer) for peer in peers}
-        self._nodes = dict(self._peers)
+        self._nodes = PeerNodes(self._peers)
+        self._majority = list(self._peers.values())[: (len(peers) + 1) // 2]
+        """Peers that are a majority with this node, which the core always counts."""
         self.on_members_applied: Callable[[int], None] = lambda _index: None
         self.on_vote: Callable[[int, int], None] = lambda _peer, _term: None
         self.on_state: Callable[[int], None] = lambda _state: None
@@ -166,26 +174,20 @@ class RaftCore(SyncObj):  # type: ignore[misc]
 
     # Events.
 
-    def _node(self, peer: int) -> PeerNode:
-        node = self._nodes.get(peer)
-        if node is None:
-            node = self._nodes[peer] = PeerNode(peer)
-        return node
-
     def connect(self, peer: int) -> None:
         """Record a connection to `peer`."""
-        self._outbox.node_connected(self._node(peer))
+        self._outbox.node_connected(self._nodes[peer])
 
     def disconnect(self, peer: int) -> None:
         """Record that `peer` is not connected."""
-        self._outbox.node_disconnected(self._node(peer))
+        self._outbox.node_disconnected(self._nodes[peer])
 
     def receive_append(
         self, peer: int, term: int, previous: tuple[int, int], entries: list[Entry], commit: int
     ) -> None:
         """Add `entries` after `previous`, an (index, term) in the log; advance the commit index."""
         self._outbox.deliver(
-            self._node(peer),
+            self._nodes[peer],
             {
                 "type": "append_entries",
                 "term": term,
@@ -207,7 +209,7 @@ class RaftCore(SyncObj):  # type: ignore[misc]
     def receive_vote_request(self, peer: int, term: int, last_index: int, last_term: int) -> None:
         """Vote for `peer` if Raft allows it: then `on_vote` is called."""
         self._outbox.deliver(
-            self._node(peer),
+            self._nodes[peer],
             {
                 "type": "request_vote",
                 "term": term,
@@ -218,17 +220,17 @@ class RaftCore(SyncObj):  # type: ignore[misc]
 
     def receive_vote(self, peer: int, term: int) -> None:
         """Count the vote of `peer`, which must be its first in `term`."""
-        self._outbox.deliver(self._node(peer), {"type": "response_vote", "term": term})
+        self._outbox.deliver(self._nodes[peer], {"type": "response_vote", "term": term})
 
     def win_election(self) -> None:
         """Lead the current term, as the candidate for which a majority has voted."""
-        for peer in self._peers:
-            self.receive_vote(peer, self.term)
+        for node in self._majority:
+            self.receive_vote(node.id, self.term)
 
     def set_durable_index(self, index: int) -> None:
         """Record that a majority has stored the entries up to `index`, as the leader."""
-        for peer in self._peers:
-            self.set_match(peer, index)
+        for node in self._majority:
+            self.set_match(node.id, index)
 
     def set_match(self, peer: int, index: int) -> None:
         """Count `peer` for entries up to `index`, as the leader.

@@ -10,7 +10,7 @@ decided in the parts.
 
 from collections.abc import Callable, Sequence
 from random import Random
-from typing import Any, Final
+from typing import Any
 
 from quorumbook.node.consensus.peers.member_lists import MemberLists
 from quorumbook.node.consensus.peers.outbound import Outbound
@@ -35,6 +35,7 @@ from quorumbook.node.consensus.peers.peer_messages import (
     VoteRequest,
 )
 from quorumbook.node.consensus.raft.election import Election
+from quorumbook.node.consensus.raft.gossip import NO_DIGEST, GossipExchange
 from quorumbook.node.consensus.raft.leader_clock import LeaderClock
 from quorumbook.node.consensus.raft.log_matching import LogMatching
 from quorumbook.node.consensus.raft.log_replication import LogReplication
@@ -55,7 +56,7 @@ from quorumbook.node.consensus.raft.timing import Timing
 from quorumbook.node.consensus.raft.voters import Voters
 from quorumbook.node.membership.member_list import Address, Membership, Wanted
 
-NO_DIGEST: Final = bytes(32)
+__all__ = ["NO_DIGEST", "RaftGuard", "ignore_divergence"]
 
 
 def ignore_divergence(_peer: int, _index: int, _ours: bytes, _theirs: bytes) -> None:
@@ -119,8 +120,9 @@ class RaftGuard:
         self.on_members_told: Callable[[Membership], None] = lambda _committed: None
         self.digest_at: Callable[[int], bytes | None] = lambda _index: None
         self.on_divergence: Callable[[int, int, bytes, bytes], None] = ignore_divergence
-        self._claims: dict[int, tuple[int, bytes]] = {}
-        self._told_of_divergence: set[int] = set()
+        self._gossip = GossipExchange(
+            core, self.outbound, self.rules, clock, self.voters, self._digest_at, self._diverged
+        )
         self._gossip_at = 0.0
         self.stale_messages = 0
         core.on_state = self._state_changed
@@ -152,10 +154,16 @@ class RaftGuard:
             PreVote: lambda peer, m: election.receive_pre_vote(peer.peer, m),
             NewerTerm: self._receive_newer_term,
             KnownMembers: lambda _peer, m: self.on_members_told(m.committed),
-            Gossip: self._receive_gossip,
+            Gossip: self._gossip.receive,
             RecoveryRequest: self._receive_recovery_question,
             RecoveryResponse: lambda _peer, m: self.recovery.receive_answer(m),
         }
+
+    def _digest_at(self, index: int) -> bytes | None:
+        return self.digest_at(index)
+
+    def _diverged(self, peer: int, index: int, ours: bytes, theirs: bytes) -> None:
+        self.on_divergence(peer, index, ours, theirs)
 
     # Members.
 
@@ -196,7 +204,7 @@ class RaftGuard:
         self._gossip_at = 0.0  # The peer waits to hear which rules this node supports.
         if self.rules.required() > FIRST_RULES:
             # Until it has heard that, it would ignore entries, votes and a snapshot's offer.
-            self.outbound.send_now(peer, self._gossip_of(self.core.applied_index, NO_DIGEST))
+            self._gossip.send_rules(peer)
 
     def disconnect(self, peer: int) -> None:
         """Record that the connection to `peer` is lost."""
@@ -326,7 +334,7 @@ class RaftGuard:
         now = self._now()
         if now >= self._gossip_at:
             self._gossip_at = now + self._timing.gossip
-            self._gossip()
+            self._gossip.send(self._known)
 
     def flushed(self) -> None:
         """Continue after the journal has made more records durable."""
@@ -401,45 +409,3 @@ class RaftGuard:
             margin -= len(journal.entries[at][0])
             at -= 1
         journal.drop_before(journal.base_index + max(0, at))
-
-    # Digests.
-
-    def _gossip(self) -> None:
-        applied = self.core.applied_index
-        message = self._gossip_of(applied, self.digest_at(applied) or NO_DIGEST)
-        for progress in self._known.values():
-            if progress.connected and not progress.is_removed:
-                self.outbound.send_now(progress.peer, message)
-        self._check_claims()
-
-    def _gossip_of(self, index: int, digest: bytes) -> Gossip:
-        return Gossip(self.rules.own, self.rules.build, self.clock.wall_ns(), index, digest)
-
-    def _receive_gossip(self, progress: Progress, message: Gossip) -> None:
-        if progress.peer in self.voters.numbers:
-            self.clock.update_from_peer(progress.peer, message.clock_ns)
-        self.rules.update(progress.peer, message.rules, message.build)
-        if message.digest != NO_DIGEST:
-            self._claims.setdefault(progress.peer, (message.applied, message.digest))
-            self._check_claims()
-
-    def _check_claims(self) -> None:
-        """Compare the peers' digests with our own, once we have applied the same entries."""
-        applied = self.core.applied_index
-        for peer, (index, digest) in list(self._claims.items()):
-            if index > applied:
-                continue
-            del self._claims[peer]
-            ours = self.digest_at(index)
-            if ours is not None and ours != digest:
-                self._tell_divergence(peer, index, ours)
-                self.on_divergence(peer, index, ours, digest)
-
-    def _tell_divergence(self, peer: int, index: int, ours: bytes) -> None:
-        """Send our digest at once: this node may stop now, and only the others can raise the alert.
-
-        Once for each peer, which answers in the same way.
-        """
-        if peer not in self._told_of_divergence:
-            self._told_of_divergence.add(peer)
-            self.outbound.send_now(peer, self._gossip_of(index, ours))

@@ -98,7 +98,7 @@ def run(scenario: Callable[[ChangingCluster], Awaitable[None]], root: Path) -> N
     async def play() -> None:
         cluster = ChangingCluster(root)
         try:
-            async with asyncio.timeout(120):
+            async with asyncio.timeout(30):
                 for node in (1, 2, 3):
                     await cluster.start(node)
                 await scenario(cluster)
@@ -201,14 +201,24 @@ def test_joined_node_that_lost_its_disk_recovers(tmp_path: Path) -> None:
     run(scenario, tmp_path)
 
 
-def test_added_node_whose_settings_make_it_a_voter_is_refused(tmp_path: Path) -> None:
+@pytest.mark.parametrize(("node", "names"), [(4, (1, 2)), (3, (1, 2, 4, 5))])
+def test_node_that_counts_by_other_settings_than_the_first_is_refused(
+    tmp_path: Path, node: int, names: tuple[int, ...]
+) -> None:
+    """Such nodes could elect a leader among themselves, and bring its log into the cluster."""
+
     async def scenario(cluster: ChangingCluster) -> None:
+        await cluster.stop(3)
+        (tmp_path / "3").rename(tmp_path / "lost")
         await cluster.ask(Change.ADD, place=4)
         await wait_until(
             lambda: all(one.replica.membership.version for one in cluster.machines.values())
         )
-        wrong = await cluster.start(4, names=(1, 2), joins=False)
-        await wait_until(lambda: any("`joins = true`" in one for one in cluster.refusals))
-        assert wrong.commit_index <= 1
+        wrong = await cluster.start(node, names=names, joins=False)
+        await wait_until(lambda: sum("`joins = true`" in one for one in cluster.refusals) > 8)
+        assert (wrong.stats.connections, wrong.membership.version) == (0, 0)
+        await cluster.stop(node)
+        corrected = await cluster.start(node, names=names, joins=True)
+        await wait_until(lambda: corrected.newest_membership.version == 1)
 
     run(scenario, tmp_path)
