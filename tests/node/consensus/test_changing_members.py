@@ -150,7 +150,7 @@ def test_three_nodes_become_five_and_three_again(tmp_path: Path) -> None:
     run(scenario, tmp_path)
 
 
-def test_node_that_was_removed_while_down_is_told_and_never_starts_again(tmp_path: Path) -> None:
+def test_node_that_was_removed_while_down_stops_and_never_starts_again(tmp_path: Path) -> None:
     async def scenario(cluster: ChangingCluster) -> None:
         await cluster.stop(1)
         await cluster.ask(Change.REPLACE, 1, place=4)
