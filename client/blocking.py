@@ -198,6 +198,7 @@ class BlockingQueries(Blocking[Queries]):
     depth = blocking(Queries.depth)
     treasury = blocking(Queries.treasury)
     protection = blocking(Queries.protection)
+    members = blocking(Queries.members)
     votes = blocking(Queries.votes)
     status = blocking(Queries.status)
 

@@ -24,7 +24,7 @@ from quorumbook.client.queries import Queries
 from quorumbook.client.streams.market_data import MarketData
 from quorumbook.client.streams.reader import Reader
 from quorumbook.client.timing import ClientTiming
-from quorumbook.client.transport.connection import addresses_of
+from quorumbook.client.transport.known_nodes import KnownNodes
 from quorumbook.client.transport.loop_binding import StaysHere
 from quorumbook.client.transport.session import TradeSession
 from quorumbook.client.transport.tls import Tls, context_of
@@ -54,6 +54,8 @@ class Client(StaysHere):
     ) -> None:
         """Create a client for the cluster at `addresses`, any of its nodes, with a private key.
 
+        With more than one address, the client learns new ones when nodes are replaced.
+
         `window` is the number of commands that may wait for a reply. `on_replies` gets the raw
         frames of all replies, for programs that send in bulk. `random` is the source of client
         order IDs and of the jitter of reconnects; tests pass one with a seed. `tls` is the file of
@@ -61,7 +63,7 @@ class Client(StaysHere):
         TLS. `on_gap` is called when events were missing from a stream; the client has requested
         them again by then. Raises KeyFileError if the file of `tls` cannot be used.
         """
-        places = addresses_of(addresses)
+        places = KnownNodes.of(addresses)
         check_kind(key, SigningKey, "key")
         rule_of("window", "int").check("window", window)
         chosen = timing or ClientTiming()

@@ -249,5 +249,7 @@ WHY_REFUSED: Final[dict[Refusal, str]] = {
     Refusal.SUBJECT_UNKNOWN: "the node is older than this client and has no such query",
     Refusal.NOT_FOUND: "there is none with this number",
     Refusal.BOOK_TOO_LARGE: "the book has too many orders to follow each; follow its depth",
+    Refusal.PROOF_INVALID: "the cluster.key on this machine is not the one that the nodes have",
+    Refusal.MEMBERS_UNCHANGED: "the leader has not carried out the change of members",
 }
 """What it means when a node refuses a login, a query or a subscription."""

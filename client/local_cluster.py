@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import os
 import tomllib
+from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
 
@@ -44,6 +45,7 @@ def find_cluster(root: Path) -> LocalCluster:
     """Return the addresses of the cluster in the folder `root`. Raises NotConnectedError.
 
     They are in the settings of each node. The first readable ones count, so one may be damaged.
+    Once the members have changed, the newest `members.toml` has the addresses.
     """
     troubles = []
     for file in sorted(root.glob("node-*/node.toml")):
@@ -65,7 +67,21 @@ def _cluster_by(root: Path, file: Path) -> LocalCluster:
     if not addresses:
         raise KeyError("members")
     has_tls = settings.get("tls", {}).get("clients", False)
+    addresses = _newest_voters(root) or addresses
     return LocalCluster(addresses, _authorities(root, file) if has_tls else None)
+
+
+def _newest_voters(root: Path) -> list[tuple[str, int]]:
+    """Return the voters of the newest readable member list; nothing if there is none."""
+    lists: list[tuple[int, list[tuple[str, int]]]] = [(0, [])]
+    for file in (root / "members.toml", *root.glob("node-*/members.toml")):
+        with suppress(KeyError, TypeError, OSError, ValueError):
+            listed = tomllib.loads(read_text(file))
+            voters = [
+                (one["host"], one["client_port"]) for one in listed["members"] if one["votes"]
+            ]
+            lists.append((int(listed["version"]), voters))
+    return max(lists)[1]
 
 
 def _authorities(root: Path, settings: Path) -> Path:

@@ -10,6 +10,7 @@ from quorumbook.client.market_rules import key_number
 from quorumbook.client.previews import Preview, parse_preview
 from quorumbook.client.record_types import key_records, life_records, owner_records, records
 from quorumbook.client.record_types.key_records import KeyRecord, parse_keys
+from quorumbook.client.record_types.member_records import MemberRecord, parse_members
 from quorumbook.client.streams.book_view import BookView
 from quorumbook.client.units import (
     EventId,
@@ -316,6 +317,11 @@ class Queries:
         """Return how many operators must agree; 0 if the exchange is not protected."""
         answer = await self._reader.ask(messages.PROTECTION, linearizable=linearizable)
         return key_records.parse_protection(answer.records)
+
+    async def members(self, *, linearizable: bool = True) -> list[MemberRecord]:
+        """Return the nodes of the cluster. Only the leader knows how far each one is."""
+        answer = await self._reader.ask(messages.MEMBERS, linearizable=linearizable)
+        return parse_members(answer.records)
 
     async def votes(self, *, linearizable: bool = True) -> list[key_records.VoteRecord]:
         """Return the votes of operators that wait for a quorum."""

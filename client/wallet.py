@@ -24,7 +24,8 @@ from quorumbook.client.formats import messages as formats
 from quorumbook.client.keys import read_seed
 from quorumbook.client.local_cluster import find_cluster, find_vault, folder_of
 from quorumbook.client.timing import ClientTiming
-from quorumbook.client.transport.connection import Address, Connection, addresses_of
+from quorumbook.client.transport.connection import Address, Connection
+from quorumbook.client.transport.known_nodes import KnownNodes
 from quorumbook.client.transport.leader_finder import LeaderFinder
 from quorumbook.client.transport.tls import Tls
 from quorumbook.node.domain.codes import Code
@@ -84,7 +85,7 @@ class KeyRegistry:
     ) -> None:
         """Connect to the cluster at `addresses`. The options are those of `Client`."""
         self._timing = timing or ClientTiming()
-        places = addresses_of(addresses)
+        places = KnownNodes.of(addresses)
         source = random or randomness.SystemRandom()
         self._finder = LeaderFinder(places, self._timing, source)
         self._tls = tls

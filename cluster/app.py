@@ -26,6 +26,8 @@ _COMMANDS = {
     "top": "watch nodes, latency, markets, settlement and alerts",
     "doctor": "check this machine and suggest what to change",
     "node": "start, stop or kill one node; read its log",
+    "members": "add, remove and replace the nodes of a running cluster",
+    "leader": "let another node lead",
     "restart": "restart a running cluster, node by node",
     "upgrade": "take a running cluster to this version, node by node",
     "account": "open accounts, deposit, withdraw, show balances",

@@ -31,6 +31,7 @@ from quorumbook.node.gateway.interfaces import GatewayIdentity
 from quorumbook.node.gateway.queries.venue_reads import VenueReads
 from quorumbook.node.gateway.refusal_log import RefusalLog
 from quorumbook.node.machine import DivergenceAlarm, Machine, Stop, fail_stop
+from quorumbook.node.members_view import MembersView
 from quorumbook.node.membership.member_list import Address, Membership
 from quorumbook.node.proposer import LeadershipView, Proposer
 from quorumbook.node.rules_build import rules_build
@@ -137,6 +138,7 @@ class Assembly:
             note=ground.note_login,
             tls=ground.credentials.clients if ground.credentials is not None else None,
             tracer=tracer,
+            members=MembersView(lambda: self.replica, cluster_keys),
         )
         self.replica = self._open_replica(cluster_keys, recovering=recovering)
         if tracer is not None:
@@ -305,6 +307,7 @@ class Assembly:
             learners=list(committed.learners),
             key=committed.key,
         )
+        self.gateway.members.list_changed()
         if self._ground.on_members is not None:
             self._ground.on_members(committed)
 

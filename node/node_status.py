@@ -21,6 +21,7 @@ from quorumbook.node.telemetry.readings import (
     CheckpointReading,
     ConsensusReading,
     GatewayReading,
+    MembersReading,
     RaftStatus,
     Readings,
     RulesReading,
@@ -95,7 +96,12 @@ class NodeStatus:
             self.diverged_peers(),
             rules=self._rules(),
             traces_dropped=self.traces_dropped(),
+            members=self._members(),
         )
+
+    def _members(self) -> MembersReading:
+        listed = self._replica.membership
+        return MembersReading(listed.version, listed.voters, listed.learners, not listed.is_settled)
 
     def _rules(self) -> RulesReading:
         rules = self._replica.guard.rules

@@ -30,6 +30,7 @@ from quorumbook.client.transport.connection import (
     RefusedMessage,
 )
 from quorumbook.client.transport.deadline import Deadline
+from quorumbook.client.transport.known_nodes import KnownNodes
 from quorumbook.client.transport.leader_finder import LeaderFinder
 from quorumbook.client.transport.loop_binding import LoopBinding
 from quorumbook.node.protocol import messages, refusals
@@ -77,6 +78,7 @@ class Reader:
         self._acknowledged_index = acknowledged_index
         self._tls = tls
         self._timing = timing
+        addresses = KnownNodes.of(addresses) if addresses else addresses  # Shared with `_others`.
         self._finder = LeaderFinder(addresses, timing, random)
         self._connection: Connection | None = None
         self._connecting: asyncio.Task[Connection] | None = None
@@ -163,6 +165,7 @@ class Reader:
         self.account = accepted.account
         self.role = accepted.role
         self._connection = connection
+        self._finder.follow_members(connection)
         for subscription in self._followed:
             connection.write(subscription.request_frame())
         return connection
@@ -415,6 +418,7 @@ class Reader:
         """Hand answers, confirmations and refusals to whoever asked."""
         if kind == messages.ANSWER:
             self._answers.take(frame)
+            self._finder.take_answer(frame)
         elif kind == messages.REFUSED:
             refused = RefusedMessage.parse(frame)
             if not self._answers.take_refusal(refused):

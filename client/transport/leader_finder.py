@@ -1,6 +1,7 @@
 """Which node to try next.
 
-Redirects first, then every address in turn, with a growing pause between rounds.
+Redirects first, then every address in turn, with a growing pause between rounds. The node that lets
+us in reports the members, so the addresses follow when nodes are replaced.
 """
 
 from __future__ import annotations
@@ -9,14 +10,26 @@ import asyncio
 from collections import deque
 from collections.abc import Awaitable, Callable, Sequence
 from random import Random
-from typing import TypeVar
+from typing import Final, TypeVar
 
 from quorumbook.client.errors import NotConnectedError
+from quorumbook.client.record_types.member_records import parse_members
 from quorumbook.client.timing import ClientTiming
-from quorumbook.client.transport.connection import Address, LoginFailedError, RedirectedError
+from quorumbook.client.transport.connection import (
+    Address,
+    Connection,
+    LoginFailedError,
+    RedirectedError,
+)
+from quorumbook.client.transport.known_nodes import KnownNodes
+from quorumbook.node.protocol import messages
+from quorumbook.node.protocol.encoding import encode_query
+from quorumbook.node.protocol.fields import field_i64
 
 Found = TypeVar("Found")
 _REDIRECTS_IN_A_ROW = 4
+_MEMBERS_REQUEST: Final = (1 << 63) - 1
+"""The number of the query for the members. Readers count theirs from 1."""
 _GROWN = 100
 """Rounds behind which no pause grows any more, whatever the growth is."""
 
@@ -28,7 +41,11 @@ class LeaderFinder:
         """Try `addresses`, in this order at first; `random` is for the jitter of the pauses."""
         if not addresses:
             raise ValueError("a client needs the address of at least one node")
-        self._addresses = deque(Address(*one) for one in addresses)
+        self._known = KnownNodes.of(addresses)
+        self._taken = list(self._known)
+        """What was known when the order of `_addresses` was last brought up to date."""
+        self._addresses = deque(self._taken)
+        self._cluster_id = b""
         self._timing = timing
         self._random = random
         self._let_in_at = 0.0
@@ -45,6 +62,29 @@ class LeaderFinder:
     def first(self) -> Address:
         """The address that is tried next; once a node has let us in, that node's."""
         return self._addresses[0]
+
+    def follow_members(self, connection: Connection) -> None:
+        """Ask the node that has let us in for the members, now and whenever they change."""
+        if self._known.follows:
+            self._cluster_id = connection.cluster
+            follow = messages.FOLLOW_MEMBERS
+            connection.write(encode_query(_MEMBERS_REQUEST, messages.MEMBERS, 0, follow, 0, 0, 0))
+
+    def take_answer(self, frame: bytes) -> None:
+        """Learn the addresses from an ANSWER, if it is one to `follow_members`."""
+        if field_i64(frame, messages.ANSWER_REQUEST) != _MEMBERS_REQUEST:
+            return
+        voters = [one for one in parse_members(frame[messages.ANSWER_RECORDS :]) if one.votes]
+        if voters:
+            places = [Address(one.host, one.client_port) for one in voters if one.host]
+            self._known.learn(self._cluster_id, voters[0].version, places)
+            self._take_known()
+
+    def _take_known(self) -> None:
+        """Add the nodes that have joined, and drop those that have left."""
+        before, self._taken = self._taken, list(self._known)
+        kept = [one for one in self._addresses if one in self._taken or one not in before]
+        self._addresses = deque(kept + [one for one in self._taken if one not in kept])
 
     def prefer(self, address: Address) -> None:
         """Try `address` first, known or not."""
@@ -67,6 +107,7 @@ class LeaderFinder:
                 await self._rest()
                 rounds = 0
                 while True:
+                    self._take_known()
                     for _ in range(len(self._addresses)):
                         try:
                             found = await self._follow(log_in)

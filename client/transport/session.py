@@ -152,6 +152,7 @@ class TradeSession:
         self._connection = connection
         self._queue.rewind()
         self._send()
+        self._finder.follow_members(connection)
         if not connection.is_open:
             self.take_loss(connection)
 
@@ -366,7 +367,9 @@ class TradeSession:
 
     def take_message(self, kind: int, frame: bytes) -> None:
         """Act on a refusal of commands: send again from where the node says."""
-        if kind == messages.REFUSED:
+        if kind == messages.ANSWER:
+            self._finder.take_answer(frame)
+        elif kind == messages.REFUSED:
             refused = RefusedMessage.parse(frame)
             if refused.resend_from and not refused.closing:
                 self._queue.rewind(refused.resend_from)

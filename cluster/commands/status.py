@@ -42,6 +42,12 @@ def command(*, data: Path) -> Result:
     root = deployment.root
     beside, web, history = found(root), find_web(root), history_process(root)
     text: list[str | Table] = [_table(deployment, statuses)]
+    known = [one.members for one in statuses.values() if one is not None]
+    newest = max(known, key=lambda one: one.version, default=None)
+    if newest and newest.version > deployment.members_version:
+        text.append("the members have changed: `quorumbook members list` updates this machine")
+    elif newest and newest.changing:
+        text.append("the members are changing: see `quorumbook members list`")
     if beside:
         rows = [(name, process or "-") for name, process in beside.items()]
         text.append(Table(("", "process"), rows, "settlement"))

@@ -19,6 +19,7 @@ from quorumbook.client.local_cluster import find_cluster
 from quorumbook.client.streams.reader import Reader
 from quorumbook.client.timing import ClientTiming
 from quorumbook.client.transport.connection import Address
+from quorumbook.client.transport.known_nodes import KnownNodes
 from quorumbook.client.transport.tls import client_context
 from quorumbook.cluster.history.metrics import PublisherMetrics, RecorderMetrics
 from quorumbook.cluster.history.progress import PublisherProgress
@@ -55,7 +56,7 @@ class Figures(Protocol):
 class Source(NamedTuple):
     """The exchange to record: any of its nodes, and the key of a reader or a broker."""
 
-    nodes: list[Address]
+    nodes: Sequence[Address]
     key: SigningKey
     authorities: Path | None
 
@@ -90,7 +91,7 @@ def find_source(
         nodes, authorities = [Address(*address) for address in cluster.addresses], cluster.tls
     if authorities is not None:
         client_context(authorities)  # A file that cannot be used is a mistake now.
-    return Source(list(nodes), read_key(key or data / "keys" / "history.key"), authorities)
+    return Source(KnownNodes.of(nodes), read_key(key or data / "keys" / "history.key"), authorities)
 
 
 async def run(source: Source, address: str, metrics: Address | None) -> None:

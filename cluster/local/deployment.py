@@ -5,6 +5,7 @@ One folder a node, the keys that belong to none of them, and who is running.
     DATA/operator.key      the key that genesis trusts (0600)
     DATA/keys/NAME.key     keys made later, for brokers and accounts (0600)
     DATA/authority/        who signs the nodes' certificates: see cluster.certificates
+    DATA/members.toml      the members, once they have changed
     DATA/node-N/           genesis.bin, fresh (until the first start), node.toml,
                            cluster.key (0600), tls/, journal/, state.lmdb, log/
 """
@@ -12,7 +13,7 @@ One folder a node, the keys that belong to none of them, and who is running.
 import secrets
 import shutil
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
@@ -24,6 +25,7 @@ from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.local.own_key import own_key_file
 from quorumbook.cluster.local.ownership import keep_owner_of_new_cluster
 from quorumbook.cluster.local.placement import (
+    has_own_files,
     is_spread,
     is_there,
     machines_of,
@@ -36,6 +38,8 @@ from quorumbook.config import ConfigError, Member, NodeConfig, load_node, load_p
 from quorumbook.node.domain.genesis import Genesis, default_limits
 from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.domain.limits import Limit
+from quorumbook.node.membership.member_list import Membership
+from quorumbook.node.membership.members_file import read_members
 from quorumbook.node.tls.files import AUTHORITIES, FOLDER
 
 DEFAULT_BASE_PORT: Final = 7400
@@ -83,6 +87,8 @@ class Deployment:
     """The id in its genesis, in hexadecimal. It distinguishes clusters at the same addresses."""
     learners: frozenset[int] = frozenset()
     """The members that have no vote yet."""
+    members_version: int = 0
+    """Counts the changes of members that this machine knows of."""
 
     @property
     def voters(self) -> list[int]:
@@ -132,7 +138,10 @@ class Deployment:
     def numbers_here(self) -> list[int]:
         """Return the nodes that have their data here, even with invalid settings."""
         others = {member.number for member in self.members_elsewhere()}
-        numbers = (int(_suffix(folder)) for folder in node_folders(self.root))
+        numbers = [int(_suffix(folder)) for folder in node_folders(self.root)]
+        if self.members_version:  # A removed node's description may still be here.
+            former = set(numbers) - {member.number for member in self.members}
+            others |= {number for number in former if not has_own_files(self.folder(number))}
         return [number for number in numbers if number not in others]
 
     @property
@@ -192,17 +201,20 @@ class Deployment:
 
     def client_authorities(self) -> Path | None:
         """Return the file of authorities that clients trust; None if they use no TLS."""
-        for member in self.members:
-            file = self.folder(member.number) / FOLDER / AUTHORITIES
+        current = self.root / "authority" / AUTHORITIES
+        former = [int(_suffix(folder)) for folder in node_folders(self.root)]
+        for number in (*(member.number for member in self.members), *former):
+            file = self.folder(number) / FOLDER / AUTHORITIES
             try:
-                if not self.config(member.number).tls.clients:
+                if not self.config(number).tls.clients:
                     return None
             except ConfigError:
                 # The settings of any node are enough, so one lost node does not block the others.
                 continue
             if file.exists():
-                return file
-        return self.root / "authority" / AUTHORITIES
+                is_member = any(member.number == number for member in self.members)
+                return file if is_member or not current.exists() else current
+        return current
 
     def operator_key(self) -> SigningKey:
         """Return the operator's key."""
@@ -221,6 +233,8 @@ def holds_cluster(root: Path) -> bool:
 def open_deployment(root: Path) -> Deployment:
     """Return the cluster in `root`, by the settings of the first node that has usable ones.
 
+    Once the members have changed, the newest `members.toml` names them.
+
     DeploymentError when there is none or no node has a genesis, ConfigError when no node's settings
     can be used.
     """
@@ -231,11 +245,24 @@ def open_deployment(root: Path) -> Deployment:
         except ConfigError as error:
             failure = failure or error
             continue
+        if listed := _newest_list(root):
+            current = tuple(member.as_setting() for member in listed.members)
+            learners = frozenset(listed.learners)
+            return Deployment(root, current, _cluster_id(root), learners, listed.version)
         by_number = tuple(sorted(members, key=lambda member: member.number))
         return Deployment(root, by_number, _cluster_id(root))
     if failure is not None:
         raise failure
     raise DeploymentError(f"there is no cluster in {root}; `quorumbook up --data {root}` makes one")
+
+
+def _newest_list(root: Path) -> Membership | None:
+    """Return the newest list that a node here or `quorumbook members` has saved."""
+    lists = []
+    for folder in (root, *node_folders(root)):
+        with suppress(ConfigError, OSError):  # Another copy will do.
+            lists.append(read_members(folder))
+    return max(filter(None, lists), key=lambda listed: listed.version, default=None)
 
 
 def open_to_stop(root: Path) -> Deployment:
@@ -447,6 +474,12 @@ def _node_toml(number: int, members: tuple[Member, ...], plan: Plan) -> str:
         f"peers = {str(plan.peer_tls).lower()}",
         f"clients = {str(plan.client_tls).lower()}",
     ]
+    return "\n".join([*lines, *members_toml(members)]) + "\n"
+
+
+def members_toml(members: Iterable[Member]) -> list[str]:
+    """Return the lines of `node.toml` that list the members."""
+    lines = []
     for member in members:
         lines += [
             "",
@@ -457,4 +490,4 @@ def _node_toml(number: int, members: tuple[Member, ...], plan: Plan) -> str:
             f"peer_port = {member.peer_port}",
             f"http_port = {member.http_port}",
         ]
-    return "\n".join(lines) + "\n"
+    return lines

@@ -47,6 +47,14 @@ class Rules(msgspec.Struct, frozen=True):
     peers: dict[int, int]
 
 
+class Members(msgspec.Struct, frozen=True):
+    """The member list that a node knows."""
+
+    version: int = 0
+    learners: tuple[int, ...] = ()
+    changing: bool = False
+
+
 class NodeStatus(msgspec.Struct, frozen=True):
     """The part of `/status` that the command line uses; unknown fields are ignored."""
 
@@ -66,11 +74,12 @@ class NodeStatus(msgspec.Struct, frozen=True):
     recovering: bool = False
     rules: Rules | None = None
     """None from version 0.1.0, which knows only rules 1."""
+    members: Members = Members()
 
     @property
     def words(self) -> str:
         """Return the role, and anything that limits the node's part in the cluster."""
-        notes = [self.role]
+        notes = ["learner" if self.node in self.members.learners else self.role]
         if self.role == "leader" and not self.ready:
             notes.append("not ready")
         if self.recovering:

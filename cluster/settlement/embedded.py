@@ -37,6 +37,7 @@ from quorumbook.cluster.local.side_processes import (
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION
+from quorumbook.cluster.settlement.settler_nodes import follow_nodes, settler_numbers
 from quorumbook.cluster.venue.clients import read, trade
 from quorumbook.config import Endpoint
 from quorumbook.config.settler import EVERY_MS
@@ -157,7 +158,8 @@ def complete(deployment: Deployment, wish: SettlementOptions) -> BoundVault | No
         vault = _found(deployment, kind, wish) if kind else _join(deployment, wish)
         make_folder(deployment.root / "chain")
         replace(_record(deployment.root), msgspec.json.encode(vault))
-    settlers = [_settler(deployment, member.number, vault) for member in deployment.members]
+    follow_nodes(deployment)
+    settlers = [_settler(deployment, number, vault) for number in settler_numbers(deployment)]
     keys = [read_key(one.folder / "settler.key") for one in settlers]
     bound = vault
     trade(deployment.root, lambda client: _bind(client, bound, keys))
@@ -300,12 +302,12 @@ def _found(deployment: Deployment, kind: str, wish: SettlementOptions) -> BoundV
     from quorumbook.contracts.devchain.server import CHAIN_ID
 
     signers = []
-    for member in deployment.members:
-        folder = _settler_folder(deployment, member.number)
+    for place, number in enumerate(deployment.voters, 1):
+        folder = _settler_folder(deployment, number)
         file = folder / "signer.key"
         key = read_key(file) if file.exists() else make_key(file)
         signers.append("0x" + KeySigner(key).address.hex())
-        replace(folder / "gas.key", development_keys()[member.number].hex().encode())
+        replace(folder / "gas.key", development_keys()[place].hex().encode())
     url = _chain_url(deployment)
     rules = read(deployment.root, lambda client: client.queries.status()).rules_version
     with _failures_explained():
@@ -331,7 +333,7 @@ def _check_deployment(wish: SettlementOptions, kind: str | None) -> None:
 
 def _check(deployment: Deployment, wish: SettlementOptions) -> None:
     named = [signer for signer in wish.signers if signer.startswith(_FILE)]
-    if not wish.vault or len(named) != len(deployment.members):
+    if not wish.vault or len(named) != len(deployment.voters):
         raise DeploymentError(
             "name the vault that `quorumbook settlement deploy` made with --vault, and for each "
             "node the key that signs for it and pays its gas: --signer file:PATH, in their order"
@@ -353,9 +355,9 @@ def _join(deployment: Deployment, wish: SettlementOptions) -> BoundVault:
 
     with _failures_explained():
         chain_id, fee_owner = wallet.look_at_vault(wish.chain, wish.vault)
-    for member, signer in zip(deployment.members, wish.signers, strict=True):
+    for number, signer in zip(deployment.voters, wish.signers, strict=True):
         key = Path(signer.removeprefix(_FILE)).resolve()
-        folder = _settler_folder(deployment, member.number)
+        folder = _settler_folder(deployment, number)
         for name in ("signer.key", "gas.key"):
             (folder / name).unlink(missing_ok=True)
             (folder / name).symlink_to(key)

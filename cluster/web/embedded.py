@@ -38,6 +38,7 @@ from quorumbook.cluster.venue.clients import read
 from quorumbook.cluster.venue.roles import grant_role
 from quorumbook.cluster.web.installation import find_settings
 from quorumbook.cluster.web.installation import server_key_file as server_key_file  # noqa: PLC0414 - a released name
+from quorumbook.cluster.web.node_addresses import write_node_addresses
 from quorumbook.cluster.web.processes import FILE
 from quorumbook.cluster.web.settings import load_settings
 from quorumbook.config import Endpoint
@@ -56,6 +57,7 @@ def start_web(deployment: Deployment) -> str:
             "the web API needs more packages: pip install 'quorumbook[settlement,web]'"
         )
     side_process = prepare_web(deployment)
+    write_node_addresses(deployment)
     key = ensure_key(side_process.folder / "broker.key")
     grant_role(deployment.root, Role.BROKER, bytes(key.verify_key))
     _announce_claimer(deployment.root, side_process.folder / FILE)

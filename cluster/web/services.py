@@ -15,7 +15,7 @@ from quorumbook.client.history.database import open_database
 from quorumbook.client.record_types.vault_records import VaultRecord
 from quorumbook.client.streams.reader import Reader
 from quorumbook.client.timing import ClientTiming
-from quorumbook.client.transport.connection import Address
+from quorumbook.client.transport.known_nodes import KnownNodes
 from quorumbook.cluster.web.admission.policy import Admission
 from quorumbook.cluster.web.adoption import Adoption
 from quorumbook.cluster.web.catalogue import Catalogue, Kind, Subjects
@@ -67,7 +67,7 @@ class Services:
     def __init__(self, settings: WebSettings) -> None:
         """Read keys and open the database. Raises OSError, ClientError."""
         self.settings: Final = settings
-        self.nodes: Final = [endpoint_of(one) for one in settings.nodes]
+        self.nodes: Final = KnownNodes.of([endpoint_of(one) for one in settings.nodes])
         self.authorities: Final = Path(settings.authorities) if settings.authorities else None
         self.waiting_logins: Final = WaitingLogins()
         self._broker = load_key(Path(settings.key))
@@ -202,10 +202,10 @@ class Services:
         return Subjects(self.owners.cluster, self.markets.events, self.markets.markets)
 
     def _reader(self) -> Reader:
-        nodes = [Address(*one) for one in self.nodes]
         timing = ClientTiming()
-        return Reader(nodes, self._broker, timing=timing, random=Random(), tls=self.authorities)
+        return Reader(
+            self.nodes, self._broker, timing=timing, random=Random(), tls=self.authorities
+        )
 
     def _client(self) -> Client:
-        nodes = [(one.host, one.port) for one in self.nodes]
-        return Client(nodes, self._broker, tls=self.authorities)
+        return Client(self.nodes, self._broker, tls=self.authorities)

@@ -69,6 +69,15 @@ groups:
           summary: "{{ $value | humanize }} elections in 15 minutes"
           runbook_url: docs/on-call/runbook.md#frequent-elections
 
+      # Asks the leader, because a node that is cut off keeps an old list.
+      - alert: QuorumbookMemberChangeStuck
+        expr: max by (cluster) (quorumbook_members_changing and on (job, instance) quorumbook_is_leader == 1) == 1
+        for: 30m
+        labels: { severity: warning }
+        annotations:
+          summary: "A change of the members has not ended for 30 minutes"
+          runbook_url: docs/exchange/members.md#when-a-change-does-not-end
+
       - alert: QuorumbookPeersRefused
         expr: sum by (cluster, instance, kind) (rate(quorumbook_peer_refusals_total[5m])) > 0
         labels: { severity: warning }

@@ -334,6 +334,8 @@ class Connection(asyncio.Protocol):
             services.registrations.register(self, frame)
         elif kind in {messages.QUERY, messages.PREVIEW}:
             services.queries.ask(self, frame)
+        elif kind == messages.MEMBERS_CHANGE and services.members is not None:
+            services.members.change(self, frame)
         elif kind == messages.SUBSCRIBE:
             services.feeds.subscribe(self, frame)
         elif kind == messages.UNSUBSCRIBE:
@@ -403,6 +405,8 @@ class Connection(asyncio.Protocol):
         if self.session:
             services.replies.detach(self.session, self)
         services.feeds.remove_connection(self)
+        if services.members is not None:
+            services.members.remove(self)
         services.backpressure.remove(self.backlog)
 
     def _cancel_timer(self) -> None:
@@ -439,4 +443,5 @@ _STEPS = {
     messages.UNSUBSCRIBE: handshake.SUBSCRIPTION_RECEIVED,
     messages.QUERY: handshake.QUERY_RECEIVED,
     messages.PREVIEW: handshake.QUERY_RECEIVED,
+    messages.MEMBERS_CHANGE: handshake.QUERY_RECEIVED,
 }

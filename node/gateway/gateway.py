@@ -19,8 +19,15 @@ from quorumbook.node.gateway.disconnect_monitor import DisconnectMonitor
 from quorumbook.node.gateway.feeds.feeds import Feeds
 from quorumbook.node.gateway.gateway_limits import GatewayLimits
 from quorumbook.node.gateway.heartbeats import Heartbeats
-from quorumbook.node.gateway.interfaces import EventHistory, GatewayIdentity, Leadership, VenueView
+from quorumbook.node.gateway.interfaces import (
+    EventHistory,
+    GatewayIdentity,
+    Leadership,
+    Members,
+    VenueView,
+)
 from quorumbook.node.gateway.listener import Listener
+from quorumbook.node.gateway.member_requests import MemberRequests
 from quorumbook.node.gateway.message_turns import MessageTurns
 from quorumbook.node.gateway.queries.queries import Queries
 from quorumbook.node.gateway.refusal_log import RefusalLog
@@ -59,6 +66,7 @@ class Gateway:
         note: Note = note_nothing,
         tls: Callable[[], ssl.SSLContext] | None = None,
         tracer: Tracer | None = None,
+        members: Members | None = None,
     ) -> None:
         """Create the parts. Call it inside the running loop; nothing listens before `start`.
 
@@ -75,6 +83,7 @@ class Gateway:
         replies = ReplyRouter(self.counters)
         register = ConnectionRegister(limits)
         refusal_log = RefusalLog(loop.time)
+        self.members = MemberRequests(members, limits, view, leadership, note)
         self._services = Services(
             loop=loop,
             identity=identity,
@@ -99,7 +108,7 @@ class Gateway:
             ),
             registrations=Registrations(limits, view, leadership, self.command_queue, refusal_log),
             feeds=Feeds(loop, limits, view, history, self.counters),
-            queries=Queries(limits, view, leadership, self.counters),
+            queries=Queries(limits, view, leadership, self.counters, self.members),
             disconnect_monitor=DisconnectMonitor(
                 loop, view, leadership, self.command_queue, replies
             ),
@@ -107,6 +116,7 @@ class Gateway:
             note=note,
             unread=UnreadOutput(loop, limits.output_bytes_total),
             tracer=tracer,
+            members=self.members,
         )
         self._tls_listener = TlsListener(self._services, tls) if tls is not None else None
         self._listener = Listener(
@@ -139,6 +149,7 @@ class Gateway:
         await self._services.opening.stop()
         await self._services.registrations.stop()
         await self._services.queries.stop()
+        await self.members.stop()
 
     # Methods that the node calls.
 

@@ -1,9 +1,12 @@
 """What the gateway needs from the rest of the node; the composition root provides it."""
 
-from collections.abc import Awaitable, Callable, Iterator, Sequence
+from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
 from typing import NamedTuple, Protocol
 
 from quorumbook.node.domain.codes import Code
+from quorumbook.node.membership.member_list import Membership
+from quorumbook.node.membership.progress import MemberProgress
+from quorumbook.node.membership.requests import MemberRequest
 
 
 class KeyView(Protocol):
@@ -24,6 +27,9 @@ class KeyView(Protocol):
     @property
     def revoked(self) -> int:
         """Return a value other than 0 if the key is revoked."""
+
+    def is_stopped(self) -> bool:
+        """Return whether a kill switch stops the key."""
 
 
 class SessionView(Protocol):
@@ -239,6 +245,35 @@ class Leadership(Protocol):
 
     def request_proposal(self) -> None:
         """Note that commands wait to be proposed."""
+
+
+class Members(Protocol):
+    """The cluster's member list, and the leader's ways to change it."""
+
+    @property
+    def membership(self) -> Membership:
+        """The newest committed list."""
+
+    @property
+    def leader(self) -> int:
+        """The leader's number, 0 if it is unknown."""
+
+    @property
+    def is_transferring(self) -> bool:
+        """Whether this node still leads, and is handing that over."""
+
+    @property
+    def cluster_keys(self) -> Callable[[], Sequence[bytes]]:
+        """Returns the cluster's keys that this node accepts now."""
+
+    def progress(self) -> Mapping[int, MemberProgress]:
+        """Return how far each member is; empty unless this node leads."""
+
+    def transfer(self, to: int | None) -> bool:
+        """Begin to hand the leadership over; return whether a voter can take it."""
+
+    def change(self, request: MemberRequest) -> Awaitable[None]:
+        """Return when the new list is applied. Raises ChangeRefusedError or BarrierLostError."""
 
 
 class GatewayIdentity(NamedTuple):

@@ -17,6 +17,7 @@ if TYPE_CHECKING:
     from quorumbook.node.gateway.feeds.feeds import Feeds
     from quorumbook.node.gateway.gateway_limits import GatewayLimits
     from quorumbook.node.gateway.interfaces import GatewayIdentity, Leadership
+    from quorumbook.node.gateway.member_requests import MemberRequests
     from quorumbook.node.gateway.message_turns import MessageTurns
     from quorumbook.node.gateway.queries.queries import Queries
     from quorumbook.node.gateway.registrations import Registrations
@@ -50,3 +51,4 @@ class Services:
     note: Note
     unread: UnreadOutput
     tracer: Tracer | None
+    members: MemberRequests | None = None

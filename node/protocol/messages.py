@@ -210,12 +210,50 @@ The owner's wallet has signed it. The answer is REGISTERED.
 APPROVE_REQUEST: Final = 8  # i64
 APPROVE_SIZE: Final = 288
 
+MEMBERS_CHANGE: Final = 275
+"""An operator's request to change the members, or the leader.
+
+The answer is an ANSWER to MEMBERS.
+"""
+MEMBERS_CHANGE_REQUEST: Final = 8  # i64
+MEMBERS_CHANGE_BASED_ON: Final = 16  # i64
+MEMBERS_CHANGE_ACTION: Final = 24  # i32
+MEMBERS_CHANGE_CLIENT_PORT: Final = 28  # i32
+MEMBERS_CHANGE_PEER_PORT: Final = 32  # i32
+MEMBERS_CHANGE_HTTP_PORT: Final = 36  # i32
+MEMBERS_CHANGE_NODES: Final = 40  # i32[4]
+MEMBERS_CHANGE_HOST: Final = 56  # bytes 64
+MEMBERS_CHANGE_PROOF: Final = 120  # bytes 32
+MEMBERS_CHANGE_SIZE: Final = 152
+
 # NEWEST: The newest event of a stream that the client follows, in a HEARTBEAT.
 NEWEST_STREAM: Final = 0  # i32
 NEWEST_FEED: Final = 4  # i32
 NEWEST_STREAM_SEQUENCE: Final = 8  # i64
 NEWEST_SIZE: Final = 16
 
+# MEMBER: A node of the cluster. For a trader's key, the answer has only voters, and only `version`,
+# `number`, `votes`, `leads`, `client_port` and `host`.
+MEMBER_VERSION: Final = 0  # i64
+MEMBER_NEXT_NUMBER: Final = 8  # i32
+MEMBER_FIRST_JOINED: Final = 12  # i32
+MEMBER_NUMBER: Final = 16  # i32
+MEMBER_VOTES: Final = 20  # i32
+MEMBER_WANTED: Final = 24  # i32
+MEMBER_LEADS: Final = 28  # i32
+MEMBER_CLIENT_PORT: Final = 32  # i32
+MEMBER_PEER_PORT: Final = 36  # i32
+MEMBER_HTTP_PORT: Final = 40  # i32
+MEMBER_STATE: Final = 44  # i32
+MEMBER_BEHIND: Final = 48  # i64
+MEMBER_SILENT_MS: Final = 56  # i64
+MEMBER_HOST: Final = 64  # text 64
+MEMBER_SIZE: Final = 128
+
+TRANSFER_LEADER: Final = 100
+"""As the `action` of MEMBERS_CHANGE: another node shall lead."""
+FOLLOW_MEMBERS: Final = 1
+"""As the `id` of MEMBERS: answer again whenever the list changes."""
 NOT_ARCHIVED: Final = 1
 """As the `id` of MARKETS or EVENTS: leave out the archived ones."""
 FIRST_MESSAGE: Final = 256
@@ -291,6 +329,15 @@ EVENT_BY_KEY: Final = 45
 MARKET_BY_KEY: Final = 46
 ARCHIVED_EVENTS: Final = 47
 ARCHIVED_MARKETS: Final = 48
+MEMBERS: Final = 49
+
+NOT_KNOWN: Final = 0
+IN_STEP: Final = 1
+CATCHING_UP: Final = 2
+LOADING_SNAPSHOT: Final = 3
+RECOVERING: Final = 4
+NOT_CONNECTED: Final = 5
+PROGRAM_TOO_OLD: Final = 6
 
 LAST_MESSAGE: Final = 277
 
@@ -305,6 +352,7 @@ CLIENT_MESSAGE_SIZES: Final[dict[int, int]] = {
     TRACE_CONTEXT: CONTEXT_SIZE,
     REGISTER: REGISTER_SIZE,
     APPROVE: APPROVE_SIZE,
+    MEMBERS_CHANGE: MEMBERS_CHANGE_SIZE,
 }
 """The messages that a client may send."""
 
@@ -386,6 +434,19 @@ class Subject(IntEnum):
     MARKET_BY_KEY = MARKET_BY_KEY
     ARCHIVED_EVENTS = ARCHIVED_EVENTS
     ARCHIVED_MARKETS = ARCHIVED_MARKETS
+    MEMBERS = MEMBERS
+
+
+class MemberState(IntEnum):
+    """How far a member is, as the leader sees it."""
+
+    NOT_KNOWN = NOT_KNOWN
+    IN_STEP = IN_STEP
+    CATCHING_UP = CATCHING_UP
+    LOADING_SNAPSHOT = LOADING_SNAPSHOT
+    RECOVERING = RECOVERING
+    NOT_CONNECTED = NOT_CONNECTED
+    PROGRAM_TOO_OLD = PROGRAM_TOO_OLD
 
 
 class MessageType(IntEnum):
@@ -410,5 +471,6 @@ class MessageType(IntEnum):
     BOOK_ORDERS = BOOK_ORDERS
     TRACE_CONTEXT = TRACE_CONTEXT
     APPROVE = APPROVE
+    MEMBERS_CHANGE = MEMBERS_CHANGE
     REGISTER = REGISTER
     REGISTERED = REGISTERED

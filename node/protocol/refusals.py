@@ -61,6 +61,8 @@ NOT_YET_APPLIED: Final = 88
 TOO_MANY_QUERIES: Final = 89
 ALREADY_SUBSCRIBED: Final = 90
 BOOK_TOO_LARGE: Final = 91
+PROOF_INVALID: Final = 92
+MEMBERS_UNCHANGED: Final = 93
 
 LAST_CLOSING: Final = 59
 """The connection closes after refusals up to this number, and stays after higher ones."""
@@ -113,6 +115,8 @@ class Refusal(IntEnum):
     TOO_MANY_QUERIES = TOO_MANY_QUERIES
     ALREADY_SUBSCRIBED = ALREADY_SUBSCRIBED
     BOOK_TOO_LARGE = BOOK_TOO_LARGE
+    PROOF_INVALID = PROOF_INVALID
+    MEMBERS_UNCHANGED = MEMBERS_UNCHANGED
 
 
 def closes(refusal: int) -> bool:

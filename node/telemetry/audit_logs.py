@@ -21,6 +21,7 @@ LOGIN_ALLOWANCES: Final = {
     "login_accepted": LogRateLimit(10_000, 10, ("role", "public_key")),
     "login_refused": LogRateLimit(1_000, 1, ("reason", "address")),
     "connection_cut": LogRateLimit(1_000, 1, ("reason", "address")),
+    "member_request": LogRateLimit(1_000, 1, ("role", "public_key")),
     "peer_refused": LogRateLimit(1_000, 1, ("kind",)),
 }
 

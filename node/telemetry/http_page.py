@@ -30,6 +30,7 @@ def status_of(now: Readings) -> dict[str, Any]:
         "consensus": asdict(now.consensus),
         "certificates": now.certificates,
         "rules": None if now.rules is None else asdict(now.rules),
+        "members": asdict(now.members),
         "latency_ns": {
             name: {"count": one.count, "p50": one.quantile(0.5), "p99": one.quantile(0.99)}
             for name, one in now.histograms.items()

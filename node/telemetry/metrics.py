@@ -113,6 +113,20 @@ SCALARS: Final = (
         lambda now: {str(peer): float(lag) for peer, lag in now.consensus.lag.items()},
     ),
     Scalar(
+        "quorumbook_members",
+        _GAUGE,
+        "Nodes in the member list",
+        "role",
+        lambda now: {"voter": len(now.members.voters), "learner": len(now.members.learners)},
+    ),
+    Scalar(
+        "quorumbook_members_changing",
+        _GAUGE,
+        "1 while a node is still to become a voter, or to leave",
+        "",
+        lambda now: now.members.changing,
+    ),
+    Scalar(
         "quorumbook_peer_refusals",
         _COUNTER,
         "Connections between nodes that were refused, here or by the peer",

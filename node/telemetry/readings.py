@@ -99,6 +99,17 @@ class RulesReading:
 
 
 @dataclass(frozen=True, slots=True)
+class MembersReading:
+    """The newest committed member list that this node knows."""
+
+    version: int = 0
+    voters: tuple[int, ...] = ()
+    learners: tuple[int, ...] = ()
+    changing: bool = False
+    """Whether a node is still to become a voter, or to leave."""
+
+
+@dataclass(frozen=True, slots=True)
 class Readings:
     """All readings. Histograms are the live ones, read without a lock."""
 
@@ -121,3 +132,4 @@ class Readings:
     rules: RulesReading | None = None
     traces_dropped: int = 0
     """Traces that were not recorded, or that no receiver has taken."""
+    members: MembersReading = MembersReading()

@@ -35,6 +35,7 @@ FAULTS: Final[dict[Callable[[Watched], AbstractContextManager[None]], set[str]]]
         "QuorumbookCommandsWait",
         "QuorumbookSlowDisk",
     },
+    node_faults.new_node_that_never_starts: {"QuorumbookMemberChangeStuck"},
     node_faults.crowd: {"QuorumbookClientsRefused", "QuorumbookConnectionsNearlyFull"},
     node_faults.few_open_files: {"QuorumbookFewOpenFiles"},
     node_faults.suspended_follower: {"QuorumbookNodeDown", "QuorumbookNodeLags"},

@@ -60,15 +60,30 @@ def trading(cluster: Cluster, installed: Installed, account: str, rate: int) -> 
     report.append(json.loads(printed))
 
 
+def open_market(cluster: Cluster) -> None:
+    """Create the accounts and the market that `trading` needs."""
+    for account in _SIDES:
+        cluster.quorumbook("account", "create", account, "--deposit", "1000000")
+    cluster.quorumbook("event", "create", "Weather", "--independent")
+    cluster.quorumbook("market", "create", "1", "Rain")
+    cluster.quorumbook("market", "open", str(_MARKET))
+
+
+def balance_of(cluster: Cluster, reports: dict[str, dict[str, Any]]) -> dict[str, int]:
+    """Compare the orders that clients saw accepted with those that the exchange has."""
+    differences = [_lots(cluster, name) - report["accepted"] for name, report in reports.items()]
+    return {
+        "lost": sum(max(0, -one) for one in differences),
+        "executed_twice": sum(max(0, one) for one in differences),
+        "pause_ms": max(report["pause_ms"] for report in reports.values()),
+    }
+
+
 def upgrade_under_load(old: Installed, new: Installed, data: Path, rate: int) -> dict[str, Any]:
     """Upgrade a cluster while orders arrive, and return what happened."""
     with Cluster(old, data) as cluster:
         cluster.create("--chain", "none")
-        for account in _SIDES:
-            cluster.quorumbook("account", "create", account, "--deposit", "1000000")
-        cluster.quorumbook("event", "create", "Weather", "--independent")
-        cluster.quorumbook("market", "create", "1", "Rain")
-        cluster.quorumbook("market", "open", str(_MARKET))
+        open_market(cluster)
         each = rate // 2
         with (
             trading(cluster, old, "alice", each) as alice,
@@ -79,20 +94,18 @@ def upgrade_under_load(old: Installed, new: Installed, data: Path, rate: int) ->
             restarted = cluster.ask("upgrade")["restarted"]
             seconds = time.monotonic() - began
         cluster.ask("upgrade", "--check")
-        lots = {account: _lots(cluster, account) for account in _SIDES}
-    reports = {"alice": alice[0], "bob": bob[0]}
+        reports = {"alice": alice[0], "bob": bob[0]}
+        balance = balance_of(cluster, reports)
     nodes = sorted(data.glob("node-*"))
     ends = [node["end"] for one in (old, new) for node in replayed(one, *nodes)]
-    differences = {name: lots[name] - report["accepted"] for name, report in reports.items()}
+    is_exact = not balance["lost"] and not balance["executed_twice"]
     unexpected = [error for report in reports.values() for error in report["errors"]]
     same = all(end == ends[0] for end in ends)
     return {
-        "ok": same and not any(differences.values()) and not unexpected and len(restarted) == 3,
+        "ok": same and is_exact and not unexpected and len(restarted) == 3,
         "restarted": restarted,
         "upgrade_seconds": round(seconds, 1),
-        "lost": sum(max(0, -one) for one in differences.values()),
-        "executed_twice": sum(max(0, one) for one in differences.values()),
-        "pause_ms": max(report["pause_ms"] for report in reports.values()),
+        **balance,
         "same_digests": same,
         "clients": reports,
     }

@@ -40,11 +40,11 @@ class Terminal:
 
 @contextmanager
 def running_cluster(
-    data: Path, settings: str = "", rules: int = NEWEST_RULES
+    data: Path, settings: str = "", rules: int = NEWEST_RULES, base_port: int = 0
 ) -> Iterator[Terminal]:
     """Run a new cluster of three in `data`, with extra settings for each node."""
     terminal = Terminal(data)
-    deployment = create_deployment(data, Plan(3, free_base_port(), "dev", rules=rules))
+    deployment = create_deployment(data, Plan(3, base_port or free_base_port(), "dev", rules=rules))
     for member in deployment.members:
         with deployment.config_file(member.number).open("a") as file:
             file.write(settings)

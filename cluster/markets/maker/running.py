@@ -10,6 +10,7 @@ import structlog
 
 from quorumbook.client import Client, ClientError
 from quorumbook.client.errors import LoginRefusedError, NotRegisteredError
+from quorumbook.client.transport.known_nodes import KnownNodes
 from quorumbook.client.wallet import KeyRegistry, Wallet
 from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.maker.funding import NO_ACCOUNT, cash_needed
@@ -37,8 +38,9 @@ async def make_markets(
     exchange: Exchange, wallet: Wallet, file: MarketsFile, status: MakerStatus
 ) -> None:
     """Quote until cancelled. Raises DeploymentError if the process cannot go on."""
-    keys = MakerKeys(KeyRegistry(exchange.nodes, tls=exchange.authorities), wallet, exchange.vault)
-    client = Client(exchange.nodes, keys.key, tls=exchange.authorities)
+    nodes = KnownNodes.of(exchange.nodes)
+    keys = MakerKeys(KeyRegistry(nodes, tls=exchange.authorities), wallet, exchange.vault)
+    client = Client(nodes, keys.key, tls=exchange.authorities)
     maker = Maker(client, file, status)
     try:
         deposit = f"deposit {usdc(cash_needed(file))} USDC for 0x{wallet.address.hex()}"

@@ -8,6 +8,7 @@ from pathlib import Path
 import structlog
 
 from quorumbook.client import Client, load_key
+from quorumbook.client.transport.known_nodes import KnownNodes
 from quorumbook.cluster.local.deployment import GENESIS_CLUSTER_ID
 from quorumbook.cluster.local.signals import stopping_with
 from quorumbook.cluster.settlement.chain.web3_chain import Settings, Web3Chain
@@ -21,6 +22,7 @@ from quorumbook.cluster.settlement.signers.key_signers import open_signer, priva
 from quorumbook.config import ConfigError, SettlerConfig, load_node
 from quorumbook.contracts.addresses import AddressError, parse_address
 from quorumbook.node.domain.identifiers import CLUSTER_ID_SIZE
+from quorumbook.node.membership.members_file import current_members
 from quorumbook.node.tls.files import AUTHORITIES, FOLDER
 
 _log = structlog.get_logger()
@@ -64,7 +66,7 @@ async def run(config: SettlerConfig) -> None:
 async def opened(config: SettlerConfig) -> AsyncIterator[tuple[Web3Chain, SdkVenueClient]]:
     """Open the chain and the venue for a settler, and close both at the end."""
     node, key = load_node(Path(config.node)), load_key(Path(config.key))
-    everyone = [(member.host, member.client_port) for member in node.members]
+    everyone = KnownNodes([member.client for member in current_members(node)])
     own = [(node.own.host, node.own.client_port)]
     async with AsyncExitStack() as ending:
         tls = Path(node.data) / FOLDER / AUTHORITIES if node.tls.clients else None

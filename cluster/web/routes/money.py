@@ -413,5 +413,4 @@ async def owner_of(call: Call) -> bytes:
 def registry_of(call: Call) -> KeyRegistry:
     """Return what sends a wallet's signatures to the cluster."""
     services = call.services
-    nodes = [(one.host, one.port) for one in services.nodes]
-    return KeyRegistry(nodes, tls=services.authorities)
+    return KeyRegistry(services.nodes, tls=services.authorities)

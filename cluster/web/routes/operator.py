@@ -13,12 +13,14 @@ from quorumbook.cluster.web.http.operations import Access, Call, Operations
 from quorumbook.cluster.web.node_metrics import Measured, measure_nodes, milliseconds
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.settings import endpoint_of
+from quorumbook.config import Endpoint
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import MarketState, PauseLevel, PauseScope, Scope
 
 operations: Final = Operations("Operator")
 ANSWER_SECONDS: Final = 3.0
 """For the exchange, which may be down: that is when somebody looks."""
+_MEMBERS_SECONDS: Final = 0.5
 _Subject = Literal["exchange", "event", "market", "account", "key"]
 _PAUSES: Final[dict[int, _Subject]] = {
     PauseScope.VENUE: "exchange",
@@ -109,7 +111,7 @@ class _Said(msgspec.Struct, frozen=True):
 async def get_overview(call: Call) -> Overview:
     """Get how the exchange is. It takes a second, in which the nodes are measured."""
     services = call.services
-    ends = [endpoint_of(one) for one in services.settings.status]
+    ends = await _status_addresses(services)
     nodes, said, alerts = await asyncio.gather(
         measure_nodes(ends), _ask(services), _alerts(services.settings.prometheus)
     )
@@ -127,6 +129,17 @@ async def get_overview(call: Call) -> Overview:
         alerts=alerts,
         challenge_seconds=said.challenge_seconds,
     )
+
+
+async def _status_addresses(services: Services) -> list[Endpoint]:
+    """Return where to measure the nodes: as the settings say, until the members have changed."""
+    ends = [endpoint_of(one) for one in services.settings.status]
+    with suppress(ClientError, TimeoutError):
+        async with asyncio.timeout(_MEMBERS_SECONDS):
+            members = await services.exchange.client.queries.members(linearizable=False)
+        if ends and members and members[0].version:
+            return [Endpoint(one.host, one.http_port) for one in members]
+    return ends
 
 
 def _node(address: str, one: Measured | None, newest: int) -> NodeView:

@@ -25,6 +25,7 @@ if TYPE_CHECKING:
     from quorumbook.node.gateway.counters import GatewayCounters
     from quorumbook.node.gateway.gateway_limits import GatewayLimits
     from quorumbook.node.gateway.interfaces import Leadership, VenueView
+    from quorumbook.node.gateway.member_requests import MemberRequests
 
 ANSWERS_A_TURN: Final = 4
 """Queries answered in one turn of the loop. An answer takes up to about a millisecond."""
@@ -111,12 +112,14 @@ class Queries:
         view: VenueView,
         leadership: Leadership,
         counters: GatewayCounters,
+        members: MemberRequests | None = None,
     ) -> None:
         """Start with no query waiting."""
         self._limits = limits
         self._view = view
         self._leadership = leadership
         self._counters = counters
+        self._members = members
         self._tasks = BarrierTasks()
         self._asked: deque[tuple[ClientConnection, Query]] = deque()
 
@@ -222,6 +225,10 @@ class Queries:
             assert connection.key is not None
             record = self._view.preview(question.order, connection.key.number)
             return QueryResult(len(record), 1, record, 0)
+        if question.subject == messages.MEMBERS and self._members is not None:
+            if question.identifier == messages.FOLLOW_MEMBERS:
+                self._members.follow(connection, question.request)
+            return self._members.find(connection)
         return self._view.find(
             question.subject,
             question.number,

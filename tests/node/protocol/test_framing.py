@@ -9,6 +9,7 @@ from hypothesis import strategies as st
 from quorumbook.node.domain import commands, events
 from quorumbook.node.domain.command_sizes import CLIENT_COMMAND_SIZES, COMMAND_SIZES
 from quorumbook.node.domain.replies import REPLY, REPLY_SIZE
+from quorumbook.node.member_frames import MembersChange, encode_change
 from quorumbook.node.protocol import messages, refusals
 from quorumbook.node.protocol.command_frames import CommandFrames, bytes_of_frames, renumber
 from quorumbook.node.protocol.encoding import (
@@ -376,6 +377,7 @@ def test_scanner_accepts_every_encoded_client_message() -> None:
         encode_preview(1, 0, 0, bytes(88)),
         encode_register(1, bytes(128), bytes(65)),
         encode_approve(1, bytes(272)),
+        encode_change(1, MembersChange(1), bytes(32), None),
     ]
     one = scanner()
     one.feed(b"".join(sent))

@@ -68,6 +68,10 @@ CASES: Final[dict[str, Case]] = {
     },
     "QuorumbookNodeLags": {f'quorumbook_peer_lag_entries{{{_NODE},peer="3"}}': gauge(4, 101)},
     "QuorumbookFrequentElections": {f"quorumbook_elections_total{{{_NODE}}}": counter(0, 1)},
+    "QuorumbookMemberChangeStuck": {
+        f"quorumbook_members_changing{{{_NODE}}}": gauge(0, 1),
+        f"quorumbook_is_leader{{{_NODE}}}": gauge(1, 1),
+    },
     "QuorumbookPeersRefused": {
         f'quorumbook_peer_refusals_total{{{_NODE},kind="members"}}': counter(0, 1)
     },

@@ -25,9 +25,13 @@ from quorumbook.chaos.real.clients import misbehaving_client
 from quorumbook.chaos.real.volume import Volume
 from quorumbook.client import Client, SyncClient
 from quorumbook.cluster.local.certificates import AUTHORITY_FOLDER, Signer, make_peer
+from quorumbook.cluster.local.deployment import LOCAL_HOST
 from quorumbook.cluster.local.processes import await_leader, start_node
 from quorumbook.cluster.local.programs import Program
 from quorumbook.cluster.local.status import fetch_status
+from quorumbook.cluster.members.changing import MemberChanges
+from quorumbook.cluster.members.wishes import Place, Wish
+from quorumbook.node.membership.requests import Change
 from quorumbook.node.tls.files import FOLDER, PEERS
 from tests.support.monitoring.background_trading import flood, trading
 from tests.support.monitoring.caused_alerts import repeating
@@ -152,6 +156,17 @@ def suspended_follower(watched: Watched) -> Iterator[None]:
     """A follower neither answers nor takes log entries."""
     with suspended(watched, watched.followers()[0]), trading(watched.cluster):
         yield
+
+
+@contextmanager
+def new_node_that_never_starts(watched: Watched) -> Iterator[None]:
+    """A replacement waits for its new node; `members cancel` gives it up."""
+    wish = Wish(Change.REPLACE, (watched.followers()[0],), Place(LOCAL_HOST))
+    MemberChanges(watched.cluster.deployment, print).request(wish)
+    try:
+        yield
+    finally:
+        watched.cluster("members", "cancel")
 
 
 @contextmanager

@@ -22,6 +22,10 @@ from quorumbook.node.domain.terms import Intent, Side, TimeInForce
 from quorumbook.node.domain.vault_records import BATCH_SIGNATURES, BATCH_SIZE, SIGNATURE_SIZE
 from quorumbook.node.engine.venue import Venue
 from quorumbook.node.gateway.queries.venue_reads import VenueReads
+from quorumbook.node.member_frames import MembersChange, encode_change, member_records
+from quorumbook.node.membership.member_list import Address, ListedMember, Membership, Wanted
+from quorumbook.node.membership.progress import MemberProgress
+from quorumbook.node.membership.requests import Change
 from quorumbook.node.protocol import encoding, messages
 from quorumbook.node.protocol.book_orders import book_frames
 from quorumbook.node.protocol.command_frames import CommandFrames
@@ -228,6 +232,12 @@ def session_layer() -> Iterator[tuple[str, bytes]]:
     vault = SigningDomain(cluster_id, 1, bytes(range(20)))
     yield "REGISTER", Wallet(1).register(vault, public, 1_700_000_000_000_000_000)
     yield "APPROVE", Wallet(1).approve(vault, public, 1_700_000_000_000_000_000)
+    address = Address("node-4.example", 7_440, 7_441, 7_442)
+    change = MembersChange(Change.REPLACE, 6, (2,), address)
+    yield "MEMBERS_CHANGE", encode_change(7, change, public, nonce)
+    listed = Membership(6, (ListedMember(4, address, wanted=Wanted.LEAVE),), 5, 4)
+    progress = MemberProgress(True, 12, 0.25, False, False, True, True)
+    yield "MEMBER record", member_records(listed, 4, {4: progress})[0]
     yield "REGISTERED", encoding.encode_registered(7, 3, 1, 12)
     yield "TRACE_CONTEXT", encoding.encode_trace_context(bytes(range(16)), bytes(range(16, 24)))
 

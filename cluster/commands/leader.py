@@ -1,0 +1,39 @@
+"""`quorumbook leader`: which node leads."""
+
+from pathlib import Path
+
+import click
+
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.local.deployment import open_deployment
+from quorumbook.cluster.members.changing import MemberChanges
+from quorumbook.cluster.output.console import print_lines
+
+
+@click.group("leader", short_help="let another node lead")
+def command() -> None:
+    """Choose the node that leads. `quorumbook status` shows it.
+
+    Example: quorumbook leader transfer
+    """
+
+
+@command.command("transfer", short_help="hand the leadership over to another node")
+@click.argument("number", type=click.IntRange(min=1), required=False)
+@data_option
+@prints_result
+def transfer(number: int | None, *, data: Path) -> Result:
+    """Let node NUMBER lead, or else the voter with the newest log. No order is lost.
+
+    It needs an operator's key. Clients are sent to the new leader. The next election may choose
+    another one.
+
+    Example: quorumbook leader transfer 2
+    """
+    with failures_explained():
+        changes = MemberChanges(open_deployment(data), print_lines)
+        before, leader = changes.transfer(number or 0)
+    line = "leads already" if before == leader else f"leads now, instead of node {before}"
+    return Result({"leader": leader, "before": before}, f"node {leader} {line}")

@@ -1,0 +1,1 @@
+"""The operator's side of changing a cluster's members."""

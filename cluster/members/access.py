@@ -1,0 +1,121 @@
+"""Asks the leader for the member list, and sends it an operator's requests."""
+
+import asyncio
+from collections.abc import Awaitable, Callable
+from random import SystemRandom
+from typing import Final, TypeVar
+
+from quorumbook.client.errors import ClientError, NotConnectedError, QueryRefusedError
+from quorumbook.client.record_types.member_records import parse_members
+from quorumbook.client.streams.reader import Reader
+from quorumbook.client.timing import ClientTiming
+from quorumbook.client.transport.known_nodes import KnownNodes
+from quorumbook.cluster.local.deployment import BASE_PORT, Deployment, read_key
+from quorumbook.cluster.local.own_key import own_key_file
+from quorumbook.cluster.local.secret_files import replace
+from quorumbook.cluster.local.status import why_unserved
+from quorumbook.cluster.members.report import Report
+from quorumbook.cluster.output.failure import DeploymentError, reason_of
+from quorumbook.config import Endpoint
+from quorumbook.node.member_frames import MembersChange, encode_change
+from quorumbook.node.membership.member_list import MEMBER_RULES
+from quorumbook.node.membership.members_file import MEMBERS_FILE, members_text
+from quorumbook.node.membership.requests import ChangeRefusedError, Refusal
+from quorumbook.node.protocol import messages, refusals
+
+_T = TypeVar("_T")
+_EXPLAINED: Final[dict[int, str]] = {
+    refusals.SUBJECT_UNKNOWN: "the nodes run a version without member changes: upgrade them first",
+    refusals.NOT_PERMITTED: "this needs an operator's key that is not stopped",
+}
+_REASONS: Final = {
+    Refusal.OLD_RULES: f"members change only under rules {MEMBER_RULES} or newer: run `quorumbook "
+    f"config rules {MEMBER_RULES}` first",
+    Refusal.BUSY: "the leader is still committing another change",
+    Refusal.NO_MAJORITY: "a majority of the voters does not answer the leader: start them first",
+    Refusal.STALE: "the members keep changing",
+}
+
+
+class NoLeaderError(DeploymentError):
+    """No leader has answered in time."""
+
+
+class MemberAccess:
+    """Talks to a running cluster. All methods raise DeploymentError with the reason."""
+
+    def __init__(self, deployment: Deployment, also: Endpoint | None = None) -> None:
+        """Use the addresses in the cluster's folder, and `also` before them."""
+        self._deployment = deployment
+        known = [member.client for member in deployment.members]
+        self._nodes = KnownNodes([also, *known] if also else known)
+        self._key = read_key(own_key_file(deployment.root, sends=False))
+        self._saved = deployment.members_version
+
+    def read(self, *, linearizable: bool = True, seconds: float | None = None) -> Report:
+        """Return the leader's report, or any node's. The cluster's folder gets a newer list."""
+
+        async def ask(reader: Reader) -> Report:
+            answer = await reader.ask(messages.MEMBERS, linearizable=linearizable)
+            return self._take(answer.records)
+
+        return self._run(ask, seconds)
+
+    def watch(self, is_done: Callable[[Report], bool], pause_seconds: float) -> Report:
+        """Read the leader's report again and again, until `is_done` accepts one."""
+
+        async def ask(reader: Reader) -> Report:
+            while not is_done(report := self._take((await reader.ask(messages.MEMBERS)).records)):  # noqa: ASYNC110 - progress is not pushed.
+                await asyncio.sleep(pause_seconds)
+            return report
+
+        return self._run(ask)
+
+    def send(self, change: MembersChange, cluster_key: bytes | None = None) -> Report:
+        """Send a request and return the list after it. Raises ChangeRefusedError, too."""
+        public = bytes(self._key.verify_key)
+
+        async def ask(reader: Reader) -> Report:
+            await reader.ask(messages.MEMBERS)  # An older node would close the connection.
+            answer = await reader.ask_with(
+                lambda request: encode_change(request, change, public, cluster_key)
+            )
+            return self._take(answer.records)
+
+        return self._run(ask)
+
+    def _take(self, records: bytes) -> Report:
+        if not records:
+            raise DeploymentError("the node that answered has not joined the cluster yet")
+        report = Report.of(parse_members(records))
+        if report.listed.version > self._saved:
+            root = self._deployment.root
+            if not (root / BASE_PORT).exists():
+                replace(root / BASE_PORT, f"{self._deployment.base_port}\n".encode())
+            replace(root / MEMBERS_FILE, members_text(report.listed).encode())
+            self._saved = report.listed.version
+        return report
+
+    def _run(self, work: Callable[[Reader], Awaitable[_T]], seconds: float | None = None) -> _T:
+        timing = ClientTiming() if seconds is None else ClientTiming(open=seconds, reply=seconds)
+        tls = self._deployment.client_authorities()
+
+        async def run() -> _T:
+            reader = Reader(self._nodes, self._key, timing=timing, random=SystemRandom(), tls=tls)
+            try:
+                return await work(reader)
+            finally:
+                await reader.close()
+
+        try:
+            return asyncio.run(run())
+        except QueryRefusedError as error:
+            if error.reason == refusals.MEMBERS_UNCHANGED:
+                why = Refusal(error.detail)
+                reason = _REASONS.get(why, f"the leader has refused the request: {why.name}")
+                raise ChangeRefusedError(why, reason) from error
+            raise DeploymentError(_EXPLAINED.get(error.reason, str(error))) from error
+        except NotConnectedError as error:
+            raise NoLeaderError("; ".join([str(error), *why_unserved(self._deployment)])) from error
+        except ClientError as error:
+            raise DeploymentError(reason_of(error)) from error

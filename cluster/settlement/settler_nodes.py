@@ -1,0 +1,50 @@
+"""Gives the settlers of this machine other nodes when theirs leave the cluster.
+
+A settler belongs to its keys. It keeps its folder, whichever node it reads from.
+"""
+
+import re
+from collections import Counter
+from pathlib import Path
+from typing import Final
+
+from quorumbook.cluster.local.deployment import Deployment
+from quorumbook.cluster.local.programs import running_program
+from quorumbook.cluster.local.secret_files import replace
+from quorumbook.cluster.local.side_processes import lock_file, start_again, stop_side_processes
+
+_NODE: Final = re.compile(r'^node = "\.\./node-(\d+)/node\.toml"$', re.MULTILINE)
+
+
+def settler_numbers(deployment: Deployment) -> list[int]:
+    """Return the N of each `settler-N`. They are the nodes' numbers until the members change."""
+    names = (folder.name.removeprefix("settler-") for folder in deployment.root.glob("settler-*"))
+    known = sorted(int(name) for name in names if name.isdecimal())
+    return known if known and deployment.members_version else deployment.voters
+
+
+def follow_nodes(deployment: Deployment, moved: int = 0) -> list[str]:
+    """Restart the settlers whose nodes have left or `moved`; return a line about each."""
+    if deployment.is_spread or not deployment.members_version:
+        return []
+    files = sorted(deployment.root.glob("settler-*/settler.toml"))
+    nodes = {file: int(found[1]) for file in files if (found := _NODE.search(file.read_text()))}
+    members = {member.number for member in deployment.members}
+    lines = []
+    for file, node in nodes.items():
+        if node not in members:
+            used = Counter(nodes.values())
+            nodes[file] = min(deployment.voters, key=used.__getitem__)
+            line = f'node = "../node-{nodes[file]}/node.toml"'
+            replace(file, _NODE.sub(line, file.read_text()).encode())
+            lines.append(f"{file.parent.name} reads from node {nodes[file]} now")
+        if node not in members or node == moved:
+            _restart(deployment.root, file.parent.name)
+    return lines
+
+
+def _restart(root: Path, name: str) -> None:
+    before = running_program(lock_file(root, name))
+    if before is not None:
+        stop_side_processes(root, [name])
+        start_again(root / name, before, before.program)
