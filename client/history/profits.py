@@ -14,13 +14,16 @@ _GAINS: Final = """
     SELECT MAX(stamp_ns), SUM(gain) FROM (
         SELECT stamp_ns, (stamp_ns - ?) / ? AS step, profit - COALESCE(
             LAG(profit) OVER (PARTITION BY market ORDER BY stamp_ns, log_index, ordinal, part),
-            (SELECT profit FROM history_entries b WHERE b.account = e.account
+            (SELECT profit FROM history_entries b WHERE b.account = ?
              AND b.market = e.market AND b.stamp_ns < ?
              ORDER BY stamp_ns DESC, log_index DESC, ordinal DESC, part DESC LIMIT 1),
             0) AS gain
         FROM history_entries e WHERE account = ? AND stamp_ns >= ?) gains
     WHERE gain <> 0 GROUP BY step ORDER BY step"""
-"""An entry has the profit of its market so far. Its gain is the change from the entry before."""
+"""An entry has the profit of its market so far. Its gain is the change from the entry before.
+
+The account is named twice, so that Citus sends the whole query to one worker.
+"""
 
 
 def read_profits(transaction: Transaction, account: int, since_ns: int) -> list[tuple[int, int]]:
@@ -37,7 +40,7 @@ def read_profits(transaction: Transaction, account: int, since_ns: int) -> list[
         return []
     since_ns = max(since_ns, first[0])
     step_ns = 1 + max(0, last[0] - since_ns) // POINTS
-    gains = transaction.rows(_GAINS, (since_ns, step_ns, since_ns, account, since_ns))
+    gains = transaction.rows(_GAINS, (since_ns, step_ns, account, since_ns, account, since_ns))
     total = sum(one.profit for one in read_standings(transaction, [account]))
     course = [(since_ns, total - sum(int(gain) for _, gain in gains))]
     for at_ns, gain in gains:

@@ -71,6 +71,9 @@ class Partitions:
 def _add_partition(transaction: Transaction, table: str, key: Sequence[str], month: Month) -> None:
     """Create a partition. CREATE TABLE ... PARTITION OF would wait for readers such as dumps."""
     name = f"{table}_{month.name}"
+    # With several connections to a worker, Citus may deadlock with itself here. Without Citus,
+    # PostgreSQL ignores this setting.
+    transaction.execute("SET LOCAL citus.multi_shard_modify_mode = 'sequential'")
     transaction.execute(f"CREATE TABLE {name} (LIKE {table} INCLUDING DEFAULTS INCLUDING STORAGE)")
     # Logical replication needs a primary key: without one, PostgreSQL refuses updates.
     transaction.execute(f"ALTER TABLE {name} ADD PRIMARY KEY ({', '.join(key)})")

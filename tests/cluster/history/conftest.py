@@ -1,4 +1,4 @@
-"""Databases for the tests of the history: SQLite, and PostgreSQL where it is installed."""
+"""Databases for the tests of the history: SQLite, and PostgreSQL and Citus where they are."""
 
 from collections.abc import Iterator
 from itertools import count
@@ -6,8 +6,10 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.history.citus import distributed_history
 from tests.support.history.postgresql_server import PostgresqlServer
 
+_KINDS = ("sqlite", "postgresql", "citus")
 _numbers = count(1)
 
 
@@ -22,21 +24,33 @@ def postgresql() -> Iterator[PostgresqlServer]:
         server.remove()
 
 
-@pytest.fixture(params=["sqlite", "postgresql"])
-def address(request: pytest.FixtureRequest, tmp_path: Path) -> str:
-    """Return the address of an empty database of each kind."""
-    return _address(request, tmp_path)
+@pytest.fixture(params=_KINDS)
+def address(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[str]:
+    """Return the address of a database of each kind, without events."""
+    yield from _address(request, tmp_path)
 
 
-@pytest.fixture(scope="module", params=["sqlite", "postgresql"])
-def shared_address(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> str:
+@pytest.fixture(params=_KINDS[:2])
+def empty_address(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[str]:
+    """Return the address of a database without tables. On Citus, they would exist already."""
+    yield from _address(request, tmp_path)
+
+
+@pytest.fixture(scope="module", params=_KINDS)
+def shared_address(
+    request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory
+) -> Iterator[str]:
     """Return the address of a database of each kind, shared by all tests of a module."""
-    return _address(request, tmp_path_factory.mktemp("shared"))
+    yield from _address(request, tmp_path_factory.mktemp("shared"))
 
 
-def _address(request: pytest.FixtureRequest, folder: Path) -> str:
+def _address(request: pytest.FixtureRequest, folder: Path) -> Iterator[str]:
     if request.param == "sqlite":
-        return str(folder / "history.db")
-    server = request.getfixturevalue("postgresql")
-    assert isinstance(server, PostgresqlServer)
-    return server.create_database(f"history_{next(_numbers)}")
+        yield str(folder / "history.db")
+    elif request.param == "citus":
+        with distributed_history() as distributed:
+            yield distributed
+    else:
+        server = request.getfixturevalue("postgresql")
+        assert isinstance(server, PostgresqlServer)
+        yield server.create_database(f"history_{next(_numbers)}")

@@ -179,7 +179,7 @@ def test_course_of_profit_goes_from_zero_to_the_standing(past: tuple[History, Pa
             assert history.profits(one.account, since_ns=at_ns + 1)[0] == (at_ns + 1, total)
 
 
-def test_empty_database_error_explains_how_to_start_recording(address: str) -> None:
-    open_database(address).close()
+def test_empty_database_error_explains_how_to_start_recording(empty_address: str) -> None:
+    open_database(empty_address).close()
     with pytest.raises(DatabaseError, match="quorumbook up --history"):
-        History.open(address)
+        History.open(empty_address)
