@@ -108,6 +108,7 @@ soak: build $(VENV)/.developer
 	$(BIN)/python -m quorumbook.chaos settlement --kills 100
 	$(BIN)/python -m tests.cluster.settlement.heaviest_batch
 	$(BIN)/python -m tests.cluster.history.kills --kills 100 --postgresql
+	$(BIN)/python -m tests.released.whole_upgrade
 	QUORUMBOOK_PUBLIC_CLIENTS=1 $(BIN)/python -m pytest -m soak
 	$(BIN)/python -m tests.packaging
 	$(BIN)/python -m tests.released

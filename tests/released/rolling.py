@@ -71,7 +71,7 @@ def open_market(cluster: Cluster) -> None:
 
 def balance_of(cluster: Cluster, reports: dict[str, dict[str, Any]]) -> dict[str, int]:
     """Compare the orders that clients saw accepted with those that the exchange has."""
-    differences = [_lots(cluster, name) - report["accepted"] for name, report in reports.items()]
+    differences = [lots_of(cluster, name) - report["accepted"] for name, report in reports.items()]
     return {
         "lost": sum(max(0, -one) for one in differences),
         "executed_twice": sum(max(0, one) for one in differences),
@@ -111,12 +111,12 @@ def upgrade_under_load(old: Installed, new: Installed, data: Path, rate: int) ->
     }
 
 
-def _lots(cluster: Cluster, account: str) -> int:
-    """Return how many lots an account has bought or still bids for: one for each order."""
+def lots_of(cluster: Cluster, account: str) -> int:
+    """Return how many lots an account has bought or still bids for."""
     held = cluster.ask("account", "show", account)["positions"]
     orders = cluster.ask("order", "list", account)
     bought: int = sum(one["yes_free"] + one["no_free"] for one in held)
-    open_lots: int = sum(one["lots"] for one in orders)
+    open_lots: int = sum(one["leaves"] for one in orders)
     return bought + open_lots
 
 
