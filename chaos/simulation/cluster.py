@@ -124,7 +124,8 @@ class Cluster(World):
 
     def destroy(self, host: Host) -> None:
         """Cut a machine's power for good."""
-        host.lose_power()
+        if host.alive:
+            host.lose_power()
         host.is_destroyed = True
         self.retire(host)
 

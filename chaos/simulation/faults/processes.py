@@ -128,7 +128,8 @@ def skew(injection: Injection) -> None:
     if host is None:
         return
     offsets: tuple[int, ...] = NEAR_NS
-    others_are_near = not any(one.was_far_off for one in injection.hosts if one is not host)
+    others = [one for one in injection.cluster.all_hosts if one is not host]
+    others_are_near = not any(one.was_far_off for one in others)
     if injection.cluster.log.by_index and others_are_near:
         offsets += FAR_NS
     offset_ns = injection.random.choice([one for one in offsets if one != host.skew_ns])
