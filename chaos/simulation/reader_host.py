@@ -37,6 +37,8 @@ class ReaderHost:
         self.address = f"10.0.1.{number}"
         self.following: Following | None = None
         self.answers = 0
+        self.gave_up_at_ns = 0
+        """When a query last ended without an answer."""
         self._asking = False
         self._world = world
         self._accounts = accounts
@@ -112,7 +114,8 @@ class ReaderHost:
             try:
                 await self._ask_one()
             except ClientError:
-                pass  # Nobody could answer in time; that is no answer, and so no wrong one.
+                # Nobody could answer in time; that is no answer, and so no wrong one.
+                self.gave_up_at_ns = self._world.scheduler.now_ns
             finally:
                 self._asking = False
 

@@ -1,6 +1,6 @@
 """Invariants of member changes. They read the lists from the logs: see `MemberLists`."""
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Final
 
 from quorumbook.chaos.simulation.host import Host
 from quorumbook.chaos.simulation.invariants.invariant import Invariant
@@ -9,6 +9,9 @@ from quorumbook.node.membership.member_list import Membership, Wanted
 
 if TYPE_CHECKING:
     from quorumbook.chaos.simulation.cluster import Cluster
+
+_FINDING_NS: Final = 5_000_000_000
+"""Time after the end of all faults in which a reader finds the leader."""
 
 
 class OneVoterAtATime(Invariant):
@@ -133,7 +136,10 @@ class RemovedMeansGone(Invariant):
 
 
 class ChangesEnd(Invariant):
-    """After the last fault nothing stays wanted, 3 or 5 voters serve, and no removed node runs."""
+    """After the last fault nothing stays wanted, 3 or 5 voters serve, and no removed node runs.
+
+    Readers find the leader at its new address.
+    """
 
     name = "changes end"
 
@@ -150,3 +156,8 @@ class ChangesEnd(Invariant):
         running = {number: host.address for number, host in cluster.hosts.items() if host.alive}
         self.require(running == listed, f"the members are {listed}, and {running} run: {state}")
         self.require(cluster.changes.is_idle, f"the operator still waits: {state}")
+        for reader in cluster.readers:
+            self.require(
+                reader.gave_up_at_ns < cluster.healed_at_ns + _FINDING_NS,
+                f"reader {reader.number} does not find the leader among {listed}",
+            )
