@@ -14,7 +14,7 @@ from quorumbook.chaos.report.run_report import Moment
 from quorumbook.chaos.simulation.committed_log import Applied, CommittedLog
 from quorumbook.chaos.simulation.following import Following
 from quorumbook.chaos.simulation.host import DAMAGED, Host, restart_host
-from quorumbook.chaos.simulation.members.member_lists import MemberLists
+from quorumbook.chaos.simulation.member_lists import MemberLists
 from quorumbook.chaos.simulation.network import Network
 from quorumbook.chaos.simulation.scheduler import Scheduler
 from quorumbook.chaos.simulation.setting import Setting, draw_setting

@@ -4,7 +4,7 @@ from typing import TYPE_CHECKING, Final
 
 from quorumbook.chaos.simulation.host import Host
 from quorumbook.chaos.simulation.invariants.invariant import Invariant
-from quorumbook.chaos.simulation.members.member_lists import is_removed
+from quorumbook.chaos.simulation.member_lists import is_removed
 from quorumbook.node.membership.member_list import Membership, Wanted
 
 if TYPE_CHECKING:

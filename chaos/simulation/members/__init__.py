@@ -1,1 +1,1 @@
-"""The member lists of a simulated cluster, and the operator who changes them."""
+"""What only runs that change members have: their operator, and their probes."""

@@ -4,16 +4,14 @@ import asyncio
 from collections import Counter, deque
 from collections.abc import Awaitable, Callable
 from random import Random
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from quorumbook.chaos.simulation.host import Host
 from quorumbook.chaos.simulation.setting import CLIENT_PORT, HTTP_PORT, PEER_PORT
+from quorumbook.chaos.simulation.world import World
 from quorumbook.node.consensus.errors import NotLeaderError
 from quorumbook.node.membership.member_list import Address, Membership
 from quorumbook.node.membership.requests import Change, ChangeRefusedError, MemberRequest, Refusal
-
-if TYPE_CHECKING:
-    from quorumbook.chaos.simulation.cluster import Cluster
 
 _POLL_SECONDS: Final = 0.01
 _FIRST_NEW_ADDRESS: Final = 21
@@ -23,7 +21,7 @@ _TEMPORARY: Final = frozenset({Refusal.OLD_RULES, Refusal.STALE, Refusal.BUSY, R
 class MemberOperator:
     """Asks any node that believes it leads, and repeats each request until it is committed."""
 
-    def __init__(self, cluster: "Cluster", number: int, random: Random) -> None:
+    def __init__(self, world: World, number: int, random: Random) -> None:
         """Wait for changes to carry out. The operator is client `number`."""
         self.completed: Counter[str] = Counter()
         """The changes that have ended, by kind."""
@@ -31,13 +29,13 @@ class MemberOperator:
         """Whether only two voters may be left for a while: then neither may lose its data."""
         self.on_list: Callable[[Host], None] = lambda _leader: None
         """Called when a leader appends a list, before it sends it."""
-        self._cluster = cluster
+        self._world = world
         self._random = random
         self._waiting: deque[Callable[[], Awaitable[None]]] = deque()
         self._is_working = False
         self._next_address = _FIRST_NEW_ADDRESS
         self._name = f"client {number}"
-        self._loop = cluster.begin_process(f"10.0.1.{number}", self._name)
+        self._loop = world.begin_process(f"10.0.1.{number}", self._name)
 
     @property
     def is_idle(self) -> bool:
@@ -54,7 +52,7 @@ class MemberOperator:
             )
 
     async def _work(self) -> None:
-        while self._waiting and not self._cluster.closing:
+        while self._waiting and not self._world.closing:
             await self._waiting.popleft()()
             self.on_list = lambda _leader: None
         self._is_working = False
@@ -62,7 +60,7 @@ class MemberOperator:
     def _report_error(self, work: "asyncio.Task[None]") -> None:
         if work.exception() is not None:
             report = {"message": "a member change failed", "exception": work.exception()}
-            self._cluster.uncaught(self._name, report)
+            self._world.uncaught(self._name, report)
 
     def new_address(self) -> Address:
         """Return an address that no machine has had."""
@@ -81,13 +79,13 @@ class MemberOperator:
 
         Raises ChangeRefusedError if it is refused for good.
         """
-        lists = self._cluster.lists
+        lists = self._world.lists
         appended: list[Membership] = []
         while True:
             for one in lists.committed:
                 if one.membership in appended:
                     return one.membership
-            leaders = [host for host in self._cluster.leading if not host.loop.paused]
+            leaders = [host for host in self._world.leading if not host.loop.paused]
             if leaders:
                 request = MemberRequest(change, lists.current.version, numbers, address)
                 try:
@@ -104,17 +102,17 @@ class MemberOperator:
         await self.wait_until(self._has_ended)
         self.needs_all_disks = False
         self.completed[kind] += 1
-        self._cluster.note("operator", "members", f"has completed {kind}")
+        self._world.note("operator", "members", f"has completed {kind}")
 
     def _has_ended(self) -> bool:
         """Nothing is wanted, removed nodes have stopped, and nodes at new addresses take part."""
-        cluster = self._cluster
-        index, _term, listed = cluster.lists.committed[-1]
-        given = {host for host, _port in cluster.setting.client_addresses}
-        new_hosts = [host for host in cluster.hosts.values() if host.address not in given]
+        world = self._world
+        index, _term, listed = world.lists.committed[-1]
+        given = {host for host, _port in world.setting.client_addresses}
+        new_hosts = [host for host in world.hosts.values() if host.address not in given]
         return (
             listed.is_settled
-            and set(cluster.hosts) == set(listed.numbers)
+            and set(world.hosts) == set(listed.numbers)
             and all(_has_applied(host, index) for host in new_hosts)
         )
 
