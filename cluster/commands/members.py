@@ -24,6 +24,7 @@ from quorumbook.cluster.members.wishes import Place, Wish
 from quorumbook.cluster.output.console import print_json, print_lines
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.progress import Progress
+from quorumbook.cluster.web.node_addresses import write_node_addresses
 from quorumbook.config import Endpoint
 from quorumbook.node.membership.requests import Change
 
@@ -81,7 +82,7 @@ def command() -> None:
 @data_option
 @prints_result
 def list_members(node: Place | None, *, data: Path) -> Result:
-    """Show the members, and save their addresses for the other commands on this machine.
+    """Show the members, and save their addresses for the commands and programs on this machine.
 
     Exits with code 1 if no leader answers; it then shows the list of any node.
 
@@ -92,10 +93,12 @@ def list_members(node: Place | None, *, data: Path) -> Result:
     with failures_explained():
         access = MemberAccess(open_deployment(data), Endpoint(*node) if node else None)
         try:
-            return _result(access.read(seconds=_LEADER_SECONDS))
+            report = access.read(seconds=_LEADER_SECONDS)
         except NoLeaderError:
             report = access.read(linearizable=False, seconds=_LEADER_SECONDS)
-    return _result(report, "no leader answers, so this list may be out of date", failed=True)
+            return _result(report, "no leader answers: this list may be out of date", failed=True)
+        write_node_addresses(open_deployment(data))
+    return _result(report)
 
 
 @command.command("add", short_help="add a node without a vote")
@@ -292,8 +295,9 @@ def _finished(changes: MemberChanges, awaited: int, node: int = 0) -> Result:
     nodes = " ".join(str(one.address.client) for one in report.listed.members if one.votes)
     return _result(
         report,
-        "Running programs have learned the addresses. For their next start, put these into the "
-        f"settings of web processes, recorders and bots: {nodes}",
+        "Running programs have learned the addresses. For their next start:",
+        "  run `quorumbook members list` on each machine without a node",
+        f"  give bots these addresses: {nodes}",
         "Update Prometheus' targets and the firewalls, too.",
         node=node,
     )
@@ -303,7 +307,7 @@ def _steps_for_new(data: Path, report: Report, number: int) -> list[str]:
     host = report.records[number].host
     install = f"{_REMOTE} members install --data /var/lib/quorumbook"
     return [
-        f"Give node {number} its folder, start it, and follow the change:",
+        f"Prepare {host} as docs/exchange/members.md says. Then start node {number} there:",
         f"  quorumbook members export {number} --data {data} | ssh root@{host} {install}",
         f"  ssh root@{host} systemctl enable --now quorumbook-node@{number}",
         f"  quorumbook members wait --data {data}",

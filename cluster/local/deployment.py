@@ -104,6 +104,13 @@ class Deployment:
             first = self.members[0]
             return first.client_port - PORTS_PER_NODE * first.number
 
+    def reopened(self) -> "Deployment":
+        """Return the cluster with the members that its files name now; itself if none is usable."""
+        try:
+            return open_deployment(self.root)
+        except (ConfigError, DeploymentError):
+            return self
+
     def folder(self, number: int) -> Path:
         """Return the data folder of one node."""
         return self.root / f"node-{number}"

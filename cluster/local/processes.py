@@ -5,13 +5,13 @@ import signal
 import subprocess
 import time
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import ExitStack, contextmanager, suppress
+from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Final, NamedTuple
 
 from quorumbook.cluster.local.addresses import addresses_in_use, is_free
-from quorumbook.cluster.local.deployment import CLUSTER_KEY, Deployment, open_deployment
+from quorumbook.cluster.local.deployment import CLUSTER_KEY, Deployment
 from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.local.ownership import program_owner
 from quorumbook.cluster.local.process_table import UnseenProcessError, signal_lock_holder
@@ -28,7 +28,6 @@ from quorumbook.cluster.local.status import (
 )
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError, reason_of
-from quorumbook.config import ConfigError
 from quorumbook.node.folder_owner import acting_as
 from quorumbook.node.tls.files import FOLDER
 
@@ -435,8 +434,7 @@ class Watch:
 
     def check(self) -> int:
         """Report the changes since the last call; return how many nodes are running."""
-        with suppress(ConfigError, DeploymentError):  # The members may have changed.
-            self.deployment = open_deployment(self.deployment.root)
+        self.deployment = self.deployment.reopened()
         numbers = {member.number for member in self.deployment.members}
         for number in sorted(self.known.keys() - numbers):
             self.say(f"node {number} has been removed")

@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Awaitable, Callable
+from pathlib import Path
 from random import SystemRandom
 from typing import Final, TypeVar
 
@@ -41,6 +42,16 @@ class NoLeaderError(DeploymentError):
     """No leader has answered in time."""
 
 
+def _key_file(root: Path) -> Path:
+    """Return the machine's key. That of a recorder or a web process is enough to read the list."""
+    try:
+        return own_key_file(root, sends=False)
+    except DeploymentError:
+        for file in (*root.glob("keys/history.key"), *root.glob("web-*/broker.key")):
+            return file
+        raise
+
+
 class MemberAccess:
     """Talks to a running cluster. All methods raise DeploymentError with the reason."""
 
@@ -49,7 +60,7 @@ class MemberAccess:
         self._deployment = deployment
         known = [member.client for member in deployment.members]
         self._nodes = KnownNodes([also, *known] if also else known)
-        self._key = read_key(own_key_file(deployment.root, sends=False))
+        self._key = read_key(_key_file(deployment.root))
         self._saved = deployment.members_version
 
     def read(self, *, linearizable: bool = True, seconds: float | None = None) -> Report:

@@ -97,6 +97,7 @@ class TopScreen(App[None]):
             await asyncio.sleep(self._every_seconds)
 
     async def _show_nodes(self) -> None:
+        self._deployment = await asyncio.to_thread(self._deployment.reopened)
         now = await asyncio.to_thread(report, self._deployment)
         figures = compare(self._last or now, now)
         self._last = now

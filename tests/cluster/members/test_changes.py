@@ -1,6 +1,7 @@
 """The members of clusters of real processes change, on one machine and on several."""
 
 import json
+import shutil
 import signal
 import subprocess
 import sys
@@ -22,6 +23,7 @@ from tests.support.node.members import QUICK_CATCH_UP, documented, roomy_base_po
 from tests.support.terminal import Terminal, running_cluster, settle
 
 COMMAND = str(Path(sys.executable).with_name("quorumbook"))
+_NOT_PUBLIC = shutil.ignore_patterns("cluster.key", "journal", "peers.pem", "clients.pem")
 
 
 def voters(cluster: Terminal) -> list[int]:
@@ -42,6 +44,7 @@ def test_documented_commands_go_from_three_nodes_to_five_and_back(tmp_path: Path
         assert voters(cluster) == [2, 4, 5]
         assert [one["node"] for one in cluster("status")["nodes"]] == [2, 4, 5]
         assert cluster("account", "show", "alice")["cash_free"] == 10_000_000
+        assert cluster("audit", "verify")["sound"]
         assert sorted(cluster("down")["stopped"]) == [2, 4, 5]
         assert cluster("verify")["ok"]
 
@@ -80,6 +83,8 @@ def test_cancelled_change_and_moved_nodes_survive_new_keys_and_a_restart(tmp_pat
 
         ports = [member.client_port - base for member in cluster.deployment.members]
         assert (voters(cluster), ports) == ([1, 5, 6], [80, 90, 60])
+        assert [one["node"] for one in cluster("top", "--every", "0.2")["nodes"]] == [1, 5, 6]
+        assert cluster("snapshot", "create")
         assert cluster("config", "rules")["newest"].keys() == {"1", "5", "6"}
 
 
@@ -160,9 +165,25 @@ def test_documented_commands_replace_a_lost_machine(tmp_path: Path) -> None:
         assert "has run already" in operator("members", "export", "4", code=1)
         assert [one["node"] for one in machines[1]("status")["nodes"]] == [1, 2, 4]
         operator("leader", "transfer", "4")
+        assert str(operator.deployment.member(4).client) in _updated_settings(operator, tmp_path)
         with SyncClient(lambda: Client.local(operator.data, "alice")) as alice:
             assert alice.queries.account() is not None
         assert "removed" in _start_until_refused(machines[3])
+
+
+def _updated_settings(operator: Terminal, folder: Path) -> str:
+    """Return the settings of a web machine that knows only the lost node, after `members list`."""
+    web = Terminal(folder / "web")
+    shutil.copytree(operator.data / "node-3", web.data / "node-3", ignore=_NOT_PUBLIC)
+    (web.data / "web-1").mkdir()
+    operator("keys", "init", "broker")
+    operator("keys", "grant", "broker", "broker")
+    shutil.copy(operator.deployment.key_file("broker"), web.data / "web-1")
+    settings = web.data / "web-1" / "web.toml"
+    settings.write_text(f'nodes = ["{web.deployment.member(3).client}"]\n')
+    web("members", "list", "--node", str(operator.deployment.member(4).client))
+    assert web.deployment.voters == [1, 2, 4]
+    return settings.read_text()
 
 
 def _start_until_refused(machine: Terminal) -> str:

@@ -8,6 +8,7 @@ from quorumbook.client import Client, SyncClient
 from quorumbook.client.transport.known_nodes import KnownNodes
 from quorumbook.cluster.local.deployment import read_key
 from quorumbook.cluster.local.own_key import chosen_key
+from quorumbook.cluster.local.processes import Watch
 from quorumbook.cluster.members.access import MemberAccess
 from quorumbook.cluster.members.node_files import cluster_keys
 from quorumbook.cluster.output.failure import DeploymentError
@@ -85,6 +86,9 @@ def test_connected_client_learns_of_a_replaced_leader(cluster: Terminal) -> None
     assert cluster("leader", "transfer", "1")["leader"] == 1
     known = KnownNodes([member.client for member in cluster.deployment.members])
     key = read_key(cluster.deployment.key_file("alice"))
+    said: list[str] = []
+    watch = Watch(cluster.deployment, said.append)
+    watch.check()
     with SyncClient(lambda: Client(known, key)) as alice:
         replaced = cluster("members", "replace", "1")
 
@@ -93,3 +97,4 @@ def test_connected_client_learns_of_a_replaced_leader(cluster: Terminal) -> None
         assert alice.queries.account() is not None
     assert cluster("members", "replace", "1")["version"] == replaced["version"]
     assert cluster.deployment.running(1) is None
+    assert (watch.check(), said) == (3, ["node 1 has been removed"])
