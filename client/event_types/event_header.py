@@ -24,4 +24,4 @@ class Header(NamedTuple):
 
 def parse_header(frames: bytes, offset: int = 0) -> Header:
     """Read the header of the event at `offset`."""
-    return Header._make(HEADER_FIELDS.unpack_from(frames, offset))
+    return tuple.__new__(Header, HEADER_FIELDS.unpack_from(frames, offset))  # Faster than _make.

@@ -68,6 +68,11 @@ class WebMetrics(Collector):
         for (path, status), count in counts.items():
             requests.add_metric([path, str(status)], count)
         yield requests
+        yield CounterMetricFamily(
+            f"{PREFIX}_fast_path_requests",
+            "Answers to HTTP requests that took the fast path",
+            value=services.counters.fast_requests,
+        )
         used = GaugeMetricFamily(f"{PREFIX}_used", "What is open or followed", labels=["resource"])
         most = GaugeMetricFamily(f"{PREFIX}_limit", "The limit of that", labels=["resource"])
         for name, count, limit in (

@@ -8,6 +8,7 @@ import msgspec
 
 from quorumbook.cluster.web.http.operations import Access, Operation, Weight
 from quorumbook.cluster.web.http.problems import ProblemAnswer
+from quorumbook.cluster.web.stream.order_messages import COMMANDS
 
 _PARAMETER: Final = re.compile(r"\{(\w+)(?::(\w+))?\}")
 _TEMPLATE: Final = "#/components/schemas/{name}"
@@ -22,6 +23,11 @@ Every write takes an `Idempotency-Key`. Answers with `status`:
 - `rejected`: nothing happened, and the same request will not do better.
 - `refused`: nothing happened; try again after `Retry-After`.
 - `unknown`: it may have happened. Send the request again with the same `Idempotency-Key`.
+
+The WebSocket `/v1/stream` takes orders too. Sign its handshake as a GET, and send the messages
+`StreamPlace`, `StreamAmend`, `StreamCancel`, `StreamCancelAll` and `StreamCancelOnDisconnect`
+without waiting. The exchange executes them in their order. Each gets one message
+`{"type": "answer", "id": ID, "data": ANSWER}`, where ANSWER is that of the same request in REST.
 """
 _TEXT: Final = {"type": "string", "examples": ["1"]}
 _KEY: Final = {
@@ -37,8 +43,9 @@ def make_document(operations: Iterable[Operation], version: str) -> dict[str, An
     """Return the document."""
     every = list(operations)
     types = [one for each in every for one in (each.body, each.answer, each.query) if one]
-    _, schemas = msgspec.json.schema_components([*types, ProblemAnswer], ref_template=_TEMPLATE)
-    _mark_optional_fields(schemas, [one.body for one in every if one.body])
+    types += [*COMMANDS, ProblemAnswer]
+    _, schemas = msgspec.json.schema_components(types, ref_template=_TEMPLATE)
+    _mark_optional_fields(schemas, [*COMMANDS, *(one.body for one in every if one.body)])
     paths: dict[str, dict[str, Any]] = {}
     for one in every:
         path = _PARAMETER.sub(r"{\1}", one.path)

@@ -3,7 +3,7 @@
 import asyncio
 import gc
 import socket
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from pathlib import Path
 from typing import Final
 
@@ -13,13 +13,16 @@ from picows import WSListener, WSUpgradeRequest, WSUpgradeResponseWithListener
 from picows.common import WSUpgradeResponse
 
 from quorumbook.cluster.web.app import make_app
+from quorumbook.cluster.web.http.endpoint import Endpoint
+from quorumbook.cluster.web.http.fast_path import FastPath
 from quorumbook.cluster.web.http.http_protocol import Sockets, WebProtocol
 from quorumbook.cluster.web.http.open_files import connections_allowed
-from quorumbook.cluster.web.http.operations import Caller
 from quorumbook.cluster.web.polymarket.sockets import ClobStreams
+from quorumbook.cluster.web.routes import orders
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.settings import WebSettings, origin_of
-from quorumbook.cluster.web.stream.connection import StreamConnection, headers_of
+from quorumbook.cluster.web.stream.connection import TradingConnection, headers_of
+from quorumbook.cluster.web.stream.handshake import Handshake
 from quorumbook.cluster.web.stream.hub import Hub
 
 PAGES: Final = Path(__file__).parent / "page" / "dist"
@@ -31,6 +34,17 @@ _YOUNG_OBJECTS: Final = 20_000
 """Between two garbage collections. At Python's 700, the objects of each running request survive
 some, which causes frequent collections of all remembered orders and connections."""
 _log = structlog.get_logger()
+
+
+class _Server(uvicorn.Server):
+    """Also ends the WebSockets. After a signal, uvicorn ends the process as soon as it is done."""
+
+    def __init__(self, config: uvicorn.Config, hub: Hub) -> None:
+        super().__init__(config)
+        self._hub = hub
+
+    async def shutdown(self, sockets: list[socket.socket] | None = None) -> None:
+        await asyncio.gather(super().shutdown(sockets), self._hub.shut_down(_END_SECONDS / 2))
 
 
 async def run(settings: WebSettings, ready: Callable[[str], None] = lambda _: None) -> bool:
@@ -47,6 +61,10 @@ async def run(settings: WebSettings, ready: Callable[[str], None] = lambda _: No
         lambda: len(hub.connections),
         lambda request, peer: clob.accept(request, peer) or _accept(hub, request, peer),
         lambda problem: services.counters.requests.update([("", problem.http_status)]),
+        FastPath(
+            [Endpoint(one, services) for one in orders.operations.all if one.method != "GET"],
+            lambda: server.server_state.default_headers,
+        ),
     )
     config = uvicorn.Config(
         make_app(services, PAGES),
@@ -64,16 +82,18 @@ async def run(settings: WebSettings, ready: Callable[[str], None] = lambda _: No
     listening = _listen(settings)
     services.start()
     services.keep_running(hub.send_heartbeats())
-    server, interrupted = uvicorn.Server(config), asyncio.create_task(services.interrupted())
+    server, interrupted = _Server(config, hub), asyncio.create_task(services.interrupted())
     requesting = server.server_state.connections
     services.counters.connections = lambda: len(requesting) + len(hub.connections)
     interrupted.add_done_callback(lambda _: setattr(server, "should_exit", True))
     _log.info("web_started", url=settings.url, nodes=list(settings.nodes))
+    gc.freeze()  # Modules and routes stay, so collections need not look at them.
     ready(settings.url)
     try:
         await server.serve([listening])
         return interrupted.done() and interrupted.result()
     finally:
+        gc.unfreeze()  # After a restore, the process goes on with new services.
         interrupted.cancel()
         hub.close()
         await services.close()
@@ -98,18 +118,7 @@ def _accept(
     allowed = {*settings.origins, *map(origin_of, settings.cors_origins)}
     if origin and origin not in allowed:  # A browser would send our cookie from any page.
         return _refused(403, b"pages of this origin may not use the streams")
-    address = hub.services.peer_of(headers, peer)
-    caller = asyncio.create_task(_identify(hub.services, headers, request.path, address))
-    return StreamConnection(hub, caller, address)
-
-
-async def _identify(
-    services: Services,
-    headers: Mapping[bytes, bytes],
-    target: bytes,
-    peer: str,
-) -> Caller:
-    return await services.logins.identify(headers, "GET", target, b"", peer)
+    return TradingConnection(hub, Handshake(hub.services, headers, request.path, peer))
 
 
 def _refused(status: int, text: bytes) -> WSUpgradeResponseWithListener:

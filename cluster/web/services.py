@@ -57,6 +57,8 @@ class Counters:
         """Start from 0."""
         self.requests: Counter[tuple[str, int]] = Counter()
         """By path and HTTP status."""
+        self.fast_requests = 0
+        """Of those, how many took the fast path."""
         self.connections: Callable[[], int] = int
         """Returns how many are open, WebSockets included."""
 
@@ -151,7 +153,8 @@ class Services:
         """Count a request. Raises Problem if it may not run now."""
         self.logins.admit(caller, weight)
         self.rates.take(caller.account or peer, weight)
-        asker.set(caller.account or peer)
+        if not weight:  # Only reads ask the history.
+            asker.set(caller.account or peer)
 
     async def fresh(self) -> None:
         """Return when what is known of events and markets is fresh enough."""

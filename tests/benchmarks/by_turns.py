@@ -10,7 +10,7 @@ import json
 import os
 import subprocess
 import sys
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Coroutine, Iterator, Sequence
 from contextlib import AbstractContextManager, contextmanager
 from pathlib import Path
 from statistics import median, quantiles
@@ -32,8 +32,10 @@ from tests.benchmarks.builds import THIS, Build
 
 Figures = dict[str, float]
 Round = Callable[[], Figures]
+WebSend = Callable[[web.Stage, int, int], Coroutine[None, None, object]]
 PIPELINED_ROWS: Final = 150_000
-REST_ORDERS: Final = 3_200
+WEB_ORDERS: Final = 6_400
+WEBSOCKET_FIGURE: Final = "WebSocket orders a processor second, against the other's REST orders"
 VAULT_FIGURE: Final = "pipelined with a vault, against this checkout without one"
 
 
@@ -136,18 +138,33 @@ def web_stage(build: Build) -> Iterator[web.Stage]:
 
 
 @contextmanager
-def rest(build: Build) -> Iterator[Round]:
-    """Send signed orders through the web API, 32 at a time."""
+def _web_orders(build: Build, name: str, send: WebSend) -> Iterator[Round]:
+    """Send orders through the web API, 32 at a time."""
     with web_stage(build) as stage:
 
         def measure() -> Figures:
             began = stage.processor_seconds()
-            uvloop.run(web.send(stage, REST_ORDERS, web.CONNECTIONS))
+            uvloop.run(send(stage, WEB_ORDERS, web.CONNECTIONS))
             used = stage.processor_seconds() - began
             build.ask(stage.deployment.root, "order", "cancel", "alice", "--all")
-            return {"REST orders a processor second": REST_ORDERS / used}
+            return {name: WEB_ORDERS / used}
 
         yield measure
+
+
+def rest(build: Build) -> AbstractContextManager[Round]:
+    """Send them as signed requests."""
+    return _web_orders(build, "REST orders a processor second", web.send)
+
+
+def websocket(build: Build) -> AbstractContextManager[Round]:
+    """Send them over one WebSocket."""
+    return _web_orders(build, WEBSOCKET_FIGURE, web.send_on_stream)
+
+
+def rest_for_websocket(build: Build) -> AbstractContextManager[Round]:
+    """Send them as signed requests, which every build takes."""
+    return _web_orders(build, WEBSOCKET_FIGURE, web.send)
 
 
 COMPARISONS: Final = {
@@ -155,6 +172,7 @@ COMPARISONS: Final = {
     "pipelined": Comparison(pipelined, 10),
     "vault": Comparison(with_vault, 10, without_vault),
     "rest": Comparison(rest, 10),
+    "websocket": Comparison(websocket, 10, rest_for_websocket),
 }
 
 

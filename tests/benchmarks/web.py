@@ -1,9 +1,9 @@
 """What the web process costs: `python -m tests.benchmarks.web`.
 
-Orders go through REST with signed requests, and 1,000 WebSockets follow one market. The nodes, the
-web process and the load share this machine, so the processor time of the web process says more than
-the rate. The latency that it adds is that of orders, one after the other, less that of the same
-orders over the binary protocol.
+Orders go through REST with signed requests, and over one WebSocket, 32 at a time. Then 1,000
+WebSockets follow one market. The nodes, the web process and the load share this machine, so the
+processor time of the web process says more than the rate. The latency that it adds is that of
+orders, one after the other, less that of the same orders over the binary protocol.
 """
 
 import asyncio
@@ -30,6 +30,7 @@ from quorumbook.cluster.web.administration import create_key
 from quorumbook.cluster.web.embedded import prepare_web, start_web
 from quorumbook.cluster.web.http.operations import Access
 from quorumbook.node.domain.terms import Intent
+from tests.support.web.browser import Browser
 
 CONNECTIONS: Final = 32
 ORDERS: Final = 20_000
@@ -39,6 +40,7 @@ CHANGES: Final = 2_000
 RATE: Final = 200
 _NUMBERS: Final = itertools.count(1)
 _TICKS: Final = os.sysconf("SC_CLK_TCK")
+_ACCEPTED: Final = b'"repeated":false,"status":"accepted"'
 NO_RATE_LIMITS: Final = "\n[rates]\nreads = 1000000\nwrites = 1000000\n"
 
 
@@ -81,7 +83,7 @@ class Sender(asyncio.Protocol):
         self._received += data
         if not self._received.endswith(b"}"):
             return
-        if b'"repeated":false,"status":"accepted"' not in self._received:
+        if _ACCEPTED not in self._received:
             self.done.set_exception(RuntimeError(self._received.decode()))
             self._transport.close()
             return
@@ -97,6 +99,39 @@ class Sender(asyncio.Protocol):
             return
         self._sent_at = time.perf_counter()
         self._transport.write(request)
+
+
+class StreamSender(WSListener):
+    """One WebSocket that sends a new order for each answer."""
+
+    def __init__(self, messages: Iterator[bytes], in_flight: int) -> None:
+        """Send these, with so many unanswered."""
+        self._messages = messages
+        self._in_flight = in_flight
+        self._unanswered = 0
+        self.done: asyncio.Future[None] = asyncio.get_running_loop().create_future()
+
+    def on_ws_connected(self, transport: WSTransport) -> None:
+        """Begin."""
+        self._send(transport, self._in_flight)
+
+    def on_ws_frame(self, transport: WSTransport, frame: WSFrame) -> None:
+        """Count an answer."""
+        message = frame.get_payload_as_bytes()
+        if self.done.done() or b'"heartbeat"' in message:
+            return
+        if _ACCEPTED not in message:
+            self.done.set_exception(RuntimeError(message))
+            return
+        self._unanswered -= 1
+        self._send(transport, 1)
+        if not self._unanswered:
+            self.done.set_result(None)
+
+    def _send(self, transport: WSTransport, count: int) -> None:
+        for message in itertools.islice(self._messages, count):
+            self._unanswered += 1
+            transport.send(WSMsgType.TEXT, message)
 
 
 class Counter(WSListener):
@@ -144,14 +179,18 @@ async def _prepare(deployment: Deployment) -> tuple[int, int]:
         return market, account
 
 
+def orders_of(stage: Stage, count: int) -> Iterator[tuple[int, bytes]]:
+    """Yield `count` orders, each with its idempotency key."""
+    order = {"market": stage.market, "side": "buy", "outcome": "yes", "price": "0.1", "shares": "1"}
+    # Equal orders of one millisecond would have one signature, and run once.
+    for number in itertools.islice(_NUMBERS, count):
+        yield number, json.dumps({**order, "client_order_id": str(number)}).encode()
+
+
 def requests_of(stage: Stage, count: int) -> Iterator[bytes]:
     """Yield `count` orders, each signed when it is sent."""
     name, secret = stage.key
-    order = {"market": stage.market, "side": "buy", "outcome": "yes", "price": "0.1", "shares": "1"}
-    for _ in range(count):
-        # Equal orders of one millisecond would have one signature, and run once.
-        number = next(_NUMBERS)
-        body = json.dumps({**order, "client_order_id": str(number)}).encode()
+    for number, body in orders_of(stage, count):
         now = str(time.time_ns() // 1_000_000)
         signed = f"{now}POST/v1/orders".encode() + body
         signature = hmac.digest(secret.encode(), signed, "sha256").hex()
@@ -173,6 +212,25 @@ async def send(stage: Stage, orders: int, connections: int) -> list[float]:
         senders.append(sender)
     await asyncio.gather(*(one.done for one in senders))
     return [duration for one in senders for duration in one.durations]
+
+
+async def send_on_stream(stage: Stage, orders: int, in_flight: int) -> None:
+    """Send the same orders over one WebSocket."""
+    program = Browser("")
+    program.key = stage.key
+    form = b'{"op":"place","id":%d,"idempotency_key":"%d","order":%b}'
+    messages = (form % (number, number, body) for number, body in orders_of(stage, orders))
+    sender = StreamSender(messages, in_flight)
+    transport, _ = await ws_connect(
+        lambda: sender,
+        f"ws://{stage.host}:{stage.port}/v1/stream",
+        extra_headers=program.signature("GET", "/v1/stream", b""),
+    )
+    try:
+        await sender.done
+    finally:
+        transport.disconnect()
+        await transport.wait_disconnected()
 
 
 async def send_directly(stage: Stage) -> list[float]:
@@ -217,11 +275,15 @@ def measure() -> dict[str, Any]:
         processor, began = stage.processor_seconds(), time.perf_counter()
         uvloop.run(send(stage, ORDERS, CONNECTIONS))
         took, used = time.perf_counter() - began, stage.processor_seconds() - processor
+        processor = stage.processor_seconds()
+        uvloop.run(send_on_stream(stage, ORDERS, CONNECTIONS))
+        used_on_stream = stage.processor_seconds() - processor
         direct = uvloop.run(send_directly(stage))
         web = uvloop.run(send(stage, ONE_BY_ONE, 1))
         return {
             "orders_per_second": round(ORDERS / took),
             "orders_per_cpu_second": round(ORDERS / used),
+            "websocket_orders_per_cpu_second": round(ORDERS / used_on_stream),
             "latency_ms": round(1_000 * median(web), 2),
             "direct_latency_ms": round(1_000 * median(direct), 2),
             **{name: round(value) for name, value in uvloop.run(follow(stage)).items()},

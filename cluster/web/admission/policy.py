@@ -62,6 +62,8 @@ class Admission:
         self._region_header = given.region_header.lower().encode()
         self._is_proxy = lru_cache(1_024)(Proxies(settings.proxies).includes)
         self._queries = queries
+        self.has_rules: Final = bool(given.terms or given.block_list or self._places)
+        """Whether anybody can be refused."""
         self._wallets: dict[int, bytes] = {}
 
     async def run(self) -> None:

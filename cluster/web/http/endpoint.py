@@ -1,8 +1,10 @@
-"""One operation of the API as an ASGI application: reads, checks, calls, answers."""
+"""One operation of the API: reads, checks, calls, answers.
 
-from collections.abc import Callable, Mapping
-from contextlib import nullcontext
-from functools import partial
+Requests come from ASGI, from the fast path and from WebSockets. Each check is here once.
+"""
+
+import re
+from collections.abc import Awaitable, Callable, Mapping
 from typing import Any, ClassVar, Final
 
 import msgspec
@@ -15,13 +17,14 @@ from quorumbook.client.history.database import DatabaseError
 from quorumbook.cluster.web.http.headers import combine
 from quorumbook.cluster.web.http.idempotency import as_repeated, key_reused
 from quorumbook.cluster.web.http.operations import Access, Call, Caller, Operation, Weight
-from quorumbook.cluster.web.http.problems import REJECTED, UNKNOWN, Problem, problem_of, refused
+from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, problem_of, refused
 from quorumbook.cluster.web.http.request_input import RequestInput, read_body
 from quorumbook.cluster.web.services import Services
 
-_KEY_SIZE_MAX: Final = 64
+Headers = list[tuple[bytes, bytes]]
+_KEY: Final = re.compile(rb"[!-~]{1,64}")
 _JSON: Final = b"application/json"
-_HEADERS: Final = [
+HEADERS: Final = [
     (b"content-type", _JSON),
     (b"cache-control", b"no-store"),
     (b"x-content-type-options", b"nosniff"),
@@ -47,28 +50,58 @@ class Endpoint:
         self.operation: Final = operation
         self.services: Final = services
         self._is_write = operation.weight is not Weight.READ
+        self._needs_login = operation.access is not Access.PUBLIC
         self._is_own_api = operation.path.startswith("/v1/")
         is_own_write = self._is_own_api and operation.method not in {"GET", "HEAD"}
         is_strict = is_own_write or self.checks_reads
         self._input = RequestInput(operation, self.ignored_parameters, is_strict=is_strict)
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        """Answer one request."""
-        extra: list[tuple[bytes, bytes]] = []
-        status = 200
+        """Answer one request of ASGI."""
+        extra: Headers = []
+        headers, query = combine(scope["headers"]), scope["query_string"]
         try:
-            content = await self._answer(scope, receive, extra)
+            body = await read_body(headers, receive)
         except Problem as problem:
-            status, content = self.write_problem(problem)
-            if problem.retry_after_ms:
-                extra.append((b"retry-after", b"%d" % -(-problem.retry_after_ms // 1_000)))
-            if status == 413:
-                extra.append((b"connection", b"close"))  # The rest of the body is not read.
-        except Exception:  # noqa: BLE001 - whatever it was, the client must not take it for a no
-            _log.exception("request_failed", method=self.operation.method, path=scope["path"])
-            status, content = self.write_problem(_failed())
-        self.services.counters.requests[self.operation.path, status] += 1
+            status, content = self._failure(problem, extra)
+        else:
+            target = scope["raw_path"] + (b"?" + query if query else b"")
+            hop = scope["client"][0] if scope["client"] else ""
+            request = (target, scope["path_params"], headers, body, hop)
+            status, content = await self.answer(*request, extra)
         await respond(send, status, content, extra)
+
+    async def answer(
+        self,
+        target: bytes,
+        parameters: Mapping[str, Any],
+        headers: Mapping[bytes, bytes],
+        body: bytes,
+        hop: str,
+        extra: Headers,
+    ) -> tuple[int, bytes]:
+        """Return the status and the body of the answer to an HTTP request, and fill in `extra`.
+
+        `target` is the path with its query, and `parameters` are those in the path.
+        """
+        services, operation = self.services, self.operation
+        try:
+            peer = services.peer_of(headers, hop)
+            if operation.knows_caller:
+                caller = await self.identify(headers, target, body, peer)
+            else:
+                caller = Caller()
+            self.admit(caller, headers, peer)
+            key = read_idempotency_key(headers.get(b"idempotency-key"))
+            call = Call(services, caller, parameters, key, peer, headers, extra, "", hop)
+            arguments = self._input.read(target.partition(b"?")[2], headers, body)
+            if self._is_write and self._is_own_api and caller.key and caller.account:
+                call.signature = headers[b"x-signature"].lower().decode()
+            content = await self.run(call, arguments)
+        except Exception as error:  # noqa: BLE001 - every request gets an answer
+            return self._failure(self.problem_for(error), extra)
+        services.counters.requests[operation.path, 200] += 1
+        return 200, content
 
     async def identify(
         self, headers: Mapping[bytes, bytes], target: bytes, body: bytes, peer: str
@@ -82,63 +115,63 @@ class Endpoint:
         """Return the HTTP status and the body of an answer that is no success."""
         return problem.http_status, _encode(problem.answer())
 
-    async def _answer(
-        self, scope: Scope, receive: Receive, extra: list[tuple[bytes, bytes]]
-    ) -> bytes:
-        headers = combine(scope["headers"])
-        body = await read_body(headers, receive)
-        services, operation = self.services, self.operation
-        hop = scope["client"][0] if scope["client"] else ""
-        peer = services.peer_of(headers, hop)
-        try:
-            caller = Caller()
-            if operation.knows_caller:
-                query = scope["query_string"]
-                target = scope["raw_path"] + (b"?" + query if query else b"")
-                caller = await self.identify(headers, target, body, peer)
-                self._check(caller, headers)
-            services.admit(caller, peer, operation.weight)
-            call = Call(
-                services, caller, scope["path_params"], _idempotency_key(headers), peer, headers
-            )
-            call.response_headers, call.hop = extra, hop
-            arguments = self._input.read(scope["query_string"], headers, body)
-            if not self._is_write or not caller.account:
-                return await self._call(call, arguments)
-            request = (operation.method, scope["raw_path"], scope["query_string"], body)
-            if self._is_own_api and caller.key:
-                return await self._call_signed(call, arguments, request)
-            return await self._call_once(call, arguments, request)
-        except ClientError as error:
-            raise _named(error) from error
+    def admit(self, caller: Caller, headers: Mapping[bytes, bytes], peer: str) -> None:
+        """Count a request. Raises Problem unless the caller may do this, and may do it now."""
+        if self._needs_login:
+            self._check(caller, headers)
+        self.services.admit(caller, peer, self.operation.weight)
 
-    async def _call_signed(
-        self, call: Call, arguments: Mapping[str, Any], request: tuple[object, ...]
-    ) -> bytes:
-        """Run a signed request once, whatever the unsigned headers of its copies say."""
-        call.signature = call.headers[b"x-signature"].lower().decode()
-        signed = self.services.idempotency.signed(call.signature, call.idempotency_key)
-        if signed.rejection is not None:
-            raise signed.rejection.with_traceback(None)
-        call.idempotency_key = signed.key
+    async def run(self, call: Call, arguments: Mapping[str, Any]) -> bytes:
+        """Run an admitted request, once for each idempotency key. Raises Problem, ClientError."""
+        account, operation = call.caller.account, self.operation
+        idempotency = self.services.idempotency
+        if call.signature:  # A copy runs once, whatever its unsigned headers say.
+            call.idempotency_key = idempotency.first_key(call.signature, call.idempotency_key)
+        if not (call.idempotency_key and self._is_write and account):
+            return _content(await self._call(call, arguments))
+        # What was read, and not its bytes: a retry may come over REST after a WebSocket broke.
+        request = (operation.method, operation.path, _encode(arguments), *call.path.values())
+        name = (account, call.idempotency_key)
+        earlier = idempotency.begin(name, request)
         try:
-            return await self._call_once(call, arguments, request)
-        except RejectedError as error:
-            problem = problem_of(error)
-            if problem.status == REJECTED:
-                signed.rejection = problem
+            if earlier is not None:
+                return await earlier
+            if operation.shares_answer:
+                content = await self._call_shared(call, arguments, request)
+            else:
+                content = _content(await self._call(call, arguments))
+        except BaseException as error:
+            if earlier is None:
+                idempotency.end(name, error)
+            if call.signature and isinstance(error, RejectedError):
+                idempotency.note_rejection(call.signature, problem_of(error))
             raise
+        idempotency.end(name, content)
+        return content
 
-    async def _call_once(
-        self, call: Call, arguments: Mapping[str, Any], request: tuple[object, ...]
-    ) -> bytes:
-        if not call.idempotency_key:
-            return await self._call(call, arguments)
-        name = (call.account, call.idempotency_key)
-        work = partial(self._call, call, arguments)
-        if self.operation.shares_answer:
-            work = partial(self._call_shared, call, arguments, request)
-        return await self.services.idempotency.run(name, request, work)
+    def problem_for(self, error: Exception) -> Problem:
+        """Return what an error of this operation means for the client."""
+        if isinstance(error, Problem):
+            return error
+        if isinstance(error, DatabaseError):
+            _log.warning("database_failed", reason=str(error))
+            return refused("database_unavailable", "the database does not answer")
+        if isinstance(error, ClientError):
+            return problem_of(error)
+        operation = self.operation
+        _log.error("request_failed", method=operation.method, path=operation.path, exc_info=error)
+        # Whatever it was, the client must not take it for a no.
+        message = "the server made a mistake; it is in its log"
+        return Problem(500, "internal_error", message, status=UNKNOWN)
+
+    def _failure(self, problem: Problem, extra: Headers) -> tuple[int, bytes]:
+        status, content = self.write_problem(problem)
+        if problem.retry_after_ms:
+            extra.append((b"retry-after", b"%d" % -(-problem.retry_after_ms // 1_000)))
+        if status == 413:
+            extra.append((b"connection", b"close"))  # The rest of the body is not read.
+        self.services.counters.requests[self.operation.path, status] += 1
+        return status, content
 
     async def _call_shared(
         self, call: Call, arguments: Mapping[str, Any], request: tuple[object, ...]
@@ -152,23 +185,24 @@ class Endpoint:
             if not earlier.startswith(digest):
                 raise key_reused()
             return as_repeated(earlier.removeprefix(digest).encode())
-        answer = await self._call(call, arguments)
+        answer = _content(await self._call(call, arguments))
         for name in names:
             shared.add(name, digest + answer.decode())
         return answer
 
-    async def _call(self, call: Call, arguments: Mapping[str, Any]) -> bytes:
-        span = call.headers.get(b"traceparent") if self._is_write else None
-        with nullcontext() if span is None else trace_context(span.decode("latin-1")):
-            answer = await self.operation.handler(call, **arguments)
-        return answer if isinstance(answer, bytes) else _encode(answer)
+    def _call(self, call: Call, arguments: Mapping[str, Any]) -> Awaitable[object]:
+        if self._is_write and b"traceparent" in call.headers:
+            return self._call_traced(call, arguments)
+        return self.operation.handler(call, **arguments)
+
+    async def _call_traced(self, call: Call, arguments: Mapping[str, Any]) -> object:
+        with trace_context(call.headers[b"traceparent"].decode("latin-1")):
+            return await self.operation.handler(call, **arguments)
 
     def _check(self, caller: Caller, headers: Mapping[bytes, bytes]) -> None:
         """Raise Problem unless the caller may do this."""
         wanted = self.operation.access
-        if wanted is Access.PUBLIC:
-            return
-        if caller.access is Access.PUBLIC:
+        if not caller.access:
             raise Problem(401, "login_required", "log in, or sign the request with an API key")
         if caller.slot and not self.operation.takes_budget_keys:
             problem = Problem(403, "owner_required", "a key with a budget may only trade")
@@ -191,32 +225,20 @@ async def respond(
     send: Send, status: int, content: bytes, extra: list[tuple[bytes, bytes]] | None = None
 ) -> None:
     """Send a whole answer of JSON."""
-    headers = [*_HEADERS, (b"content-length", b"%d" % len(content)), *(extra or ())]
+    headers = [*HEADERS, (b"content-length", b"%d" % len(content)), *(extra or ())]
     await send({"type": "http.response.start", "status": status, "headers": headers})
     await send({"type": "http.response.body", "body": content})
 
 
-def _failed() -> Problem:
-    message = "the server made a mistake; it is in its log"
-    return Problem(500, "internal_error", message, status=UNKNOWN)
+def _content(answer: object) -> bytes:
+    return answer if type(answer) is bytes else _encode(answer)
 
 
-def _idempotency_key(headers: Mapping[bytes, bytes]) -> str:
+def read_idempotency_key(raw: bytes | None) -> str:
     """Return the key of a request, "" for none. Raises Problem."""
-    raw = headers.get(b"idempotency-key")
     if raw is None:
         return ""
-    if not 1 <= len(raw) <= _KEY_SIZE_MAX or not all(0x21 <= one <= 0x7E for one in raw):
-        raise Problem(
-            400,
-            "idempotency_key_invalid",
-            "an Idempotency-Key has 1 to 64 visible ASCII characters",
-        )
+    if not _KEY.fullmatch(raw):
+        message = "an Idempotency-Key has 1 to 64 visible ASCII characters"
+        raise Problem(400, "idempotency_key_invalid", message)
     return raw.decode()
-
-
-def _named(error: ClientError) -> Problem:
-    if isinstance(error, DatabaseError):
-        _log.warning("database_failed", reason=str(error))
-        return refused("database_unavailable", "the database does not answer")
-    return problem_of(error)

@@ -1,4 +1,7 @@
-"""HTTP connections: uvicorn's, with limits on sizes and times, and a handover for WebSockets."""
+"""HTTP connections: uvicorn's, with limits on sizes and times, and a handover for WebSockets.
+
+Plain requests about orders bypass uvicorn's ASGI: see `fast_path`.
+"""
 
 import asyncio
 from collections.abc import Callable
@@ -9,6 +12,7 @@ import httptools
 import msgspec
 from uvicorn.protocols.http.httptools_impl import HttpToolsProtocol
 
+from quorumbook.cluster.web.http.fast_path import FastCycle, FastPath
 from quorumbook.cluster.web.http.headers import combine
 from quorumbook.cluster.web.http.problems import Problem, refused
 from quorumbook.cluster.web.http.websocket_upgrade import VERSION, Accept, hand_over
@@ -35,6 +39,7 @@ class Sockets(NamedTuple):
     accept: Accept
     on_refusal: Callable[[Problem], None]
     """Called for each request that is answered here, before the application sees it."""
+    fast_path: FastPath | None = None
 
 
 class WebProtocol(HttpToolsProtocol):
@@ -45,10 +50,19 @@ class WebProtocol(HttpToolsProtocol):
     """Refused connections. They do not count toward the limit."""
     _deadline: asyncio.TimerHandle | None = None
     _unread: asyncio.TimerHandle | None = None
+    _idle: asyncio.TimerHandle | None = None
+    _idle_since = 0.0
+    _fast: FastCycle | None = None
+    """Of the newest request, if that takes the fast path."""
+    hop = ""
+    """The address of the other end."""
     _is_refused = False
     _in_request = False
     _in_head = False
+    _read_bytes = 0
+    """Of the last read."""
     _head_bytes = 0
+    """Of all reads that hold a part of the request's head."""
     _pending_bytes = 0
     """Received since the last complete head or piece of a body. The parser may be holding them."""
 
@@ -57,6 +71,7 @@ class WebProtocol(HttpToolsProtocol):
     def connection_made(self, transport: asyncio.Transport) -> None:  # type: ignore[override]
         """Refuse a connection too many, and give others time for their first request."""
         super().connection_made(transport)
+        self.hop = self.client[0] if self.client else ""
         most = self.sockets.connections_max
         if len(self.connections) + self.sockets.open_count() > most:
             message = f"this server process has all of its {most} connections in use"
@@ -67,8 +82,9 @@ class WebProtocol(HttpToolsProtocol):
     def connection_lost(self, exc: Exception | None) -> None:
         """Forget the connection."""
         self._stop_deadline()
-        if self._unread is not None:
-            self._unread.cancel()
+        for timer in (self._unread, self._idle):
+            if timer is not None:
+                timer.cancel()
         self._lingering.discard(self)
         super().connection_lost(exc)
 
@@ -76,8 +92,11 @@ class WebProtocol(HttpToolsProtocol):
         """Parse what has come, within the limits."""
         if self._is_refused:
             return
-        self._unset_keepalive_if_required()
-        self._pending_bytes += len(data)
+        if self.timeout_keep_alive_task is not None:
+            self._unset_keepalive_if_required()
+        self._read_bytes = size = len(data)
+        self._pending_bytes += size
+        self._head_bytes += size
         try:
             is_http = self._parse(data)
         except Problem as problem:
@@ -108,36 +127,78 @@ class WebProtocol(HttpToolsProtocol):
 
     def on_message_begin(self) -> None:
         """Begin a request."""
-        super().on_message_begin()
+        self.url, self.headers, self._fast = b"", [], None
         self._in_request = self._in_head = True
-        self._head_bytes = 0
+        self._head_bytes = self._read_bytes
 
     def on_header(self, name: bytes, value: bytes) -> None:
         """Take a header. Trailers are dropped: proxies do not check them as they check headers."""
         if self._in_head:
-            self._head_bytes += len(name) + len(value) + _HEADER_PUNCTUATION
-            super().on_header(name, value)
+            self.headers.append((name.lower(), value.rstrip(b" \t")))
 
     def on_headers_complete(self) -> None:
-        """Start to answer, unless the client offers another protocol."""
-        if self._head_bytes + len(self.url) > HEAD_BYTES_MAX:
+        """Choose the path of the request, unless the client offers another protocol."""
+        if self._head_bytes > HEAD_BYTES_MAX // 2 and self._head_size() > HEAD_BYTES_MAX:
             raise self._head_too_long()
         self._in_head = False
         self._pending_bytes = 0
-        if not self.parser.should_upgrade():
-            super().on_headers_complete()
+        parser, path = self.parser, self.sockets.fast_path
+        if parser.should_upgrade():
+            return
+        # uvicorn queues pipelined requests, and holds answers back from a slow reader.
+        if path is not None and not self._is_answering and not self.flow.write_paused:
+            self._fast = path.take(parser.get_method(), self.url, combine(self.headers))
+        if self._fast is None:
+            self._start_ordinary()
+            return
+        self.cycle = self._fast  # type: ignore[assignment] # it has what uvicorn uses of a cycle
+        self._fast.keep_alive = parser.should_keep_alive() and parser.get_http_version() != "1.0"
 
     def on_body(self, body: bytes) -> None:
         """Take a piece of the body."""
         self._pending_bytes = 0
-        super().on_body(body)
+        if self._fast is None:
+            super().on_body(body)
+        else:
+            self._fast.body.append(body)
 
     def on_message_complete(self) -> None:
         """Note that a request is here."""
         self._in_request = False
-        self._stop_deadline()
-        if not self.parser.should_upgrade():
+        if self._deadline is not None:
+            self._stop_deadline()
+        if self._fast is not None:
+            self._fast.start(self, self.loop)
+        elif not self.parser.should_upgrade():
             super().on_message_complete()
+
+    def on_fast_response(self) -> None:
+        """Start a pipelined request, or wait for the next one."""
+        if self.pipeline:
+            self.on_response_complete()
+            return
+        self._idle_since = self.loop.time()
+        if self._idle is None:  # uvicorn would start and cancel a timer for each request.
+            self._idle = self.loop.call_later(self.timeout_keep_alive, self._close_if_idle)
+
+    def _start_ordinary(self) -> None:
+        """Tell uvicorn of the head that was read."""
+        url, headers = self.url, self.headers
+        super().on_message_begin()
+        super().on_url(url)
+        for name, value in headers:
+            super().on_header(name, value)
+        super().on_headers_complete()
+
+    def _close_if_idle(self) -> None:
+        self._idle = None
+        if self._fast is None or self._is_answering:
+            return  # The next response starts a timer.
+        left = self._idle_since + self.timeout_keep_alive - self.loop.time()
+        if left > 0:
+            self._idle = self.loop.call_later(left, self._close_if_idle)
+        else:
+            self.transport.close()
 
     @property
     def _is_answering(self) -> bool:
@@ -175,8 +236,7 @@ class WebProtocol(HttpToolsProtocol):
             return False
         if self._is_answering:
             raise Problem(400, "http_invalid", "read all answers before you open a WebSocket")
-        peer = self.client[0] if self.client else ""
-        hand_over(self.transport, self.url, headers, rest, self.sockets.accept, peer)
+        hand_over(self.transport, self.url, headers, rest, self.sockets.accept, self.hop)
         self.connections.discard(self)
         return True
 
@@ -186,6 +246,10 @@ class WebProtocol(HttpToolsProtocol):
         lines = [b"%b %b HTTP/%b" % (method, self.url, version)]
         lines += [name + b": " + value for name, value in self.headers if name != b"upgrade"]
         return b"\r\n".join([*lines, b"", b""])
+
+    def _head_size(self) -> int:
+        sizes = (len(name) + len(value) + _HEADER_PUNCTUATION for name, value in self.headers)
+        return len(self.url) + sum(sizes)
 
     def _head_too_long(self) -> Problem:
         limit = f"up to {HEAD_BYTES_MAX} bytes"

@@ -2,10 +2,9 @@
 
 import asyncio
 import time
-from collections import OrderedDict
+from collections import deque
 from collections.abc import Awaitable, Callable
-from dataclasses import dataclass
-from typing import Final, Generic, NamedTuple, TypeVar
+from typing import Final, Generic, TypeVar
 
 from quorumbook.cluster.web.http.problems import REJECTED, Problem
 
@@ -15,47 +14,44 @@ KEPT: Final = 100_000
 """Older requests are remembered too, while there are no more than this."""
 Name = tuple[int, str]
 """An account, and an idempotency key that it has chosen."""
-_NOT_FINAL: Final = (b'"status":"unknown"', b'"status":"refused"')
+_UNKNOWN: Final = b'"status":"unknown"'
+_REFUSED: Final = b'"status":"refused"'
 """In the answer to a batch. Quotes within JSON strings are escaped, so no text contains these."""
 _Key = TypeVar("_Key")
 _Value = TypeVar("_Value")
 
 
 class _Recent(Generic[_Key, _Value]):
-    """Values that stay for at least WINDOW_SECONDS."""
+    """Values that stay for at least WINDOW_SECONDS.
+
+    Keys and values are strings, numbers and plain tuples where possible. The garbage collector
+    skips those, and a busy process holds a million.
+    """
 
     def __init__(self, kept: int, clock: Callable[[], float]) -> None:
         self._kept = kept
         self._clock = clock
-        self._values: OrderedDict[_Key, tuple[float, _Value]] = OrderedDict()
-
-    def get(self, key: _Key) -> _Value | None:
-        found = self._values.get(key)
-        return None if found is None else found[1]
+        self._values: dict[_Key, _Value] = {}
+        self._keys: deque[_Key] = deque()
+        self._times: deque[float] = deque()
+        self.get: Final = self._values.get
 
     def add(self, key: _Key, value: _Value) -> None:
-        now, values = self._clock(), self._values
-        values[key] = now, value
-        while len(values) > self._kept and now - next(iter(values.values()))[0] > WINDOW_SECONDS:
-            values.popitem(last=False)
-
-    def remove(self, key: _Key) -> None:
-        self._values.pop(key, None)
-
-
-class _Request(NamedTuple):
-    fingerprint: int
-    answer: "asyncio.Future[bytes]"
+        """Keep a value under a new key."""
+        now, times = self._clock(), self._times
+        self._values[key] = value
+        self._keys.append(key)
+        times.append(now)
+        while now - times[0] > WINDOW_SECONDS and len(times) > self._kept:
+            times.popleft()
+            self._values.pop(self._keys.popleft(), None)
 
 
-@dataclass(slots=True)
-class Signed:
-    """A signed request. The signature does not cover the Idempotency-Key header."""
-
-    key: str
-    """The idempotency key with which it came first. Every copy has this one."""
-    rejection: Problem | None = None
-    """A copy gets it too, also if the order would be accepted by now."""
+_Outcome = tuple[int, bytes | Problem]
+"""The fingerprint of a request, and its final answer."""
+_Repeats = list["asyncio.Future[bytes | BaseException]"]
+_Running = tuple[int, _Repeats]
+"""The fingerprint of a request, and the repeats that wait for its answer."""
 
 
 def key_reused() -> Problem:
@@ -76,43 +72,77 @@ class Idempotency:
 
     def __init__(self, kept: int = KEPT, clock: Callable[[], float] = time.monotonic) -> None:
         """Remember all requests of the window, and older ones up to a total of `kept`."""
-        self._requests: _Recent[Name, _Request] = _Recent(kept, clock)
-        self._signed: _Recent[str, Signed] = _Recent(0, clock)
+        self._running: dict[Name, _Running] = {}
+        self._outcomes: _Recent[Name, _Outcome] = _Recent(kept, clock)
+        self._first_keys: _Recent[str, str] = _Recent(0, clock)
+        self._rejections: _Recent[str, Problem] = _Recent(0, clock)
 
-    def signed(self, signature: str, key: str) -> Signed:
-        """Return what is known of a signed request that has come with this idempotency key."""
-        found = self._signed.get(signature)
-        if found is None:
-            found = Signed(key or signature)
-            self._signed.add(signature, found)
-        return found
+    def first_key(self, signature: str, key: str) -> str:
+        """Return the idempotency key with which a signature came first; it does not cover the key.
+
+        Raises the Problem of `note_rejection`.
+        """
+        first = self._first_keys.get(signature)
+        if first is None:
+            first = key or signature
+            self._first_keys.add(signature, first)
+        elif (rejection := self._rejections.get(signature)) is not None:
+            raise rejection.with_traceback(None)
+        return first
+
+    def note_rejection(self, signature: str, problem: Problem) -> None:
+        """Give copies of a signed request a final rejection, even if it would not come again."""
+        if problem.status == REJECTED and self._rejections.get(signature) is None:
+            self._rejections.add(signature, problem)
 
     async def run(
         self, name: Name, request: tuple[object, ...], work: Callable[[], Awaitable[bytes]]
     ) -> bytes:
-        """Return the JSON that `work` answers, or its earlier answer with `repeated` set to true.
-
-        Final answers are kept. After any other, the next request runs `work` again.
-        """
-        fingerprint = hash(request)
-        known = self._requests.get(name)
-        if known is not None:
-            if known.fingerprint != fingerprint:
-                raise key_reused()
-            return as_repeated(await asyncio.shield(known.answer))
-        answer: asyncio.Future[bytes] = asyncio.get_running_loop().create_future()
-        self._requests.add(name, _Request(fingerprint, answer))
+        """Return the JSON that `work` answers, or its earlier answer."""
+        earlier = self.begin(name, request)
+        if earlier is not None:
+            return await earlier
         try:
             content = await work()
         except BaseException as error:
-            if not (isinstance(error, Problem) and error.status == REJECTED):
-                self._requests.remove(name)
-            answer.set_exception(
-                error if isinstance(error, Exception) else ConnectionAbortedError()
-            )
-            answer.exception()  # Seen, even if nobody else waits.
+            self.end(name, error)
             raise
-        if any(one in content for one in _NOT_FINAL):
-            self._requests.remove(name)
-        answer.set_result(content)
+        self.end(name, content)
         return content
+
+    def begin(self, name: Name, request: tuple[object, ...]) -> Awaitable[bytes] | None:
+        """Return the answer to an earlier request with this name, with `repeated` set to true.
+
+        Await it at once. Without one, return None: run the request and call `end`. Raises Problem.
+        """
+        fingerprint = hash(request)
+        known = self._outcomes.get(name) or self._running.get(name)
+        if known is None:
+            self._running[name] = fingerprint, []
+            return None
+        if known[0] != fingerprint:
+            raise key_reused()
+        return _repeat(known[1])
+
+    def end(self, name: Name, outcome: bytes | BaseException) -> None:
+        """Give repeats the outcome. It is kept if it is final; else the next request runs."""
+        fingerprint, repeats = self._running.pop(name)
+        if isinstance(outcome, bytes):
+            if _UNKNOWN not in outcome and _REFUSED not in outcome:
+                self._outcomes.add(name, (fingerprint, outcome))
+        elif isinstance(outcome, Problem) and outcome.status == REJECTED:
+            self._outcomes.add(name, (fingerprint, outcome))
+        elif not isinstance(outcome, Exception):
+            outcome = ConnectionAbortedError()
+        for one in repeats:
+            if not one.done():
+                one.set_result(outcome)
+
+
+async def _repeat(outcome: bytes | BaseException | _Repeats) -> bytes:
+    if isinstance(outcome, list):
+        outcome.append(asyncio.get_running_loop().create_future())
+        outcome = await outcome[-1]
+    if isinstance(outcome, BaseException):
+        raise outcome.with_traceback(None)
+    return as_repeated(outcome)

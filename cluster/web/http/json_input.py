@@ -25,7 +25,7 @@ class JsonDecoder(Generic[_Value]):
         """Return the value. Raises msgspec.DecodeError, or its subclass ValidationError."""
         try:
             raw = content.encode() if isinstance(content, str) else content
-            if _is_too_deep(raw):
+            if raw.count(b"[") + raw.count(b"{") > DEPTH_MAX and _is_too_deep(raw):
                 raise msgspec.DecodeError(f"JSON is nested more than {DEPTH_MAX} levels deep")
             return self._decoder.decode(raw)
         except UnicodeError as error:
@@ -33,7 +33,5 @@ class JsonDecoder(Generic[_Value]):
 
 
 def _is_too_deep(raw: bytes) -> bool:
-    if raw.count(b"[") + raw.count(b"{") <= DEPTH_MAX:
-        return False
     brackets = _STRING.sub(b"", raw).translate(None, _NOT_BRACKETS)
     return max(accumulate(map(_STEPS.__getitem__, brackets)), default=0) > DEPTH_MAX

@@ -17,6 +17,7 @@ from quorumbook.cluster.web.http.problems import Problem
 
 if TYPE_CHECKING:
     from quorumbook.cluster.web.services import Services
+    from quorumbook.cluster.web.venue.turns import Turn
 
 __all__ = ["Access", "Call", "Caller", "Operation", "Operations", "Weight", "require_wallet"]
 
@@ -39,6 +40,8 @@ class Call:
     """Of a write that is signed with an API key, in lower case."""
     hop: str = ""
     """The other end of the connection: a proxy, or the client itself."""
+    turn: "Turn | None" = None
+    """Of a request on a WebSocket, whose commands keep their order."""
 
     @property
     def account(self) -> int:

@@ -37,11 +37,13 @@ class RateLimits:
             return
         now = self._clock()
         name = (caller, weight)
-        left, since = self._left.pop(name, (rate.burst, now))
-        left = min(rate.burst, left + (now - since) * rate.a_second) - count
+        a_second, burst = rate
+        left, since = self._left.pop(name, (burst, now))
+        left += (now - since) * a_second
+        left = (burst if left > burst else left) - count  # noqa: FURB136 - faster than min()
         if left < 0:
             self._left[name] = (left + count, now)
-            wait_ms = int(-left / rate.a_second * 1_000) + 1
+            wait_ms = int(-left / a_second * 1_000) + 1
             raise refused(
                 "too_many_requests",
                 "you send too many requests; cancels still go through",

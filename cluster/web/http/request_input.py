@@ -34,6 +34,8 @@ class RequestInput:
 
     def read(self, query: bytes, headers: Mapping[bytes, bytes], body: bytes) -> dict[str, Any]:
         """Return the arguments for the operation's function. Raises Problem."""
+        if not query and self._query is None and self._decoder is not None:
+            return {"body": _read_json(self._decoder, headers, body)}
         found: dict[str, Any] = {}
         pairs = _pairs(query) if query and (self._query or self._is_strict) else []
         pairs = [one for one in pairs if one[0] not in self._ignored]
@@ -86,12 +88,13 @@ def _too_long() -> Problem:
 
 
 def _read_json(decoder: JsonDecoder[Any], headers: Mapping[bytes, bytes], body: bytes) -> Any:  # noqa: ANN401 - each operation has its own
-    if headers.get(b"content-type", b"").split(b";")[0].strip().lower() != _JSON:
+    kind = headers.get(b"content-type", b"")
+    if kind != _JSON and kind.split(b";")[0].strip().lower() != _JSON:
         raise Problem(415, "content_type_invalid", "send JSON, as application/json")
     try:
         return decoder.decode(body)
     except msgspec.ValidationError as error:
-        raise _invalid(error) from error
+        raise invalid_field(error) from error
     except msgspec.DecodeError as error:
         if headers.get(b"content-encoding", b"identity").lower() != b"identity":
             raise Problem(415, "content_encoding_invalid", "send JSON uncompressed") from error
@@ -124,7 +127,7 @@ def _read_query(pairs: list[tuple[str, str]], kind: Any) -> Any:  # noqa: ANN401
     try:
         found = msgspec.convert(given, kind, strict=False)
     except msgspec.ValidationError as error:
-        raise _invalid(error) from error
+        raise invalid_field(error) from error
     except ValueError as error:
         raise Problem(400, "query_invalid", f"the query cannot be read: {error}") from error
     for name in given:
@@ -133,7 +136,7 @@ def _read_query(pairs: list[tuple[str, str]], kind: Any) -> Any:  # noqa: ANN401
     return found
 
 
-def _invalid(error: msgspec.ValidationError) -> Problem:
+def invalid_field(error: msgspec.ValidationError) -> Problem:
     """Return a problem that names the field in a form that programs can use."""
     message, _, place = str(error).partition(" - at `$")
     return invalid(place.rstrip("`").lstrip("."), message[:1].lower() + message[1:])

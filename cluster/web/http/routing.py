@@ -26,10 +26,12 @@ def routes_of(endpoints: Iterable[Endpoint]) -> list[Route]:
     by_path: dict[str, dict[str, Endpoint]] = {}
     for one in endpoints:
         by_path.setdefault(one.operation.path, {})[one.operation.method] = one
-    return [
-        Route(path.replace(":int}", ":number}"), ByMethod(methods))
-        for path, methods in by_path.items()
-    ]
+    return [Route(route_path(path), ByMethod(methods)) for path, methods in by_path.items()]
+
+
+def route_path(path: str) -> str:
+    """Return an operation's path as Starlette takes it."""
+    return path.replace(":int}", ":number}")
 
 
 class ByMethod:

@@ -4,7 +4,9 @@ import asyncio
 import hmac
 import ipaddress
 import secrets
+import time
 from collections.abc import Awaitable, Callable, Mapping, Sequence
+from functools import lru_cache
 from typing import Final
 
 from quorumbook.client.history.database import ConstraintError, DatabaseError
@@ -33,6 +35,10 @@ TOKEN_SECONDS: Final = 600
 CLOCK_MS_MAX: Final = 30_000
 """How far the time in a signed request may be from ours."""
 _TIME_DIGITS_MAX: Final = 20
+_SIGNERS_KEPT: Final = 4_096
+_KEY_NAME_MAX: Final = 64
+_ACCEPTED_SECONDS: Final = 0.05
+"""A busy key is looked up once in this time, and again after each revocation."""
 NONCE_SIZE: Final = 16
 """Characters of a challenge's nonce that are random: they name the login."""
 
@@ -52,6 +58,11 @@ class Logins:
         self._key = key
         self._owners = owners
         self._adopt = adopt
+        self._signer = lru_cache(_SIGNERS_KEPT)(self._new_signer)
+        self._accepted: dict[tuple[str, str], Caller] = {}
+        """By key and address."""
+        self._accepted_until = 0.0
+        self._accepted_changes = 0
         self.streams: Final = StreamWatch(self._check_streams)
 
     async def identify(
@@ -59,7 +70,8 @@ class Logins:
     ) -> Caller:
         """Return who sends a request; nobody if it says nothing. Raises Problem, ClientError."""
         if b"x-api-key" in headers:
-            return await self._by_key(headers, method, target, body, peer)
+            name = self._signed_by(headers, method, target, body)
+            return self.just_accepted(name, peer) or await self.of_key(name, peer)
         caller = await self.of_cookie(headers)
         if caller.address:
             caller.account = await self._owners.account_of(caller.address)
@@ -68,7 +80,7 @@ class Logins:
     def admit(self, caller: Caller, weight: Weight) -> None:
         """Raise Problem for all but a cancel if a revocation may have gone unnoticed for long."""
         is_stored = caller.key or caller.session
-        if is_stored and weight is not Weight.CANCEL and self._permissions.is_outdated:
+        if is_stored and self._permissions.is_outdated and weight is not Weight.CANCEL:
             raise _outdated()
 
     async def of_cookie(self, headers: Mapping[bytes, bytes]) -> Caller:
@@ -165,15 +177,19 @@ class Logins:
         """Return the secret of a key, which is stored nowhere."""
         return key_secret(self._key, name)
 
-    async def _by_key(
-        self, headers: Mapping[bytes, bytes], method: str, target: bytes, body: bytes, peer: str
-    ) -> Caller:
+    def _new_signer(self, name: str) -> hmac.HMAC:
+        return hmac.new(self.secret_of(name).encode(), digestmod="sha256")
+
+    def _signed_by(
+        self, headers: Mapping[bytes, bytes], method: str, target: bytes, body: bytes
+    ) -> str:
+        """Return the API key that has signed a request. Raises Problem."""
         name = headers[b"x-api-key"].decode("latin-1")
         sent_at = headers.get(b"x-timestamp", b"")
         signature = headers.get(b"x-signature", b"")
-        signed = sent_at + method.encode() + target + body
-        wanted = hmac.digest(self.secret_of(name).encode(), signed, "sha256").hex().encode()
-        if not hmac.compare_digest(wanted, signature.lower()):
+        signer = self._signer(name[:_KEY_NAME_MAX]).copy()
+        signer.update(sent_at + method.encode() + target + body)
+        if not hmac.compare_digest(signer.hexdigest().encode(), signature.lower()):
             raise Problem(
                 401,
                 "signature_invalid",
@@ -181,16 +197,34 @@ class Logins:
                 "method, path with query, and body",
             )
         is_number = sent_at.isdigit() and len(sent_at) <= _TIME_DIGITS_MAX
-        if not is_number or abs(int(sent_at) - now_ms()) > CLOCK_MS_MAX:
+        if not is_number or abs(int(sent_at) - time.time() * 1_000) > CLOCK_MS_MAX:
             raise Problem(
                 401, "timestamp_invalid", "X-Timestamp is in ms, and within 30 s of GET /v1/time"
             )
+        return name
+
+    def just_accepted(self, name: str, peer: str) -> Caller | None:
+        """Return what `of_key` has returned a moment ago, if that still holds."""
+        changes = self._permissions.changes
+        if time.monotonic() < self._accepted_until and changes == self._accepted_changes:
+            return self._accepted.get((name, peer))
+        self._accepted, self._accepted_changes = {}, changes
+        self._accepted_until = time.monotonic() + _ACCEPTED_SECONDS
+        return None
+
+    async def of_key(self, name: str, peer: str) -> Caller:
+        """Return who has proved to own a key, if it still works. Raises Problem, ClientError."""
+        accepted = self._accepted  # If it is replaced meanwhile, the result is too old to keep.
         found = await self._find_key(name)
         if found is None or found.owner != await self._owners.owner_of(found.account):
             raise _key_ended()
         if found.networks and not _is_in(peer, found.networks):
             raise Problem(403, "address_not_allowed", f"this API key may not be used from {peer}")
-        return Caller(account=found.account, access=Access(found.access), key=name, slot=found.slot)
+        caller = Caller(account=found.account, access=Access(found.access), key=name)
+        caller.slot = found.slot
+        if not 0 < found.expires_at < now_ms() + _ACCEPTED_SECONDS * 1_000:
+            accepted[name, peer] = caller
+        return caller
 
     async def _find_key(self, name: str) -> ApiKey | None:
         """Return a key with its owner; None if it has ended. Raises Problem, ClientError."""

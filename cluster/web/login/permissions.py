@@ -66,6 +66,8 @@ class Permissions:
         self._saved_at = 0
         self._recent: dict[tuple[str, str], list[Any]] = {}
         self._recent_since = 0.0
+        self.changes = 0
+        """Grows whenever this process may have learnt of an end."""
         self.is_durable: Final = copy.is_durable
         self.compared_at = copy.compared_at()
         """When the copy last agreed with the database, in ms; 0 for never."""
@@ -146,7 +148,7 @@ class Permissions:
         Raises DatabaseError if other machines cannot be told now. This one then tells them later.
         """
         await self._in_copy(lambda: self._copy.end(table, names))
-        self._recent.clear()
+        self._forget_recent()
         await self._store.write(lambda one: table.end(one, names, now_ms()))
 
     async def run(self) -> None:
@@ -159,7 +161,11 @@ class Permissions:
         """Compare now. A failure is noted, not raised."""
         with suppress(DatabaseError):
             await asyncio.wrap_future(self._comparing.submit(self.compare))
+        self._forget_recent()
+
+    def _forget_recent(self) -> None:
         self._recent.clear()
+        self.changes += 1
 
     def compare(self) -> None:
         """Copy what has changed, and report ends. It blocks. Raises DatabaseError."""

@@ -30,7 +30,7 @@ async def use_first_key(call: Call, orders: Sequence[OrderRequest]) -> None:
         return  # The signature covers ids in the body.
     feed = await call.services.account_feeds.of(call.account)
     # Otherwise each recent order came through this process, which knows its signature.
-    if feed.recent_orders.has_other_senders or not feed.recent_orders.is_complete:
+    if not feed.recent_orders.are_all_own:
         call.idempotency_key = await _first_key(call, feed, orders)
     call.services.shared_requests.add(call.signature, call.idempotency_key)
 

@@ -103,8 +103,11 @@ async def create_order(call: Call, body: OrderRequest) -> Placed:
     It is answered when the exchange has executed it, which is final. After status `unknown`, or no
     answer at all, send the same request again with the same Idempotency-Key: the order runs once.
     """
-    await use_first_key(call, [body])
-    order = body.terms(_client_order_id(call))
+    if body.client_order_id:
+        order = body.read()
+    else:
+        await use_first_key(call, [body])
+        order = body.read(_client_order_id(call))
     return await place_order(
         call,
         order,
@@ -181,6 +184,16 @@ async def cancel_order(call: Call) -> Done:
     order_id = call.path["order_id"]
     reply = await act(
         call, lambda orders: orders.cancel(0, order_id=order_id, account=call.account), "cancel"
+    )
+    return Done(reply.log_index)
+
+
+@operations.delete("/v1/orders/by-client-id/{client_order_id:int}")
+async def cancel_order_by_client_id(call: Call) -> Done:
+    """Cancel an order by the id that you gave it."""
+    name = call.path["client_order_id"]
+    reply = await act(
+        call, lambda orders: orders.cancel(0, client_order_id=name, account=call.account), "cancel"
     )
     return Done(reply.log_index)
 

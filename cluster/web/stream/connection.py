@@ -12,9 +12,12 @@ from quorumbook.cluster.web.http.json_input import JsonDecoder
 from quorumbook.cluster.web.http.operations import Access, Caller, Weight
 from quorumbook.cluster.web.http.problems import Problem, problem_of
 from quorumbook.cluster.web.stream.account_channel import AccountChannel
-from quorumbook.cluster.web.stream.fragments import Fragments, FrameError
+from quorumbook.cluster.web.stream.fragments import Fragments, FrameError, text_frame
+from quorumbook.cluster.web.stream.handshake import Handshake
 from quorumbook.cluster.web.stream.hub import Hub
 from quorumbook.cluster.web.stream.messages import Channel, ErrorMessage, Request, encode
+from quorumbook.cluster.web.stream.order_messages import read_command
+from quorumbook.cluster.web.stream.trading import Trader
 
 CHANNELS_MAX: Final = 500
 SLOW_SECONDS_MAX: Final = 60.0
@@ -90,7 +93,7 @@ class StreamConnection(WSListener):
         for topic in self._public.values():
             topic.remove(self)
         self._public.clear()
-        for task in (self._caller, *self._tasks, *filter(None, [self._account])):
+        for task in (*self._tasks, *filter(None, [self._account])):
             task.cancel()
         if self._too_slow is not None:
             self._too_slow.cancel()
@@ -247,6 +250,68 @@ class StreamConnection(WSListener):
         self, code: str, message: str, channel: Channel | None = None, market: int = 0
     ) -> None:
         self.send(encode(ErrorMessage(code, message, channel=channel, market=market)))
+
+
+class TradingConnection(StreamConnection):
+    """A connection to `/v1/stream`, which also takes orders."""
+
+    def __init__(self, hub: Hub, handshake: Handshake) -> None:
+        """Serve whom the handshake names."""
+        super().__init__(hub, handshake.identified, handshake.peer)
+        self._handshake = handshake
+        self._trader: Trader | None = None
+        self._answers: list[bytes] = []
+        self.was_heard = False
+        """Set by every frame."""
+
+    def send_soon(self, message: bytes) -> None:
+        """Send a message with the others of this step of the loop, in one system call."""
+        if not self._answers:
+            asyncio.get_running_loop().call_soon(self._flush)
+        self._answers.append(text_frame(message))
+
+    def ping(self) -> None:
+        """Ask for a sign of life."""
+        if self._transport is not None:
+            self._transport.send_ping()
+
+    def close(self, code: WSCloseCode, reason: str = "") -> None:
+        """Send the answers that wait, and a close frame."""
+        self._flush()
+        super().close(code, reason)
+        if self._trader is not None:
+            self._trader.note_disconnect()
+
+    def close_as_silent(self) -> None:
+        """Close, because the client has answered no ping."""
+        self._end(Problem(408, "client_silent", "no ping was answered: your orders are cancelled"))
+
+    def on_ws_disconnected(self, transport: WSTransport) -> None:
+        """End everything that this client follows."""
+        super().on_ws_disconnected(transport)
+        if self._trader is not None:
+            self._trader.note_disconnect()
+
+    def on_ws_frame(self, transport: WSTransport, frame: WSFrame) -> None:
+        """Do what a message asks for, once it is whole."""
+        self.was_heard = True
+        super().on_ws_frame(transport, frame)
+
+    def _take(self, message: bytes) -> None:
+        command = read_command(message)
+        if command is None:
+            super()._take(message)
+            return
+        if self._trader is None:
+            self._trader = Trader(self._hub.trading, self._handshake, self)
+        self._trader.take(command)
+
+    def _flush(self) -> None:
+        answers, self._answers = self._answers, []
+        if answers and self._transport is not None:
+            transport = self._transport.underlying_transport
+            if not transport.is_closing():
+                transport.write(b"".join(answers))
 
 
 def _abort(transport: WSTransport) -> None:

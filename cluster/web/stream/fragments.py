@@ -1,11 +1,29 @@
 """Joins WebSocket frames into messages (RFC 6455, section 5.4). picows delivers single frames."""
 
-from typing import Final, NamedTuple
+from struct import pack
+from typing import Final
 
+import msgspec
 from picows import WSCloseCode, WSFrame, WSMsgType
 
 MESSAGE_BYTES_MAX: Final = 1 << 17
 """Some clients name hundreds of markets in one message."""
+_TEXT_TYPE: Final = WSMsgType.TEXT
+_TEXT: Final = 0x81
+"""The first byte of a frame with a whole text."""
+_SHORT_MAX: Final = 125
+_LENGTH_OF_2_BYTES: Final = 126
+_LENGTH_OF_8_BYTES: Final = 127
+
+
+def text_frame(message: bytes) -> bytes:
+    """Return a server's frame. picows would send each one with a system call of its own."""
+    size = len(message)
+    if size <= _SHORT_MAX:
+        return pack("!BB", _TEXT, size) + message
+    if size < 1 << 16:
+        return pack("!BBH", _TEXT, _LENGTH_OF_2_BYTES, size) + message
+    return pack("!BBQ", _TEXT, _LENGTH_OF_8_BYTES, size) + message
 
 
 class FrameError(Exception):
@@ -16,7 +34,7 @@ class FrameError(Exception):
         self.code = code
 
 
-class Message(NamedTuple):
+class Message(msgspec.Struct, frozen=True):
     """A whole message. Text is valid UTF-8."""
 
     content: bytes
@@ -35,6 +53,11 @@ class Fragments:
         """Return the message that a frame completes, if any. Raises FrameError."""
         if frame.rsv1 or frame.rsv2 or frame.rsv3:
             raise FrameError(WSCloseCode.PROTOCOL_ERROR, "no extension was negotiated")
+        is_whole = frame.fin and frame.msg_type == _TEXT_TYPE and self._kind is None
+        if is_whole and frame.payload_size <= MESSAGE_BYTES_MAX:
+            content = frame.get_payload_as_bytes()
+            if content.isascii():  # Nearly every message.
+                return Message(content, is_text=True)
         if frame.msg_type in {WSMsgType.PING, WSMsgType.PONG, WSMsgType.CLOSE}:
             return None  # Control frames may come between fragments.
         if frame.msg_type != WSMsgType.CONTINUATION:

@@ -17,6 +17,7 @@ from quorumbook.cluster.web.stream.topics import (
     Topic,
     TradesTopic,
 )
+from quorumbook.cluster.web.stream.trading import Trading
 
 HEARTBEAT_SECONDS: Final = 1.0
 _HEARTBEATS_AT_ONCE: Final = 200
@@ -30,6 +31,7 @@ class Hub:
         """Begin without any."""
         self.services: Final = services
         self.connections: set[Follower] = set()
+        self.trading: Final = Trading(services)
         self._tickers = Tickers(services.markets)
         self._topics: dict[tuple[Channel, int], Topic] = {}
 
@@ -82,6 +84,12 @@ class Hub:
             for name in [name for name, topic in self._topics.items() if not topic.is_alive]:
                 with suppress(ClientError, Problem):  # Again in a second.
                     await self.topic(*name)
+
+    async def shut_down(self, seconds: float) -> None:
+        """Answer the orders in flight, close, and cancel on disconnect; each within `seconds`."""
+        await self.trading.finish(seconds)
+        self.close()
+        await self.trading.finish(seconds)
 
     def close(self) -> None:
         """Tell all clients that the server ends: they connect again, perhaps to another."""

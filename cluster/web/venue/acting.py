@@ -10,10 +10,16 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable, Sequence
 from typing import TYPE_CHECKING, Final, TypeVar
 
-from quorumbook.client import ClientError, NewOrder, OutcomeUnknownError, RejectedError, Reply
+from quorumbook.client import (
+    ClientError,
+    OutcomeUnknownError,
+    RejectedError,
+    Reply,
+    SessionOverError,
+)
 from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, code_name, explain
 from quorumbook.cluster.web.views.amounts import money_text, price_text, shares_text
-from quorumbook.cluster.web.views.order_views import SIDES, Side
+from quorumbook.cluster.web.views.order_views import SIDES, Order, Side
 from quorumbook.node.domain.codes import Code
 
 if TYPE_CHECKING:
@@ -26,13 +32,22 @@ _NO_REFUSALS: Final = frozenset({Code.OK, Code.CLIENT_ORDER_ID_IN_USE, Code.UNKN
 
 
 async def act(
-    call: Call, command: Callable[[OrderEntry], Awaitable[_Result]], action: NewOrder | str
+    call: Call, command: Callable[[OrderEntry], Awaitable[_Result]], action: Order | str
 ) -> _Result:
     """Send a command for the caller. `action` is what a refusal names. Raises ClientError."""
-    exchange = call.services.exchange
+    exchange, turn = call.services.exchange, call.turn
     orders = exchange.orders_in(call.caller.slot)
+    if turn is not None:
+        if not (turn.is_first and exchange.has_room):
+            await turn.wait()
+            await exchange.wait_for_room()
+        turn.sent = action
+        turn.leave()  # The command is written before this task waits again.
     try:
-        return await exchange.trade(lambda: command(orders))
+        try:
+            return await command(orders)
+        except SessionOverError:  # Nothing was sent.
+            return await exchange.trade(lambda: command(orders))
     except RejectedError as error:
         note_rejection(call, action, error.code)
         raise
@@ -41,7 +56,7 @@ async def act(
 async def act_many(
     call: Call,
     commands: Callable[[OrderEntry], Awaitable[list[Reply | ClientError]]],
-    actions: Sequence[NewOrder | str],
+    actions: Sequence[Order | str],
 ) -> list[Reply | ClientError]:
     """Do the same for commands that are sent together, and return the result of each."""
     replies = await act(call, commands, "")
@@ -81,7 +96,7 @@ async def act_once(
         raise
 
 
-async def refusal_of(call: Call, action: NewOrder | str) -> Problem | None:
+async def refusal_of(call: Call, action: Order | str) -> Problem | None:
     """Return why the caller may not open or grow a position, if so. A sale is never refused."""
     if not isinstance(action, str) and not is_purchase(action.intent):
         return None
@@ -104,14 +119,14 @@ def is_purchase(intent: int) -> bool:
     return SIDES[intent][0] is Side.BUY
 
 
-def note_rejection(call: Call, action: NewOrder | str, code: Code) -> None:
+def note_rejection(call: Call, action: Order | str, code: Code) -> None:
     """Record what the exchange has rejected, or would reject, if the caller has its own budget."""
     if call.caller.slot and code not in _NO_REFUSALS:
         text = action if isinstance(action, str) else _order_text(action)
         call.services.refusals.add(call.caller, text, code_name(code), explain(code))
 
 
-def _order_text(order: NewOrder) -> str:
+def _order_text(order: Order) -> str:
     side, outcome = SIDES[order.intent]
     size = shares_text(order.lots) if order.lots else f"{money_text(order.spend)} USDC of"
     price = price_text(order.price)

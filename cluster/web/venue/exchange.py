@@ -17,6 +17,7 @@ _Result = TypeVar("_Result")
 _log = structlog.get_logger()
 _AGAIN_SECONDS: Final = 1.0
 _LIMIT_SECONDS: Final = 10.0
+_ROOM_SECONDS: Final = 10.0
 OTHER_CLIENTS_MAX: Final = 8
 """At one time. Each takes an open file here, and makes a node search its past events."""
 
@@ -91,6 +92,16 @@ class Exchange:
         except SessionOverError:
             await self._open()
             return await command()
+
+    @property
+    def has_room(self) -> bool:
+        """Whether a command would be written without waiting."""
+        session = self.client.session
+        return session.failure is None and session.room > 0
+
+    async def wait_for_room(self) -> None:
+        """Return when that is so. Raises ClientError."""
+        await self.trade(lambda: self.client.session.wait_for_room(_ROOM_SECONDS))
 
     async def remembered_ids(self) -> int:
         """Return of how many closed orders of an account the exchange rejects the ids."""

@@ -56,11 +56,18 @@ class KeptFeeds(Generic[_Feed]):
         """Return how many feeds count toward the limit."""
         return len(self._feeds) + len(self._starting)
 
+    def running(self, number: int) -> _Feed | None:
+        """Return the feed of an account or a market if it runs already."""
+        feed, _ = self._feeds.pop(number, (None, 0.0))
+        if feed is None or feed.ended:
+            return None
+        self._feeds[number] = feed, self._clock()
+        return feed
+
     async def of(self, number: int) -> _Feed:
         """Return the feed of an account or a market. Raises ClientError; Problem at the limit."""
-        feed, _ = self._feeds.pop(number, (None, 0.0))
-        if feed is not None and not feed.ended:
-            self._feeds[number] = feed, self._clock()
+        feed = self.running(number)
+        if feed is not None:
             return feed
         starting = self._starting.get(number)
         if starting is None:

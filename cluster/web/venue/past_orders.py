@@ -2,10 +2,10 @@
 
 from collections import OrderedDict
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
 from typing import Final
 
-from quorumbook.client import NewOrder
+import msgspec
+
 from quorumbook.client.event_types.events import Event
 from quorumbook.client.event_types.private_events import (
     OrderAmended,
@@ -14,7 +14,7 @@ from quorumbook.client.event_types.private_events import (
     OrderRested,
 )
 from quorumbook.client.record_types.records import OrderRecord
-from quorumbook.cluster.web.views.order_views import Money, Placed, placed_for
+from quorumbook.cluster.web.views.order_views import Money, Order, Placed, placed_for
 from quorumbook.node.domain.terms import CloseReason, Liquidity, OrderFlag
 
 _ON_ARRIVAL: Final = frozenset(
@@ -24,8 +24,7 @@ _ON_ARRIVAL: Final = frozenset(
 _OrderEvent = OrderRested | OrderFilled | OrderClosed
 
 
-@dataclass(slots=True)
-class PastOrder:
+class PastOrder(msgspec.Struct, gc=False):
     """An order as it arrived. Terms that its events do not show are None."""
 
     order_id: int
@@ -47,7 +46,7 @@ class PastOrder:
         terms = (one.market, one.lots, one.intent, one.price)
         return cls(one.order_id, log_index, 0, *terms, filled=one.lots - one.leaves)
 
-    def matches(self, order: NewOrder) -> bool:
+    def matches(self, order: Order) -> bool:
         """Return whether `order` has the same terms, as far as they are known."""
         may_be_cut = bool(order.spend or order.flags & OrderFlag.REDUCE_ONLY)
         return (
@@ -57,7 +56,7 @@ class PastOrder:
             and (may_be_cut or self.lots == order.lots)
         )
 
-    def answer(self, order: NewOrder) -> Placed:
+    def answer(self, order: Order) -> Placed:
         """Return the answer for a request that repeats this order."""
         money = Money(self.filled, self.value, self.fee)
         names = (self.log_index, self.order_id, order.client_order_id)
@@ -90,7 +89,10 @@ class PastOrders:
         """Take the next events. Return the orders that arrived in them, with their client ids."""
         arrived = []
         for event in events:
-            if isinstance(event, OrderAmended):
+            if type(event) is OrderRested and event.client_order_id not in self._orders:
+                if self._amended != (event.order_id, event.header.log_index):
+                    arrived.append((event.client_order_id, self._take_rested(event)))
+            elif isinstance(event, OrderAmended):
                 self._amended = event.order_id, event.header.log_index
             elif isinstance(event, _OrderEvent) and self._is_arrival(event) and self._take(event):
                 arrived.append((event.client_order_id, self._orders[event.client_order_id]))
@@ -111,6 +113,13 @@ class PastOrders:
         if isinstance(event, OrderFilled):
             return event.liquidity == Liquidity.TAKER
         return isinstance(event, OrderRested) or event.reason in _ON_ARRIVAL
+
+    def _take_rested(self, event: OrderRested) -> PastOrder:
+        """Note a new order that has filled nothing, as most are."""
+        header, order_id, name, market, price, lots, intent = event
+        order = PastOrder(order_id, header.log_index, header.stamp_ns, market, lots, intent, price)
+        self._orders[name] = order
+        return order
 
     def _take(self, event: _OrderEvent) -> bool:
         """Note an event of an order's arrival; return whether it is the first."""

@@ -7,24 +7,27 @@ and call `place_order` with a client order id that is always the same for the sa
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Sequence
+from collections.abc import Awaitable, Sequence
+from functools import partial
 from typing import TYPE_CHECKING, Final
 
 from blake3 import blake3
 
-from quorumbook.client import ClientError, NewOrder, RejectedError, Reply
+from quorumbook.client import ClientError, RejectedError, Reply
 from quorumbook.client.event_types.private_events import OrderFilled
 from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, refused
 from quorumbook.cluster.web.venue.acting import act, refusal_of
 from quorumbook.cluster.web.venue.past_events import past_executions
 from quorumbook.cluster.web.venue.past_orders import PastOrder, PastOrders
-from quorumbook.cluster.web.views.order_views import Placed, placed_with
+from quorumbook.cluster.web.views.order_views import Order, Placed, placed_with
 from quorumbook.node.domain.codes import Code
 
 if TYPE_CHECKING:
+    from quorumbook.client.commands.order_entry import OrderEntry
     from quorumbook.cluster.web.http.operations import Call
     from quorumbook.cluster.web.services import Services
     from quorumbook.cluster.web.venue.account_feed import AccountFeed
+    from quorumbook.cluster.web.venue.exchange import Exchange
 
 FILLS_SECONDS: Final = 2.0
 """An order is answered without its prices if the stream with its fills is later than this."""
@@ -53,7 +56,7 @@ def client_order_id_of(name: bytes) -> int:
 
 
 async def place_order(
-    call: Call, order: NewOrder, *, may_repeat: bool, is_own_id: bool = False
+    call: Call, order: Order, *, may_repeat: bool, is_own_id: bool = False
 ) -> Placed:
     """Place an order, and return what it came to. Raises ClientError, Problem.
 
@@ -61,28 +64,47 @@ async def place_order(
     the answer is that of the first time. `is_own_id` is as in `earlier_answer`.
     """
     services, account = call.services, call.account
-    feed = await feed_for_orders(services, account, may_repeat=may_repeat)
+    feed = services.account_feeds.running(account)
+    if feed is None or (may_repeat and not (feed.recent_orders.are_all_own and feed.is_fresh)):
+        feed = await feed_for_orders(services, account, may_repeat=may_repeat)
     before = earlier_answer(feed, order, is_own_id=is_own_id) if may_repeat else None
     if before is not None:
         return before
-    refusal = await refusal_of(call, order)
+    refusal = await refusal_of(call, order) if services.admission.has_rules else None
     if refusal is not None:
         await learn_earlier_orders(feed if may_repeat else None)
         before = earlier_answer(feed, order, is_own_id=is_own_id) if may_repeat else None
         if before is None:
             raise refusal
         return before
-    terms = {name: getattr(order, name) for name in TERMS}
     if feed is not None:
         feed.recent_orders.note_sent(order.client_order_id)
     try:
-        reply = await act(call, lambda orders: orders.place(account=account, **terms), order)
+        reply = await act(call, partial(_send, services.exchange, account, order), order)
     except RejectedError as error:
         before = await first_answer(services, feed, order, error) if may_repeat else None
         if before is None:
             raise
         return before
+    if not reply.filled:
+        return placed_with(reply.log_index, reply.result, order.client_order_id, 0, ())
     return await placed(feed, reply, order.client_order_id)
+
+
+def _send(exchange: Exchange, account: int, one: Order, orders: OrderEntry) -> Awaitable[Reply]:
+    """Send an order. A plain one needs none of the client's checks and conversions."""
+    name = one.client_order_id
+    if (
+        name
+        and exchange.has_room
+        and not (one.expiry_ns or one.self_trade or one.spend or one.flags)
+    ):
+        terms = (account, one.market, name, one.price, one.intent, one.time_in_force, one.lots)
+        try:
+            return orders.sender.submit(lambda frames: frames.place(*terms))
+        except (ValueError, OverflowError):
+            pass  # A number does not fit. The client's check names it.
+    return orders.place(account=account, **{name: getattr(one, name) for name in TERMS})
 
 
 async def feed_for_orders(
@@ -96,7 +118,7 @@ async def feed_for_orders(
         return await services.feed_of(account)
     feed = await services.account_feeds.of(account)
     recent = feed.recent_orders
-    if recent.is_complete and feed.is_fresh and not recent.has_other_senders:
+    if recent.are_all_own and feed.is_fresh:
         return feed
     try:
         async with asyncio.timeout(CHECK_SECONDS):
@@ -125,7 +147,7 @@ async def learn_earlier_orders(feed: AccountFeed | None) -> None:
         raise refused("exchange_unavailable", _NOT_SHOWN) from error
 
 
-def earlier_answer(feed: AccountFeed | None, order: NewOrder, *, is_own_id: bool) -> Placed | None:
+def earlier_answer(feed: AccountFeed | None, order: Order, *, is_own_id: bool) -> Placed | None:
     """Return the first answer to an order that was placed in the last minutes. Raises Problem.
 
     An id that the client chose itself may come again with other terms: the exchange decides then.
@@ -139,7 +161,7 @@ def earlier_answer(feed: AccountFeed | None, order: NewOrder, *, is_own_id: bool
 
 
 async def first_answer(
-    services: Services, feed: AccountFeed | None, order: NewOrder, error: ClientError
+    services: Services, feed: AccountFeed | None, order: Order, error: ClientError
 ) -> Placed | None:
     """Return the first answer to an order that the exchange has rejected, if it came before.
 
@@ -160,7 +182,7 @@ async def first_answer(
 
 
 async def _find(
-    services: Services, feed: AccountFeed, order: NewOrder, error: RejectedError
+    services: Services, feed: AccountFeed, order: Order, error: RejectedError
 ) -> PastOrder | None:
     name, is_known = order.client_order_id or 0, error.code is Code.CLIENT_ORDER_ID_IN_USE
     await feed.recent_orders.load()

@@ -50,6 +50,12 @@ class RecentOrders:
         """Whether an order of the window did not come through this process."""
         return self._foreign_ns > _window_start()
 
+    @property
+    def are_all_own(self) -> bool:
+        """Whether the whole window is known, and all of it came through this process."""
+        start_ns = time.time_ns() - _WINDOW_NS
+        return (self._is_loaded or self._began_ns < start_ns) and self._foreign_ns <= start_ns
+
     def get(self, client_order_id: int | None) -> PastOrder | None:
         """Return the newest order with this id."""
         return self._orders.get(client_order_id)
@@ -68,7 +74,8 @@ class RecentOrders:
     def note_sent(self, client_order_id: int | None) -> None:
         """Note that this process sends an order."""
         self._sent[client_order_id or 0] = time.time_ns()
-        self._plan_sweep()
+        if self._sweep is None:
+            self._plan_sweep()
 
     def add(self, events: Iterable[Event]) -> None:
         """Take the next events."""

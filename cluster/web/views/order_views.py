@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from enum import Enum
 from fractions import Fraction
+from functools import lru_cache
 from typing import Annotated, Final, NamedTuple
 
 import msgspec
@@ -30,6 +31,7 @@ from quorumbook.node.domain.terms import Intent, Liquidity, OrderFlag, SelfTrade
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 
 BATCH_MAX: Final = 100
+_AMOUNTS_KEPT: Final = 16_384
 _MS: Final = NANOSECONDS_PER_SECOND // 1_000
 _NUMBER_MAX: Final = (1 << 31) - 1
 _ID_MAX: Final = (1 << 63) - 1
@@ -37,21 +39,27 @@ Number = Annotated[int, Meta(ge=1, le=_NUMBER_MAX)]
 OrderId = Annotated[str, Meta(pattern="^[0-9]{1,19}$", examples=["17"])]
 
 
-class Side(Enum):
+class _Choice(Enum):
+    """One of some words."""
+
+    __hash__ = object.__hash__  # Enum's own is written in Python, and each order needs four.
+
+
+class Side(_Choice):
     """Whether an order buys or sells."""
 
     BUY = "buy"
     SELL = "sell"
 
 
-class Outcome(Enum):
+class Outcome(_Choice):
     """Which shares an order is about."""
 
     YES = "yes"
     NO = "no"
 
 
-class Force(Enum):
+class Force(_Choice):
     """What becomes of the part of an order that does not fill at once."""
 
     GTC = "gtc"
@@ -61,7 +69,7 @@ class Force(Enum):
     GTD = "gtd"
 
 
-class SelfMatch(Enum):
+class SelfMatch(_Choice):
     """Which order goes when two of one account meet."""
 
     CANCEL_RESTING = "cancel_resting"
@@ -81,7 +89,25 @@ _FORCE_NAMES: Final = {int(code): one for one, code in _FORCES.items()}
 _SELF_MATCHES: Final = {one: SelfTrade[one.name] for one in SelfMatch}
 
 
-class OrderRequest(msgspec.Struct, forbid_unknown_fields=True):
+class OrderTerms(msgspec.Struct, frozen=True, gc=False):
+    """The fields of NewOrder that the API has. It takes a tenth of the time to make."""
+
+    market: int
+    intent: Intent
+    price: int
+    lots: int
+    spend: int
+    time_in_force: TimeInForce
+    client_order_id: int | None
+    expiry_ns: int
+    self_trade: SelfTrade
+    flags: int
+
+
+Order = NewOrder | OrderTerms
+
+
+class OrderRequest(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=True):
     """A limit order.
 
     For a market order use `ioc` with the worst price that you accept. To buy for an amount of
@@ -105,20 +131,24 @@ class OrderRequest(msgspec.Struct, forbid_unknown_fields=True):
 
         `client_order_id` is what it gets unless it names one.
         """
+        return NewOrder(**msgspec.structs.asdict(self.read(client_order_id)))
+
+    def read(self, client_order_id: int | None = None) -> OrderTerms:
+        """Return the same for an order that is sent alone. Raises Problem."""
         if self.shares is None and self.spend is None:
             raise invalid("shares", "give the number of shares, or the amount to spend")
         own = read_id(self.client_order_id, "client_order_id") if self.client_order_id else None
-        return NewOrder(
-            market=self.market,
-            intent=INTENTS[self.side, self.outcome],
-            price=read_units("price", self.price, PRICE_PLACES),
-            lots=read_units("shares", self.shares or "0", SHARES_PLACES),
-            spend=read_units("spend", self.spend or "0", MONEY_PLACES),
-            time_in_force=_FORCES[self.time_in_force],
-            client_order_id=own or client_order_id,
-            expiry_ns=(self.expires_at or 0) * _MS,
-            self_trade=_SELF_MATCHES[self.self_trade],
-            flags=OrderFlag.REDUCE_ONLY if self.reduce_only else 0,
+        return OrderTerms(
+            self.market,
+            INTENTS[self.side, self.outcome],
+            read_units("price", self.price, PRICE_PLACES),
+            read_units("shares", self.shares, SHARES_PLACES) if self.shares else 0,
+            read_units("spend", self.spend, MONEY_PLACES) if self.spend else 0,
+            _FORCES[self.time_in_force],
+            own or client_order_id,
+            (self.expires_at or 0) * _MS,
+            _SELF_MATCHES[self.self_trade],
+            OrderFlag.REDUCE_ONLY if self.reduce_only else 0,
         )
 
 
@@ -216,6 +246,7 @@ class Money(NamedTuple):
     fee: int
 
 
+@lru_cache(_AMOUNTS_KEPT)  # The same prices and sizes come again and again.
 def read_units(field: str, text: str, places: int) -> int:
     """Return an amount in a field as an integer. Raises Problem."""
     try:
@@ -262,6 +293,8 @@ def placed_with(
     fills: Sequence[OrderFilled],
 ) -> Placed:
     """Return the answer to an order that filled so many lots at once."""
+    if not lots:
+        return Placed(log_index, str(order_id), str(client_order_id or "") or None, "0")
     intent, money = (fills[0].intent, fills_money(fills)) if fills else (0, Money(lots, 0, 0))
     return placed_for(log_index, order_id, client_order_id, intent, money)
 

@@ -48,7 +48,7 @@ def parse_event(frames: bytes, offset: int = 0) -> Event:
         length = int.from_bytes(frames[offset : offset + 4], "little")
         return OtherEvent(header, frames[offset + layout.EVENT_HEADER_SIZE : offset + length])
     kind, body = known
-    return kind(header, *body.unpack_from(frames, offset))
+    return tuple.__new__(kind, (header, *body.unpack_from(frames, offset)))  # Faster than kind().
 
 
 def iterate_events(frames: bytes) -> Iterator[Event]:

@@ -14,6 +14,7 @@ from quorumbook.cluster.local.processes import stop_all
 from quorumbook.cluster.settlement.embedded import deposit
 from tests.support.terminal import Terminal, settle
 from tests.support.web.browser import Browser, Wallet
+from tests.support.web.web_process import fast_requests
 
 WALLETS: Final = 30
 """All deposit in one block, which takes no longer than one deposit."""
@@ -85,6 +86,17 @@ def venue(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Venue]:
     finally:
         if data.exists():
             stop_all(Terminal(data).deployment)
+
+
+@pytest.fixture(params=["fast", "ordinary"])
+def each_path(
+    request: pytest.FixtureRequest, venue: Venue, monkeypatch: pytest.MonkeyPatch
+) -> Iterator[None]:
+    """Run a test on each path of the server, and check that its orders took that one."""
+    monkeypatch.setattr(Browser, "sends_origin", request.param == "ordinary")
+    before = fast_requests(venue.url)
+    yield
+    assert (fast_requests(venue.url) > before) == (request.param == "fast")
 
 
 @pytest.fixture(scope="session")

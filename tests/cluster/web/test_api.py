@@ -54,6 +54,7 @@ def answers(browser: Browser) -> bool:
         return False
 
 
+@pytest.mark.usefixtures("each_path")
 def test_order_is_previewed_placed_filled_amended_and_cancelled(venue: Venue) -> None:
     alice, bob, market = venue.trader(), venue.trader(), venue.open_market("Traded")
     order = {**ORDER, "market": market}
@@ -80,6 +81,7 @@ def test_order_is_previewed_placed_filled_amended_and_cancelled(venue: Venue) ->
     assert [one["yes"] for one in alice("GET", "/v1/positions").json["data"]] == ["5.5"]
 
 
+@pytest.mark.usefixtures("each_path")
 def test_market_order_spends_at_most_the_given_amount(venue: Venue) -> None:
     alice, bob, market = venue.trader(), venue.trader(), venue.open_market("Spent")
     bob("POST", "/v1/orders", {**ORDER, "outcome": "no", "price": "0.5", "market": market})
@@ -117,6 +119,7 @@ def test_connections_over_the_limit_get_503_and_open_ones_keep_working(venue: Ve
         assert idle[0].recv(1_000).startswith(b"HTTP/1.1 200 ")
 
 
+@pytest.mark.usefixtures("each_path")
 def test_batch_returns_an_independent_result_for_each_order(venue: Venue) -> None:
     alice, market = venue.trader(), venue.open_market("Many")
     orders = [{**ORDER, "market": market, "price": price} for price in ("0.1", "0.2", "0.3")]
@@ -143,6 +146,7 @@ def test_batch_returns_an_independent_result_for_each_order(venue: Venue) -> Non
         ({"client_order_id": "0"}, "client_order_id"),
     ],
 )
+@pytest.mark.usefixtures("each_path")
 def test_invalid_order_field_is_named_in_the_error(
     venue: Venue, body: dict[str, Any], field: str
 ) -> None:
@@ -162,6 +166,7 @@ def test_invalid_query_parameter_is_named_in_the_error(
     assert (answer.json["status"], answer.json["field"]) == ("rejected", field)
 
 
+@pytest.mark.usefixtures("each_path")
 def test_malformed_request_gets_the_matching_http_error(venue: Venue) -> None:
     alice, path = venue.reader, "/v1/orders"
     login = {"Cookie": alice.cookie, "X-CSRF-Token": alice.token}
@@ -205,6 +210,7 @@ def test_login_checks_signature_origin_replay_and_csrf_token(venue: Venue) -> No
     assert browser("GET", "/v1/balances").json["code"] == "login_required"
 
 
+@pytest.mark.usefixtures("each_path")
 def test_api_key_is_limited_by_scope_network_and_revocation(venue: Venue) -> None:
     alice, program = venue.trader(), Browser(venue.url)
     assert program("GET", "/v1/balances").status == 401
@@ -221,6 +227,7 @@ def test_api_key_is_limited_by_scope_network_and_revocation(venue: Venue) -> Non
     assert len(alice("GET", "/v1/api-keys").json["data"]) == 2
     assert alice("DELETE", f"/v1/api-keys/{far['key']['id']}").status == 200
     assert program("GET", "/v1/balances").json["code"] == "key_invalid"
+    assert program("DELETE", "/v1/orders").json["code"] == "key_invalid"
 
 
 def test_market_name_with_markup_is_served_as_plain_json(venue: Venue) -> None:

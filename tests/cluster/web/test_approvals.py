@@ -80,6 +80,7 @@ def test_approval_that_is_submitted_again_moves_no_more_money(venue: Venue) -> N
     assert owner("POST", "/v1/approvals", body).json["code"] == "nonce_used"
 
 
+@pytest.mark.usefixtures("each_path")
 def test_key_with_a_budget_only_tightens_it_and_its_owner_sees_its_refusals(venue: Venue) -> None:
     owner, wallet = owner_of(venue)
     agent, slot = agent_of(owner, wallet, budget="10")

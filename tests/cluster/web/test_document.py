@@ -43,6 +43,7 @@ def test_api_reference_page_lists_every_operation_without_scripts(venue: Venue) 
     for path, methods in document["paths"].items():
         for method in methods:
             assert f"{method.upper()} {path}" in page.content.decode()
+    assert b'<section id="StreamPlace">' in page.content
     assert b"<script" not in page.content
 
 

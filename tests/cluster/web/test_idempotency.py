@@ -10,6 +10,7 @@ from quorumbook.client import Client, SyncClient
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.location import history_address
 from quorumbook.cluster.web.http.idempotency import WINDOW_SECONDS, Idempotency
+from quorumbook.cluster.web.http.problems import Problem, refused
 from tests.cluster.web.conftest import Venue
 from tests.cluster.web.test_api import another_process
 from tests.cluster.web.test_forkast import Program
@@ -69,6 +70,7 @@ def close_many_orders(client: Browser, market: int) -> None:
 
 
 @pytest.mark.parametrize("first_headers", [{}, {"Idempotency-Key": "original"}])
+@pytest.mark.usefixtures("each_path")
 def test_replayed_signed_order_does_not_run_again(
     venue: Venue, second_url: str, first_headers: dict[str, str]
 ) -> None:
@@ -88,6 +90,7 @@ def test_replayed_signed_order_does_not_run_again(
     client("DELETE", "/v1/orders")
 
 
+@pytest.mark.usefixtures("each_path")
 def test_amendment_and_cancel_all_do_not_run_again_in_another_process(
     venue: Venue, second_url: str
 ) -> None:
@@ -127,6 +130,7 @@ def test_identical_orders_with_different_signatures_all_run(venue: Venue, second
     client("DELETE", "/v1/orders")
 
 
+@pytest.mark.usefixtures("each_path")
 def test_replayed_rejected_order_does_not_run_once_it_is_affordable(venue: Venue) -> None:
     client, market = program(venue), venue.open_market("Too dear")
     order = {**ORDER, "market": market, "shares": "2000"}
@@ -194,6 +198,7 @@ def test_retry_gets_the_original_response_after_the_market_closes(
     assert again.json == {**first, "repeated": True}
 
 
+@pytest.mark.usefixtures("each_path")
 def test_different_requests_with_the_same_key_or_id_are_not_repeats(
     venue: Venue, second_url: str
 ) -> None:
@@ -227,11 +232,12 @@ def test_responses_are_cached_for_the_whole_window_unless_a_status_is_unknown() 
     now, runs = [0.0], []
 
     async def send(idempotency: Idempotency, key: str, answer: bytes = b"{}") -> None:
-        async def work() -> bytes:
+        earlier = idempotency.begin((1, key), ())
+        if earlier is None:
             runs.append(key)
-            return answer
-
-        await idempotency.run((1, key), (), work)
+            idempotency.end((1, key), answer)
+        else:
+            assert await earlier == answer
 
     async def scenario() -> None:
         idempotency = Idempotency(kept=1, clock=lambda: now[0])
@@ -245,3 +251,21 @@ def test_responses_are_cached_for_the_whole_window_unless_a_status_is_unknown() 
 
     asyncio.run(scenario())
     assert "".join(runs) == "abcuuda"
+
+
+@pytest.mark.parametrize("outcome", [b'{"repeated":false}', refused("busy", "try again")])
+def test_repeats_of_a_request_in_flight_get_its_outcome(outcome: bytes | Problem) -> None:
+    """A repeat that gives up does not disturb the others."""
+
+    async def scenario() -> list[bytes | BaseException]:
+        idempotency = Idempotency()
+        first, *repeats = (idempotency.begin((1, "key"), ()) for _ in range(3))
+        assert first is None
+        tasks = [asyncio.ensure_future(one) for one in repeats if one is not None]
+        await asyncio.sleep(0)
+        tasks.pop(0).cancel()
+        idempotency.end((1, "key"), outcome)
+        return await asyncio.gather(*tasks, return_exceptions=True)
+
+    again = b'{"repeated":true}' if isinstance(outcome, bytes) else outcome
+    assert asyncio.run(scenario()) == [again]

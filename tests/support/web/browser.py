@@ -57,6 +57,9 @@ class Wallet:
 class Browser:
     """An HTTP client that keeps a session cookie and its CSRF token."""
 
+    sends_origin = False
+    """A real browser does. Such a request takes the server's ordinary path."""
+
     def __init__(self, url: str) -> None:
         """Start without a login."""
         self.url = url
@@ -88,6 +91,7 @@ class Browser:
     def send(self, method: str, path: str, content: bytes, headers: dict[str, str]) -> Answer:
         """Send a request as it is."""
         parts = urlsplit(self.url)
+        headers = {"Origin": self.url, **headers} if self.sends_origin else headers
         assert parts.hostname is not None
         connection = HTTPConnection(parts.hostname, parts.port, timeout=60)
         try:

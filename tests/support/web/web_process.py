@@ -83,6 +83,12 @@ def checks_of(url: str) -> Any:
     return Browser(url)("GET", "/readyz").json["checks"]
 
 
+def fast_requests(url: str) -> int:
+    """Return how many requests have taken the fast path of a web process."""
+    metrics = Browser(url)("GET", "/metrics").content.decode()
+    return int(float(metrics.partition("\nquorumbook_web_fast_path_requests_total ")[2].split()[0]))
+
+
 def at(url: str, browser: Browser) -> Browser:
     """Return a browser or a program with the same cookie or key, for another process."""
     other = Browser(url)

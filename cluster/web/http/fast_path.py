@@ -1,0 +1,157 @@
+"""The fast path: requests about orders go from the parser to their endpoint without ASGI.
+
+Only the transport differs from the ordinary path. `Endpoint.answer` makes every check for both.
+"""
+
+import asyncio
+import re
+from collections.abc import Callable, Iterable, Mapping
+from http import HTTPStatus
+from typing import Any, Final, Protocol
+
+from starlette.routing import compile_path
+
+from quorumbook.cluster.web.http.endpoint import HEADERS, Endpoint, Headers
+from quorumbook.cluster.web.http.routing import route_path
+
+BODY_BYTES_MAX: Final = 1 << 16
+"""Longer bodies take the ordinary path, which has flow control and the limit."""
+_UNUSUAL: Final = frozenset({b"origin", b"expect", b"transfer-encoding"})
+"""Headers that the CORS middleware or uvicorn acts on."""
+_NO_PARAMETERS: Final[Mapping[str, Any]] = {}
+
+
+def _lines(headers: Headers) -> bytes:
+    return b"".join([b"%b: %b\r\n" % one for one in headers])
+
+
+_STATUS_LINES: Final = {
+    one.value: f"HTTP/1.1 {one.value} {one.phrase}\r\n".encode() for one in HTTPStatus
+}
+
+
+class Connection(Protocol):
+    """The HTTP connection of a request."""
+
+    transport: asyncio.Transport
+    tasks: set[asyncio.Task[None]]
+    """A server that stops waits for these."""
+    hop: str
+
+    def on_fast_response(self) -> None:
+        """Go on with the next request."""
+
+
+class FastPath:
+    """Chooses the requests that take the fast path, and writes their responses."""
+
+    def __init__(
+        self, endpoints: Iterable[Endpoint], server_headers: Callable[[], Headers]
+    ) -> None:
+        """`server_headers` returns those of every response, as a new list when they change."""
+        self._fixed: dict[tuple[bytes, bytes], Endpoint] = {}
+        self._numbered: list[tuple[bytes, re.Pattern[str], Endpoint]] = []
+        for one in endpoints:
+            method, path = one.operation.method.encode(), one.operation.path
+            if "{" in path:
+                self._numbered.append((method, compile_path(route_path(path))[0], one))
+            else:
+                self._fixed[method, path.encode()] = one
+        self._server_headers = server_headers
+        self._written_headers: Headers | None = None
+        self._header_lines = b""
+
+    def take(self, method: bytes, target: bytes, headers: dict[bytes, bytes]) -> "FastCycle | None":
+        """Return what answers a request; None if it takes the ordinary path."""
+        if not _UNUSUAL.isdisjoint(headers):
+            return None
+        if int(headers.get(b"content-length", 0)) > BODY_BYTES_MAX:
+            return None
+        endpoint = self._fixed.get((method, target))
+        if endpoint is not None:
+            return FastCycle(self, endpoint, target, _NO_PARAMETERS, headers)
+        if b"#" in target:
+            return None
+        path = target.partition(b"?")[0]
+        endpoint = self._fixed.get((method, path))
+        if endpoint is not None:
+            return FastCycle(self, endpoint, target.removesuffix(b"?"), _NO_PARAMETERS, headers)
+        for wanted, pattern, endpoint in self._numbered:
+            if wanted == method and (found := pattern.match(path.decode("latin-1"))):
+                numbers = {name: int(text) for name, text in found.groupdict().items()}
+                return FastCycle(self, endpoint, target.removesuffix(b"?"), numbers, headers)
+        return None
+
+    def response(self, status: int, content: bytes, extra: Headers) -> bytes:
+        """Return a whole response."""
+        common = self._server_headers()
+        if common is not self._written_headers:
+            self._written_headers, self._header_lines = common, _lines([*common, *HEADERS])
+        more = _lines(extra) if extra else b""
+        parts = (_STATUS_LINES[status], self._header_lines, len(content), more, content)
+        return b"%b%bcontent-length: %d\r\n%b\r\n%b" % parts
+
+
+class FastCycle:
+    """One request and its response.
+
+    It takes the place of uvicorn's RequestResponseCycle, and has the attributes by which uvicorn
+    queues pipelined requests behind it, notes a disconnect and shuts down.
+    """
+
+    keep_alive = True
+    more_body = True
+    disconnected = False
+    response_started = False
+    response_complete = False
+    message_event: Final = asyncio.Event()
+    """uvicorn sets it. Nobody waits for it: the task starts when the body is whole."""
+
+    def __init__(
+        self,
+        path: FastPath,
+        endpoint: Endpoint,
+        target: bytes,
+        parameters: Mapping[str, Any],
+        headers: dict[bytes, bytes],
+    ) -> None:
+        """Begin without a body."""
+        self._path = path
+        self._endpoint = endpoint
+        self._target = target
+        self._parameters = parameters
+        self._headers = headers
+        self.body: list[bytes] = []
+
+    def start(self, connection: Connection, loop: asyncio.AbstractEventLoop) -> None:
+        """Answer, now that the body is whole."""
+        self.more_body = False
+        self._task = loop.create_task(self._answer(connection))
+        connection.tasks.add(self._task)
+
+    async def _answer(self, connection: Connection) -> None:
+        endpoint, transport, body = self._endpoint, connection.transport, b"".join(self.body)
+        extra: Headers = []
+        try:
+            status, content = await endpoint.answer(
+                self._target, self._parameters, self._headers, body, connection.hop, extra
+            )
+        except BaseException:
+            transport.close()  # The server stops. Without an answer, the outcome is unknown.
+            raise
+        finally:
+            connection.tasks.discard(self._task)  # A callback would cost one more step of the loop.
+            del self._task
+        endpoint.services.counters.fast_requests += 1
+        self.response_started = self.response_complete = True
+        if self.disconnected or transport.is_closing():
+            return
+        if self.keep_alive:
+            transport.write(self._path.response(status, content, extra))
+            connection.on_fast_response()
+        else:
+            transport.write(self._path.response(status, content, [*extra, _CLOSE]))
+            transport.close()
+
+
+_CLOSE: Final = (b"connection", b"close")

@@ -1,0 +1,154 @@
+"""Orders over a WebSocket. Each command runs through the endpoint of its operation in REST."""
+
+import asyncio
+from typing import Final
+
+from quorumbook.cluster.web.http.endpoint import Endpoint, read_idempotency_key
+from quorumbook.cluster.web.http.operations import Call
+from quorumbook.cluster.web.http.problems import Problem, refused
+from quorumbook.cluster.web.routes import orders
+from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.stream.cancel_on_disconnect import CancelOnDisconnect, Peer
+from quorumbook.cluster.web.stream.handshake import Handshake
+from quorumbook.cluster.web.stream.messages import encode
+from quorumbook.cluster.web.stream.order_messages import (
+    OPS,
+    Command,
+    RequestId,
+    StreamAmend,
+    StreamCancelOnDisconnect,
+    StreamPlace,
+    Unreadable,
+)
+from quorumbook.cluster.web.venue.turns import Turn, Turns
+
+IN_FLIGHT_MAX: Final = 500
+"""Commands of one connection without an answer. Cancels are taken up to twice as many."""
+_PATH: Final = "/v1/stream:"
+_PATHS: Final = {kind: _PATH + op for kind, op in OPS.items()}
+"""For the metrics."""
+_ANSWER: Final = b'{"type":"answer","id":%b,"data":%b}'
+
+
+class Trading:
+    """What the connections of a process share."""
+
+    def __init__(self, services: Services) -> None:
+        """Prepare the endpoints."""
+        self.services: Final = services
+        self.endpoints: Final[dict[object, Endpoint]] = {
+            one.handler: Endpoint(one, services) for one in orders.operations.all
+        }
+        self.tasks: Final[dict[Turn, asyncio.Task[None]]] = {}
+        """Of commands, and of cancels after a disconnect. They outlive their connection."""
+        self.is_stopping = False
+
+    async def finish(self, seconds: float) -> None:
+        """Refuse new orders, and wait up to `seconds` for what runs."""
+        self.is_stopping = True
+        if self.tasks:
+            await asyncio.wait(self.tasks.values(), timeout=seconds)
+
+
+class Trader:
+    """Runs the commands of one connection at the same time, and sends them on in their order."""
+
+    def __init__(self, trading: Trading, handshake: Handshake, peer: Peer) -> None:
+        """Answer to `peer`."""
+        self._trading = trading
+        self._services = trading.services
+        self._handshake = handshake
+        self._peer = peer
+        self._loop = asyncio.get_running_loop()
+        self._turns: Turns = Turns()
+        self._running: set[Turn] = set()
+        self._on_disconnect: CancelOnDisconnect | None = None
+        self._is_gone = False
+
+    def take(self, command: Command | Unreadable) -> None:
+        """Start a command, or refuse it."""
+        if isinstance(command, Unreadable):
+            self._refuse(command.id, _PATH + command.op, command.problem)
+            return
+        if len(self._running) >= IN_FLIGHT_MAX or self._trading.is_stopping:
+            problem = self._overload(command)
+            if problem is not None:
+                self._refuse(command.id, _PATHS[type(command)], problem)
+                return
+        turn = Turn(self._turns)
+        self._running.add(turn)
+        self._trading.tasks[turn] = self._loop.create_task(self._run(command, turn))
+
+    def note_disconnect(self) -> None:
+        """Cancel the connection's orders if that was asked for. Commands that have come go on."""
+        if not self._is_gone:
+            self._is_gone = True
+            turn = Turn(self._turns)
+            self._trading.tasks[turn] = self._loop.create_task(self._clean_up(turn))
+
+    def _overload(self, command: Command) -> Problem | None:
+        is_cancel = not isinstance(command, StreamPlace | StreamAmend)
+        if is_cancel and len(self._running) < 2 * IN_FLIGHT_MAX:
+            return None
+        if self._trading.is_stopping:
+            return refused("server_stopping", "this server process stops: connect again")
+        message = f"wait for answers: a connection has up to {IN_FLIGHT_MAX} commands in flight"
+        return refused("too_many_in_flight", message, http_status=429)
+
+    async def _run(self, command: Command, turn: Turn) -> None:
+        services, handshake, path = self._services, self._handshake, _PATHS[type(command)]
+        endpoint = self._trading.endpoints[orders.create_order]
+        try:
+            caller = handshake.known_trader() or await handshake.trader()
+            handler, parameters, arguments = command.as_rest()
+            endpoint, headers = self._trading.endpoints[handler], command.headers(handshake.headers)
+            endpoint.admit(caller, headers, handshake.peer)
+            given = command.idempotency_key
+            key = "" if given is None else read_idempotency_key(given.encode())
+            peer, hop = handshake.peer, handshake.hop
+            call = Call(services, caller, parameters, key, peer, headers, [], "", hop, turn)
+            if type(command) is StreamCancelOnDisconnect:
+                content = await self._set_timeout(call, turn, command.timeout_ms)
+            else:
+                content = await endpoint.run(call, arguments)
+        except Exception as error:  # noqa: BLE001 - every command gets an answer
+            problem = endpoint.problem_for(error)
+            if self._on_disconnect is not None:
+                self._on_disconnect.note_failure(turn, problem)
+            self._refuse(command.id, path, problem)
+        else:
+            if self._on_disconnect is not None and isinstance(command, StreamPlace):
+                self._on_disconnect.note_placed(turn, command.order, content)
+            services.counters.requests[path, 200] += 1
+            self._peer.send_soon(_ANSWER % (encode(command.id), content))
+        finally:
+            turn.leave()
+            self._running.remove(turn)
+            del self._trading.tasks[turn]
+
+    async def _set_timeout(self, call: Call, turn: Turn, timeout_ms: int) -> bytes:
+        await turn.wait()
+        if timeout_ms:
+            if self._on_disconnect is None:
+                earlier = {one for one in self._running if one not in self._turns}
+                self._on_disconnect = CancelOnDisconnect(call, self._peer, earlier)
+            self._on_disconnect.watch(timeout_ms)
+        elif self._on_disconnect is not None:
+            self._on_disconnect.stop_watching()
+            self._on_disconnect = None
+        return encode({"status": "accepted", "timeout_ms": timeout_ms})
+
+    async def _clean_up(self, turn: Turn) -> None:
+        tasks = self._trading.tasks
+        turn.leave()
+        try:
+            if self._running:  # Their answers say which orders there are.
+                await asyncio.wait([tasks[one] for one in self._running])
+            if self._on_disconnect is not None:
+                await self._on_disconnect.cancel_orders()
+        finally:
+            del tasks[turn]
+
+    def _refuse(self, name: RequestId | None, path: str, problem: Problem) -> None:
+        self._services.counters.requests[path, problem.http_status] += 1
+        self._peer.send_soon(_ANSWER % (encode(name), encode(problem.answer())))
