@@ -43,7 +43,7 @@ from quorumbook.node.tls.files import AUTHORITIES, FOLDER
 MACHINES: Final = "machines"
 _BACKUP_MACHINES: Final = 2
 """Backups continue while one of them is lost."""
-_PUBLIC: Final = ("node.toml", "genesis.bin", f"{FOLDER}/{AUTHORITIES}")
+_SETTINGS: Final = ("node.toml", "genesis.bin")
 """The files of a node by which programs on other machines find the cluster."""
 
 
@@ -113,7 +113,7 @@ class Folders:
             self._make_folder(data)
             moved = folder.rename(data / folder.name)
             sync_folder(data)
-            self._copy_public(moved, folder)
+            self._copy(moved, folder, (*_SETTINGS, f"{FOLDER}/{AUTHORITIES}"))
             if member.host not in stoppers:
                 stoppers.add(member.host)
                 key = self._key(f"stopper-{member.number}", "stopper")
@@ -211,10 +211,11 @@ class Folders:
         self._write(data / authorities, (self._root / authorities).read_bytes())
         if not any(data.glob("node-*")):
             first = self.deployment.folder(self.deployment.members[0].number)
-            self._copy_public(first, data / first.name)
+            # Without tls/, so that a new authority is copied to only one file here.
+            self._copy(first, data / first.name, _SETTINGS)
 
-    def _copy_public(self, node: Path, target: Path) -> None:
-        for name in _PUBLIC:
+    def _copy(self, node: Path, target: Path, names: tuple[str, ...]) -> None:
+        for name in names:
             self._write(target / name, (node / name).read_bytes())
 
     def _server(self, host: str, name: str) -> Path:

@@ -40,6 +40,9 @@ _CADDYFILE: Final = """\
 		@unready expression {{err.status_code}} == 503
 		reverse_proxy @unready {{
 			import web
+			health_uri /livez
+			health_interval 1s
+			health_timeout 5s
 		}}
 	}}
 }}

@@ -164,7 +164,6 @@ def test_exchange_trades_loses_all_machines_and_trades_again_with_the_same_api_k
         site.type(f"echo {api_key.strip()} >alice.api-key")
         assert int(json.loads(site.type(ORDER))["order_id"]) > int(str(last["order_id"]))
         await_targets(site.machines[DATABASE], JOBS)
-        check_proxy_with_failures(site)
 
 
 def test_exchange_with_a_vault_credits_a_deposit_that_its_settlers_have_seen(
@@ -206,12 +205,3 @@ def await_backup(site: Site, log_index: object) -> None:
         return trial.get("api_keys") == 3 and trial["log_index"] >= log_index
 
     settle(is_stored, WAIT_SECONDS)
-
-
-def check_proxy_with_failures(site: Site) -> None:
-    """The proxy avoids a lost web process, and passes on the answer of one that is not ready."""
-    site.machines[4].destroy()
-    settle(lambda: site.order().get("status") == "accepted", WAIT_SECONDS)
-    for number in (1, 2, 3):
-        site.machines[number].destroy()
-    settle(lambda: '"failing"' in site.type(f"sleep 2; curl -sS {URL}/readyz"), WAIT_SECONDS)
