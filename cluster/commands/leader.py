@@ -8,6 +8,7 @@ from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
 from quorumbook.cluster.local.deployment import open_deployment
+from quorumbook.cluster.local.own_key import require_operator
 from quorumbook.cluster.members.changing import MemberChanges
 from quorumbook.cluster.output.console import print_lines
 
@@ -33,7 +34,9 @@ def transfer(number: int | None, *, data: Path) -> Result:
     Example: quorumbook leader transfer 2
     """
     with failures_explained():
-        changes = MemberChanges(open_deployment(data), print_lines)
+        deployment = open_deployment(data)
+        require_operator(data)
+        changes = MemberChanges(deployment, print_lines)
         before, leader = changes.transfer(number or 0)
     line = "leads already" if before == leader else f"leads now, instead of node {before}"
     return Result({"leader": leader, "before": before}, f"node {leader} {line}")

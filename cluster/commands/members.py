@@ -14,6 +14,7 @@ from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.local.deployment import Deployment, open_deployment
 from quorumbook.cluster.local.folder_lock import locked
+from quorumbook.cluster.local.own_key import require_operator
 from quorumbook.cluster.local.ownership import keep_owner_of_new_cluster
 from quorumbook.cluster.local.signals import end_on_sigterm
 from quorumbook.cluster.members import node_files
@@ -252,6 +253,7 @@ def _change(
     end_on_sigterm()
     with failures_explained():
         deployment = open_deployment(data)
+        require_operator(data)
         changes = MemberChanges(deployment, _tell)
         if change in {Change.ADD, Change.REPLACE, Change.MOVE}:
             place = _checked_place(deployment, place)

@@ -86,8 +86,8 @@ def test_connected_client_learns_of_a_replaced_leader(cluster: Terminal) -> None
     assert cluster("leader", "transfer", "1")["leader"] == 1
     known = KnownNodes([member.client for member in cluster.deployment.members])
     key = read_key(cluster.deployment.key_file("alice"))
-    said: list[str] = []
-    watch = Watch(cluster.deployment, said.append)
+    lines: list[str] = []
+    watch = Watch(cluster.deployment, lines.append)
     watch.check()
     with SyncClient(lambda: Client(known, key)) as alice:
         replaced = cluster("members", "replace", "1")
@@ -97,4 +97,4 @@ def test_connected_client_learns_of_a_replaced_leader(cluster: Terminal) -> None
         assert alice.queries.account() is not None
     assert cluster("members", "replace", "1")["version"] == replaced["version"]
     assert cluster.deployment.running(1) is None
-    assert (watch.check(), said) == (3, ["node 1 has been removed"])
+    assert (watch.check(), lines) == (3, ["node 1 has been removed"])
