@@ -364,6 +364,7 @@ def consensus_timing(config: NodeConfig) -> Timing:
         election_least=timing.election_min_ms / 1_000,
         election_most=timing.election_max_ms / 1_000,
         catch_up=timing.catch_up_ms / 1_000,
+        spare_delay=timing.spare_delay_ms / 1_000,
         group_bytes=groups.bytes_max,
         groups_in_flight=groups.in_flight_max,
         margin_bytes=config.storage.journal_margin_bytes,

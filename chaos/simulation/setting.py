@@ -155,7 +155,11 @@ def draw_setting(random: Random, nodes: int, *, has_vault: bool) -> Setting:
         nodes,
         genesis,
         random.randbytes(32),
-        replace_timing(_SMALL if small else _LARGE, heartbeat=random.choice((0.03, 0.05, 0.05))),
+        replace_timing(
+            _SMALL if small else _LARGE,
+            heartbeat=random.choice((0.03, 0.05, 0.05)),
+            spare_delay=0.005 if cluster_id[15] % 4 == 0 else 0.0,
+        ),
         random.choice((4_000, 20_000)) if small else 1 << 20,
         has_vault,
         is_upgraded=cluster_id[4] % 4 == 0,

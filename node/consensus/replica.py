@@ -154,6 +154,7 @@ class Replica(ReplicaStatus):
         self._disk: Disk | None = None
         self._timer: asyncio.TimerHandle | None = None
         self._telling: asyncio.TimerHandle | None = None
+        self._sending: asyncio.TimerHandle | None = None
         self._slice_ends = self._hinted_at = 0.0
 
     def _open_journal(self, directory: Path, files: FileSystem, segment_bytes: int) -> Journal:
@@ -243,10 +244,9 @@ class Replica(ReplicaStatus):
     async def stop(self) -> None:
         """Stop taking part, make all records durable, and close."""
         self._stopping = True
-        if self._timer is not None:
-            self._timer.cancel()
-        if self._telling is not None:
-            self._telling.cancel()
+        for timer in (self._timer, self._telling, self._sending):
+            if timer is not None:
+                timer.cancel()
         await self._transport.stop()
         await self._port.stop()
         if self._disk is not None:
@@ -298,6 +298,7 @@ class Replica(ReplicaStatus):
             self._start_flush()
             self._apply_committed()
             self._tell_commit_later()
+            self._send_waiting_later()
             self._tell_role()
             self._barriers.answer(self._core.applied_index)
         except BaseException as error:  # noqa: BLE001 - fail-stop: nothing may go on behind a broken invariant.
@@ -328,6 +329,19 @@ class Replica(ReplicaStatus):
         try:
             self.guard.send_commit_index(index)
             self._tell_commit_later()  # For entries that were committed since.
+        except BaseException as error:  # noqa: BLE001 - fail-stop.
+            self._fail(error)
+
+    def _send_waiting_later(self) -> None:
+        delay = self._timing.spare_delay
+        if delay and self._sending is None and self.guard.has_waiting_entries:
+            assert self._loop is not None
+            self._sending = self._loop.call_later(delay, self._send_waiting)
+
+    def _send_waiting(self) -> None:
+        self._sending = None
+        try:
+            self.guard.send_waiting_entries()
         except BaseException as error:  # noqa: BLE001 - fail-stop.
             self._fail(error)
 

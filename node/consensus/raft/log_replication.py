@@ -8,6 +8,7 @@ from quorumbook.node.consensus.peers.outbound import Outbound
 from quorumbook.node.consensus.peers.peer_messages import Append, Appended
 from quorumbook.node.consensus.raft.peer_progress import Progress
 from quorumbook.node.consensus.raft.raft_core import RaftCore
+from quorumbook.node.consensus.raft.spare_followers import SpareFollowers
 from quorumbook.node.consensus.raft.timing import Timing
 from quorumbook.node.consensus.raft.voters import Voters
 
@@ -40,6 +41,9 @@ class LogReplication:
         self._now = now
         self._stamp_ns = stamp_ns
         self._voters: Voters = voters or Voters(core.number, peers)
+        self._spare: SpareFollowers | None = None
+        if timing.spare_delay:
+            self._spare = SpareFollowers(core, self._voters)
         self.rewinds = 0
         self.durable_index = 0
         """The index that a quorum has stored durably, at the last `count` in this term."""
@@ -65,14 +69,21 @@ class LogReplication:
             return True
         last = self._journal.last_index
         for progress in self._peers.values():
-            if progress.connected and progress.next_index <= last:
+            if progress.connected and progress.next_index <= last and not self._may_wait(progress):
                 return True
         return False
+
+    def _may_wait(self, progress: Progress) -> bool:
+        return self._spare is not None and self._spare.may_wait(progress)
+
+    def spare_followers(self) -> list[Progress]:
+        """Return the followers whose entries wait until `send` is called for them."""
+        return [] if self._spare is None else self._spare.waiting()
 
     def is_due(self, progress: Progress, now: float) -> bool:
         """Return whether `send` may have something for the peer."""
         return progress.connected and (
-            progress.next_index <= self._journal.last_index
+            (progress.next_index <= self._journal.last_index and not self._may_wait(progress))
             or now - progress.sent_at >= self._timing.heartbeat
             or self._is_stuck(progress, now)
         )
@@ -112,6 +123,7 @@ class LogReplication:
             and progress.connected
             and progress.transfer is None
             and not self.needs_snapshot(progress)
+            and not self._may_wait(progress)
         )
 
     def send_commit_index(self, index: int) -> None:

@@ -383,6 +383,18 @@ class RaftGuard:
         if self.core.is_leader:
             self.replication.send_commit_index(index)
 
+    @property
+    def has_waiting_entries(self) -> bool:
+        """Whether this node leads, and entries wait for `send_waiting_entries`."""
+        return self.core.is_leader and len(self.replication.spare_followers()) > 0
+
+    def send_waiting_entries(self) -> None:
+        """Send the entries that have waited for followers which a majority did not need."""
+        if self.core.is_leader:
+            for progress in self.replication.spare_followers():
+                if self.rules.may_take_part(progress.peer):
+                    self.replication.send(progress, self._now())
+
     # Reads and compaction.
 
     def read_index(self, answer: Answer) -> None:

@@ -63,3 +63,5 @@ class Timing:
     """Largest group to propose."""
     groups_in_flight: int = 4
     """Groups proposed and not applied."""
+    spare_delay: float = 0.0
+    """How long short entries may wait for followers that a majority does not need."""
