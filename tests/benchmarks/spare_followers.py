@@ -89,7 +89,9 @@ def simulate() -> None:
         for delay_ms in (0, DELAY_MS):
             took = lone_latencies_ms(delay_ms / 1_000, distance_ns=distance_ns, stalls=stalls)
             p99 = quantiles(took, n=100)[-1]
-            rows.append((name, str(delay_ms), f"{median(took):.2f}", f"{p99:.2f}", f"{max(took):.2f}"))
+            rows.append(
+                (name, str(delay_ms), f"{median(took):.2f}", f"{p99:.2f}", f"{max(took):.2f}")
+            )
     columns = ("nodes", "spare_delay_ms", "p50 ms", "p99 ms", "longest ms")
     print_table("From proposal to commit", columns, rows)
 
