@@ -52,6 +52,12 @@ def start(number: int, *, recover: bool, data: Path) -> Result:
         deployment = open_deployment(data)
         deployment.member(number)
         process = start_node(deployment, number, recover=recover)
+    if deployment.members_elsewhere():
+        print_lines(
+            f"warning: the node runs outside systemd. If it has a unit: `quorumbook node stop "
+            f"{number} --data {data} && systemctl start quorumbook-node@{number}`",
+            err=True,
+        )
     return Result({"node": number, "process": process}, f"node {number} runs as process {process}")
 
 

@@ -139,6 +139,13 @@ def _agent_trades(cluster: Cluster, address: str) -> None:
     KeyCaller(address, {"id": name, "secret": secret})("POST", "/v1/orders", _ORDER)
 
 
+def _change_members(cluster: Cluster) -> None:
+    """Add a node and remove it again, which puts the first list of members into the log."""
+    cluster.quorumbook("members", "add")
+    cluster.quorumbook("upgrade", "--check")
+    cluster.quorumbook("members", "remove", "4")
+
+
 def _executed_once(cluster: Cluster, accepted: dict[str, int]) -> Iterator[str]:
     for account, lots in accepted.items():
         if (found := lots_of(cluster, account)) != lots or not lots:
@@ -181,7 +188,7 @@ def _history_differences(data: Path, scratch: Path) -> Iterator[str]:
 
 
 def _replay(new: Installed, data: Path) -> None:
-    replayed(new, *sorted(data.glob("node-*")))
+    replayed(new, *sorted(data.glob("node-[123]")))
 
 
 def upgrade_whole_exchange(old: Installed, new: Installed, work: Path, rate: int) -> Report:
@@ -206,7 +213,8 @@ def upgrade_whole_exchange(old: Installed, new: Installed, work: Path, rate: int
                 return report
             check("the old API key trades, and settlement goes on", lambda: _goes_on(cluster, web))
             check("the cluster switches to rules 3", lambda: _switch(cluster))
-            check("both go on under rules 3", lambda: _goes_on(cluster, web))
+            check("a fourth node joins and leaves", lambda: _change_members(cluster))
+            check("trading and settlement go on under rules 3", lambda: _goes_on(cluster, web))
             check("money enters and leaves the old vault", lambda: _money_moves(cluster))
             check("a new agent trades", lambda: _agent_trades(cluster, address))
         clients = {"alice": alice[0], "bob": bob[0]}

@@ -14,7 +14,7 @@ from click.testing import CliRunner
 from quorumbook.cluster.app import app
 from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.deployment import Plan, create_deployment
-from quorumbook.cluster.local.processes import spawn_node, stop_nodes
+from quorumbook.cluster.local.processes import stop_nodes
 from quorumbook.cluster.local.same_state import await_same_state
 from quorumbook.cluster.web.processes import find_web, health_of
 from tests.support.machines import HOSTS, Machines, files_in
@@ -75,7 +75,7 @@ def contents(folder: Path) -> dict[Path, bytes]:
     "command",
     [
         *("node stop 1", "node kill 1", "node start 1", "node start 1 --recover", "node logs 1"),
-        *("audit show 1", "log info 1", "log verify 1", "log dump 1"),
+        *("audit show 1", "log info 1", "log verify 1", "log dump 1", "backup create 1 b"),
     ],
 )
 def test_command_for_a_node_elsewhere_names_its_machine(stopped: Machines, command: str) -> None:
@@ -276,7 +276,8 @@ def test_rotation_leaves_no_key_of_a_node_with_the_operator(running: Machines) -
         transfer(running, number)
         if step != "announce":
             stop_nodes(running.nodes[number].deployment, [number])
-            spawn_node(running.nodes[number].deployment, number)
+            started = invoke("node", "start", str(number), "--data", running.nodes[number].data)
+            assert f"systemctl start quorumbook-node@{number}" in started[2]
             await_same_state(running.operator.deployment, running.nodes)
         for other in running.nodes.keys() - {number}:
             transfer(running, other)
