@@ -2,15 +2,15 @@
 
 import os
 import re
-import shutil
 from abc import ABC, abstractmethod
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from pathlib import Path
 from typing import Final, NamedTuple
 
 from quorumbook.cluster.local.secret_files import make_folder, sync_folder
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.node.audit.archive import write_in_steps
 
 _ADDRESS: Final = re.compile(r"[A-Za-z][\w+]*:/")
 
@@ -41,12 +41,12 @@ class Files(ABC):
         """Return all files below a folder, sorted by name."""
 
     @abstractmethod
+    def parts(self, name: str) -> Iterator[bytes]:
+        """Yield the content of a file of any size. Raises MissingFileError."""
+
     def read(self, name: str) -> bytes:
         """Return a file's content. Raises MissingFileError."""
-
-    @abstractmethod
-    def download(self, name: str, target: Path) -> None:
-        """Copy a file of any size to this machine. Raises MissingFileError."""
+        return b"".join(self.parts(name))
 
     @abstractmethod
     def write(self, name: str, content: bytes | Path) -> None:
@@ -87,18 +87,11 @@ class FolderFiles(Files):
                         )
         return sorted(found)
 
-    def read(self, name: str) -> bytes:
-        """Return a file's content."""
-        return self._existing(name).read_bytes()
-
-    def download(self, name: str, target: Path) -> None:
-        """Copy a file."""
-        shutil.copyfile(self._existing(name), target)
-
-    def _existing(self, name: str) -> Path:
+    def parts(self, name: str) -> Iterator[bytes]:
+        """Yield a file's content."""
         if not (self._root / name).is_file():
             raise MissingFileError(f"{self._root / name} is missing")
-        return self._root / name
+        return _parts_of(self._root / name)
 
     def write(self, name: str, content: bytes | Path) -> None:
         """Write under another name, and rename when it is durable."""
@@ -108,12 +101,8 @@ class FolderFiles(Files):
         draft = target.with_name(f"{target.name}.{os.urandom(4).hex()}.new")
         try:
             draft.touch(0o600)
-            if isinstance(content, Path):
-                shutil.copyfile(content, draft)
-            else:
-                draft.write_bytes(content)
-            with draft.open("rb") as written:
-                os.fsync(written.fileno())
+            with draft.open("r+b") as file:
+                write_in_steps(file, _parts_of(content) if isinstance(content, Path) else [content])
             draft.replace(target)
         finally:
             draft.unlink(missing_ok=True)
@@ -126,6 +115,12 @@ class FolderFiles(Files):
             with suppress(OSError):
                 for folder in Path(name).parents[:-2]:
                     (self._root / folder).rmdir()
+
+
+def _parts_of(path: Path) -> Iterator[bytes]:
+    with path.open("rb") as file:
+        while part := file.read(1 << 20):
+            yield part
 
 
 def is_address(text: str) -> bool:

@@ -81,16 +81,7 @@ class S3Files(Files):
                 for one in page
             )
 
-    def read(self, name: str) -> bytes:
-        """Return a file's content."""
-        return b"".join(self._parts(name))
-
-    def download(self, name: str, target: Path) -> None:
-        """Copy a file to this machine."""
-        with target.open("wb") as file:
-            file.writelines(self._parts(name))
-
-    def _parts(self, name: str) -> Iterator[bytes]:
+    def parts(self, name: str) -> Iterator[bytes]:
         """Yield a file in parts: the time limit of a request includes its whole answer."""
         done, size = 0, 1
         while done < size:

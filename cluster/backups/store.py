@@ -12,7 +12,7 @@ No file is ever changed, so the programs of several nodes can write to one store
 import os
 import re
 import zlib
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Final, NamedTuple
@@ -31,7 +31,6 @@ from quorumbook.cluster.parsing.written_times import moment_of, nanoseconds_of
 from quorumbook.node.audit.archive import (
     MANIFEST_NAME,
     BackupDamagedError,
-    BackupFile,
     BackupManifest,
     decode_manifest,
     hash_file,
@@ -155,11 +154,8 @@ class Store:
         name = f"{BACKUPS}/{_time_text(manifest.created_ns)}-{manifest.snapshot_index}"
         backup = Backup(manifest.created_ns, manifest.snapshot_index, name)
         for file in manifest.files:
-            if file.size:
-                self.files.write(backup.file(file.path), folder / file.path)
-                self.fetch_file(backup, file, folder / file.path)
-            else:
-                self.files.write(backup.file(file.path), b"")
+            self.files.write(backup.file(file.path), folder / file.path)
+            self.check(backup.file(file.path), file.blake3)
             (folder / file.path).unlink()
         self.files.write(backup.file(MANIFEST_NAME), folder / MANIFEST_NAME)
         self.manifest(backup)
@@ -171,19 +167,23 @@ class Store:
         (folder / "journal").mkdir(mode=0o700, parents=True)
         for file in manifest.files:
             if whole or file.is_of_node:
-                self.fetch_file(backup, file, folder / file.path)
-        self.files.download(backup.file(MANIFEST_NAME), folder / MANIFEST_NAME)
+                self.fetch(backup.file(file.path), file.blake3, folder / file.path)
+        (folder / MANIFEST_NAME).write_bytes(self.files.read(backup.file(MANIFEST_NAME)))
         return manifest
-
-    def fetch_file(self, backup: Backup, file: BackupFile, target: Path) -> None:
-        """Download one file of a backup, and check it."""
-        self.fetch(backup.file(file.path), file.blake3, target)
 
     def fetch(self, name: str, digest: str, target: Path) -> None:
         """Download a file. Raises DamagedFileError unless it has this blake3."""
         target.touch(0o600)
-        self.files.download(name, target)
-        if hash_file(target).hex() != digest:
+        with target.open("wb") as file:
+            self.check(name, digest, file.write)
+
+    def check(self, name: str, digest: str, take: Callable[[bytes], object] = len) -> None:
+        """Read a file and pass its parts on. Raises DamagedFileError unless it has this blake3."""
+        hasher = blake3()
+        for part in self.files.parts(name):
+            hasher.update(part)
+            take(part)
+        if hasher.hexdigest() != digest:
             raise DamagedFileError(f"{self.address}/{name} differs from what was written")
 
     def segments(self) -> list[Segment]:

@@ -85,22 +85,23 @@ def _compare(
     return begin
 
 
-def verify_store(store: Store, scratch: Path, tell: Tell) -> BackupManifest:
+def verify_store(store: Store, tell: Tell) -> BackupManifest:
     """Read every file of a store, and return the newest manifest. Raises with all damage."""
     backups = store.required_backups()
     findings: list[str] = []
     for backup in backups:
         tell(f"reading {store.place_of(backup)}")
         with _noted(findings):
-            store.fetch_backup(backup, scratch / "backup")
-        shutil.rmtree(scratch / "backup", ignore_errors=True)
+            for file in store.manifest(backup).files:
+                with _noted(findings):
+                    store.check(backup.file(file.path), file.blake3)
     for segment in store.segments():
         tell(f"reading the log: index {segment.first:,}")
         with _noted(findings):
             store.entries_in(segment)
     for copy in store.tables_copies():
         with _noted(findings):
-            store.fetch(copy.name, copy.blake3, scratch / TABLES_FILE)
+            store.check(copy.name, copy.blake3)
     if findings:
         raise StoreError("; ".join(findings))
     return store.manifest(backups[-1])

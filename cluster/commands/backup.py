@@ -11,8 +11,6 @@ from quorumbook.cluster.commands.options.backup_options import (
     database_options,
     database_to_back_up,
     open_store,
-    scratch_folder,
-    scratch_option,
     warn,
 )
 from quorumbook.cluster.commands.options.data_folder import data_option
@@ -79,9 +77,8 @@ def create(
 
 @command.command("verify", short_help="check a backup, or all of a store, for damage")
 @click.argument("backup")
-@scratch_option
 @prints_result
-def verify(backup: str, *, scratch: Path | None) -> Result:
+def verify(backup: str) -> Result:
     """Check that every byte of BACKUP is unchanged. Exits with code 1 and names the damage if not.
 
     BACKUP may also be a store of `backup run`, in a folder or in S3.
@@ -98,8 +95,7 @@ def verify(backup: str, *, scratch: Path | None) -> Result:
         store = open_store(backup)
         progress(f"reading {store.address}")
         if is_address(backup) or store.backups():
-            with scratch_folder(scratch) as folder:
-                manifest = verify_store(store, folder, progress)
+            manifest = verify_store(store, progress)
         else:
             manifest = verify_backup(Path(backup))
     return backup_result(f"{store.address}: no damage found", store.address, manifest)

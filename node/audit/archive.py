@@ -19,7 +19,7 @@ from quorumbook.node.storage.backup import (
     verify_backup,
 )
 from quorumbook.node.storage.data_directory import DataDirectory, genesis_hash
-from quorumbook.node.storage.durable import hash_file, sync_file
+from quorumbook.node.storage.durable import hash_file, sync_file, write_in_steps
 from quorumbook.node.storage.errors import BackupDamagedError, NewerVersionError, StorageError
 from quorumbook.node.storage.probe import probe_file
 from quorumbook.node.storage.snapshot_store import SnapshotStore
@@ -39,6 +39,7 @@ __all__ = [
     "room_for_others",
     "sync_file",
     "verify_backup",
+    "write_in_steps",
 ]
 
 

@@ -297,9 +297,8 @@ def _copy_prefix(source: Path, target: Path) -> None:
     descriptor = os.open(target, os.O_WRONLY | os.O_CREAT | os.O_EXCL, FILE_MODE)
     with source.open("rb") as reader, os.fdopen(descriptor, "wb") as writer:
         left, size = settled_size(reader.fileno())
-        while left > 0 and (part := reader.read(min(left, _PART_BYTES))):
-            writer.write(part)
-            left -= len(part)
+        sizes = (min(_PART_BYTES, left - done) for done in range(0, left, _PART_BYTES))
+        durable.write_in_steps(writer, map(reader.read, sizes))
         writer.truncate(size)
     durable.sync_file(target)
 

@@ -4,13 +4,31 @@ Every fsync outside LMDB and the journal is made here.
 """
 
 import os
+from collections.abc import Iterable
 from pathlib import Path
-from typing import Final
+from typing import BinaryIO, Final
 
 from blake3 import blake3
 
 TEMPORARY_SUFFIX: Final = ".new"
 """Suffix of unfinished files. They may be deleted at the next start."""
+_STEP_BYTES: Final = 4 << 20
+
+
+def write_in_steps(file: BinaryIO, parts: Iterable[bytes]) -> None:
+    """Write `parts` durably, a few megabytes at a time.
+
+    One sync of a large file would keep the disk busy, and every order waits for the journal's.
+    """
+    unsynced = 0
+    for part in parts:
+        unsynced += file.write(part)
+        if unsynced >= _STEP_BYTES:
+            file.flush()
+            os.fdatasync(file.fileno())
+            unsynced = 0
+    file.flush()
+    os.fsync(file.fileno())
 
 
 def sync_file(path: Path) -> None:

@@ -7,6 +7,7 @@ about durability is in `snapshot_store`.
 import errno
 import os
 from collections.abc import Iterable, Iterator
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Final
 
@@ -71,8 +72,29 @@ def read_pages(path: Path) -> Iterator[tuple[bytes, bytes]]:
 
 def copy_from_live(path: Path, target: Path) -> None:
     """Copy the snapshot of a file that another process may be writing; in a child process."""
-    with open_file(path, readonly=True, lock=True) as environment:
-        compact(environment, target)
+
+    def copy_to(descriptor: int) -> None:
+        try:
+            with open_file(path, readonly=True, lock=True) as environment:
+                environment.copyfd(descriptor, compact=True)
+        finally:
+            os.close(descriptor)
+
+    # Through a pipe, because LMDB would write all of it before the first sync.
+    descriptor = os.open(target, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
+    reading, writing = os.pipe()
+    try:
+        with (
+            ThreadPoolExecutor(1) as thread,
+            os.fdopen(descriptor, "wb") as file,
+            os.fdopen(reading, "rb") as pipe,
+        ):
+            copied = thread.submit(copy_to, writing)
+            durable.write_in_steps(file, iter(lambda: pipe.read(1 << 20), b""))
+        copied.result()
+    except BaseException:
+        target.unlink()
+        raise
 
 
 def structure_faults(path: Path) -> list[str]:

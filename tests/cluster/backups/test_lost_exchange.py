@@ -13,6 +13,7 @@ from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.deployment import Plan, create_deployment
 from quorumbook.cluster.local.processes import stop_all
 from quorumbook.cluster.local.status import poll_status
+from quorumbook.cluster.settlement.embedded import await_settled
 from quorumbook.node.audit.verify import verify
 from tests.support.backups import backup_command, backup_program
 from tests.support.terminal import Terminal, running_cluster, settle
@@ -104,6 +105,61 @@ def test_backups_are_sound_while_the_node_cuts_its_journal_all_the_time(tmp_path
     assert backup_command("try", store)["compared_from_index"]
     for backup in (store / "backups").glob("*/manifest.json"):
         assert verify([backup.parent]).ok
+
+
+@pytest.mark.soak
+def test_exchange_with_a_vault_settles_again_after_a_restore_of_the_newest_point(
+    tmp_path: Path,
+) -> None:
+    old, store = Terminal(tmp_path / "old"), tmp_path / "store"
+    try:
+        old("up", "--detach", "--chain", "dev", "--base-port", str(port := free_base_port()))
+        old("config", "limit", "batch_seconds", "1")
+        old("account", "create", "alice", "--deposit", "70")
+        old("account", "withdraw", "alice", "20")
+        await_settled(old.data)
+        old("backup", "run", "1", str(store), "--once", "--no-database")
+        settled = old("settlement", "status")["vault"]["posted"]
+    finally:
+        stop_all(old.deployment)
+    safe = old.data.rename(tmp_path / "safe")
+    deployment = create_deployment(old.data, Plan(3, port, "default"))
+    for folder in (safe / "chain", *safe.glob("settler-*")):
+        shutil.copytree(folder, old.data / folder.name)
+    backup_command("restore", store, old.data, "--latest", "--secrets", safe)
+    try:
+        old("up", "--detach")
+        old("account", "withdraw", "alice", "5")
+        await_settled(old.data)
+        assert old("settlement", "status")["vault"]["posted"] > settled
+        assert old("account", "show", "alice")["cash_free"] == 45_000_000
+    finally:
+        stop_all(deployment)
+
+
+@pytest.mark.soak
+def test_store_outlives_a_member_and_the_new_cluster_has_its_own_members(tmp_path: Path) -> None:
+    store, once = tmp_path / "store", ("--once", "--no-database")
+    with running_cluster(tmp_path / "old", "\n[timing]\ncatch_up_ms = 200\n") as old:
+        try:
+            old("account", "create", "alice", "--deposit", "70")
+            old("backup", "run", "3", str(store), *once)
+            old("members", "replace", "3")
+            settle(lambda: [one.number for one in old.deployment.members] == [1, 2, 4], 300)
+            old("snapshot", "create")
+            old("account", "deposit", "alice", "7")
+            index = commit_index(old)
+            settle(lambda: getattr(poll_status(old.deployment)[4], "commit_index", 0) >= index)
+            old("backup", "run", "4", str(store), *once)
+        finally:
+            stop_all(old.deployment)
+
+    assert backup_command("try", store)["compared_from_index"] == 0
+    with restored(old.data, store, "--latest") as new:
+        new("up", "--detach")
+        new("account", "deposit", "alice", "1")
+        assert new("account", "show", "alice")["cash_free"] == 78_000_000
+        assert [one.number for one in new.deployment.members] == [1, 2, 3]
 
 
 @pytest.mark.soak
