@@ -11,7 +11,8 @@ from quorumbook.chaos.simulation import quiet_logs
 from quorumbook.chaos.simulation.cluster import Cluster
 from quorumbook.chaos.simulation.faults import disks, links, processes
 from quorumbook.chaos.simulation.faults.injection import Injection
-from quorumbook.chaos.simulation.faults.registry import FAULTS
+from quorumbook.chaos.simulation.faults.members import LEADER_FAULTS
+from quorumbook.chaos.simulation.faults.registry import PLANNED
 from quorumbook.chaos.simulation.host import restart_host
 from quorumbook.chaos.simulation.invariants.registry import INVARIANTS
 from quorumbook.chaos.simulation.link import CUT, Link, LinkFault
@@ -23,7 +24,7 @@ from quorumbook.chaos.simulation.settlement import FAULTS as FAULTS_OF_CHAINS
 pytestmark = pytest.mark.integration
 
 SLOW_NS = 50_000_000
-KINDS = {*FAULTS, *UPGRADES, *FAULTS_OF_CHAINS}
+KINDS = {*PLANNED, *LEADER_FAULTS, *UPGRADES, *FAULTS_OF_CHAINS}
 
 
 @pytest.fixture
@@ -201,10 +202,16 @@ def test_corrupted_peer_frame_only_causes_a_reconnect(cluster: Cluster) -> None:
 
 def test_chain_faults_are_counted_when_they_take_effect() -> None:
     quiet_logs.silence()
-    found = {kind for seed in (65, 105, 341) for kind in run_case(Case(seed)).faults}
+    wanted = {"chain-reorg", "chain-drop", "chain-stuck", "chunk-lost"}
+    wanted |= {"settler-kill", "settler-wipe"}
+    found: set[str] = set()
+    # Any new message changes what a seed does, so more seeds with a chain run if these miss a kind.
+    for seed in (65, 105, 341, *range(5, 400, 8)):
+        found |= run_case(Case(seed)).faults.keys()
+        if wanted <= found:
+            break
     calm = set(run_case(Case(2)).faults)
     structlog.reset_defaults()
 
-    assert {"chain-reorg", "chain-drop", "chain-stuck", "settler-kill"} <= found <= KINDS
-    assert {"chunk-lost", "settler-wipe"} <= found
+    assert wanted <= found <= KINDS
     assert not calm & set(FAULTS_OF_CHAINS)
