@@ -48,7 +48,7 @@ MEMBERS: Final = (
         "        if self.newest_index >= index:\n",
         "        if index < 0:\n",
         breaks=("nodes count by their logs",),
-        options=("--faults", "join,leave"),
+        options=("--script", "lost-request"),
     ),
     Mutant(
         "restart-forgets-lists",

@@ -5,6 +5,7 @@ from typing import Final
 from quorumbook.chaos.simulation.scripts.attested_apart import AttestedApart
 from quorumbook.chaos.simulation.scripts.deposed_leader import DeposedLeader
 from quorumbook.chaos.simulation.scripts.figure_8 import Figure8
+from quorumbook.chaos.simulation.scripts.lost_request import LostRequest
 from quorumbook.chaos.simulation.scripts.new_fees import NewFees
 from quorumbook.chaos.simulation.scripts.rival_lists import RivalLists
 from quorumbook.chaos.simulation.scripts.script import Script
@@ -21,6 +22,7 @@ SCRIPTS: Final[dict[str, type[Script]]] = {
     "attested-apart": AttestedApart,
     "stopped-maker": StoppedMaker,
     "new-fees": NewFees,
+    "lost-request": LostRequest,
     "unaware-voter": UnawareVoter,
     "rival-lists": RivalLists,
 }
