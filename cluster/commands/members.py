@@ -15,7 +15,7 @@ from quorumbook.cluster.commands.reporting.result import Result, Table, prints_r
 from quorumbook.cluster.local.deployment import Deployment, open_deployment
 from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.local.own_key import require_operator
-from quorumbook.cluster.local.ownership import keep_owner_of_new_cluster
+from quorumbook.cluster.local.ownership import keep_owner
 from quorumbook.cluster.local.signals import end_on_sigterm
 from quorumbook.cluster.members import node_files
 from quorumbook.cluster.members.access import MemberAccess, NoLeaderError
@@ -233,7 +233,7 @@ def install(*, data: Path) -> Result:
                 "the input is not the output of `quorumbook members export`; nothing was changed"
             ) from None
         with locked(data):
-            keep_owner_of_new_cluster(data)
+            keep_owner(data)
             node_files.write_node(data, node)
     number = node.node
     return Result(
