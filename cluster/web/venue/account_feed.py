@@ -1,6 +1,7 @@
 """What happens to one account, as the exchange tells it: for streams, and for answers to orders."""
 
 import asyncio
+import time
 from collections import deque
 from collections.abc import Callable
 from functools import partial
@@ -41,6 +42,7 @@ class AccountFeed:
         self.listeners: dict[object, Callable[[], None]] = {}
         """Called after events have come, and when the feed has ended."""
         self.ended = False
+        self._fresh_until = 0.0
         self._news = asyncio.Event()
         self._task = asyncio.create_task(self._run())
 
@@ -48,7 +50,10 @@ class AccountFeed:
     def is_fresh(self) -> bool:
         """Whether a node that does not lag has lately confirmed that no event is missing."""
         freshness = self._subscription.freshness
-        return freshness.is_connected and freshness.age_seconds < FRESH_SECONDS
+        now = time.monotonic()
+        if now >= self._fresh_until:
+            self._fresh_until = now + FRESH_SECONDS - freshness.age_seconds
+        return freshness.is_connected and now < self._fresh_until
 
     @property
     def oldest_sequence(self) -> int:

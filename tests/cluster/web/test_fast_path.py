@@ -3,6 +3,7 @@
 import json
 import socket
 from collections.abc import Iterator
+from pathlib import Path
 
 import pytest
 
@@ -10,7 +11,7 @@ from tests.cluster.web.conftest import Venue
 from tests.cluster.web.test_http_protocol import TIME, connected, order_of
 from tests.support.terminal import settle
 from tests.support.web.browser import Browser
-from tests.support.web.web_process import fast_requests, new_program
+from tests.support.web.web_process import OtherWeb, fast_requests, new_program, status_of
 
 pytestmark = pytest.mark.integration
 
@@ -109,3 +110,29 @@ def test_garbage_behind_an_order_does_not_take_its_answer(venue: Venue, bot: Bro
     with connected(bot.url) as connection:
         status, answer = connection.answer(placing(venue, bot, 30) + b"\0\0\0\r\n\r\n")
     assert (status, answer["client_order_id"]) == (200, "30")
+
+
+def test_client_that_reads_late_gets_every_answer_in_order(bot: Browser) -> None:
+    """The long answers fill the socket's buffers, with the short ones between them."""
+    document = b"GET /v1/openapi.json HTTP/1.1\r\nHost: x\r\n\r\n"
+    with connected(bot.url) as connection:
+        for _ in range(60):
+            connection.socket.sendall(signed(bot, "DELETE", "/v1/orders/999999999") + document)
+        assert [connection.answer()[0] for _ in range(120)] == [404, 200] * 60
+
+
+@pytest.mark.slow
+def test_stopping_process_answers_the_request_that_has_begun(
+    venue: Venue, bot: Browser, tmp_path: Path
+) -> None:
+    web = OtherWeb(venue.terminal.data, tmp_path)
+    with web.running() as process, connected(web.url) as connection:
+        assert connection.answer(placing(venue, bot, 40))[0] == 200
+        request = placing(venue, bot, 41)
+        connection.socket.sendall(request[:-1])
+        assert fast_requests(web.url) == 1  # It has read the other connection, too.
+        process.terminate()
+        settle(lambda: not status_of(Browser(web.url), "/livez"))
+        connection.socket.sendall(request[-1:])
+        status, headers = connection.head()
+    assert (status, headers["connection"]) == (200, "close")
