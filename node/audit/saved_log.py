@@ -115,22 +115,32 @@ class _Log:
     def apply(self, record: Record) -> str:
         """Apply a record; return what is missing before it, "" if nothing is."""
         kind, index, term, payload = record
-        expected = self._waiting[-1][1] + 1 if self._waiting else self._next_index
+        expected = self._expected
         if kind == ENTRY and index == expected:
             self._waiting.append((payload, index, term))
         elif kind == ENTRY and index > expected:
             return f"entries {expected} to {index - 1} are missing before it"
-        elif kind == RESET and index >= expected:
-            return (
-                f"the node took a snapshot from another one at index {index}, and has no entries "
-                f"from {expected} on: use the segments of another node"
-            )
+        elif kind == RESET:
+            # The snapshot disagrees with this log: only what is committed is still valid.
+            self._remove_from(self.commit + 1)
+            if index >= self._expected:
+                return (
+                    f"the node took a snapshot from another one at index {index}, and has no "
+                    f"entries from {self._expected} on: use the segments of another node"
+                )
         elif kind == TRUNCATE:
-            while self._waiting and self._waiting[-1][1] >= index:
-                self._waiting.pop()
+            self._remove_from(index)
         elif kind == COMMIT:
             self.commit = max(self.commit, index)
         return ""
+
+    @property
+    def _expected(self) -> int:
+        return self._waiting[-1][1] + 1 if self._waiting else self._next_index
+
+    def _remove_from(self, index: int) -> None:
+        while self._waiting and self._waiting[-1][1] >= index:
+            self._waiting.pop()
 
     def take_committed(self) -> Iterator[JournalEntry]:
         """Yield the entries that no leader can replace any more."""

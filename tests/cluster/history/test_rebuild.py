@@ -79,3 +79,19 @@ def test_gap_in_the_saved_log_is_reported(tmp_path: Path) -> None:
     node = LoggedNode(tmp_path, VenueLog(3, 300), archived=False)
     with pytest.raises(AuditError, match=r"entries 1 to \d+ are missing"):
         list(committed_entries([node.folder]))
+
+
+def test_entries_that_a_snapshot_replaced_are_never_committed(tmp_path: Path) -> None:
+    """A former leader has uncommitted entries beyond the snapshot that it gets."""
+    journal = Journal(tmp_path / "journal")
+    for index in range(1, 9):
+        journal.append(b"\0kept" if index <= 3 else b"\0lost", index, 1)
+    journal.commit = 3
+    journal.sync()
+    journal.reset(6, 2)
+    journal.append(b"\0new", 7, 2)
+    journal.commit = 7
+    journal.close()
+
+    with pytest.raises(AuditError, match="at index 6, and has no entries from 4 on"):
+        list(committed_entries([tmp_path]))
