@@ -95,6 +95,7 @@ class Schedule:
         self._database = database
         self._check_node = check_node
         self._tables_digest = b""
+        self._tables_copied_at = 0.0
         self._lacks_database = ""
         self._stopping = threading.Event()
         self.periods: Final = periods
@@ -139,6 +140,7 @@ class Schedule:
 
     def run_once(self) -> None:
         """Copy the log, make a backup whether it is due or not, and copy the log again."""
+        self.log.hold()  # It also deletes the segments of a journal that was replaced.
         self.log.copy()
         self._back_up()
         self.log.copy()
@@ -191,10 +193,12 @@ class Schedule:
         ):
             file, began_ns = Path(scratch, TABLES_FILE), time.time_ns()
             digest = copy_tables(database, file, pictures=False)
-            if digest == self._tables_digest:
+            # A restore takes the newest copy, and a backup has the time of its end. So it may hide
+            # a copy with a change, such as a revoked key, that came while it was written.
+            if digest == self._tables_digest and self._tables_copied_at > self.newest_backup_at:
                 return
             self._store.add_tables_copy(file, began_ns)
-        self._tables_digest = digest
+        self._tables_digest, self._tables_copied_at = digest, began_ns / 1e9
         old = self._store.tables_copies()[:-TABLES_COPIES_KEPT]
         self._store.files.delete(one.name for one in old)
 

@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from quorumbook.client.history.database import Database, open_database
+from quorumbook.cluster.backups import contents
 from quorumbook.cluster.backups.database_restore import RestoredTables, restore_tables
 from quorumbook.cluster.backups.restore_point import RestorePoint
 from quorumbook.cluster.backups.store import Store
@@ -112,6 +113,29 @@ def test_surviving_database_keeps_its_revocations_and_loses_later_keys(
     restore(store, database, tmp_path / "scratch")
 
     assert valid(database) == {"early"}
+
+
+def test_key_that_is_revoked_during_a_backup_stays_revoked(
+    node: GrowingNode, store: Store, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    node.grow(10)
+    schedule = node.schedule(store, str(tmp_path / "old"))
+    (job,) = (one for one in schedule.jobs if one.name == "database")
+    with closing(open_database(tmp_path / "old")) as old:
+        add_key(old, "stolen", 10)
+
+        def copy_and_revoke(database: Database, target: Path) -> None:
+            copy_tables(database, target)
+            with old.transaction() as transaction:
+                KEYS.end(transaction, ["stolen"], 20)
+            assert job.run()
+
+        monkeypatch.setattr(contents, "copy_tables", copy_and_revoke)
+        schedule.run_once()
+    assert job.run()
+
+    with closing(open_database(tmp_path / "new")) as new:
+        assert restore(store, new, tmp_path / "scratch").keys == (0, 1)
 
 
 def test_tables_of_an_older_version_are_copied_unchanged_and_migrated_at_the_restore(
