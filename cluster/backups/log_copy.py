@@ -47,10 +47,17 @@ class LogCopy:
         """Copy all that is committed by now. After an error, the next call goes on."""
         if self._pending:
             self._upload()
+        has_begun_again = False
         while True:
             if not self._is_open:
                 self._open()
-            self._pending = self._read()
+            try:
+                self._pending = self._read()
+            except (JournalReplacedError, FileNotFoundError):
+                if has_begun_again:
+                    raise
+                has_begun_again = True  # The node recovers, or has just deleted a segment.
+                continue
             self._upload()
             if not self._tail.has_more:
                 break
@@ -86,11 +93,9 @@ class LogCopy:
     def _read(self) -> list[JournalEntry]:
         try:
             return self._tail.read()
-        except BaseException as error:
+        except BaseException:
             self._tail, self._first_needed = LogTail(self._node, self._held), 0
             self._is_open = self.is_same_log = False  # The node may have been restored.
-            if isinstance(error, JournalReplacedError | FileNotFoundError):
-                return []  # The node recovers, or has just deleted a segment: look again.
             raise
 
     def _upload(self) -> None:

@@ -29,6 +29,9 @@ from quorumbook.node.telemetry.live_file import settled_size
 class JournalReplacedError(Exception):
     """The journal is another one than before, as after `node start --recover`."""
 
+    def __init__(self) -> None:
+        super().__init__("the node has replaced its journal")
+
 
 class LogTail:
     """Reads each byte of a node's journal once. After an error, use a new object."""
@@ -42,6 +45,7 @@ class LogTail:
         self._waiting: deque[tuple[Record, int]] = deque()
         """Entries that are not known to be committed, with the numbers of their segments."""
         self._commit = 0
+        self._last_flush = 0
         self.segment = 0
         """The number of the segment that is read."""
         self.reached_index = 0
@@ -68,8 +72,6 @@ class LogTail:
             self.has_more = False
             return []
         if ahead[0] != self.segment:
-            # The missing records may have replaced the entries that wait.
-            self._waiting.clear()
             self._begin(ahead[0])
         self.has_more = len(ahead) > 1
         entries = self._read_rest(segments[self.segment], is_last=not self.has_more)
@@ -99,12 +101,18 @@ class LogTail:
         header = self._header or found
         if header.nonce != found.nonce:
             raise JournalReplacedError
+        if self._header is None and header.first_flush != self._last_flush + 1:
+            # Segments are missing, or a held one is of the journal before a recovery. Either way,
+            # other entries may have replaced those that wait.
+            self._waiting.clear()
+            self._commit = 0
         self._commit = max(self._commit, header.commit)
         entries: list[JournalEntry] = []
         reader = SegmentReader(path, head + rest, header, last=is_last)
         flush = header.first_flush
         for stored in reader:
             flush = stored.flush + (stored.flags & END_OF_FLUSH)
+            self._last_flush = stored.flush
             self._apply(stored.record, entries)
         self._take_committed(entries)
         self._header = header._replace(first_flush=flush)

@@ -48,6 +48,11 @@ class GrowingNode:
         self.journal.hint_commit()
         self.journal.sync()
 
+    def restart(self) -> None:
+        """Open the journal again. Its next flush begins a segment."""
+        self.journal.close()
+        self.journal = Journal(self.folder / "journal", segment_bytes=4_000, reserved_bytes=1_000)
+
     def snapshot(self) -> int:
         """Write a snapshot of all entries, delete the segments before it, and return its index."""
         for file in self.folder.glob("state.lmdb*"):

@@ -9,6 +9,7 @@ from quorumbook.cluster.backups.files import StoreError
 from quorumbook.cluster.backups.store import Store, ranges_of
 from quorumbook.node.audit import log_tail
 from quorumbook.node.consensus.errors import JournalDamageError
+from quorumbook.node.consensus.journal.journal import Journal
 from tests.support.backups import ENTRIES, LOG, GrowingNode, flip_bit, stored_entries
 
 
@@ -114,6 +115,61 @@ def test_copy_goes_on_after_the_node_recovered_with_a_new_journal(
     copy.copy()
 
     assert stored_entries(store) == ENTRIES[:65]
+
+
+def test_held_segment_of_the_journal_before_a_recovery_commits_nothing(
+    node: GrowingNode, store: Store
+) -> None:
+    node.grow(3)
+    node.journal.append(b"\x00never committed", 4, 1)
+    node.restart()
+    node.journal.save_vote(2, 0)
+    node.journal.close()
+    node.log_copy(store).hold()
+    shutil.rmtree(node.folder / "journal")
+    node.journal = GrowingNode(node.folder).journal
+    node.journal.reset(5, 1)
+    node.restart()
+    node.grow(8)
+    (node.folder / "journal" / "segment-00000001.journal").unlink()
+    node.log_copy(store).copy()
+
+    assert stored_entries(store) == ENTRIES[:3] + ENTRIES[5:8]
+
+
+@pytest.mark.parametrize("is_first_record", [False, True])
+def test_crash_within_a_flush_leaves_no_gap(
+    node: GrowingNode, store: Store, is_first_record: bool
+) -> None:
+    node.grow(3, commit=2)
+    if is_first_record:
+        node.restart()
+    else:
+        node.journal.append(*LOG[3])
+    node.journal.append(b"\x00torn", node.journal.last_index + 1, 1)
+    node.journal.sync()
+    node.journal.disk.close()
+    newest = max(node.folder.glob("journal/segment-*"))
+    newest.write_bytes(newest.read_bytes().rstrip(b"\0")[:-2])
+    node.journal = Journal(node.folder / "journal")
+    node.grow(8)
+    node.log_copy(store).copy()
+
+    assert stored_entries(store) == ENTRIES[:8]
+
+
+def test_journal_that_is_gone_is_an_error_and_no_endless_loop(
+    node: GrowingNode, store: Store
+) -> None:
+    copy = node.log_copy(store)
+    (node.folder / "journal").rename(node.folder / "damaged")
+    with pytest.raises(FileNotFoundError):
+        copy.copy()
+
+    (node.folder / "damaged").rename(node.folder / "journal")
+    node.grow(5)
+    copy.copy()
+    assert copy.last_index == 5
 
 
 def test_log_that_differs_from_the_store_is_refused(
