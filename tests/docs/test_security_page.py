@@ -9,7 +9,7 @@ from contracts.toolchain import FOLDER
 ROOT = FOLDER.parent
 
 
-@pytest.mark.parametrize("page", ["security.md", "vault-version-3.md"])
+@pytest.mark.parametrize("page", ["security.md", "vault-version-3.md", "old-vault-security.md"])
 def test_every_test_named_in_the_security_page_exists(page: str) -> None:
     text = (ROOT / "docs/auditors" / page).read_text()
     named = set(re.findall(r"`((?:test|invariant|check)_\w+)`", text))
