@@ -202,6 +202,6 @@ def await_backup(site: Site, log_index: object) -> None:
 
     def is_stored() -> bool:
         trial = json.loads(site.type("quorumbook backup try s3://backups/first --json || sleep 5"))
-        return trial.get("api_keys") == 3 and trial["log_index"] >= log_index
+        return bool(trial.get("api_keys") == 3 and trial["log_index"] >= log_index)
 
     settle(is_stored, WAIT_SECONDS)
