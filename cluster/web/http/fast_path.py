@@ -126,7 +126,7 @@ class FastCycle:
     def start(self, connection: Connection, loop: asyncio.AbstractEventLoop) -> None:
         """Answer, now that the body is whole."""
         self.more_body = False
-        self._task = loop.create_task(self._answer(connection))
+        self._task = asyncio.Task(self._answer(connection), loop=loop, name="request")
         connection.tasks.add(self._task)
 
     async def _answer(self, connection: Connection) -> None:

@@ -52,6 +52,8 @@ class StreamConnection(WSListener):
         self._too_slow: asyncio.TimerHandle | None = None
         self._stop_watching: Callable[[], object] = lambda: None
         self.is_slow = False
+        self.was_heard = False
+        """Set by every frame."""
 
     # For topics and channels.
 
@@ -101,12 +103,13 @@ class StreamConnection(WSListener):
 
     def on_ws_frame(self, transport: WSTransport, frame: WSFrame) -> None:
         """Do what a message asks for, once it is whole."""
+        self.was_heard = True
         try:
             message = self._fragments.add(frame)
         except FrameError as error:
             self.close(error.code, str(error))
             return
-        if frame.msg_type == WSMsgType.CLOSE:
+        if message is None and frame.msg_type == WSMsgType.CLOSE:
             is_valid = int.from_bytes(frame.get_payload_as_bytes()[:2]) <= _CLOSE_CODE_MAX
             self.close(WSCloseCode.OK if is_valid else WSCloseCode.PROTOCOL_ERROR)
             transport.disconnect()
@@ -261,8 +264,6 @@ class TradingConnection(StreamConnection):
         self._handshake = handshake
         self._trader: Trader | None = None
         self._answers: list[bytes] = []
-        self.was_heard = False
-        """Set by every frame."""
 
     def send_soon(self, message: bytes) -> None:
         """Send a message with the others of this step of the loop, in one system call."""
@@ -291,11 +292,6 @@ class TradingConnection(StreamConnection):
         super().on_ws_disconnected(transport)
         if self._trader is not None:
             self._trader.note_disconnect()
-
-    def on_ws_frame(self, transport: WSTransport, frame: WSFrame) -> None:
-        """Do what a message asks for, once it is whole."""
-        self.was_heard = True
-        super().on_ws_frame(transport, frame)
 
     def _take(self, message: bytes) -> None:
         command = read_command(message)

@@ -77,7 +77,8 @@ class Trader:
                 return
         turn = Turn(self._turns)
         self._running.add(turn)
-        self._trading.tasks[turn] = self._loop.create_task(self._run(command, turn))
+        work = self._run(command, turn)  # Without a name, the task would format one.
+        self._trading.tasks[turn] = asyncio.Task(work, loop=self._loop, name="command")
 
     def note_disconnect(self) -> None:
         """Cancel the connection's orders if that was asked for. Commands that have come go on."""
@@ -122,7 +123,8 @@ class Trader:
             services.counters.requests[path, 200] += 1
             self._peer.send_soon(_ANSWER % (encode(command.id), content))
         finally:
-            turn.leave()
+            if not turn.sent:
+                turn.leave()
             self._running.remove(turn)
             del self._trading.tasks[turn]
 
