@@ -28,6 +28,7 @@ from quorumbook.node.audit.past_state import PastState, stamp_of
 
 OPERATOR_KEY: Final = "operator.key"
 _GENESIS: Final = "genesis.bin"
+_SERVER_KEY: Final = Path("web", "server.key")
 _NOT_TAKEN: Final = ("node-*", "authority", "machines")
 """With the keys of the first two, old nodes could join. `create --secrets` takes the third's."""
 
@@ -115,7 +116,20 @@ def read_secrets(folder: Path) -> dict[Path, bytes]:
     }
     if not found:
         raise DeploymentError(f"{folder} has no keys such as {OPERATOR_KEY}")
+    inner = [path.parent for path in found if path.name == OPERATOR_KEY]
+    if inner and Path() not in inner:  # Its keys would be put where no program looks.
+        raise DeploymentError(f"--secrets is the copy of a cluster's folder: {folder / inner[0]}")
     return found
+
+
+def require_same_server_key(root: Path, secrets: dict[Path, bytes]) -> None:
+    """Raise DeploymentError if `create` gave the web machines new keys instead of the old ones."""
+    old = secrets.get(_SERVER_KEY)
+    if old and any(one.read_bytes() != old for one in root.glob(f"machines/*/data/{_SERVER_KEY}")):
+        raise DeploymentError(
+            f"the web processes in {root} have a new server.key, so no API key would work: delete "
+            "that folder, and run `quorumbook create` again with the same --secrets"
+        )
 
 
 def give_state(

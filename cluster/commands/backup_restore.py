@@ -146,6 +146,7 @@ def _restore_cluster(
 
     store = open_store(address)
     keys = restoring.read_secrets(secrets) if secrets is not None else {}
+    restoring.require_same_server_key(target, keys)
     with (
         locked(target),
         scratch_folder(scratch) as folder,

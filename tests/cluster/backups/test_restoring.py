@@ -8,6 +8,7 @@ from typing import Any
 import pytest
 
 from quorumbook.cluster.backups.files import StoreError
+from quorumbook.cluster.backups.restoring import read_secrets, require_same_server_key
 from quorumbook.cluster.backups.store import open_store
 from quorumbook.cluster.local.deployment import Plan, create_deployment
 from quorumbook.node.audit.directory import read_journal
@@ -15,6 +16,7 @@ from quorumbook.node.audit.log_tail import LogTail
 from quorumbook.node.audit.past_state import snapshot_digests, stamp_of
 from tests.support.backups import ENTRIES, GrowingNode, backup_command, digests_at, flip_bit
 from tests.support.node.data_directories import GENESIS
+from tests.support.terminal import Terminal
 
 pytestmark = pytest.mark.integration
 
@@ -165,6 +167,25 @@ def test_prepared_cluster_gets_old_keys_but_not_those_of_the_old_nodes_nor_the_o
     assert LogTail(node.folder).read() == []
     with pytest.raises(StoreError, match="was restored from"):
         node.log_copy(open_store(str(source))).copy()
+
+
+def test_folder_above_the_copy_with_the_secrets_is_refused(source: Path, tmp_path: Path) -> None:
+    create_deployment(tmp_path / "safe" / "exchange", Plan(3, 7_000, "dev"))
+
+    assert "safe/exchange" in refused(source, "--latest", "--secrets", tmp_path / "safe")
+
+
+def test_machines_that_were_created_without_the_old_secrets_are_refused(
+    source: Path, tmp_path: Path
+) -> None:
+    options = "--host 10.0.0.1 --host 10.0.0.2 --host 10.0.0.3 --url trade.example --web 10.0.0.4"
+    safe = tmp_path / "safe"
+    for name, more in (("safe", []), ("wrong", []), ("right", ["--secrets", str(safe)])):
+        Terminal(tmp_path / name)("create", *options.split(), *more)
+    point = ("--latest", "--secrets", safe)
+
+    assert "new server.key" in backup_command("restore", source, tmp_path / "wrong", *point, code=1)
+    require_same_server_key(tmp_path / "right", read_secrets(safe))
 
 
 def test_trial_compares_the_log_with_the_newest_snapshot(source: Path) -> None:
