@@ -19,7 +19,7 @@ SECRETS: Final = {
     "server.key": "of the web processes: all API keys stop working without it",
     "broker.key": "of the web processes: every user must approve a new one",
     "keys/*.key": "of recorder, stoppers and other programs: an operator must grant new ones",
-    "settler-N/": "with signer.key and its records: another signer takes a day",
+    "settler-N/": "and each signer.key with its record: without a quorum, the vault takes no batch",
     "wallets": "of guardian, claimer and market maker",
     "credentials": "for the database, and for this store",
     "authority/, cluster.key, tls/, node.toml": "only to restore a node in its place",
