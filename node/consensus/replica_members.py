@@ -19,6 +19,7 @@ from quorumbook.node.consensus.peers.peer_messages import KnownMembers, MemberLi
 from quorumbook.node.consensus.raft.member_history import MemberHistory
 from quorumbook.node.consensus.raft.raft_core import RaftCore
 from quorumbook.node.consensus.raft.raft_guard import RaftGuard
+from quorumbook.node.consensus.recovery_marker import RecoveryMarker
 from quorumbook.node.membership.member_list import NO_MEMBERS, Address, Membership
 
 REMOVED_MARKER: Final = "removed"
@@ -84,6 +85,9 @@ class ReplicaMembers:
                 self.learn(committed)
             except RemovedError as error:  # The transport would only close the connection.
                 fail(error)
+            if self._has_lost_its_disk(committed, guard.core):
+                RecoveryMarker(self._files, self._directory).set()
+                guard.recovery.active = True
 
         def spread() -> None:
             guard.tell_members(self.committed)
@@ -96,6 +100,14 @@ class ReplicaMembers:
         guard.on_members_changed = dial
         self._on_committed = spread
         dial()
+
+    def _has_lost_its_disk(self, committed: Membership, core: RaftCore) -> bool:
+        """Return whether this node runs from a second copy of the folder that it joined with.
+
+        A learner is promoted only after it has stored entries. So a voter without any has forgotten
+        them, and its votes.
+        """
+        return self._joins and self._node in committed.voters and core.journal.last_term == 0
 
     def record_settings(self, commit_index: int) -> None:
         """Have the numbers of `node.toml` recorded, while they count: see `MemberRecord`."""

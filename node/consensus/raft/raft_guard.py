@@ -308,6 +308,8 @@ class RaftGuard:
     # Roles.
 
     def _may_vote(self) -> bool:
+        if not self.history.newest.members and self.journal.last_term == 0:
+            return False  # It joins and has no entry, so it is asked only if it has lost its disk.
         # A learner votes when it is asked: it may not know yet that it is a voter.
         connected = [peer for peer, progress in self.peers.items() if progress.connected]
         return not self.recovery.active and self.member_lists.may_elect(connected)

@@ -11,6 +11,7 @@ import pytest
 import uvloop
 
 from quorumbook.node.consensus.errors import NotLeaderError, RemovedError
+from quorumbook.node.consensus.recovery_marker import RECOVERING_MARKER
 from quorumbook.node.consensus.replica import Replica
 from quorumbook.node.membership.member_list import MEMBER_RULES, Address, Membership
 from quorumbook.node.membership.requests import (
@@ -103,9 +104,13 @@ def run(scenario: Callable[[ChangingCluster], Awaitable[None]], root: Path) -> N
                     await cluster.start(node)
                 await scenario(cluster)
         finally:
-            for node in list(cluster.machines):
-                await cluster.stop(node)
-        assert cluster.failures == {}
+            # A replica whose disk has failed never stops, because `fail` returns here.
+            try:
+                async with asyncio.timeout(30):
+                    for node in list(cluster.machines):
+                        await cluster.stop(node)
+            finally:
+                assert cluster.failures == {}
 
     uvloop.run(play())
 
@@ -183,7 +188,10 @@ def test_node_that_was_down_finds_peers_that_have_moved(tmp_path: Path) -> None:
     run(scenario, tmp_path)
 
 
-def test_joined_node_that_lost_its_disk_recovers(tmp_path: Path) -> None:
+@pytest.mark.parametrize(
+    "recovering", [True, False], ids=["with --recover", "from its first folder"]
+)
+def test_joined_node_that_lost_its_disk_recovers(tmp_path: Path, *, recovering: bool) -> None:
     async def scenario(cluster: ChangingCluster) -> None:
         await cluster.ask(Change.REPLACE, 3, place=4)
         await cluster.start(4)
@@ -192,8 +200,11 @@ def test_joined_node_that_lost_its_disk_recovers(tmp_path: Path) -> None:
         await cluster.commit(b"kept")
         await cluster.stop(4)
         (tmp_path / "4").rename(tmp_path / "lost")
-        again = await cluster.start(4, recovering=True)
-        await wait_until(lambda: not again.recovering)
+        again = await cluster.start(4, recovering=recovering)
+        recovered = asyncio.Event()
+        again.guard.recovery.on_recovered = recovered.set
+        await recovered.wait()
+        assert (tmp_path / "4" / RECOVERING_MARKER).exists(), "a restart would have let it vote"
         assert again.newest_membership.voters == (1, 2, 4)
         await cluster.stop(1)
         await cluster.commit(b"with its vote")

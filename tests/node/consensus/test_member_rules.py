@@ -24,7 +24,13 @@ from quorumbook.node.consensus.peers.peer_messages import (
 from quorumbook.node.consensus.raft.gossip import NO_DIGEST
 from quorumbook.node.consensus.raft.member_history import MemberHistory
 from quorumbook.node.consensus.raft.raft_core import CANDIDATE, MEMBERS
-from quorumbook.node.membership.member_list import MEMBER_RULES, Address, Membership, Wanted
+from quorumbook.node.membership.member_list import (
+    MEMBER_RULES,
+    NO_MEMBERS,
+    Address,
+    Membership,
+    Wanted,
+)
 from quorumbook.node.membership.requests import (
     Change,
     ChangeRefusedError,
@@ -174,6 +180,17 @@ def test_learner_never_stands_for_election_but_votes_for_a_node_that_it_does_not
     node.guard.receive(4, VoteRequest(2, 9, 1))
     node.sync()
     assert node.take_sent(Vote) == [(4, Vote(2))]
+
+
+def test_joining_node_votes_only_once_it_has_an_entry() -> None:
+    node = Node(NO_MEMBERS)
+    node.guard.receive(2, VoteRequest(1, 9, 1))
+    node.sync()
+    assert node.take_sent(Vote) == []
+    node.guard.receive(2, append(1, 1, 0, entries(2, 1)))
+    node.guard.receive(3, VoteRequest(2, 9, 1))
+    node.sync()
+    assert node.take_sent(Vote) == [(3, Vote(2))]
 
 
 def test_list_counts_from_its_append_until_its_cut() -> None:
