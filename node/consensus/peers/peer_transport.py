@@ -251,6 +251,8 @@ class PeerTransport:
         """Peers that were admitted since the last attempt to connect to them."""
         self._pending_connections: dict[PeerConnection | PeerTlsHandshake, None] = {}
         """Oldest first."""
+        self._dialled: list[PeerConnection | PeerTlsHandshake] = []
+        """Connections that this node has opened, admitted or not."""
         self._server: asyncio.Server | None = None
         self._tasks: list[asyncio.Task[None]] = []
 
@@ -305,6 +307,7 @@ class PeerTransport:
             _stream, connection = await asyncio.get_running_loop().create_connection(
                 lambda: self._connection(peer), host, port
             )
+        self._dialled = [*(one for one in self._dialled if not one.closed.is_set()), connection]
         await connection.closed.wait()
         return peer in self._reached
 
@@ -361,15 +364,20 @@ class PeerTransport:
 
     async def stop(self) -> None:
         """Stop listening and connecting, and close all connections."""
+        if self._server is not None:
+            self._server.close()  # First: a connection that it accepts later would stay open.
         for task in self._tasks:
             task.cancel()
         await self.dialler.stop()
         await asyncio.gather(*self._tasks, return_exceptions=True)
-        open_now = [*self._connections.values(), *self._pending_connections]
-        for connection in open_now:
-            connection.abort()
-        for connection in open_now:
-            await connection.closed.wait()
+        await _abort_all([*self._connections.values(), *self._pending_connections])
+        await _abort_all([one for one in self._dialled if not one.closed.is_set()])
         if self._server is not None:
-            self._server.close()
             await self._server.wait_closed()
+
+
+async def _abort_all(connections: list[PeerConnection | PeerTlsHandshake]) -> None:
+    for connection in connections:
+        connection.abort()
+    for connection in connections:
+        await connection.closed.wait()

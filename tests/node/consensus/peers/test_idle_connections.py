@@ -1,4 +1,4 @@
-"""An idle peer connection is closed, so that a new one can replace it."""
+"""Peer connections are closed when they are idle, and when their node stops."""
 
 import asyncio
 from collections.abc import AsyncIterator
@@ -105,5 +105,32 @@ def test_idle_peer_is_disconnected_and_active_peer_is_kept() -> None:
                 await asyncio.sleep(0)
             for one in (silent_writer, writer, again_writer):
                 one.close()
+
+    asyncio.run(play())
+
+
+def test_stop_closes_a_dialled_connection_that_is_still_in_its_handshake() -> None:
+    """Otherwise the peer would be connected to a node that has closed its journal."""
+
+    async def play() -> None:
+        addresses = {node: ("127.0.0.1", port) for node, port in enumerate(free_ports(3), 1)}
+        calls: asyncio.Queue[tuple[asyncio.StreamReader, asyncio.StreamWriter]] = asyncio.Queue()
+        peer = await asyncio.start_server(lambda *ends: calls.put_nowait(ends), *addresses[1])
+        transport = PeerTransport(
+            ONE._replace(node=2),
+            addresses,
+            Recorder(),
+            handshake_seconds=2 * DEADLINE,
+            dial_seconds=0.01,
+            silence_seconds=SILENCE_SECONDS,
+            random_bytes=urandom,
+        )
+        async with peer, asyncio.timeout(DEADLINE):
+            await transport.start()
+            reader, writer = await calls.get()
+            assert await reader.read(1 << 16)
+            await transport.stop()
+            await reader.read()
+            writer.close()
 
     asyncio.run(play())
