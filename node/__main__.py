@@ -26,6 +26,7 @@ from quorumbook.node.engine.snapshot.format import SnapshotError
 from quorumbook.node.folder_owner import FolderOwner, other_owner
 from quorumbook.node.machine import EXIT_FAILED
 from quorumbook.node.runtime import Runtime
+from quorumbook.node.stop_signals import stopping_with
 from quorumbook.node.storage.data_directory import DataDirectory
 from quorumbook.node.storage.errors import StorageError
 from quorumbook.node.storage.first_start import set_damaged_aside
@@ -101,6 +102,7 @@ def _end_while_loading(_number: int, _frame: object) -> NoReturn:
 
     As process 1 of a container, it would ignore SIGTERM.
     """
+    signal.signal(signal.SIGTERM, signal.SIG_IGN)  # A repeated one must not change the exit code.
     sys.exit(0)
 
 
@@ -111,12 +113,10 @@ async def _serve(config: NodeConfig, *, recover: bool) -> int:
     gc.disable()  # Off until everything is loaded: `Runtime.start` turns it on again.
     runtime = Runtime(config, _version(), recovering=recover)
     asked = asyncio.Event()
-    loop = asyncio.get_running_loop()
-    for number in (signal.SIGTERM, signal.SIGINT):
-        loop.add_signal_handler(number, asked.set)
-    await runtime.start()
-    await asked.wait()
-    await runtime.stop()
+    with stopping_with(asked.set):
+        await runtime.start()
+        await asked.wait()
+        await runtime.stop()
     return 0
 
 

@@ -26,10 +26,10 @@ from quorumbook.cluster.history.progress import PublisherProgress
 from quorumbook.cluster.history.publisher import BrokerSetupError, keep_publishing
 from quorumbook.cluster.history.recorder import Recorder
 from quorumbook.cluster.local.deployment import read_key
-from quorumbook.cluster.local.signals import stopping_with
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.log_rotation import reopen_on_signal
 from quorumbook.cluster.settlement.settler.metrics import serve
+from quorumbook.node.stop_signals import stopping_with
 
 if TYPE_CHECKING:
     from prometheus_client.core import Metric

@@ -45,30 +45,6 @@ def _handling(handler: Callable[[int, FrameType | None], None] | signal.Handlers
             signal.signal(kind, was)
 
 
-@contextmanager
-def stopping_with(stop: Callable[[], object]) -> Iterator[None]:
-    """Have the running loop call `stop` on SIGTERM or Ctrl-C. Enter before logging the start.
-
-    After the first SIGTERM the process ignores further ones, also after the block: a wrapper such
-    as `timeout` repeats the signal, and that must not interrupt the stop or change the exit code.
-    """
-    loop = asyncio.get_running_loop()
-
-    def terminate(_number: int, _frame: FrameType | None) -> None:
-        signal.signal(signal.SIGTERM, signal.SIG_IGN)
-        loop.call_soon_threadsafe(stop)
-
-    # This also makes every signal wake the loop, whichever thread receives it.
-    loop.add_signal_handler(signal.SIGINT, stop)
-    # Not through the loop, which restores the default action when it closes.
-    before = signal.signal(signal.SIGTERM, terminate)
-    try:
-        yield
-    finally:
-        if signal.getsignal(signal.SIGTERM) is terminate:
-            signal.signal(signal.SIGTERM, before)
-
-
 def end_on_sigterm() -> None:
     """Make SIGTERM and a closed terminal end this process like an exception.
 

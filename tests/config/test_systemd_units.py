@@ -94,6 +94,7 @@ def test_node_unit_runs_unprivileged_without_forbidden_system_calls(tmp_path: Pa
             words = as_ordinary_user(command, trace, folder)
             processes.append(subprocess.Popen(words, start_new_session=True))
         settle(lambda: all(poll_status(deployment).values()), 300)
+        terminate_repeatedly(processes[0])
         stop_nodes(deployment, deployment.numbers_here())
         codes = [process.wait(SETTLE_SECONDS) for process in processes]
     finally:

@@ -10,7 +10,6 @@ import structlog
 from quorumbook.client import Client, load_key
 from quorumbook.client.transport.known_nodes import KnownNodes
 from quorumbook.cluster.local.deployment import GENESIS_CLUSTER_ID
-from quorumbook.cluster.local.signals import stopping_with
 from quorumbook.cluster.settlement.chain.web3_chain import Settings, Web3Chain
 from quorumbook.cluster.settlement.log_rotation import reopen_on_signal
 from quorumbook.cluster.settlement.settler.batch_files import BatchFiles
@@ -23,6 +22,7 @@ from quorumbook.config import ConfigError, SettlerConfig, load_node
 from quorumbook.contracts.addresses import AddressError, parse_address
 from quorumbook.node.domain.identifiers import CLUSTER_ID_SIZE
 from quorumbook.node.membership.members_file import current_members
+from quorumbook.node.stop_signals import stopping_with
 from quorumbook.node.tls.files import AUTHORITIES, FOLDER
 
 _log = structlog.get_logger()

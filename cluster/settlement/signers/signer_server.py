@@ -14,7 +14,6 @@ import msgspec
 import structlog
 from coincurve import PrivateKey
 
-from quorumbook.cluster.local.signals import stopping_with
 from quorumbook.cluster.settlement.chain.typed_data import digest_by_hash, domain_separator
 from quorumbook.cluster.settlement.log_rotation import reopen_on_signal
 from quorumbook.cluster.settlement.signers.remote_signer import (
@@ -26,6 +25,7 @@ from quorumbook.cluster.settlement.signers.remote_signer import (
 from quorumbook.cluster.settlement.signers.signatures import address, sign
 from quorumbook.cluster.settlement.signers.signed_batches import SignedBatches
 from quorumbook.cluster.settlement.signers.signers import SignerError
+from quorumbook.node.stop_signals import stopping_with
 
 __all__ = ["SignedBatches", "SignerServer"]
 
