@@ -20,7 +20,7 @@ EXAMPLES = [dedent(block) for block in re.findall(r"```toml\n(.*?) *```", GUIDE,
 NEW_EVENT, NEW_COMMAND = (
     one.replace("NOTE", "SAMPLE")
     .replace("Note", "Sample")
-    .replace("= 209", "= 223")
+    .replace("= 211", "= 223")
     .replace("= 104", "= 127")
     .replace("since = 4", "since = 3")
     for one in EXAMPLES
