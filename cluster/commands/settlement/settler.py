@@ -37,7 +37,7 @@ if TYPE_CHECKING:
 def run(*, file: Path, as_json: bool) -> None:
     """Run the settler of one node: watch the vault, sign batches and send them, until stopped.
 
-    It can be killed at any time: all its state is on the chain and in the node.
+    It can be killed at any time. With version 3 of the vault, keep its folder `batches`.
 
     Example: quorumbook settlement run --config settler.toml
     """
