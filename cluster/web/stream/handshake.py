@@ -31,6 +31,8 @@ class Handshake:
         self._mark = secrets.token_hex(8)
         """Stored under the signature's name, if this connection is the first with it."""
         self._is_copy = False
+        self._stored_mark: asyncio.Task[str | None] | None = None
+        """Read at once: the database may have forgotten it when the first command comes."""
         self._key = ""
         """The API key, once it is known that this connection may trade with it."""
         self._checking: asyncio.Task[Caller] | None = None
@@ -63,6 +65,7 @@ class Handshake:
             self._is_copy = services.idempotency.first_key(self._name, self._mark) != self._mark
             if not self._is_copy:
                 services.shared_requests.add(self._name, self._mark)
+                self._stored_mark = asyncio.create_task(services.shared_requests.find([self._name]))
         return caller
 
     async def _check(self) -> Caller:
@@ -78,7 +81,7 @@ class Handshake:
             raise _not_identified() from error
         if caller.key:
             # The signature covers no order. With a copy of it, a thief could send any.
-            first = await services.shared_requests.find([self._name])
+            first = await self._stored_mark if self._stored_mark else None
             if self._is_copy or first not in {None, self._mark}:
                 message = (
                     "another connection was opened with this signature: connect again, "
