@@ -1,6 +1,7 @@
 """Orders over a WebSocket. Each command runs through the endpoint of its operation in REST."""
 
 import asyncio
+from contextlib import suppress
 from typing import Final
 
 from quorumbook.cluster.web.http.endpoint import Endpoint, read_idempotency_key
@@ -112,6 +113,9 @@ class Trader:
                 content = await self._set_timeout(call, turn, command.timeout_ms)
             else:
                 content = await endpoint.run(call, arguments)
+                if not turn.sent:  # A retry. An earlier `cancel_on_disconnect` must cover it too.
+                    with suppress(Problem):
+                        await turn.wait()
         except Exception as error:  # noqa: BLE001 - every command gets an answer
             problem = endpoint.problem_for(error)
             if self._on_disconnect is not None:

@@ -263,6 +263,23 @@ def test_disconnect_cancels_only_the_orders_that_asked_for_it(
     settle(lambda: open_ids(bot) == kept)
 
 
+def test_disconnect_cancels_a_retry_that_was_answered_from_memory(
+    bot: Browser, order: dict[str, Any], venue: Venue
+) -> None:
+    """The first command waits for the database, and the second one waits for the first."""
+    assert bot("POST", "/v1/orders", order, Idempotency_Key="early").status == 200
+    with connected(bot.url) as connection:
+        open_raw(
+            connection,
+            bot,
+            {"op": "cancel_all", "id": 1, "market": venue.market, "idempotency_key": "slow"},
+            {"op": "cancel_on_disconnect", "id": 2, "timeout_ms": 60_000},
+            {"op": "place", "id": 3, "order": order, "idempotency_key": "early"},
+        )
+        assert raw_answers(connection, 3)[2]["repeated"]
+    settle(lambda: not open_ids(bot))
+
+
 def test_disconnect_during_a_halt_cancels_when_it_ends(
     venue: Venue, bot: Browser, order: dict[str, Any]
 ) -> None:
@@ -317,6 +334,7 @@ def test_stopping_process_answers_what_it_took_and_cancels_on_disconnect(
     web = OtherWeb(venue.terminal.data, tmp_path_factory.mktemp("stopping"))
     with web.running() as process, order_stream(at(web.url, bot)) as stream:
         stream("cancel_on_disconnect", timeout_ms=60_000)
+        stream("place", order=order)  # The first order is slow, and the process waits only 2.5 s.
         sent = [stream.send("place", order=order) for _ in range(100)]
         assert stream.answer(stream.send("ping"))["field"] == "op"  # It has read them all.
         process.terminate()
