@@ -322,7 +322,7 @@ def _steps_for_move(data: Path, number: int) -> list[str]:
     deployment = open_deployment(data)
     host, client, peer, http = msgspec.structs.astuple(deployment.member(number))[1:]
     steps = (
-        f"Stop node {number}, and take its folder to the new machine if there is one. In its "
+        f"Stop node {number} now, and take its folder to the new machine if there is one. In its "
         f'node.toml, give member {number} host = "{host}", client_port = {client}, peer_port = '
         f"{peer} and http_port = {http}. Then give it a certificate for that host, and start it:"
     )
