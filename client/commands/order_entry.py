@@ -10,7 +10,7 @@ from quorumbook.client.arguments import ORDINAL, check_fields, check_kind, check
 from quorumbook.client.commands.batch import NewOrder, QuoteLeg
 from quorumbook.client.commands.command_sender import CommandSender, ReplyWaiters, SlotSender, Write
 from quorumbook.client.commands.random_ids import id_source
-from quorumbook.client.errors import ArgumentError, ClientError
+from quorumbook.client.errors import ArgumentError, ClientError, RejectedError
 from quorumbook.client.replies import Reply
 from quorumbook.client.units import (
     EventId,
@@ -32,6 +32,10 @@ MoreTerms = tuple[int, int, int, int, int, int]
 """Those that most orders do without."""
 _ORDER_ID = rule_of("order_id", "int")
 _SLOT = rule_of("slot", "int")
+_NO_ORDER_NAMED = (
+    "The call named no order, so yours may still be open. The first argument is the market: "
+    "write cancel(market, order_id=ID)"
+)
 
 
 @checked
@@ -187,9 +191,15 @@ class OrderEntry:
         if isinstance(market, str):
             market = await self.sender.names.market(market)
         owner = self.sender.owner(account)
-        return await self.sender.execute(
-            lambda frames: frames.cancel(owner, market, order_id, client_order_id)
-        )
+        try:
+            return await self.sender.execute(
+                lambda frames: frames.cancel(owner, market, order_id, client_order_id)
+            )
+        except RejectedError as error:
+            # Not an ArgumentError: programs pass on the ID 0 that `replace` can return.
+            if not order_id and not client_order_id:
+                error.args = (f"{error}. {_NO_ORDER_NAMED}",)
+            raise
 
     async def reduce(
         self,

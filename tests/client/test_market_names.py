@@ -2,7 +2,7 @@
 
 import pytest
 
-from quorumbook import ArgumentError, Intent, NewOrder, QuoteLeg, Reply
+from quorumbook import ArgumentError, Intent, NewOrder, QuoteLeg, RejectedError, Reply
 from tests.client.test_client import client_of, with_nodes
 from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode
 
@@ -27,6 +27,8 @@ async def test_market_can_be_referred_to_by_name_unless_the_name_is_ambiguous(
         assert book.book.bids == {4_000: 1_500}
         assert len(await client.queries.open_orders(market="Storm")) == 3
         assert [one.name for one in await client.queries.markets("Weather")] == ["Storm"]
+        with pytest.raises(RejectedError, match="The first argument is the market"):
+            await client.orders.cancel(placed.result)
         assert (await client.orders.cancel_all("Storm")).filled == 3
 
         with pytest.raises(ArgumentError, match="market is 'storm', but must be the number or"):
