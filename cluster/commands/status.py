@@ -48,9 +48,10 @@ def command(*, data: Path) -> Result:
         text.append("the members have changed: `quorumbook members list` updates this machine")
     elif newest and newest.changing:
         text.append("the members are changing: see `quorumbook members list`")
+    settlers = {one.name: one.health for one in find_programs(root, ["settler-*"])}
     if beside:
-        rows = [(name, process or "-") for name, process in beside.items()]
-        text.append(Table(("", "process"), rows, "settlement"))
+        rows = [(name, process or "-", settlers.get(name, "")) for name, process in beside.items()]
+        text.append(Table(("", "process", "health"), rows, "settlement"))
     health = {one.name: health_of(root, one) for one in web}
     if web:
         addresses = [(name, process or "-", url, health[name]) for name, process, url in web]
@@ -70,6 +71,7 @@ def command(*, data: Path) -> Result:
             "leader": leader,
             "nodes": [_as_json(deployment, *one) for one in statuses.items()],
             "settlement": beside,
+            "settler_health": settlers,
             "web": [{**one._asdict(), "health": health[one.name]} for one in web],
             "history": history,
             "history_trouble": trouble or None,

@@ -84,6 +84,7 @@ def test_new_cluster_settles_automatically_before_and_after_a_restart(qb: Termin
     assert qb("down")["stopped"] == [1, 2, 3]
     assert qb("up", "--detach")["settlement"].keys() == set(SIDE_PROCESSES)
     assert all(qb("status")["settlement"].values())
+    settle(lambda: list(qb("status")["settler_health"].values()) == ["ok"] * 3)
     assert qb("settlement", "claim", "alice", "--now") == {"paid": 20_000_000, "left": []}
     qb("account", "deposit", "bob", "1")
     assert qb("account", "show", "bob")["cash_free"] == 47_000_000
