@@ -24,8 +24,11 @@ def settler_numbers(deployment: Deployment) -> list[int]:
 
 
 def follow_nodes(deployment: Deployment, moved: int = 0) -> list[str]:
-    """Restart the settlers whose nodes have left or `moved`; return a line about each."""
-    if deployment.is_spread or not deployment.members_version:
+    """Restart the settlers whose nodes have left or `moved`; return a line about each.
+
+    A node can be gone without a change of the members: a restored cluster has new numbers.
+    """
+    if deployment.is_spread:
         return []
     files = sorted(deployment.root.glob("settler-*/settler.toml"))
     nodes = {file: int(found[1]) for file in files if (found := _NODE.search(file.read_text()))}
