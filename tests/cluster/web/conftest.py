@@ -1,4 +1,7 @@
-"""A cluster with a web process, shared by all tests here."""
+"""A cluster with a web process for each worker, shared by its tests in this folder.
+
+It stops after them: four idle clusters would take a third of two cores from the later tests.
+"""
 
 import secrets
 from collections.abc import Iterator
@@ -18,13 +21,6 @@ from tests.support.web.web_process import fast_requests
 
 WALLETS: Final = 30
 """All deposit in one block, which takes no longer than one deposit."""
-
-
-def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Run all tests of this folder on one worker: they share the cluster."""
-    for item in items:
-        if item.path.parent == Path(__file__).parent:
-            item.add_marker(pytest.mark.xdist_group("web"), append=False)
 
 
 class Venue:
@@ -77,7 +73,7 @@ class Venue:
         return browser
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="package")
 def venue(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Venue]:
     """Start a cluster with a web process, and remove it afterwards."""
     data = tmp_path_factory.mktemp("web") / "cluster"
@@ -99,7 +95,7 @@ def each_path(
     assert (fast_requests(venue.url) > before) == (request.param == "fast")
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="package")
 def protected_venue(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Venue]:
     """Start a second cluster that is protected. Only slow tests use it."""
     data = tmp_path_factory.mktemp("protected") / "cluster"

@@ -7,9 +7,12 @@ import pytest
 from tests.support.settlement.development_chain import CHAINS, Development, running
 
 
-@pytest.fixture(scope="session", params=CHAINS)
+@pytest.fixture(scope="package", params=CHAINS)
 def chain_url(request: pytest.FixtureRequest) -> Iterator[str]:
-    """Return the URL of a chain, of each kind that this machine has."""
+    """Return the URL of a chain, of each kind that this machine has.
+
+    It stops after the folder's tests, because even an idle chain makes blocks.
+    """
     with running(request.param) as url:
         yield url
 
