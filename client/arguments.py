@@ -30,7 +30,9 @@ from quorumbook.node.domain.vault_commands import CHAIN_SIGNATURE_SIZE, CHAIN_VA
 from quorumbook.node.protocol.owner_frames import AGENT_ENTRIES
 
 Checked = TypeVar("Checked", bound=type)
+Method = TypeVar("Method", bound=Callable[..., object])
 Result = TypeVar("Result")
+_UNWRAPPED: set[object] = set()
 
 _CHOICES: dict[str, type[IntEnum]] = {
     one.__name__: one
@@ -124,19 +126,42 @@ ORDINAL = Rule(
 def checked(commands: Checked) -> Checked:
     """Make every public coroutine of a class check its arguments first."""
     for name, method in list(vars(commands).items()):
-        if iscoroutinefunction(method) and not name.startswith("_"):
+        if iscoroutinefunction(method) and not name.startswith("_") and method not in _UNWRAPPED:
             setattr(commands, name, _checked(method))
     return commands
+
+
+def checks_itself(method: Method) -> Method:
+    """Have `checked` leave a method as it is, which saves a coroutine. See `checker_of`."""
+    _UNWRAPPED.add(method)
+    return method
+
+
+def checker_of(method: Callable[..., object]) -> Callable[..., None]:
+    """Return a function that checks some arguments of a method by name, as `checked` would."""
+    rules = _rules_of_method(method)
+
+    def check(**named: Any) -> None:  # noqa: ANN401
+        for name, value in named.items():
+            kind, least, most = rules[name].usual
+            if type(value) is not kind or not least <= value <= most:
+                rules[name].check(name, value)
+
+    return check
+
+
+def _rules_of_method(method: Callable[..., object]) -> dict[str, Rule]:
+    return {
+        name: rule_of(name, annotation, method.__name__)
+        for name, annotation in method.__annotations__.items()
+        if name != "return"
+    }
 
 
 def _checked(
     method: Callable[..., Awaitable[Result]],
 ) -> Callable[..., Coroutine[Any, Any, Result]]:
-    rules = {
-        name: rule_of(name, annotation, method.__name__)
-        for name, annotation in method.__annotations__.items()
-        if name != "return"
-    }
+    rules = _rules_of_method(method)
     in_order = list(rules)
     count = len(in_order)
     usual = {name: rule.usual for name, rule in rules.items()}

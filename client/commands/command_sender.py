@@ -45,7 +45,7 @@ class CommandSender:
     ) -> None:
         """Send through `session`; `waiters` gets its replies, and `names` finds markets by name."""
         self.names = names or NamedMarkets()
-        self._session = session
+        self.session = session
         self._waiters = waiters
         self._reply_seconds = reply_seconds
         self._accept = session.accepted
@@ -53,11 +53,11 @@ class CommandSender:
     @property
     def account(self) -> int:
         """The account of the key; 0 for brokers and operators."""
-        return self._session.account
+        return self.session.account
 
     def owner(self, account: int | None) -> int:
         """Return `account`, or the key's own account if it is None."""
-        session = self._session
+        session = self.session
         owner = session.account if account is None else account
         if not owner or not session.number:
             self.check_open()
@@ -68,15 +68,15 @@ class CommandSender:
     def cluster_id(self) -> bytes:
         """The ID of the cluster, which attestations are signed for. Any thread may read it."""
         self._check_was_opened()
-        return self._session.cluster_id
+        return self.session.cluster_id
 
     def check_open(self) -> None:
         """Raise an error if no session was opened, or if it belongs to another loop or process."""
-        self._session.binding.check()
+        self.session.binding.check()
         self._check_was_opened()
 
     def _check_was_opened(self) -> None:
-        if not self._session.number:
+        if not self.session.number:
             raise NotConnectedError("the client is not open: `await client.open()` comes first")
 
     async def execute(self, write: Write) -> Reply:
@@ -86,9 +86,9 @@ class CommandSender:
         and OutcomeUnknownError if no reply came in time: then it may have been executed. After any
         other error, nothing has changed.
         """
-        if self._session.room <= 0:
+        if self.session.room <= 0:
             self.check_open()
-            await self._session.wait_for_room(self._reply_seconds)
+            await self.session.wait_for_room(self._reply_seconds)
         return await self.submit(write)
 
     def submit(self, write: Write) -> asyncio.Future[Reply]:
@@ -97,13 +97,14 @@ class CommandSender:
         It needs no task and no timer. It does not wait for room in the session's window: commands
         beyond it wait in memory. If this call raises an error, nothing was sent.
         """
-        session = self._session
+        session = self.session
         binding = session.binding
         binding.check()
         if not session.number:
             self._check_was_opened()
         loop = binding.loop or asyncio.get_running_loop()
-        return self._waiters.outcome_of(self._write(write), self._reply_seconds, self._accept, loop)
+        sequence = session.send(write, current_frame())
+        return self._waiters.outcome_of(sequence, self._reply_seconds, self._accept, loop)
 
     async def execute_many(
         self, commands: Iterable[Write | ClientError]
@@ -133,12 +134,9 @@ class CommandSender:
                 if isinstance(one, Sent):
                     self._waiters.forget(one.sequence)
 
-    def _write(self, write: Write) -> int:
-        return self._session.send(write, current_frame())
-
     async def _send(self, write: Write) -> Sent:
-        await self._session.wait_for_room(self._reply_seconds)
-        sequence = self._write(write)
+        await self.session.wait_for_room(self._reply_seconds)
+        sequence = self.session.send(write, current_frame())
         return Sent(sequence, self._waiters.expect(sequence), Deadline(self._reply_seconds))
 
     async def _outcome(self, sent: Sent | ClientError) -> Reply | ClientError:
@@ -149,7 +147,7 @@ class CommandSender:
                 reply = sent.reply.result()
             else:
                 reply = await self._waiters.reply_by(*sent)
-            return self._session.accepted(reply)
+            return self.session.accepted(reply)
         except TimeoutError:
             return OutcomeUnknownError(sent.sequence, f"no reply within {self._reply_seconds} s")
         except ClientError as error:
@@ -161,10 +159,17 @@ class SlotSender(CommandSender):
 
     def __init__(self, sender: CommandSender, slot: int) -> None:
         """Share the session of `sender`."""
-        super().__init__(sender._session, sender._waiters, sender._reply_seconds, sender.names)  # noqa: SLF001 - of the base class
+        super().__init__(sender.session, sender._waiters, sender._reply_seconds, sender.names)  # noqa: SLF001 - of the base class
         self._slot = slot
 
-    def _write(self, write: Write) -> int:
+    def submit(self, write: Write) -> asyncio.Future[Reply]:
+        """Send a command in the slot at once."""
+        return super().submit(self._in_slot(write))
+
+    async def _send(self, write: Write) -> Sent:
+        return await super()._send(self._in_slot(write))
+
+    def _in_slot(self, write: Write) -> Write:
         def write_in_slot(frames: CommandFrames) -> None:
             frames.slot = self._slot
             try:
@@ -172,4 +177,4 @@ class SlotSender(CommandSender):
             finally:
                 frames.slot = 0
 
-        return super()._write(write_in_slot)
+        return write_in_slot

@@ -6,7 +6,15 @@ from collections.abc import Iterable
 from dataclasses import replace
 from random import Random
 
-from quorumbook.client.arguments import ORDINAL, check_fields, check_kind, checked, rule_of
+from quorumbook.client.arguments import (
+    ORDINAL,
+    check_fields,
+    check_kind,
+    checked,
+    checker_of,
+    checks_itself,
+    rule_of,
+)
 from quorumbook.client.commands.batch import NewOrder, QuoteLeg
 from quorumbook.client.commands.command_sender import CommandSender, ReplyWaiters, SlotSender, Write
 from quorumbook.client.commands.random_ids import id_source
@@ -36,6 +44,11 @@ _NO_ORDER_NAMED = (
     "The call named no order, so yours may still be open. The first argument is the market: "
     "write cancel(market, order_id=ID)"
 )
+_NUMBER_MAX = (1 << 31) - 1
+"""Allowed as a market, a price and a number of lots."""
+_ZERO = 0
+_CANCEL_RESTING = SelfTrade.CANCEL_RESTING
+"""Defaults of `place`. They are compared by identity, because 0.0 is equal and not allowed."""
 
 
 @checked
@@ -60,6 +73,7 @@ class OrderEntry:
         _SLOT.check("slot", slot)
         return OrderEntry(SlotSender(self.sender, slot), self._random)
 
+    @checks_itself
     async def place(  # noqa: PLR0913 - an order has as many terms as it has
         self,
         market: MarketId,
@@ -93,8 +107,27 @@ class OrderEntry:
         integer in micro-USDC. With it you can leave out the size, to buy as many shares as it pays
         for.
         """
+        # Defaults and values that are plainly allowed need no call of a check.
+        if not (
+            type(market) is int
+            and type(price) is int
+            and type(lots) is int
+            and 0 <= market | price | lots <= _NUMBER_MAX
+            and type(intent) is Intent
+        ):
+            _check_place(market=market, intent=intent, price=price, lots=lots)
+        if shares is not None or type(time_in_force) is not TimeInForce:
+            _check_place(shares=shares, time_in_force=time_in_force)
+        if client_order_id is not None or account is not None:
+            _check_place(client_order_id=client_order_id, account=account)
+        is_plain = expiry_ns is accept_by_ns is spend is flags is group is _ZERO
+        is_plain = is_plain and self_trade is _CANCEL_RESTING
+        if not is_plain:
+            _check_place(expiry_ns=expiry_ns, accept_by_ns=accept_by_ns, self_trade=self_trade)
+            _check_place(spend=spend, flags=flags, group=group)
+        sender = self.sender
         if isinstance(market, str):
-            market = await self.sender.names.market(market)
+            market = await sender.names.market(market)
         if not isinstance(price, int):
             price = price_units(price)
         if shares is not None:
@@ -102,10 +135,11 @@ class OrderEntry:
         if not isinstance(spend, int):
             spend = money_units(spend, "spend")
         name = self._new_id() if client_order_id is None else client_order_id
-        owner = self.sender.owner(account)
-        terms = (owner, market, name, price, intent, time_in_force, lots)
+        terms = (sender.owner(account), market, name, price, intent, time_in_force, lots)
+        if is_plain and sender.session.has_room:
+            return await sender.submit(lambda frames: frames.place(*terms))
         more = (expiry_ns, accept_by_ns, self_trade, flags, spend, group)
-        return await self.sender.execute(_placing(terms, more))
+        return await sender.execute(_placing(terms, more))
 
     async def place_many(
         self, orders: Iterable[NewOrder], *, account: int | None = None
@@ -399,6 +433,9 @@ class OrderEntry:
 
     def _name(self, client_order_id: int | None) -> int:
         return self._new_id() if client_order_id is None else client_order_id
+
+
+_check_place = checker_of(OrderEntry.place)
 
 
 def _placing(terms: Terms, more: MoreTerms) -> Write:

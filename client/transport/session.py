@@ -199,6 +199,13 @@ class TradeSession:
         room = queue.window - queue.next_sequence + queue.base
         return (room if room > 0 else 0) - self.frames.count  # noqa: FURB136 - faster than max()
 
+    @property
+    def has_room(self) -> bool:
+        """Whether the session goes on, and one more command fits into the window."""
+        queue = self._queue
+        unanswered = queue.next_sequence - queue.base + self.frames.count
+        return unanswered < queue.window and self.failure is None
+
     async def wait_for_room(self, seconds: float | None = None) -> None:
         """Return when at least one more command fits into the window.
 

@@ -3,6 +3,7 @@
 import asyncio
 from collections.abc import Awaitable
 from inspect import getattr_static, iscoroutinefunction
+from typing import Any
 
 import pytest
 from nacl.signing import SigningKey
@@ -198,3 +199,15 @@ async def test_attestation_for_another_cluster_is_not_sent(nodes: list[SingleNod
         own = Attestation(resolver, client.cluster_id, 1, 10_000, bytes(32))
         assert (await client.resolving.attest(own)).code == 0
         assert client.session.reconnections == 0
+
+
+@with_nodes
+async def test_place_checks_each_of_its_arguments(nodes: list[SingleNode]) -> None:
+    usual = {"market": 1, "intent": Intent.BUY_YES, "price": 4_000, "lots": 10}
+    async with client_of(nodes, TRADERS[0]) as client:
+        for name in commands_of(client)["orders.place"]:
+            for value in (0.0, -1, 1 << 63):
+                given: dict[str, Any] = {**usual, name: value}
+                with pytest.raises(ArgumentError, match=f"^{name} is"):
+                    await client.orders.place(**given)
+        assert (await client.orders.place(1, Intent.BUY_YES, 4_000, 10)).sequence == 1
