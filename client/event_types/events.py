@@ -151,6 +151,8 @@ _BODIES: dict[int, tuple[type[Event], Struct]] = {
     layout.PROTECTION_SET: (venue_events.ProtectionSet, formats.PROTECTION_SET),
 }
 
+_LENGTH = Struct("<I")
+
 
 def parse_event(frames: bytes, offset: int = 0) -> Event:
     """Read the event at `offset`. An unknown kind gives an OtherEvent."""
@@ -165,7 +167,7 @@ def parse_event(frames: bytes, offset: int = 0) -> Event:
 
 def iterate_events(frames: bytes) -> Iterator[Event]:
     """Yield the events in `frames`. Each one is decoded when it is needed."""
-    offset = 0
-    while offset < len(frames):
+    offset, size = 0, len(frames)
+    while offset < size:
         yield parse_event(frames, offset)
-        offset += int.from_bytes(frames[offset : offset + 4], "little")
+        offset += _LENGTH.unpack_from(frames, offset)[0]

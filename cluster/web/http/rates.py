@@ -5,6 +5,8 @@ from collections import OrderedDict
 from collections.abc import Callable
 from typing import Final, NamedTuple
 
+import msgspec
+
 from quorumbook.cluster.web.http.callers import Weight
 from quorumbook.cluster.web.http.problems import refused
 
@@ -19,6 +21,13 @@ class Rate(NamedTuple):
     burst: float
 
 
+class _Bucket(msgspec.Struct, gc=False):
+    """The requests that one caller had left, and when that was."""
+
+    left: float
+    at: float
+
+
 class RateLimits:
     """Counts requests of each kind. Cancels are counted and never refused."""
 
@@ -28,21 +37,27 @@ class RateLimits:
         """Allow each caller as many."""
         self._rates = {Weight.READ: reads, Weight.WRITE: writes}
         self._clock = clock
-        self._left: OrderedDict[tuple[object, Weight], tuple[float, float]] = OrderedDict()
+        self._buckets: OrderedDict[tuple[object, Weight], _Bucket] = OrderedDict()
 
     def take(self, caller: object, weight: Weight, count: float = 1) -> None:
         """Count a request. Raises Problem with the time to wait when there are too many."""
         rate = self._rates.get(weight)
         if rate is None:
             return
-        now = self._clock()
-        name = (caller, weight)
+        now, name = self._clock(), (caller, weight)
         a_second, burst = rate
-        left, since = self._left.pop(name, (burst, now))
-        left += (now - since) * a_second
+        bucket = self._buckets.get(name)
+        if bucket is None:
+            bucket = self._buckets[name] = _Bucket(burst, now)
+            if len(self._buckets) > KNOWN_MAX:
+                self._buckets.popitem(last=False)
+        else:
+            self._buckets.move_to_end(name)
+        left = bucket.left + (now - bucket.at) * a_second
         left = (burst if left > burst else left) - count  # noqa: FURB136 - faster than min()
+        bucket.at = now
         if left < 0:
-            self._left[name] = (left + count, now)
+            bucket.left = left + count
             wait_ms = int(-left / a_second * 1_000) + 1
             raise refused(
                 "too_many_requests",
@@ -50,9 +65,7 @@ class RateLimits:
                 http_status=429,
                 wait_ms=wait_ms,
             )
-        self._left[name] = (left, now)
-        if len(self._left) > KNOWN_MAX:
-            self._left.popitem(last=False)
+        bucket.left = left
 
     def allowed(self) -> dict[str, float]:
         """Return the rates by name."""

@@ -38,7 +38,7 @@ async def act(
     exchange, turn = call.services.exchange, call.turn
     orders = exchange.orders_in(call.caller.slot)
     if turn is not None:
-        if not (turn.is_first and exchange.has_room):
+        if not (turn.is_first and exchange.client.session.has_room):
             await turn.wait()
             await exchange.wait_for_room()
         turn.sent = action

@@ -93,14 +93,8 @@ class Exchange:
             await self._open()
             return await command()
 
-    @property
-    def has_room(self) -> bool:
-        """Whether a command would be written without waiting."""
-        session = self.client.session
-        return session.failure is None and session.room > 0
-
     async def wait_for_room(self) -> None:
-        """Return when that is so. Raises ClientError."""
+        """Return when a command would be written without waiting. Raises ClientError."""
         await self.trade(lambda: self.client.session.wait_for_room(_ROOM_SECONDS))
 
     async def remembered_ids(self) -> int:

@@ -90,8 +90,14 @@ class PastOrders:
         arrived = []
         for event in events:
             if type(event) is OrderRested and event.client_order_id not in self._orders:
-                if self._amended != (event.order_id, event.header.log_index):
-                    arrived.append((event.client_order_id, self._take_rested(event)))
+                # A new order that has filled nothing, as most are.
+                header, order_id, name, market, price, lots, intent = event
+                log_index = header.log_index
+                if self._amended != (order_id, log_index):
+                    order = self._orders[name] = PastOrder(
+                        order_id, log_index, header.stamp_ns, market, lots, intent, price
+                    )
+                    arrived.append((name, order))
             elif isinstance(event, OrderAmended):
                 self._amended = event.order_id, event.header.log_index
             elif isinstance(event, _OrderEvent) and self._is_arrival(event) and self._take(event):
@@ -113,13 +119,6 @@ class PastOrders:
         if isinstance(event, OrderFilled):
             return event.liquidity == Liquidity.TAKER
         return isinstance(event, OrderRested) or event.reason in _ON_ARRIVAL
-
-    def _take_rested(self, event: OrderRested) -> PastOrder:
-        """Note a new order that has filled nothing, as most are."""
-        header, order_id, name, market, price, lots, intent = event
-        order = PastOrder(order_id, header.log_index, header.stamp_ns, market, lots, intent, price)
-        self._orders[name] = order
-        return order
 
     def _take(self, event: _OrderEvent) -> bool:
         """Note an event of an order's arrival; return whether it is the first."""

@@ -27,7 +27,6 @@ if TYPE_CHECKING:
     from quorumbook.cluster.web.http.operations import Call
     from quorumbook.cluster.web.services import Services
     from quorumbook.cluster.web.venue.account_feed import AccountFeed
-    from quorumbook.cluster.web.venue.exchange import Exchange
 
 FILLS_SECONDS: Final = 2.0
 """An order is answered without its prices if the stream with its fills is later than this."""
@@ -80,7 +79,7 @@ async def place_order(
     if feed is not None:
         feed.recent_orders.note_sent(order.client_order_id)
     try:
-        reply = await act(call, partial(_send, services.exchange, account, order), order)
+        reply = await act(call, partial(_send, account, order), order)
     except RejectedError as error:
         before = await first_answer(services, feed, order, error) if may_repeat else None
         if before is None:
@@ -91,17 +90,17 @@ async def place_order(
     return await placed(feed, reply, order.client_order_id)
 
 
-def _send(exchange: Exchange, account: int, one: Order, orders: OrderEntry) -> Awaitable[Reply]:
+def _send(account: int, one: Order, orders: OrderEntry) -> Awaitable[Reply]:
     """Send an order. A plain one needs none of the client's checks and conversions."""
-    name = one.client_order_id
+    name, sender = one.client_order_id, orders.sender
     if (
         name
-        and exchange.has_room
+        and sender.session.has_room
         and not (one.expiry_ns or one.self_trade or one.spend or one.flags)
     ):
         terms = (account, one.market, name, one.price, one.intent, one.time_in_force, one.lots)
         try:
-            return orders.sender.submit(lambda frames: frames.place(*terms))
+            return sender.submit(lambda frames: frames.place(*terms))
         except (ValueError, OverflowError):
             pass  # A number does not fit. The client's check names it.
     return orders.place(account=account, **{name: getattr(one, name) for name in TERMS})
@@ -153,9 +152,11 @@ def earlier_answer(feed: AccountFeed | None, order: Order, *, is_own_id: bool) -
     An id that the client chose itself may come again with other terms: the exchange decides then.
     """
     past = feed.recent_orders.get(order.client_order_id) if feed else None
-    if past is not None and past.matches(order):
+    if past is None:
+        return None
+    if past.matches(order):
         return past.answer(order)
-    if past is not None and not is_own_id:
+    if not is_own_id:
         raise Problem(422, "idempotency_key_reused", "this request came before with other terms")
     return None
 

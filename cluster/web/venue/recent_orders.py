@@ -12,7 +12,7 @@ from typing import Final
 from quorumbook.client import NewOrder
 from quorumbook.client.event_types.events import Event
 from quorumbook.cluster.web.http.idempotency import WINDOW_SECONDS
-from quorumbook.cluster.web.venue.past_orders import PastOrder, PastOrders
+from quorumbook.cluster.web.venue.past_orders import PastOrders
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 _WINDOW_NS: Final = int(WINDOW_SECONDS * NANOSECONDS_PER_SECOND)
@@ -32,7 +32,9 @@ class RecentOrders:
         self._first_sequence = sequence
         self._read = read
         self._began_ns = time.time_ns()
-        self._orders = PastOrders()
+        self._orders: Final = PastOrders()
+        self.get: Final = self._orders.get
+        """Returns the newest order with a client order id."""
         self._sent: dict[int, int] = {}
         """When this process sent the orders whose events have not come."""
         self._foreign_ns = 0
@@ -55,10 +57,6 @@ class RecentOrders:
         """Whether the whole window is known, and all of it came through this process."""
         start_ns = time.time_ns() - _WINDOW_NS
         return (self._is_loaded or self._began_ns < start_ns) and self._foreign_ns <= start_ns
-
-    def get(self, client_order_id: int | None) -> PastOrder | None:
-        """Return the newest order with this id."""
-        return self._orders.get(client_order_id)
 
     def may_have_come_elsewhere(self, orders: Sequence[NewOrder], since_ns: int) -> bool:
         """Return whether another sender may have placed one of these orders since that time."""
