@@ -127,6 +127,10 @@ def test_page_retries_an_order_whose_response_is_lost_and_it_runs_once(visitor: 
         route.fetch()
         route.abort()
 
+    def refuse(route: Route) -> None:
+        route.fulfill(status=429, json={"status": "refused", "code": "rate_limited"})
+
+    page.route("**/v1/orders", refuse, times=1)  # The route that is added last comes first.
     page.route("**/v1/orders", lose, times=1)
     page.get_by_role("button", name="Buy YES for $100.00").click()
     expect(page.get_by_role("heading", name="We don")).to_be_visible()

@@ -399,7 +399,9 @@ export class OrderTicket extends View {
     this.sending = '';
   }
 
-  async #send(order: NewOrder, key = newKey()): Promise<void> {
+  /** Sends a new order, or asks again for the one that was sent with `earlierKey`. */
+  async #send(order: NewOrder, earlierKey?: string): Promise<void> {
+    const key = earlierKey ?? newKey();
     this.sending = 'Sending…';
     sessionStorage.setItem(SENT, JSON.stringify({ order, key }));
     const done = { next: 'New order', act: () => this.#startAgain() };
@@ -409,7 +411,8 @@ export class OrderTicket extends View {
       sessionStorage.removeItem(SENT);
     } catch (error) {
       const failure = error as Failure;
-      if (failure.status === 'unknown') {
+      // That a repetition is refused says nothing about the first request.
+      if (failure.status === 'unknown' || (earlierKey && failure.status === 'refused')) {
         clearTimeout(this.#timer);
         this.#timer = setTimeout(() => this.#send(order, key), ASK_AGAIN_MS);
         this.answer = {
