@@ -21,6 +21,8 @@ from tests.support.machines import HOSTS, Machines, files_in
 from tests.support.terminal import Terminal, settle
 from tests.support.web.web_process import program
 
+pytestmark = pytest.mark.integration
+
 LONG_TITLE = "Will the title of this event be far too long to be its name in the replicated log?"
 
 
@@ -185,14 +187,12 @@ def test_wrong_keys_are_not_installed(stopped: Machines, tmp_path: Path) -> None
     assert contents(stopped.nodes[2].data) == before
 
 
-@pytest.mark.integration
 def test_doctor_checks_what_belongs_on_each_machine(running: Machines) -> None:
     checks = ("settings", "keys", "keys here", "owners", "nodes", "protection")
     for machine in (running.operator, running.nodes[2]):
         assert [status for status, _ in findings(machine, *checks)] == ["ok"] * 5
 
 
-@pytest.mark.integration
 def test_doctor_finds_keys_on_the_wrong_machine(running: Machines, tmp_path: Path) -> None:
     operator = Terminal(shutil.copytree(running.operator.data, tmp_path / "operator"))
     shutil.copy(running.nodes[1].data / "node-1/tls/peers.pem", operator.data / "node-1/tls")
@@ -204,7 +204,6 @@ def test_doctor_finds_keys_on_the_wrong_machine(running: Machines, tmp_path: Pat
     assert (status, "runs beside operator.key" in found) == ("warning", True)
 
 
-@pytest.mark.integration
 @pytest.mark.parametrize("command", ["verify", "audit verify", "snapshot list"])
 def test_check_beside_a_node_passes_and_names_what_it_left_out(
     running: Machines, command: str
@@ -216,7 +215,6 @@ def test_check_beside_a_node_passes_and_names_what_it_left_out(
     assert "on other machines: node 1 on 127.0.0.1, node 3 on 127.0.0.3" in errors
 
 
-@pytest.mark.integration
 @pytest.mark.parametrize("subject", ["venue", "account 1"])
 def test_stopper_stops_trading_and_only_the_operator_lifts(running: Machines, subject: str) -> None:
     running.nodes[2]("risk", "stop", *subject.split())
@@ -229,7 +227,6 @@ def test_stopper_stops_trading_and_only_the_operator_lifts(running: Machines, su
     assert lifted[0] == 0
 
 
-@pytest.mark.integration
 def test_web_commands_use_the_settings_of_a_deployed_process(
     running: Machines, tmp_path: Path
 ) -> None:
@@ -268,7 +265,6 @@ def test_web_commands_use_the_settings_of_a_deployed_process(
     assert not nowhere.exists()
 
 
-@pytest.mark.integration
 def test_rotation_leaves_no_key_of_a_node_with_the_operator(running: Machines) -> None:
     """A node that restarts with its new keys must connect to those that are one step behind."""
     for step, number in (("announce", 1), ("switch", 2), ("drop", 3)):

@@ -24,6 +24,7 @@ LISTED = requested_list(
 )
 
 
+@pytest.mark.integration
 def test_node_with_member_lists_is_sound_and_its_backup_keeps_them(tmp_path: Path) -> None:
     entries = [
         (MEMBERS + LISTED.encode() if payload == NO_OP and index > 1 else payload, index, term)
