@@ -25,10 +25,11 @@ test: build
 	$(PYTEST) -m 'not slow and not soak' --durations 15 $(TESTS)
 
 # Long fault runs, installations and the contracts' own tests. `.ci/run` calls it.
-# It names their files, because collecting all tests takes 20 seconds.
+# It names their files, because collecting all tests takes 20 seconds. The contracts' tests are first: they take longest.
+SLOW_FILES = grep -rl --include 'test_*.py' 'mark\.slow'
 test-slow: build
 	$(PYTEST) -m 'slow and not soak' --durations 15 \
-	  $(or $(TESTS),$(shell grep -rl --include 'test_*.py' 'mark\.slow' tests | sort))
+	  $(or $(TESTS),$(shell $(SLOW_FILES) tests/contracts | sort; $(SLOW_FILES) --exclude-dir contracts tests | sort))
 
 # The tests that need no process, socket or chain. The engine's properties alone would take a minute.
 quick: build

@@ -45,19 +45,25 @@ def run(
     """Resolve each market of FILE that has a source, until stopped.
 
     It may be killed at any time, and catches up on markets that closed meanwhile. QUORUMBOOK_CHAINS
-    has the addresses of chain nodes for Chainlink feeds. With --node, evidence is saved for the
-    trading page only if QUORUMBOOK_HISTORY names the database.
+    has the addresses of chain nodes for Chainlink feeds. With --node or on a machine of its own,
+    evidence is saved for the trading page only if QUORUMBOOK_HISTORY names the database.
 
     Example: quorumbook resolver run markets.toml --key resolver.key --node 10.0.0.1:7410
     """
     from quorumbook.cluster.history.running import find_source
+    from quorumbook.cluster.local.deployment import open_deployment
     from quorumbook.cluster.markets.file import read_markets_file
     from quorumbook.cluster.markets.resolvers.running import run_resolver
     from quorumbook.cluster.settlement.logs import log_to_output
-    from quorumbook.cluster.web.installation import catalogue_address
+    from quorumbook.cluster.web.installation import catalogue_address, is_known
 
     log_to_output(as_json=as_json)
     with failures_explained(ClientError):
         markets, exchange = read_markets_file(file), find_source(data, nodes, key, authorities)
-        database = os.environ.get(VARIABLE) if nodes else catalogue_address(data)
+        database = os.environ.get(VARIABLE)
+        if not nodes:
+            # Markets must resolve also on a machine that cannot save their evidence.
+            address = catalogue_address(data, writes=False)
+            if is_known(address) or not open_deployment(data).is_spread:
+                database = address
         asyncio.run(run_resolver(exchange, markets, database, metrics))

@@ -78,6 +78,7 @@ def test_top_level_help_imports_no_slow_modules() -> None:
     assert done.stdout.strip().splitlines()[-1] == "[]"
 
 
+@pytest.mark.integration  # In a checkout, it asks git.
 def test_version_shows_the_commit_and_whether_the_core_is_compiled() -> None:
     code, text = run("--version")
 
