@@ -201,6 +201,7 @@ class Settlement:
         waits = venue.changed or self._world.replay.venue.state.registers.withdrawals.open
         return (
             not waits
+            and venue.sequence + 1 not in venue.pieces  # The open batch has a sealed piece.
             and not self.chain.has_pending
             and venue.final == venue.sequence == seen.sequence
             and venue.inbox_cursor == seen.inbox_count == len(self.chain.vault.entries)
