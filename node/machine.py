@@ -6,7 +6,7 @@ The venue, its events and replies, and the checkpoints that the log calls for.
 import os
 import sys
 from collections.abc import Callable, Collection
-from contextlib import suppress
+from contextlib import AbstractContextManager, nullcontext, suppress
 from pathlib import Path
 from typing import Final, NoReturn
 
@@ -16,6 +16,7 @@ from quorumbook.node.domain.genesis import newer_rules
 from quorumbook.node.domain.groups import GROUP_COUNT, GROUP_STAMP
 from quorumbook.node.engine.snapshot.checkpoint import Checkpoint
 from quorumbook.node.engine.venue import Venue
+from quorumbook.node.garbage_collection import COMMANDS_A_COLLECTION
 from quorumbook.node.storage.checkpointer import Checkpointer
 from quorumbook.node.storage.errors import NewerVersionError
 from quorumbook.node.storage.event_journal import EventJournal
@@ -72,6 +73,10 @@ class Machine:
         self.trace: Callable[[Venue], None] | None = None
         self.describe: Callable[[Checkpoint], SnapshotMeta] | None = None
         self.reload: Callable[[], Venue] | None = None
+        # A node's process sets these two. Programs that only embed a machine keep their collector.
+        self.keeping_new_objects: Callable[[], AbstractContextManager[None]] = nullcontext
+        self.replacing_state: Callable[[], AbstractContextManager[None]] = nullcontext
+        self._uncollected_commands = 0
         self._events = events
         self._checkpointer = checkpointer
         self._stop = stop or fail_stop
@@ -88,10 +93,15 @@ class Machine:
     def _apply(self, index: int, group: bytes) -> None:
         venue, stages = self.venue, self.stages
         stamp_ns = int.from_bytes(group[GROUP_STAMP : GROUP_STAMP + 8], "little")
-        stages.committed(
-            stamp_ns, int.from_bytes(group[GROUP_COUNT : GROUP_COUNT + 4], "little"), len(group)
-        )
-        venue.apply(index, group)
+        count = int.from_bytes(group[GROUP_COUNT : GROUP_COUNT + 4], "little")
+        stages.committed(stamp_ns, count, len(group))
+        self._uncollected_commands += count
+        if self._uncollected_commands < COMMANDS_A_COLLECTION:
+            venue.apply(index, group)
+        else:
+            self._uncollected_commands = 0
+            with self.keeping_new_objects():
+                venue.apply(index, group)
         stages.applied()
         if venue.state.unknown_rules:
             raise NewerVersionError(newer_rules(venue.state.unknown_rules))
@@ -131,7 +141,8 @@ class Machine:
         del snapshot_file  # It has replaced ours, and is read from there.
         assert self.reload is not None
         self._checkpointer.abandon()
-        self.venue = self.reload()
+        with self.replacing_state():
+            self.venue = self.reload()
         self._events.restart(self.venue.log_index)
 
 

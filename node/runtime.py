@@ -4,12 +4,11 @@ The parts of the node themselves meet in `quorumbook.node.assembly`.
 """
 
 import asyncio
-import gc
 import shutil
 import sys
 from contextlib import suppress
 from pathlib import Path
-from typing import Any, Final
+from typing import Any
 
 import structlog
 
@@ -21,6 +20,11 @@ from quorumbook.node.consensus.journal.kernel_disk import open_disk
 from quorumbook.node.consensus.peers.peer_handshake import ClusterKeys
 from quorumbook.node.consensus.replica import Replica
 from quorumbook.node.environment import Environment
+from quorumbook.node.garbage_collection import (
+    collect_only_young_objects,
+    keeping_new_objects,
+    replacing_state,
+)
 from quorumbook.node.gateway.memory import within_memory
 from quorumbook.node.gateway.open_files import within_open_files
 from quorumbook.node.machine import Machine, fail_stop
@@ -46,10 +50,6 @@ from quorumbook.node.telemetry.trace_senders import is_tracing_on
 from quorumbook.node.tls.credentials import Credentials
 from quorumbook.node.tls.current import Current
 from quorumbook.node.tls.expiry_watch import ExpiryWatch
-
-_YOUNG_OBJECTS: Final = 50_000
-_YOUNG_COLLECTIONS: Final = 5
-_NEVER_FULL: Final = 1_000_000_000
 
 log = structlog.get_logger("runtime")
 
@@ -105,6 +105,8 @@ class Runtime:
             consensus_timing(config),
             recovering=recovering,
         )
+        self.machine.keeping_new_objects = keeping_new_objects
+        self.machine.replacing_state = replacing_state
         note_started(self.directory)
         if self.replica.membership.version == 0 and not (config.joins or self.replica.recovering):
             # It may be left from data that a restored backup has replaced.
@@ -206,13 +208,7 @@ class Runtime:
     async def start(self) -> None:
         """Serve peers, clients and operators. Raises OSError if an address is in use."""
         await self._assembly.start()
-        # The loaded state stays in memory. The garbage collector was off meanwhile (see
-        # `node.__main__`), because it would have scanned a growing state again and again.
-        gc.freeze()
-        gc.enable()
-        # Only cycles of short-lived objects are collected. A full collection would block an engine
-        # with a million orders for 100 ms, so it never runs: the engine breaks its own cycles.
-        gc.set_threshold(_YOUNG_OBJECTS, _YOUNG_COLLECTIONS, _NEVER_FULL)
+        collect_only_young_objects()  # `node.__main__` has turned the collector off to load.
         self._expiry.start()
         self._look_at_folder()
         if self._traces is not None:

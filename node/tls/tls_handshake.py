@@ -79,7 +79,8 @@ class TlsHandshake(asyncio.Protocol):
                 raise ConnectionResetError("closed during the handshake")
         except (OSError, RuntimeError) as error:  # RuntimeError: closed before it began.
             self.plain.abort()
-            self.failed(error)
+            # Its frames refer to this object. A node may never collect that cycle with its buffers.
+            self.failed(error.with_traceback(None))
             return
         loop.call_soon(self._hand_over, stream)  # The loop now reports exceptions from this call.
 

@@ -1,6 +1,7 @@
 """Mutual TLS between nodes, with real sockets and certificates."""
 
 import asyncio
+import gc
 import ssl
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
@@ -12,6 +13,7 @@ import uvloop
 
 from quorumbook.cluster.local.certificates import Signer, make_authority
 from quorumbook.node.consensus.errors import ConsensusError
+from quorumbook.node.consensus.peers.peer_tls import PeerTlsHandshake
 from quorumbook.node.consensus.peers.peer_transport import MAX_PENDING_CONNECTIONS
 from quorumbook.node.consensus.replica import Replica
 from quorumbook.node.tls.files import peer_name
@@ -182,5 +184,29 @@ def test_unfinished_tls_handshakes_are_evicted_or_time_out(tmp_path: Path) -> No
                 await ended(reader)
         for _reader, writer in strangers:
             writer.close()
+
+    run(scenario, tmp_path)
+
+
+def test_failed_tls_handshakes_are_freed_without_garbage_collection(tmp_path: Path) -> None:
+    async def scenario(cluster: TlsReplicas) -> None:
+        def count_failed() -> int:
+            handshakes = (one for one in gc.get_objects() if type(one) is PeerTlsHandshake)
+            return sum(one.peer is None and one.closed.is_set() for one in handshakes)
+
+        await cluster.leader()
+        gc.collect()
+        before = count_failed()
+        gc.disable()  # As in a running node: nothing may wait for a full collection.
+        try:
+            for _ in range(20):
+                reader, writer = await asyncio.open_connection("127.0.0.1", cluster.ports[0])
+                writer.write(b"this is not TLS")
+                with suppress(ConnectionResetError):
+                    await reader.read()
+                writer.close()
+            assert count_failed() - before < 5  # The last ones may still be closing.
+        finally:
+            gc.enable()
 
     run(scenario, tmp_path)
