@@ -52,8 +52,10 @@ def current_frame() -> bytes:
     frame = _current.get()
     if frame is not None:
         return frame
+    if _OPENTELEMETRY not in sys.modules:
+        return b""
     current_span = getattr(sys.modules.get(_OPENTELEMETRY), "get_current_span", None)
-    if current_span is None:  # Not used, or another thread is importing it just now.
+    if current_span is None:  # Another thread is importing it just now.
         return b""
     span = current_span().get_span_context()
     if not span.is_valid or not span.trace_flags & _SAMPLED:
