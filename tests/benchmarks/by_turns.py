@@ -1,9 +1,11 @@
 """`make bench AGAINST=COMMIT`: compares this checkout with another build, by turns.
 
 A machine's speed can vary by a third within an hour. So both builds run at once, and take short
-rounds of the same load in the order A B B A. Each pair of rounds gives one ratio. `PART=sdk`
-selects a comparison, `ROUNDS=50` sets the number of pairs, and `FLOW=file` takes a recording for
-the pipelined loads. The last line is everything as JSON.
+rounds of the same load in the order A B B A. Each pair of rounds gives one ratio. Two clusters of
+one build differ by up to 5% for as long as they run, so both are started three times.
+
+`PART=sdk` selects a comparison, `ROUNDS=50` sets the pairs of each start, and `FLOW=file` takes a
+recording for the pipelined loads. The last line is everything as JSON.
 """
 
 import json
@@ -33,6 +35,7 @@ from tests.benchmarks.builds import THIS, Build
 Figures = dict[str, float]
 Round = Callable[[], Figures]
 WebSend = Callable[[web.Stage, int, int], Coroutine[None, None, object]]
+STARTS: Final = 3
 PIPELINED_ROWS: Final = 150_000
 WEB_ORDERS: Final = 6_400
 WEBSOCKET_FIGURE: Final = "WebSocket orders a processor second, against the other's REST orders"
@@ -176,8 +179,8 @@ COMPARISONS: Final = {
 }
 
 
-def take_turns(other: Round, this: Round, rounds: int) -> list[Ratio]:
-    """Return the ratio of each figure. A first round of each warms it up, and does not count."""
+def take_turns(other: Round, this: Round, rounds: int) -> list[tuple[Figures, Figures]]:
+    """Return the figures of each pair. A first round of each warms it up, and does not count."""
     other(), this()
     pairs = []
     for number in range(rounds):
@@ -186,6 +189,11 @@ def take_turns(other: Round, this: Round, rounds: int) -> list[Ratio]:
             pairs.append((other(), own))
         else:
             pairs.append((other(), this()))
+    return pairs
+
+
+def ratios_of(pairs: Sequence[tuple[Figures, Figures]]) -> list[Ratio]:
+    """Return the ratio of each figure."""
     return [_ratio(name, [(one[name], own[name]) for one, own in pairs]) for name in pairs[0][0]]
 
 
@@ -205,9 +213,12 @@ def main(commit: str, names: Sequence[str]) -> None:
     for name in names or COMPARISONS:
         start, rounds, baseline = COMPARISONS[name]
         rounds = max(2, int(os.environ.get("ROUNDS") or rounds))
-        print(f"{name}: {rounds} rounds of each build", file=sys.stderr)
-        with (baseline or start)(other) as theirs, start(THIS) as ours:
-            ratios += take_turns(theirs, ours, rounds)
+        pairs = []
+        for number in range(1, STARTS + 1):
+            print(f"{name}: {rounds} rounds of each build, {number} of {STARTS}", file=sys.stderr)
+            with (baseline or start)(other) as theirs, start(THIS) as ours:
+                pairs += take_turns(theirs, ours, rounds)
+        ratios += ratios_of(pairs)
     rows = [
         (figure, f"{theirs:,.0f}", f"{ours:,.0f}", f"{ratio:.2f}", f"{low:.2f} to {high:.2f}")
         for figure, theirs, ours, ratio, low, high in ratios

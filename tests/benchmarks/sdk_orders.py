@@ -28,12 +28,11 @@ async def main(data: Path, market: int) -> None:
                 began = time.perf_counter()
                 await client.orders.place(market, Intent.BUY_YES, 1_000, 100)
                 seconds.append(time.perf_counter() - began)
+            processor = time.process_time() - processor
             figures = {
                 "one order after another, p50 in us": 1e6 * median(seconds),
                 "one order after another, p99 in us": 1e6 * quantiles(seconds, n=100)[-1],
-                "SDK's processor time an order, us": 1e6
-                * (time.process_time() - processor)
-                / ORDERS,
+                "SDK's processor time an order, us": 1e6 * processor / ORDERS,
             }
             await client.orders.cancel_all()
             print(json.dumps(figures), flush=True)

@@ -23,7 +23,7 @@ from quorumbook.node.consensus.log_group import build_group
 from quorumbook.node.consensus.raft.raft_core import GROUP
 from quorumbook.node.consensus.raft.timing import Timing
 from tests.benchmarks.builds import THIS, Build
-from tests.benchmarks.by_turns import COMPARISONS, sdk, take_turns
+from tests.benchmarks.by_turns import COMPARISONS, ratios_of, sdk, take_turns
 
 DELAY_MS: Final = 5
 _STEP: Final = 0.00002
@@ -114,7 +114,7 @@ class BuildWithDelay(Build):
 def compare(other: Build) -> None:
     """Print the figures of lone orders with the setting, over those of `other` without it."""
     with sdk(other) as without, sdk(BuildWithDelay(*THIS)) as with_delay:
-        ratios = take_turns(without, with_delay, COMPARISONS["sdk"].rounds)
+        ratios = ratios_of(take_turns(without, with_delay, COMPARISONS["sdk"].rounds))
     rows = [
         (one.figure, f"{one.other:,.0f}", f"{one.this:,.0f}", f"{one.ratio:.2f}") for one in ratios
     ]

@@ -7,6 +7,7 @@ orders, one after the other, less that of the same orders over the binary protoc
 """
 
 import asyncio
+import ctypes
 import hmac
 import itertools
 import json
@@ -14,7 +15,6 @@ import os
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
-from pathlib import Path
 from statistics import median
 from typing import Any, Final, NamedTuple
 
@@ -39,7 +39,6 @@ FOLLOWERS: Final = 1_000
 CHANGES: Final = 2_000
 RATE: Final = 200
 _NUMBERS: Final = itertools.count(1)
-_TICKS: Final = os.sysconf("SC_CLK_TCK")
 _ACCEPTED: Final = b'"repeated":false,"status":"accepted"'
 NO_RATE_LIMITS: Final = "\n[rates]\nreads = 1000000\nwrites = 1000000\n"
 
@@ -57,8 +56,10 @@ class Stage(NamedTuple):
 
     def processor_seconds(self) -> float:
         """Return how long the web process has run."""
-        fields = Path(f"/proc/{self.process}/stat").read_text().rpartition(")")[2].split()
-        return (int(fields[11]) + int(fields[12])) / _TICKS
+        clock = ctypes.c_int()  # /proc counts in steps of 10 ms, which is 3% of a short round.
+        if error := ctypes.CDLL(None).clock_getcpuclockid(self.process, ctypes.byref(clock)):
+            raise OSError(error, os.strerror(error))
+        return time.clock_gettime(clock.value)
 
 
 class Sender(asyncio.Protocol):
