@@ -77,7 +77,7 @@ class Client(StaysHere):
             window=window,
             timing=chosen,
             random=source,
-            on_replies=self._waiters.take_replies if on_replies is None else self._take_replies,
+            on_replies=self._take_replies,
             on_lost=self._waiters.take_loss,
             tls=tls,
         )

@@ -26,7 +26,10 @@ def collect_only_young_objects() -> None:
 
 @contextmanager
 def keeping_new_objects() -> Iterator[None]:
-    """Collect the young objects now, and never scan those that the block creates."""
+    """Collect the young objects now, and never scan those that are alive after the block.
+
+    That includes those of connections and of other threads.
+    """
     gc.collect(1)
     yield
     gc.freeze()

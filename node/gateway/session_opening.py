@@ -293,10 +293,10 @@ class SessionOpening:
                 continue
             number = connection.key.number
             key = self._view.key_by_public(connection.public_key)
+            if key is not None and key.number == number:
+                connection.key = key  # The old object would keep the replaced state in memory.
             if key is None or key.revoked or key.number != number:
                 connection.refuse(refusals.KEY_REVOKED, number)
-            else:
-                connection.key = key  # The old object belongs to the replaced state.
 
     def commands_lost(self) -> None:
         """Stop waiting for commands that may never run."""

@@ -38,7 +38,8 @@ class Checkpointer:
         self._on_failed = on_failed
         self._now_ns = now_ns
         self._commit: asyncio.Future[None] | None = None
-        self._running: Checkpoint | None = None
+        self._encoding: Checkpoint | None = None
+        self._next_slice: asyncio.Handle | None = None
         self._changes = ChangedPages()
         self._owed: Callable[[], None] | None = None
         self._began_ns = 0
@@ -52,46 +53,44 @@ class Checkpointer:
     @property
     def busy(self) -> bool:
         """Return whether a checkpoint is running: then another one is deferred."""
-        return self._running is not None
+        return self._encoding is not None or self._commit is not None
 
     def begin(self, checkpoint: Checkpoint, describe: Callable[[Checkpoint], SnapshotMeta]) -> None:
         """Start a frozen checkpoint; `describe` is called once its digests are known."""
-        assert self._running is None  # The caller has checked `busy` first.
-        self._running = checkpoint
+        assert not self.busy  # The caller has checked that.
+        self._encoding = checkpoint
         self._changes = ChangedPages()
         self._began_ns = self._now_ns()
-        asyncio.get_running_loop().call_soon(self._slice, checkpoint, describe)
+        self._next_slice = asyncio.get_running_loop().call_soon(self._slice, describe)
 
     def owe(self, begin: Callable[[], None]) -> None:
         """Call `begin` as soon as the running checkpoint ends, once for any number of requests."""
-        assert self._running is not None  # Otherwise the caller begins at once.
+        assert self.busy  # Otherwise the caller begins at once.
         self._owed = begin
 
     def abandon(self) -> None:
         """Drop what is not committed yet: another state has replaced the venue's.
 
-        It came with a durable snapshot, so no checkpoint is deferred either.
+        It came with a durable snapshot, so no checkpoint is deferred either. Nothing here refers to
+        the old state afterwards, so that it can be freed.
         """
-        self._owed = None
-        if self._commit is None:
-            self._running = None
+        self._owed = self._encoding = None
+        if self._next_slice is not None:
+            self._next_slice.cancel()
 
     async def finish(self) -> None:
         """Wait until no checkpoint is running or deferred."""
-        while self._running is not None:
+        while self.busy:
             if self._commit is not None:
                 await asyncio.wait([self._commit])
             await asyncio.sleep(0)
 
-    def _slice(
-        self, checkpoint: Checkpoint, describe: Callable[[Checkpoint], SnapshotMeta]
-    ) -> None:
-        if checkpoint is not self._running:
-            return
+    def _slice(self, describe: Callable[[Checkpoint], SnapshotMeta]) -> None:
+        assert self._encoding is not None  # `abandon` cancels the next slice.
         try:
-            self._advance(checkpoint, describe)
+            self._advance(self._encoding, describe)
         except BaseException as error:  # noqa: BLE001 - whatever it is, it must not end checkpoints quietly
-            self._running = None
+            self._encoding = None
             self._on_failed(error)
 
     def _advance(
@@ -108,16 +107,16 @@ class Checkpointer:
         self.pauses.observe(now - begun)
         loop = asyncio.get_running_loop()
         if not complete:
-            loop.call_soon(self._slice, checkpoint, describe)
+            self._next_slice = loop.call_soon(self._slice, describe)
             return
         meta = describe(checkpoint)
         changes, self._changes = self._changes, ChangedPages()
         self._commit = loop.run_in_executor(None, self._store.commit, changes, meta)
+        self._encoding = None
         self._commit.add_done_callback(lambda commit: self._committed(commit, meta))
 
     def _committed(self, commit: "asyncio.Future[None]", meta: SnapshotMeta) -> None:
         self._commit = None
-        self._running = None
         try:
             commit.result()
             elapsed_ns = self._now_ns() - self._began_ns

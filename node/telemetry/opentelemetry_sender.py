@@ -62,6 +62,7 @@ class OpenTelemetrySender:
         spans, self._spans = self._spans, _Spans()
         self._messages.first = ""
         if self._exporter.export(spans) is not SpanExportResult.SUCCESS:
+            spans.clear()  # The library's error and its frames refer to each other, and to them.
             raise ConnectionError(self._messages.first)
 
     def close(self) -> None:

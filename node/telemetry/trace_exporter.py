@@ -17,6 +17,8 @@ from quorumbook.node.telemetry.trace_senders import open_sender
 
 EXPORT_SECONDS: Final = 1.0
 """Time between two requests."""
+RETRY_SECONDS_MAX: Final = 120.0
+"""The time between two requests doubles up to this while they fail."""
 MOST_WAITING: Final = 2_000
 _STOP_SECONDS: Final = 2.0
 _CLOSE_SECONDS: Final = 0.5
@@ -45,6 +47,7 @@ class TraceExporter:
         self._refused = 0
         self._lost = 0
         self._is_failing = False
+        self._pause = EXPORT_SECONDS
         self._stopping = Event()
         self._thread = Thread(target=self._run, name="traces", daemon=True)
 
@@ -76,7 +79,7 @@ class TraceExporter:
         self._refused += 1
 
     def _run(self) -> None:
-        while not self._stopping.wait(EXPORT_SECONDS):
+        while not self._stopping.wait(self._pause):
             self._export()
         self._export()
 
@@ -84,6 +87,11 @@ class TraceExporter:
         count = len(self._waiting)
         if not count:
             return
+        # A failed request leaves cycles in OpenTelemetry's exporter, which a busy node may never
+        # collect. So requests are small and rare until the receiver takes one again.
+        while self._is_failing and count > 1:
+            self._waiting.popleft()
+            self._lost, count = self._lost + 1, count - 1
         for _ in range(count):
             self._sender.add(self._waiting.popleft().spans())
             # Encoding holds the interpreter's lock. The event loop can take it in the breaks.
@@ -92,8 +100,10 @@ class TraceExporter:
             self._sender.send()
         except (OSError, HTTPException, ValueError) as error:  # ValueError: no usable address.
             self._lost += count
-            if not self._is_failing:
+            if self._is_failing:
+                self._pause = min(2 * self._pause, RETRY_SECONDS_MAX)
+            else:
                 log.warning("traces_not_sent", reason=str(error) or type(error).__name__)
             self._is_failing = True
         else:
-            self._is_failing = False
+            self._is_failing, self._pause = False, EXPORT_SECONDS

@@ -1,5 +1,6 @@
 """The garbage collector of a node: short pauses, and no state that stays after its replacement."""
 
+import asyncio
 import gc
 import weakref
 from collections.abc import Iterator
@@ -89,13 +90,22 @@ def test_garbage_is_collected_before_the_orders_are_kept(machine: Machine) -> No
     assert garbage() is None
 
 
-def test_state_that_a_snapshot_replaces_is_freed(machine: Machine, tmp_path: Path) -> None:
+@pytest.mark.parametrize("is_saving", [False, True])
+def test_state_that_a_snapshot_replaces_is_freed(
+    machine: Machine, tmp_path: Path, *, is_saving: bool
+) -> None:
+    async def replace() -> None:
+        if is_saving:
+            machine.apply(3, 1, group_of(lambda out: out.checkpoint(), 13, 3))
+            assert machine._checkpointer.busy
+        machine.restore_from(tmp_path)
+
     machine.reload = lambda: Venue(GENESIS)
     gc.collect()
     before = count_orders()
     collect_only_young_objects()
 
-    machine.restore_from(tmp_path)
+    asyncio.run(replace())
 
     assert gc.isenabled()
     assert count_orders() == before - 3

@@ -72,6 +72,7 @@ class Replay:
         self._connection.on_writable.pop(self, None)
         if self._searching is not None:
             self._searching.cancel()
+            self._searching = None  # Its error refers to this object: a cycle that would stay.
 
     def _too_old(self) -> None:
         self._cancelled = True

@@ -1,6 +1,7 @@
 """Subscriptions to old events are served from the archive, then from memory, then live."""
 
 import asyncio
+import gc
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
 from pathlib import Path
@@ -13,12 +14,15 @@ from quorumbook.client.streams.subscription import Subscription
 from quorumbook.cluster.load.flow import write_flow
 from quorumbook.cluster.load.flow_generator import generate_flow
 from quorumbook.node.domain.terms import Intent
+from quorumbook.node.gateway.feeds.replay import Replay
 from quorumbook.node.protocol import messages
+from quorumbook.node.protocol.encoding import encode_subscribe
 from quorumbook.node.protocol.refusals import Refusal
 from quorumbook.node.storage.event_archive import EventArchive
 from quorumbook.node.storage.event_journal import EventJournal
 from tests.support.commands.frames import split_frames
-from tests.support.node.gateway_node import set_up_market
+from tests.support.node.gateway_node import set_up_market, wait_until
+from tests.support.node.raw_client import RawClient
 from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode, single_node
 from tests.support.terminal import Terminal, settle
 
@@ -160,3 +164,36 @@ def test_events_before_the_snapshot_are_served_after_a_kill(
     found = asyncio.run(read_everything())
     assert len(found) > 5_000
     assert found == list(range(1, len(found) + 1))
+
+
+def test_replay_that_its_client_abandons_is_freed_without_garbage_collection(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def count_replays() -> int:
+        return sum(type(one) is Replay for one in gc.get_objects())
+
+    async def body() -> None:
+        is_reading = asyncio.Event()
+
+        async def read_for_ever(*_arguments: object) -> None:
+            is_reading.set()
+            await asyncio.Event().wait()
+
+        async with archiving_node(tmp_path) as node:
+            async with Client([("127.0.0.1", node.port)], TRADERS[0]) as trader:
+                await trade(trader, 1, 300)
+            monkeypatch.setattr(EventArchive, "read", read_for_ever)
+            gc.collect()
+            before = count_replays()
+            gc.disable()  # As in a running node: nothing may wait for a full collection.
+            try:
+                reader = await RawClient.connect_reader(node.port, TRADERS[0])
+                reader.send(encode_subscribe(1, messages.MARKET_DATA, 1, 0, 1, 0))
+                await is_reading.wait()
+                assert count_replays() == before + 1
+                await RawClient.close_all()
+                await wait_until(lambda: count_replays() == before)
+            finally:
+                gc.enable()
+
+    asyncio.run(body())

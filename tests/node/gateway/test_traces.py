@@ -12,7 +12,7 @@ from quorumbook.node.protocol.encoding import encode_trace_context
 from quorumbook.node.protocol.fields import field_i16
 from quorumbook.node.protocol.messages import ACCEPTED_VERSION
 from quorumbook.node.protocol.refusals import Refusal
-from quorumbook.node.telemetry.otlp import Span
+from quorumbook.node.telemetry.otlp import SERVER, Span
 from quorumbook.node.telemetry.stages import StageClock
 from quorumbook.node.telemetry.trace_exporter import MOST_WAITING, TraceExporter
 from quorumbook.node.telemetry.tracing import Tracer
@@ -181,3 +181,25 @@ def test_full_export_queue_drops_new_traces() -> None:
         exporter.put(NoTrace())
 
     assert exporter.dropped() == 5
+
+
+def test_failing_receiver_is_tried_with_one_trace_and_ever_more_rarely() -> None:
+    class OneSpan:
+        def spans(self) -> list[Span]:
+            return [Span(TRACE_ID, SPAN_ID, b"", "PLACE", SERVER, 1, 2, {})]
+
+    def export(exporter: TraceExporter) -> float:
+        for _ in range(10):
+            exporter.put(OneSpan())
+        exporter._export()
+        return exporter._pause
+
+    with trace_receiver() as receiver:
+        exporter = TraceExporter(receiver.endpoint, RESOURCE)  # Without its thread.
+        receiver.status = 400
+        assert [export(exporter) for _ in range(9)] == [1, 2, 4, 8, 16, 32, 64, 120, 120]
+        receiver.status = 200
+        assert (export(exporter), len(receiver.spans)) == (1, 1)
+        assert (export(exporter), len(receiver.spans)) == (1, 11)
+
+    assert exporter.dropped() == 99
