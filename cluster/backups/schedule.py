@@ -97,6 +97,8 @@ class Schedule:
         self._tables_digest = b""
         self._tables_copied_at = 0.0
         self._lacks_database = ""
+        self._expiry_due_for: Backup | None = None
+        """The newest backup, until those that it makes unnecessary are deleted."""
         self._stopping = threading.Event()
         self.periods: Final = periods
         self.log: Final = LogCopy(node, work / "held", store)
@@ -217,6 +219,8 @@ class Schedule:
         if is_due or self._is_database_due(backups):
             self._check_node()
             self._back_up()
+        else:
+            self._expire()
         if self._lacks_database:
             raise DeploymentError(self._lacks_database)
 
@@ -241,9 +245,16 @@ class Schedule:
             size_bytes=manifest.size_bytes,
             seconds=round(time.monotonic() - began, 1),
         )
-        for one in expire(self._store, backup, int(self.periods.keep * 1e9)):
-            _log.info("backup_expired", backup=self._store.place_of(one))
         self._lacks_database = contents.failure and f"it lacks the database: {contents.failure}"
+        self._expiry_due_for = backup
+        self._expire()
+
+    def _expire(self) -> None:
+        """Delete old backups. After a failure each round tries again, so that its alert stays."""
+        if self._expiry_due_for is not None:
+            for one in expire(self._store, self._expiry_due_for, int(self.periods.keep * 1e9)):
+                _log.info("backup_expired", backup=self._store.place_of(one))
+            self._expiry_due_for = None
 
 
 @contextmanager

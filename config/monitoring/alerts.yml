@@ -401,7 +401,7 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} does not copy log, database or backups"
+          summary: "{{ $labels.instance }} does not copy log, database or backups, or cannot delete old ones"
           runbook_url: docs/on-call/restore.md#when-backups-fail
 
       - alert: QuorumbookBackupMissing

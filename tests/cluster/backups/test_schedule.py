@@ -63,6 +63,26 @@ def test_store_that_was_emptied_is_not_healthy(node: GrowingNode, store: Store) 
     assert "has lost its files" in round_of(schedule)
 
 
+def test_store_that_refuses_to_delete_is_not_healthy_until_it_does(
+    node: GrowingNode, store: Store, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def refuse(_names: object) -> None:
+        raise PermissionError("this key may not delete")
+
+    for _ in range(2):
+        round_of(node.schedule(store, backup=1e-6))
+    schedule = node.schedule(store, keep=1e-6)
+    with monkeypatch.context() as patch:
+        patch.setattr(store.files, "delete", refuse)
+        with pytest.raises(PermissionError):
+            schedule.run_once()
+        assert all("may not delete" in round_of(schedule) for _ in range(2))
+    assert len(store.backups()) == 3
+
+    assert round_of(schedule) == ""
+    assert len(store.backups()) == 2
+
+
 def test_log_is_copied_once_more_at_the_end(node: GrowingNode, store: Store) -> None:
     schedule = node.schedule(store, log=3_600)
     with schedule.running():
