@@ -126,6 +126,61 @@ contract KeysV3Test is FixtureV3 {
         more.settlePrices(prices, deadline);
     }
 
+    function test_the_guardian_vetoes_prices_once_for_each_set_of_keys() external {
+        PoolLeaf memory pool = add(poolOf(7, 1, 0));
+        batch("");
+        refused(Guardian.NotFrozen.selector);
+        _vetoPrices();
+        freeze();
+        load(pool);
+        bytes memory vetoed = _proposePrice(1);
+        refused(Guardian.NotGuardian.selector);
+        more.vetoPrices();
+        wait(2 days);
+        _vetoPrices();
+        wait(1 days);
+        refused(LatePricesV3.NoPrices.selector);
+        more.settlePrices(vetoed, RESOLVE_BY);
+
+        _proposePrice(2);
+        refused(LatePricesV3.AlreadyVetoed.selector);
+        _vetoPrices();
+        uint256[] memory fresh = propose(GUARDIAN, 1);
+        wait(1 days);
+        main.rotate();
+        keys = fresh;
+        _vetoPrices();
+        wait(1);
+        bytes memory last = _proposePrice(3);
+        wait(3 days);
+        more.settlePrices(last, RESOLVE_BY);
+    }
+
+    /// So a guardian who has lost a bet cannot get half of it back.
+    function test_a_veto_leaves_a_quorum_its_thirty_days() external {
+        PoolLeaf memory pool = add(poolOf(7, 1, 0));
+        batch("");
+        freeze();
+        load(pool);
+        vm.warp(RESOLVE_BY + 32 days);
+        _vetoPrices();
+        wait(30 days - 1);
+        refused(VaultStateV3.TooEarly.selector);
+        more.settleEvenly(7, pool.markets);
+        wait(1);
+        more.settleEvenly(7, pool.markets);
+    }
+
+    function _proposePrice(uint16 price) private returns (bytes memory prices) {
+        prices = abi.encodePacked(uint16(1), uint32(7), price);
+        more.proposePrices(prices, RESOLVE_BY, quorum(more.pricesDigest(prices, RESOLVE_BY)));
+    }
+
+    function _vetoPrices() private {
+        vm.prank(GUARDIAN);
+        more.vetoPrices();
+    }
+
     function _approve() private {
         bytes32 digest = main.rotationWaiting();
         vm.prank(GUARDIAN);
