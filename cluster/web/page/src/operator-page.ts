@@ -91,6 +91,8 @@ export class OperatorPage extends View {
     const open = markets.filter(({ proposal }) => !proposal || proposal.disputed).length;
     const silent = nodes.filter(({ node }) => node === null).length;
     const need = open + silent + pauses.length + (alerts?.length ?? 0);
+    // Without alerts, the page would not know of a theft.
+    const calm = alerts ? 'Nothing needs you.' : 'Alerts are not connected.';
     const isPaused = pauses.some(({ what }) => what === 'exchange');
     const ms = (value: number | null): string => (value === null ? '–' : `${value.toFixed(1)} ms`);
     const total = (name: string, value: string): TemplateResult =>
@@ -100,8 +102,15 @@ export class OperatorPage extends View {
       </div>`;
     return html`<h1>
         Trading is ${isUp ? (isPaused ? 'paused' : 'up') : 'down'}.
-        ${need ? `${need} ${need === 1 ? 'thing needs' : 'things need'} you.` : 'Nothing needs you.'}
+        ${need ? `${need} ${need === 1 ? 'thing needs' : 'things need'} you.` : calm}
       </h1>
+      ${
+        alerts
+          ? ''
+          : html`<p class="empty">
+              This page shows no alarm of the settlers until <code>prometheus</code> is set in <code>web.toml</code>.
+            </p>`
+      }
       <dl class="totals">
         ${total('Commands a second', count(now.commands_per_second))} ${total('Typical answer', ms(now.p50_ms))}
         ${total('Slowest 1%', ms(now.p99_ms))} ${total('Open orders', count(now.open_orders))}
