@@ -103,13 +103,11 @@ class Endpoint:
         services.counters.requests[operation.path, 200] += 1
         return 200, content
 
-    async def identify(
+    def identify(
         self, headers: Mapping[bytes, bytes], target: bytes, body: bytes, peer: str
-    ) -> Caller:
+    ) -> Awaitable[Caller]:
         """Return who sends a request; nobody if it says nothing. Raises Problem, ClientError."""
-        return await self.services.logins.identify(
-            headers, self.operation.method, target, body, peer
-        )
+        return self.services.logins.identify(headers, self.operation.method, target, body, peer)
 
     def write_problem(self, problem: Problem) -> tuple[int, bytes]:
         """Return the HTTP status and the body of an answer that is no success."""

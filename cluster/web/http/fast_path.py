@@ -99,11 +99,6 @@ class FastCycle:
     queues pipelined requests behind it, notes a disconnect and shuts down.
     """
 
-    keep_alive = True
-    more_body = True
-    disconnected = False
-    response_started = False
-    response_complete = False
     message_event: Final = asyncio.Event()
     """uvicorn sets it. Nobody waits for it: the task starts when the body is whole."""
 
@@ -122,6 +117,8 @@ class FastCycle:
         self._parameters = parameters
         self._headers = headers
         self.body: list[bytes] = []
+        self.keep_alive = self.more_body = True
+        self.disconnected = self.response_started = self.response_complete = False
 
     def start(self, connection: Connection, loop: asyncio.AbstractEventLoop) -> None:
         """Answer, now that the body is whole."""

@@ -5,9 +5,13 @@ import hmac
 import ipaddress
 import secrets
 import time
+from binascii import hexlify
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from functools import lru_cache
 from typing import Final
+
+from cryptography.hazmat.primitives.hashes import SHA256
+from cryptography.hazmat.primitives.hmac import HMAC
 
 from quorumbook.client.history.database import ConstraintError, DatabaseError
 from quorumbook.cluster.web.http.callers import Access, Caller, Weight
@@ -177,8 +181,9 @@ class Logins:
         """Return the secret of a key, which is stored nowhere."""
         return key_secret(self._key, name)
 
-    def _new_signer(self, name: str) -> hmac.HMAC:
-        return hmac.new(self.secret_of(name).encode(), digestmod="sha256")
+    def _new_signer(self, name: str) -> HMAC:
+        # Python's own class makes four interpreted calls for each request.
+        return HMAC(self.secret_of(name).encode(), SHA256())
 
     def _signed_by(
         self, headers: Mapping[bytes, bytes], method: str, target: bytes, body: bytes
@@ -189,7 +194,7 @@ class Logins:
         signature = headers.get(b"x-signature", b"")
         signer = self._signer(name[:_KEY_NAME_MAX]).copy()
         signer.update(sent_at + method.encode() + target + body)
-        if not hmac.compare_digest(signer.hexdigest().encode(), signature.lower()):
+        if not hmac.compare_digest(hexlify(signer.finalize()), signature.lower()):
             raise Problem(
                 401,
                 "signature_invalid",
