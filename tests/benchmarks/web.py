@@ -3,7 +3,8 @@
 Orders go through REST with signed requests, and over one WebSocket, 32 at a time. Then 1,000
 WebSockets follow one market. The nodes, the web process and the load share this machine, so the
 processor time of the web process says more than the rate. The latency that it adds is that of
-orders, one after the other, less that of the same orders over the binary protocol.
+orders, one after the other, less that of the same orders over the binary protocol. It is higher
+for an account with another sender, whose orders the process must read before each of its own.
 """
 
 import asyncio
@@ -234,6 +235,14 @@ async def send_on_stream(stage: Stage, orders: int, in_flight: int) -> None:
         await transport.wait_disconnected()
 
 
+async def cancel_all(stage: Stage) -> None:
+    """Cancel the account's orders, and wait until all have left the book."""
+    async with Client.local(stage.deployment.root) as client:
+        await client.orders.cancel_all(account=stage.account)
+        while await client.queries.open_orders(stage.account):
+            await asyncio.sleep(0.1)
+
+
 async def send_directly(stage: Stage) -> list[float]:
     """Send the same orders over the binary protocol, one after the other."""
     durations = []
@@ -276,16 +285,20 @@ def measure() -> dict[str, Any]:
         processor, began = stage.processor_seconds(), time.perf_counter()
         uvloop.run(send(stage, ORDERS, CONNECTIONS))
         took, used = time.perf_counter() - began, stage.processor_seconds() - processor
+        uvloop.run(cancel_all(stage))  # An account may not have the orders of both loads.
         processor = stage.processor_seconds()
         uvloop.run(send_on_stream(stage, ORDERS, CONNECTIONS))
         used_on_stream = stage.processor_seconds() - processor
-        direct = uvloop.run(send_directly(stage))
+        uvloop.run(cancel_all(stage))
         web = uvloop.run(send(stage, ONE_BY_ONE, 1))
+        direct = uvloop.run(send_directly(stage))
+        shared = uvloop.run(send(stage, ONE_BY_ONE, 1))
         return {
             "orders_per_second": round(ORDERS / took),
             "orders_per_cpu_second": round(ORDERS / used),
             "websocket_orders_per_cpu_second": round(ORDERS / used_on_stream),
             "latency_ms": round(1_000 * median(web), 2),
+            "latency_with_another_sender_ms": round(1_000 * median(shared), 2),
             "direct_latency_ms": round(1_000 * median(direct), 2),
             **{name: round(value) for name, value in uvloop.run(follow(stage)).items()},
         }
