@@ -13,7 +13,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parent))
 from sources import SOURCES, copy_sources, file_of
 
 NEEDED = {"msgspec", "mypy_extensions", "pynacl"}
-WALLET = {"coincurve", "safe-pysha3"}
+WALLET = {"blake3", "coincurve", "safe-pysha3"}
 
 
 class BuildClient(build_py):

@@ -220,7 +220,7 @@ def __getattr__(name: str) -> object:
             vars(module)[name] for module in map(import_module, _MODULES) if name in vars(module)
         )
     except ModuleNotFoundError as error:
-        if error.name not in {"coincurve", "sha3"}:
+        if error.name not in {"blake3", "coincurve", "sha3"}:
             raise
         wanted = f"{name} needs more packages: pip install 'quorumbook-client[wallet]'"
         raise ImportError(wanted) from error

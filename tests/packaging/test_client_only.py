@@ -1,9 +1,12 @@
 """`quorumbook-client`: the same client from the same sources, in plain Python."""
 
+import ast
 import asyncio
+import re
 import subprocess
 import sys
 import venv
+from importlib.metadata import distribution
 from importlib.util import find_spec
 from pathlib import Path
 
@@ -81,6 +84,19 @@ def test_client_package_trades_without_compiled_modules_or_wallet_extra(packages
         "0.4 5 False",
         "Wallet needs more packages: pip install 'quorumbook-client[wallet]'",
     ], done.stderr
+
+
+def test_wallet_extra_has_all_that_a_wallet_imports(packages: Path, tmp_path: Path) -> None:
+    (line,) = re.findall(
+        r"^WALLET = (.*)", (ROOT / "quorumbook-client/setup.py").read_text(), re.MULTILINE
+    )
+    for name in ast.literal_eval(line):
+        installed = distribution(name)
+        for top in {file.parts[0] for file in installed.files or ()} - {"..", "__pycache__"}:
+            (tmp_path / top).symlink_to(str(installed.locate_file(top)))
+
+    program = f"import sys; sys.path.append({str(tmp_path)!r}); from quorumbook import Wallet"
+    assert python(packages, "-c", program).stderr == ""
 
 
 def test_client_package_warns_when_the_full_package_is_also_installed(packages: Path) -> None:
