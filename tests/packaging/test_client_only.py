@@ -87,9 +87,8 @@ def test_client_package_trades_without_compiled_modules_or_wallet_extra(packages
 
 
 def test_wallet_extra_has_all_that_a_wallet_imports(packages: Path, tmp_path: Path) -> None:
-    (line,) = re.findall(
-        r"^WALLET = (.*)", (ROOT / "quorumbook-client/setup.py").read_text(), re.MULTILINE
-    )
+    setup = (ROOT / "quorumbook-client" / "setup.py").read_text()
+    (line,) = re.findall(r"WALLET = (.*)", setup)
     for name in ast.literal_eval(line):
         installed = distribution(name)
         for top in {file.parts[0] for file in installed.files or ()} - {"..", "__pycache__"}:
