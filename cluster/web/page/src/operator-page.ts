@@ -107,7 +107,7 @@ export class OperatorPage extends View {
       ${
         alerts
           ? ''
-          : html`<p class="empty">
+          : html`<p>
               This page shows no alarm of the settlers until <code>prometheus</code> is set in <code>web.toml</code>.
             </p>`
       }

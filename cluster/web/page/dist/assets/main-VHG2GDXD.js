@@ -649,7 +649,7 @@ var ag=Object.defineProperty;var lg=Object.getOwnPropertyDescriptor;var pd=t=>{t
         Trading is ${e?N?"paused":"up":"down"}.
         ${v?`${v} ${v===1?"thing needs":"things need"} you.`:T}
       </h1>
-      ${i?"":h`<p class="empty">
+      ${i?"":h`<p>
               This page shows no alarm of the settlers until <code>prometheus</code> is set in <code>web.toml</code>.
             </p>`}
       <dl class="totals">
