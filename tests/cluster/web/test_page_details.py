@@ -34,8 +34,8 @@ def test_match_that_has_begun_shows_its_start_and_each_description(
     venue, page = visitor.venue, visitor.page
     (tmp_path / "m.csv").write_text(
         "event,market,starts,closes\n"
-        "Graz v Linz,Graz,2020-03-04T12:00:00Z,in 2h\n"
-        "Graz v Linz,Linz,2020-03-04T12:00:00Z,in 2h\n"
+        "Wels v Linz,Wels,2020-03-04T12:00:00Z,in 2h\n"
+        "Wels v Linz,Linz,2020-03-04T12:00:00Z,in 2h\n"
     )
     markets = type_in(venue.terminal, "market", "import", str(tmp_path / "m.csv"))["markets"]
     linz = markets[1]["market"]
