@@ -25,6 +25,11 @@ ANNOUNCE = """
   addEventListener('eip6963:requestProvider', announce);
 """
 """How a browser wallet announces itself to a page (EIP-6963)."""
+RECORD_TEXTS = """element => {
+  window.texts = [];
+  new MutationObserver(() => texts.push(element.textContent.trim()))
+    .observe(element, { subtree: true, childList: true, characterData: true });
+}"""
 
 
 @pytest.fixture(scope="module")
@@ -114,6 +119,21 @@ def test_new_user_buys_yes_and_sees_updates_without_reloading(visitor: Visitor) 
     offer(maker, market, "yes", "0.57", "321")
     expect(page.get_by_role("row", name="321.00 57¢ 60¢")).to_be_visible()
     expect(page.get_by_role("button", name="Buy NO of Snow on Sunday")).to_have_text("NO 43¢")
+
+
+def test_login_does_not_look_like_a_broken_connection(visitor: Visitor) -> None:
+    """A login replaces the WebSocket. A button that is disabled meanwhile would lose a click."""
+    venue, page = visitor.venue, visitor.page
+    market = venue.open_market("Sleet on Friday")
+    offer(venue.trader(), market, "no", "0.5")
+    page.goto(f"/events/{venue.event}?market={market}")
+    expect(page.get_by_role("button", name="Buy YES with play money")).to_be_enabled()
+    page.locator("form.ticket .send").evaluate(RECORD_TEXTS)
+
+    visitor.log_in()
+
+    expect(page.get_by_role("button", name="Buy YES for $100.00")).to_be_enabled()
+    assert "Waiting for live prices" not in page.evaluate("texts")
 
 
 def test_page_retries_an_order_whose_response_is_lost_and_it_runs_once(visitor: Visitor) -> None:

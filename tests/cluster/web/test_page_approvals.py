@@ -5,7 +5,6 @@ from collections.abc import Iterator
 import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser as Chromium
-from playwright.sync_api import TimeoutError as BrowserTimeoutError
 from playwright.sync_api import expect
 
 from tests.cluster.web.conftest import Venue
@@ -79,13 +78,7 @@ def test_visitor_with_the_test_wallet_is_not_asked(protected_visitor: Visitor) -
     open_ticket(protected_visitor, "Fog")
     page.get_by_role("button", name="Connect wallet").first.click()
     page.get_by_role("button", name="Test wallet").click()
-    buy = page.get_by_role("button", name="Buy YES for $100.00")
-    expect(buy).to_be_enabled()
-    try:
-        with page.expect_request("**/v1/orders", timeout=20_000):
-            buy.click()
-    except BrowserTimeoutError:  # Just after a login, the button can be disabled for a moment.
-        buy.click()
+    page.get_by_role("button", name="Buy YES for $100.00").click()
     expect(page.get_by_role("heading", name="✓ Bought 166.66 YES")).to_be_visible()
 
 

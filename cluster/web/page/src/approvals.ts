@@ -38,7 +38,8 @@ export const DAY_MS = 86_400_000;
 const SIGNED_PATIENCE_MS = 30_000;
 const CHAIN_PATIENCE_MS = 3_600_000;
 
-let known: { account: number; value: Approvals } | undefined;
+let known: { account: number; value: Approvals; request: number } | undefined;
+let requests = 0;
 
 /** The approvals of the account that is logged in, as they were last read. */
 export const approvals = (): Approvals | undefined =>
@@ -50,8 +51,10 @@ export const pageApproval = (): Approval | undefined =>
 
 export async function loadApprovals(): Promise<Approvals> {
   const account = exchange.session!.account!;
+  const request = ++requests;
   const value = await get<Approvals>('/v1/approvals');
-  known = { account, value };
+  // A late answer may be from before an approval.
+  if (request > (known?.request ?? 0)) known = { account, value, request };
   if (value.available) forgetWithdrawalKeys();
   redraw();
   return value;

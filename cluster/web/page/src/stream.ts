@@ -25,6 +25,7 @@ export class Stream {
   connected = false;
   #socket?: WebSocket;
   #wait = 250;
+  #retry?: ReturnType<typeof setTimeout>;
   #clockError = 0;
   readonly #topics = new Map<string, Topic>();
 
@@ -57,12 +58,15 @@ export class Stream {
     };
   }
 
-  /** The login belongs to the connection: after another login, a new one is needed. */
+  /** Replaces the connection, because a login belongs to it. The stream stays live unless the new one fails. */
   restart(): void {
-    this.#socket?.close();
+    const old = this.#socket;
+    this.#connect();
+    old?.close();
   }
 
   #connect(): void {
+    clearTimeout(this.#retry);
     const socket = new WebSocket(`${location.protocol === 'https:' ? 'wss' : 'ws'}://${location.host}/v1/stream`);
     this.#socket = socket;
     socket.onopen = () => {
@@ -74,7 +78,7 @@ export class Stream {
       if (this.#socket !== socket) return;
       this.connected = false;
       this.changed();
-      setTimeout(() => this.#connect(), this.#wait * (0.5 + Math.random()));
+      this.#retry = setTimeout(() => this.#connect(), this.#wait * (0.5 + Math.random()));
       this.#wait = Math.min(LONGEST_WAIT_MS, this.#wait * 2);
     };
   }
