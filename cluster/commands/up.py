@@ -50,6 +50,7 @@ from quorumbook.cluster.settlement.embedded import (
     DEVELOPMENT,
     NONE,
     SettlementOptions,
+    await_settlers,
     begin,
     complete,
     discard_unbound,
@@ -344,6 +345,8 @@ def _start(
     lines = run_markets(deployment, beside.markets)  # A bad row stops no running exchange.
     if beside.protect:  # Last, so that one operator can set everything up.
         protect_cluster(deployment)
+    for failure in await_settlers(deployment):
+        print_lines(f"warning: {failure}; the nodes run without it", err=True)
     return leader, started, lines
 
 

@@ -25,6 +25,7 @@ from quorumbook.cluster.local.deployment import (
     read_key,
 )
 from quorumbook.cluster.local.folder_lock import locked
+from quorumbook.cluster.local.process_table import tcp_ports
 from quorumbook.cluster.local.processes import POLL_SECONDS, PROGRESS_SECONDS
 from quorumbook.cluster.local.secret_files import make_folder, replace
 from quorumbook.cluster.local.side_processes import (
@@ -57,6 +58,7 @@ REACHED_SECONDS_MAX: Final = 180.0
 METRICS_PORT: Final = 3
 """Of a settler, from its node's port for clients."""
 _ASK_SECONDS: Final = 0.1
+_START_SECONDS: Final = 30.0
 _DEVELOPMENT_MS: Final = 300
 """Time between two requests to a local chain, where requests are free."""
 _FILE: Final = "file:"
@@ -166,6 +168,26 @@ def complete(deployment: Deployment, wish: SettlementOptions) -> BoundVault | No
     for settler in settlers:
         start(settler)
     return vault
+
+
+def await_settlers(deployment: Deployment) -> list[str]:
+    """Wait until the settlers have read their settings and keys; return why any has ended."""
+    failures: list[str] = []
+    if bound_vault(deployment.root) is None:
+        return failures
+    deadline = time.monotonic() + _START_SECONDS
+    for number in settler_numbers(deployment):
+        folder = deployment.root / f"settler-{number}"
+        # A settler opens its first socket after that.
+        while (process := running(folder)) and not any(tcp_ports(process)):
+            if time.monotonic() > deadline:
+                break
+            time.sleep(_ASK_SECONDS)
+        try:
+            require(SideProcess(folder, ()))
+        except DeploymentError as error:
+            failures.append(str(error))
+    return failures
 
 
 def settlement_folders(root: Path) -> set[Path]:

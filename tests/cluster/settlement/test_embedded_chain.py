@@ -14,7 +14,7 @@ from click.testing import CliRunner
 from quorumbook.cluster.app import app
 from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.processes import stop_all
-from quorumbook.cluster.local.side_processes import found
+from quorumbook.cluster.local.side_processes import found, stop_side_processes
 from quorumbook.cluster.settlement.chain.wallet import pass_time
 from quorumbook.cluster.settlement.embedded import (
     ANVIL,
@@ -143,6 +143,21 @@ def test_winner_is_paid_after_a_freeze_at_the_prices_that_operators_sign(qb: Ter
 
     assert qb("settlement", "redeem", market, *wallet)[0]["paid"] == 10_000_000
     assert qb("settlement", "escape", *wallet)["paid"] == 54_000_000
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("qb", [DEVELOPMENT], indirect=True)
+def test_up_warns_of_a_settler_that_cannot_start(qb: Terminal) -> None:
+    stop_side_processes(qb.data, ["settler-2"])
+    (qb.data / "settler-2" / "signer.key").unlink()
+
+    result = CliRunner().invoke(app, ["up", "--detach", "--data", str(qb.data)])
+
+    (warning,) = (line for line in result.stderr.splitlines() if "has ended" in line)
+    assert warning.startswith("warning: settler-2 has ended: ")
+    assert "signer.key" in warning
+    assert result.exit_code == 0
+    assert [name for name, process in found(qb.data).items() if not process] == ["settler-2"]
 
 
 @pytest.mark.timeout(300)
