@@ -12,6 +12,7 @@ from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.local.signals import end_on_sigterm
 from quorumbook.cluster.local.upgrade_record import FOLDER
 from quorumbook.cluster.local.upgrading import Upgrade
+from quorumbook.cluster.markets.programs import require_unedited_file
 from quorumbook.cluster.output.console import print_lines
 
 
@@ -32,6 +33,7 @@ def command(*, data: Path) -> Result:
     with failures_explained():
         deployment = open_deployment(data)
         deployment.require_a_node_here()
+        require_unedited_file(deployment.root)
         with locked(data / FOLDER):
             moved = Upgrade(deployment, lambda line: print_lines(line, err=True)).restart()
     return Result({"restarted": moved}, f"restarted: {', '.join(moved)}")

@@ -15,6 +15,7 @@ from quorumbook.cluster.local.signals import end_on_sigterm
 from quorumbook.cluster.local.status import poll_status
 from quorumbook.cluster.local.upgrade_record import FOLDER
 from quorumbook.cluster.local.upgrading import Upgrade
+from quorumbook.cluster.markets.programs import require_unedited_file
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.node.domain.groups import NEWEST_RULES
 
@@ -53,6 +54,7 @@ def command(*, back: bool, every: bool, check: bool, data: Path) -> Result:
         if check:
             return _checked(deployment)
         deployment.require_a_node_here()
+        require_unedited_file(deployment.root)
         with locked(data / FOLDER):
             upgrade = Upgrade(deployment, lambda line: print_lines(line, err=True))
             try:

@@ -11,9 +11,6 @@ from contextlib import closing, contextmanager
 from pathlib import Path
 from typing import Final
 
-import orjson
-from blake3 import blake3
-
 from quorumbook.client import Client
 from quorumbook.client.history.location import history_address
 from quorumbook.cluster.local.deployment import LOCAL_HOST, Deployment, ensure_key
@@ -27,11 +24,19 @@ from quorumbook.cluster.local.side_processes import (
     start,
     stop_side_processes,
 )
+from quorumbook.cluster.markets.edited_rules import refuse_edited_rules
 from quorumbook.cluster.markets.file import MarketsFile, read_markets_file
 from quorumbook.cluster.markets.importing import plan_import, run_import
 from quorumbook.cluster.markets.maker.embedded import start_maker
 from quorumbook.cluster.markets.maker.funding import NO_ACCOUNT
-from quorumbook.cluster.markets.programs import CREATOR, RECORD, find_programs, remembered_file
+from quorumbook.cluster.markets.programs import (
+    CREATOR,
+    RECORD,
+    find_programs,
+    is_remembered,
+    record_of,
+    remembered_file,
+)
 from quorumbook.cluster.markets.resolvers.embedded import start_resolvers
 from quorumbook.cluster.markets.texts import CatalogueAccess
 from quorumbook.cluster.output.console import print_lines
@@ -51,7 +56,7 @@ def run_markets(deployment: Deployment, file: MarketsFile | None) -> list[str]:
     """Import a file and start its programs; return what to tell the user. Somebody must lead.
 
     Without a file, use the one that the cluster had before. Then a failure is only a warning, and
-    the markets that exist get their programs even if the import fails.
+    the markets that exist get their programs even if the import fails, unless a rule was edited.
     """
     if file is not None:
         return [*_import(deployment, file), *_start(deployment, file)]
@@ -59,6 +64,8 @@ def run_markets(deployment: Deployment, file: MarketsFile | None) -> list[str]:
     if path := remembered_file(deployment.root):
         with _warning("not all programs of the markets file run"):
             file = read_markets_file(path)
+            if not is_remembered(deployment.root, file.record):
+                _refuse_edited_rules(deployment.root, file)
             with _warning("the file is not imported"):
                 lines += _import(deployment, file)
             lines += _start(deployment, file)
@@ -71,6 +78,11 @@ def _warning(consequence: str) -> Iterator[None]:
         yield
     except DeploymentError as error:
         print_lines(f"warning: {error}; {consequence}", err=True)
+
+
+def _refuse_edited_rules(root: Path, file: MarketsFile) -> None:
+    with closing(CatalogueAccess(history_address(root))) as catalogue:
+        trade(root, lambda client: refuse_edited_rules(client, file, catalogue), CREATOR)
 
 
 def _import(deployment: Deployment, file: MarketsFile) -> list[str]:
@@ -92,7 +104,9 @@ def _import(deployment: Deployment, file: MarketsFile) -> list[str]:
 
 def _start(deployment: Deployment, file: MarketsFile) -> list[str]:
     root = deployment.root
-    _remember(root, file.path)
+    if record_of(file.path) != file.record:  # The programs read the file themselves.
+        raise DeploymentError(f"{file.path} has changed during its import: run `up` again")
+    _remember(root, file.record)
     if file.series:
         port = deployment.base_port + _METRICS_PORT
         words = ("series", "run", str(file.path), "--metrics", f"{LOCAL_HOST}:{port}")
@@ -101,10 +115,9 @@ def _start(deployment: Deployment, file: MarketsFile) -> list[str]:
     return [*lines, *_await_programs(root)]
 
 
-def _remember(root: Path, path: Path) -> None:
+def _remember(root: Path, record: bytes) -> None:
     """Keep the file for later starts. Programs read it only once, so a change stops them."""
-    record = orjson.dumps({"file": str(path), "hash": blake3(path.read_bytes()).hexdigest()})
-    if not (root / RECORD).exists() or (root / RECORD).read_bytes() != record:
+    if not is_remembered(root, record):
         programs = found(root, OF_MARKETS)
         stop_side_processes(root, programs)
         for name in programs:

@@ -17,6 +17,7 @@ from quorumbook.cluster.markets.model import (
     Rule,
     Texts,
 )
+from quorumbook.cluster.markets.programs import record_of
 from quorumbook.cluster.markets.series import Series
 from quorumbook.cluster.markets.tables import read_tables
 from quorumbook.cluster.parsing.titles import check_title, log_name, name_key
@@ -45,11 +46,13 @@ class MarketsFile:
     maker: Mapping[str, object] = field(default_factory=dict)
     notes: tuple[str, ...] = ()
     """What was assumed about the file, or not used."""
+    record: bytes = field(default=b"", compare=False)
+    """Its path and hash, from just before it was read."""
 
 
 def read_markets_file(path: Path) -> MarketsFile:
     """Return the content of a file. Raises MarketsFileError, which names the first bad rows."""
-    tables = read_tables(path)
+    record, tables = record_of(path.absolute()), read_tables(path)
     if not tables.rows and not tables.series:
         raise MarketsFileError(f"{path} has no markets")
     errors: list[str] = []
@@ -74,7 +77,13 @@ def read_markets_file(path: Path) -> MarketsFile:
             raise row.place.error("name", f"line {series[one.name].place.line} has this name too")
     notes = tuple(dict.fromkeys(tables.notes))
     return MarketsFile(
-        path.absolute(), events, tuple(series.values()), tables.resolvers, tables.maker, notes
+        path.absolute(),
+        events,
+        tuple(series.values()),
+        tables.resolvers,
+        tables.maker,
+        notes,
+        record,
     )
 
 

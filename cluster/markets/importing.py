@@ -9,6 +9,7 @@ from quorumbook.client import Client
 from quorumbook.client.record_types.records import EventRecord, StatusRecord
 from quorumbook.cluster.markets import listing as steps
 from quorumbook.cluster.markets.corrected_titles import refuse_typo, unserved_rows
+from quorumbook.cluster.markets.edited_rules import refuse_edited_rules
 from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.listing import Listing
 from quorumbook.cluster.markets.model import MarketPlan
@@ -53,6 +54,7 @@ async def plan_import(client: Client, file: MarketsFile, catalogue: CatalogueAcc
     """Compare a file with the cluster, and change nothing. Raises MarketsFileError."""
     status = await client.queries.status(linearizable=True)
     await require_rules(client, "a markets file")
+    await refuse_edited_rules(client, file, catalogue)
     listings = [await steps.survey(client, event) for event in file.events]
     planned = Import(client.cluster_id, listings, list(file.notes))
     if any(one.event is None for one in listings):
@@ -210,6 +212,7 @@ def _differences(listings: list[Listing], entries: dict[Key, Entry]) -> Iterator
             entry, terms = entries.get((Kind.MARKET.value, found.number), {}), market.terms
             texts = planned_entry(one.plan, market) if entry.get("title") else {}
             texts.pop("game_start", None)  # "in 48h" is another time at each import.
+            texts.pop("resolver_rule", None)  # It may differ only after the payout.
             other = [name for name, text in texts.items() if text and text != entry[name]]
             if is_corrected(entry.get("title", ""), market.title, found.name):
                 other.remove("title")

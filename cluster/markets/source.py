@@ -46,6 +46,11 @@ class Simulated:
         """Where traders can look; there is no such place."""
         return ""
 
+    @property
+    def identity(self) -> str:
+        """The keys that say which value is read."""
+        return f"{self.label} around {self.around.normalize():f}"
+
 
 @dataclass(frozen=True, slots=True)
 class Chainlink:
@@ -68,6 +73,11 @@ class Chainlink:
         """Where traders can look, if that is known."""
         return f"https://arbiscan.io/address/{self.proxy}" if self.chain == _ARBITRUM_ONE else ""
 
+    @property
+    def identity(self) -> str:
+        """The keys that say which value is read."""
+        return self.label
+
 
 @dataclass(frozen=True, slots=True)
 class JsonAddress:
@@ -88,6 +98,12 @@ class JsonAddress:
     def link(self) -> str:
         """Where traders can look; "" if that depends on the time."""
         return "" if _PLACEHOLDER.search(self.url) else self.url
+
+    @property
+    def identity(self) -> str:
+        """The keys that say which value is read."""
+        final = "" if self.final is None else f' once "{self.final}" is true'
+        return f'"{self.value}" of {self.url}{final}'
 
     @property
     def has_time(self) -> bool:

@@ -3,8 +3,11 @@
 from collections.abc import Iterator, Mapping
 from contextlib import closing, contextmanager
 from dataclasses import asdict
+from decimal import Decimal
 from pathlib import Path
 from typing import Final
+
+import orjson
 
 from quorumbook.client.history.database import (
     POSTGRESQL,
@@ -13,7 +16,9 @@ from quorumbook.client.history.database import (
     WaitLimits,
     open_database,
 )
-from quorumbook.cluster.markets.model import EventPlan, MarketPlan
+from quorumbook.cluster.markets.model import EventPlan, MarketPlan, Rule
+from quorumbook.cluster.markets.source import parse_source
+from quorumbook.cluster.output.times import at_text
 from quorumbook.cluster.parsing.titles import log_name, name_key
 from quorumbook.cluster.parsing.typed_names import plain_name
 from quorumbook.cluster.web.catalogue_tables import (
@@ -27,6 +32,7 @@ from quorumbook.cluster.web.catalogue_tables import (
     write_picture,
 )
 from quorumbook.cluster.web.store import LIMITS, MIGRATIONS, SCHEMA
+from quorumbook.node.domain.units import PRICE_SCALE
 
 _AT_ONCE: Final = WaitLimits(connect=2.0, lock=2.0, statement=5.0)
 
@@ -94,7 +100,20 @@ def planned_entry(event: EventPlan, market: MarketPlan | None) -> Entry:
         entry["game_start"] = str(market.starts_ns)
     if market and market.rule and market.rule.above is not None:
         entry["price_to_beat"] = f"{market.rule.above:f}"
+    if market and market.rule:
+        entry["resolver_rule"] = orjson.dumps(rule_columns(market.rule)).decode()
     return entry
+
+
+def rule_columns(rule: Rule) -> dict[str, str]:
+    """Return what decides a market's result, by the columns of a file."""
+    return {
+        "source": parse_source(rule.source).identity,
+        "above": "" if rule.above is None else f"{rule.above.normalize():f}",
+        "ties": f"{Decimal(rule.tie_price) / PRICE_SCALE:f}",
+        "starts": at_text(rule.start_ns) if rule.above is None else "",
+        "closes": at_text(rule.end_ns),
+    }
 
 
 def is_corrected(shown: str, planned: str, name: str) -> bool:
@@ -117,6 +136,8 @@ def add_texts(
     known = own_entry(transaction, kind, number, subjects)
     missing = {name: text for name, text in planned.items() if text and not known.get(name)}
     changes = {} if known.get("title") else missing
+    if "resolver_rule" in missing:  # Also of a market that was created by hand.
+        changes["resolver_rule"] = missing["resolver_rule"]
     if is_corrected(known.get("title", ""), planned["title"], subjects.name(kind, number)):
         write_entry(transaction, kind, number, {"title": planned["title"]}, subjects)
     if picture is not None and not known.get("picture"):

@@ -25,9 +25,10 @@ _EDITED: Final = ("title", "slug", "category", *_BINDING[1:], "picture")
 _FIELDS: Final = (
     *_EDITED,
     *("series", "period_start", "period_end", "price_to_beat", "evidence", "changes"),
-    "game_start",
+    *("game_start", "resolver_rule"),
 )
-"""`evidence` is JSON with the price and text of each hash, `changes` with each original text."""
+"""`evidence` is JSON with the price and text of each hash, `changes` with each original text, and
+`resolver_rule` with the columns of a markets file that decide the result."""
 _NUMBERS_AT_ONCE: Final = 500
 _SIGNS: Final = {
     b"\x89PNG\r\n\x1a\n": "image/png",

@@ -109,6 +109,12 @@ def _add_acceptances(transaction: Transaction) -> None:
     )
 
 
+def _add_resolver_rules(transaction: Transaction) -> None:
+    transaction.execute(
+        "ALTER TABLE web_catalogue ADD COLUMN resolver_rule TEXT NOT NULL DEFAULT ''"
+    )
+
+
 MIGRATIONS: Final = [
     _create,
     _add_access,
@@ -118,6 +124,7 @@ MIGRATIONS: Final = [
     _add_refusals,
     _add_leaderboard,
     _add_acceptances,
+    _add_resolver_rules,
 ]
 
 

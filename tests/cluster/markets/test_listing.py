@@ -111,6 +111,58 @@ def test_title_that_is_corrected_in_the_file_keeps_its_market(
     assert 'write "Centrel bank" in a column event_was' in note
 
 
+RULED = """
+[[markets]]
+event = "{name}"
+market = "{name}"
+starts = 2099-01-01T00:00:00Z
+closes = 2099-02-01T00:00:00Z
+above = 2.5
+ties = "no"
+challenge = 0
+source = {{ json = "https://example.com/{{time}}", value = "/goals", final = "/over" }}
+"""
+
+
+def import_rule(
+    terminal: Terminal, folder: Path, name: str, edit: tuple[str, str] = ("", ""), code: int = 0
+) -> Any:
+    (folder / "m.toml").write_text(RULED.format(name=name).replace(*edit))
+    return terminal("market", "import", str(folder / "m.toml"), code=code)
+
+
+def test_edit_that_could_change_a_result_is_refused_until_the_payout(
+    terminal: Terminal, tmp_path: Path
+) -> None:
+    import_rule(terminal, tmp_path, "Goals")
+    for edit, message in (
+        (("2.5", "3.5"), "line 7, column above: market"),
+        (("above = 2.5", ""), "listed with 2.5, and the file says none"),
+        (('"no"', '"half"'), "listed with 0, and the file says 0.5"),
+        (("2099-02", "2099-03"), "line 6, column closes"),
+        (("/goals", "/corners"), "line 10, column source"),
+        (("/over", "/started"), "line 10, column source"),
+        (("example.com", "example.org"), "line 10, column source"),
+    ):
+        assert message in import_rule(terminal, tmp_path, "Goals", edit, code=1)
+    for edit in (
+        ("2.5", "2.50"),
+        ('"/over"', '"/over", headers = { Key = "QUORUMBOOK_FEED_A" }'),
+        ("2099-01-01", "2099-01-02"),
+    ):
+        assert import_rule(terminal, tmp_path, "Goals", edit)["notes"] == []
+    terminal("market", "close", "Goals")
+    terminal("market", "resolve", "Goals", "1")
+    settle(lambda: states(terminal, "Goals") == ["resolved"])
+    assert import_rule(terminal, tmp_path, "Goals", ("2.5", "3.5"))["new"] == 0
+
+
+def test_market_keeps_a_rule_that_was_added_later(terminal: Terminal, tmp_path: Path) -> None:
+    imported(terminal, tmp_path, "event,market\nCorners,Corners\n")
+    import_rule(terminal, tmp_path, "Corners")
+    assert "column above" in import_rule(terminal, tmp_path, "Corners", ("2.5", "9"), code=1)
+
+
 def test_market_that_was_created_by_hand_is_left_alone(terminal: Terminal, tmp_path: Path) -> None:
     title = "日本" * 150
     terminal("event", "create", title, "--independent")

@@ -3,7 +3,7 @@
 import os
 import signal
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Any, Final
@@ -16,10 +16,12 @@ from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.deployment import holds_cluster
 from quorumbook.cluster.local.processes import stop_all
 from quorumbook.cluster.local.side_processes import OF_MARKETS, found
+from quorumbook.cluster.markets.embedded import run_markets
 from quorumbook.cluster.markets.file import read_markets_file
 from quorumbook.cluster.markets.model import MarketPlan
 from quorumbook.cluster.markets.resolvers.simulated import simulated_price
 from quorumbook.cluster.markets.source import Simulated, parse_source
+from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.venue.clients import read
 from tests.support.paths import ROOT
 from tests.support.terminal import Terminal, settle
@@ -95,6 +97,43 @@ def test_spreadsheet_with_30_markets_gets_two_sided_books(tmp_path: Path) -> Non
         assert found(terminal.data, OF_MARKETS)["maker"]
         terminal("down")
         assert found(terminal.data, OF_MARKETS) == {"maker": None}
+
+
+@pytest.mark.slow
+def test_resolvers_never_start_with_an_edited_rule(tmp_path: Path) -> None:
+    file, text = tmp_path / "m.toml", SERIES.format(seconds=3_600, ahead=3_600)
+    file.write_text(text.replace("liquidity = 10", ""))
+    with started(tmp_path, file) as terminal:
+        running = found(terminal.data, OF_MARKETS)
+        file.write_text(text.replace("liquidity = 10", 'ties = "no"'))
+
+        def is_refused() -> bool:  # The scheduler writes to the catalogue in the background.
+            words = ["market", "import", str(file), "--dry-run", "--data", str(terminal.data)]
+            return CliRunner().invoke(app, words).exit_code == 1
+
+        settle(is_refused)
+        assert "column ties" in terminal("up", "--markets", str(file), "--detach", code=1)
+        for command in ("restart", "upgrade"):
+            assert "run `quorumbook up` first" in terminal(command, code=1)
+        assert found(terminal.data, OF_MARKETS) == running
+
+        terminal("down")
+        again = CliRunner().invoke(app, ["up", "--detach", "--data", str(terminal.data)])
+        assert (again.exit_code, again.stderr.count("column ties")) == (0, 1)
+        assert not any(found(terminal.data, OF_MARKETS).values())
+
+
+@pytest.mark.slow
+def test_file_that_is_saved_during_its_import_starts_no_program(
+    make_cluster: Callable[[str], Terminal], tmp_path: Path
+) -> None:
+    terminal, path = make_cluster("data"), tmp_path / "m.toml"
+    path.write_text(SERIES.format(seconds=60, ahead=60))
+    file = read_markets_file(path)
+    path.write_text(SERIES.format(seconds=60, ahead=120))
+    with pytest.raises(DeploymentError, match="has changed during its import"):
+        run_markets(terminal.deployment, file)
+    assert found(terminal.data, OF_MARKETS) == {}
 
 
 def kill(terminal: Terminal, victim: str) -> None:
