@@ -28,6 +28,19 @@ from quorumbook.cluster.output.failure import DeploymentError, reason_of
 
 START_SECONDS_MAX: Final = 180.0
 _CHAIN: Final = "chain"
+_WITH_DATABASE: Final = ("web-", "history")
+
+
+class NotMovedError(DeploymentError):
+    """Processes did not work with the chosen program, and run the one from before again."""
+
+    def __init__(self, names: str, reason: str) -> None:
+        """Keep why they failed."""
+        super().__init__(
+            f"the upgrade has stopped at {names}: {reason}. The version from before this command "
+            "runs again there, and the cluster works"
+        )
+        self.reason = reason
 
 
 class SideUpgrade:
@@ -41,10 +54,13 @@ class SideUpgrade:
         self._record = record
         self._tell = tell
 
-    def run(self, choose: Callable[[str], Program | None], *, every: bool = False) -> list[str]:
+    def run(
+        self, choose: Callable[[str], Program | None], *, every: bool = False, back: bool = False
+    ) -> list[str]:
         """Restart all whose program is not the chosen one, or every one; return their names.
 
-        Raises DeploymentError if one does not work; it runs its old program again then.
+        Raises DeploymentError if one does not work; it runs its old program again then. On the way
+        `back`, one with a database may fail: it must not keep the nodes from going back.
         """
         moved = []
         for group in self._groups():
@@ -56,8 +72,13 @@ class SideUpgrade:
                 name in self._record.moving or not one.running.program.is_same(programs[name])
                 for name, one in processes.items()
             ):
-                self._move(processes, programs)
-                moved += group
+                try:
+                    self._move(processes, programs)
+                    moved += group
+                except NotMovedError as error:
+                    if not (back and group[0].startswith(_WITH_DATABASE)):
+                        raise
+                    self._tell(f"warning: {group[0]} keeps the new version: {error.reason}")
         return moved
 
     def _groups(self) -> list[list[str]]:
@@ -107,10 +128,7 @@ class SideUpgrade:
                     f"failed, too: {reason_of(second)}. The nodes go on"
                 ) from second
             self._record.started()
-            raise DeploymentError(
-                f"the upgrade has stopped at {names}: {reason_of(error)}. The old version runs "
-                "again there, and the cluster works"
-            ) from error
+            raise NotMovedError(names, reason_of(error)) from error
         self._record.started()
         self._tell(f"{names}: working")
 

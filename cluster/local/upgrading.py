@@ -80,7 +80,7 @@ class Upgrade:
         def choose(name: str) -> Program | None:
             return before[name].running.program if name in before else None
 
-        moved = self._beside.run(choose) + self._move_nodes(choose)
+        moved = self._beside.run(choose, back=True) + self._move_nodes(choose)
         self._record.remove()
         return moved
 

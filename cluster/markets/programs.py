@@ -73,7 +73,9 @@ def _health(process: int) -> str:
         try:
             with closing(HTTPConnection(LOCAL_HOST, port, timeout=TIMEOUT_SECONDS)) as connection:
                 connection.request("GET", "/readyz")
-                return connection.getresponse().read().decode(errors="replace").strip()
+                text = connection.getresponse().read().decode(errors="replace").strip()
+                # A settler of 12dd9f1 answers every path with its metrics.
+                return "unknown: it runs an older version" if text.startswith("# HELP") else text
         except (OSError, HTTPException):
             continue
     return "no answer"

@@ -1,8 +1,8 @@
 """Upgrades a whole exchange of 12dd9f1 under load, and switches it to rules 3.
 
 `python -m tests.released.whole_upgrade` starts that version with vault, history and web process,
-and types the commands of docs/exchange/upgrades.md while clients of both versions and an API key
-trade. Exit code 1 if a promise is broken.
+and types the commands of docs/exchange/upgrades.md, `--back` too, while clients of both versions
+and an API key trade. Exit code 1 if a promise is broken.
 """
 
 import argparse
@@ -32,6 +32,7 @@ _PROCESSES: Final = {
 _ORDER: Final = {"market": 1, "side": "buy", "outcome": "yes", "price": "0.5", "shares": "1"}
 _LOTS_A_SHARE: Final = 100
 _USDC: Final = 1_000_000
+_LINE_MAX: Final = 200
 
 
 class WebTrader:
@@ -103,10 +104,21 @@ def _goes_on(cluster: Cluster, web: WebTrader) -> None:
     _until("a new batch is final", lambda: _vault(cluster)["final"] > sequence)
 
 
-def _upgrade(cluster: Cluster) -> Iterator[str]:
-    restarted = set(cluster.ask("upgrade")["restarted"])
-    if restarted != _PROCESSES:
-        yield f"not restarted, or not expected: {sorted(restarted ^ _PROCESSES)}"
+def _move(cluster: Cluster, expected: set[str], *options: str) -> Iterator[str]:
+    restarted = set(cluster.ask("upgrade", *options)["restarted"])
+    if restarted != expected:
+        yield f"not restarted, or not expected: {sorted(restarted ^ expected)}"
+
+
+def _go_back(cluster: Cluster) -> Iterator[str]:
+    """The old web process refuses the migrated database, so the new one serves the old nodes."""
+    yield from _move(cluster, _PROCESSES - {"web-1"}, "--back")
+    if any(len(one) > _LINE_MAX for one in cluster.ask("status")["settler_health"].values()):
+        yield "`status` shows more than a line as an old settler's health"
+
+
+def _upgrade(cluster: Cluster, expected: set[str]) -> Iterator[str]:
+    yield from _move(cluster, expected)
     rules = cluster.ask("config", "rules")
     if rules != {"rules": 2, "newest": dict.fromkeys("123", 3)}:
         yield f"`config rules` says {rules}"
@@ -209,9 +221,12 @@ def upgrade_whole_exchange(old: Installed, new: Installed, work: Path, rate: int
         ):
             check(f"{RELEASE} trades and settles", lambda: _goes_on(cluster, web))
             cluster.installed = new
-            if not check("`upgrade` restarts every process", lambda: _upgrade(cluster)):
+            if not check("`upgrade` restarts every process", lambda: _upgrade(cluster, _PROCESSES)):
                 return report
             check("the old API key trades, and settlement goes on", lambda: _goes_on(cluster, web))
+            check("`upgrade --back` leaves only the web process", lambda: _go_back(cluster))
+            check("trading and settlement go on with the old nodes", lambda: _goes_on(cluster, web))
+            check("`upgrade` works again", lambda: _upgrade(cluster, _PROCESSES - {"web-1"}))
             check("the cluster switches to rules 3", lambda: _switch(cluster))
             check("a fourth node joins and leaves", lambda: _change_members(cluster))
             check("trading and settlement go on under rules 3", lambda: _goes_on(cluster, web))
