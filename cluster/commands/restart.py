@@ -35,5 +35,7 @@ def command(*, data: Path) -> Result:
         deployment.require_a_node_here()
         require_unedited_file(deployment.root)
         with locked(data / FOLDER):
-            moved = Upgrade(deployment, lambda line: print_lines(line, err=True)).restart()
+            moved = Upgrade(
+                deployment, lambda line: print_lines(line, err=True), require_unedited_file
+            ).restart()
     return Result({"restarted": moved}, f"restarted: {', '.join(moved)}")

@@ -54,9 +54,12 @@ def command(*, back: bool, every: bool, check: bool, data: Path) -> Result:
         if check:
             return _checked(deployment)
         deployment.require_a_node_here()
-        require_unedited_file(deployment.root)
+        if not back:
+            require_unedited_file(deployment.root)
         with locked(data / FOLDER):
-            upgrade = Upgrade(deployment, lambda line: print_lines(line, err=True))
+            upgrade = Upgrade(
+                deployment, lambda line: print_lines(line, err=True), require_unedited_file
+            )
             try:
                 if back:
                     moved = upgrade.back()
@@ -69,7 +72,10 @@ def command(*, back: bool, every: bool, check: bool, data: Path) -> Result:
                 raise
     place = "the old version" if back else Program.own().place
     done = f"restarted with {place}: {', '.join(moved)}" if moved else f"all run {place} already"
-    return Result({"restarted": moved}, done)
+    if upgrade.kept:
+        kept = f"still with the new version: {', '.join(upgrade.kept)}"
+        done = f"{done}; {kept}" if moved else kept
+    return Result({"restarted": moved, "kept": upgrade.kept}, done)
 
 
 def _checked(deployment: Deployment) -> Result:

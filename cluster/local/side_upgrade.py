@@ -6,6 +6,7 @@ blocks when it restarts, so its settlers stop before it and start after it.
 
 import time
 from collections.abc import Callable, Mapping
+from pathlib import Path
 from typing import Final
 
 from quorumbook.cluster.local.deployment import Deployment
@@ -13,6 +14,7 @@ from quorumbook.cluster.local.process_table import UnseenProcessError, tcp_ports
 from quorumbook.cluster.local.processes import POLL_SECONDS
 from quorumbook.cluster.local.programs import Program, running_program
 from quorumbook.cluster.local.side_processes import (
+    OF_MARKETS,
     OTHERS,
     SETTLEMENT,
     SideProcess,
@@ -28,17 +30,16 @@ from quorumbook.cluster.output.failure import DeploymentError, reason_of
 
 START_SECONDS_MAX: Final = 180.0
 _CHAIN: Final = "chain"
-_WITH_DATABASE: Final = ("web-", "history")
 
 
 class NotMovedError(DeploymentError):
-    """Processes did not work with the chosen program, and run the one from before again."""
+    """Processes cannot take the chosen program, and run the one from before."""
 
     def __init__(self, names: str, reason: str) -> None:
         """Keep why they failed."""
         super().__init__(
             f"the upgrade has stopped at {names}: {reason}. The version from before this command "
-            "runs again there, and the cluster works"
+            "runs there, and the cluster works"
         )
         self.reason = reason
 
@@ -47,12 +48,22 @@ class SideUpgrade:
     """Moves the side processes of a cluster on this machine to another program."""
 
     def __init__(
-        self, deployment: Deployment, record: UpgradeRecord, tell: Callable[[str], None]
+        self,
+        deployment: Deployment,
+        record: UpgradeRecord,
+        tell: Callable[[str], None],
+        check_markets: Callable[[Path], None],
     ) -> None:
-        """Change nothing yet; `tell` gets one line for each step."""
+        """Change nothing yet; `tell` gets one line for each step.
+
+        `check_markets` raises DeploymentError if the programs of the markets file must not restart.
+        """
+        self._check_markets = check_markets
         self._deployment = deployment
         self._record = record
         self._tell = tell
+        self.kept: Final[list[str]] = []
+        """The processes that could not go back."""
 
     def run(
         self, choose: Callable[[str], Program | None], *, every: bool = False, back: bool = False
@@ -60,7 +71,7 @@ class SideUpgrade:
         """Restart all whose program is not the chosen one, or every one; return their names.
 
         Raises DeploymentError if one does not work; it runs its old program again then. On the way
-        `back`, one with a database may fail: it must not keep the nodes from going back.
+        `back`, only settlement does: the others must not keep the nodes from going back.
         """
         moved = []
         for group in self._groups():
@@ -76,8 +87,9 @@ class SideUpgrade:
                     self._move(processes, programs)
                     moved += group
                 except NotMovedError as error:
-                    if not (back and group[0].startswith(_WITH_DATABASE)):
+                    if not back or group[0] in found(self._deployment.root, SETTLEMENT):
                         raise
+                    self.kept.extend(group)
                     self._tell(f"warning: {group[0]} keeps the new version: {error.reason}")
         return moved
 
@@ -114,6 +126,11 @@ class SideUpgrade:
     def _move(self, processes: Mapping[str, Earlier], programs: Mapping[str, Program]) -> None:
         """Restart processes, with their old programs if the new ones fail."""
         names = ", ".join(processes)
+        if names in found(self._deployment.root, OF_MARKETS):
+            try:  # The file may have been saved while the nodes restarted.
+                self._check_markets(self._deployment.root)
+            except DeploymentError as error:
+                raise NotMovedError(names, str(error)) from error
         self._record.stopping(processes)
         self._tell(f"{names}: restarting")
         try:

@@ -27,13 +27,18 @@ _FIRST_RULES: Final = 1
 class Upgrade:
     """Moves the processes of a cluster to another program: only those on this machine."""
 
-    def __init__(self, deployment: Deployment, tell: Callable[[str], None]) -> None:
-        """Change nothing yet; `tell` gets one line for each step."""
+    def __init__(
+        self,
+        deployment: Deployment,
+        tell: Callable[[str], None],
+        check_markets: Callable[[Path], None] = lambda _: None,
+    ) -> None:
+        """Change nothing yet; `tell` gets one line for each step. See `SideUpgrade`."""
         self._deployment = deployment
         self._tell = tell
         self._work = "upgrade"
         self._record = UpgradeRecord(deployment.root)
-        self._beside = SideUpgrade(deployment, self._record, tell)
+        self._beside = SideUpgrade(deployment, self._record, tell, check_markets)
 
     def forward(self, target: Program, newest_rules: int, *, every: bool = False) -> list[str]:
         """Take all processes to `target`, which supports the rules up to `newest_rules`.
@@ -81,8 +86,14 @@ class Upgrade:
             return before[name].running.program if name in before else None
 
         moved = self._beside.run(choose, back=True) + self._move_nodes(choose)
-        self._record.remove()
+        if not self.kept:
+            self._record.remove()
         return moved
+
+    @property
+    def kept(self) -> list[str]:
+        """The processes that `back` has left with the new version."""
+        return self._beside.kept
 
     def _move_nodes(
         self, choose: Callable[[str], Program | None], *, every: bool = False

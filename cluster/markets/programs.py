@@ -55,7 +55,7 @@ def require_unedited_file(root: Path) -> None:
     if path and any(found(root, OF_MARKETS).values()) and not is_remembered(root, record_of(path)):
         raise DeploymentError(
             f"{path} has changed since its programs were started: run `quorumbook up` first, which "
-            "checks the edits"
+            "checks the edits, or restore the file"
         )
 
 

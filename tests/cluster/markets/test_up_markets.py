@@ -16,9 +16,12 @@ from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.deployment import holds_cluster
 from quorumbook.cluster.local.processes import stop_all
 from quorumbook.cluster.local.side_processes import OF_MARKETS, found
+from quorumbook.cluster.local.side_upgrade import SideUpgrade
+from quorumbook.cluster.local.upgrade_record import UpgradeRecord
 from quorumbook.cluster.markets.embedded import run_markets
 from quorumbook.cluster.markets.file import read_markets_file
 from quorumbook.cluster.markets.model import MarketPlan
+from quorumbook.cluster.markets.programs import require_unedited_file
 from quorumbook.cluster.markets.resolvers.simulated import simulated_price
 from quorumbook.cluster.markets.source import Simulated, parse_source
 from quorumbook.cluster.output.failure import DeploymentError
@@ -115,6 +118,14 @@ def test_resolvers_never_start_with_an_edited_rule(tmp_path: Path) -> None:
         assert "column ties" in terminal("up", "--markets", str(file), "--detach", code=1)
         for command in ("restart", "upgrade"):
             assert "run `quorumbook up` first" in terminal(command, code=1)
+        # As if the file had been saved while those commands restarted the nodes.
+        beside = SideUpgrade(
+            terminal.deployment, UpgradeRecord(terminal.data), print, require_unedited_file
+        )
+        with pytest.raises(DeploymentError, match="run `quorumbook up` first"):
+            beside.run(lambda _: None, every=True)
+        assert beside.run(lambda _: None, every=True, back=True) == []
+        assert beside.kept == list(running)
         assert found(terminal.data, OF_MARKETS) == running
 
         terminal("down")
