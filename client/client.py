@@ -13,6 +13,7 @@ from nacl.signing import SigningKey
 from quorumbook.client.arguments import check_kind, rule_of
 from quorumbook.client.commands.accounts import Accounts
 from quorumbook.client.commands.administration import Administration
+from quorumbook.client.commands.lone_orders import LoneOrders
 from quorumbook.client.commands.order_entry import CommandSender, OrderEntry, ReplyWaiters
 from quorumbook.client.commands.order_groups import OrderGroups
 from quorumbook.client.commands.resolving import Resolving
@@ -95,7 +96,8 @@ class Client(StaysHere):
         sender = self._sender = CommandSender(
             self.session, self._waiters, chosen.reply, self._reader.names
         )
-        self.orders = OrderEntry(sender, source)
+        lone = LoneOrders(self.session, self._waiters, chosen.reply) if on_replies is None else None
+        self.orders = OrderEntry(sender, source, lone)
         self.order_groups = OrderGroups(sender)
         self.groups = self.order_groups  # Its name in version 0.1.0.
         self.accounts = Accounts(sender)

@@ -17,6 +17,7 @@ from quorumbook.client.arguments import (
 )
 from quorumbook.client.commands.batch import NewOrder, QuoteLeg
 from quorumbook.client.commands.command_sender import CommandSender, ReplyWaiters, SlotSender, Write
+from quorumbook.client.commands.lone_orders import LoneOrders
 from quorumbook.client.commands.random_ids import id_source
 from quorumbook.client.errors import ArgumentError, ClientError, RejectedError
 from quorumbook.client.replies import Reply
@@ -61,10 +62,13 @@ class OrderEntry:
     argument raises ArgumentError, and nothing is sent.
     """
 
-    def __init__(self, sender: CommandSender, random: Random) -> None:
-        """Send with `sender`, and draw client order IDs from `random`."""
+    def __init__(
+        self, sender: CommandSender, random: Random, lone: LoneOrders | None = None
+    ) -> None:
+        """Send with `sender`, or with `lone` if it can, and draw client order IDs from `random`."""
         self._new_id = id_source(random)
         self._random = random
+        self._lone = lone
         self.sender = sender
         """For programs that encode commands themselves: see `CommandSender.submit`."""
 
@@ -135,6 +139,10 @@ class OrderEntry:
         if not isinstance(spend, int):
             spend = money_units(spend, "spend")
         name = self._new_id() if client_order_id is None else client_order_id
+        if is_plain and self._lone is not None:
+            reply = self._lone.place(account, market, name, price, intent, time_in_force, lots)
+            if reply is not None:
+                return await reply
         terms = (sender.owner(account), market, name, price, intent, time_in_force, lots)
         if is_plain and sender.session.has_room:
             return await sender.submit(lambda frames: frames.place(*terms))

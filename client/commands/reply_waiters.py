@@ -24,16 +24,16 @@ class ReplyWaiters:
 
     def __init__(self) -> None:
         """Start without any."""
-        self._waiters: dict[int, _Waiter] = {}
-        self._loop: asyncio.AbstractEventLoop | None = None
+        self.waiting: dict[int, _Waiter] = {}
+        self.loop: asyncio.AbstractEventLoop | None = None
         self._timer: asyncio.TimerHandle | None = None
-        self._timer_at = inf
+        self.timer_at = inf
         self.log_index = 0
         """Of the newest reply that a call has got."""
 
     def take_replies(self, frames: bytes) -> None:
         """Pass replies to the calls that wait for them."""
-        waiters = self._waiters
+        waiters = self.waiting
         if not waiters:
             return
         for reply in parse_replies(frames):
@@ -52,8 +52,8 @@ class ReplyWaiters:
 
     def take_loss(self, first: int, last: int, reason: str) -> None:
         """Tell the calls that wait for these sequence numbers that no reply will come."""
-        for sequence in [number for number in self._waiters if first <= number <= last]:
-            _fail(self._waiters.pop(sequence)[0], SessionLostError(sequence, reason))
+        for sequence in [number for number in self.waiting if first <= number <= last]:
+            _fail(self.waiting.pop(sequence)[0], SessionLostError(sequence, reason))
 
     def outcome_of(
         self, sequence: int, seconds: float, accept: Accept, loop: asyncio.AbstractEventLoop
@@ -65,32 +65,32 @@ class ReplyWaiters:
         """
         future: asyncio.Future[Reply] = loop.create_future()
         deadline = loop.time() + seconds
-        self._waiters[sequence] = (future, deadline, seconds, accept)
-        if deadline < self._timer_at or loop is not self._loop:
+        self.waiting[sequence] = (future, deadline, seconds, accept)
+        if deadline < self.timer_at or loop is not self.loop:
             self._set_timer(loop, deadline)
         return future
 
     def _set_timer(self, loop: asyncio.AbstractEventLoop, at: float) -> None:
-        if self._timer is not None and loop is self._loop:
+        if self._timer is not None and loop is self.loop:
             self._timer.cancel()
-        self._loop, self._timer_at = loop, at
+        self.loop, self.timer_at = loop, at
         self._timer = loop.call_at(at, self._time_out, loop)
 
     def _time_out(self, loop: asyncio.AbstractEventLoop) -> None:
         """Fail the futures whose time is over, unless the program was stopped: see `Deadline`."""
-        if loop is not self._loop:  # The client was closed, and opened in another loop.
+        if loop is not self.loop:  # The client was closed, and opened in another loop.
             return
-        self._timer, self._timer_at = None, inf
+        self._timer, self.timer_at = None, inf
         now, earliest = loop.time(), inf
-        for sequence, (future, deadline, seconds, accept) in list(self._waiters.items()):
+        for sequence, (future, deadline, seconds, accept) in list(self.waiting.items()):
             if deadline > now:
                 step = min(seconds * _LATENESS, STOPPED_SECONDS / 10)
                 earliest = min(earliest, max(deadline, now + step))
             elif now - deadline >= STOPPED_SECONDS:
-                self._waiters[sequence] = (future, now + seconds, seconds, accept)
+                self.waiting[sequence] = (future, now + seconds, seconds, accept)
                 earliest = min(earliest, now + seconds)
             else:
-                del self._waiters[sequence]
+                del self.waiting[sequence]
                 _fail(future, OutcomeUnknownError(sequence, f"no reply within {seconds} s"))
         if earliest < inf:
             self._set_timer(loop, earliest)
@@ -98,12 +98,12 @@ class ReplyWaiters:
     def expect(self, sequence: int) -> asyncio.Future[Reply]:
         """Return a future for the reply to `sequence`, also if it is a rejection."""
         future: asyncio.Future[Reply] = asyncio.get_running_loop().create_future()
-        self._waiters[sequence] = (future, inf, inf, None)
+        self.waiting[sequence] = (future, inf, inf, None)
         return future
 
     def forget(self, sequence: int) -> None:
         """Stop waiting for the reply to `sequence`."""
-        self._waiters.pop(sequence, None)
+        self.waiting.pop(sequence, None)
 
     async def reply_to(self, sequence: int, seconds: float) -> Reply:
         """Return the reply to `sequence`, or raise OutcomeUnknownError after `seconds`."""

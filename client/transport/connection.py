@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, NamedTuple, Protocol, cast
 
 from quorumbook.client.errors import ArgumentError, KeyFileError, LoginRefusedError
@@ -11,6 +11,7 @@ from quorumbook.client.formats import messages as formats
 from quorumbook.client.transport.host_names import addresses_behind
 from quorumbook.client.transport.tls import Tls, context_of, why_not_connected
 from quorumbook.node.domain.commands import FRAME_TYPE
+from quorumbook.node.domain.replies import REPLY, REPLY_SIZE
 from quorumbook.node.protocol import encoding, messages, refusals
 from quorumbook.node.protocol.login import login_statement
 from quorumbook.node.protocol.refusals import Refusal
@@ -114,6 +115,7 @@ class FrameTaker(Protocol):
 
 
 _FAREWELL_SECONDS = 1.0
+_REPLY_HEAD = REPLY_SIZE.to_bytes(4, "little") + REPLY.to_bytes(2, "little")
 
 _PERMANENT = frozenset(
     {
@@ -140,7 +142,7 @@ class Connection(asyncio.Protocol):
         self._timing = timing
         self._loop = asyncio.get_running_loop()
         self._stream = NodeStream()
-        self._transport: asyncio.Transport | None = None
+        self.transport: asyncio.Transport | None = None
         self._challenge: asyncio.Future[bytes] = self._loop.create_future()
         self._answer: asyncio.Future[bytes] = self._loop.create_future()
         self._taker: FrameTaker | None = None
@@ -148,6 +150,9 @@ class Connection(asyncio.Protocol):
         self._beat: asyncio.TimerHandle | None = None
         self._heard = self._loop.time()
         self._beat_heard = b""
+        self._is_between_frames = True
+        self.take_lone_reply: Callable[[bytes], bool] | None = None
+        """Is offered the next data once, if that is just a reply; returns whether it took it."""
         self.node = 0
         self.cluster = b""
         """The id of the cluster that the node says it is of."""
@@ -266,28 +271,28 @@ class Connection(asyncio.Protocol):
     @property
     def is_open(self) -> bool:
         """Tell whether frames can be written."""
-        return self._transport is not None and not self._transport.is_closing()
+        return self.transport is not None and not self.transport.is_closing()
 
     def write(self, frames: bytes) -> None:
         """Send whole frames.
 
         Where nobody listens any more they are lost, and `take_loss` says so.
         """
-        if self._transport is not None:
-            self._transport.write(frames)
+        if self.transport is not None:
+            self.transport.write(frames)
 
     def log_out(self) -> None:
         """Say goodbye and close."""
         self.write(encoding.encode_logout())
-        if self._transport is not None:
-            self._transport.close()
+        if self.transport is not None:
+            self.transport.close()
 
     async def leave(self) -> None:
         """Log out; with TLS return only when both sides have said so, or after a moment.
 
         Whoever ends the loop behind this would leave the socket open otherwise.
         """
-        transport = self._transport
+        transport = self.transport
         self.log_out()
         if transport is None or transport.get_extra_info("ssl_object") is None:
             return
@@ -299,15 +304,15 @@ class Connection(asyncio.Protocol):
 
     def abort(self) -> None:
         """Close without a word."""
-        if self._transport is not None:
-            self._transport.abort()
+        if self.transport is not None:
+            self.transport.abort()
 
     # What the transport calls.
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         """Keep the transport."""
         # A cast and no check: the transports of uvloop are no subclasses of asyncio's.
-        self._transport = cast("asyncio.Transport", transport)
+        self.transport = cast("asyncio.Transport", transport)
 
     def data_received(self, data: bytes) -> None:
         """Sort the frames and hand them on.
@@ -316,8 +321,15 @@ class Connection(asyncio.Protocol):
         all: it tells of events that came before it.
         """
         self._heard = self._loop.time()
+        take = self.take_lone_reply
+        if take is not None:
+            self.take_lone_reply = None
+            is_reply = len(data) == REPLY_SIZE and data.startswith(_REPLY_HEAD)
+            if is_reply and self._is_between_frames and take(data):
+                return
         stream = self._stream
         stream.feed(data)
+        self._is_between_frames = stream.is_between_frames
         for frame in stream.messages:
             self._message(frame)
         taker = self._taker
@@ -336,7 +348,7 @@ class Connection(asyncio.Protocol):
         """Tell whoever waits."""
         if self._beat is not None:
             self._beat.cancel()
-        self._transport = None
+        self.transport = None
         self._gone.set()
         reason = self._reason(exc)
         for future in (self._challenge, self._answer):

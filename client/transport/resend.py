@@ -50,7 +50,7 @@ class ResendQueue:
         self.sent = next_sequence
         self.unsent = next_sequence
         self.next_sequence = next_sequence
-        self._on_their_way: deque[Chunk] = deque()
+        self.on_their_way: deque[Chunk] = deque()
         """Sent on this connection; the first may be answered in part."""
         self._waiting: deque[Chunk] = deque()
 
@@ -79,7 +79,7 @@ class ResendQueue:
         """Append frames that the caller sends itself. No others may be outstanding."""
         first = self.next_sequence
         chunk = tuple.__new__(Chunk, (first, count, frames))  # Faster than its constructor.
-        self._on_their_way.append(chunk)
+        self.on_their_way.append(chunk)
         self.next_sequence = self.sent = self.unsent = first + count
 
     def _pieces(self, chunk: Chunk) -> Iterator[Chunk]:
@@ -101,7 +101,7 @@ class ResendQueue:
             if chunk.end > limit:
                 chunk, rest = chunk.cut(limit)
                 self._waiting.appendleft(rest)
-            self._on_their_way.append(chunk)
+            self.on_their_way.append(chunk)
             parts.append(chunk.frames)
             self.sent = chunk.end
         self.unsent = max(self.unsent, self.sent)
@@ -109,7 +109,7 @@ class ResendQueue:
 
     def unanswered(self) -> Iterator[tuple[int, bytes]]:
         """Yield the sequence and the frame of each command that was sent and has no reply."""
-        for chunk in self._on_their_way:
+        for chunk in self.on_their_way:
             start = 0
             for sequence in range(chunk.first, chunk.end):
                 end = start + (field_i32(chunk.frames, start) & 0x7FFFFFFF)
@@ -119,7 +119,7 @@ class ResendQueue:
 
     def frame(self, sequence: int) -> bytes:
         """Return the frame of a command that is not acknowledged."""
-        for chunk in (*self._on_their_way, *self._waiting):
+        for chunk in (*self.on_their_way, *self._waiting):
             if chunk.first <= sequence < chunk.end:
                 return chunk.cut(sequence)[1].cut(sequence + 1)[0].frames
         raise KeyError(sequence)
@@ -129,7 +129,7 @@ class ResendQueue:
 
         Tells whether that works: not where nobody can say at which byte the command ends.
         """
-        for chunks in (self._on_their_way, self._waiting):
+        for chunks in (self.on_their_way, self._waiting):
             for place, (first, count, frames) in enumerate(chunks):
                 if first <= sequence < first + count:
                     try:
@@ -148,7 +148,7 @@ class ResendQueue:
         fresh = FreshReplies(replies, self.base)
         if fresh.base == self.next_sequence:  # All are answered.
             self.base = self.sent = self.next_sequence
-            self._on_their_way.clear()
+            self.on_their_way.clear()
             self._waiting.clear()
         else:
             self._forget_before(min(fresh.base, self.next_sequence))
@@ -161,7 +161,7 @@ class ResendQueue:
     def _forget_before(self, base: int) -> None:
         self.base = max(self.base, base)
         self.sent = max(self.sent, self.base)
-        for chunks in (self._on_their_way, self._waiting):
+        for chunks in (self.on_their_way, self._waiting):
             while chunks and chunks[0].end <= self.base:
                 chunks.popleft()
 
@@ -171,9 +171,9 @@ class ResendQueue:
         Or from the oldest unacknowledged command when that is later.
         """
         self.sent = max(self.base, min(self.sent, sequence))
-        while self._on_their_way and self._on_their_way[-1].end > self.sent:
-            chunk = self._on_their_way.pop()
+        while self.on_their_way and self.on_their_way[-1].end > self.sent:
+            chunk = self.on_their_way.pop()
             if chunk.first < self.sent:
                 before, chunk = chunk.cut(self.sent)
-                self._on_their_way.append(before)
+                self.on_their_way.append(before)
             self._waiting.appendleft(chunk)

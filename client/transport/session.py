@@ -75,21 +75,23 @@ class TradeSession:
         self._tls = tls
         self._timing = timing
         self._finder = LeaderFinder(addresses, timing, random)
-        self._queue = ResendQueue(window)
+        self.queue = ResendQueue(window)
         self._refused = RefusedCommands()
         self._traced = TracedCommands()
         self._window = window
         self._on_replies = on_replies
         self._on_lost = on_lost
         self.binding = LoopBinding()
-        self._connection: Connection | None = None
+        self.connection: Connection | None = None
         self._reconnecting: asyncio.Task[None] | None = None
-        self._turns = WindowTurns()
+        self.turns = WindowTurns()
         self._idle = asyncio.Event()
         self._idle.set()
-        self._is_draining = False
+        self.is_draining = False
         self._flush_scheduled = False
         self._lone_flushes = 0
+        self.sends_alone = False
+        """Whether the program has been sending one command after another."""
         self._closing = False
         self.failure: SessionLostError | None = None
         """Why nothing can be sent any more; None while all is well."""
@@ -118,7 +120,7 @@ class TradeSession:
         """Forget the session that is over; whoever waited for its replies knows."""
         self.number = 0
         self.frames = CommandFrames(1)
-        self._queue = ResendQueue(self._window)
+        self.queue = ResendQueue(self._window)
         self._refused = RefusedCommands()
         self._traced = TracedCommands()
         self._idle = asyncio.Event()
@@ -135,8 +137,8 @@ class TradeSession:
         if self._reconnecting is not None:
             self._reconnecting.cancel()
             await asyncio.gather(self._reconnecting, return_exceptions=True)
-        if self._connection is not None:
-            connection, self._connection = self._connection, None
+        if self.connection is not None:
+            connection, self.connection = self.connection, None
             await connection.leave()
         self._lose("the client was closed")
 
@@ -145,12 +147,12 @@ class TradeSession:
         self.binding.bind()
         if self.number == 0:
             self.number = accepted.session
-            self._window = self._queue.window = accepted.window
+            self._window = self.queue.window = accepted.window
             self.account = accepted.account
             self.role = accepted.role
             self.cluster_id = connection.cluster
-        self._connection = connection
-        self._queue.rewind()
+        self.connection = connection
+        self.queue.rewind()
         self._send()
         self._finder.follow_members(connection)
         if not connection.is_open:
@@ -167,14 +169,14 @@ class TradeSession:
             window=self._window,
             tls=self._tls,
         )
-        if accepted.next_sequence < self._queue.base:
+        if accepted.next_sequence < self.queue.base:
             # It has been deposed and does not know it yet: another leader acknowledged more.
             connection.abort()
             raise LoginFailedError(
                 f"{address} expects sequence {accepted.next_sequence}, "
-                f"but {self._queue.base - 1} was acknowledged"
+                f"but {self.queue.base - 1} was acknowledged"
             )
-        if accepted.next_sequence > self._queue.unsent:
+        if accepted.next_sequence > self.queue.unsent:
             # Who used it is gone again, but our next commands would get the outcomes of theirs.
             connection.abort()
             raise LoginRefusedError(Refusal.SESSION_TAKEN_OVER, accepted.session)
@@ -183,26 +185,26 @@ class TradeSession:
     @property
     def log_index(self) -> int:
         """How far the leader was at its last heartbeat; 0 while there is no connection."""
-        return 0 if self._connection is None else self._connection.log_index
+        return 0 if self.connection is None else self.connection.log_index
 
     @property
     def leader(self) -> Address | None:
         """The address of the node that takes the commands; None while there is no connection."""
-        return None if self._connection is None else self._finder.first
+        return None if self.connection is None else self._finder.first
 
     # Sending.
 
     @property
     def room(self) -> int:
         """How many commands can be written before the window is full."""
-        queue = self._queue
+        queue = self.queue
         room = queue.window - queue.next_sequence + queue.base
         return (room if room > 0 else 0) - self.frames.count  # noqa: FURB136 - faster than max()
 
     @property
     def has_room(self) -> bool:
         """Whether the session goes on, and one more command fits into the window."""
-        queue = self._queue
+        queue = self.queue
         unanswered = queue.next_sequence - queue.base + self.frames.count
         return unanswered < queue.window and self.failure is None
 
@@ -218,18 +220,18 @@ class TradeSession:
                     self._check_not_over()
                     await self._wait_for_replies(place, seconds)
             finally:
-                self._turns.leave(place)
-                self._turns.wake(min(1, self.room))  # Who gives up, or is refused, leaves room.
+                self.turns.leave(place)
+                self.turns.wake(min(1, self.room))  # Who gives up, or is refused, leaves room.
         self._check_not_over()
 
     async def _wait_for_replies(self, place: object, seconds: float | None) -> None:
-        answered = self._queue.base
+        answered = self.queue.base
         deadline = None if seconds is None else Deadline(seconds)
         try:
-            await self._turns.wait(place, deadline)
+            await self.turns.wait(place, deadline)
         except TimeoutError as error:
             was_stopped = deadline is not None and deadline.is_put_off()
-            if self._queue.base == answered and not was_stopped:
+            if self.queue.base == answered and not was_stopped:
                 why = f"no reply for {seconds} s and the window is full: this was not sent"
                 raise NotConnectedError(why) from error
 
@@ -237,10 +239,10 @@ class TradeSession:
         """Return when every command has its reply. Raises `failure` if there is one."""
         self.binding.check()
         self.flush()
-        while self._queue.outstanding:
+        while self.queue.outstanding:
             self._raise_failure()
             self._idle.clear()
-            self._is_draining = True
+            self.is_draining = True
             await self._idle.wait()
         self._raise_failure()
 
@@ -256,7 +258,7 @@ class TradeSession:
         except BaseException:
             # Half a frame would be the end of all that follow.
             written = frames.take()
-            self._queue.add(written[: bytes_of_frames(written, count)], count)
+            self.queue.add(written[: bytes_of_frames(written, count)], count)
             frames.next_sequence = sequence
             raise
         return sequence
@@ -272,8 +274,8 @@ class TradeSession:
         sequence = self.write(write)
         if context:
             self._traced.add(sequence, context)
-        queue, connection = self._queue, self._connection
-        is_alone = queue.base == sequence and self._lone_flushes >= _LONE_FLUSHES
+        queue, connection = self.queue, self.connection
+        is_alone = queue.base == sequence and self.sends_alone
         if is_alone and not context and connection is not None and connection.is_open:
             count, frame = self.frames.count, self.frames.take()
             queue.add_sent(frame, count)
@@ -294,9 +296,10 @@ class TradeSession:
         self._flush_scheduled = False
         count = self.frames.count
         if count:
-            is_alone = count == 1 and not self._queue.outstanding
+            is_alone = count == 1 and not self.queue.outstanding
             self._lone_flushes = self._lone_flushes + 1 if is_alone else 0
-            self._queue.add(self.frames.take(), count)
+            self.sends_alone = self._lone_flushes >= _LONE_FLUSHES
+            self.queue.add(self.frames.take(), count)
         self._send()
 
     def flush_soon(self) -> None:
@@ -320,18 +323,18 @@ class TradeSession:
         if int.from_bytes(frames[8:16], "little", signed=True) != first:
             frames = renumber(frames, first)
         self.frames.next_sequence = first + count
-        self._queue.add(frames, count)
+        self.queue.add(frames, count)
         self._send()
         return first
 
     def _send(self) -> None:
-        if self._connection is not None:
-            first = self._queue.sent
-            frames = self._queue.sendable()
+        if self.connection is not None:
+            first = self.queue.sent
+            frames = self.queue.sendable()
             if frames:
-                if self._traced and self._connection.version >= TRACE_CONTEXT_SINCE:
-                    frames = self._traced.insert_into(frames, first, self._queue.sent)
-                self._connection.write(frames)
+                if self._traced and self.connection.version >= TRACE_CONTEXT_SINCE:
+                    frames = self._traced.insert_into(frames, first, self.queue.sent)
+                self.connection.write(frames)
 
     def _raise_failure(self) -> None:
         if self.failure is not None:
@@ -353,7 +356,7 @@ class TradeSession:
 
     def take_replies(self, frames: bytes) -> None:
         """Hand on what is new, and send what the window lets go now."""
-        queue = self._queue
+        queue = self.queue
         fresh = queue.take(frames)
         if self._traced.contexts:
             self._traced.forget_before(queue.base)
@@ -363,10 +366,10 @@ class TradeSession:
             self._send()
         if fresh.frames:
             self._on_replies(fresh.frames)
-        if self._turns.waiting:
-            self._turns.wake(self.room)
-        if self._is_draining and not queue.outstanding:
-            self._is_draining = False
+        if self.turns.waiting:
+            self.turns.wake(self.room)
+        if self.is_draining and not queue.outstanding:
+            self.is_draining = False
             self._idle.set()
 
     def take_events(self, frames: bytes) -> None:
@@ -379,15 +382,15 @@ class TradeSession:
         elif kind == messages.REFUSED:
             refused = RefusedMessage.parse(frame)
             if refused.resend_from and not refused.closing:
-                self._queue.rewind(refused.resend_from)
+                self.queue.rewind(refused.resend_from)
                 if refused.reason != refusals.WINDOW_EXCEEDED:  # Then the next reply makes room.
                     self._send()
 
     def take_loss(self, connection: Connection) -> None:
         """Log in again, at the same node or another."""
-        if connection is not self._connection:
+        if connection is not self.connection:
             return
-        self._connection = None
+        self.connection = None
         if self._closing:
             return
         refused = connection.refused
@@ -397,7 +400,7 @@ class TradeSession:
         if (
             refused is not None
             and refused.reason in NOT_TAKEN
-            and not self._refused.take_cut(self._queue, refused, self.cluster_id)
+            and not self._refused.take_cut(self.queue, refused, self.cluster_id)
         ):
             self._lose(f"the node cannot read what was sent ({refused.refusal.name})")
             return
@@ -420,23 +423,23 @@ class TradeSession:
     def _trouble(self, code: int, sequence: int) -> None:
         """Act on a reply that is not an outcome."""
         if code == Code.SEQUENCE_GAP:
-            if self._connection is not None:
+            if self.connection is not None:
                 # The order was broken on the way: start over from the oldest.
-                self._connection.abort()
+                self.connection.abort()
         elif code == Code.REPLY_FORGOTTEN:
-            self._on_lost(self._queue.base, sequence, "the reply has been forgotten")
-            self._queue.skip(sequence)
+            self._on_lost(self.queue.base, sequence, "the reply has been forgotten")
+            self.queue.skip(sequence)
         else:
             self._lose("the cluster does not know the session")
 
     def _lose(self, reason: str) -> None:
         """Give up the session: what has no reply will never have one."""
         if self.failure is None:
-            self.failure = SessionLostError(self._queue.base, reason)
-        if self._connection is not None:
-            connection, self._connection = self._connection, None
+            self.failure = SessionLostError(self.queue.base, reason)
+        if self.connection is not None:
+            connection, self.connection = self.connection, None
             connection.abort()
-        if self._queue.outstanding or self.frames.count:
-            self._on_lost(self._queue.base, self.frames.next_sequence - 1, reason)
-        self._turns.wake_all()
+        if self.queue.outstanding or self.frames.count:
+            self._on_lost(self.queue.base, self.frames.next_sequence - 1, reason)
+        self.turns.wake_all()
         self._idle.set()

@@ -108,7 +108,7 @@ class EventStream(Subscription):
 
     def _set_reading(self, *, on: bool) -> None:
         connection = self._reader._connection  # noqa: SLF001 - nobody else needs to slow a node down
-        transport = connection._transport if connection is not None else None  # noqa: SLF001
+        transport = connection.transport if connection is not None else None
         if transport is None or transport.is_closing() or transport.is_reading() == on:
             return
         if on:

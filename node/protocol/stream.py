@@ -50,6 +50,11 @@ class NodeStream:
         self.failed: bool = False
         self._tail: bytes = b""
 
+    @property
+    def is_between_frames(self) -> bool:
+        """Whether the next byte begins a frame."""
+        return not self.failed and len(self._tail) == 0
+
     def feed(self, chunk: bytes) -> None:
         """Sort the frames that `chunk` completes; set the results.
 

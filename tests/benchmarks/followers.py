@@ -62,7 +62,7 @@ class Crowd:
 
     def join(self, connection: Connection) -> None:
         """Take a connection's socket away from the loop."""
-        transport = connection._transport
+        transport = connection.transport
         assert transport is not None
         transport.pause_reading()
         self._sizes[transport.get_extra_info("socket").fileno()] = 0
@@ -114,8 +114,8 @@ async def gather(feed: int, count: int, ports: list[int], key: SigningKey) -> No
     crowd, watchers = Crowd(), [Watcher() for _ in ports]
     for port, watcher in zip(ports, watchers, strict=True):
         connection = await follow(port, key, feed)
-        assert connection._transport is not None
-        connection._transport.set_protocol(watcher)
+        assert connection.transport is not None
+        connection.transport.set_protocol(watcher)
     for begin in range(len(ports), count, TOGETHER):
         numbers = range(begin, min(begin + TOGETHER, count))
         joining = (follow(ports[number % len(ports)], key, feed) for number in numbers)

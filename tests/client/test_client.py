@@ -184,9 +184,9 @@ async def test_client_skips_a_stale_leader(
         old.is_leader = True
         for _ in range(3):
             assert (await client.orders.place(1, Intent.BUY_YES, 4_000, 1)).code == Code.OK
-        assert client.session._connection is not None
+        assert client.session.connection is not None
         client.session._finder.prefer(Address("127.0.0.1", old.port))
-        client.session._connection.abort()
+        client.session.connection.abort()
         last = await client.orders.place(1, Intent.BUY_YES, 4_000, 1)
         assert last.sequence == 6
         account = new.venue.account(1)

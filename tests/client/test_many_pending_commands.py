@@ -82,6 +82,6 @@ def test_resend_queue_tracks_at_most_one_window_of_commands_in_flight() -> None:
         while queue.sent < queue.next_sequence:
             queue.skip(queue.base)
             sent += queue.sendable()
-            assert len(queue._on_their_way) <= queue.window
+            assert len(queue.on_their_way) <= queue.window
         queue.rewind()
         assert queue.sendable() == sent[-len(sent) // 64 * 4 :]

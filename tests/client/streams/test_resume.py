@@ -27,7 +27,7 @@ async def test_session_used_by_another_client_while_disconnected_is_lost(
     """Otherwise the next command would get the reply to the other client's command."""
     async with client_of(nodes, TRADERS[0]) as client:
         session = client.session
-        connection, session._connection = session._connection, None
+        connection, session.connection = session.connection, None
         assert connection is not None
         connection.abort()
         other = await RawClient.connect_trader(nodes[0].port, TRADERS[0], session=session.number)

@@ -132,14 +132,14 @@ def stop_reading(node: SingleNode, client: Client) -> asyncio.Transport:
     """Pause the client's feed connection, and return its transport."""
     connection = client._reader._connection
     assert connection is not None
-    assert connection._transport is not None
-    narrow(connection._transport, socket.SO_RCVBUF)
+    assert connection.transport is not None
+    narrow(connection.transport, socket.SO_RCVBUF)
     for served in node.gateway._services.register.connections:
         assert isinstance(served, Connection)
         assert served._transport is not None
         narrow(served._transport, socket.SO_SNDBUF)
-    connection._transport.pause_reading()
-    return connection._transport
+    connection.transport.pause_reading()
+    return connection.transport
 
 
 def narrow(transport: asyncio.BaseTransport, option: int) -> None:

@@ -98,8 +98,8 @@ def test_all_markets_subscription_resumes_from_the_archive(tmp_path: Path) -> No
                 first = following.last_sequence
                 connection = reader._reader._connection
                 assert connection is not None
-                assert connection._transport is not None
-                connection._transport.pause_reading()
+                assert connection.transport is not None
+                connection.transport.pause_reading()
                 await trade(trader, 1, 1_000)
                 assert following.last_log_index < node.history.oldest_index
                 reader._reader.restart()
