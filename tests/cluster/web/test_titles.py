@@ -39,7 +39,7 @@ def fed(venue: Venue, tmp_path_factory: pytest.TempPathFactory) -> dict[str, Any
     (folder / "fed.png").write_bytes(PNG)
     (folder / "m.csv").write_text(f"event,market,rules,picture\n{TITLE},{TITLE},A cut,fed.png\n")
     number = venue.terminal("market", "import", str(folder / "m.csv"))["markets"][0]["market"]
-    return shown(venue, number, picture=...)
+    return shown(venue, number, picture=..., rules_hash=..., state="open")
 
 
 def shown(venue: Venue, market: int, **fields: object) -> dict[str, Any]:
