@@ -70,8 +70,10 @@ async def _read(
         for name, messages in found.items():
             while len(messages) < counts[name]:
                 with suppress(NotFoundError):
-                    messages.append(_described(await streams.get_msg(name, len(messages) + 1)))
-                    continue
+                    # nats-server 2.9 can crash if `get_msg` meets a stream that is being created.
+                    if (await streams.stream_info(name)).state.last_seq > len(messages):
+                        messages.append(_described(await streams.get_msg(name, len(messages) + 1)))
+                        continue
                 if publisher.poll() is not None or time.monotonic() > deadline:
                     break
                 await asyncio.sleep(0.1)
