@@ -28,7 +28,7 @@ class Terminal:
     def __call__(self, *words: str, code: int = 0) -> Any:
         """Run a command with --json, check its exit code, and return the parsed output."""
         result = CliRunner().invoke(app, [*words, "--data", str(self.data), "--json"])
-        assert result.exit_code == code, (words, result.output)
+        assert result.exit_code == code, (words, result.output, result.exception)
         lines = result.stdout.strip().splitlines()
         return json.loads(lines[-1]) if lines and not code else result.output
 

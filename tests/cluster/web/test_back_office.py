@@ -44,41 +44,6 @@ def test_operator_lists_and_ends_logins_and_keys_by_address(venue: Venue) -> Non
     assert venue.terminal("web", "revoke", "--account", wallet.address) == {"keys": 1, "logins": 1}
 
 
-def test_operator_page_shows_revenue_and_the_money_at_stake(
-    chromium: Chromium, venue: Venue
-) -> None:
-    visitor = Visitor(chromium, venue, venue.wallet(), bypass_csp=True)
-    page, market = visitor.page, venue.open_market("Hail on Monday")
-    for outcome, price in (("yes", "0.4"), ("no", "0.6")):
-        order = {
-            "market": market,
-            "side": "buy",
-            "outcome": outcome,
-            "price": price,
-            "shares": "1234",
-        }
-        assert venue.trader()("POST", "/v1/orders", order).json["status"] == "accepted"
-    type_in(venue.terminal, "market", "close", str(market))
-
-    def listed() -> list[tuple[int, int]]:
-        found = type_in(venue.terminal, "history", "revenue", "--markets", "1000")["markets"]
-        return [(one["lots"], one["users"]) for one in found if one["market"] == market]
-
-    settle(lambda: listed() == [(123_400, 2)])
-    assert venue.reader("GET", "/v1/operator/revenue").status == 403
-    page.goto(type_in(venue.terminal, "web", "login")["url"])
-    expect(page.get_by_role("listitem").filter(has_text="Hail")).to_contain_text(
-        "$1,234.00 at stake"
-    )
-    expect(page.get_by_role("region", name="By day")).to_be_visible()
-    for width in WIDTHS:
-        page.set_viewport_size({"width": width, "height": 900})
-        assert page.evaluate("document.documentElement.scrollWidth") == width
-        assert Axe().run(page).response["violations"] == []
-    type_in(venue.terminal, "market", "resolve", str(market), "1")
-    visitor.leave()
-
-
 @pytest.mark.slow
 def test_withdrawal_arrives_by_itself_and_support_sees_all_money(tmp_path: Path) -> None:
     options = ("--claimer", "--vault-version", "3", "--withdrawal-delay", "0")
@@ -122,3 +87,39 @@ def test_withdrawal_arrives_by_itself_and_support_sees_all_money(tmp_path: Path)
         assert (deposit["amount"], deposit["stage"]) == (9 * USDC, "waits for finality")
     finally:
         stop_all(Terminal(tmp_path / "cluster").deployment)
+
+
+def test_operator_page_shows_revenue_and_the_money_at_stake(
+    chromium: Chromium, venue: Venue
+) -> None:
+    """It comes last: beside Playwright's event loop, no command can run its own."""
+    visitor = Visitor(chromium, venue, venue.wallet(), bypass_csp=True)
+    page, market = visitor.page, venue.open_market("Hail on Monday")
+    for outcome, price in (("yes", "0.4"), ("no", "0.6")):
+        order = {
+            "market": market,
+            "side": "buy",
+            "outcome": outcome,
+            "price": price,
+            "shares": "1234",
+        }
+        assert venue.trader()("POST", "/v1/orders", order).json["status"] == "accepted"
+    type_in(venue.terminal, "market", "close", str(market))
+
+    def listed() -> list[tuple[int, int]]:
+        found = type_in(venue.terminal, "history", "revenue", "--markets", "1000")["markets"]
+        return [(one["lots"], one["users"]) for one in found if one["market"] == market]
+
+    settle(lambda: listed() == [(123_400, 2)])
+    assert venue.reader("GET", "/v1/operator/revenue").status == 403
+    page.goto(type_in(venue.terminal, "web", "login")["url"])
+    expect(page.get_by_role("listitem").filter(has_text="Hail")).to_contain_text(
+        "$1,234.00 at stake"
+    )
+    expect(page.get_by_role("region", name="By day")).to_be_visible()
+    for width in WIDTHS:
+        page.set_viewport_size({"width": width, "height": 900})
+        assert page.evaluate("document.documentElement.scrollWidth") == width
+        assert Axe().run(page).response["violations"] == []
+    type_in(venue.terminal, "market", "resolve", str(market), "1")
+    visitor.leave()

@@ -10,7 +10,7 @@ from playwright.sync_api import Browser as Chromium
 from playwright.sync_api import Page, Route, expect, sync_playwright
 
 from tests.cluster.web.conftest import Venue
-from tests.support.web import strict_wallet
+from tests.support.web import slow_network, strict_wallet
 from tests.support.web.browser import Browser, Wallet
 from tests.support.web.strict_wallet import StrictWallet
 
@@ -54,6 +54,7 @@ class Visitor:
         self._context = chromium.new_context(base_url=venue.url, **options)
         self._context.expose_function("signer", self._sign)
         self._context.add_init_script(ANNOUNCE)
+        self._context.add_init_script(slow_network.random_delays())
         self.page: Page = self._context.new_page()
         self.page.set_default_timeout(PATIENCE_MS)
         self.errors: list[str] = []
@@ -72,6 +73,14 @@ class Visitor:
             return hex(strict_wallet.MAINNET)
         assert call["method"] == "personal_sign"
         return self._wallet.sign(bytes.fromhex(call["params"][0][2:]).decode())
+
+    def hold(self, path: str) -> None:
+        """Have the pages that load from now on wait with requests to `path`, until `release`."""
+        self._context.add_init_script(slow_network.hold(path))
+
+    def release(self) -> None:
+        """Send the requests that wait."""
+        self.page.evaluate("release()")
 
     def log_in(self) -> None:
         """Connect the wallet."""

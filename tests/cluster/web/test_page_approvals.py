@@ -8,7 +8,7 @@ from playwright.sync_api import Browser as Chromium
 from playwright.sync_api import expect
 
 from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_page import Visitor, chromium, offer
+from tests.cluster.web.test_page import RECORD_TEXTS, Visitor, chromium, offer
 from tests.cluster.web.test_page_wallets import SIGN, connect
 from tests.support.terminal import settle
 from tests.support.web.browser import Browser, approve
@@ -17,6 +17,9 @@ pytestmark = [pytest.mark.integration, pytest.mark.slow]
 
 __all__ = ["chromium"]
 DATABASES = "indexedDB.databases().then((all) => all.length)"
+BUY = "Buy YES for $100.00"
+RECORD_TEXT_AT_CLOSE = """element => document.querySelector('dialog.connect').addEventListener(
+  'close', () => (window.textAtClose = element.textContent.trim()))"""
 
 
 @pytest.fixture
@@ -52,7 +55,7 @@ def test_wallet_signs_once_before_its_first_order(protected_visitor: Visitor) ->
     assert Axe().run(page).violations_count == 0
     limit.fill("150")
     page.get_by_role("button", name="Approve in your wallet").click()
-    page.get_by_role("button", name="Buy YES for $100.00").click()
+    page.get_by_role("button", name=BUY).click()
     page.get_by_role("button", name="New order").click()
     page.get_by_label("Amount", exact=True).fill("60")
     expect(page.get_by_role("button", name="Raise your limit")).to_be_enabled()
@@ -74,12 +77,45 @@ def test_wallet_signs_once_before_its_first_order(protected_visitor: Visitor) ->
 
 
 def test_visitor_with_the_test_wallet_is_not_asked(protected_visitor: Visitor) -> None:
+    """The order button must show what a click does, or the click is lost."""
     page = protected_visitor.page
+    protected_visitor.hold("/v1/approvals/prepare")
     open_ticket(protected_visitor, "Fog")
+    button = page.locator("form.ticket .send")
+    expect(page.get_by_text("166.66 shares")).to_be_visible()
+    button.evaluate(RECORD_TEXTS)
+    button.evaluate(RECORD_TEXT_AT_CLOSE)
+
     page.get_by_role("button", name="Connect wallet").first.click()
     page.get_by_role("button", name="Test wallet").click()
-    page.get_by_role("button", name="Buy YES for $100.00").click()
+    expect(button).to_have_text("Set a limit to trade")
+    assert BUY not in page.evaluate("texts"), "the preview from before the login was shown"
+
+    protected_visitor.release()
+    page.get_by_role("button", name=BUY).click()
     expect(page.get_by_role("heading", name="✓ Bought 166.66 YES")).to_be_visible()
+    assert page.evaluate("textAtClose") != "Set a limit to trade"
+
+
+def test_order_button_stays_enabled_when_the_approvals_load_late(
+    protected_visitor: Visitor,
+) -> None:
+    page = protected_visitor.page
+    open_ticket(protected_visitor, "Dew")
+    page.get_by_role("button", name="Buy YES with play money").click()
+    expect(page.get_by_role("heading", name="✓ Bought 166.66 YES")).to_be_visible()
+    protected_visitor.hold("/v1/approvals")
+    page.reload()
+    page.get_by_role("button", name="Dew", exact=True).click()
+    expect(page.get_by_role("heading", name="Order book of Dew")).to_be_visible()
+    expect(page.get_by_role("link", name="Cash $900.00")).to_be_visible()
+    expect(page.get_by_role("button", name=BUY)).to_be_enabled()
+    page.locator("form.ticket .send").evaluate(RECORD_TEXTS)
+
+    with page.expect_response("**/v1/orders/preview"):
+        protected_visitor.release()
+
+    assert "One moment…" not in page.evaluate("texts")
 
 
 def test_withdrawal_key_is_used_until_the_exchange_has_approvals(

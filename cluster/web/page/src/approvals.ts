@@ -4,7 +4,7 @@ import type { Transaction } from './contract';
 import { exchange } from './exchange';
 import { prepareWallet } from './network';
 import { pause, transact } from './transfers';
-import { redraw } from './view';
+import { redrawNow } from './view';
 import { isContract, type Wallet } from './wallet';
 import { forgetWithdrawalKeys } from './withdrawal-key';
 
@@ -56,7 +56,7 @@ export async function loadApprovals(): Promise<Approvals> {
   // A late answer may be from before an approval.
   if (request > (known?.request ?? 0)) known = { account, value, request };
   if (value.available) forgetWithdrawalKeys();
-  redraw();
+  redrawNow();
   return value;
 }
 

@@ -16,7 +16,7 @@ import type {
 import { isOutdated, isOver } from './market-words';
 import { Stream, type Message } from './stream';
 import { Tickers } from './tickers';
-import { redraw } from './view';
+import { redraw, redrawNow } from './view';
 
 let changes = 0;
 
@@ -96,7 +96,7 @@ class Exchange {
         this.#leaveAccount = this.stream.subscribe('account', undefined, (message) => this.#account(message));
       if (known) this.stream.restart();
     }
-    redraw();
+    redrawNow();
   }
 
   async leave(): Promise<void> {

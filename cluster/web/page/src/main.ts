@@ -13,7 +13,7 @@ import './operator-page';
 import './payout-notices';
 import './portfolio-page';
 import { entitle, follow, go, parts } from './routes';
-import { redraw, View } from './view';
+import { redraw, redrawNow, View } from './view';
 
 const root = document.documentElement;
 if (localStorage.theme) root.dataset.theme = localStorage.theme;
@@ -21,7 +21,7 @@ if (localStorage.theme) root.dataset.theme = localStorage.theme;
 function changeTheme(): void {
   const dark = root.dataset.theme ? root.dataset.theme === 'dark' : matchMedia('(prefers-color-scheme: dark)').matches;
   root.dataset.theme = localStorage.theme = dark ? 'light' : 'dark';
-  redraw(); // charts read their colours
+  redrawNow(); // charts read their colours
 }
 
 matchMedia('(prefers-color-scheme: dark)').addEventListener('change', redraw);
@@ -34,7 +34,7 @@ export class Page extends View {
     super.connectedCallback();
     this.addEventListener('click', follow);
     this.addEventListener('connect', () => this.querySelector<ConnectDialog>('connect-dialog')?.open());
-    addEventListener('popstate', redraw);
+    addEventListener('popstate', redrawNow);
     exchange.start().catch(() => setTimeout(() => location.reload(), 3_000));
   }
 

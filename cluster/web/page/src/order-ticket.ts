@@ -33,8 +33,10 @@ const SENT = 'sent-order'; // survives that the page is loaded again before the 
 const needsApproval = (preview?: Preview): boolean =>
   [...UNAPPROVED, ...ABOVE_LIMIT, NEEDS_TERMS].includes(preview?.code ?? '');
 
-/** A preview holds for one order under one approval. */
-const previewKey = (order: NewOrder): string => JSON.stringify([order, pageApproval()?.expires_at]);
+/** A preview holds for one order of one account. */
+const previewKey = (order: NewOrder): string => JSON.stringify([order, exchange.session?.account ?? null]);
+
+const approvalKey = (): number | undefined => pageApproval()?.expires_at;
 
 /** The order form: what an order would do, then what it has done. On phones it is a sheet from below. */
 @customElement('order-ticket')
@@ -49,7 +51,7 @@ export class OrderTicket extends View {
   @state() private sending = '';
   @state() private answer?: Answer;
   #touched = false; // from then on the price stays as it is
-  #preview?: { order: string; price: string; value: Preview };
+  #preview?: { order: string; approval?: number; price: string; value: Preview };
   #trouble = '';
   #asked = { order: '', state: '', time: 0, waits: false };
   #timer?: ReturnType<typeof setTimeout>;
@@ -125,7 +127,8 @@ export class OrderTicket extends View {
   #askPreview(): void {
     const order = orderOf(this.#draft);
     if (typeof order === 'string' || this.#asked.waits || this.answer) return;
-    const text = previewKey(order);
+    const about = { order: previewKey(order), approval: approvalKey(), price: order.price };
+    const text = JSON.stringify(about);
     const now = `${exchange.books.get(this.market.id)?.version} ${exchange.balances?.cash} ${this.market.state}`;
     if (text === this.#asked.order && now === this.#asked.state) return;
     const pause = text === this.#asked.order ? this.#asked.time + PREVIEW_EVERY_MS - Date.now() : 0;
@@ -137,7 +140,7 @@ export class OrderTicket extends View {
     this.#asked = { order: text, state: now, time: Date.now(), waits: true };
     post<Preview>('/v1/orders/preview', order)
       .then((value) => {
-        this.#preview = { order: text, price: order.price, value };
+        this.#preview = { ...about, value };
         this.#trouble = '';
       })
       .catch((error) => {
@@ -150,11 +153,15 @@ export class OrderTicket extends View {
       });
   }
 
-  /** A worst price that follows the market keeps its preview until the next one comes, or the button would blink. */
+  /**
+   * A preview stays until the next one comes, or the button would blink: while the worst price follows the market, and
+   * under a new approval unless it asked for one.
+   */
   #previewOf(order: NewOrder): Preview | undefined {
     const known = this.#preview;
-    const price = known && this.kind === 'market' && !this.#touched ? known.price : order.price;
-    return known?.order === previewKey({ ...order, price }) ? known.value : undefined;
+    if (!known || (needsApproval(known.value) && known.approval !== approvalKey())) return undefined;
+    const price = this.kind === 'market' && !this.#touched ? known.price : order.price;
+    return known.order === previewKey({ ...order, price }) ? known.value : undefined;
   }
 
   protected override render(): TemplateResult {
@@ -376,7 +383,8 @@ export class OrderTicket extends View {
         act: () => this.#startAgain(),
       };
     }
-    this.#asked.state = ''; // asks for the preview again
+    if (needsApproval(this.#preview?.value)) this.#preview = undefined;
+    this.#asked.order = ''; // asks for the preview again, at once
     this.requestUpdate();
   }
 

@@ -1,5 +1,5 @@
 // Addresses of the pages. Links are plain links; a click on one of ours shows the page without loading it again.
-import { redraw } from './view';
+import { redrawNow } from './view';
 
 const TITLE = 'Quorumbook';
 
@@ -21,7 +21,7 @@ export const seriesPath = (name: string, more?: Record<string, string | number>)
 export function go(path: string, replace = false): void {
   history[replace ? 'replaceState' : 'pushState'](null, '', path);
   dispatchEvent(new Event('routed'));
-  redraw();
+  redrawNow();
 }
 
 export const entitle = (title = ''): void => void (document.title = title ? `${title} · ${TITLE}` : TITLE);

@@ -5,11 +5,16 @@ const PAUSE_MS = 250; // people cannot read faster
 let pausing = false;
 let missed = false;
 
-/** Renders everything that is on the page: at once, but at most four times a second. */
+/** Renders everything that is on the page. After what a person did, an outdated button would lose their next click. */
+export function redrawNow(): void {
+  views.forEach((view) => view.requestUpdate());
+}
+
+/** Renders at once, but at most four times a second. For what changes by itself, such as prices. */
 export function redraw(): void {
   missed = pausing;
   if (pausing) return;
-  views.forEach((view) => view.requestUpdate());
+  redrawNow();
   pausing = true;
   setTimeout(() => {
     pausing = false;
