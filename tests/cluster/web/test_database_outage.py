@@ -3,16 +3,18 @@
 import os
 import secrets
 import signal
+import sqlite3
 import subprocess
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager, suppress
+from contextlib import closing, contextmanager, suppress
 from pathlib import Path
 from typing import NamedTuple
 
 import pytest
 
 from quorumbook.client.history.database import open_database
+from quorumbook.cluster.web.login.local_copy import FILE
 from quorumbook.cluster.web.venue.past import THREADS
 from tests.support.history.postgresql_server import PostgresqlServer, find_programs
 from tests.support.terminal import Terminal, running_cluster, settle
@@ -94,7 +96,7 @@ def test_trading_continues_without_the_database_even_after_a_restart(
         assert alice("GET", "/v1/status").json["history"] is False
         assert alice("GET", "/v1/fills").json["code"] == "database_unavailable"
         assert status_of(alice, f"/v1/pictures/{'0' * 32}") == 503
-        assert site.terminal("status")["web"][0]["health"] == "degraded: database"
+        settle(lambda: site.terminal("status")["web"][0]["health"] == "degraded: database")
         with other.running():
             assert_trades(at(other.url, bot))
             assert_trades(at(other.url, alice))
@@ -137,7 +139,8 @@ def test_api_keys_can_only_cancel_and_revoke_after_a_long_database_outage(
         assert bot("POST", "/v1/orders", ORDER).status == 200
         site.server.kill()
         try:
-            settle(lambda: not is_ready(other.url))
+            settle(lambda: not checks_of(other.url)["permissions"])
+            assert not is_ready(other.url)
             assert bot("POST", "/v1/orders", ORDER).json["code"] == "database_unavailable"
             assert closing_of(stream) == (1008, "database_unavailable")
             assert bot("DELETE", "/v1/orders").status == 200
@@ -229,8 +232,12 @@ def test_restored_dump_does_not_reactivate_revoked_keys_or_logins(
     subprocess.run([programs / "pg_restore", "-d", address, dump], check=True)
 
     # The first has the copy of the machine that took the revocation. The second is a new machine.
-    state = str(site.terminal.data / "web")
-    first = OtherWeb(site.terminal.data, tmp_path / "first", database=address, state=state)
+    with (
+        closing(sqlite3.connect(site.terminal.data / "web" / FILE)) as in_use,
+        closing(sqlite3.connect(tmp_path / FILE)) as copy,
+    ):
+        in_use.backup(copy)
+    first = OtherWeb(site.terminal.data, tmp_path / "first", database=address, state=str(tmp_path))
     second = OtherWeb(site.terminal.data, tmp_path / "second", database=address)
     for web in (first, second):
         with web.running():

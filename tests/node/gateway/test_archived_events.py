@@ -182,6 +182,9 @@ def test_replay_that_its_client_abandons_is_freed_without_garbage_collection(
         async with archiving_node(tmp_path) as node:
             async with Client([("127.0.0.1", node.port)], TRADERS[0]) as trader:
                 await trade(trader, 1, 300)
+            archive = node.history.archive
+            assert archive is not None
+            await wait_until(lambda: not archive._waiting)  # Its thread writes the events.
             monkeypatch.setattr(EventArchive, "read", read_for_ever)
             gc.collect()
             before = count_replays()
