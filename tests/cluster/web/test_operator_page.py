@@ -66,6 +66,7 @@ def test_operator_page_lists_pending_decisions_with_working_commands(
     assert Browser(venue.url)("GET", f"/v1/markets/{market}").json["rules"].startswith("<b>Gusts")
     assert Axe().run(page).response["violations"] == []
     page.get_by_role("button", name="Log out").click()
+    expect(page.get_by_role("button", name="Connect wallet")).to_be_visible()
     page.goto("/operator")
     expect(page.get_by_text("quorumbook web login")).to_be_visible()
     visitor.leave()

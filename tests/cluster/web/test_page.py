@@ -82,10 +82,15 @@ class Visitor:
         """Send the requests that wait."""
         self.page.evaluate("release()")
 
+    def choose_wallet(self, name: str) -> None:
+        """Choose a wallet in the open dialog, and wait until that closes: it swallows typing."""
+        self.page.get_by_role("button", name=name).click()
+        expect(self.page.locator("dialog.connect")).to_be_hidden()
+
     def log_in(self) -> None:
         """Connect the wallet."""
         self.page.get_by_role("button", name="Connect wallet").first.click()
-        self.page.get_by_role("button", name="Signer").click()
+        self.choose_wallet("Signer")
         expect(self.page.locator(".cash")).to_contain_text("Cash")
 
     def leave(self) -> None:
@@ -116,7 +121,7 @@ def test_new_user_buys_yes_and_sees_updates_without_reloading(visitor: Visitor) 
 
     page.goto("/")
     page.get_by_role("button", name="Connect wallet").click()
-    page.get_by_role("button", name="Test wallet").click()
+    visitor.choose_wallet("Test wallet")
     expect(page.get_by_role("link", name="Cash $1,000.00")).to_be_visible()
     page.get_by_role("link", name="Weather").click()
     page.get_by_role("button", name="Snow on Sunday", exact=True).click()
@@ -201,7 +206,7 @@ def test_user_withdraws_and_deposits_on_the_page(visitor: Visitor) -> None:
     page = visitor.page
     page.goto("/portfolio")
     page.get_by_role("button", name="Connect wallet").first.click()
-    page.get_by_role("button", name="Test wallet").click()
+    visitor.choose_wallet("Test wallet")
     page.get_by_role("tab", name="Withdraw").click()
     page.get_by_label("Amount in USDC").fill("300")
     page.get_by_role("button", name="Withdraw $300.00").click()

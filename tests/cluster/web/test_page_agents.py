@@ -107,7 +107,7 @@ def test_agent_whose_creation_was_interrupted_gets_its_key_later(visitor: Visito
     page = visitor.page
     page.goto("/agents")
     page.get_by_role("button", name="Connect a wallet to create an agent").click()
-    page.get_by_role("button", name="Test wallet").click()
+    visitor.choose_wallet("Test wallet")
     page.route("**/v1/api-keys", lambda route: route.abort(), times=1)
     page.get_by_label("Name", exact=True).fill("late")
     page.get_by_role("button", name="Sign and give it $50.00").click()
@@ -144,6 +144,7 @@ def test_page_shows_the_terms_first_and_lets_a_blocked_user_sell(
         expect(page.get_by_text("buy or deposit from your location")).to_be_visible()
         expect(page.get_by_role("button", name="You can only sell")).to_be_disabled()
         check_looks(page, tmp_path, "blocked")
+        expect(page.get_by_text("You hold 200 YES")).to_be_visible()
         page.locator("#ticket").get_by_text("Sell", exact=True).click()
         page.get_by_role("button", name="Sell YES for $80.00").click()
         expect(page.get_by_role("heading", name="✓ Sold 200 YES")).to_be_visible()

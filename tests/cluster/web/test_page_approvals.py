@@ -112,7 +112,7 @@ def test_order_button_stays_enabled_when_the_approvals_load_late(
     expect(page.get_by_role("button", name=BUY)).to_be_enabled()
     page.locator("form.ticket .send").evaluate(RECORD_TEXTS)
 
-    with page.expect_response("**/v1/orders/preview"):
+    with page.expect_response("**/v1/orders/preview"), page.expect_response("**/v1/approvals"):
         protected_visitor.release()
 
     assert "One moment…" not in page.evaluate("texts")
@@ -126,7 +126,7 @@ def test_withdrawal_key_is_used_until_the_exchange_has_approvals(
     page.route("**/v1/approvals", lambda route: route.fulfill(json=old_rules))
     page.goto("/portfolio")
     page.get_by_role("button", name="Connect wallet").first.click()
-    page.get_by_role("button", name="Test wallet").click()
+    protected_visitor.choose_wallet("Test wallet")
     page.get_by_role("tab", name="Withdraw").click()
     page.get_by_role("button", name="Withdraw $200.00").click()
     expect(page.get_by_text("$200.00 will be paid out.")).to_be_visible()

@@ -21,7 +21,7 @@ def connect(visitor: Visitor) -> StrictWallet:
     visitor.install(wallet)
     page.goto("/portfolio")
     page.get_by_role("button", name="Connect wallet").first.click()
-    page.get_by_role("button", name="Strict").click()
+    visitor.choose_wallet("Strict")
     expect(page.get_by_text("Your wallet is on another network.")).to_be_visible()
     assert wallet.approved == ["personal_sign"]
     wallet.approved.clear()
@@ -86,6 +86,6 @@ def test_contract_wallet_logs_in_on_the_right_network(visitor: Visitor) -> None:
     visitor.install(wallet)
     page.goto("/portfolio")
     page.get_by_role("button", name="Connect wallet").first.click()
-    page.get_by_role("button", name="Strict").click()
+    visitor.choose_wallet("Strict")
     expect(page.get_by_text("holds 10,000")).to_be_visible()
     assert wallet.approved == ["personal_sign", ADD, "personal_sign"]
