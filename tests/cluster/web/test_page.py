@@ -83,7 +83,7 @@ class Visitor:
         self.page.evaluate("release()")
 
     def choose_wallet(self, name: str) -> None:
-        """Choose a wallet in the open dialog, and wait until that closes: it swallows typing."""
+        """Choose a wallet in the dialog, and wait until it closes. Until then typing is lost."""
         self.page.get_by_role("button", name=name).click()
         expect(self.page.locator("dialog.connect")).to_be_hidden()
 
