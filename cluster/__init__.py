@@ -1,6 +1,8 @@
 """The programs around the nodes: command line, web server, settler and history."""
 
-if __name__ == "cluster":  # Imported from a checkout by its old name.
-    from quorumbook._old_names import answer_to
+from quorumbook import _old_names
 
-    answer_to(__name__)
+if __name__ == "cluster":  # Imported from a checkout by its old name.
+    _old_names.answer_to(__name__)
+else:
+    _old_names.find_moved_in_cluster()

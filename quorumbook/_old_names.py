@@ -7,7 +7,7 @@ that Python asks. Nothing is loaded twice, so both names give the same classes.
 from __future__ import annotations
 
 import sys
-from importlib.machinery import ModuleSpec
+from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
@@ -46,6 +46,22 @@ MOVED = {
 }
 """Modules that have another place in their package now."""
 
+MOVED_IN_CLUSTER = {
+    "settlement.log_rotation": "service.log_rotation",
+    "settlement.logs": "service.logs",
+}
+"""Modules that moved after they were released as `quorumbook.cluster.NAME`."""
+
+MOVED_NAMES = {
+    "history.running": {
+        "service.health": "Figures",
+        "service.source": "SILENCE_SECONDS find_source",
+    },
+    "settlement.settler.metrics": {"service.health": "serve"},
+}
+"""Names that left a module of `quorumbook.cluster` which still exists, by their new module."""
+
+_CLUSTER = "quorumbook.cluster."
 _RECORDS = "quorumbook.client.record_types"
 RENAMED = {
     "quorumbook.client.commands.administration": {"Bounds": "TradingLimits"},
@@ -116,6 +132,46 @@ class _OldModules:
         return ModuleSpec(name, _Alias()) if found else None  # type: ignore[arg-type]
 
 
+class _MovedInCluster:
+    """Finds what has moved inside `quorumbook.cluster`."""
+
+    def find_spec(
+        self, name: str, path: Sequence[str] | None = None, target: ModuleType | None = None
+    ) -> ModuleSpec | None:
+        """Return the spec of a module that has moved, or that some names have left."""
+        short = name.removeprefix(_CLUSTER)
+        if short == name:
+            return None
+        if short in MOVED_IN_CLUSTER:
+            return ModuleSpec(name, _Alias())  # type: ignore[arg-type]
+        found = PathFinder.find_spec(name, path, target) if short in MOVED_NAMES else None
+        if found is not None and found.origin is not None:
+            found.loader = _WithMovedNames(name, found.origin)
+        return found
+
+
+class _WithMovedNames(SourceFileLoader):
+    """Loads a module that imports its former names when somebody asks for them."""
+
+    def exec_module(self, module: ModuleType) -> None:
+        """Run the module, and give it a `__getattr__`."""
+        from importlib import import_module  # noqa: PLC0415
+
+        def moved(name: str) -> object:
+            for home, names in MOVED_NAMES[self.name.removeprefix(_CLUSTER)].items():
+                if name in names.split():
+                    return getattr(import_module(_CLUSTER + home), name)
+            raise AttributeError(f"module {self.name!r} has no attribute {name!r}")
+
+        super().exec_module(module)
+        vars(module)["__getattr__"] = moved
+
+
+def find_moved_in_cluster() -> None:
+    """Keep the released names inside `quorumbook.cluster` working."""
+    sys.meta_path.insert(0, _MovedInCluster())
+
+
 def find_package(name: str) -> ModuleSpec:
     """Return the spec of one of our packages, by its old name.
 
@@ -142,4 +198,6 @@ def _find_modules() -> None:
 
 
 def _new_name(name: str) -> str:
+    if name.startswith(_CLUSTER):
+        return _CLUSTER + MOVED_IN_CLUSTER[name.removeprefix(_CLUSTER)]
     return f"quorumbook.{MOVED.get(name, name)}"

@@ -72,7 +72,7 @@ def run(  # noqa: PLR0913 - one argument for each option
     from quorumbook.cluster.backups.node_watch import await_commit_record, require_current
     from quorumbook.cluster.backups.priority import with_low_priority
     from quorumbook.cluster.backups.schedule import Periods, Schedule, work_folder
-    from quorumbook.cluster.settlement.logs import log_to_output
+    from quorumbook.cluster.service.logs import log_to_output
 
     log_to_output(as_json=as_json)
     with backup_failures_explained():
@@ -109,7 +109,7 @@ def node_folder(deployment: Deployment, number: int) -> Path:
 
 async def _serve(schedule: "Schedule", metrics: Address | None) -> None:
     from quorumbook.cluster.backups.metrics import BackupMetrics
-    from quorumbook.cluster.history.running import until_stopped
+    from quorumbook.cluster.service.running import until_stopped
 
     async def work() -> None:
         with schedule.running():

@@ -80,12 +80,12 @@ def run(
 
     Example: quorumbook maker run markets.toml
     """
-    from quorumbook.cluster.history.running import until_stopped
     from quorumbook.cluster.markets.file import read_markets_file
     from quorumbook.cluster.markets.maker.maker import MakerStatus
     from quorumbook.cluster.markets.maker.metrics import MakerMetrics
     from quorumbook.cluster.markets.maker.running import Exchange, make_markets
-    from quorumbook.cluster.settlement.logs import log_to_output
+    from quorumbook.cluster.service.logs import log_to_output
+    from quorumbook.cluster.service.running import until_stopped
 
     log_to_output(as_json=as_json)
     with failures_explained(ClientError):

@@ -50,11 +50,11 @@ def run(
 
     Example: quorumbook resolver run markets.toml --key resolver.key --node 10.0.0.1:7410
     """
-    from quorumbook.cluster.history.running import find_source
     from quorumbook.cluster.local.deployment import open_deployment
     from quorumbook.cluster.markets.file import read_markets_file
     from quorumbook.cluster.markets.resolvers.running import run_resolver
-    from quorumbook.cluster.settlement.logs import log_to_output
+    from quorumbook.cluster.service.logs import log_to_output
+    from quorumbook.cluster.service.source import find_source
     from quorumbook.cluster.web.installation import catalogue_address, is_known
 
     log_to_output(as_json=as_json)

@@ -61,8 +61,8 @@ def _connector(
     data: Path, nodes: tuple[Address, ...], key: Path | None, authorities: Path | None
 ) -> Callable[[], Client]:
     from quorumbook.client.history.location import history_address
-    from quorumbook.cluster.history.running import find_source
     from quorumbook.cluster.markets.programs import CREATOR
+    from quorumbook.cluster.service.source import find_source
 
     if nodes and not data.is_dir() and history_address(data).startswith(str(data)):
         raise DeploymentError(
@@ -212,10 +212,10 @@ def run(
 
     Example: quorumbook series run markets.toml --metrics 127.0.0.1:7406
     """
-    from quorumbook.cluster.history.running import until_stopped
     from quorumbook.cluster.markets.file import read_markets_file
     from quorumbook.cluster.markets.scheduler import Scheduler
-    from quorumbook.cluster.settlement.logs import log_to_output
+    from quorumbook.cluster.service.logs import log_to_output
+    from quorumbook.cluster.service.running import until_stopped
 
     log_to_output(as_json=as_json)
     with failures_explained(ClientError), catalogue_of(data) as catalogue:

@@ -56,7 +56,7 @@ def run(*, file: Path, as_json: bool) -> None:
     """
     import uvloop
 
-    from quorumbook.cluster.settlement.logs import log_to_output
+    from quorumbook.cluster.service.logs import log_to_output
     from quorumbook.cluster.web import server
     from quorumbook.cluster.web.settings import load_settings
 

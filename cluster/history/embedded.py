@@ -99,7 +99,7 @@ def start_history(deployment: Deployment, address: str = "") -> None:
 def _warn_unless_recordable(root: Path) -> None:
     """Compare the history with the log now, so that no query answers from one that was lost."""
     from quorumbook.cluster.history.binding import bind, prepare
-    from quorumbook.cluster.history.running import find_source
+    from quorumbook.cluster.service.source import find_source
 
     try:
         with closing(open_database(history_address(root))) as database:
@@ -125,7 +125,7 @@ def open_history(root: Path) -> History:
 
 
 def _compare_with_log(root: Path) -> None:
-    from quorumbook.cluster.history.running import find_source
+    from quorumbook.cluster.service.source import find_source
 
     with closing(open_database(history_address(root), create=False)) as database:
         mark = read_mark(database)

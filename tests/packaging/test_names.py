@@ -108,6 +108,19 @@ def test_moved_modules_exist_only_at_their_new_path() -> None:
         assert not find_spec(f"quorumbook.{old}"), old
 
 
+def test_what_moved_inside_cluster_keeps_its_released_names() -> None:
+    def module(name: str) -> object:
+        return import_module(f"quorumbook.cluster.{name}")
+
+    for old, new in _old_names.MOVED_IN_CLUSTER.items():
+        assert module(old) is module(new)
+    for old, homes in _old_names.MOVED_NAMES.items():
+        assert not hasattr(module(old), "never_there")
+        for new, names in homes.items():
+            for name in names.split():
+                assert getattr(module(old), name) is getattr(module(new), name)
+
+
 def test_public_names_match_between_type_checking_and_runtime() -> None:
     block = next(
         line

@@ -49,7 +49,7 @@ def publish(
     from quorumbook.client.history.database import open_database
     from quorumbook.cluster.history.nats_connection import NatsOptions
     from quorumbook.cluster.history.running import run_publisher
-    from quorumbook.cluster.settlement.logs import log_to_output
+    from quorumbook.cluster.service.logs import log_to_output
 
     log_to_output(as_json=as_json)
     with (

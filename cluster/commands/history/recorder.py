@@ -93,8 +93,9 @@ def record(
 
     Example: quorumbook history record --node 10.0.0.1:7410 --key recorder.key
     """
-    from quorumbook.cluster.history.running import find_source, run
-    from quorumbook.cluster.settlement.logs import log_to_output
+    from quorumbook.cluster.history.running import run
+    from quorumbook.cluster.service.logs import log_to_output
+    from quorumbook.cluster.service.source import find_source
 
     log_to_output(as_json=as_json)
     with failures_explained(ClientError):
@@ -222,7 +223,7 @@ def rewind(
     from quorumbook.client.history.database import open_database
     from quorumbook.cluster.history.rewind import last_shared_index
     from quorumbook.cluster.history.rewind import rewind as run
-    from quorumbook.cluster.history.running import find_source
+    from quorumbook.cluster.service.source import find_source
 
     def find_index() -> int:
         if log_index is not None:

@@ -42,8 +42,8 @@ def audit(
 
     Example: quorumbook settlement audit --vault 0x... --follow --metrics 127.0.0.1:9102
     """
+    from quorumbook.cluster.service.logs import log_to_output
     from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION
-    from quorumbook.cluster.settlement.logs import log_to_output
     from quorumbook.cluster.settlement.published import following
     from quorumbook.cluster.settlement.published.audit import Audit
 

@@ -65,12 +65,12 @@ def claimer(
 
     Example: quorumbook settlement claimer --key gas.key --least 5 --daily-gas 0.002
     """
-    from quorumbook.cluster.history.running import until_stopped
+    from quorumbook.cluster.service.logs import log_to_output
+    from quorumbook.cluster.service.running import until_stopped
     from quorumbook.cluster.settlement.claimer.budget import open_budget
     from quorumbook.cluster.settlement.claimer.claimer import Claimer
     from quorumbook.cluster.settlement.claimer.metrics import ClaimerMetrics
     from quorumbook.cluster.settlement.claimer.running import keep_claiming
-    from quorumbook.cluster.settlement.logs import log_to_output
     from quorumbook.cluster.settlement.signers.key_signers import read_key
     from quorumbook.cluster.settlement.signers.signers import SignerError
 

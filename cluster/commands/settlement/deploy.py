@@ -154,7 +154,7 @@ def signer(*, socket: Path, where: str, record: Path, as_json: bool) -> None:
     import asyncio
     from contextlib import closing
 
-    from quorumbook.cluster.settlement.logs import log_to_output
+    from quorumbook.cluster.service.logs import log_to_output
     from quorumbook.cluster.settlement.signers.key_signers import private_key
     from quorumbook.cluster.settlement.signers.signer_server import SignedBatches, SignerServer
     from quorumbook.cluster.settlement.signers.signers import SignerError

@@ -41,7 +41,7 @@ def run(*, file: Path, as_json: bool) -> None:
 
     Example: quorumbook settlement run --config settler.toml
     """
-    from quorumbook.cluster.settlement.logs import log_to_output
+    from quorumbook.cluster.service.logs import log_to_output
     from quorumbook.cluster.settlement.settler import running
     from quorumbook.cluster.settlement.signers.signers import SignerError
     from quorumbook.config import load_settler

@@ -4,13 +4,14 @@ import asyncio
 
 from quorumbook.client import Client
 from quorumbook.client.transport.connection import Address
-from quorumbook.cluster.history.running import Source, until_stopped
 from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.observations import Observations
 from quorumbook.cluster.markets.resolvers.metrics import ResolverMetrics
 from quorumbook.cluster.markets.resolvers.publishing import CataloguePublisher
 from quorumbook.cluster.markets.resolvers.resolver import Resolver
 from quorumbook.cluster.markets.resolvers.sources import Sources, chain_urls, check_readable
+from quorumbook.cluster.service.running import until_stopped
+from quorumbook.cluster.service.source import Source
 
 
 async def run_resolver(

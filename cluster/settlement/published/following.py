@@ -11,10 +11,10 @@ from prometheus_client import ProcessCollector
 from prometheus_client.core import GaugeMetricFamily, Metric
 from prometheus_client.registry import Collector
 
+from quorumbook.cluster.service.health import serve
+from quorumbook.cluster.service.log_rotation import reopen_on_signal
 from quorumbook.cluster.settlement.chain.vault_chain import ChainError
-from quorumbook.cluster.settlement.log_rotation import reopen_on_signal
 from quorumbook.cluster.settlement.published.audit import KINDS, Audit, Finding
-from quorumbook.cluster.settlement.settler.metrics import serve
 from quorumbook.node.stop_signals import stopping_with
 
 PREFIX: Final = "quorumbook_vault_audit"

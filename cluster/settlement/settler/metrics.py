@@ -1,10 +1,9 @@
 """What a settler tells Prometheus; docs/on-call/metrics.md says which figures mean trouble."""
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterator
 from typing import Final, NamedTuple
-from wsgiref.types import StartResponse, WSGIApplication, WSGIEnvironment
 
-from prometheus_client import CollectorRegistry, ProcessCollector, make_wsgi_app, start_http_server
+from prometheus_client import ProcessCollector
 from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
 from prometheus_client.registry import Collector
 
@@ -22,40 +21,6 @@ class GasPrice(NamedTuple):
 
     now: Callable[[], int]
     most: int
-
-
-def serve(
-    metrics: Collector, host: str, port: int, trouble: Callable[[], str] | None = None
-) -> Callable[[], None]:
-    """Serve Prometheus at any kind of address; return a function that ends that. Raises OSError.
-
-    With `trouble`, /healthz and /readyz answer 503 and its text while it returns one.
-    """
-    registry = CollectorRegistry()
-    registry.register(metrics)
-    server, thread = start_http_server(port, host, registry)
-    if trouble is not None:
-        server.set_app(_with_health(make_wsgi_app(registry), trouble))
-
-    def stop() -> None:
-        server.shutdown()
-        server.server_close()
-        thread.join()
-
-    return stop
-
-
-def _with_health(metrics: WSGIApplication, trouble: Callable[[], str]) -> WSGIApplication:
-    def answer(request: WSGIEnvironment, start: StartResponse) -> Iterable[bytes]:
-        path = request["PATH_INFO"]
-        if path not in {"/healthz", "/readyz", "/livez"}:
-            return metrics(request, start)
-        reason = "" if path == "/livez" else trouble()
-        status = "503 Service Unavailable" if reason else "200 OK"
-        start(status, [("Content-Type", "text/plain; charset=utf-8")])
-        return [f"{reason or 'ok'}\n".encode()]
-
-    return answer
 
 
 class SettlerMetrics(Collector):

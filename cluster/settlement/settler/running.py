@@ -10,10 +10,11 @@ import structlog
 from quorumbook.client import Client, load_key
 from quorumbook.client.transport.known_nodes import KnownNodes
 from quorumbook.cluster.local.deployment import GENESIS_CLUSTER_ID
+from quorumbook.cluster.service.health import serve
+from quorumbook.cluster.service.log_rotation import reopen_on_signal
 from quorumbook.cluster.settlement.chain.web3_chain import Settings, Web3Chain
-from quorumbook.cluster.settlement.log_rotation import reopen_on_signal
 from quorumbook.cluster.settlement.settler.batch_files import BatchFiles
-from quorumbook.cluster.settlement.settler.metrics import GasPrice, SettlerMetrics, serve
+from quorumbook.cluster.settlement.settler.metrics import GasPrice, SettlerMetrics
 from quorumbook.cluster.settlement.settler.root_verifier import Resources
 from quorumbook.cluster.settlement.settler.settler import PollIntervals, Settler
 from quorumbook.cluster.settlement.settler.venue_client import SdkVenueClient

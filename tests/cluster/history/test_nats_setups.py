@@ -23,7 +23,7 @@ from quorumbook.cluster.history.partitions import Month
 from quorumbook.cluster.history.progress import PublisherProgress
 from quorumbook.cluster.history.publisher import BrokerSetupError, keep_publishing
 from quorumbook.cluster.history.retention import remove_before
-from quorumbook.cluster.settlement.settler.metrics import serve
+from quorumbook.cluster.service.health import serve
 from quorumbook.node.domain.terms import Intent
 from tests.support.free_ports import free_ports
 from tests.support.history.exchange import Exchange

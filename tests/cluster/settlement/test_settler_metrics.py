@@ -7,7 +7,8 @@ import pytest
 from prometheus_client import CollectorRegistry
 
 from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.settlement.settler.metrics import PREFIX, GasPrice, SettlerMetrics, serve
+from quorumbook.cluster.service.health import serve
+from quorumbook.cluster.settlement.settler.metrics import PREFIX, GasPrice, SettlerMetrics
 from tests.support.paths import ROOT
 from tests.support.reference_model.settlement import SettlementWorld, begun_world
 

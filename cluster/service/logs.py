@@ -1,4 +1,4 @@
-"""What a process of settlement says, a line each, for people or as JSON."""
+"""What a program says, a line each, for people or as JSON."""
 
 import os
 import sys

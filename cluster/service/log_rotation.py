@@ -1,4 +1,4 @@
-"""Log rotation of settlers and signers, whose output a file keeps.
+"""Log rotation of programs whose output goes to a file.
 
 The process renames a file that is full. `logrotate` may do it, too, and may send SIGHUP. Either way
 the process goes on in a new file of the old name.
