@@ -2,31 +2,27 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from datetime import timedelta
 from pathlib import Path
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING, Final, cast
 
 from obstore.exceptions import BaseError
 from obstore.store import S3Store
 
 from quorumbook.cluster.backups.files import Files, MissingFileError, StoredFile, StoreError
+from quorumbook.cluster.backups.s3_settings import S3Settings
 from quorumbook.cluster.parsing.written_times import nanoseconds_of
 
 if TYPE_CHECKING:
-    from obstore.store import S3Config
+    from obstore.store import ClientConfig, S3Config
 
-MACHINE_ROLE: Final = "QUORUMBOOK_S3_MACHINE_ROLE"
 REQUEST_SECONDS: float = 60.0
 """For one request, which carries one part at most."""
 RETRY_SECONDS: float = 10.0
 """A failed request is repeated for so long. Commands should say soon that S3 is down."""
 _PART_BYTES: Final = 8 << 20
-_YES: Final = frozenset({"1", "true", "yes", "on"})
-_BUCKET: Final = re.compile(r"[A-Za-z0-9][\w.-]+")
-_KEYS: Final = ("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY")
 _CAUSES: Final = {
     "InvalidAccessKeyId": "the server does not know AWS_ACCESS_KEY_ID",
     "SignatureDoesNotMatch": "AWS_SECRET_ACCESS_KEY is wrong",
@@ -49,22 +45,21 @@ class S3Files(Files):
 
     def __init__(self, address: str, environment: Mapping[str, str]) -> None:
         """Check address and settings, without a request. Raises StoreError."""
-        bucket, _, prefix = address[len("s3://") :].partition("/")
-        if not _BUCKET.fullmatch(bucket):
-            raise StoreError(
-                "an address in S3 is s3://BUCKET/PREFIX; the server belongs into AWS_ENDPOINT_URL"
-            )
+        settings = S3Settings(address, environment)
         self.address = address.rstrip("/")
-        config = _config(environment)
+        has_tls = not settings.endpoint.startswith("http://")
+        options: ClientConfig = {
+            "allow_http": not has_tls,
+            "timeout": timedelta(seconds=REQUEST_SECONDS),
+        }
+        if has_tls and (authorities := settings.authorities()):
+            options["root_certificate"] = authorities
         with self._explained():
             self._store = S3Store(
-                bucket,
-                prefix=prefix.strip("/") or None,
-                config=config,
-                client_options={
-                    "allow_http": config.get("endpoint", "").startswith("http://"),
-                    "timeout": timedelta(seconds=REQUEST_SECONDS),
-                },
+                settings.bucket,
+                prefix=settings.prefix or None,
+                config=cast("S3Config", settings.config),
+                client_options=options,
                 retry_config={
                     "max_retries": 8,
                     "retry_timeout": timedelta(seconds=RETRY_SECONDS),
@@ -118,39 +113,3 @@ class S3Files(Files):
             first_line = text.partition("\n")[0].partition("<")[0].strip(": ")
             cause = next((why for word, why in _CAUSES.items() if word in text), first_line)
             raise StoreError(f"{self.address}: {cause}") from error
-
-
-def _config(environment: Mapping[str, str]) -> S3Config:
-    """Return the library's settings.
-
-    Without keys it would ask the cloud's metadata address for some, which only works, and is only
-    safe, on a machine that was set up for it.
-    """
-
-    def value(*names: str) -> str:
-        return next(filter(None, (environment.get(name, "").strip() for name in names)), "")
-
-    config: S3Config = {
-        "region": value("AWS_REGION", "AWS_DEFAULT_REGION") or "us-east-1",
-        "disable_bulk_delete": True,
-    }
-    missing = [name for name in _KEYS if not value(name)]
-    if not missing:
-        config["access_key_id"], config["secret_access_key"] = map(value, _KEYS)
-    elif len(missing) < len(_KEYS) or value(MACHINE_ROLE).lower() not in _YES:
-        raise StoreError(
-            f"S3 needs credentials: set {' and '.join(missing)}. To use the role of a machine in "
-            f"AWS instead, set {MACHINE_ROLE}=true"
-        )
-    if endpoint := value("AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL", "AWS_ENDPOINT"):
-        if not re.fullmatch(r"https?://[\w.:\[\]-]+(/[\w./-]*)?", endpoint):
-            raise StoreError("AWS_ENDPOINT_URL must be like https://HOST or https://HOST:PORT")
-        if endpoint.startswith("http://") and value("AWS_ALLOW_HTTP").lower() not in _YES:
-            raise StoreError(
-                "AWS_ENDPOINT_URL has no TLS, so others could read the backups; if you mean that, "
-                "set AWS_ALLOW_HTTP=true"
-            )
-        config["endpoint"] = endpoint.rstrip("/")
-    if token := value("AWS_SESSION_TOKEN"):
-        config["session_token"] = token
-    return config

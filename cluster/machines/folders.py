@@ -162,17 +162,25 @@ class Folders:
 
     def _backups(self) -> None:
         placement = self._placement
-        variables = {**placement.backups, location.VARIABLE: self._database}
         self.parts[placement.recorder].append("backup-trial")
         self._units[placement.recorder].append("quorumbook-backup-trial.timer")
-        self._variables(placement.recorder, "backup", **variables)
+        self._backup_settings(placement.recorder)
         nodes: dict[str, int] = {}
         for member in self.deployment.members:
             nodes.setdefault(member.host, member.number)
         for host, number in list(nodes.items())[:_BACKUP_MACHINES]:
             metrics = placement.backup_metrics(host)
             self._add(host, f"backup@{number}", "quorumbook-backup", metrics)
-            self._variables(host, "backup", METRICS=metrics, **variables)
+            self._backup_settings(host, METRICS=metrics)
+
+    def _backup_settings(self, host: str, **own: object) -> None:
+        placement = self._placement
+        variables = {**own, **placement.backups, location.VARIABLE: self._database}
+        self._variables(host, "backup", **variables)
+        if placement.backup_authorities:
+            folder = self.folder(host) / ("data" if placement.in_containers else "env")
+            name = Path(placement.backup_authorities_file).name
+            self._write(folder / name, placement.backup_authorities)
 
     def _servers(self) -> None:
         placement = self._placement

@@ -54,6 +54,13 @@ class Placement:
     """The variables that say where backups go. Without them there are none."""
     in_containers: bool = False
     """The hosts are the services of config/deployment/exchange-compose.yml."""
+    backup_authorities: bytes = b""
+    """The certificates by which backups verify the server of S3, if not the system's."""
+
+    @property
+    def backup_authorities_file(self) -> str:
+        """Where the programs find `backup_authorities`."""
+        return f"{'/data' if self.in_containers else '/etc/quorumbook'}/backup-authorities.pem"
 
     def __post_init__(self) -> None:
         """Raise DeploymentError if the ports do not fit."""

@@ -34,6 +34,9 @@ done
 install -d /etc/quorumbook
 install -m 0644 "$files/units" /etc/quorumbook/
 [ ! -d "$files/env" ] || install -m 0600 "$files"/env/*.env /etc/quorumbook/
+for certificates in "$files"/env/*.pem; do
+  [ ! -e "$certificates" ] || install -m 0644 "$certificates" /etc/quorumbook/
+done
 
 # It listens on one address, which must be up before it starts.
 if [ -d "$files/postgresql" ]; then

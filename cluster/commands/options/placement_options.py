@@ -3,12 +3,13 @@
 import os
 import ssl
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any, Final, TypeVar
 
 import click
 
+from quorumbook.cluster.backups.s3_settings import S3Settings
 from quorumbook.cluster.machines.placement import (
     Placement,
     Vault,
@@ -16,6 +17,7 @@ from quorumbook.cluster.machines.placement import (
     checked_url,
     is_address,
 )
+from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.config.settler import is_http_address
 from quorumbook.contracts.addresses import checksummed, parse_address
@@ -25,16 +27,6 @@ _Decorated = TypeVar("_Decorated", bound=Callable[..., Any])
 COMPOSE_NODES: Final = ("node-1", "node-2", "node-3")
 _COMPOSE_PROXY: Final = "172.29.74.2"
 """As in config/deployment/exchange-compose.yml."""
-_S3_KEYS: Final = ("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY")
-_S3_VARIABLES: Final = (
-    *_S3_KEYS,
-    "AWS_REGION",
-    "AWS_DEFAULT_REGION",
-    "AWS_ENDPOINT",
-    "AWS_ENDPOINT_URL",
-    "AWS_ENDPOINT_URL_S3",
-    "AWS_ALLOW_HTTP",
-)
 _OPTIONS: Final = (
     click.option("--url", help="What traders open. With it, all parts get their settings."),
     click.option("--web", multiple=True, help="Host of a web process; may be repeated."),
@@ -82,7 +74,7 @@ class PlacementOptions:
     def placement(self, base_port: int) -> Placement | None:
         """Return where the parts run; None for only nodes. Raises DeploymentError, AddressError."""
         if self.compose:
-            return self._in_containers(base_port)
+            return self._with_backups(self._in_containers(base_port))
         if self.url is None:
             self._refuse(self.__slots__, "needs --url, the address that traders open")
             return None
@@ -95,7 +87,7 @@ class PlacementOptions:
                 f"web processes know the proxy by its IP address: give --proxy that of {proxy}"
             )
         recorder = checked_host(self.recorder or database)
-        return Placement(
+        placement = Placement(
             url=checked_url(self.url),
             web=web,
             proxy=proxy,
@@ -108,8 +100,8 @@ class PlacementOptions:
             nats=_variable("QUORUMBOOK_NATS", "--publish") if self.publish else "",
             certificate=self._certificate(),
             vault=self._vault(),
-            backups=self._backups(),
         )
+        return self._with_backups(placement)
 
     def _in_containers(self, base_port: int) -> Placement:
         hosts = ("web", "proxy", "database", "recorder", "prometheus")
@@ -126,7 +118,7 @@ class PlacementOptions:
             base_port=base_port,
             nats="nats://nats:4222",
             certificate=self._certificate(),
-            backups=self._backups() or {"QUORUMBOOK_BACKUPS": "/backups"},
+            backups={"QUORUMBOOK_BACKUPS": "/backups"},
             in_containers=True,
         )
 
@@ -158,17 +150,27 @@ class PlacementOptions:
             raise DeploymentError("QUORUMBOOK_RPC must have addresses with http:// or https://")
         return Vault(checksummed(parse_address(self.vault)), self.chain_id, urls)
 
-    def _backups(self) -> dict[str, str]:
+    def _with_backups(self, placement: Placement) -> Placement:
+        """Add all that lets this shell reach the bucket."""
         if self.backups is None:
-            return {}
-        if not self.backups.startswith("s3://") or not self.backups[5:].partition("/")[0]:
+            return placement
+        if not self.backups.startswith("s3://"):
             raise DeploymentError("--backups must be like s3://BUCKET/PREFIX")
         if os.environ.get("AWS_SESSION_TOKEN"):
             raise DeploymentError("--backups needs a key that does not expire, not a session's")
-        for name in _S3_KEYS:
-            _variable(name, "--backups")
-        given = {name: os.environ[name] for name in _S3_VARIABLES if os.environ.get(name)}
-        return {"QUORUMBOOK_BACKUPS": self.backups, **given}
+        settings = S3Settings(self.backups, os.environ)
+        for name in ("HTTPS_PROXY", "HTTP_PROXY", "ALL_PROXY"):
+            if os.environ.get(name) or os.environ.get(name.lower()):
+                print_lines(
+                    f"warning: {name} is not copied, because the machines are in another network. "
+                    "If they need it to reach S3, add it to each machines/HOST/env/backup.env",
+                    err=True,
+                )
+        variables = {"QUORUMBOOK_BACKUPS": self.backups, **settings.portable_variables()}
+        if authorities := settings.authorities():
+            file = placement.backup_authorities_file
+            variables |= dict.fromkeys(settings.authority_variables(), file)
+        return replace(placement, backups=variables, backup_authorities=authorities)
 
 
 def _variable(name: str, option: str) -> str:

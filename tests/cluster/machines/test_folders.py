@@ -32,7 +32,7 @@ EVERYTHING: Final = (
 VARIABLES: Final = {
     "AWS_ACCESS_KEY_ID": "id",
     "AWS_SECRET_ACCESS_KEY": "secret/+=",
-    "AWS_SESSION_TOKEN": "",
+    **dict.fromkeys(("AWS_SESSION_TOKEN", "AWS_CA_BUNDLE", "SSL_CERT_FILE", "SSL_CERT_DIR"), ""),
     "QUORUMBOOK_NATS": "nats://10.0.0.10:4222",
     "QUORUMBOOK_RPC": "https://one.example/key https://two.example",
 }
@@ -55,6 +55,34 @@ def secrets_in(folder: Path) -> set[str]:
     files = [*folder.rglob("*.key"), *folder.rglob("*.pem")]
     names = {str(file.relative_to(folder)) for file in files if file.name != "authorities.pem"}
     return {name for name in names if not name.startswith("machines/")}
+
+
+@pytest.mark.parametrize(
+    ("options", "hosts", "folder", "seen_as"),
+    [
+        (EVERYTHING, ("10.0.0.1", "10.0.0.2", "10.0.0.7"), "env", "/etc/quorumbook"),
+        ("--compose --backups s3://bucket/first", ("node-1", "node-2"), "data", "/data"),
+    ],
+)
+def test_backups_get_the_settings_of_s3_and_the_authority_without_its_key(
+    tmp_path: Path, options: str, hosts: tuple[str, ...], folder: str, seen_as: str
+) -> None:
+    certificate = "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n"
+    (tmp_path / "own.pem").write_text(f"a private key\n{certificate}")
+    given = {"AWS_VIRTUAL_HOSTED_STYLE_REQUEST": "true", "AWS_SERVER_SIDE_ENCRYPTION": "AES256"}
+    with pytest.MonkeyPatch.context() as patch:
+        for name, value in {**given, "SSL_CERT_FILE": str(tmp_path / "own.pem")}.items():
+            patch.setenv(name, value)
+        root = create(tmp_path / "new", options)
+
+    for host in hosts:
+        machine = root / "machines" / host
+        written = dict(
+            one.split("=", 1) for one in (machine / "env/backup.env").read_text().split()
+        )
+        assert given.items() <= written.items()
+        assert written["SSL_CERT_FILE"] == f"{seen_as}/backup-authorities.pem"
+        assert (machine / folder / "backup-authorities.pem").read_text() == certificate
 
 
 def test_each_machine_has_only_its_own_keys_and_nobody_else_reads_them(tmp_path: Path) -> None:
@@ -213,8 +241,10 @@ def test_url_is_written_as_browsers_write_it(typed: str, url: str) -> None:
         (EVERYTHING.replace("10.0.0.2", "10.0.0.1"), "", "needs its own machine"),
         ("--compose --web 10.0.0.4", "", "--web does not go with --compose"),
         ("--compose --base-port 8000", "", "--base-port does not go with --compose"),
-        (EVERYTHING, "AWS_SECRET_ACCESS_KEY=", "variable AWS_SECRET_ACCESS_KEY"),
+        (EVERYTHING, "AWS_SECRET_ACCESS_KEY=", "set AWS_SECRET_ACCESS_KEY"),
         (EVERYTHING, "AWS_SESSION_TOKEN=token", "does not expire"),
+        (EVERYTHING, "SSL_CERT_FILE=missing.pem", "SSL_CERT_FILE names missing.pem"),
+        (EVERYTHING, "AWS_ENDPOINT_URL_S3=s3.example", "must be like https://HOST"),
         (EVERYTHING, "QUORUMBOOK_RPC=wss://one.example", "http:// or https://"),
         (EVERYTHING, "QUORUMBOOK_NATS=nats://a:b$c@host", "QUORUMBOOK_NATS cannot contain"),
     ],
