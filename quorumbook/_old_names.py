@@ -47,12 +47,29 @@ MOVED = {
 """Modules that have another place in their package now."""
 
 MOVED_IN_CLUSTER = {
+    "history.embedded": "deploy.history",
+    "local.side_upgrade": "deploy.side_upgrade",
+    "local.upgrade_record": "deploy.upgrade_record",
+    "local.upgrading": "deploy.upgrading",
+    "markets.embedded": "deploy.markets",
+    "markets.maker.embedded": "deploy.maker",
+    "markets.resolvers.embedded": "deploy.resolvers",
+    "settlement.claimer.embedded": "deploy.claimer",
+    "settlement.embedded": "deploy.settlement",
     "settlement.log_rotation": "service.log_rotation",
     "settlement.logs": "service.logs",
+    "settlement.settler_nodes": "deploy.settler_nodes",
+    "web.catalogue_tables": "catalogue.tables",
+    "web.embedded": "deploy.web",
+    "web.store": "catalogue.store",
 }
 """Modules that moved after they were released as `quorumbook.cluster.NAME`."""
 
 MOVED_NAMES = {
+    "deploy.settlement": {
+        "settlement.bound_vault": "REACHED_SECONDS_MAX await_settled await_vault deposit "
+        "owner_address settler_file",
+    },
     "history.running": {
         "service.health": "Figures",
         "service.source": "SILENCE_SECONDS find_source",

@@ -14,13 +14,14 @@ import uvloop
 
 from quorumbook.chaos.measure.cluster import start_all, temporary_cluster
 from quorumbook.chaos.measure.options import Measurement
+from quorumbook.cluster.deploy.settlement import SettlementOptions, begin, complete
 from quorumbook.cluster.load.demonstration import await_agreement
 from quorumbook.cluster.load.flow import Flow
 from quorumbook.cluster.load.replaying import LoadOptions, ReplayResult, replay_flow
 from quorumbook.cluster.local import side_processes
 from quorumbook.cluster.local.deployment import Deployment
 from quorumbook.cluster.local.processes import await_leader, await_stopped, signal_node, start_node
-from quorumbook.cluster.settlement.embedded import SettlementOptions, await_settled, begin, complete
+from quorumbook.cluster.settlement.bound_vault import await_settled
 
 RATE: Final = 100
 """Commands per second, so that each batch has changes."""

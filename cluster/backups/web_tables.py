@@ -16,7 +16,7 @@ from quorumbook.client.history.database import (
     Transaction,
     open_database,
 )
-from quorumbook.cluster.web.store import MIGRATIONS, SCHEMA, now_ms
+from quorumbook.cluster.catalogue.store import MIGRATIONS, SCHEMA, now_ms
 
 PICTURES: Final = "web_pictures"
 _NEVER_COPIED: Final = ("web_logins", "web_requests")

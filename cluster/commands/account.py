@@ -27,8 +27,8 @@ from quorumbook.cluster.local.status import find_other_processes
 from quorumbook.cluster.output.console import usdc
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.times import at_text
-from quorumbook.cluster.settlement.embedded import bound_vault, owner_address
-from quorumbook.cluster.settlement.embedded import deposit as deposit_by_vault
+from quorumbook.cluster.settlement.bound_vault import bound_vault, owner_address
+from quorumbook.cluster.settlement.bound_vault import deposit as deposit_by_vault
 from quorumbook.cluster.settlement.procedures.wallet_registration import (
     open_by_wallet,
     wallet_address,

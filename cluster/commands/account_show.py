@@ -16,7 +16,7 @@ from quorumbook.cluster.commands.venue_access import read
 from quorumbook.cluster.output.console import shares, usdc
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.times import at_text
-from quorumbook.cluster.settlement.embedded import bound_vault
+from quorumbook.cluster.settlement.bound_vault import bound_vault
 from quorumbook.cluster.venue import clients
 from quorumbook.cluster.venue.holdings import Holdings, accounts_of_owner, last_transfer
 from quorumbook.config.settler import is_http_address

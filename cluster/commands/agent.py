@@ -105,8 +105,8 @@ def create(
 
     Example: quorumbook agent create alice scout --spend 50 --hours 24
     """
+    from quorumbook.cluster.deploy.web import broker_public_key
     from quorumbook.cluster.web.agents import create_agent, web_address
-    from quorumbook.cluster.web.embedded import broker_public_key
 
     if not 0 < len(name) <= _NAME_MAX or not name.isprintable() or name.strip().isdecimal():
         raise click.BadParameter(

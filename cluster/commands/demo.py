@@ -15,7 +15,8 @@ from quorumbook.client import ClientError
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result
-from quorumbook.cluster.history.embedded import start_history
+from quorumbook.cluster.deploy.history import start_history
+from quorumbook.cluster.deploy.settlement import begin, complete
 from quorumbook.cluster.load.demo_text import report_lines
 from quorumbook.cluster.load.demonstration import ROWS, free_base_port, run_demo
 from quorumbook.cluster.load.example_exchange import (
@@ -48,7 +49,6 @@ from quorumbook.cluster.local.processes import (
 from quorumbook.cluster.local.side_processes import stop_side_processes
 from quorumbook.cluster.output.console import FAILED, print_lines
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.embedded import begin, complete
 from quorumbook.cluster.web.processes import find_web
 from quorumbook.node._pure import build_form
 

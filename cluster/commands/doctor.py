@@ -22,7 +22,7 @@ from quorumbook.cluster.monitoring.key_placement import check_key_placement
 from quorumbook.cluster.monitoring.protection_checks import check_protection
 from quorumbook.cluster.output.console import FAILED, print_json, print_table
 from quorumbook.cluster.output.version import installed_version
-from quorumbook.cluster.settlement.embedded import bound_vault
+from quorumbook.cluster.settlement.bound_vault import bound_vault
 from quorumbook.config import ConfigError, load_profile
 
 

@@ -235,7 +235,7 @@ def _trading(stake: Stake) -> list[MarketRecord]:
 
 def _keep_evidence(data: Path, cluster_id: bytes, decision: Decision, text: str) -> None:
     """Keep the text for traders. This comes last: a correction must not wait for a database."""
-    from quorumbook.cluster.web.catalogue_tables import Subjects, write_evidence
+    from quorumbook.cluster.catalogue.tables import Subjects, write_evidence
 
     event, markets, _ = decision.stake
     subjects = Subjects(cluster_id, {event.number: event}, {one.number: one for one in markets})

@@ -9,7 +9,7 @@ from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import wide_option
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.history.embedded import has_history, history_process, history_trouble
+from quorumbook.cluster.deploy.history import has_history, history_process, history_trouble
 from quorumbook.cluster.local.deployment import Deployment, open_deployment
 from quorumbook.cluster.local.side_processes import CLAIMER, found
 from quorumbook.cluster.local.status import NodeStatus, other_process_at, poll_status

@@ -11,11 +11,22 @@ from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result
-from quorumbook.cluster.history.embedded import (
+from quorumbook.cluster.deploy.claimer import claimed_from, start_claimer
+from quorumbook.cluster.deploy.history import (
     has_history,
     history_process,
     require_database,
     start_history,
+)
+from quorumbook.cluster.deploy.markets import run_markets
+from quorumbook.cluster.deploy.settlement import (
+    NONE,
+    SettlementOptions,
+    await_settlers,
+    begin,
+    complete,
+    discard_unbound,
+    settlement_folders,
 )
 from quorumbook.cluster.local.addresses import addresses_in_use
 from quorumbook.cluster.local.deployment import (
@@ -41,21 +52,10 @@ from quorumbook.cluster.local.processes import (
 from quorumbook.cluster.local.side_processes import CLAIMER, OF_MARKETS, found, stop_side_processes
 from quorumbook.cluster.local.status import NodeStatus
 from quorumbook.cluster.local.unreadable_nodes import warn_unreadable
-from quorumbook.cluster.markets.embedded import run_markets
 from quorumbook.cluster.markets.file import MarketsFile, read_markets_file
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.claimer.embedded import claimed_from, start_claimer
-from quorumbook.cluster.settlement.embedded import (
-    DEVELOPMENT,
-    NONE,
-    SettlementOptions,
-    await_settlers,
-    begin,
-    complete,
-    discard_unbound,
-    settlement_folders,
-)
+from quorumbook.cluster.settlement.bound_vault import DEVELOPMENT
 from quorumbook.cluster.venue.roles import RULES, protect_cluster
 from quorumbook.cluster.web.processes import find_web
 from quorumbook.config import profile_names
@@ -247,7 +247,7 @@ class Beside(NamedTuple):
             if self.web or had_web or self.history is not None or had_history:
                 start_history(deployment, self.history or "")  # First: it has the database.
             if self.web or had_web:
-                from quorumbook.cluster.web.embedded import start_web
+                from quorumbook.cluster.deploy.web import start_web
 
                 start_web(deployment)
         except DeploymentError as error:

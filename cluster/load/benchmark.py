@@ -12,13 +12,14 @@ from typing import Any, Final
 
 import uvloop
 
+from quorumbook.cluster.deploy.settlement import NONE, SettlementOptions, begin, complete
 from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.load.flow import Flow
 from quorumbook.cluster.load.replaying import LoadOptions, ReplayResult, replay_flow
 from quorumbook.cluster.local.deployment import Deployment, Plan, create_deployment
 from quorumbook.cluster.local.processes import await_leader, start_node, stop_all
 from quorumbook.cluster.local.side_processes import stop_side_processes
-from quorumbook.cluster.settlement import embedded
+from quorumbook.cluster.settlement.bound_vault import DEVELOPMENT
 
 MANY_CONNECTIONS: Final = 8
 OPEN_LOOP_RATE: Final = 5_000
@@ -101,17 +102,17 @@ def temporary_cluster(nodes: int = 3, *, vault: bool = False) -> Iterator[Deploy
 
     With `vault`, a development chain holds its money, and a settler runs beside each node.
     """
-    options = embedded.SettlementOptions(embedded.DEVELOPMENT if vault else embedded.NONE)
+    options = SettlementOptions(DEVELOPMENT if vault else NONE)
     with TemporaryDirectory(prefix="quorumbook-bench-") as folder:
         deployment = create_deployment(
             Path(folder) / "cluster", Plan(nodes, free_base_port(), "default")
         )
         try:
-            embedded.begin(deployment, options)
+            begin(deployment, options)
             for member in deployment.members:
                 start_node(deployment, member.number)
             await_leader(deployment)
-            embedded.complete(deployment, options)
+            complete(deployment, options)
             yield deployment
         finally:
             stop_side_processes(deployment.root)

@@ -17,6 +17,7 @@ from typing import TYPE_CHECKING, Any, Final
 import uvloop
 
 from quorumbook.client import Client
+from quorumbook.cluster.deploy.settlement import CHAIN_PORT, METRICS_PORT
 from quorumbook.cluster.load.bulk_session import BulkSession
 from quorumbook.cluster.load.flow import Flow
 from quorumbook.cluster.load.flow_rejections import (
@@ -41,7 +42,7 @@ from quorumbook.cluster.local.processes import (
 )
 from quorumbook.cluster.local.status import NodeStatus, poll_status
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.embedded import CHAIN_PORT, METRICS_PORT, await_vault
+from quorumbook.cluster.settlement.bound_vault import await_vault
 from quorumbook.config import Endpoint
 
 if TYPE_CHECKING:

@@ -19,18 +19,19 @@ from blake3 import blake3
 from quorumbook import config
 from quorumbook.client import Client, ClientError, RejectedError
 from quorumbook.client.history.location import history_address
-from quorumbook.cluster.history.embedded import start_history
+from quorumbook.cluster.deploy.claimer import start_claimer
+from quorumbook.cluster.deploy.history import start_history
+from quorumbook.cluster.deploy.markets import run_markets
+from quorumbook.cluster.deploy.settlement import SettlementOptions
 from quorumbook.cluster.load.simulated_traders import SimulatedTraders
 from quorumbook.cluster.local.addresses import in_use
 from quorumbook.cluster.local.deployment import LOCAL_HOST, Deployment, ensure_key
 from quorumbook.cluster.local.side_processes import CLAIMER, SideProcess, require
-from quorumbook.cluster.markets.embedded import run_markets
 from quorumbook.cluster.markets.file import MarketsFile, read_markets_file
 from quorumbook.cluster.markets.texts import CatalogueAccess
 from quorumbook.cluster.output.console import print_lines
+from quorumbook.cluster.settlement.bound_vault import DEVELOPMENT, bound_vault
 from quorumbook.cluster.settlement.chain import wallet
-from quorumbook.cluster.settlement.claimer.embedded import start_claimer
-from quorumbook.cluster.settlement.embedded import DEVELOPMENT, SettlementOptions, bound_vault
 from quorumbook.cluster.venue.clients import read, trade
 from quorumbook.cluster.venue.roles import grant_role
 from quorumbook.config import Endpoint
@@ -69,7 +70,7 @@ def example_exchange(deployment: Deployment) -> Iterator[str]:
 
     The simulated traders end with the block. Raises DeploymentError.
     """
-    from quorumbook.cluster.web.embedded import start_web
+    from quorumbook.cluster.deploy.web import start_web
 
     root, file, vault = deployment.root, read_markets_file(EXAMPLE), bound_vault(deployment.root)
     assert vault is not None

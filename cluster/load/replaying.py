@@ -29,8 +29,8 @@ from quorumbook.cluster.load.flow_setup import (
 from quorumbook.cluster.local.deployment import Deployment, ensure_key
 from quorumbook.cluster.local.status import why_unserved
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.embedded import bound_vault
-from quorumbook.cluster.settlement.embedded import deposit as deposit_by_vault
+from quorumbook.cluster.settlement.bound_vault import bound_vault
+from quorumbook.cluster.settlement.bound_vault import deposit as deposit_by_vault
 
 CONNECTIONS_MAX: Final = 64
 

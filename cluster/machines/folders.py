@@ -20,6 +20,7 @@ from coincurve import PrivateKey
 from nacl.signing import SigningKey
 
 from quorumbook.client.history import location
+from quorumbook.cluster.deploy.settlement import METRICS_PORT
 from quorumbook.cluster.local.certificates import AUTHORITY_FOLDER
 from quorumbook.cluster.local.deployment import (
     CLUSTER_KEY,
@@ -34,7 +35,6 @@ from quorumbook.cluster.machines.kept_keys import KeptKeys
 from quorumbook.cluster.machines.placement import Placement, Vault
 from quorumbook.cluster.machines.roles import Grant, RoleName, write_grants
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.embedded import METRICS_PORT
 from quorumbook.cluster.settlement.signers.signatures import address
 from quorumbook.config import Endpoint
 from quorumbook.contracts.addresses import checksummed

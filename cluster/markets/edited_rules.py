@@ -9,10 +9,10 @@ import asyncio
 import orjson
 
 from quorumbook.client import Client
+from quorumbook.cluster.catalogue.tables import Kind, Subjects
 from quorumbook.cluster.markets.directory import Directory
 from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.texts import CatalogueAccess, rule_columns
-from quorumbook.cluster.web.catalogue_tables import Kind, Subjects
 
 
 async def refuse_edited_rules(

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 
 from quorumbook.client import Client
 from quorumbook.client.record_types.records import EventRecord, StatusRecord
+from quorumbook.cluster.catalogue.tables import Entry, Key, Kind, Subjects
 from quorumbook.cluster.markets import listing as steps
 from quorumbook.cluster.markets.corrected_titles import refuse_typo, unserved_rows
 from quorumbook.cluster.markets.edited_rules import refuse_edited_rules
@@ -22,7 +23,6 @@ from quorumbook.cluster.output.market_table import RESOLVED
 from quorumbook.cluster.output.times import at_text
 from quorumbook.cluster.parsing.titles import name_key
 from quorumbook.cluster.venue.roles import require_rules
-from quorumbook.cluster.web.catalogue_tables import Entry, Key, Kind, Subjects
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 

@@ -12,10 +12,10 @@ from quorumbook.client import Client, RejectedError
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.market_rules import rules_hash
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
+from quorumbook.cluster.catalogue.tables import Kind, Subjects
 from quorumbook.cluster.markets.model import EventPlan, MarketPlan
 from quorumbook.cluster.markets.texts import add_texts, planned_entry
 from quorumbook.cluster.parsing.titles import name_key
-from quorumbook.cluster.web.catalogue_tables import Kind, Subjects
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import MarketState

@@ -2,16 +2,16 @@
 
 from typing import Final
 
-from quorumbook.cluster.markets.directory import Listed
-from quorumbook.cluster.markets.model import evidence_hash
-from quorumbook.cluster.markets.texts import CatalogueAccess
-from quorumbook.cluster.web.catalogue_tables import (
+from quorumbook.cluster.catalogue.tables import (
     Kind,
     Subjects,
     own_entry,
     write_entry,
     write_evidence,
 )
+from quorumbook.cluster.markets.directory import Listed
+from quorumbook.cluster.markets.model import evidence_hash
+from quorumbook.cluster.markets.texts import CatalogueAccess
 
 
 class Observations:

@@ -8,10 +8,10 @@ from typing import Final
 from urllib.parse import quote
 from urllib.request import Request, urlopen
 
+from quorumbook.cluster.catalogue.tables import PICTURE_BYTES_MAX, picture_type
 from quorumbook.cluster.markets.columns import ADDRESSES
 from quorumbook.cluster.markets.model import MarketPlan
 from quorumbook.cluster.output.failure import reason_of
-from quorumbook.cluster.web.catalogue_tables import PICTURE_BYTES_MAX, picture_type
 
 _SECONDS: Final = 10.0
 _THREADS: Final = 8

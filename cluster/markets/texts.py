@@ -16,12 +16,8 @@ from quorumbook.client.history.database import (
     WaitLimits,
     open_database,
 )
-from quorumbook.cluster.markets.model import EventPlan, MarketPlan, Rule
-from quorumbook.cluster.markets.source import parse_source
-from quorumbook.cluster.output.times import at_text
-from quorumbook.cluster.parsing.titles import log_name, name_key
-from quorumbook.cluster.parsing.typed_names import plain_name
-from quorumbook.cluster.web.catalogue_tables import (
+from quorumbook.cluster.catalogue.store import LIMITS, MIGRATIONS, SCHEMA
+from quorumbook.cluster.catalogue.tables import (
     Entry,
     Key,
     Kind,
@@ -31,7 +27,11 @@ from quorumbook.cluster.web.catalogue_tables import (
     write_entry,
     write_picture,
 )
-from quorumbook.cluster.web.store import LIMITS, MIGRATIONS, SCHEMA
+from quorumbook.cluster.markets.model import EventPlan, MarketPlan, Rule
+from quorumbook.cluster.markets.source import parse_source
+from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.parsing.titles import log_name, name_key
+from quorumbook.cluster.parsing.typed_names import plain_name
 from quorumbook.node.domain.units import PRICE_SCALE
 
 _AT_ONCE: Final = WaitLimits(connect=2.0, lock=2.0, statement=5.0)

@@ -4,6 +4,7 @@ import time
 from collections.abc import Callable
 from typing import Final
 
+from quorumbook.cluster.deploy.settler_nodes import follow_nodes
 from quorumbook.cluster.local.addresses import in_use
 from quorumbook.cluster.local.deployment import CLUSTER_KEY_SIZE, Deployment, open_deployment
 from quorumbook.cluster.local.processes import last_error_line, start_node, stop_nodes
@@ -12,7 +13,6 @@ from quorumbook.cluster.members.access import MemberAccess
 from quorumbook.cluster.members.report import Report
 from quorumbook.cluster.members.wishes import Plan, Wish, plan_of
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.settler_nodes import follow_nodes
 from quorumbook.cluster.web.node_addresses import write_node_addresses
 from quorumbook.node.member_frames import MAX_NUMBERS, MembersChange
 from quorumbook.node.membership.member_list import Wanted

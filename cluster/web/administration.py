@@ -11,6 +11,8 @@ from quorumbook.client.history.database import DatabaseError, open_database
 from quorumbook.client.queries import Queries
 from quorumbook.client.streams.reader import Reader
 from quorumbook.client.timing import ClientTiming
+from quorumbook.cluster.catalogue.store import Store, now_ms
+from quorumbook.cluster.catalogue.tables import Kind, Subjects, write_entry, write_picture
 from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.venue.clients import find_access, trade
@@ -18,7 +20,6 @@ from quorumbook.cluster.venue.market_rules import change_terms
 from quorumbook.cluster.venue.roles import has_rules
 from quorumbook.cluster.web.admission.terms import Acceptance, find_acceptances
 from quorumbook.cluster.web.adoption import adopt, read_subjects
-from quorumbook.cluster.web.catalogue_tables import Kind, Subjects, write_entry, write_picture
 from quorumbook.cluster.web.http.operations import Access
 from quorumbook.cluster.web.installation import (
     catalogue_address,
@@ -37,7 +38,6 @@ from quorumbook.cluster.web.login.logins import (
 from quorumbook.cluster.web.login.refusals import Refusals, RefusedAttempt
 from quorumbook.cluster.web.login.tables import KEYS, LOGINS, ApiKey, Login, Permission, Table
 from quorumbook.cluster.web.processes import STOPPED, find_web, health_of
-from quorumbook.cluster.web.store import Store, now_ms
 from quorumbook.cluster.web.venue.owners import owner_text
 
 

@@ -20,8 +20,8 @@ from quorumbook.client.history.database import DatabaseError, DatabaseUnavailabl
 from quorumbook.client.queries import Queries
 from quorumbook.client.streams.reader import Reader
 from quorumbook.client.streams.subscription import Subscription
+from quorumbook.cluster.catalogue.store import Store
 from quorumbook.cluster.web.catalogue import LOST, Kind, Subjects
-from quorumbook.cluster.web.store import Store
 from quorumbook.cluster.web.venue.owners import owner_text
 from quorumbook.node.protocol.messages import MARKET_DATA, VENUE
 

@@ -14,7 +14,9 @@ import orjson
 from quorumbook.client import ClientError
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
-from quorumbook.cluster.web.catalogue_tables import (
+from quorumbook.cluster.catalogue.store import WAIT_SECONDS as STORE_SECONDS
+from quorumbook.cluster.catalogue.store import Store, too_slow
+from quorumbook.cluster.catalogue.tables import (
     LOST,
     CatalogueError,
     Entry,
@@ -27,8 +29,6 @@ from quorumbook.cluster.web.catalogue_tables import (
     read_entries,
     write_entry,
 )
-from quorumbook.cluster.web.store import WAIT_SECONDS as STORE_SECONDS
-from quorumbook.cluster.web.store import Store, too_slow
 from quorumbook.cluster.web.views.about import MS, About, Evidence, SeriesPeriod, TextChange
 
 __all__ = ["LOST", "Catalogue", "CatalogueError", "Kind", "Subjects", "slug_of"]

@@ -9,8 +9,8 @@ from collections.abc import Callable
 from typing import Final, NamedTuple
 
 from quorumbook.client.history.database import Transaction
+from quorumbook.cluster.catalogue.store import Store
 from quorumbook.cluster.web.http.problems import Problem, invalid
-from quorumbook.cluster.web.store import Store
 from quorumbook.cluster.web.venue.owners import Owners
 from quorumbook.cluster.web.venue.past import Past
 

@@ -16,6 +16,8 @@ from quorumbook.client.record_types.vault_records import VaultRecord
 from quorumbook.client.streams.reader import Reader
 from quorumbook.client.timing import ClientTiming
 from quorumbook.client.transport.known_nodes import KnownNodes
+from quorumbook.cluster.catalogue.store import LIMITS as STORE_LIMITS
+from quorumbook.cluster.catalogue.store import Store
 from quorumbook.cluster.web.admission.policy import Admission
 from quorumbook.cluster.web.adoption import Adoption
 from quorumbook.cluster.web.catalogue import Catalogue, Kind, Subjects
@@ -31,8 +33,6 @@ from quorumbook.cluster.web.login.permissions import open_permissions
 from quorumbook.cluster.web.login.refusals import Refusals
 from quorumbook.cluster.web.login.server_key import ServerKey, read_server_key
 from quorumbook.cluster.web.settings import WebSettings, endpoint_of
-from quorumbook.cluster.web.store import LIMITS as STORE_LIMITS
-from quorumbook.cluster.web.store import Store
 from quorumbook.cluster.web.venue.account_feed import AccountFeed, follow_account
 from quorumbook.cluster.web.venue.chain import Chain
 from quorumbook.cluster.web.venue.exchange import Exchange

@@ -27,7 +27,7 @@ from quorumbook.cluster.load.flow_generator import generate_flow
 from quorumbook.cluster.load.replaying import replay_flow
 from quorumbook.cluster.local.side_processes import running
 from quorumbook.cluster.output.console import print_table
-from quorumbook.cluster.settlement.embedded import await_settled, bound_vault
+from quorumbook.cluster.settlement.bound_vault import await_settled, bound_vault
 from quorumbook.node.domain.codes import Code
 from tests.benchmarks import web
 from tests.benchmarks.builds import THIS, Build

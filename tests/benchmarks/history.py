@@ -21,7 +21,7 @@ from quorumbook.client import Client
 from quorumbook.client.history import History
 from quorumbook.client.history.candles import HOUR_NS
 from quorumbook.client.history.database import DatabaseError, open_database
-from quorumbook.cluster.history.embedded import start_history
+from quorumbook.cluster.deploy.history import start_history
 from quorumbook.cluster.history.writer import HistoryWriter
 from quorumbook.cluster.load.benchmark import temporary_cluster
 from quorumbook.cluster.load.flow_frames import PARTICIPANTS, encode

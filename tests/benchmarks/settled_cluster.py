@@ -13,13 +13,14 @@ from time import monotonic
 from typing import Final
 
 from quorumbook.chaos.measure.cluster import start_all, temporary_cluster
+from quorumbook.cluster.deploy.settlement import SettlementOptions, begin, complete
 from quorumbook.cluster.load.delivery import frame_offsets
 from quorumbook.cluster.load.flow_setup import execute
 from quorumbook.cluster.load.replaying import operator_session
 from quorumbook.cluster.local.deployment import Deployment
 from quorumbook.cluster.local.side_processes import stop_side_processes
-from quorumbook.cluster.settlement import embedded
 from quorumbook.cluster.settlement.account_check import compare_accounts
+from quorumbook.cluster.settlement.bound_vault import DEVELOPMENT, await_settled, deposit
 from quorumbook.node.domain import terms
 from quorumbook.node.protocol.command_frames import CommandFrames
 from tests.benchmarks.crowds import PING_PONG
@@ -52,18 +53,18 @@ async def _trade(deployment: Deployment, fills: int) -> tuple[Counter[str], int,
 
 def main(fills: int) -> bool:
     """Trade, wait until all batches are final, and reconcile; return whether all went well."""
-    options = embedded.SettlementOptions(embedded.DEVELOPMENT)
+    options = SettlementOptions(DEVELOPMENT)
     with temporary_cluster(started=False) as deployment:
         try:
-            embedded.begin(deployment, options)
+            begin(deployment, options)
             start_all(deployment)
-            embedded.complete(deployment, options)
+            complete(deployment, options)
             owners = [owner(account) for account in range(2, PING_PONG.accounts + 1)]
-            embedded.deposit(deployment.root, owners, DEPOSIT_MICRO_USDC)
+            deposit(deployment.root, owners, DEPOSIT_MICRO_USDC)
             codes, made, seconds = asyncio.run(_trade(deployment, fills))
             print(f"{made:,} fills in {seconds:.1f} s; results of the orders: {dict(codes)}")
             start = monotonic()
-            embedded.await_settled(deployment.root)
+            await_settled(deployment.root)
             print(f"all batches were final {monotonic() - start:.1f} s later")
             found = compare_accounts(deployment)
         finally:

@@ -7,11 +7,11 @@ from typing import Final
 
 import pytest
 
+from quorumbook.cluster.deploy.claimer import METRICS_PORT
 from quorumbook.cluster.local.deployment import LOCAL_HOST, PORTS_PER_NODE
 from quorumbook.cluster.local.processes import stop_all
 from quorumbook.cluster.local.side_processes import CLAIMER, stop_side_processes
 from quorumbook.cluster.settlement.claimer.budget import DAY_SECONDS, open_budget
-from quorumbook.cluster.settlement.claimer.embedded import METRICS_PORT
 from tests.cluster.web.conftest import Venue
 from tests.support.monitoring.alert_stack import alert_stack
 from tests.support.monitoring.caused_alerts import CausedAlerts

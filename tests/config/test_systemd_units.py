@@ -13,12 +13,12 @@ from typing import Final
 
 import pytest
 
+from quorumbook.cluster.deploy.web import prepare_web
 from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.deployment import ensure_key
 from quorumbook.cluster.local.processes import stop_nodes
 from quorumbook.cluster.local.status import poll_status
 from quorumbook.cluster.settlement.signers.key_signers import make_key
-from quorumbook.cluster.web.embedded import prepare_web
 from quorumbook.cluster.web.settings import load_settings
 from tests.support.free_ports import free_ports
 from tests.support.history.exchange import Exchange

@@ -57,7 +57,7 @@ def export(
 
     Example: quorumbook history export fills fills.csv --account alice
     """
-    from quorumbook.cluster.history.embedded import open_history
+    from quorumbook.cluster.deploy.history import open_history
     from quorumbook.cluster.history.export import KINDS, CsvOutput, ParquetOutput, Selection
     from quorumbook.cluster.history.export import export as run
 

@@ -35,7 +35,7 @@ _until = click.option("--until", "until_ns", type=TIME, default=FOREVER_NS, help
 
 
 def _ask(data: Path, question: Callable[["History"], _T]) -> _T:
-    from quorumbook.cluster.history.embedded import open_history
+    from quorumbook.cluster.deploy.history import open_history
 
     with failures_explained(ClientError), open_history(data) as history:
         return question(history)

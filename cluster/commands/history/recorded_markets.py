@@ -16,7 +16,7 @@ class RecordedMarketType(MarketType):
 
     def markets(self, data: Path, ctx: click.Context, *, archived: bool) -> list[NamedMarket]:
         """Return all markets in the database."""
-        from quorumbook.cluster.history.embedded import open_history
+        from quorumbook.cluster.deploy.history import open_history
 
         del ctx, archived
         with failures_explained(ClientError), open_history(data) as history:

@@ -111,7 +111,7 @@ def status(*, data: Path, as_json: bool) -> None:
 
     Example: quorumbook history status --json
     """
-    from quorumbook.cluster.history.embedded import history_process, open_history
+    from quorumbook.cluster.deploy.history import history_process, open_history
 
     with failures_explained(ClientError), open_history(data) as history:
         index, name, source = history.recorded_index(), history.name, history.source()

@@ -50,7 +50,7 @@ def revenue(since_ns: int, until_ns: int, markets: int, maker: str | None, *, da
 
     Example: quorumbook history revenue --since 2027-01-01T00:00:00Z
     """
-    from quorumbook.cluster.history.embedded import open_history
+    from quorumbook.cluster.deploy.history import open_history
     from quorumbook.cluster.markets.maker.wallet import maker_address
 
     if until_ns <= since_ns:

@@ -45,7 +45,7 @@ def read_titles(
     data: Path, events: Iterable[EventRecord], markets: Iterable[MarketRecord]
 ) -> Titles:
     """Return the titles of events and of markets in them; none while the database fails."""
-    from quorumbook.cluster.web.catalogue_tables import Subjects
+    from quorumbook.cluster.catalogue.tables import Subjects
 
     cluster_id = bytes.fromhex(open_deployment(data).cluster_id)
     subjects = Subjects(
@@ -100,7 +100,7 @@ async def keep_texts(
     """Write the first texts of a new event or market, if there are any."""
     if not texts:
         return
-    from quorumbook.cluster.web.catalogue_tables import Kind, Subjects, write_entry
+    from quorumbook.cluster.catalogue.tables import Kind, Subjects, write_entry
 
     found = await client.queries.market(market) if market else None
     parent = await client.queries.event(found.event if found else event)

@@ -73,8 +73,8 @@ def approve(broker: str | None, wallet: Path, *, data: Path, **chosen: Any) -> R
     """
     from quorumbook.client import ClientError
     from quorumbook.client.approvals import ApprovalTerms
+    from quorumbook.cluster.deploy.web import broker_public_key
     from quorumbook.cluster.settlement.procedures import wallet_registration
-    from quorumbook.cluster.web.embedded import broker_public_key
 
     with failures_explained(ClientError):
         terms = ApprovalTerms(

@@ -14,7 +14,7 @@ from quorumbook.cluster.commands.options.values import USDC
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.settlement.vault_options import Access, address, place_options
-from quorumbook.cluster.settlement.claimer.embedded import DAILY_GAS, LEAST, key_file
+from quorumbook.cluster.deploy.claimer import DAILY_GAS, LEAST, key_file
 
 _FILE: Final = click.Path(dir_okay=False, path_type=Path)
 _WEI: Final = 10**18

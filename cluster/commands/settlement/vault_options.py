@@ -12,7 +12,7 @@ from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.output.error_hints import advised_refusal
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.embedded import bound_vault
+from quorumbook.cluster.settlement.bound_vault import bound_vault
 from quorumbook.config.settler import is_http_address
 from quorumbook.contracts.addresses import AddressError, parse_address
 

@@ -10,7 +10,7 @@ from quorumbook.client.explanations import EXPLANATIONS
 from quorumbook.client.wallet import KeyRegistry, Registered, Wallet
 from quorumbook.cluster.local.deployment import ensure_key, open_deployment, read_key
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.embedded import bound_vault, deposit
+from quorumbook.cluster.settlement.bound_vault import bound_vault, deposit
 from quorumbook.cluster.settlement.signers.key_signers import make_key
 from quorumbook.cluster.settlement.signers.key_signers import read_key as read_wallet
 from quorumbook.cluster.settlement.signers.signers import SignerError

@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Final, NamedTuple, Protocol
 
 from quorumbook.client.queries import Queries
+from quorumbook.cluster.catalogue.store import Store
 from quorumbook.cluster.web.admission.block_list import BlockList
 from quorumbook.cluster.web.admission.countries import COUNTRIES
 from quorumbook.cluster.web.admission.terms import Terms
@@ -14,7 +15,6 @@ from quorumbook.cluster.web.http.callers import Caller
 from quorumbook.cluster.web.http.headers import Proxies
 from quorumbook.cluster.web.http.problems import Problem, not_found
 from quorumbook.cluster.web.settings import WebSettings
-from quorumbook.cluster.web.store import Store
 
 _STILL: Final = "You can still cancel orders, sell and withdraw"
 _MESSAGES: Final = {

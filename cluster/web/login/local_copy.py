@@ -11,6 +11,7 @@ from tempfile import TemporaryDirectory
 from typing import Final
 
 from quorumbook.client.history.database import Transaction, WaitLimits, open_database
+from quorumbook.cluster.catalogue.store import MIGRATIONS, SCHEMA, now_ms
 from quorumbook.cluster.web.login.tables import (
     LOGIN_SECONDS,
     LOGINS,
@@ -18,7 +19,6 @@ from quorumbook.cluster.web.login.tables import (
     Table,
     batches,
 )
-from quorumbook.cluster.web.store import MIGRATIONS, SCHEMA, now_ms
 
 FILE: Final = "permissions.db"
 _LIMITS: Final = WaitLimits(lock=3.0, statement=30.0)

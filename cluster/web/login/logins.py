@@ -14,6 +14,7 @@ from cryptography.hazmat.primitives.hashes import SHA256
 from cryptography.hazmat.primitives.hmac import HMAC
 
 from quorumbook.client.history.database import ConstraintError, DatabaseError
+from quorumbook.cluster.catalogue.store import WAIT_SECONDS, now_ms
 from quorumbook.cluster.web.http.callers import Access, Caller, Weight
 from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, refused
 from quorumbook.cluster.web.login.permissions import Permissions
@@ -29,7 +30,6 @@ from quorumbook.cluster.web.login.tables import (
     Table,
     slot_of,
 )
-from quorumbook.cluster.web.store import WAIT_SECONDS, now_ms
 from quorumbook.cluster.web.venue.owners import Owners
 
 __all__ = ["COOKIE", "LOGIN_SECONDS", "ApiKey", "Logins"]

@@ -17,6 +17,7 @@ from quorumbook.client.history.database import (
     Row,
     Transaction,
 )
+from quorumbook.cluster.catalogue.store import Store, now_ms
 from quorumbook.cluster.web.login.local_copy import FILE, LocalCopy
 from quorumbook.cluster.web.login.tables import (
     KEYS,
@@ -28,7 +29,6 @@ from quorumbook.cluster.web.login.tables import (
     remove_old_logins,
 )
 from quorumbook.cluster.web.settings import WebSettings
-from quorumbook.cluster.web.store import Store, now_ms
 
 COMPARE_SECONDS: Final = 1.0
 _SAVE_MS: Final = 30_000

@@ -23,8 +23,8 @@ from quorumbook.client.history.log_marks import check_mark, read_mark
 from quorumbook.client.history.records import PastPosition
 from quorumbook.client.history.source import HistoryMismatchError
 from quorumbook.client.streams.reader import Reader
+from quorumbook.cluster.catalogue.store import Store, too_slow
 from quorumbook.cluster.web.http.problems import Problem, refused
-from quorumbook.cluster.web.store import Store, too_slow
 from quorumbook.cluster.web.venue.owners import Owners
 
 DAY_NS: Final = 86_400 * 10**9

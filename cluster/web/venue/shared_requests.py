@@ -17,8 +17,8 @@ from typing import Final
 import structlog
 
 from quorumbook.client.history.database import DatabaseError, Transaction
+from quorumbook.cluster.catalogue.store import Store
 from quorumbook.cluster.web.http.idempotency import WINDOW_SECONDS
-from quorumbook.cluster.web.store import Store
 
 READ_SECONDS: Final = 0.5
 """After this, a request goes on without the database."""

@@ -13,7 +13,7 @@ from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.deployment import Plan, create_deployment
 from quorumbook.cluster.local.processes import stop_all
 from quorumbook.cluster.local.status import poll_status
-from quorumbook.cluster.settlement.embedded import await_settled
+from quorumbook.cluster.settlement.bound_vault import await_settled
 from quorumbook.node.audit.verify import verify
 from tests.support.backups import backup_command, backup_program
 from tests.support.terminal import Terminal, running_cluster, settle

@@ -12,9 +12,9 @@ from quorumbook.cluster.backups.database_restore import RestoredTables, restore_
 from quorumbook.cluster.backups.restore_point import RestorePoint
 from quorumbook.cluster.backups.store import Store
 from quorumbook.cluster.backups.web_tables import copy_tables, load_tables
+from quorumbook.cluster.catalogue.store import MIGRATIONS, SCHEMA
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.web.login.tables import KEYS, LOGINS, ApiKey, Login
-from quorumbook.cluster.web.store import MIGRATIONS, SCHEMA
 from tests.support.backups import GrowingNode, flip_bit
 from tests.support.history.postgresql_server import PostgresqlServer
 

@@ -22,7 +22,7 @@ import click
 
 from quorumbook.client.history import History
 from quorumbook.client.history.database import Database, DatabaseError, open_database
-from quorumbook.cluster.history.embedded import history_process, start_history
+from quorumbook.cluster.deploy.history import history_process, start_history
 from quorumbook.cluster.history.rebuild import rebuild
 from quorumbook.cluster.load.benchmark import temporary_cluster
 from quorumbook.cluster.load.flow_generator import generate_flow

@@ -16,7 +16,7 @@ from quorumbook.client.history import History, HistoryMismatchError
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.source import OtherClusterError, update_source
 from quorumbook.cluster.app import app
-from quorumbook.cluster.history.embedded import history_process
+from quorumbook.cluster.deploy.history import history_process
 from quorumbook.cluster.history.rewind import rewind
 from quorumbook.cluster.local.side_processes import stop_side_processes
 from quorumbook.node.domain.terms import Intent

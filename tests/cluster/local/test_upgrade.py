@@ -11,10 +11,10 @@ from pathlib import Path
 
 import pytest
 
+from quorumbook.cluster.deploy.upgrading import Upgrade
 from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.processes import signal_node, stop_nodes
 from quorumbook.cluster.local.programs import Program, running_program
-from quorumbook.cluster.local.upgrading import Upgrade
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.node.domain.groups import NEWEST_RULES
 from tests.support.installations import install

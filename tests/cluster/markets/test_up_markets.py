@@ -12,13 +12,13 @@ import pytest
 from click.testing import CliRunner
 
 from quorumbook.cluster.app import app
+from quorumbook.cluster.deploy.markets import run_markets
+from quorumbook.cluster.deploy.side_upgrade import SideUpgrade
+from quorumbook.cluster.deploy.upgrade_record import UpgradeRecord
 from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.deployment import holds_cluster
 from quorumbook.cluster.local.processes import stop_all
 from quorumbook.cluster.local.side_processes import OF_MARKETS, found
-from quorumbook.cluster.local.side_upgrade import SideUpgrade
-from quorumbook.cluster.local.upgrade_record import UpgradeRecord
-from quorumbook.cluster.markets.embedded import run_markets
 from quorumbook.cluster.markets.file import read_markets_file
 from quorumbook.cluster.markets.model import MarketPlan
 from quorumbook.cluster.markets.programs import require_unedited_file

@@ -17,7 +17,7 @@ from quorumbook.cluster.local.processes import signal_node, stop_all
 from quorumbook.cluster.local.side_processes import OTHERS, found
 from quorumbook.cluster.members.changing import MemberChanges
 from quorumbook.cluster.members.wishes import Place, Wish
-from quorumbook.cluster.settlement.embedded import await_settled
+from quorumbook.cluster.settlement.bound_vault import await_settled
 from quorumbook.node.membership.requests import Change
 from tests.support.node.members import QUICK_CATCH_UP, documented, roomy_base_port
 from tests.support.terminal import Terminal, running_cluster, settle

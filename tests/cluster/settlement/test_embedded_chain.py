@@ -12,17 +12,17 @@ import pytest
 from click.testing import CliRunner
 
 from quorumbook.cluster.app import app
+from quorumbook.cluster.deploy.settlement import ANVIL
 from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.processes import stop_all
 from quorumbook.cluster.local.side_processes import found, stop_side_processes
-from quorumbook.cluster.settlement.chain.wallet import pass_time
-from quorumbook.cluster.settlement.embedded import (
-    ANVIL,
+from quorumbook.cluster.settlement.bound_vault import (
     DEVELOPMENT,
     await_settled,
     bound_vault,
     settler_file,
 )
+from quorumbook.cluster.settlement.chain.wallet import pass_time
 from quorumbook.contracts import deploy
 from tests.support.paths import ROOT
 from tests.support.settlement.development_chain import CHAINS, need_anvil

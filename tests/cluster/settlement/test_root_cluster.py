@@ -13,7 +13,7 @@ from nacl.signing import SigningKey
 from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.processes import stop_all
 from quorumbook.cluster.local.side_processes import running
-from quorumbook.cluster.settlement.embedded import await_settled
+from quorumbook.cluster.settlement.bound_vault import await_settled
 from tests.cluster.settlement.test_embedded_chain import reconcile
 from tests.cluster.web.test_money import TestWallet, sign_withdrawal
 from tests.support.terminal import Terminal, settle

@@ -14,7 +14,7 @@ import pytest
 from quorumbook.client import Client, SyncClient
 from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.processes import stop_all
-from quorumbook.cluster.settlement.embedded import deposit
+from quorumbook.cluster.settlement.bound_vault import deposit
 from tests.support.terminal import Terminal, settle
 from tests.support.web.browser import Browser, Wallet
 from tests.support.web.web_process import fast_requests

@@ -8,8 +8,8 @@ from typing import Any, cast
 import pytest
 
 from quorumbook.client import Client, SyncClient
+from quorumbook.cluster.deploy.web import prepare_web, start_web
 from quorumbook.cluster.load.benchmark import temporary_cluster
-from quorumbook.cluster.web.embedded import prepare_web, start_web
 from quorumbook.cluster.web.venue.market_lists import UNUSED_SECONDS
 from quorumbook.cluster.web.venue.markets import Markets
 from quorumbook.cluster.web.venue.past import Past

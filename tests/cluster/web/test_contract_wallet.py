@@ -8,7 +8,7 @@ import pytest
 from eth_abi.abi import encode
 from eth_account import Account
 
-from quorumbook.cluster.settlement.embedded import bound_vault, deposit
+from quorumbook.cluster.settlement.bound_vault import bound_vault, deposit
 from quorumbook.cluster.web.settings import ChainSettings
 from quorumbook.cluster.web.venue.chain import Chain
 from quorumbook.contracts.addresses import checksummed

@@ -12,8 +12,8 @@ from playwright.sync_api import Browser as Chromium
 from playwright.sync_api import expect
 
 from quorumbook.client.history.location import history_address
+from quorumbook.cluster.catalogue.tables import Kind, write_entry
 from quorumbook.cluster.markets.texts import CatalogueAccess
-from quorumbook.cluster.web.catalogue_tables import Kind, write_entry
 from tests.cluster.web.conftest import Venue
 from tests.cluster.web.test_page import Visitor, chromium, offer
 from tests.cluster.web.test_page_events import Match, operate

@@ -10,10 +10,10 @@ import pytest
 from playwright.sync_api import expect
 
 from quorumbook.client.history.location import history_address
+from quorumbook.cluster.catalogue.tables import Kind, write_entry
 from quorumbook.cluster.load.example_exchange import void_event
 from quorumbook.cluster.markets.model import evidence_hash
 from quorumbook.cluster.markets.texts import CatalogueAccess
-from quorumbook.cluster.web.catalogue_tables import Kind, write_entry
 from quorumbook.cluster.web.polymarket.identifiers import condition_text
 from quorumbook.node.domain.terms import PauseLevel, PauseScope
 from tests.cluster.web.test_front_page import open_period, resolve_yes

@@ -14,8 +14,8 @@ from click.testing import CliRunner
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.location import history_address
 from quorumbook.cluster.app import app
+from quorumbook.cluster.catalogue.store import MIGRATIONS, SCHEMA
 from quorumbook.cluster.local.side_processes import running
-from quorumbook.cluster.web.store import MIGRATIONS, SCHEMA
 from tests.support.terminal import Terminal, running_cluster, settle
 from tests.support.web.browser import Browser
 from tests.support.web.web_process import (

@@ -7,7 +7,7 @@ from typing import Final
 from web3 import HTTPProvider, Web3
 
 from quorumbook.cluster.local.side_processes import stop_side_processes
-from quorumbook.cluster.settlement.embedded import await_settled, bound_vault
+from quorumbook.cluster.settlement.bound_vault import await_settled, bound_vault
 from quorumbook.cluster.settlement.procedures import rotation
 from quorumbook.cluster.settlement.signers.key_signers import KeySigner, make_key, read_key
 from quorumbook.cluster.settlement.state_tree.root_payload import RootPayload, write

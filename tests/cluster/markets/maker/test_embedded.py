@@ -5,12 +5,11 @@ from collections.abc import Iterator
 import msgspec
 import pytest
 
+from quorumbook.cluster.deploy import maker, resolvers
 from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.markets.maker import embedded
 from quorumbook.cluster.markets.maker.wallet import maker_address
 from quorumbook.cluster.markets.model import MarketsFileError
-from quorumbook.cluster.markets.resolvers import embedded as resolvers
-from quorumbook.cluster.settlement.embedded import bound_vault
+from quorumbook.cluster.settlement.bound_vault import bound_vault
 from tests.support.markets import USDC, file_of
 from tests.support.terminal import Terminal, settle
 
@@ -36,7 +35,7 @@ def _real_chain(cluster: Terminal, monkeypatch: pytest.MonkeyPatch) -> None:
     vault = bound_vault(cluster.data)
     assert vault is not None
     real = msgspec.structs.replace(vault, chain_id=42_161, usdc="")
-    for module in (embedded, resolvers):
+    for module in (maker, resolvers):
         monkeypatch.setattr(module, "bound_vault", lambda _: real)
 
 
@@ -59,7 +58,7 @@ def test_report_shows_what_the_maker_has_earned_after_fees(cluster: Terminal) ->
 def test_address_and_amount_are_printed_on_a_real_chain(cluster: Terminal) -> None:
     file = file_of(RAIN.replace("100", "1000"))
     missing = 2_000 - cluster("maker", "report")["cash"] / USDC
-    first, *_ = embedded.start_maker(cluster.deployment, file)
+    first, *_ = maker.start_maker(cluster.deployment, file)
     assert f"{missing:,.6f} USDC" in first
     assert cluster("maker", "report")["address"] in first
 

@@ -13,6 +13,8 @@ from typing import Final
 
 from quorumbook.client import Client
 from quorumbook.client.history.location import history_address
+from quorumbook.cluster.deploy.maker import start_maker
+from quorumbook.cluster.deploy.resolvers import start_resolvers
 from quorumbook.cluster.local.deployment import LOCAL_HOST, Deployment, ensure_key
 from quorumbook.cluster.local.secret_files import replace
 from quorumbook.cluster.local.side_processes import (
@@ -27,7 +29,6 @@ from quorumbook.cluster.local.side_processes import (
 from quorumbook.cluster.markets.edited_rules import refuse_edited_rules
 from quorumbook.cluster.markets.file import MarketsFile, read_markets_file
 from quorumbook.cluster.markets.importing import plan_import, run_import
-from quorumbook.cluster.markets.maker.embedded import start_maker
 from quorumbook.cluster.markets.maker.funding import NO_ACCOUNT
 from quorumbook.cluster.markets.programs import (
     CREATOR,
@@ -37,7 +38,6 @@ from quorumbook.cluster.markets.programs import (
     record_of,
     remembered_file,
 )
-from quorumbook.cluster.markets.resolvers.embedded import start_resolvers
 from quorumbook.cluster.markets.texts import CatalogueAccess
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError

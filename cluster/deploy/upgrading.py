@@ -11,14 +11,14 @@ from typing import Final
 
 from msgspec import structs
 
+from quorumbook.cluster.deploy.side_upgrade import SideUpgrade
+from quorumbook.cluster.deploy.upgrade_record import Earlier, UpgradeRecord
 from quorumbook.cluster.local.deployment import Deployment
 from quorumbook.cluster.local.process_table import UnseenProcessError
 from quorumbook.cluster.local.processes import last_error_line, start_node, stop_nodes
 from quorumbook.cluster.local.programs import Program, Running, running_program
 from quorumbook.cluster.local.same_state import NodeFailedError, await_same_state
-from quorumbook.cluster.local.side_upgrade import SideUpgrade
 from quorumbook.cluster.local.status import NodeStatus, poll_status
-from quorumbook.cluster.local.upgrade_record import Earlier, UpgradeRecord
 from quorumbook.cluster.output.failure import DeploymentError, reason_of
 
 _FIRST_RULES: Final = 1

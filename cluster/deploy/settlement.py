@@ -4,11 +4,8 @@ DATA/chain/           vault.json; of a development chain blocks.jsonl or anvil.j
 DATA/settler-N/       settler.toml, keys (0600), the ledger or batches/, and its log
 """
 
-import asyncio
 import shutil
 import time
-from collections.abc import Awaitable, Callable, Iterator, Sequence
-from contextlib import contextmanager
 from pathlib import Path
 from typing import Final, NamedTuple
 
@@ -16,6 +13,7 @@ import msgspec
 from nacl.signing import SigningKey
 
 from quorumbook.client import Client, RejectedError
+from quorumbook.cluster.deploy.settler_nodes import follow_nodes, settler_numbers
 from quorumbook.cluster.local.addresses import in_use, is_free
 from quorumbook.cluster.local.deployment import (
     LOCAL_HOST,
@@ -24,7 +22,6 @@ from quorumbook.cluster.local.deployment import (
     ensure_key,
     read_key,
 )
-from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.local.process_table import tcp_ports
 from quorumbook.cluster.local.processes import POLL_SECONDS, PROGRESS_SECONDS
 from quorumbook.cluster.local.secret_files import make_folder, replace
@@ -37,8 +34,14 @@ from quorumbook.cluster.local.side_processes import (
 )
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.settlement.bound_vault import (
+    DEVELOPMENT,
+    BoundVault,
+    bound_vault,
+    chain_failures_explained,
+    vault_file,
+)
 from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION
-from quorumbook.cluster.settlement.settler_nodes import follow_nodes, settler_numbers
 from quorumbook.cluster.venue.clients import read, trade
 from quorumbook.config import Endpoint
 from quorumbook.config.settler import EVERY_MS
@@ -48,13 +51,11 @@ from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import Role
 
 NONE: Final = "none"
-DEVELOPMENT: Final = "dev"
 ANVIL: Final = "anvil"
 BATCH_SECONDS: Final = 5
 """Of venues on a development chain, whose gas costs nothing."""
 CHAIN_PORT: Final = -5
 """From the first node's port for clients."""
-REACHED_SECONDS_MAX: Final = 180.0
 METRICS_PORT: Final = 3
 """Of a settler, from its node's port for clients."""
 _ASK_SECONDS: Final = 0.1
@@ -91,31 +92,6 @@ class SettlementOptions(NamedTuple):
     """Of a vault that is deployed here; 0 for the default of the cluster's rules."""
     withdrawal_delay: int | None = None
     """Of a vault of version 3 that is deployed here, in seconds."""
-
-
-class BoundVault(msgspec.Struct, frozen=True):
-    """The vault that a cluster settles with."""
-
-    url: str
-    chain_id: int
-    vault: str
-    fee_owner: str
-    usdc: str = ""
-    """Of a development chain: anybody may mint it."""
-    chain: str = DEVELOPMENT
-    """Which one that is: `dev` or `anvil`."""
-    version: int = 0
-    """Of the contract, if it is known."""
-
-
-def bound_vault(root: Path) -> BoundVault | None:
-    """Return the vault of the cluster in `root`; None when it has none on record."""
-    file = _record(root)
-    return msgspec.json.decode(file.read_bytes(), type=BoundVault) if file.exists() else None
-
-
-def _record(root: Path) -> Path:
-    return root / "chain" / "vault.json"
 
 
 def begin(deployment: Deployment, wish: SettlementOptions) -> None:
@@ -159,7 +135,7 @@ def complete(deployment: Deployment, wish: SettlementOptions) -> BoundVault | No
         read(deployment.root, lambda client: _require_unfunded(client, wish))
         vault = _found(deployment, kind, wish) if kind else _join(deployment, wish)
         make_folder(deployment.root / "chain")
-        replace(_record(deployment.root), msgspec.json.encode(vault))
+        replace(vault_file(deployment.root), msgspec.json.encode(vault))
     follow_nodes(deployment)
     settlers = [_settler(deployment, number, vault) for number in settler_numbers(deployment)]
     keys = [read_key(one.folder / "settler.key") for one in settlers]
@@ -205,73 +181,6 @@ def discard_unbound(root: Path, kept: set[Path]) -> None:
             shutil.rmtree(folder, ignore_errors=True)
 
 
-def settler_file(root: Path) -> Path:
-    """Return the configuration of a settler of this machine, to look at the chain with."""
-    return root / "settler-1" / "settler.toml"
-
-
-def deposit(root: Path, owners: Sequence[bytes], amount: int) -> None:
-    """Mint USDC on the development chain, deposit `amount` for each owner, and await the credit."""
-    from quorumbook.cluster.settlement.chain import wallet
-
-    vault = bound_vault(root)
-    if vault is None:
-        raise DeploymentError(f"the cluster in {root} has no vault on record")
-    if not vault.usdc:
-        raise DeploymentError(
-            "only USDC of a development chain can be made here: `quorumbook account deposit "
-            f"--key` deposits a wallet's in the vault {vault.vault} for 0x{owners[0].hex()}"
-        )
-    with _failures_explained():
-        count = wallet.deposit(vault.url, (vault.vault, vault.usdc), owners, amount)
-
-    async def is_credited(client: Client) -> bool:
-        state = await client.vault.state(linearizable=True)
-        return state is not None and state.inbox_cursor >= count
-
-    await_vault(root, is_credited)
-
-
-def owner_address(root: Path, name: str) -> bytes:
-    """Return the chain address of a local wallet key, which is created if there is none."""
-    from quorumbook.cluster.settlement.signers.key_signers import KeySigner, make_key, read_key
-
-    file = root / "chain" / f"{name}.key"
-    with locked(root):  # Two commands that need it at the same time get the same key.
-        return KeySigner(read_key(file) if file.exists() else make_key(file)).address
-
-
-def await_settled(root: Path) -> None:
-    """Wait until all changes are final on the chain, and every settler has reported that."""
-
-    async def is_settled(client: Client) -> bool:
-        # First, because a withdrawal that is no longer pending is in a batch of the state below.
-        if (await client.queries.treasury()).pending:
-            return False
-        state = await client.vault.state(linearizable=True)
-        if state is None or state.lanes or state.gas or state.sequence != state.final:
-            return False
-        return all(one.final == state.final for one in await client.vault.replicas())
-
-    await_vault(root, is_settled)
-
-
-def await_vault(root: Path, reached: Callable[[Client], Awaitable[bool]]) -> None:
-    """Wait until settlers and chain have reached a state."""
-
-    async def work(client: Client) -> None:
-        deadline = time.monotonic() + REACHED_SECONDS_MAX
-        while not await reached(client):
-            if time.monotonic() > deadline:
-                raise DeploymentError(
-                    f"{REACHED_SECONDS_MAX:.0f} s were not enough for settlers and chain: see "
-                    f"{root}/settler-*/output.log and `quorumbook settlement status`"
-                )
-            await asyncio.sleep(_ASK_SECONDS)
-
-    read(root, work)
-
-
 def _development_chain(known: BoundVault | None, wish: SettlementOptions) -> str | None:
     """Return the development chain that runs here, if any. Options count until there is a vault."""
     if known is not None:
@@ -312,7 +221,7 @@ def _await_chain(deployment: Deployment, kind: str) -> None:
     if kind == ANVIL:
         from quorumbook.cluster.settlement.chain import wallet
 
-        with _failures_explained():
+        with chain_failures_explained():
             wallet.make_final(_chain_url(deployment))
 
 
@@ -332,7 +241,7 @@ def _found(deployment: Deployment, kind: str, wish: SettlementOptions) -> BoundV
         replace(folder / "gas.key", development_keys()[place].hex().encode())
     url = _chain_url(deployment)
     rules = read(deployment.root, lambda client: client.queries.status()).rules_version
-    with _failures_explained():
+    with chain_failures_explained():
         # Rules 2 tell the vault new closing times, which version 1 does not understand, and
         # only rules 3 make use of version 3.
         version = wish.version or min(rules, DEFAULT_VERSION)
@@ -367,7 +276,7 @@ def _vault_address(wish: SettlementOptions) -> str:
     """Return the vault's address in the form that all records have, however it was typed."""
     from quorumbook.contracts.deploy import address
 
-    with _failures_explained():
+    with chain_failures_explained():
         return address(wish.vault)
 
 
@@ -375,7 +284,7 @@ def _join(deployment: Deployment, wish: SettlementOptions) -> BoundVault:
     """Look at a vault that was deployed before, and note where the replicas' keys are."""
     from quorumbook.cluster.settlement.chain import wallet
 
-    with _failures_explained():
+    with chain_failures_explained():
         chain_id, fee_owner = wallet.look_at_vault(wish.chain, wish.vault)
     for number, signer in zip(deployment.voters, wish.signers, strict=True):
         key = Path(signer.removeprefix(_FILE)).resolve()
@@ -384,16 +293,6 @@ def _join(deployment: Deployment, wish: SettlementOptions) -> BoundVault:
             (folder / name).unlink(missing_ok=True)
             (folder / name).symlink_to(key)
     return BoundVault(wish.chain, chain_id, wish.vault, fee_owner)
-
-
-@contextmanager
-def _failures_explained() -> Iterator[None]:
-    from quorumbook.contracts.deploy import FAILURES
-
-    try:
-        yield
-    except FAILURES as error:
-        raise DeploymentError(f"the chain: {error}") from error
 
 
 def _settler_folder(deployment: Deployment, number: int) -> Path:

@@ -14,6 +14,7 @@ from typing import Final
 import orjson
 
 from quorumbook.client.history.location import history_address
+from quorumbook.cluster.deploy.claimer import claimed_from
 from quorumbook.cluster.local.addresses import in_use
 from quorumbook.cluster.local.deployment import (
     LOCAL_HOST,
@@ -32,8 +33,7 @@ from quorumbook.cluster.local.side_processes import (
 )
 from quorumbook.cluster.local.status import TIMEOUT_SECONDS
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.claimer.embedded import claimed_from
-from quorumbook.cluster.settlement.embedded import BoundVault, bound_vault
+from quorumbook.cluster.settlement.bound_vault import BoundVault, bound_vault
 from quorumbook.cluster.venue.clients import read
 from quorumbook.cluster.venue.roles import grant_role
 from quorumbook.cluster.web.installation import find_settings

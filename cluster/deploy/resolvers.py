@@ -12,7 +12,7 @@ from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.model import MarketsFileError
 from quorumbook.cluster.markets.resolvers.sources import check_readable, source_tables
 from quorumbook.cluster.markets.source import require_test_money
-from quorumbook.cluster.settlement.embedded import bound_vault
+from quorumbook.cluster.settlement.bound_vault import bound_vault
 from quorumbook.cluster.venue.clients import read
 from quorumbook.cluster.venue.roles import grant_role
 from quorumbook.node.domain.limits import Limit

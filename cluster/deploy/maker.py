@@ -12,7 +12,7 @@ from nacl.signing import SigningKey
 from quorumbook.client import Client
 from quorumbook.client.record_types.records import AccountRecord
 from quorumbook.client.wallet import Wallet
-from quorumbook.cluster.history.embedded import start_history
+from quorumbook.cluster.deploy.history import start_history
 from quorumbook.cluster.local.deployment import LOCAL_HOST, Deployment
 from quorumbook.cluster.local.secret_files import create, make_folder, replace
 from quorumbook.cluster.local.side_processes import SideProcess, start
@@ -21,7 +21,7 @@ from quorumbook.cluster.markets.maker.funding import cash_needed
 from quorumbook.cluster.markets.maker.settings import maker_settings
 from quorumbook.cluster.markets.maker.wallet import wallet_file
 from quorumbook.cluster.output.console import usdc
-from quorumbook.cluster.settlement.embedded import bound_vault, deposit
+from quorumbook.cluster.settlement.bound_vault import bound_vault, deposit
 from quorumbook.cluster.venue.clients import read, trade
 from quorumbook.cluster.venue.deposits import credit
 

@@ -9,6 +9,7 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Final
 
+from quorumbook.cluster.deploy.upgrade_record import Earlier, UpgradeRecord
 from quorumbook.cluster.local.deployment import Deployment
 from quorumbook.cluster.local.process_table import UnseenProcessError, tcp_ports
 from quorumbook.cluster.local.processes import POLL_SECONDS
@@ -25,7 +26,6 @@ from quorumbook.cluster.local.side_processes import (
     start_again,
     stop_side_processes,
 )
-from quorumbook.cluster.local.upgrade_record import Earlier, UpgradeRecord
 from quorumbook.cluster.output.failure import DeploymentError, reason_of
 
 START_SECONDS_MAX: Final = 180.0

@@ -10,7 +10,7 @@ from quorumbook.cluster.local.deployment import LOCAL_HOST, Deployment
 from quorumbook.cluster.local.secret_files import make_folder
 from quorumbook.cluster.local.side_processes import CLAIMER, SideProcess, start
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.embedded import BoundVault, bound_vault
+from quorumbook.cluster.settlement.bound_vault import BoundVault, bound_vault
 
 METRICS_PORT: Final = 8
 """From the cluster's base port."""

@@ -1,0 +1,1 @@
+"""The tables of texts, keys and logins, which several programs use."""

@@ -1,0 +1,1 @@
+"""The table of all programs, and what starts, upgrades and deploys them."""

@@ -1,0 +1,123 @@
+"""The vault that a cluster on this machine has on record: deposit there, and wait for it."""
+
+import asyncio
+import time
+from collections.abc import Awaitable, Callable, Iterator, Sequence
+from contextlib import contextmanager
+from pathlib import Path
+from typing import Final
+
+import msgspec
+
+from quorumbook.client import Client
+from quorumbook.cluster.local.folder_lock import locked
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.venue.clients import read
+
+DEVELOPMENT: Final = "dev"
+REACHED_SECONDS_MAX: Final = 180.0
+_ASK_SECONDS: Final = 0.1
+
+
+class BoundVault(msgspec.Struct, frozen=True):
+    """The vault that a cluster settles with."""
+
+    url: str
+    chain_id: int
+    vault: str
+    fee_owner: str
+    usdc: str = ""
+    """Of a development chain: anybody may mint it."""
+    chain: str = DEVELOPMENT
+    """Which one that is: `dev` or `anvil`."""
+    version: int = 0
+    """Of the contract, if it is known."""
+
+
+def bound_vault(root: Path) -> BoundVault | None:
+    """Return the vault of the cluster in `root`; None when it has none on record."""
+    file = vault_file(root)
+    return msgspec.json.decode(file.read_bytes(), type=BoundVault) if file.exists() else None
+
+
+def vault_file(root: Path) -> Path:
+    """Return the file with the record of the vault."""
+    return root / "chain" / "vault.json"
+
+
+def settler_file(root: Path) -> Path:
+    """Return the configuration of a settler of this machine, to look at the chain with."""
+    return root / "settler-1" / "settler.toml"
+
+
+def deposit(root: Path, owners: Sequence[bytes], amount: int) -> None:
+    """Mint USDC on the development chain, deposit `amount` for each owner, and await the credit."""
+    from quorumbook.cluster.settlement.chain import wallet
+
+    vault = bound_vault(root)
+    if vault is None:
+        raise DeploymentError(f"the cluster in {root} has no vault on record")
+    if not vault.usdc:
+        raise DeploymentError(
+            "only USDC of a development chain can be made here: `quorumbook account deposit "
+            f"--key` deposits a wallet's in the vault {vault.vault} for 0x{owners[0].hex()}"
+        )
+    with chain_failures_explained():
+        count = wallet.deposit(vault.url, (vault.vault, vault.usdc), owners, amount)
+
+    async def is_credited(client: Client) -> bool:
+        state = await client.vault.state(linearizable=True)
+        return state is not None and state.inbox_cursor >= count
+
+    await_vault(root, is_credited)
+
+
+def owner_address(root: Path, name: str) -> bytes:
+    """Return the chain address of a local wallet key, which is created if there is none."""
+    from quorumbook.cluster.settlement.signers.key_signers import KeySigner, make_key, read_key
+
+    file = root / "chain" / f"{name}.key"
+    with locked(root):  # Two commands that need it at the same time get the same key.
+        return KeySigner(read_key(file) if file.exists() else make_key(file)).address
+
+
+def await_settled(root: Path) -> None:
+    """Wait until all changes are final on the chain, and every settler has reported that."""
+
+    async def is_settled(client: Client) -> bool:
+        # First, because a withdrawal that is no longer pending is in a batch of the state below.
+        if (await client.queries.treasury()).pending:
+            return False
+        state = await client.vault.state(linearizable=True)
+        if state is None or state.lanes or state.gas or state.sequence != state.final:
+            return False
+        return all(one.final == state.final for one in await client.vault.replicas())
+
+    await_vault(root, is_settled)
+
+
+def await_vault(root: Path, reached: Callable[[Client], Awaitable[bool]]) -> None:
+    """Wait until settlers and chain have reached a state."""
+
+    async def work(client: Client) -> None:
+        deadline = time.monotonic() + REACHED_SECONDS_MAX
+        while not await reached(client):
+            if time.monotonic() > deadline:
+                raise DeploymentError(
+                    f"{REACHED_SECONDS_MAX:.0f} s were not enough for settlers and chain: see "
+                    f"{root}/settler-*/output.log and `quorumbook settlement status`"
+                )
+            await asyncio.sleep(_ASK_SECONDS)
+
+    read(root, work)
+
+
+@contextmanager
+def chain_failures_explained() -> Iterator[None]:
+    """Turn a failure of the chain into a DeploymentError."""
+    from quorumbook.contracts.deploy import FAILURES
+
+    try:
+        yield
+    except FAILURES as error:
+        raise DeploymentError(f"the chain: {error}") from error
