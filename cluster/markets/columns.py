@@ -12,6 +12,7 @@ from unicodedata import normalize
 
 from quorumbook.cluster.markets import cells
 from quorumbook.cluster.markets.model import HOUR_NS, Place, Terms, Texts
+from quorumbook.cluster.markets.secret_addresses import without_keys
 from quorumbook.cluster.markets.source import check_source, parse_source
 from quorumbook.cluster.parsing.titles import check_title, name_key
 from quorumbook.cluster.parsing.written_times import (
@@ -173,6 +174,7 @@ class Row:
             path = Path(picture.removeprefix("file://").replace("\\", "/")).expanduser()
             picture = str(self.customs.folder / path)
         category = self.text("category", _LINE_MAX)
+        name, link = without_keys(name), link if without_keys(link) == link else ""
         return Texts(category, self.text("description"), self.text("rules"), name, link, picture)
 
     def _later(self, span: str) -> int:

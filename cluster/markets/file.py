@@ -106,7 +106,8 @@ def _market(row: Row) -> MarketPlan:
         if not above and not (starts or opens):
             raise row.place.error("above", "give a threshold, or `starts` to compare two times")
         tie = row.read("ties", cells.read_tie, 0 if above else cells.read_tie("yes"))
-        rule = Rule(source, above[0] if above else None, tie, starts or opens, closes)
+        threshold, is_tie_given = above[0] if above else None, bool(row.text("ties"))
+        rule = Rule(source, threshold, tie, starts or opens, closes, is_tie_given)
     name = log_name(plain_name(row.first_title("market")))
     return MarketPlan(name, title, row.terms(), opens, closes, starts, row.texts(), rule, row.place)
 

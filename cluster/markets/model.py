@@ -77,6 +77,8 @@ class Rule:
     """What YES pays if the value equals the threshold."""
     start_ns: int
     end_ns: int
+    is_tie_given: bool = False
+    """Whether the file names `ties`."""
 
 
 @dataclass(frozen=True, slots=True)

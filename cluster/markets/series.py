@@ -138,7 +138,8 @@ class Series:
         end = " up" if self.up_or_down else "" if above is None else f" >{above:f}"
         rule = None
         if self.source is not None and compares:
-            rule = Rule(self.source, above, tie, period.start_ns, period.end_ns)
+            is_tie_given = self.tie_price is not None
+            rule = Rule(self.source, above, tie, period.start_ns, period.end_ns, is_tie_given)
         return MarketPlan(
             event + end,
             title,
