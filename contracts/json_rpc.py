@@ -8,8 +8,6 @@ import itertools
 import re
 import time
 from collections.abc import Generator, Mapping, Sequence
-from datetime import UTC, datetime
-from email.utils import parsedate_to_datetime
 from http import HTTPStatus
 from http.client import responses
 from typing import Any, Final, NamedTuple
@@ -17,6 +15,9 @@ from typing import Any, Final, NamedTuple
 import orjson
 from web3._utils.encoding import FriendlyJsonSerde, Web3JsonEncoder
 
+from quorumbook.config.outgoing.messages import Answer as Reply
+from quorumbook.config.outgoing.messages import Request, Retry
+from quorumbook.config.outgoing.retries import retry_after_s
 from quorumbook.contracts.node_text import NodeText
 
 Call = tuple[str, Any]
@@ -73,13 +74,19 @@ class Post(NamedTuple):
     content: bytes
     wait_s: float
 
-
-class Reply(NamedTuple):
-    """What came back. The names of headers are looked up in any letter case."""
-
-    status: int
-    headers: Mapping[str, str]
-    content: bytes
+    def request(self, url: str, seconds: float, *, is_idempotent: bool) -> Request:
+        """Return it as a request. `JsonRpc` itself makes the pauses that a busy node asks for."""
+        return Request(
+            url,
+            "POST",
+            self.content,
+            {"Content-Type": "application/json"},
+            seconds=seconds,
+            bytes_max=ANSWER_BYTES_MAX,
+            retry=Retry.DROPPED,
+            is_idempotent=is_idempotent,
+            follows_redirects=True,
+        )
 
 
 class JsonRpc:
@@ -159,7 +166,7 @@ class JsonRpc:
         message = errors[0]["message"] if errors else ""
         self._check_status(reply, message)
         if any(map(_is_busy, errors)):
-            raise BusyError(f"answers: {message}", _wait_s(reply.headers))
+            raise BusyError(f"answers: {message}", retry_after_s(reply.headers))
         if len(numbers) == len(found) == 1:
             return [self._answer(found[0])]
         if not found:
@@ -189,7 +196,7 @@ class JsonRpc:
 
     def _check_status(self, reply: Reply, message: str) -> None:
         """Raise NodeError for a status that says more than the answer does."""
-        status, wait_s = reply.status, _wait_s(reply.headers)
+        status, wait_s = reply.status, retry_after_s(reply.headers)
         meaning = _MEANINGS.get(status) or _PHRASES.get(status, "")
         if status < HTTPStatus.MULTIPLE_CHOICES or (message and status not in _MEANINGS):
             return
@@ -211,27 +218,6 @@ def _is_busy(error: Answer) -> bool:
         return True
     text = error["message"]
     return bool(_ABOUT_RATE.search(text)) and not _ABOUT_LOGS.search(text)
-
-
-def _wait_s(headers: Mapping[str, str]) -> float | None:
-    """Return for how long a node wants no request: `Retry-After` has seconds or a date."""
-    said = headers.get("Retry-After", "").strip()
-    if re.fullmatch(r"\d{1,9}(\.\d*)?", said):
-        return float(said)
-    until = _date(said)
-    if until is None:
-        return None
-    # By the node's own clock where it tells the time: this machine's may differ.
-    now = _date(headers.get("Date", "")) or datetime.now(UTC)
-    return max(0.0, (until - now).total_seconds())
-
-
-def _date(text: str) -> datetime | None:
-    try:
-        found = parsedate_to_datetime(text)
-    except ValueError:
-        return None
-    return found if found.tzinfo else found.replace(tzinfo=UTC)
 
 
 def _encode(request: Any) -> bytes:  # noqa: ANN401 - one or many

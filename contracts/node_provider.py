@@ -3,27 +3,14 @@
 import time
 from typing import Any, Final
 
-import requests
-from requests import exceptions
 from web3.providers.base import JSONBaseProvider
 from web3.types import RPCEndpoint, RPCResponse
 
-from quorumbook.contracts.json_rpc import ANSWER_BYTES_MAX, Call, JsonRpc, NodeError, Post, Reply
-from quorumbook.contracts.proxies import proxy_of
+from quorumbook.config.outgoing.blocking import Connections
+from quorumbook.config.outgoing.messages import Answer, RequestError
+from quorumbook.contracts.json_rpc import Call, JsonRpc, NodeError, Post
 
-_HEADERS: Final = {"Content-Type": "application/json"}
-_PART_SIZE: Final = 1 << 16
 _SEND: Final = b"eth_sendRawTransaction"
-_MEANINGS: Final = (
-    (exceptions.ProxyError, "cannot be reached through the HTTP proxy of the environment"),
-    (exceptions.SSLError, "has a TLS certificate that is not accepted here"),
-    (exceptions.Timeout, "does not answer in time"),
-    (exceptions.ChunkedEncodingError, "ends its answer in the middle"),
-    (exceptions.ContentDecodingError, "answers with damaged compression"),
-    (exceptions.ConnectionError, "cannot be reached"),
-    (exceptions.InvalidSchema, "has an address, or a proxy, of a kind that is not known here"),
-)
-"""In this order: some are kinds of others."""
 
 
 class NodeProvider(JSONBaseProvider):
@@ -37,9 +24,7 @@ class NodeProvider(JSONBaseProvider):
         self._url: Final = url
         self._timeout_s: Final = timeout_s
         self._rpc: Final = JsonRpc(url)
-        self._session: Final = requests.Session()
-        # An empty one keeps `requests` from looking for another in the environment.
-        self._proxy: Final = proxy_of(url) or ""
+        self._connections: Final = Connections()
 
     def make_request(self, method: RPCEndpoint, params: Any) -> RPCResponse:  # noqa: ANN401 - web3's signature
         """Return the answer to one call, an error or not."""
@@ -60,44 +45,11 @@ class NodeProvider(JSONBaseProvider):
         except StopIteration as end:
             return end.value
 
-    def _send(self, post: Post) -> Reply:
+    def _send(self, post: Post) -> Answer:
         time.sleep(post.wait_s)
+        # A node refuses a transaction that it has already, and a command would report a failure.
+        request = post.request(self._url, self._timeout_s, is_idempotent=_SEND not in post.content)
         try:
-            return self._sent(post.content)
-        except exceptions.ConnectionError as error:
-            # The node may have closed an idle connection just then.
-            if _SEND in post.content or isinstance(error, exceptions.Timeout):
-                raise NodeError(_meaning(error)) from error
-        except exceptions.RequestException as error:
-            raise NodeError(_meaning(error)) from error
-        try:
-            return self._sent(post.content)
-        except exceptions.RequestException as error:
-            raise NodeError(_meaning(error)) from error
-
-    def _sent(self, content: bytes) -> Reply:
-        deadline, answer = time.monotonic() + self._timeout_s, bytearray()
-        proxies = dict.fromkeys(("http", "https", "all"), self._proxy)
-        with self._session.post(
-            self._url,
-            data=content,
-            headers=_HEADERS,
-            proxies=proxies,
-            timeout=self._timeout_s,
-            stream=True,
-        ) as response:
-            for part in response.iter_content(_PART_SIZE):
-                answer += part
-                if len(answer) > ANSWER_BYTES_MAX:
-                    raise NodeError(f"answers with more than {ANSWER_BYTES_MAX} bytes")
-                if time.monotonic() > deadline:
-                    raise exceptions.Timeout
-            return Reply(response.status_code, response.headers, bytes(answer))
-
-
-def _meaning(error: exceptions.RequestException) -> str:
-    """Say what failed; the error's own text may name the address, and with it a key."""
-    for kind, meaning in _MEANINGS:
-        if isinstance(error, kind):
-            return meaning
-    return f"cannot be asked: {type(error).__name__}"
+            return self._connections.fetch(request)
+        except RequestError as error:
+            raise NodeError(str(error)) from error

@@ -216,8 +216,7 @@ def test_block_range_error_is_not_treated_as_a_rate_limit(ask: Ask) -> None:
 
 
 def test_oversized_rpc_response_raises_an_error(ask: Ask, monkeypatch: pytest.MonkeyPatch) -> None:
-    for client in (HttpProvider, NodeProvider):  # Each module imports the limit by name.
-        monkeypatch.setattr(f"{client.__module__}.ANSWER_BYTES_MAX", 1_000)
+    monkeypatch.setattr("quorumbook.contracts.json_rpc.ANSWER_BYTES_MAX", 1_000)
 
     with Provider(count).running() as node:
         assert ask(node.url, [("eth_call", ["0" * 900])])[0]["result"] == ["0" * 900]

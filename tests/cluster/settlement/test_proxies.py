@@ -6,9 +6,9 @@ import socket
 import pytest
 
 from quorumbook.cluster.settlement.chain.http_provider import HttpProvider
+from quorumbook.config.outgoing.proxies import is_local, proxy_of
 from quorumbook.contracts.json_rpc import NodeError
 from quorumbook.contracts.node_provider import NodeProvider
-from quorumbook.contracts.proxies import is_local, proxy_of
 from tests.support.settlement.rpc_provider import Provider
 
 pytestmark = pytest.mark.integration

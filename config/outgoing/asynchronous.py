@@ -1,0 +1,85 @@
+"""Sends requests from an event loop."""
+
+import asyncio
+from contextlib import aclosing
+from typing import Final
+
+import aiohttp
+
+from quorumbook.config.outgoing.certificates import tls_context
+from quorumbook.config.outgoing.messages import Answer, Failure, Request, RequestError, too_long
+from quorumbook.config.outgoing.retries import Tries, Try
+
+_FAILURES: Final = (
+    (TimeoutError, Failure.TIMEOUT),
+    (aiohttp.ClientProxyConnectionError, Failure.PROXY_SILENT),
+    (aiohttp.ClientHttpProxyError, Failure.PROXY_REFUSES),
+    (aiohttp.ClientSSLError, Failure.CERTIFICATE),
+    (aiohttp.ClientConnectorDNSError, Failure.UNKNOWN_HOST),
+    (aiohttp.ClientConnectorError, Failure.UNREACHABLE),
+    (aiohttp.ClientPayloadError, Failure.CUT_SHORT),
+    (aiohttp.ClientResponseError, Failure.NOT_HTTP),
+    (ValueError, Failure.UNUSABLE),
+)
+"""The order matters: some are subclasses of others."""
+
+
+async def fetch(request: Request) -> Answer:
+    """Return the answer to a request, with any status. Raises RequestError."""
+    async with aclosing(Connections()) as connections:
+        return await connections.fetch(request)
+
+
+class Connections:
+    """Keeps connections open between requests."""
+
+    def __init__(self) -> None:
+        self._session: aiohttp.ClientSession | None = None
+
+    async def fetch(self, request: Request) -> Answer:
+        """Return the answer to a request, with any status. Raises RequestError."""
+        tries = Tries(request)
+        while True:
+            outcome: Answer | RequestError
+            try:
+                async with asyncio.timeout(tries.seconds_left):
+                    outcome = await self._send(request, tries.next())
+            except RequestError as error:
+                outcome = error
+            except (aiohttp.ClientError, OSError, ValueError) as error:
+                # The error's own text may have the address.
+                found = (failure for kind, failure in _FAILURES if isinstance(error, kind))
+                outcome = RequestError(next(found, Failure.DROPPED))
+            pause = tries.pause_after(outcome)
+            if pause is None:
+                break
+            await asyncio.sleep(pause)
+        if isinstance(outcome, RequestError):
+            raise outcome
+        return outcome
+
+    async def aclose(self) -> None:
+        """Close all connections."""
+        session, self._session = self._session, None
+        if session is not None:
+            await session.close()
+
+    async def _send(self, request: Request, one: Try) -> Answer:
+        if self._session is None:
+            self._session = aiohttp.ClientSession(timeout=aiohttp.ClientTimeout())
+        has_tls = any(url.lower().startswith("https:") for url in (one.url, one.proxy or ""))
+        content = bytearray()
+        async with self._session.request(
+            request.method,
+            one.url,
+            data=request.body or None,
+            headers=one.headers,
+            proxy=one.proxy,
+            allow_redirects=False,
+            ssl=tls_context() if has_tls else True,
+        ) as response:
+            async for part in response.content.iter_any():
+                content += part
+                if len(content) > request.bytes_max:
+                    raise too_long(request)
+            return Answer(response.status, response.headers, bytes(content))
