@@ -1,9 +1,9 @@
 """Adds the files of a new release: `python -m tests.released.adding NAME`.
 
 Run it on the day of the release; it takes some minutes. Before that, add to `filling` what the
-state can hold now, to `PACKAGES` in `python_names` what users import now, and to the package `web`
-what is new in the web APIs. It needs PostgreSQL and NATS. Later versions are checked with these
-files, which never change.
+state can hold now, to `PACKAGES` in `python_names` what users import now, to the package `web` what
+is new in the web APIs, and to `exchange` what is new in markets files, tools and backups. It needs
+PostgreSQL and NATS. Later versions are checked with these files, which never change.
 """
 
 import argparse
@@ -19,6 +19,7 @@ from typing import Any, Final
 
 from tests.released import filling
 from tests.released.contract_code import contracts
+from tests.released.exchange.adding import add_exchange
 from tests.released.http_page import served
 from tests.released.installed import (
     BrokenError,
@@ -95,6 +96,7 @@ class Addition:
         }
         release.write("expected", expected)
         add_web(release, self._installed, self._work)
+        add_exchange(release, self._installed, self._work)
         words = ("-m", "tests.released.surface")
         surface = json.loads(self._installed.python(*words, variables={"QUORUMBOOK_PURE": "1"}))
         with Cluster(self._installed, self._work / "new") as cluster:

@@ -9,6 +9,8 @@
     vault-data.tar.xz    the folder of a cluster with a vault and a chain
     web-data.tar.xz      the folder of a cluster with a web process, SQLite and a PostgreSQL dump
     web.json.xz          its API keys and logins, its answers, and its messages in NATS
+    exchange-data.tar.xz the folder of a protected exchange, with markets files and a backup store
+    exchange.json.xz     its markets and their results, its agent's key, and the MCP tools
     histories.tar.xz     whole logs
     backup.tar.xz        a backup of node 1
 

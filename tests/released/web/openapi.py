@@ -16,8 +16,8 @@ def differences(old: dict[str, Any], new: dict[str, Any]) -> Iterator[str]:
         if name not in now:
             yield f"{name} is gone"
             continue
-        yield from _compare(request, now[name][0], f"{name}: request", is_request=True)
-        yield from _compare(answer, now[name][1], f"{name}: answer", is_request=False)
+        yield from compare(request, now[name][0], f"{name}: request", is_request=True)
+        yield from compare(answer, now[name][1], f"{name}: answer", is_request=False)
 
 
 def _operations(document: dict[str, Any]) -> dict[str, tuple[_Schema, _Schema]]:
@@ -64,7 +64,8 @@ def _by_type(schema: _Schema) -> dict[str, _Schema]:
     return found or {schema.get("type", "string" if "enum" in schema else "anything"): schema}
 
 
-def _compare(old: _Schema, new: _Schema, at: str, *, is_request: bool) -> Iterator[str]:
+def compare(old: _Schema, new: _Schema, at: str, *, is_request: bool) -> Iterator[str]:
+    """Yield a sentence for each change of a request's or an answer's schema that breaks a user."""
     before, now = _by_type(old), _by_type(new)
     sent, understood = (before, now) if is_request else (now, before)
     if "anything" not in understood and not sent.keys() <= understood.keys():
@@ -78,13 +79,13 @@ def _compare(old: _Schema, new: _Schema, at: str, *, is_request: bool) -> Iterat
         if is_request:
             yield from _new_demands(one, other, at)
         if isinstance(one.get("items"), dict):
-            yield from _compare(
+            yield from compare(
                 one["items"], other.get("items", {}), f"{at}[]", is_request=is_request
             )
         for name, field in one.get("properties", {}).items():
             if name in other.get("properties", {}):
                 kept = other["properties"][name]
-                yield from _compare(field, kept, f"{at}.{name}", is_request=is_request)
+                yield from compare(field, kept, f"{at}.{name}", is_request=is_request)
             else:
                 yield f"{at}.{name} is gone"
 
