@@ -25,10 +25,11 @@ from quorumbook.node.consensus.errors import ConsensusError
 from quorumbook.node.engine.snapshot.format import SnapshotError
 from quorumbook.node.folder_owner import FolderOwner, other_owner
 from quorumbook.node.machine import EXIT_FAILED
+from quorumbook.node.passing_errors import EXIT_TRY_AGAIN, WaitLimitError, is_passing
 from quorumbook.node.runtime import Runtime
 from quorumbook.node.stop_signals import stopping_with
 from quorumbook.node.storage.data_directory import DataDirectory
-from quorumbook.node.storage.errors import StorageError
+from quorumbook.node.storage.errors import SnapshotUncheckedError, StorageError
 from quorumbook.node.storage.first_start import set_damaged_aside
 from quorumbook.node.storage.start_notice import START_NOTICE
 from quorumbook.node.telemetry.logs import configure_logs
@@ -42,7 +43,8 @@ log = structlog.get_logger("node")
 def main(arguments: list[str] | None = None) -> int:
     """Run a node.
 
-    Return 0 after a graceful stop, 2 for an invalid configuration, 70 if it cannot continue.
+    Return 0 after a graceful stop, 2 for an invalid configuration, 70 if it cannot continue, 75 if
+    a later start may succeed.
     """
     parser = argparse.ArgumentParser(prog="python -m quorumbook.node", description=__doc__)
     parser.add_argument("--config", type=Path, required=True, help="the node's TOML file")
@@ -60,13 +62,17 @@ def main(arguments: list[str] | None = None) -> int:
     if owner := other_owner(DataDirectory(Path(config.data)).lock_file):
         return _run_as(owner, given.config, recover=given.recover)
     signal.signal(signal.SIGTERM, _end_while_loading)
+    signal.signal(signal.SIGINT, _end_while_loading)
     try:
         configure_logs(Path(config.data) / "log", config.logging.level, config.number)
         return uvloop.run(_serve(config, recover=given.recover))
+    except WaitLimitError as error:
+        print(error, file=sys.stderr)
+        return _EXIT_CONFIG
     except _UNUSABLE as error:
-        return _cannot_run(type(error).__name__, str(error))
-    except MemoryError:
-        return _cannot_run("MemoryError", "there is too little memory for the node's state")
+        return _cannot_run(error, str(error))
+    except MemoryError as error:
+        return _cannot_run(error, "there is too little memory for the node's state")
     except Exception as error:
         log.critical("node_failed", exc_info=error)
         raise
@@ -89,12 +95,14 @@ def _run_as(owner: FolderOwner, config: Path, *, recover: bool) -> int:
     return _EXIT_CONFIG
 
 
-def _cannot_run(kind: str, reason: str) -> int:
+def _cannot_run(error: Exception, reason: str) -> int:
+    kind = type(error).__name__
     with suppress(OSError):  # The log's disk may be the full one.
         log.critical("node_cannot_run", reason=reason, kind=kind)
     with suppress(OSError):
         print(f"{kind}: {reason}", file=sys.stderr, flush=True)
-    return EXIT_FAILED
+    may_pass = is_passing(error) or isinstance(error, SnapshotUncheckedError)
+    return EXIT_TRY_AGAIN if may_pass else EXIT_FAILED
 
 
 def _end_while_loading(_number: int, _frame: object) -> NoReturn:

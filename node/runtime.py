@@ -31,6 +31,7 @@ from quorumbook.node.machine import Machine, fail_stop
 from quorumbook.node.membership.member_list import Membership
 from quorumbook.node.membership.members_file import MEMBERS_FILE, members_text
 from quorumbook.node.node_status import NodeStatus
+from quorumbook.node.passing_errors import wait_out
 from quorumbook.node.storage import durable
 from quorumbook.node.storage.data_directory import DataDirectory, genesis_hash
 from quorumbook.node.storage.errors import StorageError
@@ -44,6 +45,7 @@ from quorumbook.node.storage.start_notice import StartNotice
 from quorumbook.node.telemetry.audit_logs import AuditLogs
 from quorumbook.node.telemetry.disk_reserve import NO_ROOM
 from quorumbook.node.telemetry.http_page import OperatorPage
+from quorumbook.node.telemetry.http_server import listen
 from quorumbook.node.telemetry.readings import Build
 from quorumbook.node.telemetry.trace_exporter import TraceExporter
 from quorumbook.node.telemetry.trace_senders import is_tracing_on
@@ -61,7 +63,7 @@ class Runtime:
     """
 
     def __init__(self, config: NodeConfig, version: str, *, recovering: bool = False) -> None:
-        """Open the data directory and create the parts.
+        """Open the data directory, wait for the node's addresses, and create the parts.
 
         Raises StorageError, ConsensusError, SnapshotError or CredentialsError if the data cannot be
         used, OSError if the disk cannot be read or written, or if the system's limits are too low.
@@ -78,6 +80,7 @@ class Runtime:
             require_votes(self.directory)
         genesis = self.directory.read_genesis()
         require_identity(self.directory)
+        wait_out(self._try_addresses, self._tell_waiting)
         self._store = self._open_store(genesis_hash(genesis))
         self._audit = AuditLogs(
             self.directory.audit, config.storage.audit_bytes_max, surroundings.wall_ns
@@ -130,6 +133,24 @@ class Runtime:
     def replica(self) -> Replica:
         """This node's member of the cluster."""
         return self._assembly.replica
+
+    def _try_addresses(self) -> None:
+        """Raise OSError unless the node could listen at all its addresses now."""
+        own = self._config.own
+        for role, end in (("peers", own.peer), ("clients", own.client), ("HTTP", own.http)):
+            try:
+                for one in listen(*end):
+                    one.close()
+            except OSError as error:
+                reason = (error.strerror or str(error)).partition(" (while attempting")[0]
+                raise OSError(f"cannot listen for {role} at {end}: {reason}") from error
+        self._notice.end()
+
+    def _tell_waiting(self, reason: str) -> None:
+        log.warning("start_delayed", reason=reason)
+        self._notice.tell(f"waiting: {reason}")
+        with suppress(OSError):
+            print(f"waiting: {reason}", file=sys.stderr, flush=True)  # noqa: T201 - for the journal of systemd
 
     def _cluster_keys(self) -> ClusterKeys:
         """Return a source of the current keys in the key file, with its checksum.
