@@ -47,12 +47,14 @@ MOVED = {
 """Modules that have another place in their package now."""
 
 MOVED_IN_CLUSTER = {
+    "commands.history.durations": "commands.options.durations",
     "history.embedded": "deploy.history",
     "local.side_upgrade": "deploy.side_upgrade",
     "local.upgrade_record": "deploy.upgrade_record",
     "local.upgrading": "deploy.upgrading",
     "markets.embedded": "deploy.markets",
     "markets.maker.embedded": "deploy.maker",
+    "markets.maker.settings": "markets.maker_settings",
     "markets.resolvers.embedded": "deploy.resolvers",
     "settlement.claimer.embedded": "deploy.claimer",
     "settlement.embedded": "deploy.settlement",
@@ -74,6 +76,7 @@ MOVED_NAMES = {
         "service.health": "Figures",
         "service.source": "SILENCE_SECONDS find_source",
     },
+    "parsing.written_times": {"parsing.written_durations": "duration_text written_duration"},
     "settlement.settler.metrics": {"service.health": "serve"},
 }
 """Names that left a module of `quorumbook.cluster` which still exists, by their new module."""

@@ -133,12 +133,14 @@ def set_grid(market: int, *, tick: int | None, data: Path, **chosen: int | None)
 @click.option(
     "--move", type=PRICE, help="Largest price change within the window; 0 means no limit."
 )
-@click.option("--window", "window_ns", type=SECONDS, help="Length of the window, in seconds.")
+@click.option(
+    "--window", "window_ns", type=SECONDS, help="Length of the window: seconds, or like 5m."
+)
 @click.option(
     "--pause",
     "pause_ns",
     type=SECONDS,
-    help="How long the market halts after a larger change, in seconds.",
+    help="How long the market halts after a larger change: seconds, or like 5m.",
 )
 @data_option
 @prints_result

@@ -10,6 +10,7 @@ from quorumbook.client.commands.accounts import Budget
 from quorumbook.client.record_types.key_records import KeyRecord
 from quorumbook.client.record_types.owner_records import AgentRecord
 from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.durations import Seconds
 from quorumbook.cluster.commands.options.market_names import MARKET_OR_ALL
 from quorumbook.cluster.commands.options.subjects import public_key
 from quorumbook.cluster.commands.options.timestamps import TIME_OR_NEVER
@@ -35,8 +36,8 @@ _CHOICE: Final = click.Choice(list(KINDS))
 @click.option("--spend", type=USDC, help="Most that it may spend within any window, in USDC.")
 @click.option(
     "--window",
-    type=click.IntRange(1),
-    help="Length of the window in seconds. A new agent has one day.",
+    type=Seconds(1),
+    help="Length of the window: seconds, or like 6h. A new agent has one day.",
 )
 @click.option("--exposure", type=USDC, help="Most that its open orders may lock, in USDC.")
 @click.option("--rate", type=click.IntRange(1), help="Orders per second. A new agent has 1,000.")

@@ -2,7 +2,7 @@
 
 import asyncio
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -99,8 +99,10 @@ def import_markets(
 
     Example: quorumbook market import markets.csv --dry-run
     """
+    from quorumbook.cluster.deploy.maker import maker_cash
     from quorumbook.cluster.markets.file import read_markets_file
     from quorumbook.cluster.markets.importing import plan_import, run_import
+    from quorumbook.cluster.markets.maker.funding import cash_needed, shortage
 
     async def work(client: Client) -> Result:
         with catalogue_of(data) as catalogue, Progress() as progress:
@@ -108,6 +110,10 @@ def import_markets(
                 await client.open()
                 planned = await plan_import(client, content, catalogue)
                 new = [(one.plan, market) for one in planned.listings for market in one.missing]
+                planned.notes += shortage(content, new, cash)
+                if content.series:
+                    planned.notes.append("`quorumbook series run` creates the markets of series")
+                _print_notes(planned.notes)  # Before anything is created.
                 summary = planned.summary("would be created" if dry_run else "created")
                 if not dry_run:
                     await run_import(client, planned, catalogue, progress)
@@ -115,20 +121,23 @@ def import_markets(
                 raise DeploymentError(f"{advised(error)}. Import again to continue") from error
             finally:
                 await client.close()
-        if content.series:
-            planned.notes.append("`quorumbook series run` creates the markets of series")
         return _imported(planned, new, summary, dry_run=dry_run)
 
     with failures_explained(ClientError):
         content = read_markets_file(file)
-        return asyncio.run(work(_connector(data, nodes, key, authorities)()))
+        connect = _connector(data, nodes, key, authorities)
+        cash = maker_cash(data) if cash_needed(content) and not nodes else None
+        return asyncio.run(work(connect()))
+
+
+def _print_notes(notes: Iterable[str]) -> None:
+    for note in notes:
+        print_lines(f"note: {note}", err=True)
 
 
 def _imported(
     planned: "Import", new: "list[tuple[EventPlan, MarketPlan]]", summary: str, *, dry_run: bool
 ) -> Result:
-    for note in planned.notes:
-        print_lines(f"note: {note}", err=True)
     lines = {(event.name, market.name) for event, market in new}
     markets = [
         {
@@ -163,7 +172,7 @@ def _as_dict(event: "EventPlan", market: "MarketPlan") -> dict[str, object]:
 
 
 def _row(event: "EventPlan", market: "MarketPlan") -> tuple[object, ...]:
-    from quorumbook.cluster.parsing.written_times import duration_text
+    from quorumbook.cluster.parsing.written_durations import duration_text
 
     terms = market.terms
     return (
@@ -241,6 +250,9 @@ def show(file: Path) -> Result:
 
     with failures_explained():
         content = read_markets_file(file)
+    _print_notes(content.notes)
+    if content.events:
+        _print_notes(["rows are not shown here; `quorumbook market import --dry-run` shows them"])
     found = [
         (event, market)
         for series in content.series

@@ -4,6 +4,7 @@ DATA/maker/   wallet.key, which owns its account, and the process's log
 """
 
 from functools import partial
+from pathlib import Path
 from typing import Final
 
 from coincurve import PrivateKey
@@ -13,17 +14,18 @@ from quorumbook.client import Client
 from quorumbook.client.record_types.records import AccountRecord
 from quorumbook.client.wallet import Wallet
 from quorumbook.cluster.deploy.history import start_history
-from quorumbook.cluster.local.deployment import LOCAL_HOST, Deployment
+from quorumbook.cluster.local.deployment import LOCAL_HOST, Deployment, open_deployment
 from quorumbook.cluster.local.secret_files import create, make_folder, replace
 from quorumbook.cluster.local.side_processes import SideProcess, start
 from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.maker.funding import cash_needed
-from quorumbook.cluster.markets.maker.settings import maker_settings
-from quorumbook.cluster.markets.maker.wallet import wallet_file
+from quorumbook.cluster.markets.maker.funding import Cash, cash_needed
+from quorumbook.cluster.markets.maker.wallet import maker_address, wallet_file
 from quorumbook.cluster.output.console import usdc
+from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.bound_vault import bound_vault, deposit
 from quorumbook.cluster.venue.clients import read, trade
 from quorumbook.cluster.venue.deposits import credit
+from quorumbook.node.domain.limits import Limit
 
 METRICS_PORT: Final = 7
 """From the cluster's base port."""
@@ -34,7 +36,6 @@ def start_maker(deployment: Deployment, file: MarketsFile) -> list[str]:
 
     Test money is topped up to what the file needs. Raises DeploymentError.
     """
-    maker_settings(file.maker)
     needed = cash_needed(file)
     if not needed:
         return []
@@ -51,6 +52,27 @@ def start_maker(deployment: Deployment, file: MarketsFile) -> list[str]:
     options = ("--metrics", f"{LOCAL_HOST}:{port}", "--data", str(root), "--json")
     start(SideProcess(key.parent, ("maker", "run", str(file.path), *options)))
     return lines
+
+
+def maker_cash(root: Path) -> Cash | None:
+    """Return what the maker has; None if this machine lacks its wallet or a key that may ask."""
+    try:
+        address = maker_address(root)
+        if address is None:
+            return None if open_deployment(root).is_spread else Cash()
+        account = read(root, partial(_account_of, address=address))
+    except (DeploymentError, OSError):
+        return None
+    return Cash(account.cash_free, account.cash_locked) if account else Cash()
+
+
+def is_topped_up(root: Path, file: MarketsFile) -> bool:
+    """Return whether `start_maker` can give the maker all that a file needs, in test money."""
+    vault = bound_vault(root)
+    if vault is not None and not vault.usdc:
+        return False
+    status = read(root, lambda client: client.queries.status())
+    return cash_needed(file) <= status.limits[Limit.DEPOSIT_AMOUNT]
 
 
 def _fund(deployment: Deployment, address: bytes, needed: int) -> list[str]:

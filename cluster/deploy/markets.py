@@ -13,7 +13,7 @@ from typing import Final
 
 from quorumbook.client import Client
 from quorumbook.client.history.location import history_address
-from quorumbook.cluster.deploy.maker import start_maker
+from quorumbook.cluster.deploy.maker import is_topped_up, maker_cash, start_maker
 from quorumbook.cluster.deploy.resolvers import start_resolvers
 from quorumbook.cluster.local.deployment import LOCAL_HOST, Deployment, ensure_key
 from quorumbook.cluster.local.secret_files import replace
@@ -29,7 +29,7 @@ from quorumbook.cluster.local.side_processes import (
 from quorumbook.cluster.markets.edited_rules import refuse_edited_rules
 from quorumbook.cluster.markets.file import MarketsFile, read_markets_file
 from quorumbook.cluster.markets.importing import plan_import, run_import
-from quorumbook.cluster.markets.maker.funding import NO_ACCOUNT
+from quorumbook.cluster.markets.maker.funding import NO_ACCOUNT, cash_needed, shortage
 from quorumbook.cluster.markets.programs import (
     CREATOR,
     RECORD,
@@ -89,12 +89,17 @@ def _import(deployment: Deployment, file: MarketsFile) -> list[str]:
     root = deployment.root
     read(root, lambda client: require_rules(client, "a markets file"))
     grant_role(root, Role.CREATOR, bytes(ensure_key(deployment.key_file(CREATOR)).verify_key))
+    may_lack = cash_needed(file) and not is_topped_up(root, file)
+    cash = maker_cash(root) if may_lack else None
 
     async def work(client: Client) -> list[str]:
         with closing(CatalogueAccess(history_address(root))) as catalogue, Progress() as progress:
             planned = await plan_import(client, file, catalogue)
             if planned.unserved:
                 raise DeploymentError(planned.unserved[0])
+            new = [(one.plan, market) for one in planned.listings for market in one.missing]
+            for note in shortage(file, new, cash) if may_lack else ():
+                print_lines(f"note: {note}", err=True)
             summary = planned.summary("created")
             await run_import(client, planned, catalogue, progress)
         return [*(f"note: {one}" for one in planned.notes), f"{file.path.name}: {summary}"]

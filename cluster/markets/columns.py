@@ -4,11 +4,12 @@ import re
 import tomllib
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
-from datetime import UTC, date, tzinfo
+from datetime import UTC, date, datetime, timedelta, tzinfo
 from decimal import Decimal
 from pathlib import Path
 from typing import Final, NamedTuple, TypeVar
 from unicodedata import normalize
+from zoneinfo import ZoneInfo
 
 from quorumbook.cluster.markets import cells
 from quorumbook.cluster.markets.model import HOUR_NS, Place, Terms, Texts
@@ -17,7 +18,9 @@ from quorumbook.cluster.markets.source import check_source, parse_source
 from quorumbook.cluster.parsing.titles import check_title, name_key
 from quorumbook.cluster.parsing.written_times import (
     in_zone,
+    moment_of,
     nanoseconds_of,
+    offset_text,
     written_time,
     written_zone,
 )
@@ -38,6 +41,7 @@ _LINE_MAX: Final = 500
 _TEXT_MAX: Final = 20_000
 _SHEET_ERROR: Final = re.compile(r"#(?:N/A|REF!|VALUE!|NAME\?|DIV/0!|NUM!|ERROR!|#{3,})")
 _LATER: Final = re.compile(r"in\s+(.+)", re.IGNORECASE)
+_GMT: Final = re.compile(r"\bgmt\)?$", re.IGNORECASE)
 _NOTHING: Final = {"-", "\u2013", "\u2014", "n/a", "na", "null", "nan", "never"}
 _TEXTS: Final = {"event", "market", "name", "title", "category"}
 """Here, NA may be North America."""
@@ -55,6 +59,8 @@ class Customs(NamedTuple):
     day_first: bool | None = None
     zones: Mapping[str, tzinfo] = {}
     """By column, from headings such as `closes (ET)`."""
+    units: Mapping[str, str] = {}
+    """By column, from headings such as `fees (%)`."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,6 +93,11 @@ class Row:
         except ValueError as error:
             raise self.place.error(column, str(error)) from error
 
+    def measure(self, column: str, reader: Callable[[str, str], _T], default: _T) -> _T:
+        """Like `read`, with the unit of the column's heading."""
+        unit = self.customs.units.get(column, "")
+        return self.read(column, lambda text: reader(text, unit), default)
+
     def title(self, column: str) -> str:
         """Return a title, which must be there, as one line."""
         title = " ".join(normalize("NFC", self.text(column)).split())
@@ -101,23 +112,21 @@ class Row:
 
     def zone(self) -> tzinfo | None:
         """Return the time zone, if the row or the file names one."""
-        return self.read("timezone", written_zone, None)
+        zone = self.read("timezone", written_zone, None)
+        if zone and str(zone).startswith(("Etc/GMT+", "Etc/GMT-")):
+            self.customs.notes.append(
+                f"{zone} is {offset_text(zone)}: these names have the opposite sign"
+            )
+        return zone
 
     def time(self, column: str) -> int:
         """Return a time in ns, 0 for none."""
+        moment = self.moment(column)
+        return nanoseconds_of(moment) if moment else 0
 
-        def read(text: str) -> int:
-            if later := _LATER.fullmatch(text):
-                return self._later(later[1])
-            moment = written_time(text, day_first=self.customs.day_first)
-            zone = self.zone() or self.customs.zones.get(column)
-            if moment.tzinfo is None and zone is None:
-                self.customs.notes.append(
-                    "times without a zone are read as UTC; `timezone` in the file names another"
-                )
-            return nanoseconds_of(in_zone(moment, zone or UTC))
-
-        return self.read(column, read, 0)
+    def moment(self, column: str) -> datetime | None:
+        """Return a time in the zone in which it is written."""
+        return self.read(column, lambda text: self._moment(column, text), None)
 
     def thresholds(self) -> tuple[Decimal, ...]:
         """Return the numbers of `above`."""
@@ -133,14 +142,16 @@ class Row:
     def terms(self) -> Terms:
         """Return how the market trades and resolves."""
         usual, thousands = Terms(), self.customs.thousands
-        price = self.read("price", cells.read_price, None)
-        liquidity = self.read("liquidity", lambda text: cells.read_money(text, thousands), 0)
+        price = self.measure("price", cells.read_price, None)
+        liquidity = self.measure(
+            "liquidity", lambda text, unit: cells.read_money(text, thousands, unit), 0
+        )
         # At 0.01 the usual tick has no lower price, so the market maker could quote only one side.
         is_extreme = liquidity and price and min(price, PRICE_SCALE - price) < 2 * usual.tick
         return Terms(
-            self.read("tick", cells.read_tick, _FINE_TICK if is_extreme else usual.tick),
-            *self.read("fees", cells.read_fees, (0, 0)),
-            challenge_ns=self.read("challenge", cells.read_challenge, usual.challenge_ns),
+            self.measure("tick", cells.read_tick, _FINE_TICK if is_extreme else usual.tick),
+            *self.measure("fees", cells.read_fees, (0, 0)),
+            challenge_ns=self.measure("challenge", cells.read_challenge, usual.challenge_ns),
             quorum=self.read("quorum", cells.read_quorum, usual.quorum),
             price=price,
             liquidity=liquidity,
@@ -176,6 +187,23 @@ class Row:
         category = self.text("category", _LINE_MAX)
         name, link = without_keys(name), link if without_keys(link) == link else ""
         return Texts(category, self.text("description"), self.text("rules"), name, link, picture)
+
+    def _moment(self, column: str, text: str) -> datetime:
+        if later := _LATER.fullmatch(text):
+            return moment_of(self._later(later[1]), UTC)
+        written, notes = written_time(text, day_first=self.customs.day_first), self.customs.notes
+        zones = [one for one in (self.zone(), self.customs.zones.get(column)) if one]
+        if written.tzinfo is None and not zones:
+            notes.append(
+                "times without a zone are read as UTC; `timezone` in the file names another"
+            )
+        moment, *others = (in_zone(written, zone) for zone in zones or [UTC])
+        if any(one.utcoffset() != moment.utcoffset() for one in others):
+            raise ValueError(f"its heading says {zones[1]}, and `timezone` says {zones[0]}")
+        says_gmt = _GMT.search(text if written.tzinfo else self.text("timezone"))
+        if says_gmt and moment.astimezone(ZoneInfo("Europe/London")).dst() != timedelta():
+            notes.append("GMT is read as UTC, also in summer; British time is Europe/London")
+        return moment
 
     def _later(self, span: str) -> int:
         """Return the time a span from now. Spans of an hour or more end at a full hour."""

@@ -1,14 +1,17 @@
 """Reads a markets file: CSV with a row for each market, or TOML with rows and series."""
 
 import re
+import time
 from collections.abc import Mapping, Sequence
 from dataclasses import astuple, dataclass, field, replace
-from datetime import UTC
+from datetime import UTC, tzinfo
 from pathlib import Path
 from typing import Final
+from zoneinfo import ZoneInfo
 
 from quorumbook.cluster.markets import cells
 from quorumbook.cluster.markets.columns import Row
+from quorumbook.cluster.markets.maker_settings import maker_settings
 from quorumbook.cluster.markets.model import (
     HOUR_NS,
     EventPlan,
@@ -22,6 +25,7 @@ from quorumbook.cluster.markets.series import Series
 from quorumbook.cluster.markets.tables import read_tables
 from quorumbook.cluster.parsing.titles import check_title, log_name, name_key
 from quorumbook.cluster.parsing.typed_names import plain_name
+from quorumbook.cluster.parsing.written_times import offset_text, region_of
 from quorumbook.node.domain.identifiers import NAME_SIZE
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
@@ -75,7 +79,10 @@ def read_markets_file(path: Path) -> MarketsFile:
         one = _series(row)
         if series.setdefault(one.name, one) is not one:
             raise row.place.error("name", f"line {series[one.name].place.line} has this name too")
-    notes = tuple(dict.fromkeys(tables.notes))
+    markets = [market for event in events for market in event.markets]
+    samples = [one.event(_SAMPLE_NS).markets[0] for one in series.values()]
+    of_maker = maker_settings(tables.maker).notes(markets, samples, time.time_ns())
+    notes = tuple(dict.fromkeys([*tables.notes, *of_maker]))
     return MarketsFile(
         path.absolute(),
         events,
@@ -108,6 +115,8 @@ def _market(row: Row) -> MarketPlan:
         tie = row.read("ties", cells.read_tie, 0 if above else cells.read_tie("yes"))
         threshold, is_tie_given = above[0] if above else None, bool(row.text("ties"))
         rule = Rule(source, threshold, tie, starts or opens, closes, is_tie_given)
+    elif row.text("ties"):
+        row.customs.notes.append("`ties` is not used without a `source` that resolvers can read")
     name = log_name(plain_name(row.first_title("market")))
     return MarketPlan(name, title, row.terms(), opens, closes, starts, row.texts(), rule, row.place)
 
@@ -162,7 +171,7 @@ def _completed(own: Texts, shared: Texts) -> Texts:
 
 
 def _series(row: Row) -> Series:
-    name, period_ns = row.title("name"), row.read("period", cells.read_span, 0)
+    name, period_ns = row.title("name"), row.read("period", _read_span, 0)
     if not _SERIES_NAME.fullmatch(name):
         raise row.place.error("name", "write up to 24 small letters, digits and hyphens")
     if not 0 < period_ns <= _PERIOD_DAYS_MAX * 24 * HOUR_NS:
@@ -178,16 +187,44 @@ def _series(row: Row) -> Series:
         source=row.source(needs_start=not row.thresholds()),
         terms=row.terms(),
         texts=row.texts(),
-        lead_ns=row.read("lead", cells.read_span, 0),
-        ahead_ns=row.read("ahead", cells.read_span, usual_ahead),
+        lead_ns=row.read("lead", _read_span, 0),
+        ahead_ns=row.read("ahead", _read_span, usual_ahead),
         first_ns=row.time("first"),
         last_ns=row.time("last"),
-        zone=row.zone() or UTC,
+        zone=_zone_of_series(row, period_ns),
         place=row.place,
     )
     _check_series(series)
     _check_texts(series)
+    if next(series.starts(row.customs.now_ns, 1 << 63), None) is None:
+        row.customs.notes.append(f"{row.place.of('last')}: the series {name} has ended")
     return series
+
+
+def _read_span(text: str) -> int:
+    return cells.read_span(text, most_days=_PERIOD_DAYS_MAX)
+
+
+def _zone_of_series(row: Row, period_ns: int) -> tzinfo:
+    """Return a zone that is right in every season, because a series runs through all of them."""
+    zone, is_whole_days = row.zone(), period_ns % (24 * HOUR_NS) == 0
+    if zone is None:
+        first = row.moment("first")
+        named = first and first.tzinfo and (region_of(first.tzinfo) or first.tzinfo)
+        if is_whole_days and isinstance(named, ZoneInfo):
+            row.customs.notes.append(
+                f"{row.place.of('first')}: periods keep their hour in UTC; with timezone = "
+                f'"{named}", they follow the clocks there'
+            )
+        return UTC
+    region = region_of(zone)
+    if region and is_whole_days:
+        raise row.place.error(
+            "timezone",
+            f"{zone} holds for only a part of the year; write {region} to follow the clocks "
+            f"there, or {offset_text(zone)} to keep the same hour in UTC",
+        )
+    return region or zone  # For shorter periods, it only decides how texts show a time.
 
 
 def _is_up_or_down(text: str) -> bool:

@@ -22,12 +22,8 @@ from quorumbook.cluster.markets.model import (
     Texts,
 )
 from quorumbook.cluster.output.times import at_text
-from quorumbook.cluster.parsing.written_times import (
-    duration_text,
-    moment_of,
-    nanoseconds_of,
-    written_duration,
-)
+from quorumbook.cluster.parsing.written_durations import duration_text, written_duration
+from quorumbook.cluster.parsing.written_times import moment_of, nanoseconds_of
 from quorumbook.node.domain.units import PRICE_SCALE
 
 _DAY_NS: Final = 24 * HOUR_NS
@@ -70,11 +66,8 @@ class Series:
 
     def starts(self, from_ns: int, until_ns: int) -> Iterator[int]:
         """Yield the starts of the periods that end after `from_ns` and start by `until_ns`."""
-        origin = self.first_ns or nanoseconds_of(
-            _MONDAY.replace(tzinfo=UTC if self.period_ns % _DAY_NS else self.zone)
-        )
-        count = max(0, (from_ns - origin) // self.period_ns - 1)
-        while (start := self._later(origin, count * self.period_ns)) <= until_ns:
+        count = max(0, (from_ns - self._origin()) // self.period_ns - 1)
+        while (start := self._start(count)) <= until_ns:
             if self.last_ns and start > self.last_ns:
                 return
             if self.end(start) > from_ns:
@@ -83,7 +76,11 @@ class Series:
 
     def end(self, start_ns: int) -> int:
         """Return when the period ends that starts then."""
-        return self._later(start_ns, self.period_ns)
+        # If the clocks skip its hour, a period starts late. It still ends when the next begins.
+        count = (start_ns - self._origin() + self.period_ns // 2) // self.period_ns
+        if self._start(count) == start_ns:
+            return self._start(count + 1)
+        return self._later(start_ns, self.period_ns)  # A period of an earlier template.
 
     def event(self, start_ns: int) -> EventPlan:
         """Return the event of the period that starts then."""
@@ -117,6 +114,13 @@ class Series:
             return None
         above = (Decimal(end[1]),) if end[1] else ()
         return replace(then, up_or_down=end[0] == " up", above=above).event(start_ns)
+
+    def _origin(self) -> int:
+        zone = UTC if self.period_ns % _DAY_NS else self.zone
+        return self.first_ns or nanoseconds_of(_MONDAY.replace(tzinfo=zone))
+
+    def _start(self, count: int) -> int:
+        return self._later(self._origin(), count * self.period_ns) if count else self._origin()
 
     def _later(self, time_ns: int, span_ns: int) -> int:
         """Add to a time. Periods of whole days keep their hour when the clocks change."""

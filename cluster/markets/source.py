@@ -9,7 +9,7 @@ from typing import Final
 from urllib.parse import urlsplit
 
 from quorumbook.cluster.output.times import at_text
-from quorumbook.cluster.parsing.written_times import written_duration
+from quorumbook.cluster.parsing.written_durations import written_duration
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 DEVELOPMENT_CHAINS: Final = (1_337, 31_337)
@@ -173,7 +173,8 @@ def _chainlink(table: Mapping[str, object]) -> Chainlink:
     chain = table.get("chain")
     if not isinstance(chain, int) or isinstance(chain, bool) or chain <= 0:
         raise ValueError("`chain` is the ID of the feed's chain, such as 42161 for Arbitrum One")
-    heartbeat_s = written_duration(_text(table, "heartbeat", '"1h"')) // NANOSECONDS_PER_SECOND
+    heartbeat = _text(table, "heartbeat", '"1h"')
+    heartbeat_s = written_duration(heartbeat, most_days=30) // NANOSECONDS_PER_SECOND
     if not heartbeat_s:
         raise ValueError("`heartbeat` is the longest time between two updates, so it is not 0")
     depth = table.get("depth", _DEPTHS[0])

@@ -4,16 +4,17 @@ import re
 import time
 import tomllib
 from collections.abc import Collection, Mapping
-from datetime import tzinfo
 from decimal import Decimal
 from difflib import get_close_matches
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.markets.columns import FIRST_TITLES, OF_ROWS, OF_SERIES, TIMES, Customs, Row
+from quorumbook.cluster.markets.columns import OF_ROWS, OF_SERIES, TIMES, Customs, Row
+from quorumbook.cluster.markets.headings import read_headings
 from quorumbook.cluster.markets.model import MarketsFileError, Place
 from quorumbook.cluster.parsing.delimited_text import DelimitedText, DelimitedTextError
-from quorumbook.cluster.parsing.written_times import day_comes_first, written_zone
+from quorumbook.cluster.parsing.written_numbers import is_decimal_mark
+from quorumbook.cluster.parsing.written_times import day_comes_first
 from quorumbook.config.text_files import TextFileError, decode
 
 _WORKBOOKS: Final = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")
@@ -23,18 +24,20 @@ _NOT_WESTERN: Final = re.compile(
 )
 """What other code pages and damaged UTF-8 look like when they are read as Windows-1252."""
 _TOML_TABLE: Final = re.compile(r"^\s*\[\[\s*(?:markets|series)\s*\]\]", re.MULTILINE)
-_HEADER: Final = re.compile(r"\s*(\[\[?)\s*([\w-]+)(?:\.([\w-]+))?[\w.-]*\s*\]\]?\s*(?:#.*)?")
-_KEY: Final = re.compile(r"\s*\"?([\w-]+)\"?(?:\.[\w.-]+)?\s*=")
+_HEADER: Final = re.compile(
+    r"""\s*\[\[?\s*["']?([\w-]+)["']?(?:\s*\.\s*["']?([\w-]+)[^\]]*)?\s*\]\]?\s*"""
+)
+_KEY: Final = re.compile(r"""\s*["']?([\w-]+)["']?(?:\.[\w.-]+)?\s*=""")
+_TEXT_OR_COMMENT: Final = re.compile(
+    r'("""(?:\\.|[^\\])*?"{3,5}|'
+    r"'''.*?'{3,5}|#[^\n]*)|"
+    r'"(?:\\.|[^"\\])*"|'
+    r"'[^']*'",
+    re.DOTALL,
+)
+"""The group has comments and long texts. Short texts are matched so that none begins in them."""
 _SECTIONS: Final = ("markets", "series", "defaults", "timezone", "resolvers", "maker")
-_REMARK: Final = re.compile(r"(.*?)_?[(\[](.*)[)\]]")
-_OTHER_NAMES: Final = {"image": "picture", "time_zone": "timezone", "fee": "fees"}
-_UNITS: Final = {
-    "price": {"%", "\u00a2", "cents"},
-    "tick": {"%", "\u00a2", "cents"},
-    "fees": {"%", "bps"},
-    "challenge": {"s", "seconds", "min", "minutes", "h", "hours", "days"},
-}
-"""Units that a heading may give to the numbers below it."""
+_NUMBERS: Final = ("price", "tick", "fees", "liquidity", "above")
 _NOT_MERGED: Final = ("market", "market_was", "price", "above")
 """These differ between the markets of an event, so an empty cell does not repeat the one above."""
 
@@ -82,55 +85,27 @@ def _text(file: Path, notes: list[str]) -> str:
 def _csv_rows(text: str, file: str, customs: Customs) -> list[Row]:
     table = DelimitedText(text, ("event", "market"))
     heading, names = table.heading
-    columns, units, zones = _columns(names, Place(file, heading))
     lines = list(table.whole_rows())
-    for index, name in enumerate(names):
-        if index not in columns and any(fields[index] for _, fields in lines):
-            customs.notes.append(f"the column {name or index + 1} is not used")
+    customs.notes.extend(table.notes)
+    columns, units, zones = read_headings(
+        names, [fields for _, fields in lines], Place(file, heading), customs.notes
+    )
     found = [
         (line, {name: fields[index] for index, name in columns.items() if fields[index]})
         for line, fields in lines
     ]
     order = day_comes_first(values.get(name, "") for _, values in found for name in TIMES)
-    customs = customs._replace(thousands=table.thousands, day_first=order, zones=zones)
+    numbers = [values.get(name, "") for _, values in found for name in _NUMBERS]
+    thousands = "" if is_decimal_mark(table.thousands, numbers) else table.thousands
+    customs = customs._replace(thousands=thousands, day_first=order, zones=zones, units=units)
     rows = []
     merged: dict[str, str] = {}
     for line, values in found:
-        for name, unit in units.items():
-            if values.get(name, "")[-1:].isdigit():
-                values[name] += unit
         # A spreadsheet saves merged cells as one value above empty cells.
         whole = values if "event" in values else merged | values
         merged = {name: value for name, value in whole.items() if name not in _NOT_MERGED}
         rows.append(Row(whole, Place(file, line), customs))
     return rows
-
-
-def _columns(
-    names: list[str], place: Place
-) -> tuple[dict[int, str], dict[str, str], dict[str, tzinfo]]:
-    """Return the known columns by position, and the units and zones that their headings name."""
-    columns: dict[int, str] = {}
-    units, zones = {}, {}
-    for index, written in enumerate(names):
-        remarked = _REMARK.fullmatch(written)
-        name, remark = remarked.groups() if remarked else (written, "")
-        name = _OTHER_NAMES.get(name, name)
-        if name not in OF_ROWS:
-            if similar := get_close_matches(name, set(OF_ROWS) - {*names, *FIRST_TITLES}, 1, 0.78):
-                raise place.error(written, f"there is no such column; is it {similar[0]}?")
-            continue
-        if name in columns.values():
-            raise place.error(name, "it is there twice")
-        columns[index] = name
-        if remark and name in TIMES:
-            try:
-                zones[name] = written_zone(remark)
-            except ValueError as error:
-                raise place.error(name, str(error)) from error
-        elif remark in _UNITS.get(name, ()):
-            units[name] = remark
-    return columns, units, zones
 
 
 def _toml_tables(text: str, file: str, customs: Customs) -> Tables:
@@ -152,15 +127,24 @@ def _toml_tables(text: str, file: str, customs: Customs) -> Tables:
         tables = document.get(name, [])
         if not isinstance(tables, list) or not all(isinstance(one, dict) for one in tables):
             raise top.error(name, f"begin each entry with [[{name}]]")
-        own = places.get(name) or [Place(file, top.lines.get(name, 1))] * len(tables)
+        own = places.get(name, [])
+        if len(own) != len(tables):  # Such as inline tables, which have no headers.
+            own = [Place(file, top.lines.get(name, 1))] * len(tables)
         found = []
-        for values, place in zip(tables, own, strict=False):
+        for values, place in zip(tables, own, strict=True):
             _require_known(values, columns, place)
             lines = {**top.lines, **of_defaults.lines, **place.lines}
             found.append(Row(defaults | values, Place(file, place.line, lines), customs))
         return found
 
     markets, series = rows("markets", OF_ROWS), rows("series", OF_SERIES)
+    used = {*(OF_ROWS if markets else ()), *(OF_SERIES if series else ())}
+    customs.notes.extend(
+        f"{of_defaults.of(name)}: it is not used, because {'rows' if markets else 'series'} have "
+        "no such key"
+        for name in document["defaults"]
+        if name not in used
+    )
     return Tables(markets, series, customs.notes, document["resolvers"], document["maker"])
 
 
@@ -176,17 +160,16 @@ def _places(text: str, file: str) -> dict[str, list[Place]]:
     """Return the lines of the tables of a valid document and of their keys; tomllib has none."""
     top: dict[str, int] = {}
     places = {"": [Place(file, 1, top)]}
-    lines, is_in_text = top, False
-    for number, line in enumerate(text.split("\n"), start=1):
-        if not is_in_text and (header := _HEADER.fullmatch(line)):
-            top.setdefault(header[2], number)
-            if header[3]:
-                lines[header[3]], lines = number, {}
+    lines = top
+    bare = _TEXT_OR_COMMENT.sub(lambda one: "\n" * one[1].count("\n") if one[1] else one[0], text)
+    for number, line in enumerate(bare.split("\n"), start=1):
+        if header := _HEADER.fullmatch(line):
+            top.setdefault(header[1], number)
+            if header[2]:
+                lines[header[2]], lines = number, {}
             else:
                 lines = {}
-                places.setdefault(header[2], []).append(Place(file, number, lines))
-        elif not is_in_text and (key := _KEY.match(line)):
+                places.setdefault(header[1], []).append(Place(file, number, lines))
+        elif key := _KEY.match(line):
             lines.setdefault(key[1], number)
-        if not line.lstrip().startswith("#") and (line.count('"""') + line.count("'''")) % 2:
-            is_in_text = not is_in_text
     return places

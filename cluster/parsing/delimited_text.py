@@ -10,10 +10,12 @@ from collections.abc import Iterator, Sequence
 from io import StringIO
 from itertools import islice
 from operator import itemgetter
+from textwrap import shorten
 from typing import Final, NamedTuple
 
 _DELIMITERS: Final = (",", ";", "\t", "|")
 _TITLE_LINES_MAX: Final = 20
+_EXCERPT_MAX: Final = 60
 _THOUSANDS: Final = {",": ",", ";": "."}
 """Spreadsheets separate columns by semicolons where the comma is the decimal point."""
 
@@ -30,6 +32,8 @@ class _Heading(NamedTuple):
     line: int
     delimiter: str
     names: list[str]
+    last_line: int
+    """A spreadsheet saves a wrapped heading on several lines."""
 
 
 class DelimitedText:
@@ -40,8 +44,14 @@ class DelimitedText:
         self._lines = StringIO(text)
         self._heading = _heading(text, columns)
         self._places = [self._heading.names.index(name) for name in columns]
-        for _ in range(self._heading.line):
-            self._lines.readline()
+        self._columns = set(columns)
+        above = [self._lines.readline() for _ in range(self._heading.last_line)]
+        self.notes = [
+            f"line {number} stands above the headings and is not used: {_excerpt(line)}"
+            for number, line in enumerate(above[: self._heading.line - 1], start=1)
+            if line.replace(self._heading.delimiter, "").strip(' "\n\t')
+        ]
+        """A sentence for each line that has text and is not a row. `whole_rows` adds to them."""
 
     @property
     def thousands(self) -> str:
@@ -58,18 +68,32 @@ class DelimitedText:
 
         Raises DelimitedTextError for a row that does not fit under the names.
         """
-        reader = csv.reader(
-            self._lines, delimiter=self._heading.delimiter, skipinitialspace=True, strict=True
-        )
-        line = self._heading.line + 1
+        _, delimiter, names, above = self._heading
+        lines = self._lines.readlines()
+        reader = csv.reader(lines, delimiter=delimiter, skipinitialspace=True, strict=True)
+        done = 0
         try:
             for fields in reader:
-                row = [field.strip() for field in self._completed(fields, least=1)]
-                if row and [*map(_name, row)] != self._heading.names:
+                line, row = above + done + 1, [*map(str.strip, self._completed(fields, least=1))]
+                full = [
+                    one.count(delimiter) >= len(names) - 1 for one in lines[done : reader.line_num]
+                ]
+                if full[0] and any(full[1:]):
+                    self.notes.append(
+                        f"lines {line} to {above + reader.line_num} are read as one row, because "
+                        f"a quotation mark in line {line} begins a text"
+                    )
+                if [*map(_name, row)] == names:
+                    self.notes.append(f"line {line} repeats the headings and is not used")
+                elif self._columns <= {*map(_name, row)}:
+                    raise DelimitedTextError(
+                        line, "these headings differ from the first; a file has one table"
+                    )
+                elif row:
                     yield line, row
-                line = self._heading.line + reader.line_num + 1
+                done = reader.line_num
         except csv.Error as error:
-            raise DelimitedTextError(line, str(error)) from error
+            raise DelimitedTextError(above + done + 1, str(error)) from error
 
     def rows(self) -> Iterator[tuple[int, list[str]]]:
         """Yield the line and the fields of each row that is not empty, without blanks around them.
@@ -83,9 +107,11 @@ class DelimitedText:
             for fields in reader:
                 row = fields if len(fields) == width and fields[0] else self._completed(fields)
                 if row:
-                    yield self._heading.line + reader.line_num, [*map(str.strip, chosen(row))]
+                    yield self._heading.last_line + reader.line_num, [*map(str.strip, chosen(row))]
         except csv.Error as error:
-            raise DelimitedTextError(self._heading.line + reader.line_num, str(error)) from error
+            raise DelimitedTextError(
+                self._heading.last_line + reader.line_num, str(error)
+            ) from error
 
     def _completed(self, fields: list[str], least: int = 2) -> list[str]:
         """Return a row with a field for each name, none if it is empty; csv.Error if it is none."""
@@ -105,10 +131,10 @@ class DelimitedText:
 
 def _heading(text: str, columns: Sequence[str]) -> _Heading:
     """Return the line that names most of `columns`; an error if it does not name each once."""
-    first_lines = [line.rstrip("\n") for line in islice(StringIO(text), _TITLE_LINES_MAX)]
+    first_lines = list(islice(StringIO(text), 2 * _TITLE_LINES_MAX))
     headings = [
-        _Heading(number, delimiter, _names(line, delimiter))
-        for number, line in enumerate(first_lines, start=1)
+        _heading_at(first_lines, index, delimiter)
+        for index in range(min(len(first_lines), _TITLE_LINES_MAX))
         for delimiter in _DELIMITERS
     ]
     found = max(headings, key=lambda one: len(set(columns) & set(one.names)), default=None)
@@ -121,11 +147,19 @@ def _heading(text: str, columns: Sequence[str]) -> _Heading:
     return found
 
 
-def _names(line: str, delimiter: str) -> list[str]:
-    """Return the fields of a line in lower case, with underscores for blanks and hyphens."""
-    fields = next(csv.reader([line], delimiter=delimiter, skipinitialspace=True), [])
-    return [*map(_name, fields)]
+def _heading_at(lines: list[str], index: int, delimiter: str) -> _Heading:
+    reader = csv.reader(lines[index:], delimiter=delimiter, skipinitialspace=True)
+    try:
+        names = [*map(_name, next(reader, []))]
+    except csv.Error:
+        names = []
+    return _Heading(index + 1, delimiter, names, index + reader.line_num)
+
+
+def _excerpt(line: str) -> str:
+    return repr(shorten(line.strip(",;|\t\n"), _EXCERPT_MAX, placeholder="..."))
 
 
 def _name(field: str) -> str:
+    """Return a heading in lower case, with underscores for blanks and hyphens."""
     return "_".join(re.split(r"(?:[\s_]|-(?!\d))+", field.strip().casefold()))

@@ -1,6 +1,7 @@
 """Reads numbers as people and spreadsheets write them: with separated thousands, for example."""
 
 import re
+from collections.abc import Iterable
 from decimal import Decimal
 from typing import Final
 
@@ -46,6 +47,13 @@ def written_whole_number(text: str, thousands: str) -> int:
     if number != int(number):
         raise ValueError(f"{text!r} is not a whole number")
     return int(number)
+
+
+def is_decimal_mark(mark: str, texts: Iterable[str]) -> bool:
+    """Return whether one of `texts` has `mark` where it cannot separate thousands, as in 0.4."""
+    escaped = re.escape(mark)
+    decimal = re.compile(rf"(?<!\d)0{escaped}\d|\d{escaped}(?!\d{{3}}(?!\d))\d")
+    return bool(mark) and any(map(decimal.search, texts))
 
 
 def is_shortened(text: str) -> bool:

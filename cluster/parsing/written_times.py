@@ -1,4 +1,4 @@
-"""Reads times, time zones and durations as people and spreadsheets write them."""
+"""Reads times and time zones as people and spreadsheets write them."""
 
 import re
 from collections.abc import Iterable
@@ -10,8 +10,6 @@ from zoneinfo import ZoneInfo, available_timezones
 
 from dateutil import parser
 
-from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
-
 _EPOCH: Final = datetime(1970, 1, 1, tzinfo=UTC)
 _SHEET_EPOCH: Final = datetime(1899, 12, 30)  # noqa: DTZ001 - spreadsheets have no zones
 _YEARS: Final = range(2000, 2200)
@@ -22,47 +20,43 @@ _REGIONS: Final = {
     "mt": "America/Denver",
     "pt": "America/Los_Angeles",
 }
+_SEASONS: Final = {
+    name: (hours + summer, region)
+    for region, hours, *names in (
+        ("Europe/London", 0, "", "bst"),
+        ("Europe/Berlin", 1, "cet", "cest"),
+        ("Europe/Berlin", 1, "mez", "mesz"),
+        ("Europe/Athens", 2, "eet", "eest"),
+        ("Australia/Sydney", 10, "aest", "aedt"),
+        ("America/Halifax", -4, "", "adt"),
+        ("America/New_York", -5, "est", "edt"),
+        ("America/Chicago", -6, "", "cdt"),
+        ("America/Denver", -7, "mst", "mdt"),
+        ("America/Los_Angeles", -8, "pst", "pdt"),
+    )
+    for summer, name in enumerate(names)
+    if name
+}
+"""Abbreviations that hold in winter or in summer: their hours, and the place that decides when."""
 _HOURS: Final = {
-    "z": 0,
-    "utc": 0,
-    "gmt": 0,
-    "bst": 1,
-    "cet": 1,
-    "cest": 2,
-    "mez": 1,
-    "mesz": 2,
-    "eet": 2,
-    "eest": 3,
+    **dict.fromkeys(("z", "ut", "utc", "gmt"), 0),
     "sgt": 8,
     "hkt": 8,
     "jst": 9,
     "kst": 9,
-    "aest": 10,
-    "aedt": 11,
-    "est": -5,
-    "edt": -4,
-    "cdt": -5,
-    "mst": -7,
-    "mdt": -6,
-    "pst": -8,
-    "pdt": -7,
+    **{name: hours for name, (hours, _) in _SEASONS.items()},
 }
-"""CST and IST are missing, because each means several zones."""
-_OFFSET: Final = re.compile(r"(?:utc|gmt)?\s*([+-])(\d{1,2})(?::?(\d\d))?", re.IGNORECASE)
+"""AST, CST and IST are missing, because each means several zones."""
+_OFFSET: Final = re.compile(r"(?:utc|gmt)?\s*([+-])(\d{1,2})(?::?([0-5]\d))?", re.IGNORECASE)
 _CLOCK: Final = r"(?:\d:\d\d(?:[.,]\d+)?(?:\s*[ap]\.?m\b\.?)?|\d\s*[ap]\.?m\b\.?)"
 _WITH_ZONE: Final = re.compile(
     rf"(.*{_CLOCK})\s*\(?((?![ap]\.?m\b)[a-z][\w/+:-]*|[+-][\d:]+)\)?", re.IGNORECASE
 )
 _NUMERIC_DATE: Final = re.compile(r"(?<![\d:./-])(\d{1,2})([./-]) ?(\d{1,2})\2 ?(\d{4}|\d\d)(?!\d)")
-_UNITS: Final = {
-    **dict.fromkeys(("s", "sec", "secs", "second", "seconds"), 1),
-    **dict.fromkeys(("m", "min", "mins", "minute", "minutes"), 60),
-    **dict.fromkeys(("h", "hr", "hrs", "hour", "hours"), 3_600),
-    **dict.fromkeys(("d", "day", "days"), 86_400),
-    **dict.fromkeys(("w", "week", "weeks"), 604_800),
-}
-_SPAN: Final = re.compile(r"(\d{1,9}(?:[.,]\d{1,2})?)\s*([a-z]+)\s*", re.ASCII)
-_CLOCK_SPAN: Final = re.compile(r"(\d{1,4}):([0-5]\d)(?::([0-5]\d))?", re.ASCII)
+_ZONE_COMMENT: Final = re.compile(r"(?<=[+-]\d{4}) \([A-Za-z]+\)$")
+"""As in the dates of e-mails, after the offset."""
+_ZONE_BEFORE_YEAR: Final = re.compile(r"(\d\d?:\d\d:\d\d) ([A-Z]{3,4}|[+-]\d{4}) (\d{4})$")
+"""As `date` prints it."""
 
 
 def nanoseconds_of(moment: datetime) -> int:
@@ -92,7 +86,8 @@ def written_zone(text: str) -> tzinfo:
 
 @cache
 def _zone_names() -> dict[str, str]:
-    return {name.casefold(): name for name in available_timezones()}
+    names = available_timezones() - {"localtime", "Factory"}  # Neither is a place.
+    return {name.casefold(): name for name in names}
 
 
 def day_comes_first(texts: Iterable[str]) -> bool | None:
@@ -107,7 +102,7 @@ def written_time(text: str, *, day_first: bool | None = None) -> datetime:
 
     A date alone is the start of that day. 03/04/2027 is refused unless `day_first` is known.
     """
-    text = " ".join(text.split())
+    text = _ZONE_BEFORE_YEAR.sub(r"\3 \1 \2", _ZONE_COMMENT.sub("", " ".join(text.split())))
     if re.fullmatch(r"\d{10}(\d{3})?", text, re.ASCII):
         moment = _EPOCH + timedelta(milliseconds=int(text.ljust(13, "0")))
     elif re.fullmatch(r"\d{5}([.,]\d+)?", text, re.ASCII):  # A date that has lost its format.
@@ -160,7 +155,10 @@ def _no_zone(name: str | None, offset: int | None) -> tzinfo | None:
 
 
 def in_zone(moment: datetime, zone: tzinfo) -> datetime:
-    """Give a time its zone, unless it has one. Raises ValueError where the clocks change."""
+    """Give a time its zone, unless it has one.
+
+    Raises ValueError where the clocks change, and for an abbreviation of the other season.
+    """
     if moment.tzinfo is not None:
         return moment
     placed = moment.replace(tzinfo=zone)
@@ -168,26 +166,21 @@ def in_zone(moment: datetime, zone: tzinfo) -> datetime:
         raise ValueError(
             f"the clocks of {zone} change at {moment:%Y-%m-%d %H:%M}; add an offset like +02:00"
         )
+    region = region_of(zone)
+    if region and placed.astimezone(region).utcoffset() != placed.utcoffset():
+        raise ValueError(
+            f"on {moment:%Y-%m-%d}, the clocks of {region} do not show {zone}; write {region} for "
+            f"the time on those clocks, or {offset_text(zone)} for {zone}"
+        )
     return placed
 
 
-def written_duration(text: str) -> int:
-    """Return 90s, 1h 30m, 2 days or 1:30:00 in ns. Raises ValueError."""
-    words = text.strip().casefold()
-    if clock := _CLOCK_SPAN.fullmatch(words):
-        seconds = int(clock[1]) * 3_600 + int(clock[2]) * 60 + int(clock[3] or 0)
-        return seconds * NANOSECONDS_PER_SECOND
-    parts = _SPAN.findall(words)
-    if words != "0" and (
-        not parts or _SPAN.sub("", words) or any(unit not in _UNITS for _, unit in parts)
-    ):
-        raise ValueError(f"{text!r} is not a duration like 30s, 5m, 1h or 2d")
-    total = sum(Decimal(count.replace(",", ".")) * _UNITS[unit] for count, unit in parts)
-    return int(total * NANOSECONDS_PER_SECOND)
+def region_of(zone: tzinfo) -> ZoneInfo | None:
+    """Return where an abbreviation such as CET holds for a part of the year; else None."""
+    season = _SEASONS.get(str(zone).casefold()) if isinstance(zone, timezone) else None
+    return ZoneInfo(season[1]) if season else None
 
 
-def duration_text(span_ns: int) -> str:
-    """Return whole seconds in the largest unit that holds them exactly, such as 90m."""
-    seconds = span_ns // NANOSECONDS_PER_SECOND
-    unit = next(one for one in "dhms" if seconds % _UNITS[one] == 0) if seconds else "s"
-    return f"{seconds // _UNITS[unit]}{unit}"
+def offset_text(zone: tzinfo) -> str:
+    """Return the offset of a zone that has only one, such as +01:00."""
+    return _EPOCH.astimezone(zone).isoformat()[-6:]

@@ -10,9 +10,9 @@ import click
 
 from quorumbook.client import ClientError
 from quorumbook.client.history.records import EntryType
-from quorumbook.cluster.commands.history.durations import DURATION
 from quorumbook.cluster.commands.history.recorded_markets import MARKET, MARKET_OR_ALL
 from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.durations import Duration
 from quorumbook.cluster.commands.options.subjects import account_number
 from quorumbook.cluster.commands.options.timestamps import TIME
 from quorumbook.cluster.commands.options.values import NUMBER_OR_ALL
@@ -177,7 +177,11 @@ def trades(
 @click.command("candles")
 @click.argument("market", type=MARKET)
 @click.option(
-    "--width", type=DURATION, default="1h", show_default=True, help="Such as 30s, 5m, 1h or 1d."
+    "--width",
+    type=Duration(366),
+    default="1h",
+    show_default=True,
+    help="Such as 30s, 5m, 1h or 1d.",
 )
 @click.option("--since", "since_ns", type=TIME, help="By default 100 candles before --until.")
 @click.option("--until", "until_ns", type=TIME, help="By default now.")

@@ -12,6 +12,7 @@ import click
 from quorumbook.cluster.commands.options.timestamps import Timestamp
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.output.console import print_lines
+from quorumbook.cluster.parsing.written_durations import written_duration
 
 if TYPE_CHECKING:
     from quorumbook.cluster.backups.store import Store
@@ -92,21 +93,13 @@ class PastTime(Timestamp):
 
     def convert(self, value: Any, param: click.Parameter | None, ctx: click.Context | None) -> int:  # noqa: ANN401
         """Return `value` in ns since 1970."""
-        from quorumbook.cluster.parsing import written_times
-
         text = str(value).strip()
+        if not text.lower().endswith("ago"):
+            return super().convert(value, param, ctx)
         try:
-            if text.lower().endswith("ago"):
-                return time.time_ns() - written_times.written_duration(text[:-3])
-            try:
-                return super().convert(value, param, ctx)
-            except click.BadParameter:
-                moment = written_times.written_time(text)
+            return time.time_ns() - written_duration(text[:-3])
         except ValueError as error:
             self.fail(str(error), param, ctx)
-        if moment.tzinfo is None:
-            self.fail(f"{text!r} has no time zone; add one, as in {moment} UTC", param, ctx)
-        return written_times.nanoseconds_of(moment)
 
 
 class Period(click.ParamType[float]):
@@ -118,8 +111,6 @@ class Period(click.ParamType[float]):
         self, value: object, param: click.Parameter | None, ctx: click.Context | None
     ) -> float:
         """Return `value` in seconds."""
-        from quorumbook.cluster.parsing.written_times import written_duration
-
         try:
             return written_duration(str(value)) / 1e9 or self.fail("it must not be 0", param, ctx)
         except ValueError as error:

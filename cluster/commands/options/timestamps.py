@@ -1,8 +1,7 @@
-"""Times on the command line: ISO 8601 with a time zone, as nanoseconds since 1970."""
+"""Times on the command line: each with its time zone, as nanoseconds since 1970."""
 
 import re
 from datetime import datetime, timedelta
-from email.utils import parsedate_to_datetime
 from typing import Any, Final
 
 import click
@@ -29,9 +28,10 @@ class Timestamp(click.ParamType[int]):
         """
         if isinstance(value, int):
             return value
-        moment = _moment(value.strip())
-        if moment is None:
-            self.fail(f"{value!r} is not a time like 2027-01-01T12:00:00Z", param, ctx)
+        try:
+            moment = _moment(value.strip())
+        except ValueError as error:
+            self.fail(str(error), param, ctx)
         if moment.tzinfo is None:
             utc = moment.isoformat(timespec="seconds")
             self.fail(f"{value!r} has no time zone; for UTC write {utc}Z", param, ctx)
@@ -43,21 +43,20 @@ class Timestamp(click.ParamType[int]):
         return microseconds * 1_000
 
 
-def _moment(text: str) -> datetime | None:
-    """Return the time that `text` means: ISO 8601, seconds since 1970, or an e-mail date.
+def _moment(text: str) -> datetime:
+    """Return the time that `text` means: ISO 8601, seconds since 1970, or as in a markets file.
 
-    Returns None for anything else, and for 03/04/2027, which means March in some countries and
-    April in others.
+    Raises ValueError for anything else, and for what can be read in two ways.
     """
     if text.isascii() and text.isdigit() and len(text) in _UNIX_DIGITS:
         return EPOCH + timedelta(microseconds=int(text) * 1_000_000 // _UNIX_DIGITS[len(text)])
     iso = _ZONE_NAME.sub("Z", _YEAR_FIRST.sub(r"\1-\2-\3", text))
-    for read in (datetime.fromisoformat, parsedate_to_datetime):
-        try:
-            return read(iso if read == datetime.fromisoformat else text)
-        except ValueError:
-            continue
-    return None
+    try:
+        return datetime.fromisoformat(iso)
+    except ValueError:
+        from quorumbook.cluster.parsing.written_times import written_time
+
+        return written_time(text)
 
 
 class MomentOrNever(Timestamp):

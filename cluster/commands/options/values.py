@@ -5,6 +5,7 @@ from typing import Any, Final, NamedTuple
 import click
 
 from quorumbook.cluster.commands.options.amounts import Amount
+from quorumbook.cluster.commands.options.durations import Seconds
 from quorumbook.cluster.parsing.titles import check_title
 from quorumbook.cluster.venue.clients import OPERATOR
 from quorumbook.node.domain.units import (
@@ -85,5 +86,5 @@ NUMBER: Final = WholeNumber(1, NUMBER_MAX)
 """The number of an account, an event or a market."""
 NUMBER_OR_ALL: Final = WholeNumber(0, NUMBER_MAX)
 ORDER_ID: Final = WholeNumber(1, (1 << 63) - 1)
-SECONDS: Final = click.IntRange(0, 30 * 86_400)
+SECONDS: Final = Seconds(0, 30 * 86_400)
 FEE_BPS: Final = click.IntRange(0, BPS_SCALE)

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Final
 
 import click
 
+from quorumbook.cluster.commands.options.durations import Seconds
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
@@ -224,7 +225,7 @@ def signer(*, socket: Path, where: str, record: Path, as_json: bool) -> None:
 )
 @click.option(
     "--withdrawal-delay",
-    type=click.IntRange(0),
+    type=Seconds(),
     default=600,
     show_default=True,
     help="Seconds that a withdrawal waits, so that the guardian can stop a theft. Only version 3 "

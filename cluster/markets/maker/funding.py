@@ -1,10 +1,12 @@
 """How much cash the maker needs for a markets file."""
 
-from typing import Final
+from collections.abc import Sequence
+from typing import Final, NamedTuple
 
 from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.model import HOUR_NS
+from quorumbook.cluster.markets.model import HOUR_NS, EventPlan, MarketPlan
 from quorumbook.cluster.markets.series import Series
+from quorumbook.cluster.output.console import usdc
 
 NO_ACCOUNT: Final = "there is no account yet"
 """How the health of a maker begins until its first deposit."""
@@ -12,16 +14,44 @@ SINGLE_FACTOR: Final = 2
 """Each side of a ladder locks up to the liquidity, in orders or in shares."""
 EXCLUSIVE_FACTOR: Final = 4
 """NO of several outcomes locks more than it can lose, until it is converted."""
+Rows = Sequence[tuple[EventPlan, MarketPlan]]
+
+
+class Cash(NamedTuple):
+    """What the maker's account has, in micro-USDC."""
+
+    free: int = 0
+    locked: int = 0
 
 
 def cash_needed(file: MarketsFile) -> int:
     """Return the collateral for all markets, and the most that series can lose in a day."""
-    rows = sum(
-        market.terms.liquidity * (EXCLUSIVE_FACTOR if event.exclusive else SINGLE_FACTOR)
-        for event in file.events
-        for market in event.markets
+    return _needed(file, [(event, market) for event in file.events for market in event.markets])
+
+
+def shortage(file: MarketsFile, new: Rows, cash: Cash | None) -> list[str]:
+    """Return a note if the maker cannot pay for the `new` rows and the series.
+
+    `cash` is None if it is not known.
+    """
+    needed = _needed(file, new)
+    # What is locked now may be in the periods of the series, which `needed` counts too.
+    held = cash.free + (cash.locked if _needed(file, ()) else 0) if cash else 0
+    if needed <= held:
+        return []
+    has = f"it has {usdc(held)}" if cash else "its cash cannot be read here"
+    note = (
+        f"the market maker needs {usdc(needed)} USDC of cash for this `liquidity`, and {has}. "
+        "With less, books stay thin or empty"
     )
-    return rows + sum(map(_for_series, file.series))
+    return [note]
+
+
+def _needed(file: MarketsFile, rows: Rows) -> int:
+    return sum(map(_for_series, file.series)) + sum(
+        market.terms.liquidity * (EXCLUSIVE_FACTOR if event.exclusive else SINGLE_FACTOR)
+        for event, market in rows
+    )
 
 
 def _for_series(series: Series) -> int:

@@ -17,7 +17,7 @@ from quorumbook.client.streams.subscription import Subscription
 from quorumbook.cluster.markets.directory import Directory, Listed
 from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.maker.quoting import Group, Outcome, Quoter
-from quorumbook.cluster.markets.maker.settings import maker_settings
+from quorumbook.cluster.markets.maker_settings import maker_settings
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 from quorumbook.node.protocol.refusals import Refusal

@@ -20,7 +20,7 @@ from quorumbook.cluster.markets.directory import Listed
 from quorumbook.cluster.markets.maker.changes import Changes, Placement, Wanted, changes
 from quorumbook.cluster.markets.maker.curves import exclusive_curves, single_curve
 from quorumbook.cluster.markets.maker.ladder import Curve, Grid
-from quorumbook.cluster.markets.maker.settings import MakerSettings
+from quorumbook.cluster.markets.maker_settings import MakerSettings
 from quorumbook.cluster.markets.model import Terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit

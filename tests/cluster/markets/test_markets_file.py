@@ -1,5 +1,6 @@
 """Markets files as people write and save them."""
 
+import re
 from datetime import datetime
 from decimal import Decimal
 from pathlib import Path
@@ -7,6 +8,8 @@ from pathlib import Path
 import pytest
 
 from quorumbook.cluster.markets.file import MarketsFile, read_markets_file
+from quorumbook.cluster.markets.maker.funding import Cash, shortage
+from quorumbook.cluster.markets.maker_settings import maker_settings
 from quorumbook.cluster.markets.model import HOUR_NS, MarketPlan, MarketsFileError, Terms
 from quorumbook.cluster.markets.series import Series
 from quorumbook.cluster.output.times import at_text
@@ -118,6 +121,20 @@ def test_one_clear_date_shows_the_order_of_day_and_month(tmp_path: Path) -> None
         ("challenge", "48:00:00", Terms(challenge_ns=48 * HOUR_NS)),
         ("challenge (hours)", "2", Terms(challenge_ns=2 * HOUR_NS)),
         ("liquidity", "$1,250.50", Terms(liquidity=1_250_500_000)),
+        ("Fees (%)", "2 / 0.5", Terms(taker_fee_bps=200, maker_fee_bps=50)),
+        ("Fees [in percent]", "2 / 25 bps", Terms(taker_fee_bps=200, maker_fee_bps=25)),
+        ("Fees %", "2", Terms(taker_fee_bps=200)),
+        ("fee_bps", "2", Terms(taker_fee_bps=2)),
+        ("Fees (taker / maker)", "2% / 0", Terms(taker_fee_bps=200)),
+        ("Liquidity (cents)", "5000", Terms(liquidity=50_000_000)),
+        ("Liquidity in cents", "$50", Terms(liquidity=50_000_000)),
+        ("Liquidity (optional)", "50 USDC", Terms(liquidity=50_000_000)),
+        ('"Liquidity\n(cents)"', "5000", Terms(liquidity=50_000_000)),
+        ("Price (%)", "$0.40", Terms(price=4_000)),
+        ("Price (YES)", "40c", Terms(price=4_000)),
+        ("Tick (cent)", "1", Terms(tick=100)),
+        ("challenge_days", "2", Terms(challenge_ns=48 * HOUR_NS)),
+        ("challenge", "30M", Terms(challenge_ns=HOUR_NS // 2)),
     ],
 )
 def test_terms_are_read_with_units(tmp_path: Path, column: str, cell: str, terms: Terms) -> None:
@@ -131,6 +148,17 @@ def test_terms_are_read_with_units(tmp_path: Path, column: str, cell: str, terms
         ("closes", "January 2027", "is not a time"),
         ("closes", "2027-03-28 02:30 Europe/Berlin", "the clocks"),
         ("closes", "2027-01-31 14:00 CST", "not a time zone"),
+        ("closes", "2027-07-21 20:00 CET", "write Europe/Berlin for .* or [+]01:00"),
+        ("closes", "2027-01-21 20:00 EDT", "do not show EDT"),
+        ("closes", "2027-01-21 20:00 AEST", "do not show AEST"),
+        ("closes", "2027-01-21 20:00 +01:75", "not a time zone"),
+        ("fees", "2 / 0.5%", "give each fee its unit"),
+        ("fees", "2c", "in % or bps"),
+        ("fees", "$0.02", "in % or bps"),
+        ("tick", "$1", "does not divide"),
+        ("challenge", "1M", "minutes or months"),
+        ("liquidity", "50 EUR", "in USDC or cents"),
+        ("liquidity", "5k", "in USDC or cents"),
         ("price", "40", "like 0.4 or 40%"),
         ("tick", "0.03", "does not divide"),
         ("fees", "0.5", "two ways"),
@@ -158,6 +186,20 @@ def test_bad_cell_names_line_and_column(
         ('[[markets]]\nevent = "E"\nmarket = "M"\n\nprice = 7\n', "line 5, column price"),
         ('[[markets]]\nevent = "E"\nclose = 1\n', "line 3, column close: .* is it closes"),
         (SERIES + 'rules = "{strike}"\n', "line 5, column rules: {strike} is not"),
+        ("event,market,closed\nE,M,2030-01-01\n", "column closed: .* is it closes"),
+        ("event,market,close\nE,M,\n", "column close: .* is it closes"),
+        ("event,market,liquidity_eur\nE,M,5\n", "is it liquidity"),
+        ("event,market,Liquidity (EUR)\nE,M,5\n", "line 1, column liquidity: .*'eur'"),
+        ("event,market,Price (NO)\nE,M,0.4\n", "line 1, column price: .*'no'"),
+        ("event,market,Fees (maker)\nE,M,1%\n", "line 1, column fees: .*'maker'"),
+        ("event,market,Above ($k)\nE,M,100\n", "line 1, column above: .*no unit"),
+        ("event,market,closes (EST)\nE,M,2030-07-01 12:00\n", "line 2, .*do not show EST"),
+        ("event,market,closes (UTC),timezone\nE,M,2030-07-01,ET\n", "heading says UTC, and"),
+        ("event;market;price;liquidity\nE;M;0.4;1.500\n", "column liquidity: .*two ways"),
+        ("event,market\nE,M\nmarket,event\nN,E\n", "line 3: these headings differ"),
+        (SERIES.replace("1h", "1M"), "line 4, column period: .*minutes or months"),
+        (SERIES.replace("1h", "1d") + 'timezone = "EST"', "write America/New_York .* or -05:00"),
+        (SERIES + '[maker]\nwithdraw = "soon"', "withdraw: 'soon' is not a duration"),
         (SERIES + SERIES, "line 6, column name: line 1 has this name too"),
     ],
 )
@@ -166,8 +208,94 @@ def test_bad_file_names_its_place(tmp_path: Path, text: str, message: str) -> No
         read(tmp_path, text)
 
 
-def test_unused_column_is_reported(tmp_path: Path) -> None:
-    assert read(tmp_path, "event,market,owner\nE,M,me\n").notes == ("the column owner is not used",)
+@pytest.mark.parametrize(
+    "column", ["owner", "status", "ticker", "event_id", "closed", "source_url", "subcategory"]
+)
+def test_unused_column_is_reported(tmp_path: Path, column: str) -> None:
+    file = read(tmp_path, f"event,market,{column}\nE,M,me\n")
+    assert file.notes == (f"the column {column} is not used",)
+
+
+@pytest.mark.parametrize(
+    ("text", "note"),
+    [
+        ("Rain,Monday\nevent,market\nE,M\n", "line 1 stands above the headings"),
+        ("event,market\nE,M\nEvent,Market\n", "line 3 repeats the headings"),
+        ('event,market,rules\nE,M,"\nE,N,"\n', "lines 2 to 3 are read as one row"),
+        ("event,market,price,price_cents\nE,M,0.4,4\n", "the column price_cents is not used"),
+        ("event,market,ties\nE,M,half\n", "`ties` is not used"),
+        ("event,market,closes\nE,M,2030-07-01 12:00 GMT\n", "GMT is read as UTC"),
+        (SERIES + 'timezone = "Etc/GMT+2"', "Etc/GMT+2 is -02:00"),
+        (SERIES + "[defaults]\nexclusive = true", "line 6, column exclusive: it is not used"),
+        (SERIES + "last = 2020-01-01T00:00:00Z", "the series btc has ended"),
+        (SERIES.replace("1h", "1d") + 'first = "2030-01-01 12:00 ET"', "keep their hour in UTC"),
+    ],
+)
+def test_what_is_skipped_or_assumed_gets_a_note(tmp_path: Path, text: str, note: str) -> None:
+    (found,) = read(tmp_path, text).notes
+    assert note in found
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        '[[markets]]\nevent = "E"\nmarket = "A"\n[["markets"]]\n',
+        '[[markets]]\nevent = "E"\nmarket = "A" # not \'\'\'\n[[markets]]\n',
+        '[[markets]]\nevent = "E \'\'\'"\nmarket = "A"\n[[markets]] # the second\n',
+    ],
+)
+def test_every_toml_table_is_a_row_with_its_line(tmp_path: Path, text: str) -> None:
+    events = read(tmp_path, text + 'event = "F"\nmarket = "B"\n', "m.toml").events
+    assert [market.place.line for one in events for market in one.markets] == [1, 4]
+
+
+def test_zone_of_a_heading_needs_no_brackets(tmp_path: Path) -> None:
+    market = market_with(tmp_path, "Closes ET", "2027-07-01 12:00")
+    assert at_text(market.closes_ns) == "2027-07-01T16:00:00Z"
+
+
+def test_titles_of_short_periods_show_the_time_of_the_season(tmp_path: Path) -> None:
+    series = series_with(tmp_path, 'timezone = "CET"\n')
+    titles = [series.event(at(f"2027-{month}-01T12:00Z")).title for month in ("01", "07")]
+    assert titles == ["BTC at 14:00", "BTC at 15:00"]
+
+
+@pytest.mark.parametrize(
+    ("zone", "first"),
+    [
+        ("America/New_York", "2027-03-12T02:30:00"),
+        ("America/Santiago", "2027-09-03T00:00:00"),
+        ("America/New_York", "2027-11-07T01:30:00-05:00"),
+    ],
+)
+def test_period_ends_when_the_next_begins_where_its_hour_is_skipped_or_repeated(
+    tmp_path: Path, zone: str, first: str
+) -> None:
+    series = series_with(tmp_path, f'timezone = "{zone}"\nfirst = {first}\n', "1d")
+    starts = list(series.starts(0, series.first_ns + 400 * 24 * HOUR_NS))
+    assert starts[0] == series.first_ns
+    assert [series.end(one) for one in starts[:-1]] == starts[1:]
+
+
+def test_withdraw_that_leaves_no_time_gives_way_with_a_note(tmp_path: Path) -> None:
+    short = SERIES.replace("btc", "eth").replace("1h", "5m")
+    text = f'{SERIES}{short}[defaults]\nliquidity = 20\n[maker]\nwithdraw = "5m"\n'
+    file = read(tmp_path, text, "m.toml")
+    plans = [one.event(at("2027-01-01T12:00Z")).markets[0] for one in file.series]
+    leaves = [maker_settings(file.maker).leaves_at(one, one.closes_ns) for one in plans]
+    assert [at_text(one)[11:19] for one in leaves] == ["12:55:00", "12:04:30"]
+    (note,) = file.notes
+    assert "line 5: `withdraw` of [maker] is 5m" in note
+
+
+def test_liquidity_beyond_the_makers_cash_gets_a_note(tmp_path: Path) -> None:
+    file = read(tmp_path, "event,market,liquidity\nE,M,100\n")
+    new = [(file.events[0], file.events[0].markets[0])]
+    assert shortage(file, new, Cash(free=200_000_000)) == []
+    assert shortage(file, [], None) == []
+    (note,) = shortage(file, new, Cash(free=150_000_000, locked=900_000_000))
+    assert re.search(r"needs 200\S* USDC .* it has 150", note)
+    assert "cannot be read here" in shortage(file, new, None)[0]
 
 
 def test_series_has_the_running_period_and_those_that_follow(tmp_path: Path) -> None:

@@ -14,7 +14,7 @@ from quorumbook.client import Client, RejectedError
 from quorumbook.cluster.markets.directory import Directory
 from quorumbook.cluster.markets.maker.funding import cash_needed
 from quorumbook.cluster.markets.maker.quoting import Group, Quoter
-from quorumbook.cluster.markets.maker.settings import MakerSettings
+from quorumbook.cluster.markets.maker_settings import MakerSettings
 from quorumbook.node.domain.terms import Intent, TimeInForce
 from tests.support.example_counts import FEWER
 from tests.support.markets import USDC, Exchange, file_of, running_exchange
