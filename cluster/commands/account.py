@@ -27,7 +27,7 @@ from quorumbook.cluster.local.status import find_other_processes
 from quorumbook.cluster.output.console import usdc
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.times import at_text
-from quorumbook.cluster.settlement.bound_vault import bound_vault, owner_address
+from quorumbook.cluster.settlement.bound_vault import bound_vault, deposit_lock, owner_address
 from quorumbook.cluster.settlement.bound_vault import deposit as deposit_by_vault
 from quorumbook.cluster.settlement.procedures.wallet_registration import (
     open_by_wallet,
@@ -115,13 +115,19 @@ def create(name: str, mode: str, amount: int, wallet: Path | None, *, data: Path
                 f"rejected: KEY_EXISTS: the key {name!r} is registered already. To open another "
                 f"account, choose another NAME; `quorumbook account show {name}` shows this one"
             ) from error
-        if amount and not settled:
-            await credit(client, opened.result, amount)
         return opened.result
 
     number = trade(data, work)
-    if amount and settled:
-        _deposit_on_chain(data, address, amount)
+    try:
+        if amount and settled:
+            _deposit_on_chain(data, address, amount)
+        elif amount:
+            trade(data, lambda client: credit(client, number, amount))
+    except click.ClickException as error:
+        raise click.ClickException(
+            f"{error.message}. Account {number} is open: check it with `quorumbook account show "
+            f"{name}`, and if it stays empty, use `quorumbook account deposit`"
+        ) from error
     return _created(number, name, public, amount)
 
 
@@ -142,9 +148,9 @@ def _created(number: int, name: str, public: bytes, amount: int) -> Result:
 def deposit(account: str, amount: int, *, key: Path | None, rpc: str | None, data: Path) -> Result:
     """Deposit AMOUNT USDC into ACCOUNT.
 
-    With --key, the USDC of that key's address go into the vault, and the account is credited once
-    the settlers have seen the deposit. Without --key, they are minted on a development chain.
-    Without a vault, the operator credits the account directly.
+    With --wallet, the USDC of that key's address go into the vault, and the account is credited
+    once the settlers have seen the deposit. Without --wallet, they are minted on a development
+    chain. Without a vault, the operator credits the account directly.
 
     Example: quorumbook account deposit alice 250.5
     """
@@ -326,6 +332,9 @@ def _deposit_from_wallet(access: Access, owner: bytes, amount: int) -> None:
     """Deposit into the vault that the venue names, whatever vault the folder has on record."""
     vault = read(access.data, lambda client: client.vault.state(linearizable=True))
     if vault is None:
-        raise click.ClickException("the venue has no vault: leave --key out")
-    with access._replace(vault="0x" + vault.address.hex()).opened() as own:
+        raise click.ClickException("the venue has no vault: leave --wallet out")
+    with (
+        deposit_lock(access.data),
+        access._replace(vault="0x" + vault.address.hex()).opened() as own,
+    ):
         own.deposit(vault, owner, amount)

@@ -69,10 +69,6 @@ async def prepare_flow(
         for address, key in identities:
             out.account_open(terms.NET, address, key)
 
-    def fund_accounts(out: CommandFrames) -> None:
-        for place, account in enumerate(accounts, start=cursor + 1):
-            out.deposit(account, amount, place)
-
     event = (await execute(operator, create_event))[0]
     markets = await execute(operator, create_markets)
     await execute(operator, open_markets)
@@ -82,9 +78,23 @@ async def prepare_flow(
         accounts = await open_families(operator, execute, deposit, identities[:OWNERS], amount)
         return FlowSetup(event, tuple(markets), tuple(accounts))
     accounts = await execute(operator, open_accounts)
-    cursor = (await operator.queries.treasury()).deposit_cursor
-    await execute(operator, fund_accounts)
+    await _fund(operator, accounts, amount)
     return FlowSetup(event, tuple(markets), tuple(accounts))
+
+
+async def _fund(operator: BulkSession, accounts: Sequence[int], amount: int) -> None:
+    """Credit each account once, also if other operators take some deposit numbers meanwhile."""
+    while accounts:
+        cursor = (await operator.queries.treasury()).deposit_cursor
+        out = CommandFrames(operator.next_sequence)
+        for place, account in enumerate(accounts, start=cursor + 1):
+            out.deposit(account, amount, place)
+        frames = out.take()
+        delivery = await operator.send(frames, frame_offsets(frames))
+        if refused := set(delivery.codes()) - {Code.OK.name, Code.DEPOSIT_ALREADY_CREDITED.name}:
+            raise FlowSetupError(f"the venue rejected deposits: {', '.join(sorted(refused))}")
+        codes = zip(accounts, delivery.code_numbers(), strict=True)
+        accounts = [account for account, code in codes if code != Code.OK]
 
 
 def _shortened(name: str) -> str:

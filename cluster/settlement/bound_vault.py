@@ -3,7 +3,7 @@
 import asyncio
 import time
 from collections.abc import Awaitable, Callable, Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from pathlib import Path
 from typing import Final
 
@@ -60,9 +60,9 @@ def deposit(root: Path, owners: Sequence[bytes], amount: int) -> None:
     if not vault.usdc:
         raise DeploymentError(
             "only USDC of a development chain can be made here: `quorumbook account deposit "
-            f"--key` deposits a wallet's in the vault {vault.vault} for 0x{owners[0].hex()}"
+            f"--wallet` deposits a wallet's in the vault {vault.vault} for 0x{owners[0].hex()}"
         )
-    with chain_failures_explained():
+    with deposit_lock(root), chain_failures_explained():
         count = wallet.deposit(vault.url, (vault.vault, vault.usdc), owners, amount)
 
     async def is_credited(client: Client) -> bool:
@@ -70,6 +70,15 @@ def deposit(root: Path, owners: Sequence[bytes], amount: int) -> None:
         return state is not None and state.inbox_cursor >= count
 
     await_vault(root, is_credited)
+
+
+def deposit_lock(root: Path) -> AbstractContextManager[None]:
+    """Let one command at a time send deposits to the chain.
+
+    Two that pay from one address would take the same nonce, and the chain would keep only one.
+    """
+    folder = vault_file(root).parent
+    return locked(folder if folder.is_dir() else root)
 
 
 def owner_address(root: Path, name: str) -> bytes:

@@ -1,17 +1,12 @@
 """Deposits that an operator credits, on an exchange without a vault."""
 
-from typing import Final
-
 from quorumbook.client import Client, RejectedError
-from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.node.domain.codes import Code
-
-_RACES_MAX: Final = 20
 
 
 async def credit(client: Client, account: int, amount: int) -> None:
     """Credit under the next deposit number that no other operator takes first."""
-    for _ in range(_RACES_MAX):
+    while True:  # Each repetition means that another deposit has succeeded.
         cursor = (await client.queries.treasury()).deposit_cursor + 1
         try:
             await client.admin.deposit(account, amount, cursor)
@@ -20,4 +15,3 @@ async def credit(client: Client, account: int, amount: int) -> None:
                 raise
         else:
             return
-    raise DeploymentError(f"other operators took {_RACES_MAX} deposit numbers in a row; try again")

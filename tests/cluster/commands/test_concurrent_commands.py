@@ -21,7 +21,7 @@ from quorumbook.cluster.local.deployment import (
 )
 from quorumbook.cluster.local.processes import stop_all
 from quorumbook.config import Endpoint
-from tests.support.terminal import SETTLE_SECONDS, running_cluster, settle
+from tests.support.terminal import SETTLE_SECONDS, Terminal, running_cluster, settle
 
 pytestmark = pytest.mark.integration
 
@@ -64,6 +64,20 @@ def test_two_concurrent_first_starts_create_one_cluster(data: Path) -> None:
         (deployment.folder(number) / "tls" / "authorities.pem").read_bytes() for number in (1, 2, 3)
     }
     assert len(authorities) == 1
+
+
+@pytest.mark.parametrize("chain", ["none", "dev"])
+def test_concurrent_new_accounts_all_get_their_deposit(data: Path, chain: str) -> None:
+    qb = Terminal(data)
+    qb("up", "--detach", "--chain", chain, "--base-port", str(free_base_port()))
+    names = ("alice", "bob", "carol")
+    started = [
+        begin("account", "create", name, "--deposit", "10", "--data", str(data)) for name in names
+    ]
+    outputs = [one.communicate() for one in started]
+
+    assert [one.returncode for one in started] == [0, 0, 0], outputs
+    assert [qb("account", "show", name)["cash_free"] for name in names] == [10_000_000] * 3
 
 
 def test_up_starts_without_one_damaged_node_but_needs_a_majority(tmp_path: Path) -> None:
