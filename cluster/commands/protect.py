@@ -1,4 +1,4 @@
-"""`quorumbook protect`: from now on, no single key takes a user's money."""
+"""`quorumbook protect`: from now on, what touches money needs a wallet or several operators."""
 
 from pathlib import Path
 
@@ -11,7 +11,7 @@ from quorumbook.cluster.commands.venue_access import trade
 from quorumbook.cluster.venue.roles import await_complete, require_rules
 
 
-@click.command("protect", short_help="let no single key take a user's money")
+@click.command("protect", short_help="require wallets and votes for money")
 @click.option(
     "--operators",
     type=click.IntRange(2, 1_000),
@@ -27,6 +27,9 @@ def command(operators: int, *, data: Path) -> Result:
     Then only an owner's wallet gives the right to trade: keys that operators have granted for
     accounts are revoked, and orders of brokers without an approval are cancelled. One operator can
     stop things. Everything else that touches money needs votes: see `quorumbook votes`.
+
+    A thief on any node's machine can still take everything, and a stolen broker's key takes the
+    budgets that owners have approved. See docs/auditors/security.md.
 
     It needs a vault with two settlers or more. Check first that `quorumbook keys roles` lists only
     keys that you know. Run it again to change the number of operators.
