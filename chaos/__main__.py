@@ -1,11 +1,11 @@
 """`python -m quorumbook.chaos`: imports the module of a command only when it is called."""
 
 import sys
-from importlib import import_module
 
 import click
 
 from quorumbook.chaos.invocation import invocation
+from quorumbook.cluster.commands.command_groups import LazyGroup
 
 _COMMANDS = {
     "sim": "simulate whole clusters, one a seed, and check every invariant",
@@ -23,31 +23,12 @@ _INTERRUPTED = 130
 """The exit code of shells for Ctrl-C, when it came before there was anything to report."""
 
 
-class LazyGroup(click.Group):
-    """A group whose commands are modules, imported when they are called and not for `--help`."""
-
-    def list_commands(self, ctx: click.Context) -> list[str]:
-        """Return the commands, broadest first."""
-        del ctx
-        return list(_COMMANDS)
-
-    def get_command(self, ctx: click.Context, cmd_name: str) -> click.Command | None:
-        """Import and return one command."""
-        del ctx
-        if cmd_name not in _COMMANDS:
-            return None
-        command = import_module(f"quorumbook.chaos.commands.{cmd_name}").command
-        assert isinstance(command, click.Command)
-        return command
-
-    def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
-        """Write the list of commands from the table above, without importing any."""
-        del ctx
-        with formatter.section("Commands"):
-            formatter.write_dl(list(_COMMANDS.items()))
-
-
-@click.group(cls=LazyGroup, context_settings={"help_option_names": ["-h", "--help"]})
+@click.group(
+    cls=LazyGroup,
+    package="quorumbook.chaos.commands",
+    summaries={"Commands": _COMMANDS},
+    context_settings={"help_option_names": ["-h", "--help"]},
+)
 def app() -> None:
     """Run clusters, inject faults, and check that all promises hold.
 

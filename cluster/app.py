@@ -2,11 +2,11 @@
 
 import os
 import sys
-from importlib import import_module
 from pathlib import Path
 
 import click
 
+from quorumbook.cluster.commands.command_groups import LazyGroup
 from quorumbook.cluster.local.own_key import KEY_VARIABLE, chosen_key
 from quorumbook.cluster.local.ownership import owners_kept
 from quorumbook.cluster.output.failure import (
@@ -19,76 +19,64 @@ from quorumbook.cluster.output.failure import (
 )
 
 _COMMANDS = {
-    "up": "start a cluster on this machine; create it first if there is none",
-    "create": "write the files of a new cluster for several machines",
-    "down": "stop every node of the cluster",
-    "status": "show each node's role, log position and digests",
-    "top": "watch nodes, latency, markets, settlement and alerts",
-    "doctor": "check this machine and suggest what to change",
-    "node": "start, stop or kill one node; read its log",
-    "members": "add, remove and replace the nodes of a running cluster",
-    "leader": "let another node lead",
-    "restart": "restart a running cluster, node by node",
-    "upgrade": "take a running cluster to this version, node by node",
-    "account": "open accounts, deposit, withdraw, show balances",
-    "event": "create, close, resolve and show events (groups of markets)",
-    "market": "create, import, open, halt, close, resolve and show markets",
-    "series": "create a market for each period, from a template",
-    "resolver": "attest the results of markets from their sources",
-    "maker": "run the market maker, show its profit and loss",
-    "fees": "create fee schedules, assign them to markets, set the fee account",
-    "risk": "kill switches, trading limits and agents",
-    "order": "place, preview, amend, cancel and list orders",
-    "shares": "split cash into shares and merge them back, without a trade",
-    "group": "limit how much a group of orders fills within fifteen seconds",
-    "depth": "show a market's order book by price",
-    "watch": "follow best prices and last fills",
-    "resolution": "propose, attest, dispute and decide how markets resolve",
-    "pause": "pause the venue, an event, a market or an account",
-    "replay": "send recorded orders to the cluster",
-    "bench": "measure throughput and latency",
-    "demo": "start an example exchange, kill its leader and check it",
-    "web": "run the web API; manage its API keys and catalogue",
-    "agent": "let AI agents trade within a budget",
-    "history": "query past fills, orders, candles, positions and profit",
-    "settlement": "deploy the vault, run a development chain, sign batches",
-    "verify": "replay the nodes' logs offline and compare all digests",
-    "snapshot": "create and list snapshots",
-    "backup": "back up the exchange, try and restore backups",
-    "log": "inspect a node's journal offline",
-    "audit": "read and verify the audit logs: connections and admin commands",
-    "keys": "create, show and rotate keys and certificates; grant roles",
-    "protect": "let no single key take a user's money; cannot be undone",
-    "votes": "show and join commands that wait for more operators",
-    "config": "check a node's configuration, change limits of the venue",
+    "Cluster": {
+        "status": "show each node's role, log position and digests",
+        "top": "watch nodes, latency, markets, settlement and alerts",
+        "up": "start a cluster on this machine; create it first if there is none",
+        "down": "stop every node of the cluster",
+        "restart": "restart a running cluster, node by node",
+        "upgrade": "take a running cluster to this version, node by node",
+        "node": "start, stop or kill one node; read its log",
+        "leader": "let another node lead",
+        "members": "add, remove and replace the nodes of a running cluster",
+        "create": "write the files of a new cluster for several machines",
+    },
+    "Markets": {
+        "market": "create, import, open, halt, close, resolve and show markets",
+        "event": "create, close, resolve and show events (groups of markets)",
+        "resolution": "propose, attest, dispute and decide how markets resolve",
+        "series": "create a market for each period, from a template",
+        "fees": "create fee schedules, assign them to markets, set the fee account",
+        "pause": "pause the venue, an event, a market or an account",
+        "risk": "kill switches, trading limits and agents",
+    },
+    "Trading": {
+        "account": "open accounts, deposit, withdraw, show balances",
+        "order": "place, preview, amend, cancel and list orders",
+        "depth": "show a market's order book by price",
+        "watch": "follow best prices and last fills",
+        "shares": "split cash into shares and merge them back, without a trade",
+        "group": "limit how much a group of orders fills within fifteen seconds",
+        "agent": "let AI agents trade within a budget",
+        "history": "query past fills, orders, candles, positions and profit",
+    },
+    "Services": {
+        "web": "run the web API; manage its API keys and catalogue",
+        "settlement": "deploy the vault, run a development chain, sign batches",
+        "backup": "back up the exchange, try and restore backups",
+        "resolver": "attest the results of markets from their sources",
+        "maker": "run the market maker, show its profit and loss",
+    },
+    "Keys and settings": {
+        "keys": "create, show and rotate keys and certificates; grant roles",
+        "votes": "show and join commands that wait for more operators",
+        "protect": "require wallets and votes for money; cannot be undone",
+        "config": "check a node's configuration, change limits of the venue",
+    },
+    "Checks": {
+        "doctor": "check this machine and suggest what to change",
+        "verify": "replay the nodes' logs offline and compare all digests",
+        "audit": "read and verify the audit logs: connections and admin commands",
+        "log": "inspect a node's journal offline",
+        "snapshot": "create and list snapshots",
+        "demo": "start an example exchange, kill its leader and check it",
+        "bench": "measure throughput and latency",
+        "replay": "send recorded orders to the cluster",
+    },
 }
-
+"""Daily work comes first, in the table and in each section."""
 
 TRACEBACK_VARIABLE = "QUORUMBOOK_TRACEBACK"
-
-
-class LazyGroup(click.Group):
-    """Imports a command's module when the command runs, and not for `--help`."""
-
-    def list_commands(self, ctx: click.Context) -> list[str]:
-        """Return the commands in the order in which an operator needs them."""
-        del ctx
-        return list(_COMMANDS)
-
-    def get_command(self, ctx: click.Context, cmd_name: str) -> click.Command | None:
-        """Import and return one command."""
-        del ctx
-        if cmd_name not in _COMMANDS:
-            return None
-        command = import_module(f"quorumbook.cluster.commands.{cmd_name}").command
-        assert isinstance(command, click.Command)
-        return command
-
-    def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
-        """Write the list of commands from the table above, without importing any module."""
-        del ctx
-        with formatter.section("Commands"):
-            formatter.write_dl(list(_COMMANDS.items()))
 
 
 def _print_version(ctx: click.Context, _: click.Parameter, wanted: bool) -> None:  # noqa: FBT001 - click's signature
@@ -104,6 +92,8 @@ def _print_version(ctx: click.Context, _: click.Parameter, wanted: bool) -> None
 
 @click.group(
     cls=LazyGroup,
+    package="quorumbook.cluster.commands",
+    summaries=_COMMANDS,
     context_settings={
         "help_option_names": ["-h", "--help"],
         "token_normalize_func": str.lower,  # YES is yes, for commands, options and their choices.

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any, Final
 import click
 
 from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.key_options import public_key_option
 from quorumbook.cluster.commands.options.local_nodes import folder_here, folders_here
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
@@ -41,7 +42,7 @@ def command() -> None:
 @click.option("--log", type=click.Choice(LOGS), help="Only this audit log.")
 @click.option("--book", type=click.Choice(LOGS), hidden=True, help="The old name of --log.")
 @click.option("--event", help="Only this event, for example login_refused.")
-@click.option("--key", help="Only public keys that start with these hexadecimal digits.")
+@public_key_option(help="Only public keys that start with these hexadecimal digits.")
 @click.option("--address", help="Only this client address.")
 @click.option(
     "--last", type=click.IntRange(min=1), default=100, show_default=True, help="Number of lines."

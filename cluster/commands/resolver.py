@@ -11,6 +11,7 @@ from quorumbook.client.history.location import VARIABLE
 from quorumbook.client.transport.connection import Address
 from quorumbook.cluster.commands.history.recorder import metrics_option, node_options
 from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.key_options import role_key_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 
@@ -21,13 +22,13 @@ _FILE = click.Path(dir_okay=False, path_type=Path)
 def command() -> None:
     """Read price feeds and JSON addresses, and attest or dispute the results of markets.
 
-    Example: quorumbook resolver run markets.toml --key resolver.key
+    Example: quorumbook resolver run markets.toml --role-key resolver.key
     """
 
 
 @command.command("run", short_help="resolve the markets of a file until stopped")
 @click.argument("file", type=_FILE)
-@click.option("--key", type=_FILE, required=True, help="A resolver's key. Each needs its own.")
+@role_key_option(required=True, help="A resolver's key. Each needs its own.")
 @node_options
 @metrics_option
 @data_option
@@ -48,7 +49,7 @@ def run(
     has the addresses of chain nodes for Chainlink feeds. With --node or on a machine of its own,
     evidence is saved for the trading page only if QUORUMBOOK_HISTORY names the database.
 
-    Example: quorumbook resolver run markets.toml --key resolver.key --node 10.0.0.1:7410
+    Example: quorumbook resolver run markets.toml --role-key resolver.key --node 10.0.0.1:7410
     """
     from quorumbook.cluster.local.deployment import open_deployment
     from quorumbook.cluster.markets.file import read_markets_file

@@ -125,7 +125,7 @@ def _is_refusal_of_tls(error: Exception) -> bool:
 def _tls(options: NatsOptions) -> dict[str, Any]:
     """Return the client's settings for TLS. The files are read anew for each connection."""
     if options.key and not options.certificate:
-        raise BrokerSetupError("--key needs --certificate")
+        raise BrokerSetupError("--tls-key needs --certificate")
     if not options.authorities and not options.certificate:
         return {}
     try:

@@ -13,6 +13,7 @@ from quorumbook.client.transport.connection import Address
 from quorumbook.cluster.commands.history.recorder import metrics_option
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.durations import DURATION
+from quorumbook.cluster.commands.options.key_options import tls_key_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 
@@ -24,7 +25,7 @@ _FILE = click.Path(exists=True, dir_okay=False, path_type=Path)
 @click.option("--credentials", type=_FILE, help="A .creds file, or a file with an NKey seed.")
 @click.option("--authorities", type=_FILE, help="Use TLS, and trust these certificates (PEM).")
 @click.option("--certificate", type=_FILE, help="Use TLS with this client certificate (PEM).")
-@click.option("--key", type=_FILE, help="The key of --certificate, unless that file has it.")
+@tls_key_option(type=_FILE, help="The key of --certificate, unless that file has it.")
 @click.option("--replicas", type=click.IntRange(1, 5), help="Copies of each stream.  [default: 1]")
 @click.option("--max-age", type=DURATION, help="How long streams keep a message, such as 30d.")
 @click.option("--max-bytes", type=click.IntRange(1 << 20), help="Size of each stream.")

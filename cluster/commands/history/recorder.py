@@ -13,6 +13,7 @@ from quorumbook.client import ClientError
 from quorumbook.client.history.location import history_address
 from quorumbook.client.transport.connection import Address
 from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.key_options import role_key_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.local.signals import end_on_sigterm
@@ -65,9 +66,7 @@ def node_options(command: Callable[..., None]) -> Callable[..., None]:
 
 def source_options(command: Callable[..., None]) -> Callable[..., None]:
     """Add the options that name the exchange."""
-    key = click.option(
-        "--key", type=_FILE, help="A reader's key. By default keys/history.key in --data."
-    )
+    key = role_key_option(help="A reader's key. By default keys/history.key in --data.")
     return node_options(key(command))
 
 
@@ -91,7 +90,7 @@ def record(
     nothing is lost or recorded twice. QUORUMBOOK_HISTORY names the database if it is not the one of
     the cluster in --data.
 
-    Example: quorumbook history record --node 10.0.0.1:7410 --key recorder.key
+    Example: quorumbook history record --node 10.0.0.1:7410 --role-key recorder.key
     """
     from quorumbook.cluster.history.running import run
     from quorumbook.cluster.service.logs import log_to_output

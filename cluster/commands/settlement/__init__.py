@@ -2,6 +2,7 @@
 
 import click
 
+from quorumbook.cluster.commands.command_groups import SectionedGroup
 from quorumbook.cluster.commands.settlement import (
     audit,
     claimer,
@@ -20,6 +21,15 @@ from quorumbook.cluster.commands.settlement import (
 @click.group(
     "settlement",
     short_help="deploy the vault, run a development chain, sign batches",
+    cls=SectionedGroup,
+    sections={
+        "Daily work": ("status", "batches", "reconcile", "claim", "resubmit"),
+        "Programs": ("run", "signer", "claimer", "audit"),
+        "Setting up": ("key", "deploy", "bind", "devchain", "anvil"),
+        "Changes and emergencies": ("guardian", "rotate", "undo", "move", "prices"),
+        "For owners, without the exchange": ("proof", "exit", "freeze", "escape", "redeem"),
+        "Only for vaults of versions 1 and 2": ("payouts", "split"),
+    },
     commands=[
         *deploy.COMMANDS,
         *settler.COMMANDS,

@@ -10,6 +10,7 @@ import click
 from quorumbook.client.transport.connection import Address
 from quorumbook.cluster.commands.history.recorder import metrics_option
 from quorumbook.cluster.commands.options.amounts import Amount
+from quorumbook.cluster.commands.options.key_options import wallet_option
 from quorumbook.cluster.commands.options.values import USDC
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
@@ -21,9 +22,7 @@ _WEI: Final = 10**18
 
 
 @click.command("claimer", short_help="claim payable withdrawals for their owners, until stopped")
-@click.option(
-    "--key",
-    type=_FILE,
+@wallet_option(
     help="File with a key that holds only ETH for gas. Default: claimer/gas.key in --data.",
 )
 @click.option(
@@ -63,7 +62,7 @@ def claimer(
     The vault pays only the owner, so the key can take nobody's USDC. The claimer may be killed at
     any time. Several can run at once, each with its own key and state.
 
-    Example: quorumbook settlement claimer --key gas.key --least 5 --daily-gas 0.002
+    Example: quorumbook settlement claimer --wallet gas.key --least 5 --daily-gas 0.002
     """
     from quorumbook.cluster.service.logs import log_to_output
     from quorumbook.cluster.service.running import until_stopped

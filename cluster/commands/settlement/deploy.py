@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Final
 import click
 
 from quorumbook.cluster.commands.options.durations import Seconds
+from quorumbook.cluster.commands.options.key_options import wallet_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
@@ -150,7 +151,7 @@ def signer(*, socket: Path, where: str, record: Path, as_json: bool) -> None:
     It never signs two different batches with the same sequence number, nor a batch that does not
     follow the one signed before it.
 
-    Example: quorumbook settlement signer --socket s --key file:signer.key --record signed.db
+    Example: quorumbook settlement signer --socket s --signer-key file:signer.key --record signed.db
     """
     import asyncio
     from contextlib import closing
@@ -174,9 +175,7 @@ def signer(*, socket: Path, where: str, record: Path, as_json: bool) -> None:
     envvar="QUORUMBOOK_RPC",
     help="URL of a chain node. If the URL contains an API key, put it in QUORUMBOOK_RPC.",
 )
-@click.option(
-    "--key",
-    type=click.Path(dir_okay=False, path_type=Path),
+@wallet_option(
     help="File with the key that pays the gas. On a development chain, its first account pays.",
 )
 @click.option(

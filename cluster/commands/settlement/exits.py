@@ -28,7 +28,7 @@ _Command = TypeVar("_Command", bound=Callable[..., Any])
 
 
 def _owner_option(command: _Command) -> _Command:
-    option = click.option("--owner", help="Address of the owner. Default: the address of --key.")
+    option = click.option("--owner", help="Address of the owner. Default: the address of --wallet.")
     return option(command)
 
 
@@ -75,13 +75,13 @@ def claim(*, account: str, now: bool, access: Access) -> Result:
 @access_options
 @prints_result
 def leave(*, access: Access) -> Result:
-    """Request an exit: the vault pays out all cash of the account that --key owns.
+    """Request an exit: the vault pays out all cash of the account that --wallet owns.
 
     A working venue includes the exit in its next batch, and `quorumbook settlement claim` pays it.
     If it does not within three days, anybody may freeze the vault. Repeat the command to see from
     when.
 
-    Example: quorumbook settlement exit --key wallet.key
+    Example: quorumbook settlement exit --wallet wallet.key
     """
     with access.opened() as own:
         from quorumbook.cluster.settlement.procedures import exits
@@ -103,7 +103,7 @@ def freeze(*, owner: str | None, access: Access) -> Result:
 
     No more batches settle, and all owners can withdraw everything. Anybody may do this.
 
-    Example: quorumbook settlement freeze --key wallet.key
+    Example: quorumbook settlement freeze --wallet wallet.key
     """
     with access.opened() as own:
         from quorumbook.cluster.settlement.procedures import exits
@@ -130,7 +130,7 @@ def redeem(*, markets: tuple[int, ...], block: int, owner: str | None, access: A
     A market that is still not settled 30 days after a freeze, and 30 days after its own date, is
     first split evenly.
 
-    Example: quorumbook settlement redeem --key wallet.key
+    Example: quorumbook settlement redeem --wallet wallet.key
     """
     with access.opened() as own, rebuilding() as show:
         from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION
@@ -168,7 +168,7 @@ def escape(*, owner: str | None, access: Access) -> Result:
     For a vault of version 3, this also proves the account and redeems its settled positions. That
     version keeps its daily limit for up to 14 days. You can repeat the command at any time.
 
-    Example: quorumbook settlement escape --key wallet.key
+    Example: quorumbook settlement escape --wallet wallet.key
     """
     with access.opened() as own, rebuilding() as show:
         from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION

@@ -95,7 +95,7 @@ acting: Final = sends_calls(_standing)
 def pause(*, vault: "VaultReader", hours: int) -> list[Call]:
     """Pause deposits and payments. Batches and exits continue.
 
-    Example: quorumbook settlement guardian pause --key guardian.key
+    Example: quorumbook settlement guardian pause --wallet guardian.key
     """
     return [vault.build_transaction("pause", hours * _SECONDS_PER_HOUR)]
 
@@ -105,7 +105,7 @@ def pause(*, vault: "VaultReader", hours: int) -> list[Call]:
 def resume(*, vault: "VaultReader") -> list[Call]:
     """End a pause early. The next one may not begin any sooner.
 
-    Example: quorumbook settlement guardian resume --key guardian.key
+    Example: quorumbook settlement guardian resume --wallet guardian.key
     """
     return [vault.build_transaction("unpause")]
 
@@ -128,7 +128,7 @@ def give_back(
     knows the state of old blocks; --block shortens the search. Withdrawals that are no longer
     queued are skipped. After a theft from version 3 of the vault, run `guardian propose` first.
 
-    Example: quorumbook settlement guardian return --after 1207 --key guardian.key
+    Example: quorumbook settlement guardian return --after 1207 --wallet guardian.key
     """
     if bool(withdrawals) == (after is not None):
         raise click.UsageError(
@@ -147,7 +147,7 @@ def give_back(
 def veto(*, vault: "VaultReader") -> list[Call]:
     """Veto the keys that are waiting to be installed. The current keys stay.
 
-    Example: quorumbook settlement guardian veto --key guardian.key
+    Example: quorumbook settlement guardian veto --wallet guardian.key
     """
     return [vault.build_transaction("vetoRotation")]
 
@@ -159,7 +159,7 @@ def veto_prices(*, vault: "VaultReader") -> list[Call]:
 
     Version 1 of the vault makes prices final at once, so there is nothing to veto.
 
-    Example: quorumbook settlement guardian veto-prices --key guardian.key
+    Example: quorumbook settlement guardian veto-prices --wallet guardian.key
     """
     _need_version_2(vault)
     return [vault.build_transaction("vetoPrices")]
@@ -181,7 +181,8 @@ def propose(*, vault: "VaultReader", proposal: Path, signatures: tuple[str, ...]
     Operators write it with `settlement rotate prepare --by-guardian`, and sign it. Version 3 of the
     vault then takes no batch until the new keys are installed.
 
-    Example: quorumbook settlement guardian propose keys.json --signature 0x... --key guardian.key
+    Example: quorumbook settlement guardian propose keys.json --signature 0x...
+    --wallet guardian.key
     """
     from quorumbook.cluster.settlement.procedures.multisig_message import (
         MessageFileError,
@@ -203,7 +204,7 @@ def approve(*, vault: "VaultReader", proposal: Path) -> list[Call]:
     First compare its addresses with those that the operators have told you. Versions 1 and 2 of the
     vault need no consent.
 
-    Example: quorumbook settlement guardian approve keys.json --key guardian.key
+    Example: quorumbook settlement guardian approve keys.json --wallet guardian.key
     """
     from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION
     from quorumbook.cluster.settlement.procedures.multisig_message import (

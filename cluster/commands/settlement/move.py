@@ -89,7 +89,7 @@ def sign(*, file: Path, where: str) -> Result:
 
     Whoever signs has checked the next vault with `settlement deploy --check`.
 
-    Example: quorumbook settlement move sign move.json --key file:signer.key
+    Example: quorumbook settlement move sign move.json --signer-key file:signer.key
     """
     from quorumbook.cluster.settlement.procedures.moving import Move
     from quorumbook.cluster.settlement.procedures.multisig_message import read_message
@@ -110,7 +110,7 @@ def sign(*, file: Path, where: str) -> Result:
 def announce(*, vault: "VaultReader", file: Path, signatures: tuple[str, ...]) -> list[Call]:
     """Announce the move in FILE. The guardian sends this, with a quorum's signatures.
 
-    Example: quorumbook settlement move announce move.json --signature 0x... --key guardian.key
+    Example: quorumbook settlement move announce move.json --signature 0x... --wallet guardian.key
     """
     from quorumbook.cluster.settlement.procedures import moving
     from quorumbook.cluster.settlement.procedures.multisig_message import read_message
@@ -124,7 +124,7 @@ def announce(*, vault: "VaultReader", file: Path, signatures: tuple[str, ...]) -
 def cancel(*, vault: "VaultReader") -> list[Call]:
     """Take the announcement back. The guardian sends this.
 
-    Example: quorumbook settlement move cancel --key guardian.key
+    Example: quorumbook settlement move cancel --wallet guardian.key
     """
     return [vault.build_transaction("withdrawMove")]
 
@@ -147,7 +147,7 @@ def begin(
     No batch settles any more. Before that, stop trading (`quorumbook pause halted`), and wait until
     `settlement status` shows the last batch as posted.
 
-    Example: quorumbook settlement move begin --last-batch 1207 --key guardian.key
+    Example: quorumbook settlement move begin --last-batch 1207 --wallet guardian.key
     """
     from quorumbook.cluster.settlement.procedures import moving
 
@@ -166,7 +166,7 @@ def finish(*, access: Access) -> Result:
 
     A vault of version 1 pays all owners instead, once it is frozen.
 
-    Example: quorumbook settlement move finish --key wallet.key
+    Example: quorumbook settlement move finish --wallet wallet.key
     """
     with access.opened() as own, rebuilding() as progress:
         from quorumbook.cluster.settlement.procedures import moving

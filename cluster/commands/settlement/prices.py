@@ -75,7 +75,7 @@ def sign(*, file: Path, where: str) -> Result:
 
     Before you sign, compare the prices with the rules of the markets.
 
-    Example: quorumbook settlement prices sign prices.json --key file:signer.key
+    Example: quorumbook settlement prices sign prices.json --signer-key file:signer.key
     """
     from quorumbook.cluster.settlement.procedures.final_prices import Prices
     from quorumbook.cluster.settlement.procedures.multisig_message import (

@@ -115,7 +115,7 @@ def sign(*, proposal: Path, where: str) -> Result:
 
     Before you sign, compare its addresses with those that the other operators have told you.
 
-    Example: quorumbook settlement rotate sign keys.json --key file:signer.key
+    Example: quorumbook settlement rotate sign keys.json --signer-key file:signer.key
     """
     from quorumbook.cluster.settlement.procedures.multisig_message import read_message
     from quorumbook.cluster.settlement.procedures.rotation import Proposal

@@ -142,7 +142,7 @@ def prepare(*, parts: Path, gas: int, file: Path) -> Result:
 def sign(*, parts: Path, where: str) -> Result:
     """Sign the PARTS that you have prepared, with a replica's key. This needs no network.
 
-    Example: quorumbook settlement split sign parts.json --key file:signer.key
+    Example: quorumbook settlement split sign parts.json --signer-key file:signer.key
     """
     from quorumbook.cluster.settlement.old_vaults.splitting import Split
 

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 import click
 
+from quorumbook.cluster.commands.command_groups import SectionedGroup
 from quorumbook.cluster.commands.options.values import NUMBER, PRICE
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
@@ -33,7 +34,15 @@ if TYPE_CHECKING:
 _file = click.argument("file", type=click.Path(dir_okay=False, path_type=Path))
 
 
-@click.group("undo", short_help="take back what stolen keys have settled")
+@click.group(
+    "undo",
+    short_help="take back what stolen keys have settled",
+    cls=SectionedGroup,
+    sections={
+        "Commands": ("prepare", "sign", "send"),
+        "Only for vaults of versions 1 and 2": ("return",),
+    },
+)
 def undo() -> None:
     """Take back what batches have done that the venue did not make.
 
@@ -51,10 +60,10 @@ def undo() -> None:
 def give_back(*, access: Access) -> Result:
     """Return all withdrawals that the guardian has cancelled to their owners' cash in the vault.
 
-    Anybody may do this: --key only pays the gas. After a theft from a vault of version 3 it is not
-    needed, because the undo takes them back.
+    Anybody may do this: --wallet only pays the gas. After a theft from a vault of version 3 it is
+    not needed, because the undo takes them back.
 
-    Example: quorumbook settlement undo return --key wallet.key
+    Example: quorumbook settlement undo return --wallet wallet.key
     """
     from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION
     from quorumbook.cluster.settlement.procedures import undoing
@@ -196,7 +205,7 @@ def sign(*, file: Path, where: str) -> Result:
 
     This needs no network.
 
-    Example: quorumbook settlement undo sign undo.json --key file:next.key
+    Example: quorumbook settlement undo sign undo.json --signer-key file:next.key
     """
     from quorumbook.cluster.settlement.procedures.undoing import Undo
 

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 import click
 
 from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.key_options import signer_key_option, wallet_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.output.error_hints import advised_refusal
 from quorumbook.cluster.output.failure import DeploymentError
@@ -74,10 +75,8 @@ class Access(NamedTuple):
 
 
 def key_option(command: _Command) -> _Command:
-    """Add `--key FILE`, the wallet key that signs."""
-    option = click.option(
-        "--key",
-        type=click.Path(dir_okay=False, path_type=Path),
+    """Add `--wallet FILE`, the wallet key that signs."""
+    option = wallet_option(
         help="File with the key that signs and pays the gas. On a development chain, its first "
         "account does.",
     )
@@ -85,10 +84,8 @@ def key_option(command: _Command) -> _Command:
 
 
 def signer_option(command: _Command) -> _Command:
-    """Add `--key file:PATH`, the key for signing by hand; the command gets it as `where`."""
-    option = click.option(
-        "--key",
-        "where",
+    """Add `--signer-key file:PATH`, the key for signing by hand; the command gets it as `where`."""
+    option = signer_key_option(
         required=True,
         help="Signing key: file:PATH or keystore:PATH?password=FILE.",
     )

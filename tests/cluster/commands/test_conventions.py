@@ -1,6 +1,7 @@
 """The command line's contract: help, examples, --json, and exit codes 0, 1 and 2."""
 
 import json
+import re
 import subprocess
 import sys
 from collections.abc import Iterator
@@ -60,6 +61,40 @@ def test_every_command_has_an_example_in_its_help(path: str) -> None:
 @pytest.mark.parametrize("path", sorted(LEAVES))
 def test_every_command_has_a_json_option(path: str) -> None:
     assert "--json" in [name for option in LEAVES[path].params for name in option.opts]
+
+
+@pytest.mark.parametrize("path", ["", "settlement", "settlement undo"])
+def test_help_lists_each_command_in_a_section(path: str) -> None:
+    _, text = run(*path.split(), "--help")
+    below = [one.removeprefix(path).split()[0] for one in LEAVES if f"{one} ".startswith(path)]
+
+    assert sorted(re.findall(r"^  ([a-z]+)  ", text, re.MULTILINE)) == sorted(set(below))
+    assert "Other commands" not in text
+
+
+def test_commands_for_old_vaults_are_listed_last() -> None:
+    _, text = run("settlement", "--help")
+    last = text.partition("Only for vaults of versions 1 and 2:")[2]
+
+    assert re.findall(r"^  ([a-z]+) ", last, re.MULTILINE) == ["payouts", "split"]
+
+
+@pytest.mark.parametrize(
+    ("path", "name"),
+    [
+        ("history record", "--role-key"),
+        ("settlement exit", "--wallet"),
+        ("settlement signer", "--signer-key"),
+        ("history publish", "--tls-key"),
+        ("audit show", "--public-key"),
+    ],
+)
+def test_old_name_key_means_the_same_as_each_new_name(path: str, name: str) -> None:
+    def values(*words: str) -> dict[str, Any]:
+        return LEAVES[path].make_context(path, list(words), resilient_parsing=True).params
+
+    assert values("--key", __file__) == values(name, __file__) != values()
+    assert f"  {name} " in run(*path.split(), "--help")[1]
 
 
 @pytest.mark.integration

@@ -1,0 +1,75 @@
+"""Groups of commands whose help has sections."""
+
+from collections.abc import Mapping, Sequence
+from importlib import import_module
+from typing import Any
+
+import click
+
+
+class SectionedGroup(click.Group):
+    """Lists its commands under headings, in the given order."""
+
+    def __init__(
+        self,
+        *arguments: Any,  # noqa: ANN401 - click's own
+        sections: Mapping[str, Sequence[str]],
+        **options: Any,  # noqa: ANN401
+    ) -> None:
+        """Take the names of the commands under each heading. Other commands are listed last."""
+        super().__init__(*arguments, **options)
+        self._sections = sections
+
+    def summary(self, name: str, width: int) -> str:
+        """Return what the list says about a command."""
+        return self.commands[name].get_short_help_str(width)
+
+    def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
+        """Write each section, with the summaries of all in one column."""
+        names = self.list_commands(ctx)
+        listed = {name for section in self._sections.values() for name in section}
+        others = [name for name in names if name not in listed]
+        longest = max(map(len, names))
+        width = formatter.width - longest - 6  # As click does.
+        for heading, section in {**self._sections, "Other commands": others}.items():
+            if section:
+                with formatter.section(heading):
+                    formatter.write_dl(
+                        [(name.ljust(longest), self.summary(name, width)) for name in section]
+                    )
+
+
+class LazyGroup(SectionedGroup):
+    """Imports a command's module when the command runs, and not for `--help`."""
+
+    def __init__(
+        self,
+        *arguments: Any,  # noqa: ANN401 - click's own
+        package: str,
+        summaries: Mapping[str, Mapping[str, str]],
+        **options: Any,  # noqa: ANN401
+    ) -> None:
+        """Take each command's summary, by heading. It is `command` in its module of `package`."""
+        sections = {heading: list(section) for heading, section in summaries.items()}
+        super().__init__(*arguments, sections=sections, **options)
+        self._package = package
+        self._summaries = {name: text for one in summaries.values() for name, text in one.items()}
+
+    def summary(self, name: str, width: int) -> str:
+        """Return the summary without importing the command."""
+        del width
+        return self._summaries[name]
+
+    def list_commands(self, ctx: click.Context) -> list[str]:
+        """Return the commands in the order of the help."""
+        del ctx
+        return list(self._summaries)
+
+    def get_command(self, ctx: click.Context, cmd_name: str) -> click.Command | None:
+        """Import and return one command."""
+        del ctx
+        if cmd_name not in self._summaries:
+            return None
+        command = import_module(f"{self._package}.{cmd_name}").command
+        assert isinstance(command, click.Command)
+        return command
