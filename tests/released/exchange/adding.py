@@ -9,6 +9,7 @@ from tests.released.exchange import markets_files, stored, tools
 from tests.released.exchange.markets_files import PERIOD_SECONDS, RUNNING
 from tests.released.installed import BrokenError, Cluster, Installed, pack, replayed
 from tests.released.release import Release
+from tests.released.web import databases
 
 _SERIES_SECONDS: Final = 18 * PERIOD_SECONDS
 """Long enough that the exchange stops with periods that are paid out, sold, and not open yet."""
@@ -60,6 +61,7 @@ def _create(release: Release, cluster: Cluster, last: int) -> dict[str, str]:
     cluster.installed.quorumbook("backup", "try", store)
     markets_files.write_others(data / stored.OTHER_FILES)
     stored.name_markets_file(data, Path(RUNNING))
+    databases.use_database(data, databases.SQLITE)  # `up` has written an absolute path.
     pack(data, release.archive("exchange-data"))
     variables: dict[str, str] = agent["env"]
     return variables

@@ -63,7 +63,10 @@ async def _answers(call: Conversation) -> dict[str, Any]:
     await keep("get_market", market=RAIN)
     await keep("get_book", market=RAIN, outcome="no", levels=3)
     await keep("get_candles", market=RAIN, interval="1m")
-    for tool in ("get_balance", "list_positions", "list_fills", "get_budget"):
+    for tool in ("get_balance", "list_positions", "get_budget"):
         await keep(tool)
+    async with asyncio.timeout(60):
+        while not (await keep("list_fills"))["fills"]:
+            await asyncio.sleep(0.2)
     await keep("tighten_limits", budget=100, largest_order=10)
     return answers
