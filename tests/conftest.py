@@ -20,7 +20,7 @@ from tests.support.example_counts import BRIEF, QUICK
 from tests.support.paths import ROOT
 from tests.support.terminal import Terminal, running_cluster
 
-pytest_plugins = ["tests.support.quick"]
+pytest_plugins = ["tests.support.quick", "tests.support.file_times"]
 
 # A background job ignores these signals, and its subprocesses would inherit that.
 signal.signal(signal.SIGINT, signal.default_int_handler)
