@@ -2,16 +2,18 @@
 
 from collections.abc import Iterable
 from concurrent.futures import ThreadPoolExecutor
-from http.client import HTTPException
+from http import HTTPStatus
+from http.client import responses
 from pathlib import Path
 from typing import Final
 from urllib.parse import quote
-from urllib.request import Request, urlopen
 
 from quorumbook.cluster.catalogue.tables import PICTURE_BYTES_MAX, picture_type
 from quorumbook.cluster.markets.columns import ADDRESSES
 from quorumbook.cluster.markets.model import MarketPlan
 from quorumbook.cluster.output.failure import reason_of
+from quorumbook.config.outgoing.blocking import fetch
+from quorumbook.config.outgoing.messages import Request, shown
 
 _SECONDS: Final = 10.0
 _THREADS: Final = 8
@@ -40,19 +42,30 @@ def load_pictures(markets: Iterable[MarketPlan]) -> tuple[dict[str, bytes], list
 
 def load_picture(name: str) -> bytes:
     """Return the picture at a path or an address. Raises ValueError."""
+    is_address = name.startswith(ADDRESSES)
     try:
-        if name.startswith(ADDRESSES):
-            address = quote(name, safe="%/:?#[]@!$&'()*+,;=")
-            request = Request(address, headers={"User-Agent": "quorumbook"})  # noqa: S310 - http or https
-            with urlopen(request, timeout=_SECONDS) as answer:  # noqa: S310
-                content: bytes = answer.read(PICTURE_BYTES_MAX + 1)
+        if is_address:
+            content = _download(name)
         else:
             with Path(name).open("rb") as file:
                 content = file.read(PICTURE_BYTES_MAX + 1)
         picture_type(content)
-    except (OSError, HTTPException, ValueError) as error:
+    except (OSError, ValueError) as error:
         reason = getattr(error, "strerror", None) or reason_of(error)
-        if hasattr(error, "close"):
-            error.close()  # An error of HTTP holds its connection.
-        raise ValueError(f"{name} cannot be used: {reason}") from error
+        named = f"the picture at {shown(name)}" if is_address else name
+        raise ValueError(f"{named} cannot be used: {reason}") from error
     return content
+
+
+def _download(url: str) -> bytes:
+    address = quote(url, safe="%/:?#[]@!$&'()*+,;=")
+    request = Request(
+        address, seconds=_SECONDS, bytes_max=PICTURE_BYTES_MAX, follows_redirects=True
+    )
+    try:
+        answer = fetch(request)
+    except OSError as error:
+        raise OSError(f"its server {error}") from error
+    if answer.status != HTTPStatus.OK:
+        raise OSError(f"HTTP Error {answer.status}: {responses.get(answer.status, 'unknown')}")
+    return answer.content

@@ -1,10 +1,11 @@
 """The alerts that fire now, as Prometheus knows them."""
 
-from http.client import HTTPConnection, HTTPException, HTTPSConnection
 from typing import Final, NamedTuple
-from urllib.parse import urlsplit
 
 import msgspec
+
+from quorumbook.config.outgoing.blocking import fetch
+from quorumbook.config.outgoing.messages import Request, RequestError, shown
 
 _PREFIX: Final = "Quorumbook"
 _TIMEOUT_SECONDS: Final = 3.0
@@ -34,18 +35,16 @@ class _Answer(msgspec.Struct):
 
 def firing_alerts(url: str) -> list[Alert]:
     """Ask the Prometheus at `url`; the critical alerts come first. Raises OSError if it fails."""
-    parts = urlsplit(url)
-    kind = HTTPSConnection if parts.scheme == "https" else HTTPConnection
-    connection = kind(parts.netloc, timeout=_TIMEOUT_SECONDS)
+    request = Request(f"{url.rstrip('/')}/api/v1/alerts", seconds=_TIMEOUT_SECONDS)
     try:
-        connection.request("GET", f"{parts.path.rstrip('/')}/api/v1/alerts")
-        answer = connection.getresponse()
-        body = answer.read()
-        active = msgspec.json.decode(body, type=_Answer).data.alerts
-    except (HTTPException, msgspec.DecodeError) as error:
-        raise OSError(f"{parts.netloc} does not answer as Prometheus does") from error
-    finally:
-        connection.close()
+        answer = fetch(request)
+    except RequestError as error:
+        raise OSError(f"{shown(url)} {error}") from error
+    try:
+        active = msgspec.json.decode(answer.content, type=_Answer).data.alerts
+    except msgspec.DecodeError as error:
+        cause = f"does not answer as Prometheus does (HTTP {answer.status})"
+        raise OSError(f"{shown(url)} {cause}") from error
     firing = [
         Alert(one.labels["alertname"], one.labels.get("severity", ""), one.annotations["summary"])
         for one in active

@@ -2,7 +2,6 @@
 
 import asyncio
 from collections.abc import Mapping, Sequence
-from http.client import HTTPConnection, HTTPException
 from typing import Final, NamedTuple
 from urllib.parse import urlencode
 
@@ -12,6 +11,7 @@ from prometheus_client.parser import text_string_to_metric_families
 from quorumbook.cluster.local.status import TIMEOUT_SECONDS, NodeStatus
 from quorumbook.cluster.monitoring.live_figures import Buckets, quantile
 from quorumbook.config import Endpoint
+from quorumbook.config.outgoing.blocking import fetch_internal
 
 MEASURED_SECONDS: Final = 1.0
 _COMMANDS: Final = "quorumbook_commands_applied_total"
@@ -77,15 +77,12 @@ def _less(new: Mapping[float, float], old: Mapping[float, float]) -> Buckets:
 
 
 def _read(node: Endpoint) -> Reading | None:
-    connection = HTTPConnection(node.host, node.port, timeout=TIMEOUT_SECONDS)
     try:
-        status = msgspec.json.decode(_page(connection, "/status"), type=NodeStatus)
-        families = text_string_to_metric_families(_page(connection, _METRICS).decode())
+        status = msgspec.json.decode(_page(node, "/status"), type=NodeStatus)
+        families = text_string_to_metric_families(_page(node, _METRICS).decode())
         samples = [sample for family in families for sample in family.samples]
-    except (OSError, HTTPException, ValueError):
+    except (OSError, ValueError):
         return None
-    finally:
-        connection.close()
     single = {sample.name: sample.value for sample in samples}
     buckets = [(one.name, one.labels, one.value) for one in samples if "le" in one.labels]
     return Reading(
@@ -101,6 +98,5 @@ def _read(node: Endpoint) -> Reading | None:
     )
 
 
-def _page(connection: HTTPConnection, path: str) -> bytes:
-    connection.request("GET", path)
-    return connection.getresponse().read()
+def _page(node: Endpoint, path: str) -> bytes:
+    return fetch_internal(node.host, node.port, path, TIMEOUT_SECONDS).content

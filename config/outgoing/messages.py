@@ -1,5 +1,6 @@
 """A request, its answer, and the ways in which it fails."""
 
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from enum import Enum, auto
@@ -8,6 +9,7 @@ from urllib.parse import urlsplit
 
 SECONDS: Final = 10.0
 BYTES_MAX: Final = 16 << 20
+_PATHS: Final = re.compile(r"(?<=with url: )\S+|\bhttps?://\S+", re.IGNORECASE)
 
 
 class Retry(Enum):
@@ -106,6 +108,11 @@ def url_of(host: str, port: int, path: str) -> str:
     """Return the address of a page of plain HTTP. The host may be an IPv6 address."""
     host = host.strip("[]")
     return f"http://[{host}]:{port}{path}" if ":" in host else f"http://{host}:{port}{path}"
+
+
+def without_addresses(text: str) -> str:
+    """Return the message of an HTTP library without the addresses and paths that it quotes."""
+    return _PATHS.sub("(address)", text)
 
 
 def shown(url: str) -> str:

@@ -7,8 +7,9 @@ import logging
 import os
 from collections.abc import Iterable, Iterator
 from threading import Event
-from typing import Final
+from typing import Any, Final
 
+import requests
 import structlog
 from opentelemetry.exporter.otlp.proto.http.trace_exporter import OTLPSpanExporter
 from opentelemetry.sdk.resources import OTELResourceDetector, Resource
@@ -17,6 +18,9 @@ from opentelemetry.sdk.trace.export import SpanExportResult
 from opentelemetry.sdk.util.instrumentation import InstrumentationScope
 from opentelemetry.trace import Link, SpanContext, SpanKind, TraceFlags
 
+from quorumbook.config.outgoing.blocking import within
+from quorumbook.config.outgoing.messages import SECONDS, without_addresses
+from quorumbook.config.outgoing.proxies import usable_proxy_of
 from quorumbook.node.telemetry.otlp import BREAK_SECONDS, SERVER, Attributes, Span
 
 _SCOPE: Final = InstrumentationScope("quorumbook")
@@ -32,7 +36,10 @@ class OpenTelemetrySender:
         self._messages = _Messages()
         library = logging.getLogger("opentelemetry")
         library.handlers, library.propagate = [self._messages], False
-        self._exporter = OTLPSpanExporter(endpoint=url or None)
+        # A provider of credentials brings a session of its own.
+        has_session = any(name.endswith("_CREDENTIAL_PROVIDER") for name in os.environ)
+        session = None if has_session else _Session()
+        self._exporter = OTLPSpanExporter(endpoint=url or None, session=session)
         self._resource = Resource(resource).merge(OTELResourceDetector().detect())
         self._spans = _Spans()
         if self._messages.first:  # Not its text: it quotes the value, which may be a token.
@@ -68,6 +75,20 @@ class OpenTelemetrySender:
     def close(self) -> None:
         """Give up what is being retried."""
         self._exporter.shutdown()  # type: ignore[no-untyped-call,unused-ignore]
+
+
+class _Session(requests.Session):
+    """Gives the exporter's requests our choice of proxies, and a limit on their whole time."""
+
+    def send(self, request: requests.PreparedRequest, **options: Any) -> requests.Response:  # noqa: ANN401 - the library's signature
+        proxy = usable_proxy_of(request.url or "")
+        options["proxies"] = {"all": proxy} if proxy else {}
+        send = super().send
+        try:
+            return within(options.get("timeout") or SECONDS, lambda: send(request, **options))
+        except requests.RequestException as error:
+            # Of the same class, by which the exporter decides whether to try again.
+            raise type(error)(without_addresses(str(error))) from None
 
 
 class _Spans(list[ReadableSpan]):

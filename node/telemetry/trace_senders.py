@@ -2,12 +2,12 @@
 
 import os
 from collections.abc import Iterable
-from http.client import HTTPConnection, HTTPException, HTTPSConnection
+from http.client import HTTPException, responses
 from typing import Final, Protocol
-from urllib.parse import urlsplit
 
 import structlog
 
+from quorumbook.config.outgoing.messages import Request
 from quorumbook.node.telemetry.otlp import Attributes, Span, encode_request, encode_span
 
 _PATH: Final = "/v1/traces"
@@ -66,11 +66,15 @@ def _variable(name: str) -> str:
 
 
 class PlainSender:
-    """Sends each request once, without credentials."""
+    """Sends requests without OpenTelemetry's variables."""
 
     def __init__(self, url: str, resource: Attributes) -> None:
         """Send to `url`; `resource` describes this process."""
-        self._address = urlsplit(url)
+        # A node without traces does not load an HTTP client.
+        from quorumbook.config.outgoing.blocking import fetch  # noqa: PLC0415
+
+        self._fetch = fetch
+        self._url = url
         self._resource = resource
         self._spans: list[bytes] = []
 
@@ -81,19 +85,11 @@ class PlainSender:
     def send(self) -> None:
         """Send a request. Raises OSError or HTTPException if the receiver does not accept it."""
         body, self._spans = encode_request(self._resource, self._spans), []
-        address = self._address
-        kind = HTTPSConnection if address.scheme == "https" else HTTPConnection
-        connection = kind(address.hostname or "", address.port, timeout=_TIMEOUT_SECONDS)
-        try:
-            connection.request(
-                "POST", address.path, body, {"Content-Type": "application/x-protobuf"}
-            )
-            answer = connection.getresponse()
-            answer.read()
-        finally:
-            connection.close()
-        if answer.status // 100 != 2:
-            raise HTTPException(f"the receiver answered {answer.status} {answer.reason}")
+        headers = {"Content-Type": "application/x-protobuf"}
+        request = Request(self._url, "POST", body, headers, seconds=_TIMEOUT_SECONDS)
+        status = self._fetch(request).status
+        if status // 100 != 2:
+            raise HTTPException(f"the receiver answered {status} {responses.get(status, '')}")
 
     def close(self) -> None:
-        """Do nothing: no connection is kept, and nothing is retried."""
+        """Do nothing: no connection is kept, and a request ends by its time limit."""
