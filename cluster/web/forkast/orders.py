@@ -185,9 +185,11 @@ async def cancel_outcome(call: Call) -> Cancelled:
     """Cancel all orders for one outcome."""
     client, outcome_id = call.services.exchange.client, call.path["outcome_id"]
     market, _ = outcome_of(outcome_id)
-    if not market:
-        raise invalid("outcomeId", "there is no such outcome")
-    found = await client.queries.open_orders(call.account, market=market)
+    found = await client.queries.open_orders(call.account, market=market) if market else []
+    if not found:
+        await call.services.markets.load_markets([market])
+        if market not in call.services.markets.markets:
+            raise invalid("outcomeId", "there is no such outcome")
     mine = [one.order_id for one in found if _token(one) == outcome_id]
     replies = await act(
         call, lambda orders: orders.cancel_many(mine, account=call.account), "cancel"

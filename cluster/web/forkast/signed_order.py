@@ -1,12 +1,10 @@
 """An order as Forkast's client sends it: terms, and their signature by the wallet (EIP-712)."""
 
-import time
 from typing import Annotated, Final, NamedTuple
 
 import msgspec
 from msgspec import Meta
 
-from quorumbook.client import NewOrder
 from quorumbook.cluster.web.http.problems import Problem, invalid
 from quorumbook.cluster.web.login.exchange_orders import (
     BUY,
@@ -19,9 +17,9 @@ from quorumbook.cluster.web.login.wallet_login import read_address
 from quorumbook.cluster.web.venue.placing import client_order_id_of
 from quorumbook.cluster.web.venue.tokens import outcome_of
 from quorumbook.cluster.web.views.amounts import PRICE_PLACES, SHARES_PLACES, Amount, Price
+from quorumbook.cluster.web.views.meaning import Expiration, OrderTerms, signed_terms
 from quorumbook.cluster.web.views.order_views import INTENTS, Side, read_units
 from quorumbook.node.domain.terms import TimeInForce
-from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 DOMAIN_NAME: Final = "CTF Exchange"
 LIMIT: Final = 1
@@ -80,7 +78,7 @@ class ReadOrder(NamedTuple):
     """An order that its owner has signed; the digest names it."""
 
     digest: bytes
-    terms: NewOrder
+    terms: OrderTerms
 
 
 def read_order(body: OrderBody, owner: bytes, domain: OrderDomain) -> ReadOrder:
@@ -107,19 +105,15 @@ def read_order(body: OrderBody, owner: bytes, domain: OrderDomain) -> ReadOrder:
     # The client rounds the money down to whole cents.
     if shares != lots * _MICRO_IN_LOT or not value - value % _CENT <= money <= value:
         raise invalid("price", "the order is signed for another price or amount")
-    force, expiry_ns = _FORCES[body.type], signed.expiration * NANOSECONDS_PER_SECOND
-    if expiry_ns and expiry_ns <= time.time_ns():
-        raise invalid("order.expiration", "the order has expired")
-    if force is TimeInForce.GTC and expiry_ns:
-        force = TimeInForce.GTD
-    terms = NewOrder(
-        market=market,
-        intent=INTENTS[Side.BUY if buys else Side.SELL, outcome],
-        price=price,
-        lots=lots,
-        time_in_force=force,
-        client_order_id=client_order_id_of(digest),
-        expiry_ns=expiry_ns if force is TimeInForce.GTD else 0,
+    terms = signed_terms(
+        market,
+        INTENTS[Side.BUY if buys else Side.SELL, outcome],
+        price,
+        lots,
+        None,
+        _FORCES[body.type],
+        client_order_id_of(digest),
+        Expiration(signed.expiration, "order.expiration", is_field_when_past=True),
     )
     return ReadOrder(digest, terms)
 

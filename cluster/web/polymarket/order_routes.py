@@ -8,7 +8,7 @@ import msgspec
 from msgspec import Meta
 from msgspec.json import decode, encode
 
-from quorumbook.client import ClientError, NewOrder, RejectedError
+from quorumbook.client import ClientError, RejectedError
 from quorumbook.cluster.web.http.operations import Access, Call, Operations, Weight
 from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, problem_of
 from quorumbook.cluster.web.polymarket.identifiers import (
@@ -25,6 +25,7 @@ from quorumbook.cluster.web.polymarket.typed_data import SignedOrder, check_orde
 from quorumbook.cluster.web.venue.acting import act
 from quorumbook.cluster.web.venue.placing import place_order
 from quorumbook.cluster.web.views.amounts import SHARES_PLACES, read_amount
+from quorumbook.cluster.web.views.meaning import OrderTerms
 from quorumbook.cluster.web.views.order_views import Placed
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import TimeInForce
@@ -126,7 +127,7 @@ async def _attempt(work: Awaitable[_Result]) -> _Result | Problem:
         return problem
 
 
-async def _run_one(call: Call, terms: NewOrder | Problem) -> PlacedOrder:
+async def _run_one(call: Call, terms: OrderTerms | Problem) -> PlacedOrder:
     done = terms if isinstance(terms, Problem) else await _attempt(_run(call, terms))
     if isinstance(done, Problem):
         if done.status == UNKNOWN:  # It may be in the book: no client may take that for a no.
@@ -172,7 +173,7 @@ async def cancel_market_orders(call: Call, body: OrdersOf) -> Canceled:
     return await _cancel_all(call, market)
 
 
-async def _read(call: Call, posted: PostedOrder) -> NewOrder:
+async def _read(call: Call, posted: PostedOrder) -> OrderTerms:
     """Return the terms of a signed order. Raises Problem unless the account's owner has signed."""
     if posted.owner != call.caller.key:
         raise Problem(400, "owner_invalid", "the owner has to be the owner of the API KEY")
@@ -198,7 +199,7 @@ async def _read(call: Call, posted: PostedOrder) -> NewOrder:
     )
 
 
-async def _run(call: Call, terms: NewOrder) -> PlacedOrder:
+async def _run(call: Call, terms: OrderTerms) -> PlacedOrder:
     """Place an order, or return what became of it before. Raises Problem."""
 
     async def work() -> bytes:
@@ -225,7 +226,7 @@ def _rejected(error: RejectedError) -> Problem:
     return problem
 
 
-def _shown(terms: NewOrder, placed: Placed) -> PlacedOrder:
+def _shown(terms: OrderTerms, placed: Placed) -> PlacedOrder:
     lots = read_amount(placed.filled, SHARES_PLACES)
     at_once = terms.time_in_force in {TimeInForce.IOC, TimeInForce.FOK}
     if at_once and not lots:

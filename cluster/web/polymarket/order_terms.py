@@ -7,20 +7,19 @@ them with floating-point numbers, so they may be off by one unit of what they ro
 import time
 from typing import Final, Literal
 
-from quorumbook.client import NewOrder
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.polymarket.identifiers import Token
 from quorumbook.cluster.web.polymarket.typed_data import SignedOrder
 from quorumbook.cluster.web.venue.placing import client_order_id_of
+from quorumbook.cluster.web.views.meaning import Expiration, OrderTerms, signed_terms
 from quorumbook.node.domain.terms import TimeInForce
-from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
+from quorumbook.node.domain.units import PRICE_SCALE
 
 OrderType = Literal["GTC", "GTD", "FOK", "FAK"]
 LOT: Final = 10_000
 """A lot of 0.01 share, in millionths."""
 AGE_SECONDS_MAX: Final = 3_600
 """The exchange forgets the ids of closed orders in time: an old one could run again."""
-_SECONDS_MAX: Final = (1 << 63) // NANOSECONDS_PER_SECOND
 _AT_ONCE: Final = {"FOK": TimeInForce.FOK, "FAK": TimeInForce.IOC}
 
 
@@ -32,7 +31,7 @@ def read_terms(
     kind: OrderType,
     *,
     post_only: bool,
-) -> NewOrder:
+) -> OrderTerms:
     """Return the order for the exchange. Raises Problem.
 
     To buy at once (FOK, FAK) is to buy for an amount of money, as it is at Polymarket.
@@ -45,45 +44,29 @@ def read_terms(
     price = _price(money, shares, tick)
     intent, client_order_id = token.intent(buys=buys), client_order_id_of(digest)
     at_once = _AT_ONCE.get(kind)
-    _check_times(order, is_at_once=at_once is not None)
+    if order.timestamp is not None and _age(int(order.timestamp)) > AGE_SECONDS_MAX:
+        raise _invalid("timestamp", "the order was not signed within the last hour: sign it again")
     if at_once and post_only:
         raise _invalid("postOnly", "invalid post-only order: it must be GTC or GTD")
-    if at_once and buys:
-        return NewOrder(
-            market=token.market,
-            intent=intent,
-            price=price,
-            spend=money,
-            time_in_force=at_once,
-            client_order_id=client_order_id,
-        )
     lots, rest = divmod(shares, LOT)
-    if rest:
+    spends = at_once is not None and buys
+    if rest and not spends:
         raise _invalid("size", "invalid amount: a number of shares has up to 2 decimals")
-    expires = int(order.expiration)
-    if kind == "GTD" and not expires:
-        raise _invalid("expiration", "invalid expiration: a GTD order needs one")
-    if expires >= _SECONDS_MAX:
-        raise _invalid("expiration", "invalid expiration: it is a time in seconds")
-    rests = TimeInForce.GTD if expires else TimeInForce.GTC
-    return NewOrder(
-        market=token.market,
-        intent=intent,
-        price=price,
-        lots=lots,
-        time_in_force=at_once or (TimeInForce.POST_ONLY if post_only else rests),
-        client_order_id=client_order_id,
-        expiry_ns=0 if at_once else expires * NANOSECONDS_PER_SECOND,
+    resting = TimeInForce.POST_ONLY if post_only else TimeInForce.GTC
+    return signed_terms(
+        token.market,
+        intent,
+        price,
+        None if spends else lots,
+        money if spends else None,
+        at_once or resting,
+        client_order_id,
+        Expiration(int(order.expiration), "expiration", is_needed=kind == "GTD"),
     )
 
 
-def _check_times(order: SignedOrder, *, is_at_once: bool) -> None:
-    """Raise Problem for an order that is too old. How long it may rest is up to the exchange."""
-    now = time.time()
-    if order.timestamp is not None and abs(int(order.timestamp) / 1_000 - now) > AGE_SECONDS_MAX:
-        raise _invalid("timestamp", "the order was not signed within the last hour: sign it again")
-    if is_at_once and 0 < int(order.expiration) <= now:
-        raise _invalid("expiration", "invalid expiration: the order has expired")
+def _age(timestamp_ms: int) -> int:
+    return abs(timestamp_ms // 1_000 - int(time.time()))
 
 
 def _price(money: int, shares: int, tick: int) -> int:

@@ -22,7 +22,7 @@ from quorumbook.cluster.web.venue.acting import (
     refusal_of,
     require_admission,
 )
-from quorumbook.cluster.web.venue.estimate import estimate
+from quorumbook.cluster.web.venue.estimate import estimate, rejected_estimate
 from quorumbook.cluster.web.venue.placing import (
     TERMS,
     earlier_answer,
@@ -32,6 +32,7 @@ from quorumbook.cluster.web.venue.placing import (
     place_order,
     placed,
 )
+from quorumbook.cluster.web.views.meaning import rejection_of
 from quorumbook.cluster.web.views.order_views import (
     BATCH_MAX,
     CancelledAll,
@@ -48,6 +49,7 @@ from quorumbook.cluster.web.views.order_views import (
     read_id,
     require_change,
 )
+from quorumbook.node.domain.codes import Code
 
 operations: Final = Operations("Orders", takes_budget_keys=True)
 
@@ -295,7 +297,10 @@ async def _estimated(call: Call, order: NewOrder) -> Previewed:
     rules = (await markets.details(order.market)).rules
     fee = markets.schedules.get(rules.schedule) if rules else None
     feed = await call.services.market_feeds.of(order.market)
-    return estimate(order, feed.bids, feed.asks, fee)
+    code = rejection_of(order, markets.markets[order.market], markets.state(order.market), rules)
+    if code is Code.OK:
+        return estimate(order, feed.bids, feed.asks, fee)
+    return rejected_estimate(code)
 
 
 def _queries(call: Call) -> Queries:

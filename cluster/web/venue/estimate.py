@@ -5,6 +5,7 @@ from typing import Final, NamedTuple
 
 from quorumbook.client import NewOrder
 from quorumbook.client.record_types.records import ScheduleRecord
+from quorumbook.cluster.web.http.problems import code_name, explain
 from quorumbook.cluster.web.views.amounts import money_text, price_text, shares_text
 from quorumbook.cluster.web.views.order_views import (
     Money,
@@ -13,6 +14,7 @@ from quorumbook.cluster.web.views.order_views import (
     average_text,
     total_of,
 )
+from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import FeeShape, Intent, TimeInForce
 from quorumbook.node.domain.units import BPS_SCALE, MAX_LOTS, PRICE_SCALE
 
@@ -57,6 +59,11 @@ def estimate(
         None,
         [PreviewedFill(price_text(one.price), shares_text(one.lots)) for one in fills],
     )
+
+
+def rejected_estimate(code: Code) -> Previewed:
+    """Return the preview of an order that would be rejected."""
+    return Previewed(code_name(code), explain(code), "0", "0", None, "0", "0", "0", None, [])
 
 
 def fee_of(fills: Iterable[Level], fee: ScheduleRecord | None) -> int:

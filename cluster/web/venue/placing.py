@@ -19,7 +19,8 @@ from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, refused
 from quorumbook.cluster.web.venue.acting import act, refusal_of
 from quorumbook.cluster.web.venue.past_events import past_executions
 from quorumbook.cluster.web.venue.past_orders import PastOrder, PastOrders
-from quorumbook.cluster.web.views.order_views import Order, Placed, placed_with
+from quorumbook.cluster.web.views.meaning import Order, OrderTerms
+from quorumbook.cluster.web.views.order_views import Placed, placed_with
 from quorumbook.node.domain.codes import Code
 
 if TYPE_CHECKING:
@@ -69,7 +70,9 @@ async def place_order(
     before = earlier_answer(feed, order, is_own_id=is_own_id) if may_repeat else None
     if before is not None:
         return before
-    refusal = await refusal_of(call, order) if services.admission.has_rules else None
+    refusal = order.lateness() if type(order) is OrderTerms and order.expiration else None
+    if refusal is None and services.admission.has_rules:
+        refusal = await refusal_of(call, order)
     if refusal is not None:
         await learn_earlier_orders(feed if may_repeat else None)
         before = earlier_answer(feed, order, is_own_id=is_own_id) if may_repeat else None

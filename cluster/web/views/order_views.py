@@ -13,7 +13,7 @@ from quorumbook.client import NewOrder
 from quorumbook.client.event_types.private_events import OrderFilled
 from quorumbook.client.previews import Preview
 from quorumbook.client.record_types.records import OrderRecord
-from quorumbook.cluster.web.http.problems import Problem, code_name, explain, invalid
+from quorumbook.cluster.web.http.problems import code_name, explain, invalid
 from quorumbook.cluster.web.views.amounts import (
     MONEY_PLACES,
     PRICE_PLACES,
@@ -27,8 +27,10 @@ from quorumbook.cluster.web.views.amounts import (
     shares_text,
     write_amount,
 )
+from quorumbook.cluster.web.views.meaning import Order as Order  # noqa: PLC0414 - a released name
+from quorumbook.cluster.web.views.meaning import OrderTerms, change_terms, order_terms
 from quorumbook.node.domain.terms import Intent, Liquidity, OrderFlag, SelfTrade, TimeInForce
-from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
+from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 BATCH_MAX: Final = 100
 _AMOUNTS_KEPT: Final = 16_384
@@ -89,24 +91,6 @@ _FORCE_NAMES: Final = {int(code): one for one, code in _FORCES.items()}
 _SELF_MATCHES: Final = {one: SelfTrade[one.name] for one in SelfMatch}
 
 
-class OrderTerms(msgspec.Struct, frozen=True, gc=False):
-    """The fields of NewOrder that the API has. It takes a tenth of the time to make."""
-
-    market: int
-    intent: Intent
-    price: int
-    lots: int
-    spend: int
-    time_in_force: TimeInForce
-    client_order_id: int | None
-    expiry_ns: int
-    self_trade: SelfTrade
-    flags: int
-
-
-Order = NewOrder | OrderTerms
-
-
 class OrderRequest(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=True):
     """A limit order.
 
@@ -131,19 +115,17 @@ class OrderRequest(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=Tru
 
         `client_order_id` is what it gets unless it names one.
         """
-        return NewOrder(**msgspec.structs.asdict(self.read(client_order_id)))
+        return self.read(client_order_id).for_client()
 
     def read(self, client_order_id: int | None = None) -> OrderTerms:
         """Return the same for an order that is sent alone. Raises Problem."""
-        if self.shares is None and self.spend is None:
-            raise invalid("shares", "give the number of shares, or the amount to spend")
         own = read_id(self.client_order_id, "client_order_id") if self.client_order_id else None
-        return OrderTerms(
+        return order_terms(
             self.market,
             INTENTS[self.side, self.outcome],
             read_units("price", self.price, PRICE_PLACES),
-            read_units("shares", self.shares, SHARES_PLACES) if self.shares else 0,
-            read_units("spend", self.spend, MONEY_PLACES) if self.spend else 0,
+            read_units("shares", self.shares, SHARES_PLACES) if self.shares else None,
+            read_units("spend", self.spend, MONEY_PLACES) if self.spend else None,
             _FORCES[self.time_in_force],
             own or client_order_id,
             (self.expires_at or 0) * _MS,
@@ -368,10 +350,7 @@ def liquidity_name(code: int) -> str:
 
 def require_change(change: OrderChange) -> tuple[int, int]:
     """Return the new price and size of an order, 0 for the old one. Raises Problem."""
-    price = read_units("price", change.price, PRICE_PLACES) if change.price else 0
-    lots = read_units("shares", change.shares, SHARES_PLACES) if change.shares else 0
-    if not price and not lots:
-        raise Problem(422, "field_invalid", "give a new price, a new number of shares, or both")
-    if price >= PRICE_SCALE:
-        raise invalid("price", "a price lies between 0 and 1 USDC")
-    return price, lots
+    return change_terms(
+        read_units("price", change.price, PRICE_PLACES) if change.price else None,
+        read_units("shares", change.shares, SHARES_PLACES) if change.shares else None,
+    )

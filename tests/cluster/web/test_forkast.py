@@ -1,6 +1,7 @@
 """The Forkast-compatible API: only orders signed by the wallet run, and each runs once."""
 
 import time
+from decimal import Decimal
 from typing import Any
 
 import msgspec
@@ -41,19 +42,29 @@ class Program:
         token = {"Authorization": f"Bearer {self.token}"} if hasattr(self, "token") else {}
         return self.browser(method, f"/forkast/v1/{path}", body, **token)
 
-    def order(self, market: int, by: Wallet | None = None, expiration: int = 0) -> dict[str, Any]:
-        """Return a signed order for 10 YES at 0.62."""
+    def order(
+        self,
+        market: int,
+        by: Wallet | None = None,
+        expiration: int = 0,
+        *,
+        price: str = "0.62",
+        amount: str = "10.00",
+        side: int = 0,
+    ) -> dict[str, Any]:
+        """Return a signed order for YES. Side 0 buys."""
         wallet = bytes.fromhex(self.wallet.address[2:])
-        amounts = (6_200_000, 10_000_000)
+        money, shares = (int(Decimal(one) * Decimal(amount) * 10**6) for one in (price, "1"))
+        amounts = (shares, money) if side else (money, shares)
         fields = (time.time_ns() >> 11, wallet, wallet, bytes(20), 2 * market + 1, *amounts)
-        order = ExchangeOrder(*fields, expiration, 0, 0, 0, 3)
+        order = ExchangeOrder(*fields, expiration, 0, 0, side, 3)
         signature = (by or self.wallet).sign_digest(order.digest(self.domain))
         return {
             "marketId": market,
             "outcomeType": 1,
             "type": 1,
-            "price": "0.62",
-            "amount": "10.00",
+            "price": price,
+            "amount": amount,
             "order": {
                 "salt": str(order.salt),
                 "maker": self.wallet.address,

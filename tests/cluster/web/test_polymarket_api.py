@@ -6,6 +6,7 @@ import time
 from base64 import urlsafe_b64decode, urlsafe_b64encode
 from collections.abc import Iterator
 from contextlib import contextmanager
+from decimal import Decimal
 from typing import Any
 
 import pytest
@@ -75,10 +76,15 @@ class Program:
         return str(answer["orderID"])
 
     def order(
-        self, token: str, price: int, shares: int, side: str = "BUY", expiration: int = 0
+        self,
+        token: str,
+        price: int | Decimal,
+        shares: int | Decimal,
+        side: str = "BUY",
+        expiration: int = 0,
     ) -> dict[str, Any]:
         """Return a signed order for shares at a price in cents."""
-        amounts = (price * shares * 10_000, shares * 1_000_000)
+        amounts = (int(price * shares * 10_000), int(shares * 1_000_000))
         given, taken = amounts if side == "BUY" else reversed(amounts)
         order = ExchangeOrder(
             salt=time.time_ns(),
