@@ -55,7 +55,7 @@ _WITH_ZONE: Final = re.compile(
 _NUMERIC_DATE: Final = re.compile(r"(?<![\d:./-])(\d{1,2})([./-]) ?(\d{1,2})\2 ?(\d{4}|\d\d)(?!\d)")
 _ZONE_COMMENT: Final = re.compile(r"(?<=[+-]\d{4}) \([A-Za-z]+\)$")
 """As in the dates of e-mails, after the offset."""
-_ZONE_BEFORE_YEAR: Final = re.compile(r"(\d\d?:\d\d:\d\d) ([A-Z]{3,4}|[+-]\d{4}) (\d{4})$")
+_ZONE_BEFORE_YEAR: Final = re.compile(r"(\d\d?(?::\d\d){1,2}) ([A-Z]{3,4}|[+-]\d{4}) (\d{4})$")
 """As `date` prints it."""
 
 

@@ -42,6 +42,8 @@ async def make_markets(
     keys = MakerKeys(KeyRegistry(nodes, tls=exchange.authorities), wallet, exchange.vault)
     client = Client(nodes, keys.key, tls=exchange.authorities)
     maker = Maker(client, file, status)
+    for note in file.notes:
+        _log.info("markets_file_note", note=note)
     try:
         deposit = f"deposit {usdc(cash_needed(file))} USDC for 0x{wallet.address.hex()}"
         await _take_over(keys, client, deposit, status)

@@ -48,6 +48,7 @@ def test_amount_accepts_thousands_separators_and_refuses_malformed_text() -> Non
         "Fri Jan  1 12:00:00 UTC 2027",
         "Fri Jan  1 07:00:00 EST 2027",
         "Fri, 01 Jan 2027 07:00:00 -0500 (EST)",
+        "Fri Jan 1 07:00 EST 2027",
         "1 Jan 2027 14:00 +2",
         "2027-01-01 13:00 Europe/Berlin",
     ],
