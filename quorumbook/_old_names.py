@@ -68,6 +68,18 @@ MOVED_IN_CLUSTER = {
 """Modules that moved after they were released as `quorumbook.cluster.NAME`."""
 
 MOVED_NAMES = {
+    "deploy.claimer": {"deploy.old_constants": "METRICS_PORT=CLAIMER_PORT"},
+    "deploy.maker": {"deploy.old_constants": "METRICS_PORT=MAKER_PORT"},
+    "deploy.resolvers": {"deploy.old_constants": "METRICS_PORT=RESOLVER_PORT"},
+    "deploy.web": {"deploy.old_constants": "PORT=WEB_PORT", "deploy.starter": "START_SECONDS_MAX"},
+    "local.side_processes": {
+        "deploy.old_constants": "CLAIMER=CLAIMER_FOLDER",
+        "deploy.programs": "OF_MARKETS=MARKETS_FOLDERS OTHERS=OTHER_FOLDERS",
+    },
+    "markets.programs": {
+        "deploy.markets": "find_programs require_unedited_file",
+        "deploy.starter": "MarketsProgram=ProgramState",
+    },
     "deploy.settlement": {
         "settlement.bound_vault": "REACHED_SECONDS_MAX await_settled await_vault deposit "
         "owner_address settler_file",
@@ -79,7 +91,9 @@ MOVED_NAMES = {
     "parsing.written_times": {"parsing.written_durations": "duration_text written_duration"},
     "settlement.settler.metrics": {"service.health": "serve"},
 }
-"""Names that left a module of `quorumbook.cluster` which still exists, by their new module."""
+"""Names that left a module of `quorumbook.cluster` which still exists, by their new module.
+
+OLD=NEW is one that has another name there."""
 
 _CLUSTER = "quorumbook.cluster."
 _RECORDS = "quorumbook.client.record_types"
@@ -179,8 +193,9 @@ class _WithMovedNames(SourceFileLoader):
 
         def moved(name: str) -> object:
             for home, names in MOVED_NAMES[self.name.removeprefix(_CLUSTER)].items():
-                if name in names.split():
-                    return getattr(import_module(_CLUSTER + home), name)
+                for old, _, new in (one.partition("=") for one in names.split()):
+                    if old == name:
+                        return getattr(import_module(_CLUSTER + home), new or old)
             raise AttributeError(f"module {self.name!r} has no attribute {name!r}")
 
         super().exec_module(module)

@@ -10,6 +10,7 @@ import click
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option, wide_option
+from quorumbook.cluster.deploy.starter import program_states
 from quorumbook.cluster.local.deployment import (
     Deployment,
     holds_cluster,
@@ -31,7 +32,7 @@ from quorumbook.config import ConfigError, load_profile
 @data_option
 @json_option
 def command(*, data: Path, as_json: bool) -> None:
-    """Check the clock, the disk, limits, versions, keys and protection, and change nothing.
+    """Check the clock, the disk, limits, versions, keys, protection and programs; change nothing.
 
     Run it on each machine, before the first start and whenever something is slow; without a
     cluster in the folder, it checks the machine alone. Where a node is, it writes to the disk for
@@ -75,9 +76,21 @@ def _findings(root: Path) -> Iterator[Finding]:
             advice = "start it on its machine, or let this machine reach its port for HTTP"
         yield Finding("nodes", "warning", f"no answer from node {', '.join(silent)}", advice)
     yield file_checks.check_versions(statuses, installed_version())
+    if statuses:
+        yield from _programs(root)
     if any(one.role == "leader" and one.ready for one in statuses):
         vault = bound_vault(root)
         yield from check_protection(deployment, is_development=bool(vault and vault.usdc))
+
+
+def _programs(root: Path) -> Iterator[Finding]:
+    """Yield the health of each program beside the nodes."""
+    for one in program_states(root):
+        advice = f"see {root / one.name}/output.log" if one.process else "`quorumbook up` starts it"
+        if one.is_well:
+            yield Finding(one.name, "ok", one.health, "")
+        else:
+            yield Finding(one.name, "warning", one.health, advice)
 
 
 def _fitness_for_nodes(root: Path, deployment: Deployment | None) -> Iterator[Finding]:

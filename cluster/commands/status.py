@@ -10,11 +10,19 @@ from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import wide_option
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.deploy.history import has_history, history_process, history_trouble
+from quorumbook.cluster.deploy.programs import (
+    CLAIMER,
+    OF_MARKETS,
+    RECORDER,
+    SETTLER,
+    ProgramKind,
+    kind_of,
+)
+from quorumbook.cluster.deploy.starter import ProgramState, program_states
 from quorumbook.cluster.local.deployment import Deployment, open_deployment
-from quorumbook.cluster.local.side_processes import CLAIMER, found
+from quorumbook.cluster.local.side_processes import found
 from quorumbook.cluster.local.status import NodeStatus, other_process_at, poll_status
 from quorumbook.cluster.local.unreadable_nodes import warn_unreadable
-from quorumbook.cluster.markets.programs import find_programs
 from quorumbook.cluster.web.processes import find_web, health_of
 
 _DIGITS = 12
@@ -25,7 +33,7 @@ _DIGITS = 12
 @data_option
 @prints_result
 def command(*, data: Path) -> Result:
-    """Show each node's role, log position and digests.
+    """Show each node's role, log position and digests, and the health of each other program.
 
     Exits with code 1 unless a leader accepts commands. If a node of another cluster answers at one
     of the addresses, it is named and not counted.
@@ -36,11 +44,10 @@ def command(*, data: Path) -> Result:
         deployment = open_deployment(data)
         warn_unreadable(deployment)
         statuses = poll_status(deployment)
+        programs, table = _programs(deployment.root)
     leader = next(
         (s.node for s in statuses.values() if s is not None and s.role == "leader" and s.ready), 0
     )
-    root = deployment.root
-    beside, web, history = found(root), find_web(root), history_process(root)
     text: list[str | Table] = [_table(deployment, statuses)]
     known = [one.members for one in statuses.values() if one is not None]
     newest = max(known, key=lambda one: one.version, default=None)
@@ -48,39 +55,37 @@ def command(*, data: Path) -> Result:
         text.append("the members have changed: `quorumbook members list` updates this machine")
     elif newest and newest.changing:
         text.append("the members are changing: see `quorumbook members list`")
-    settlers = {one.name: one.health for one in find_programs(root, ["settler-*"])}
-    if beside:
-        rows = [(name, process or "-", settlers.get(name, "")) for name, process in beside.items()]
-        text.append(Table(("", "process", "health"), rows, "settlement"))
-    health = {one.name: health_of(root, one) for one in web}
-    if web:
-        addresses = [(name, process or "-", url, health[name]) for name, process, url in web]
-        text.append(Table(("", "process", "address", "health"), addresses, "web"))
+    nodes = [_as_json(deployment, *one) for one in statuses.items()]
+    text += [table] if table.rows else []
+    return Result({"leader": leader, "nodes": nodes, **programs}, *text, failed=not leader)
+
+
+def _programs(root: Path) -> tuple[dict[str, object], Table]:
+    """Return the fields and the table about the programs beside the nodes."""
+    states, web = {one.name: one for one in program_states(root)}, find_web(root)
+    for one in web:  # systemd or another machine may run it.
+        states[one.name] = ProgramState(one.name, one.process, health_of(root, one))
     trouble = history_trouble(root) if has_history(root) else ""
-    if has_history(root):
-        text.append(f"history: process {history or '-'}" + (f"; {trouble}" if trouble else ""))
-    programs = find_programs(root)
-    if programs:
-        states = [(name, process or "-", state) for name, process, state in programs]
-        text.append(Table(("", "process", "health"), states, "markets"))
-    claimer = next(iter(find_programs(root, [CLAIMER])), None)
-    if claimer:
-        text.append(f"claimer: process {claimer.process or '-'}; {claimer.health}")
-    return Result(
-        {
-            "leader": leader,
-            "nodes": [_as_json(deployment, *one) for one in statuses.items()],
-            "settlement": beside,
-            "settler_health": settlers,
-            "web": [{**one._asdict(), "health": health[one.name]} for one in web],
-            "history": history,
-            "history_trouble": trouble or None,
-            "markets": [one._asdict() for one in programs],
-            "claimer": claimer and claimer._asdict(),
-        },
-        *text,
-        failed=not leader,
-    )
+    notes = {RECORDER.folder: trouble, **{one.name: one.url for one in web}}
+    rows = [
+        (name, process or "-", health, notes.get(name, ""))
+        for name, process, health in states.values()
+    ]
+
+    def of(*kinds: ProgramKind) -> list[ProgramState]:
+        return [one for one in states.values() if kind_of(one.name) in kinds]
+
+    fields: dict[str, object] = {
+        "programs": [one._asdict() for one in states.values()],
+        "settlement": found(root),
+        "settler_health": {one.name: one.health for one in of(SETTLER)},
+        "web": [{**one._asdict(), "health": states[one.name].health} for one in web],
+        "history": history_process(root),
+        "history_trouble": trouble or None,
+        "markets": [one._asdict() for one in of(*OF_MARKETS)],
+        "claimer": next((one._asdict() for one in of(CLAIMER)), None),
+    }
+    return fields, Table(("", "process", "health", ""), rows, "programs")
 
 
 def _as_json(deployment: Deployment, number: int, status: NodeStatus | None) -> dict[str, object]:

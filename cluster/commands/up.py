@@ -2,7 +2,6 @@
 
 import time
 from pathlib import Path
-from typing import NamedTuple
 
 import click
 from click.core import ParameterSource
@@ -11,18 +10,14 @@ from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result
-from quorumbook.cluster.deploy.claimer import claimed_from, start_claimer
+from quorumbook.cluster.deploy.beside import Beside
 from quorumbook.cluster.deploy.history import (
-    has_history,
     history_process,
-    require_database,
-    start_history,
 )
-from quorumbook.cluster.deploy.markets import run_markets
+from quorumbook.cluster.deploy.programs import CLAIMER, MARKETS_FOLDERS, RECORDER, WEB
 from quorumbook.cluster.deploy.settlement import (
     NONE,
     SettlementOptions,
-    await_settlers,
     begin,
     complete,
     discard_unbound,
@@ -49,14 +44,14 @@ from quorumbook.cluster.local.processes import (
     stop_nodes,
     undisturbed,
 )
-from quorumbook.cluster.local.side_processes import CLAIMER, OF_MARKETS, found, stop_side_processes
+from quorumbook.cluster.local.side_processes import found, stop_side_processes
 from quorumbook.cluster.local.status import NodeStatus
 from quorumbook.cluster.local.unreadable_nodes import warn_unreadable
-from quorumbook.cluster.markets.file import MarketsFile, read_markets_file
+from quorumbook.cluster.markets.file import read_markets_file
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.bound_vault import DEVELOPMENT
-from quorumbook.cluster.venue.roles import RULES, protect_cluster
+from quorumbook.cluster.venue.roles import RULES
 from quorumbook.cluster.web.processes import find_web
 from quorumbook.config import profile_names
 from quorumbook.node.domain.groups import NEWEST_RULES, RULES_VERSION
@@ -151,6 +146,13 @@ _LOOK_EVERY_SECONDS = 0.25
     "for later starts.",
 )
 @click.option(
+    "--backups",
+    default="",
+    metavar="STORE",
+    help="Also keep backups in this folder or at s3://BUCKET/PREFIX, with --history. The cluster "
+    "keeps this for later starts, but not the AWS_ variables.",
+)
+@click.option(
     "--protect",
     is_flag=True,
     help="Protect the exchange for good, with two of three operators whose keys are all in this "
@@ -179,6 +181,7 @@ def command(  # noqa: PLR0913 - each option is an argument
     history: str | None,
     markets: Path | None,
     claimer: bool,
+    backups: str,
     protect: bool,
     detach: bool,
     data: Path,
@@ -187,7 +190,7 @@ def command(  # noqa: PLR0913 - each option is an argument
     """Start a cluster on this machine; create it first if there is none.
 
     With --chain, the money is held in a vault and a settler runs beside each node. A cluster that
-    has a vault keeps it, whatever --chain says.
+    has a vault keeps it, whatever --chain says. If a program ends at its start, the exit code is 1.
 
     Without --detach, the command keeps running, prints a message when a node ends, and stops the
     cluster on Ctrl-C. It does not restart nodes: use `quorumbook node start N`.
@@ -195,9 +198,11 @@ def command(  # noqa: PLR0913 - each option is an argument
     Example: quorumbook up --nodes 3 --data /tmp/book --detach
     """
     plan = Plan(int(nodes), base_port, profile, client_tls=client_tls, rules=rules)
+    asked = {WEB: web, CLAIMER: claimer, RECORDER: web or backups or history is not None}
     with failures_explained():
         end_on_sigterm()
         content = read_markets_file(markets) if markets else None  # A bad file starts nothing.
+        beside = Beside(set(filter(asked.get, asked)), history or "", backups, content, protect)
         try:
             with locked(data):
                 if web and not _is_given("chain") and not holds_cluster(data):
@@ -207,53 +212,18 @@ def command(  # noqa: PLR0913 - each option is an argument
                 wish = SettlementOptions(
                     chain, vault, signers, vault_version or 0, withdrawal_delay
                 )
-                beside = Beside(history, web=web, protect=protect, markets=content, claimer=claimer)
                 deployment, leader, started, lines = _up(data, plan, wish, beside)
         except OSError as error:
             raise DeploymentError(f"{error.strerror}: {error.filename or data}") from error
-    _report(deployment, leader, started, lines).show(as_json=as_json)
+    failure = f"{'; '.join(beside.failures)}; the nodes run without it" if beside.failures else ""
+    if not (failure and as_json and detach):  # A script gets either a result or an error.
+        _report(deployment, leader, started, lines).show(as_json=as_json)
     if not detach:
+        if failure:
+            print_lines(f"warning: {failure}", err=True)
         _stay(deployment)
-
-
-class Beside(NamedTuple):
-    """What is to run beside the nodes and the settlers."""
-
-    history: str | None
-    """The database, "" for the usual one, None for no wish."""
-    web: bool
-    protect: bool = False
-    markets: MarketsFile | None = None
-    claimer: bool = False
-
-    def check(self, deployment: Deployment) -> None:
-        """Raise DeploymentError for a database that is asked for and cannot be used."""
-        is_first = (self.web or self.history is not None) and not has_history(deployment.root)
-        if self.history or is_first:
-            require_database(deployment, self.history or "")
-
-    def start(self, deployment: Deployment) -> None:
-        """Start what is asked for, and what the cluster had before.
-
-        If what it had before fails, the nodes serve without it.
-        """
-        had_web, had_history = bool(find_web(deployment.root)), has_history(deployment.root)
-        is_new = (self.web and not had_web) or (self.history is not None and not had_history)
-        had_claimer = bool(claimed_from(deployment.root))
-        is_new = is_new or (self.claimer and not had_claimer)
-        try:
-            if self.claimer or had_claimer:
-                start_claimer(deployment)  # Before the web process, which tells users of it.
-            if self.web or had_web or self.history is not None or had_history:
-                start_history(deployment, self.history or "")  # First: it has the database.
-            if self.web or had_web:
-                from quorumbook.cluster.deploy.web import start_web
-
-                start_web(deployment)
-        except DeploymentError as error:
-            if is_new:
-                raise
-            print_lines(f"warning: {error}; the nodes run without it", err=True)
+    if failure:
+        raise click.ClickException(failure if detach else "; ".join(beside.failures))
 
 
 def _up(
@@ -268,13 +238,20 @@ def _up(
     deployment = create_deployment(data, plan)
     try:
         _require_free_ports(deployment)
-        return deployment, *_start(deployment, deployment.numbers_here(), wish, beside)
+        outcome = _start(deployment, deployment.numbers_here(), wish, beside)
+        _require_all(beside)
     except BaseException:
         # Otherwise the next attempt would find a cluster and ignore its options.
         with undisturbed():
             stop_all(deployment)  # Also if the interruption came at the last moment.
             remove_deployment(data)
         raise
+    return deployment, *outcome
+
+
+def _require_all(beside: Beside) -> None:
+    if beside.failures:
+        raise DeploymentError("; ".join(beside.failures))
 
 
 def _require_free_ports(deployment: Deployment) -> None:
@@ -342,12 +319,7 @@ def _start(
             discard_unbound(deployment.root, folders)
             stop_nodes(deployment, numbers)
         raise
-    lines = run_markets(deployment, beside.markets)  # A bad row stops no running exchange.
-    if beside.protect:  # Last, so that one operator can set everything up.
-        protect_cluster(deployment)
-    for failure in await_settlers(deployment):
-        print_lines(f"warning: {failure}; the nodes run without it", err=True)
-    return leader, started, lines
+    return leader, started, beside.finish(deployment)  # A bad row stops no running exchange.
 
 
 def _chain_to_protect(rules: int) -> str:
@@ -395,8 +367,7 @@ def _report(
         }
         for member in deployment.members
     ]
-    others = {**beside, **{one.name: one.process for one in web}, "history": history}
-    others |= found(root, [CLAIMER]) | (programs := found(root, OF_MARKETS))
+    others, programs = found(root, ["*"]), found(root, MARKETS_FOLDERS)
     return Result(
         {
             "data": str(root),
@@ -406,6 +377,7 @@ def _report(
             "settlement": beside,
             "web": [one._asdict() for one in web],
             "history": history,
+            "programs": others,
             "markets": {"programs": programs, "report": lines},
         },
         *(

@@ -7,6 +7,7 @@ import click
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.deploy.markets import require_unedited_file
 from quorumbook.cluster.deploy.upgrade_record import FOLDER
 from quorumbook.cluster.deploy.upgrading import Upgrade
 from quorumbook.cluster.local.deployment import Deployment, open_deployment
@@ -15,7 +16,6 @@ from quorumbook.cluster.local.programs import Program, running_program
 from quorumbook.cluster.local.same_state import await_same_state
 from quorumbook.cluster.local.signals import end_on_sigterm
 from quorumbook.cluster.local.status import poll_status
-from quorumbook.cluster.markets.programs import require_unedited_file
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.node.domain.groups import NEWEST_RULES
 

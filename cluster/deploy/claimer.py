@@ -6,14 +6,14 @@ DATA/claimer/   gas.key, which pays the gas, budget.json, and the process's log
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.local.deployment import LOCAL_HOST, Deployment
+from quorumbook.cluster.deploy.programs import CLAIMER
+from quorumbook.cluster.deploy.starter import start_program
+from quorumbook.cluster.deploy.wanted import read_wanted
+from quorumbook.cluster.local.deployment import Deployment
 from quorumbook.cluster.local.secret_files import make_folder
-from quorumbook.cluster.local.side_processes import CLAIMER, SideProcess, start
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.bound_vault import BoundVault, bound_vault
 
-METRICS_PORT: Final = 8
-"""From the cluster's base port."""
 LEAST: Final = "1"
 """USDC."""
 DAILY_GAS: Final = "0.005"
@@ -24,13 +24,13 @@ _DEVELOPMENT_DAILY_GAS: Final = "1"
 
 def key_file(root: Path) -> Path:
     """Return the file with the key that pays the gas."""
-    return root / CLAIMER / "gas.key"
+    return root / CLAIMER.folder / "gas.key"
 
 
 def claimed_from(root: Path) -> str:
     """Return the least amount in USDC that the cluster's claimer claims; "" without one."""
     vault = bound_vault(root)
-    if vault is None or not key_file(root).exists():
+    if vault is None or CLAIMER not in read_wanted(root):
         return ""
     return _DEVELOPMENT_LEAST if vault.usdc else LEAST
 
@@ -47,11 +47,10 @@ def start_claimer(deployment: Deployment) -> None:
     key = read_key(file) if file.exists() else make_key(file)
     if vault.usdc:
         _give_ether(vault, key)
-    port = deployment.base_port + METRICS_PORT
-    daily = _DEVELOPMENT_DAILY_GAS if vault.usdc else DAILY_GAS
-    limits = ("--least", claimed_from(root), "--daily-gas", daily)
-    place = ("--metrics", f"{LOCAL_HOST}:{port}", "--data", str(root), "--json")
-    start(SideProcess(file.parent, ("settlement", "claimer", *limits, *place)))
+    least, daily = (
+        (_DEVELOPMENT_LEAST, _DEVELOPMENT_DAILY_GAS) if vault.usdc else (LEAST, DAILY_GAS)
+    )
+    start_program(deployment, CLAIMER, "--least", least, "--daily-gas", daily)
 
 
 def _give_ether(vault: BoundVault, key: bytes) -> None:

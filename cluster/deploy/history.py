@@ -26,9 +26,12 @@ from quorumbook.client.history.location import ADDRESS_FILE, FOLDER, VARIABLE, h
 from quorumbook.client.history.log_marks import check_cluster, check_mark, read_mark
 from quorumbook.client.history.source import HistoryMismatchError
 from quorumbook.client.timing import ClientTiming
+from quorumbook.cluster.deploy.programs import RECORDER
+from quorumbook.cluster.deploy.starter import start_program
+from quorumbook.cluster.deploy.wanted import read_wanted
 from quorumbook.cluster.local.deployment import Deployment, ensure_key, open_deployment
 from quorumbook.cluster.local.secret_files import make_folder, replace
-from quorumbook.cluster.local.side_processes import SideProcess, running, start
+from quorumbook.cluster.local.side_processes import running
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.times import at_text
@@ -43,7 +46,7 @@ _BRIEFLY: Final = ClientTiming(open=2.0, reply=2.0)
 
 def has_history(root: Path) -> bool:
     """Return whether the cluster in `root` was started with a history before."""
-    return (root / FOLDER / "output.log").exists()
+    return RECORDER in read_wanted(root)
 
 
 def history_process(root: Path) -> int | None:
@@ -81,6 +84,13 @@ def require_database(deployment: Deployment, address: str = "") -> None:
             raise DeploymentError(str(error)) from error
 
 
+def choose_database(root: Path, address: str) -> None:
+    """Keep the address of a cluster's database, if one is given."""
+    make_folder(root / FOLDER)
+    if address:
+        replace(root / FOLDER / ADDRESS_FILE, address.encode() + b"\n")
+
+
 def start_history(deployment: Deployment, address: str = "") -> None:
     """Start a recorder, unless it runs; keep `address` for it, if one is given.
 
@@ -89,11 +99,9 @@ def start_history(deployment: Deployment, address: str = "") -> None:
     root = deployment.root
     key = ensure_key(deployment.key_file(KEY))
     grant_role(root, Role.READER if read(root, has_rules) else Role.BROKER, bytes(key.verify_key))
-    make_folder(root / FOLDER)
-    if address:
-        replace(root / FOLDER / ADDRESS_FILE, address.encode() + b"\n")
+    choose_database(root, address)
     _warn_unless_recordable(root)
-    start(SideProcess(root / FOLDER, ("history", "record", "--data", str(root))))
+    start_program(deployment, RECORDER)
 
 
 def _warn_unless_recordable(root: Path) -> None:

@@ -5,7 +5,6 @@ DATA/maker/   wallet.key, which owns its account, and the process's log
 
 from functools import partial
 from pathlib import Path
-from typing import Final
 
 from coincurve import PrivateKey
 from nacl.signing import SigningKey
@@ -14,9 +13,10 @@ from quorumbook.client import Client
 from quorumbook.client.record_types.records import AccountRecord
 from quorumbook.client.wallet import Wallet
 from quorumbook.cluster.deploy.history import start_history
-from quorumbook.cluster.local.deployment import LOCAL_HOST, Deployment, open_deployment
+from quorumbook.cluster.deploy.programs import MAKER
+from quorumbook.cluster.deploy.starter import start_program
+from quorumbook.cluster.local.deployment import Deployment, open_deployment
 from quorumbook.cluster.local.secret_files import create, make_folder, replace
-from quorumbook.cluster.local.side_processes import SideProcess, start
 from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.maker.funding import Cash, cash_needed
 from quorumbook.cluster.markets.maker.wallet import maker_address, wallet_file
@@ -26,9 +26,6 @@ from quorumbook.cluster.settlement.bound_vault import bound_vault, deposit
 from quorumbook.cluster.venue.clients import read, trade
 from quorumbook.cluster.venue.deposits import credit
 from quorumbook.node.domain.limits import Limit
-
-METRICS_PORT: Final = 7
-"""From the cluster's base port."""
 
 
 def start_maker(deployment: Deployment, file: MarketsFile) -> list[str]:
@@ -48,9 +45,7 @@ def start_maker(deployment: Deployment, file: MarketsFile) -> list[str]:
     make_folder(root / "web")
     replace(root / "web" / "maker.address", f"0x{address.hex()}\n".encode())  # for its revenue page
     lines = _fund(deployment, address, needed)
-    port = deployment.base_port + METRICS_PORT
-    options = ("--metrics", f"{LOCAL_HOST}:{port}", "--data", str(root), "--json")
-    start(SideProcess(key.parent, ("maker", "run", str(file.path), *options)))
+    start_program(deployment, MAKER, markets=file.path)
     return lines
 
 

@@ -5,8 +5,7 @@ DATA/keys/          creator.key, with which markets are imported and scheduled
 DATA/scheduler/     the scheduler's log; resolvers and the market maker have such folders, too
 """
 
-import time
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import closing, contextmanager
 from pathlib import Path
 from typing import Final
@@ -14,16 +13,21 @@ from typing import Final
 from quorumbook.client import Client
 from quorumbook.client.history.location import history_address
 from quorumbook.cluster.deploy.maker import is_topped_up, maker_cash, start_maker
+from quorumbook.cluster.deploy.programs import MARKETS_FOLDERS, OF_MARKETS, SCHEDULER
 from quorumbook.cluster.deploy.resolvers import start_resolvers
-from quorumbook.cluster.local.deployment import LOCAL_HOST, Deployment, ensure_key
+from quorumbook.cluster.deploy.starter import (
+    NotStartedError,
+    ProgramState,
+    await_programs,
+    start_program,
+    state_of,
+)
+from quorumbook.cluster.deploy.wanted import forget
+from quorumbook.cluster.local.deployment import Deployment, ensure_key
 from quorumbook.cluster.local.secret_files import replace
 from quorumbook.cluster.local.side_processes import (
-    OF_MARKETS,
-    SideProcess,
     found,
     lock_file,
-    require,
-    start,
     stop_side_processes,
 )
 from quorumbook.cluster.markets.edited_rules import refuse_edited_rules
@@ -33,7 +37,6 @@ from quorumbook.cluster.markets.maker.funding import NO_ACCOUNT, cash_needed, sh
 from quorumbook.cluster.markets.programs import (
     CREATOR,
     RECORD,
-    find_programs,
     is_remembered,
     record_of,
     remembered_file,
@@ -47,9 +50,6 @@ from quorumbook.cluster.venue.roles import grant_role, require_rules
 from quorumbook.node.domain.terms import Role
 
 _START_SECONDS: Final = 30.0
-_LOOK_SECONDS: Final = 0.2
-_METRICS_PORT: Final = 6
-"""From the cluster's base port."""
 
 
 def run_markets(deployment: Deployment, file: MarketsFile | None) -> list[str]:
@@ -57,6 +57,7 @@ def run_markets(deployment: Deployment, file: MarketsFile | None) -> list[str]:
 
     Without a file, use the one that the cluster had before. Then a failure is only a warning, and
     the markets that exist get their programs even if the import fails, unless a rule was edited.
+    Raises NotStartedError in any case for a program that ends at its start.
     """
     if file is not None:
         return [*_import(deployment, file), *_start(deployment, file)]
@@ -76,6 +77,8 @@ def run_markets(deployment: Deployment, file: MarketsFile | None) -> list[str]:
 def _warning(consequence: str) -> Iterator[None]:
     try:
         yield
+    except NotStartedError:
+        raise
     except DeploymentError as error:
         print_lines(f"warning: {error}; {consequence}", err=True)
 
@@ -113,37 +116,37 @@ def _start(deployment: Deployment, file: MarketsFile) -> list[str]:
         raise DeploymentError(f"{file.path} has changed during its import: run `up` again")
     _remember(root, file.record)
     if file.series:
-        port = deployment.base_port + _METRICS_PORT
-        words = ("series", "run", str(file.path), "--metrics", f"{LOCAL_HOST}:{port}")
-        start(SideProcess(root / "scheduler", (*words, "--data", str(root), "--json")))
+        start_program(deployment, SCHEDULER, markets=file.path)
     lines = start_resolvers(deployment, file) + start_maker(deployment, file)
-    return [*lines, *_await_programs(root)]
+    names = found(root, MARKETS_FOLDERS)
+    return lines + await_programs(root, names, _START_SECONDS, lasting=(NO_ACCOUNT,))
 
 
 def _remember(root: Path, record: bytes) -> None:
     """Keep the file for later starts. Programs read it only once, so a change stops them."""
     if not is_remembered(root, record):
-        programs = found(root, OF_MARKETS)
+        programs = found(root, MARKETS_FOLDERS)
         stop_side_processes(root, programs)
         for name in programs:
             lock_file(root, name).unlink()  # The new file may not need this program.
+        forget(root, OF_MARKETS)
         replace(root / RECORD, record)
 
 
-def _await_programs(root: Path) -> list[str]:
-    """Wait until all are healthy, and return a line for each that is not in time.
+def require_unedited_file(root: Path) -> None:
+    """Raise DeploymentError if restarted programs would read edits that `up` has not checked."""
+    path = remembered_file(root)
+    if (
+        path
+        and any(found(root, MARKETS_FOLDERS).values())
+        and not is_remembered(root, record_of(path))
+    ):
+        raise DeploymentError(
+            f"{path} has changed since its programs were started: run `quorumbook up` first, which "
+            "checks the edits, or restore the file"
+        )
 
-    Nobody waits for a deposit. Raises DeploymentError for a program that has ended.
-    """
-    deadline = time.monotonic() + _START_SECONDS
-    with Progress() as progress:
-        while waiting := [one for one in find_programs(root) if one.health != "ok"]:
-            for one in waiting:
-                require(SideProcess(root / one.name, ()))
-            if time.monotonic() > deadline or all(
-                one.health.startswith(NO_ACCOUNT) for one in waiting
-            ):
-                break
-            progress(f"waiting for {waiting[0].name}: {waiting[0].health}")
-            time.sleep(_LOOK_SECONDS)
-    return [f"warning: {one.name} is not ready: {one.health}" for one in waiting]
+
+def find_programs(root: Path, patterns: Iterable[str] = MARKETS_FOLDERS) -> list[ProgramState]:
+    """Return the programs, also those that are stopped, with what each says about itself."""
+    return [state_of(root, name) for name in found(root, patterns)]

@@ -6,8 +6,9 @@ DATA/keys/         resolver-N.key
 
 from typing import Final
 
-from quorumbook.cluster.local.deployment import LOCAL_HOST, PORTS_PER_NODE, Deployment, ensure_key
-from quorumbook.cluster.local.side_processes import SideProcess, start
+from quorumbook.cluster.deploy.programs import RESOLVER
+from quorumbook.cluster.deploy.starter import start_program
+from quorumbook.cluster.local.deployment import Deployment, ensure_key
 from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.model import MarketsFileError
 from quorumbook.cluster.markets.resolvers.sources import check_readable, source_tables
@@ -20,8 +21,6 @@ from quorumbook.node.domain.terms import Role
 
 COUNT: Final = 3
 """With the usual quorum of two, one may fail."""
-METRICS_PORT: Final = 4
-"""Of resolver N, from base + 10 N."""
 _COUNT_MAX: Final = 9
 """The next port would be one of the web process's."""
 
@@ -47,11 +46,7 @@ def start_resolvers(deployment: Deployment, file: MarketsFile) -> list[str]:
         *(one.terms.quorum for event in file.events for one in event.markets if one.rule),
     )
     names = [f"resolver-{number + 1}" for number in range(min(_COUNT_MAX, max(COUNT, quorum)))]
-    base = deployment.base_port
     for number, name in enumerate(names, 1):
         grant_role(root, Role.RESOLVER, bytes(ensure_key(deployment.key_file(name)).verify_key))
-        metrics = f"{LOCAL_HOST}:{base + PORTS_PER_NODE * number + METRICS_PORT}"
-        options = ("--key", str(deployment.key_file(name)), "--metrics", metrics)
-        words = ("resolver", "run", str(file.path), *options, "--data", str(root), "--json")
-        start(SideProcess(root / name, words))
+        start_program(deployment, RESOLVER, n=number, markets=file.path)
     return [f"a quorum of {quorum} needs more resolvers than these"] * (quorum > len(names))

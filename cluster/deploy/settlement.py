@@ -13,16 +13,22 @@ import msgspec
 from nacl.signing import SigningKey
 
 from quorumbook.client import Client, RejectedError
+from quorumbook.cluster.deploy.programs import CHAIN, SETTLER
 from quorumbook.cluster.deploy.settler_nodes import follow_nodes, settler_numbers
+from quorumbook.cluster.deploy.starter import (
+    NotStartedError,
+    await_programs,
+    side_process,
+    start_program,
+)
+from quorumbook.cluster.deploy.wanted import want
 from quorumbook.cluster.local.addresses import in_use, is_free
 from quorumbook.cluster.local.deployment import (
     LOCAL_HOST,
     PORTS_PER_NODE,
     Deployment,
     ensure_key,
-    read_key,
 )
-from quorumbook.cluster.local.process_table import tcp_ports
 from quorumbook.cluster.local.processes import POLL_SECONDS, PROGRESS_SECONDS
 from quorumbook.cluster.local.secret_files import make_folder, replace
 from quorumbook.cluster.local.side_processes import (
@@ -54,12 +60,9 @@ NONE: Final = "none"
 ANVIL: Final = "anvil"
 BATCH_SECONDS: Final = 5
 """Of venues on a development chain, whose gas costs nothing."""
-CHAIN_PORT: Final = -5
-"""From the first node's port for clients."""
-METRICS_PORT: Final = 3
+METRICS_PORT: Final = SETTLER.port_of(0) - PORTS_PER_NODE
 """Of a settler, from its node's port for clients."""
-_ASK_SECONDS: Final = 0.1
-_START_SECONDS: Final = 30.0
+CHAIN_PORT: Final = CHAIN.port_of(0) - PORTS_PER_NODE
 _DEVELOPMENT_MS: Final = 300
 """Time between two requests to a local chain, where requests are free."""
 _FILE: Final = "file:"
@@ -137,33 +140,33 @@ def complete(deployment: Deployment, wish: SettlementOptions) -> BoundVault | No
         make_folder(deployment.root / "chain")
         replace(vault_file(deployment.root), msgspec.json.encode(vault))
     follow_nodes(deployment)
-    settlers = [_settler(deployment, number, vault) for number in settler_numbers(deployment)]
-    keys = [read_key(one.folder / "settler.key") for one in settlers]
+    numbers = settler_numbers(deployment)
+    keys = [_prepare_settler(deployment, number, vault) for number in numbers]
     bound = vault
     trade(deployment.root, lambda client: _bind(client, bound, keys))
-    for settler in settlers:
-        start(settler)
+    if kind:  # Only now: a chain without a vault is deleted after a failure.
+        want(deployment.root, CHAIN)
+    for number in numbers:
+        start_program(deployment, SETTLER, n=number)
     return vault
 
 
+def settlement_names(deployment: Deployment) -> list[str]:
+    """Return the folders of the processes that `begin` and `complete` start."""
+    vault = bound_vault(deployment.root)
+    if vault is None:
+        return []
+    settlers = [SETTLER.folder.format(n=number) for number in settler_numbers(deployment)]
+    return [CHAIN.folder, *settlers] if vault.usdc else settlers
+
+
 def await_settlers(deployment: Deployment) -> list[str]:
-    """Wait until the settlers have read their settings and keys; return why any has ended."""
-    failures: list[str] = []
-    if bound_vault(deployment.root) is None:
-        return failures
-    deadline = time.monotonic() + _START_SECONDS
-    for number in settler_numbers(deployment):
-        folder = deployment.root / f"settler-{number}"
-        # A settler opens its first socket after that.
-        while (process := running(folder)) and not any(tcp_ports(process)):
-            if time.monotonic() > deadline:
-                break
-            time.sleep(_ASK_SECONDS)
-        try:
-            require(SideProcess(folder, ()))
-        except DeploymentError as error:
-            failures.append(str(error))
-    return failures
+    """Wait until the settlers answer; return why any has ended."""
+    try:
+        await_programs(deployment.root, settlement_names(deployment))
+    except NotStartedError as error:
+        return [str(error)]
+    return []
 
 
 def settlement_folders(root: Path) -> set[Path]:
@@ -198,12 +201,11 @@ def _require_anvil() -> None:
 def _chain(deployment: Deployment, kind: str) -> SideProcess:
     folder = deployment.root / "chain"
     program, file = ("anvil", "anvil.json") if kind == ANVIL else ("devchain", "blocks.jsonl")
-    place = ("--port", str(_chain_end(deployment).port), "--keep", str(folder / file))
-    return SideProcess(folder, ("settlement", program, *place, "--json"))
+    return side_process(deployment, CHAIN, chain=program, file=folder / file)
 
 
 def _chain_end(deployment: Deployment) -> Endpoint:
-    return Endpoint(LOCAL_HOST, deployment.base_port + PORTS_PER_NODE + CHAIN_PORT)
+    return Endpoint(LOCAL_HOST, CHAIN.port_of(deployment.base_port))
 
 
 def _chain_url(deployment: Deployment) -> str:
@@ -301,17 +303,16 @@ def _settler_folder(deployment: Deployment, number: int) -> Path:
     return folder
 
 
-def _settler(deployment: Deployment, number: int, vault: BoundVault) -> SideProcess:
-    """Return a node's settler. Its files are created if they do not exist."""
+def _prepare_settler(deployment: Deployment, number: int, vault: BoundVault) -> SigningKey:
+    """Return the key of a node's settler. Its files are created if they do not exist."""
     folder = _settler_folder(deployment, number)
-    ensure_key(folder / "settler.key")
     file = folder / "settler.toml"
     if not file.exists():
         every_ms, depth = (_DEVELOPMENT_MS, "safe") if vault.usdc else (EVERY_MS, "finalized")
         place = (vault.url, vault.chain_id, vault.vault)
         port = _metrics_port(deployment, number)
         replace(file, _SETTLER.format(number, every_ms, port, depth, *place).encode())
-    return SideProcess(folder, ("settlement", "run", "--config", str(file), "--json"))
+    return ensure_key(folder / "settler.key")
 
 
 def _metrics_port(deployment: Deployment, number: int) -> int:

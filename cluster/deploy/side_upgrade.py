@@ -1,6 +1,6 @@
 """Takes what runs beside a cluster's nodes to another installation of Quorumbook.
 
-Settlers, recorder and web processes are restarted one by one. A development chain forgets its empty
+The programs are restarted one by one. A development chain forgets its empty
 blocks when it restarts, so its settlers stop before it and start after it.
 """
 
@@ -9,14 +9,14 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Final
 
+from quorumbook.cluster.deploy.programs import CHAIN, MARKETS_FOLDERS, OTHER_FOLDERS
+from quorumbook.cluster.deploy.starter import START_SECONDS_MAX, state_of
 from quorumbook.cluster.deploy.upgrade_record import Earlier, UpgradeRecord
 from quorumbook.cluster.local.deployment import Deployment
 from quorumbook.cluster.local.process_table import UnseenProcessError, tcp_ports
 from quorumbook.cluster.local.processes import POLL_SECONDS
 from quorumbook.cluster.local.programs import Program, running_program
 from quorumbook.cluster.local.side_processes import (
-    OF_MARKETS,
-    OTHERS,
     SETTLEMENT,
     SideProcess,
     found,
@@ -27,9 +27,7 @@ from quorumbook.cluster.local.side_processes import (
     stop_side_processes,
 )
 from quorumbook.cluster.output.failure import DeploymentError, reason_of
-
-START_SECONDS_MAX: Final = 180.0
-_CHAIN: Final = "chain"
+from quorumbook.cluster.service.probe import OK
 
 
 class NotMovedError(DeploymentError):
@@ -102,9 +100,9 @@ class SideUpgrade:
                 for one, process in found(root, kind).items()
                 if process or one in self._record.moving
             ]
-            for kind in (SETTLEMENT, OTHERS)
+            for kind in (SETTLEMENT, OTHER_FOLDERS)
         )
-        together = [settlement] if _CHAIN in settlement else [[name] for name in settlement]
+        together = [settlement] if CHAIN.folder in settlement else [[name] for name in settlement]
         return [*together, *([name] for name in others)]
 
     def _earlier(self, name: str) -> Earlier:
@@ -118,7 +116,8 @@ class SideUpgrade:
         if started is None:
             raise DeploymentError(f"{name} has just ended: see {file.parent}")
         listening, connected = tcp_ports(running(file.parent) or 0)
-        return Earlier(started, 0, listening, bool(connected & self._node_ports()))
+        is_ready = state_of(self._deployment.root, name).health == OK
+        return Earlier(started, 0, listening, bool(connected & self._node_ports()), is_ready)
 
     def _node_ports(self) -> set[int]:
         return {member.client_port for member in self._deployment.members}
@@ -126,7 +125,7 @@ class SideUpgrade:
     def _move(self, processes: Mapping[str, Earlier], programs: Mapping[str, Program]) -> None:
         """Restart processes, with their old programs if the new ones fail."""
         names = ", ".join(processes)
-        if names in found(self._deployment.root, OF_MARKETS):
+        if names in found(self._deployment.root, MARKETS_FOLDERS):
             try:  # The file may have been saved while the nodes restarted.
                 self._check_markets(self._deployment.root)
             except DeploymentError as error:
@@ -157,14 +156,21 @@ class SideUpgrade:
             self._await(SideProcess(root / name, ()), earlier)
 
     def _await(self, process: SideProcess, earlier: Earlier) -> None:
-        """Wait until a process serves where it did before, and has found a node if it had one."""
+        """Wait until a process serves where it did before, and is ready if it was.
+
+        Older versions may say nothing, or `ok` too early. So it must also have found a node again.
+        """
         deadline = time.monotonic() + START_SECONDS_MAX
         while True:
             require(process)
-            listening, connected = tcp_ports(running(process.folder) or 0)
+            state = state_of(self._deployment.root, process.folder.name)
+            listening, connected = tcp_ports(state.process or 0)
             is_connected = not earlier.connected or connected & self._node_ports()
-            if earlier.listening <= listening and is_connected:
+            is_ready = state.is_well or not earlier.ready
+            if earlier.listening <= listening and is_connected and is_ready:
                 return
             if time.monotonic() > deadline:
-                raise DeploymentError(f"{process.folder.name} does not serve: see {process.log}")
+                raise DeploymentError(
+                    f"{state.name} does not serve ({state.health}): see {process.log}"
+                )
             time.sleep(POLL_SECONDS)

@@ -28,6 +28,8 @@ class Earlier(msgspec.Struct, frozen=True):
     """The ports at which a side process served."""
     connected: bool = False
     """Whether a side process was connected to a node."""
+    ready: bool = False
+    """Whether a side process passed its health check."""
 
 
 class _Content(msgspec.Struct):

@@ -4,9 +4,6 @@ DATA/web/server.key   what API secrets are derived from, for all web processes
 DATA/web-N/           web.toml, the broker's key, and the process's log
 """
 
-import time
-from http import HTTPStatus
-from http.client import HTTPConnection, HTTPException
 from importlib.util import find_spec
 from pathlib import Path
 from typing import Final
@@ -15,6 +12,8 @@ import orjson
 
 from quorumbook.client.history.location import history_address
 from quorumbook.cluster.deploy.claimer import claimed_from
+from quorumbook.cluster.deploy.programs import WEB
+from quorumbook.cluster.deploy.starter import await_programs, side_process, start_program
 from quorumbook.cluster.local.addresses import in_use
 from quorumbook.cluster.local.deployment import (
     LOCAL_HOST,
@@ -22,16 +21,12 @@ from quorumbook.cluster.local.deployment import (
     ensure_key,
     read_key,
 )
-from quorumbook.cluster.local.processes import POLL_SECONDS
 from quorumbook.cluster.local.secret_files import make_folder, replace
 from quorumbook.cluster.local.side_processes import (
     SideProcess,
-    require,
     running,
-    start,
     stop_side_processes,
 )
-from quorumbook.cluster.local.status import TIMEOUT_SECONDS
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.bound_vault import BoundVault, bound_vault
 from quorumbook.cluster.venue.clients import read
@@ -41,12 +36,8 @@ from quorumbook.cluster.web.installation import server_key_file as server_key_fi
 from quorumbook.cluster.web.node_addresses import write_node_addresses
 from quorumbook.cluster.web.processes import FILE
 from quorumbook.cluster.web.settings import load_settings
-from quorumbook.config import Endpoint
 from quorumbook.node.domain.terms import Role
 
-PORT: Final = 100
-"""From the cluster's base port."""
-START_SECONDS_MAX: Final = 180.0
 _FOLDER: Final = "web-1"
 
 
@@ -56,21 +47,19 @@ def start_web(deployment: Deployment) -> str:
         raise DeploymentError(
             "the web API needs more packages: pip install 'quorumbook[settlement,web]'"
         )
-    side_process = prepare_web(deployment)
+    folder = prepare_web(deployment).folder
     write_node_addresses(deployment)
-    key = ensure_key(side_process.folder / "broker.key")
+    key = ensure_key(folder / "broker.key")
     grant_role(deployment.root, Role.BROKER, bytes(key.verify_key))
-    _announce_claimer(deployment.root, side_process.folder / FILE)
-    settings = load_settings(side_process.folder / FILE)
-    if running(side_process.folder) is None:
-        taken = in_use(settings.own)
-        if taken:
-            raise DeploymentError(
-                f"the web API cannot start: its address, {taken}; `listen` in "
-                f"{side_process.folder / FILE} can name another"
-            )
-        start(side_process)
-    _await(side_process, settings.own)
+    _announce_claimer(deployment.root, folder / FILE)
+    settings = load_settings(folder / FILE)
+    if running(folder) is None and (taken := in_use(settings.own)):
+        raise DeploymentError(
+            f"the web API cannot start: its address, {taken}; `listen` in {folder / FILE} can name "
+            "another"
+        )
+    start_program(deployment, WEB)
+    await_programs(deployment.root, [folder.name], seconds=0)
     return settings.url
 
 
@@ -97,7 +86,7 @@ def prepare_web(deployment: Deployment) -> SideProcess:
     file = folder / FILE
     if not file.exists():
         replace(file, _written(deployment).encode())
-    return SideProcess(folder, ("web", "run", "--config", str(file), "--json"))
+    return side_process(deployment, WEB)
 
 
 def _announce_claimer(root: Path, file: Path) -> None:
@@ -111,7 +100,6 @@ def _announce_claimer(root: Path, file: Path) -> None:
 
 def _written(deployment: Deployment) -> str:
     """Return the settings of a new web process."""
-    base = deployment.base_port
     authorities = deployment.client_authorities()
     address = history_address(deployment.root)
     database = address if "://" in address else str(Path(address).resolve())
@@ -121,7 +109,7 @@ def _written(deployment: Deployment) -> str:
         "key": "broker.key",
         "server_key": "../web/server.key",
         "database": database,
-        "listen": f"{LOCAL_HOST}:{base + PORT}",
+        "listen": f"{LOCAL_HOST}:{WEB.port_of(deployment.base_port)}",
     }
     if authorities is not None:
         said["authorities"] = str(authorities.resolve())
@@ -145,23 +133,3 @@ def _chain(vault: BoundVault) -> list[str]:
 def _toml(value: object) -> str:
     """Return a text, a list or a boolean, which JSON writes in the same way."""
     return orjson.dumps(value).decode()
-
-
-def _await(side_process: SideProcess, end: Endpoint) -> None:
-    deadline = time.monotonic() + START_SECONDS_MAX
-    while not _answers(end):
-        require(side_process)
-        if time.monotonic() > deadline:
-            raise DeploymentError(f"the web API did not start: see {side_process.log}")
-        time.sleep(POLL_SECONDS)
-
-
-def _answers(end: Endpoint) -> bool:
-    connection = HTTPConnection(*end, timeout=TIMEOUT_SECONDS)
-    try:
-        connection.request("GET", "/v1/time")
-        return connection.getresponse().status == HTTPStatus.OK
-    except (OSError, HTTPException):
-        return False
-    finally:
-        connection.close()

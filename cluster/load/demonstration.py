@@ -17,7 +17,8 @@ from typing import TYPE_CHECKING, Any, Final
 import uvloop
 
 from quorumbook.client import Client
-from quorumbook.cluster.deploy.settlement import CHAIN_PORT, METRICS_PORT
+from quorumbook.cluster.deploy.programs import PROGRAMS
+from quorumbook.cluster.deploy.settlement import METRICS_PORT
 from quorumbook.cluster.load.bulk_session import BulkSession
 from quorumbook.cluster.load.flow import Flow
 from quorumbook.cluster.load.flow_rejections import (
@@ -191,7 +192,7 @@ def free_base_port() -> int:
 
 def cluster_ports(base: int) -> Iterator[int]:
     """Yield the ports that a cluster of up to five nodes has at a base port."""
-    yield base + PORTS_PER_NODE + CHAIN_PORT
+    yield from {one.port_of(base) for one in PROGRAMS if one.folder}
     for number in range(1, 6):
         yield from (base + PORTS_PER_NODE * number + offset for offset in range(METRICS_PORT + 1))
 

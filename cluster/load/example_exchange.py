@@ -22,11 +22,12 @@ from quorumbook.client.history.location import history_address
 from quorumbook.cluster.deploy.claimer import start_claimer
 from quorumbook.cluster.deploy.history import start_history
 from quorumbook.cluster.deploy.markets import run_markets
+from quorumbook.cluster.deploy.programs import CLAIMER
 from quorumbook.cluster.deploy.settlement import SettlementOptions
 from quorumbook.cluster.load.simulated_traders import SimulatedTraders
 from quorumbook.cluster.local.addresses import in_use
 from quorumbook.cluster.local.deployment import LOCAL_HOST, Deployment, ensure_key
-from quorumbook.cluster.local.side_processes import CLAIMER, SideProcess, require
+from quorumbook.cluster.local.side_processes import SideProcess, require
 from quorumbook.cluster.markets.file import MarketsFile, read_markets_file
 from quorumbook.cluster.markets.texts import CatalogueAccess
 from quorumbook.cluster.output.console import print_lines
@@ -43,7 +44,7 @@ from quorumbook.node.domain.units import MICRO_USDC_PER_USDC
 EXAMPLE: Final = Path(config.__file__).parent / "examples" / "markets.toml"
 SETTLEMENT: Final = SettlementOptions(DEVELOPMENT, version=3, withdrawal_delay=20)
 _WEB_PACKAGES: Final = ("starlette", "uvicorn", "httptools", "picows")
-_PORTS: Final = (5, 6, 7, 8, *(node + one for node in (10, 20, 30) for one in range(5)), 100)
+_PORTS: Final = (4, 5, 6, 7, 8, *(node + one for node in (10, 20, 30) for one in range(5)), 100)
 """From the base port: chain, scheduler, maker, claimer; nodes, settlers, resolvers; the page."""
 _KEY: Final = "simulated-traders"
 _OWNERS: Final = [blake3(b"simulated trader %d" % one).digest(ADDRESS_SIZE) for one in range(6)]
@@ -85,7 +86,7 @@ def example_exchange(deployment: Deployment) -> Iterator[str]:
             if line.startswith("warning"):
                 print_lines(line, err=True)
         url = web.result()
-    require(SideProcess(root / CLAIMER, ()))
+    require(SideProcess(root / CLAIMER.folder, ()))
     _name_traders(root)
     accounts = read(root, _accounts_of_traders)
     trade(root, lambda client: _open_trading(SimulatedTraders(client, file, accounts)), _KEY)

@@ -8,8 +8,10 @@ lock and who listens at an address, and gives the numbers that count here.
 import fcntl
 import os
 import signal
+import sys
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
+from ipaddress import ip_address
 from pathlib import Path
 from typing import Final
 
@@ -139,19 +141,35 @@ def listener(end: Endpoint) -> int | None:
 
 def tcp_ports(process: int) -> tuple[frozenset[int], frozenset[int]]:
     """Return the ports at which a process listens, and those that it is connected to."""
+    rows = _sockets(process)
+    listening = (fields[1] for fields in rows if fields[3] == _LISTENING)
+    connected = (fields[2] for fields in rows if fields[3] == _CONNECTED)
+    return _ports(listening), _ports(connected)
+
+
+def listening_addresses(process: int) -> list[Endpoint]:
+    """Return the addresses at which a process listens. Linux takes 0.0.0.0 and :: for loopback."""
+    found = []
+    for fields in _sockets(process):
+        if fields[3] == _LISTENING:
+            digits, port = fields[1].split(":")
+            words = (int(digits[at : at + 8], 16) for at in range(0, len(digits), 8))
+            host = ip_address(b"".join(word.to_bytes(4, sys.byteorder) for word in words))
+            found.append(Endpoint(str(host), int(port, 16)))
+    return found
+
+
+def _sockets(process: int) -> list[list[str]]:
     sockets = set()
     for descriptor in _descriptors(process):
         with suppress(OSError):
             sockets.add(str(descriptor.readlink()))
-    rows = [
+    return [
         fields
         for table in ("tcp", "tcp6")
         for fields in _rows(_PROCESSES / "self" / "net" / table)
         if f"socket:[{fields[9]}]" in sockets
     ]
-    listening = (fields[1] for fields in rows if fields[3] == _LISTENING)
-    connected = (fields[2] for fields in rows if fields[3] == _CONNECTED)
-    return _ports(listening), _ports(connected)
 
 
 def _ports(addresses: Iterable[str]) -> frozenset[int]:

@@ -29,7 +29,6 @@ from quorumbook.cluster.local.status import (
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError, reason_of
 from quorumbook.node.folder_owner import acting_as
-from quorumbook.node.passing_errors import WAIT_VARIABLE
 from quorumbook.node.tls.files import FOLDER
 
 __all__ = [
@@ -58,8 +57,6 @@ LEADER_SECONDS_MAX: Final = 60.0
 STOP_SECONDS_MAX: Final = 15.0
 _LOADING_POLL_SECONDS: Final = 0.5
 _SILENCED_BYTES: Final = 1 << 20
-_ADDRESS_WAIT_SECONDS: Final = "3"
-"""A person waits for the command, and may have mistyped the host."""
 _children: "Final[list[tuple[Path, int, subprocess.Popen[bytes]]]]" = []
 """Nodes started by this process, by cluster and number. They keep running when it ends."""
 
@@ -267,7 +264,7 @@ def spawn_node(
             stdin=subprocess.DEVNULL,
             stdout=errors,
             stderr=errors,
-            env={WAIT_VARIABLE: _ADDRESS_WAIT_SECONDS, **program.variables()},
+            env=program.variables(),
             start_new_session=True,
         )
         _children.append((deployment.root, number, process))

@@ -12,11 +12,14 @@ from typing import Final
 import msgspec
 
 from quorumbook.cluster.local.process_table import UnseenProcessError, lock_holder, lock_owner
+from quorumbook.node.passing_errors import WAIT_VARIABLE
 
 _PROCESSES: Final = Path("/proc")
 _PACKAGE: Final = "quorumbook"
 _PATH: Final = "PYTHONPATH"
 _SAFE_PATH: Final = "PYTHONSAFEPATH"
+_WAIT_SECONDS: Final = "3"
+"""For an address. A person waits for the command, and may have mistyped the host."""
 _OWN_VARIABLES: Final = "QUORUMBOOK_"
 
 
@@ -53,7 +56,7 @@ class Program(msgspec.Struct, frozen=True):
 
         They never import what happens to be in the folder of the command, such as another version.
         """
-        variables = {**os.environ, _PATH: self.path, _SAFE_PATH: "1"}
+        variables = {WAIT_VARIABLE: _WAIT_SECONDS, **os.environ, _PATH: self.path, _SAFE_PATH: "1"}
         if not self.path:
             del variables[_PATH]
         return variables

@@ -1,16 +1,17 @@
-"""What runs beside a cluster's nodes on this machine: a chain, and a settler for each node.
+"""What runs beside a cluster's nodes on this machine.
 
 A side process has a folder of its own in the cluster's. It holds the lock there from before its
 first instruction until it ends, for whatever reason.
 """
 
 import fcntl
+import json
 import os
 import signal
 import subprocess
 import time
 from collections.abc import Container, Iterable, Mapping
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
 from pathlib import Path
 from typing import Final, NamedTuple
 
@@ -36,10 +37,6 @@ _PROGRAM: Final = (
 Its parent may be killed before it could.
 """
 SETTLEMENT: Final = ("chain", "settler-*")
-OF_MARKETS: Final = ("scheduler", "resolver-*", "maker")
-CLAIMER: Final = "claimer"
-OTHERS: Final = ("web-*", "history", CLAIMER, *OF_MARKETS)
-"""The folders of side processes, in the cluster's."""
 _children: "Final[list[subprocess.Popen[bytes]]]" = []
 """Processes started by this one. They keep running when it ends."""
 
@@ -131,15 +128,19 @@ def _take(lock: int) -> bool:
 def require(side: SideProcess) -> None:
     """Raise DeploymentError with its last error if a side process has ended."""
     if running(side.folder) is None:
-        lines = side.log.read_text(errors="replace").strip().splitlines()
+        text = side.log.read_text(errors="replace") if side.log.exists() else ""
+        lines = text.strip().splitlines()
         said = lines[-1] if lines else "it said nothing"
+        with suppress(ValueError, LookupError, TypeError):
+            said = json.loads(said)["error"]
         raise DeploymentError(f"{side.folder.name} has ended: {said}")
 
 
 def found(root: Path, patterns: Iterable[str] = SETTLEMENT) -> dict[str, int | None]:
     """Return the process ids of a cluster's side processes by name; None for a stopped one."""
     folders = sorted(folder for pattern in patterns for folder in root.glob(pattern))
-    return {folder.name: running(folder) for folder in folders if (folder / _LOCK).exists()}
+    # Unlike `Path.exists`, this passes over a folder that we may not enter, such as lost+found.
+    return {one.name: running(one) for one in folders if os.path.exists(one / _LOCK)}  # noqa: PTH110
 
 
 def stop_side_processes(root: Path, chosen: Container[str] | None = None) -> list[str]:
@@ -167,7 +168,7 @@ def stop_side_processes(root: Path, chosen: Container[str] | None = None) -> lis
 
 
 def _running(root: Path, chosen: Container[str] | None = None) -> list[str]:
-    processes = found(root, (*SETTLEMENT, *OTHERS)).items()
+    processes = found(root, ["*"]).items()
     return [name for name, process in processes if process and (chosen is None or name in chosen)]
 
 

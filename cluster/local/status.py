@@ -1,13 +1,13 @@
 """What each node says about itself on its operators' page."""
 
 from concurrent.futures import ThreadPoolExecutor
-from http.client import HTTPConnection, HTTPException
 from typing import Final
 
 import msgspec
 
 from quorumbook.cluster.local.deployment import Deployment
 from quorumbook.config import Member
+from quorumbook.config.outgoing.blocking import fetch_internal
 
 TIMEOUT_SECONDS: Final = 2.0
 
@@ -130,16 +130,11 @@ def status_at(member: Member) -> NodeStatus | None:
 
 def fetch(member: Member, path: str) -> bytes | None:
     """Return the body of a page of a node's HTTP server, or None when there is none."""
-    connection = HTTPConnection(member.host, member.http_port, timeout=TIMEOUT_SECONDS)
     try:
-        connection.request("GET", path)
-        answer = connection.getresponse()
-        body = answer.read()
-    except (OSError, HTTPException):
+        answer = fetch_internal(member.host, member.http_port, path, TIMEOUT_SECONDS)
+    except OSError:
         return None
-    finally:
-        connection.close()
-    return body if answer.status == 200 else None
+    return answer.content if answer.status == 200 else None
 
 
 def poll_status(deployment: Deployment) -> dict[int, NodeStatus | None]:

@@ -1,9 +1,12 @@
 """What a program says, a line each, for people or as JSON."""
 
+import logging
 import os
 import sys
 
 import structlog
+from structlog.stdlib import ProcessorFormatter
+from structlog.types import Processor
 
 
 def _for_people() -> structlog.dev.ConsoleRenderer:
@@ -14,15 +17,30 @@ def _for_people() -> structlog.dev.ConsoleRenderer:
     )
 
 
+class _Printer(logging.Handler):
+    """Writes to whatever the standard output is at that moment, as structlog does."""
+
+    def emit(self, record: logging.LogRecord) -> None:
+        structlog.PrintLogger(sys.stdout).msg(self.format(record))
+
+
 def log_to_output(*, as_json: bool) -> None:
     """Write this process's log to its standard output, for the program that runs it."""
-    renderer: structlog.types.Processor = (
-        structlog.processors.JSONRenderer() if as_json else _for_people()
+    stamps: list[Processor] = [
+        structlog.processors.add_log_level,
+        structlog.processors.TimeStamper(fmt="iso", utc=True),
+    ]
+    as_text: list[Processor] = [_for_people()]
+    if as_json:
+        as_text = [structlog.processors.format_exc_info, structlog.processors.JSONRenderer()]
+    structlog.configure(processors=[*stamps, *as_text])
+    # Libraries such as asyncio and uvicorn use Python's own logging, which writes plain text.
+    handler = _Printer()
+    handler.setLevel(logging.WARNING)
+    handler.setFormatter(
+        ProcessorFormatter(
+            foreign_pre_chain=stamps,
+            processors=[ProcessorFormatter.remove_processors_meta, *as_text],
+        )
     )
-    structlog.configure(
-        processors=[
-            structlog.processors.add_log_level,
-            structlog.processors.TimeStamper(fmt="iso", utc=True),
-            renderer,
-        ],
-    )
+    logging.lastResort = handler

@@ -3,24 +3,54 @@
 import asyncio
 from collections.abc import Awaitable, Callable
 from contextlib import ExitStack, suppress
+from typing import TypeVar
 
-from quorumbook.client.transport.connection import Address
+import structlog
+
 from quorumbook.cluster.service.health import Figures, serve
 from quorumbook.cluster.service.log_rotation import reopen_on_signal
+from quorumbook.config import Endpoint
+from quorumbook.node.passing_errors import wait_out
 from quorumbook.node.stop_signals import stopping_with
+
+_Result = TypeVar("_Result")
+_log = structlog.get_logger()
+
+
+def patiently(listen: Callable[[], _Result], address: tuple[str, int]) -> _Result:
+    """Call `listen` until its address exists and is free. This blocks the running task.
+
+    Raises OSError, at the latest after the seconds in QUORUMBOOK_START_WAIT_SECONDS.
+    """
+    task = asyncio.current_task()
+
+    def attempt() -> _Result:
+        if task is not None and task.cancelling():  # By Ctrl-C.
+            raise asyncio.CancelledError
+        try:
+            return listen()
+        except OSError as error:
+            error.filename = str(Endpoint(*address))
+            raise
+
+    return wait_out(attempt, lambda reason: _log.warning("program_waits", reason=reason))
 
 
 async def until_stopped(
-    work: Callable[[], Awaitable[None]],
-    figures: Figures,
-    metrics: Address | None,
+    work: Callable[[], Awaitable[None]], figures: Figures, metrics: tuple[str, int] | None
 ) -> None:
     """Do work until SIGTERM or SIGINT, and serve its metrics and health. Raises OSError."""
     with ExitStack() as ending:
         if metrics is not None:
-            ending.callback(serve(figures, *metrics, trouble=figures.trouble))
-        task = asyncio.ensure_future(work())
+            ending.callback(patiently(lambda: serve(figures, *metrics, figures.trouble), metrics))
+
+        async def logged() -> None:
+            _log.info("program_started")
+            await work()
+
+        task = asyncio.ensure_future(logged())
         ending.enter_context(stopping_with(task.cancel))
         reopen_on_signal()
         with suppress(asyncio.CancelledError):
             await task
+    _log.info("program_stopped")

@@ -1,19 +1,15 @@
 """The web processes of a cluster on this machine."""
 
-from contextlib import closing
-from http.client import HTTPConnection, HTTPException
 from pathlib import Path
 from typing import Final, NamedTuple
 
-import orjson
-
 from quorumbook.cluster.local.side_processes import lock_file, running
-from quorumbook.cluster.local.status import TIMEOUT_SECONDS
+from quorumbook.cluster.service.probe import NO_ANSWER, ask_health
+from quorumbook.cluster.service.probe import STOPPED as STOPPED  # noqa: PLC0414 - the answer of `health_of`
 from quorumbook.cluster.web.settings import load_settings
 from quorumbook.config import ConfigError
 
 FILE: Final = "web.toml"
-STOPPED: Final = "stopped"
 
 
 class WebProcess(NamedTuple):
@@ -43,11 +39,6 @@ def health_of(root: Path, web: WebProcess) -> str:
     if web.process is None and is_ours:
         return STOPPED
     try:
-        address = load_settings(root / web.name / FILE).own
-        with closing(HTTPConnection(*address, timeout=TIMEOUT_SECONDS)) as connection:
-            connection.request("GET", "/readyz")
-            answer = orjson.loads(connection.getresponse().read())
-    except (ConfigError, OSError, HTTPException, ValueError):
-        return "no answer"
-    failed = ", ".join(name for name, is_ok in answer["checks"].items() if not is_ok)
-    return f"{answer['status']}: {failed}" if failed else "ok"
+        return ask_health(load_settings(root / web.name / FILE).own)
+    except ConfigError:
+        return NO_ANSWER

@@ -12,6 +12,7 @@ import uvicorn
 from picows import WSListener, WSUpgradeRequest, WSUpgradeResponseWithListener
 from picows.common import WSUpgradeResponse
 
+from quorumbook.cluster.service.running import patiently
 from quorumbook.cluster.web.app import make_app
 from quorumbook.cluster.web.http.endpoint import Endpoint
 from quorumbook.cluster.web.http.fast_path import FastPath
@@ -79,7 +80,7 @@ async def run(settings: WebSettings, ready: Callable[[str], None] = lambda _: No
         timeout_graceful_shutdown=_END_SECONDS,
     )
     gc.set_threshold(_YOUNG_OBJECTS)
-    listening = _listen(settings)
+    listening = patiently(lambda: _listen(settings), settings.own)
     services.start()
     services.keep_running(hub.send_heartbeats())
     server, interrupted = _Server(config, hub), asyncio.create_task(services.interrupted())

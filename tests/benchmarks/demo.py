@@ -14,9 +14,10 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
+from quorumbook.cluster.deploy.programs import OTHER_FOLDERS
 from quorumbook.cluster.load.example_exchange import PageAnswers
 from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.local.side_processes import OTHERS, SETTLEMENT, found
+from quorumbook.cluster.local.side_processes import SETTLEMENT, found
 from tests.support.demo import Demo, running_demo
 
 MEMORY_MB_MAX = 100
@@ -34,7 +35,7 @@ class Sample(NamedTuple):
 def sample(demo: Demo) -> Sample:
     """Measure resident memory, allocated blocks and processor time."""
     deployment = open_deployment(demo.data)
-    processes = found(demo.data, (*SETTLEMENT, *OTHERS)) | {"demo": demo.process.pid}
+    processes = found(demo.data, (*SETTLEMENT, *OTHER_FOLDERS)) | {"demo": demo.process.pid}
     processes |= {f"node-{one}": deployment.running(one) for one in deployment.numbers_here()}
     memory, seconds, blocks = {}, {}, Counter[str]()
     for name, process in processes.items():

@@ -13,10 +13,10 @@ from tempfile import TemporaryDirectory
 from typing import Final
 
 from quorumbook.client import Client
+from quorumbook.cluster.deploy.markets import find_programs
 from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.processes import signal_node
 from quorumbook.cluster.local.side_processes import running
-from quorumbook.cluster.markets.programs import find_programs
 from quorumbook.cluster.output.console import print_table
 from quorumbook.node.domain.terms import Intent, TimeInForce
 from tests.support.terminal import Terminal, settle

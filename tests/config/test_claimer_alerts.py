@@ -7,10 +7,10 @@ from typing import Final
 
 import pytest
 
-from quorumbook.cluster.deploy.claimer import METRICS_PORT
-from quorumbook.cluster.local.deployment import LOCAL_HOST, PORTS_PER_NODE
+from quorumbook.cluster.deploy.programs import CLAIMER
+from quorumbook.cluster.local.deployment import LOCAL_HOST
 from quorumbook.cluster.local.processes import stop_all
-from quorumbook.cluster.local.side_processes import CLAIMER, stop_side_processes
+from quorumbook.cluster.local.side_processes import stop_side_processes
 from quorumbook.cluster.settlement.claimer.budget import DAY_SECONDS, open_budget
 from tests.cluster.web.conftest import Venue
 from tests.support.monitoring.alert_stack import alert_stack
@@ -43,15 +43,15 @@ def test_claimer_that_is_down_or_has_no_budget_raises_its_alerts(
     cluster, wallet, alice = venue.terminal, venue.wallet(), Browser(venue.url)
     alice.log_in(wallet)
     approve(alice, wallet)
-    port = cluster.deployment.members[0].client_port - PORTS_PER_NODE + METRICS_PORT
+    port = CLAIMER.port_of(cluster.deployment.base_port)
     jobs = {"quorumbook-claimer": [f"{LOCAL_HOST}:{port}"]}
-    budget_file = cluster.data / CLAIMER / "budget.json"
+    budget_file = cluster.data / CLAIMER.folder / "budget.json"
     with alert_stack(tmp_path, cluster.deployment, jobs) as stack:
         alerts = CausedAlerts(stack)
         settle(lambda: stack.value("quorumbook_claimer_ready") == 1, 120)
         alerts.await_silence(DOWN | LATE)
 
-        stop_side_processes(cluster.data, {CLAIMER})
+        stop_side_processes(cluster.data, {CLAIMER.folder})
         alerts.await_firing(DOWN)
 
         with open_budget(budget_file, ETH) as budget:
@@ -63,7 +63,7 @@ def test_claimer_that_is_down_or_has_no_budget_raises_its_alerts(
         alice("POST", "/v1/withdrawals", {"amount": "70"})
         alerts.await_firing(DOWN | LATE)
 
-        stop_side_processes(cluster.data, {CLAIMER})
+        stop_side_processes(cluster.data, {CLAIMER.folder})
         budget_file.unlink()
         cluster("up", "--detach")
         settle(lambda: stack.value("quorumbook_claimer_paid_micro_usdc_total") == 70_000_000, 120)

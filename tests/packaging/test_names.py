@@ -117,8 +117,8 @@ def test_what_moved_inside_cluster_keeps_its_released_names() -> None:
     for old, homes in _old_names.MOVED_NAMES.items():
         assert not hasattr(module(old), "never_there")
         for new, names in homes.items():
-            for name in names.split():
-                assert getattr(module(old), name) is getattr(module(new), name)
+            for name, _, now in (one.partition("=") for one in names.split()):
+                assert getattr(module(old), name) is getattr(module(new), now or name)
 
 
 def test_public_names_match_between_type_checking_and_runtime() -> None:

@@ -3,7 +3,6 @@
 import asyncio
 import time
 from collections.abc import Iterator
-from contextlib import ExitStack, suppress
 from typing import Final
 
 import structlog
@@ -11,11 +10,9 @@ from prometheus_client import ProcessCollector
 from prometheus_client.core import GaugeMetricFamily, Metric
 from prometheus_client.registry import Collector
 
-from quorumbook.cluster.service.health import serve
-from quorumbook.cluster.service.log_rotation import reopen_on_signal
+from quorumbook.cluster.service.running import until_stopped
 from quorumbook.cluster.settlement.chain.vault_chain import ChainError
 from quorumbook.cluster.settlement.published.audit import KINDS, Audit, Finding
-from quorumbook.node.stop_signals import stopping_with
 
 PREFIX: Final = "quorumbook_vault_audit"
 _OLD_S: Final = 120
@@ -94,13 +91,12 @@ class Follower(Collector):
 
 async def follow(audit: Audit, every_s: float, metrics: tuple[str, int] | None) -> None:
     """Follow the chain until SIGTERM or SIGINT. Raises OSError if `metrics` cannot be served."""
-    follower, work = Follower(audit), asyncio.current_task()
-    assert work is not None
-    reopen_on_signal()
-    with stopping_with(work.cancel), ExitStack() as ending, suppress(asyncio.CancelledError):
-        if metrics is not None:
-            ending.callback(serve(follower, *metrics, follower.trouble))
+    follower = Follower(audit)
+
+    async def work() -> None:
         _log.info("audit_started")
         while True:
             await follower.step()
             await asyncio.sleep(every_s)
+
+    await until_stopped(work, follower, metrics)

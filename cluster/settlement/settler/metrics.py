@@ -36,8 +36,10 @@ class SettlerMetrics(Collector):
         self._process = ProcessCollector(registry=None)
 
     def trouble(self) -> str:
-        """Return the alarms that are up; "" if there is none."""
-        return ", ".join(sorted({alarm.name for alarm in [*self._settler.alarms.values()]}))
+        """Return the alarms that are up, or else the tasks that get no answer; "" if none."""
+        alarms = ", ".join(sorted({alarm.name for alarm in [*self._settler.alarms.values()]}))
+        tasks = ", ".join(sorted(self._settler.unanswered))
+        return alarms or (tasks and f"node, chain or signer does not answer: {tasks}")
 
     def describe(self) -> Iterator[Metric]:
         """Return nothing, because a settler may not have any data before the first request."""

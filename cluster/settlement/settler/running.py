@@ -2,7 +2,7 @@
 
 import asyncio
 from collections.abc import AsyncIterator
-from contextlib import AsyncExitStack, asynccontextmanager, suppress
+from contextlib import AsyncExitStack, asynccontextmanager
 from pathlib import Path
 
 import structlog
@@ -10,8 +10,7 @@ import structlog
 from quorumbook.client import Client, load_key
 from quorumbook.client.transport.known_nodes import KnownNodes
 from quorumbook.cluster.local.deployment import GENESIS_CLUSTER_ID
-from quorumbook.cluster.service.health import serve
-from quorumbook.cluster.service.log_rotation import reopen_on_signal
+from quorumbook.cluster.service.running import until_stopped
 from quorumbook.cluster.settlement.chain.web3_chain import Settings, Web3Chain
 from quorumbook.cluster.settlement.settler.batch_files import BatchFiles
 from quorumbook.cluster.settlement.settler.metrics import GasPrice, SettlerMetrics
@@ -23,7 +22,6 @@ from quorumbook.config import ConfigError, SettlerConfig, load_node
 from quorumbook.contracts.addresses import AddressError, parse_address
 from quorumbook.node.domain.identifiers import CLUSTER_ID_SIZE
 from quorumbook.node.membership.members_file import current_members
-from quorumbook.node.stop_signals import stopping_with
 from quorumbook.node.tls.files import AUTHORITIES, FOLDER
 
 _log = structlog.get_logger()
@@ -33,7 +31,7 @@ async def run(config: SettlerConfig) -> None:
     """Run a settler until SIGTERM or SIGINT. Raises SignerError, ConfigError, ClientError."""
     node = load_node(Path(config.node))
     signers = [await open_signer(one) for one in (config.signer, config.next_signer) if one]
-    async with opened(config) as (chain, exchange), AsyncExitStack() as ending:
+    async with opened(config) as (chain, exchange):
         ledger = Path(config.ledger) if config.ledger else None
         pace = PollIntervals(every_s=config.every_ms / 1_000)
         announcements = Path(config.announcements)
@@ -49,17 +47,17 @@ async def run(config: SettlerConfig) -> None:
             announcements,
             resources=resources,
         )
-        if config.http_port is not None:
-            price = GasPrice(lambda: chain.gas_price, config.chain.fee_max)
-            metrics = SettlerMetrics(settler, _cluster_id(Path(node.data)), price)
-            ending.callback(serve(metrics, node.own.host, config.http_port, metrics.trouble))
+        price = GasPrice(lambda: chain.gas_price, config.chain.fee_max)
+        metrics = SettlerMetrics(settler, _cluster_id(Path(node.data)), price)
         addresses = ["0x" + signer.address.hex() for signer in signers]
-        work = asyncio.create_task(settler.run())
-        ending.enter_context(stopping_with(work.cancel))
-        reopen_on_signal()
-        _log.info("settler_started", node=node.number, signers=addresses, vault=config.chain.vault)
-        with suppress(asyncio.CancelledError):
-            await work
+
+        async def work() -> None:
+            vault = config.chain.vault
+            _log.info("settler_started", node=node.number, signers=addresses, vault=vault)
+            await settler.run()
+
+        port = config.http_port
+        await until_stopped(work, metrics, None if port is None else (node.own.host, port))
         _log.info("settler_stopped", node=node.number)
 
 

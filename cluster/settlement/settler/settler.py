@@ -80,6 +80,8 @@ class Settler:
         self._rotations: Final = RotationWatcher(chain, announcements)
         self.alarms: Final[dict[str, Alarm]] = {}
         """The active alarms, by task."""
+        self.unanswered: Final[set[str]] = set()
+        """The tasks whose last attempt got no answer from node, chain or signer."""
         self.troubles: Final[dict[str, int]] = dict.fromkeys(
             ("watch", "sign", "send", "prove", "keys"), 0
         )
@@ -134,12 +136,15 @@ class Settler:
             if known is None or str(known) != str(alarm):
                 _log.error("settlement_alarm_raised", duty=duty, alarm=alarm.name, what=str(alarm))
             self.alarms[duty] = alarm
+            self.unanswered.discard(duty)
             return False
         except (ChainError, ClientError, SignerError) as error:
             # There was no answer, so an active alarm stays.
             self.troubles[duty] += 1
+            self.unanswered.add(duty)
             _log.warning("settlement_delayed", duty=duty, reason=str(error))
             return False
+        self.unanswered.discard(duty)
         self._doubted.discard(duty)
         ended = self.alarms.pop(duty, None)
         if ended is not None:

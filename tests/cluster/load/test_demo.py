@@ -14,9 +14,10 @@ from click.testing import CliRunner
 from playwright.sync_api import Browser, Page, expect
 
 from quorumbook.cluster.app import app
+from quorumbook.cluster.deploy.programs import OTHER_FOLDERS
 from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.load.example_exchange import EXAMPLE, port_in_use
-from quorumbook.cluster.local.side_processes import OTHERS, SETTLEMENT, found
+from quorumbook.cluster.local.side_processes import SETTLEMENT, found
 from quorumbook.cluster.markets.file import read_markets_file
 from quorumbook.cluster.markets.resolvers.simulated import simulated_price
 from quorumbook.cluster.markets.source import Simulated, parse_source
@@ -56,7 +57,7 @@ def test_ctrl_c_during_the_start_stops_every_process(tmp_path: Path) -> None:
         settle(lambda: bool(found(tmp_path, ["web-*"])), 120)
 
     assert "Traceback" not in "".join(demo.lines)
-    assert not any(found(tmp_path, (*SETTLEMENT, *OTHERS)).values())
+    assert not any(found(tmp_path, (*SETTLEMENT, *OTHER_FOLDERS)).values())
     assert not port_in_use(base)
 
 
@@ -79,7 +80,7 @@ def demo(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Demo]:
         running.await_report()
         yield running
     assert running.process.returncode == 0
-    assert not any(found(data, (*SETTLEMENT, *OTHERS)).values())
+    assert not any(found(data, (*SETTLEMENT, *OTHER_FOLDERS)).values())
 
 
 def buy_the_winner(page: Page) -> None:
@@ -131,7 +132,7 @@ class TestRunningDemo:
         refusal = Terminal(demo.data)("demo", code=1)
 
         assert demo.url in refusal
-        assert all(found(demo.data, (*SETTLEMENT, *OTHERS)).values())
+        assert all(found(demo.data, (*SETTLEMENT, *OTHER_FOLDERS)).values())
 
     @pytest.mark.parametrize("width", [390, 1440])
     def test_visitor_buys_is_paid_and_withdraws(

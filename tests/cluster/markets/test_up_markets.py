@@ -12,16 +12,16 @@ import pytest
 from click.testing import CliRunner
 
 from quorumbook.cluster.app import app
-from quorumbook.cluster.deploy.markets import run_markets
+from quorumbook.cluster.deploy.markets import require_unedited_file, run_markets
+from quorumbook.cluster.deploy.programs import MARKETS_FOLDERS
 from quorumbook.cluster.deploy.side_upgrade import SideUpgrade
 from quorumbook.cluster.deploy.upgrade_record import UpgradeRecord
 from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.deployment import holds_cluster
 from quorumbook.cluster.local.processes import stop_all
-from quorumbook.cluster.local.side_processes import OF_MARKETS, found
+from quorumbook.cluster.local.side_processes import found
 from quorumbook.cluster.markets.file import read_markets_file
 from quorumbook.cluster.markets.model import MarketPlan
-from quorumbook.cluster.markets.programs import require_unedited_file
 from quorumbook.cluster.markets.resolvers.simulated import simulated_price
 from quorumbook.cluster.markets.source import Simulated, parse_source
 from quorumbook.cluster.output.failure import DeploymentError
@@ -97,9 +97,9 @@ def test_spreadsheet_with_30_markets_gets_two_sided_books(tmp_path: Path) -> Non
         ]
         file.write_text("event,market,closes\nLate,M,2020-01-01\n")
         assert "has passed" in terminal("up", "--markets", str(file), "--detach", code=1)
-        assert found(terminal.data, OF_MARKETS)["maker"]
+        assert found(terminal.data, MARKETS_FOLDERS)["maker"]
         terminal("down")
-        assert found(terminal.data, OF_MARKETS) == {"maker": None}
+        assert found(terminal.data, MARKETS_FOLDERS) == {"maker": None}
 
 
 @pytest.mark.slow
@@ -107,7 +107,7 @@ def test_resolvers_never_start_with_an_edited_rule(tmp_path: Path) -> None:
     file, text = tmp_path / "m.toml", SERIES.format(seconds=3_600, ahead=3_600)
     file.write_text(text.replace("liquidity = 10", ""))
     with started(tmp_path, file) as terminal:
-        running = found(terminal.data, OF_MARKETS)
+        running = found(terminal.data, MARKETS_FOLDERS)
         file.write_text(text.replace("liquidity = 10", 'ties = "no"'))
 
         def is_refused() -> bool:  # The scheduler writes to the catalogue in the background.
@@ -126,12 +126,12 @@ def test_resolvers_never_start_with_an_edited_rule(tmp_path: Path) -> None:
             beside.run(lambda _: None, every=True)
         assert beside.run(lambda _: None, every=True, back=True) == []
         assert beside.kept == list(running)
-        assert found(terminal.data, OF_MARKETS) == running
+        assert found(terminal.data, MARKETS_FOLDERS) == running
 
         terminal("down")
         again = CliRunner().invoke(app, ["up", "--detach", "--data", str(terminal.data)])
         assert (again.exit_code, again.stderr.count("column ties")) == (0, 1)
-        assert not any(found(terminal.data, OF_MARKETS).values())
+        assert not any(found(terminal.data, MARKETS_FOLDERS).values())
 
 
 @pytest.mark.slow
@@ -144,7 +144,7 @@ def test_file_that_is_saved_during_its_import_starts_no_program(
     path.write_text(SERIES.format(seconds=60, ahead=120))
     with pytest.raises(DeploymentError, match="has changed during its import"):
         run_markets(terminal.deployment, file)
-    assert found(terminal.data, OF_MARKETS) == {}
+    assert found(terminal.data, MARKETS_FOLDERS) == {}
 
 
 def kill(terminal: Terminal, victim: str) -> None:

@@ -12,9 +12,10 @@ from pathlib import Path
 import pytest
 
 from quorumbook.client import Client, SyncClient
+from quorumbook.cluster.deploy.programs import OTHER_FOLDERS
 from quorumbook.cluster.local.deployment import Plan, create_deployment, open_to_stop
 from quorumbook.cluster.local.processes import signal_node, stop_all
-from quorumbook.cluster.local.side_processes import OTHERS, found
+from quorumbook.cluster.local.side_processes import found
 from quorumbook.cluster.members.changing import MemberChanges
 from quorumbook.cluster.members.wishes import Place, Wish
 from quorumbook.cluster.settlement.bound_vault import await_settled
@@ -102,7 +103,7 @@ def test_side_programs_follow_when_every_node_is_replaced(tmp_path: Path) -> Non
 
     try:
         url = cluster("up", "--detach", "--chain", "dev", "--web")["web"][0]["url"]
-        before = found(cluster.data, OTHERS)
+        before = found(cluster.data, OTHER_FOLDERS)
         for number in "123":
             cluster("members", "replace", number)
         cluster("account", "create", "alice", "--deposit", "10")
@@ -113,7 +114,7 @@ def test_side_programs_follow_when_every_node_is_replaced(tmp_path: Path) -> Non
 
         settle(lambda: markets() > 0)
         settle(lambda: "10" in str(cluster("history", "statement", "alice")))
-        assert found(cluster.data, OTHERS) == before
+        assert found(cluster.data, OTHER_FOLDERS) == before
         cluster("down")
         assert cluster("up", "--detach")["started"] == [4, 5, 6]
         assert sorted(found(cluster.data)) == ["chain", "settler-1", "settler-2", "settler-3"]

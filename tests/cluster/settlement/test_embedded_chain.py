@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import signal
 import subprocess
 import sys
@@ -147,16 +148,15 @@ def test_winner_is_paid_after_a_freeze_at_the_prices_that_operators_sign(qb: Ter
 
 @pytest.mark.slow
 @pytest.mark.parametrize("qb", [DEVELOPMENT], indirect=True)
-def test_up_warns_of_a_settler_that_cannot_start(qb: Terminal) -> None:
+def test_up_fails_but_leaves_the_rest_running_for_a_settler_that_cannot_start(qb: Terminal) -> None:
     stop_side_processes(qb.data, ["settler-2"])
     (qb.data / "settler-2" / "signer.key").unlink()
 
     result = CliRunner().invoke(app, ["up", "--detach", "--data", str(qb.data)])
 
-    (warning,) = (line for line in result.stderr.splitlines() if "has ended" in line)
-    assert warning.startswith("warning: settler-2 has ended: ")
-    assert "signer.key" in warning
-    assert result.exit_code == 0
+    assert result.exit_code == 1
+    assert re.search(r"settler-2 has ended: [^{]*signer.key", result.stderr)
+    assert qb("status")["leader"]
     assert [name for name, process in found(qb.data).items() if not process] == ["settler-2"]
 
 

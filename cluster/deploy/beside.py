@@ -1,0 +1,76 @@
+"""Starts what a cluster wants beside its nodes and settlers, and waits for all of it."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+from importlib import import_module
+
+from quorumbook.cluster.deploy.backups import choose_store
+from quorumbook.cluster.deploy.history import choose_database, has_history, require_database
+from quorumbook.cluster.deploy.markets import run_markets
+from quorumbook.cluster.deploy.programs import PROGRAMS, RECORDER, ProgramKind
+from quorumbook.cluster.deploy.settlement import settlement_names
+from quorumbook.cluster.deploy.starter import NotStartedError, await_programs
+from quorumbook.cluster.deploy.wanted import FILE, read_wanted
+from quorumbook.cluster.local.deployment import Deployment
+from quorumbook.cluster.markets.file import MarketsFile
+from quorumbook.cluster.output.console import print_lines
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.venue.roles import protect_cluster
+
+
+@dataclass(slots=True)
+class Beside:
+    """What one call of `up` asks for, in addition to what the cluster wants already."""
+
+    asked: set[ProgramKind]
+    database: str = ""
+    backups: str = ""
+    markets: MarketsFile | None = None
+    protect: bool = False
+    failures: list[str] = field(default_factory=list)
+    """Why programs do not run. The nodes serve without them."""
+    _started: list[str] = field(default_factory=list)
+
+    def check(self, deployment: Deployment) -> None:
+        """Raise DeploymentError for a database that is asked for and cannot be used."""
+        root = deployment.root
+        for name in sorted(set(read_wanted(root).programs) - {one.name for one in PROGRAMS}):
+            print_lines(f"warning: {root / FILE} names an unknown program, {name!r}", err=True)
+        if self.database or (RECORDER in self.asked and not has_history(root)):
+            require_database(deployment, self.database)
+
+    def start(self, deployment: Deployment) -> None:
+        """Start the programs that have a starter of their own. Somebody must lead."""
+        root = deployment.root
+        if self.database:
+            choose_database(root, self.database)
+        if self.backups:
+            choose_store(root, self.backups)
+        wanted = read_wanted(root)
+        for kind in PROGRAMS:
+            if kind.starter and (kind in self.asked or kind in wanted):
+                module, name = kind.starter.split(".")
+                with self._noting(DeploymentError):
+                    getattr(import_module(f"{__package__}.{module}"), name)(deployment)
+                    self._started.append(kind.folder.format(n=1))
+
+    def finish(self, deployment: Deployment) -> list[str]:
+        """Start the programs of the markets file, and wait for all; return lines for the user."""
+        lines = []
+        with self._noting(NotStartedError):
+            lines = run_markets(deployment, self.markets)
+        if self.protect:  # Last, so that one operator can set everything up.
+            protect_cluster(deployment)
+        with self._noting(NotStartedError):
+            names = [*settlement_names(deployment), *self._started]
+            for warning in await_programs(deployment.root, names):
+                print_lines(warning, err=True)
+        return lines
+
+    @contextmanager
+    def _noting(self, kind: type[DeploymentError]) -> Iterator[None]:
+        try:
+            yield
+        except kind as error:
+            self.failures.append(str(error))

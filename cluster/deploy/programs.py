@@ -1,0 +1,328 @@
+"""The table of all long-running programs.
+
+`up`, `status`, `doctor`, `upgrade` and `create` read it. After a change, write the units,
+Prometheus's jobs and the manual's table again: python -m quorumbook.cluster.deploy
+"""
+
+import re
+from dataclasses import dataclass
+from typing import Final
+
+from quorumbook.cluster.local.deployment import PORTS_PER_NODE
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ProgramKind:
+    """One row. In its texts, {n} is the number of a process, and {data} the cluster's folder."""
+
+    name: str
+    title: str
+    page: str
+    """Its page, below docs/."""
+    command: str
+    """What follows `quorumbook`. It may also have {metrics} and {markets}."""
+    folder: str = ""
+    """Of its lock and log, in the cluster's folder. Empty if `up` does not run it."""
+    starter: str = ""
+    """The function in this package with which `up` prepares and starts it, as module.name.
+
+    Empty if it starts with the vault or the markets file.
+    """
+    sign: str = ""
+    """The files by which versions without `programs.json` remembered it."""
+    role: str = ""
+    """Of its key."""
+    port: int | None = None
+    """Of the first process's health check and metrics, from the base port."""
+    port_step: int = 0
+    """From one process to the next."""
+    unit_port: str = ""
+    """The default of a unit that is set up by hand, if that differs."""
+    health: str = "/readyz"
+    """The path that answers 200 while it is ready. If empty, an open port is enough."""
+    job: str = ""
+    """In Prometheus."""
+    unit: str | None = ""
+    """Its own lines under [Service] in systemd; None if it has no unit."""
+    unit_options: str = ""
+    """What its unit adds to the command."""
+    unit_data: str = "/var/lib/quorumbook"
+    after: str = ""
+    """Units that start before it."""
+
+    @property
+    def pattern(self) -> str:
+        """Return what matches the folders of all its processes."""
+        return self.folder.format(n="*")
+
+    @property
+    def is_numbered(self) -> bool:
+        """Return whether its processes are told apart by numbers."""
+        return "{n}" in self.command
+
+    def port_of(self, base_port: int, number: int = 1) -> int:
+        """Return the port of one of its processes."""
+        assert self.port is not None
+        return base_port + self.port + self.port_step * (number - 1)
+
+    def words(self, **values: object) -> list[str]:
+        """Return its command. A value with spaces stays one word."""
+        return [word.format(**values) for word in self.command.split()]
+
+
+_SERVING: Final = "--metrics {metrics} --data {data} --json"
+_DATABASE: Final = """
+# QUORUMBOOK_HISTORY, if the database is not the SQLite file.
+EnvironmentFile=-/etc/quorumbook/history.env
+ReadWritePaths=-/var/lib/quorumbook/history"""
+_LOW_PRIORITY: Final = """
+# A node comes first, also when memory runs out.
+Nice=19
+IOSchedulingPriority=7
+OOMScoreAdjust=500"""
+
+NODE: Final = ProgramKind(
+    name="node",
+    title="node",
+    page="on-call/runbook.md",
+    command="python -P -m quorumbook.node --config {data}/node-{n}/node.toml",
+    port=12,
+    port_step=PORTS_PER_NODE,
+    job="quorumbook",
+    after="time-sync.target",
+    unit="""
+# Wrong settings (2) and damage (70) need somebody who reads the log first.
+Restart=on-failure
+RestartPreventExitStatus=2 70
+RestartSec=2s
+TimeoutStopSec=1min
+LimitNOFILE=65536
+MemorySwapMax=0
+OOMScoreAdjust=-900
+ReadWritePaths=/var/lib/quorumbook/node-%i""",
+)
+CHAIN: Final = ProgramKind(
+    name="chain",
+    title="development chain",
+    page="exchange/settlement.md",
+    command="settlement {chain} --port {port} --keep {file} --json",
+    folder="chain",
+    sign="chain/process.lock",
+    port=5,
+    health="",
+    unit=None,
+)
+SIGNER: Final = ProgramKind(
+    name="signer",
+    title="signer",
+    page="exchange/vault-deployment.md",
+    command="settlement signer --socket /run/quorumbook-signer/socket "
+    "--key file:{data}/signer.key --record {data}/signed.db --json",
+    unit_data="/var/lib/quorumbook-signer",
+    unit="""
+User=quorumbook-signer
+# Members of this group may ask for signatures: settlers run as the user quorumbook.
+Group=quorumbook
+RestartSec=1s
+RuntimeDirectory=quorumbook-signer
+RuntimeDirectoryMode=2750
+StateDirectory=quorumbook-signer
+StateDirectoryMode=0700
+PrivateNetwork=yes
+RestrictAddressFamilies=AF_UNIX""",
+)
+SETTLER: Final = ProgramKind(
+    name="settler",
+    title="settler",
+    page="on-call/settlement.md",
+    command="settlement run --config {data}/settler-{n}/settler.toml --json",
+    folder="settler-{n}",
+    sign="settler-*/settler.toml",
+    role="replica",
+    port=13,
+    port_step=PORTS_PER_NODE,
+    job="quorumbook-settler",
+    after="quorumbook-node@%i.service quorumbook-signer.service",
+    unit="ReadWritePaths=/var/lib/quorumbook/settler-%i",
+)
+CLAIMER: Final = ProgramKind(
+    name="claimer",
+    title="claimer of withdrawals",
+    page="exchange/back-office.md",
+    command=f"settlement claimer {_SERVING}",
+    folder="claimer",
+    starter="claimer.start_claimer",
+    sign="claimer/gas.key",
+    port=8,
+    job="quorumbook-claimer",
+    unit_data="/var/lib/quorumbook-claimer",
+    unit_options="--vault ${VAULT} --key /var/lib/quorumbook-claimer/gas.key $LIMITS",
+    unit="""
+# VAULT is the vault's address, QUORUMBOOK_RPC the URL of a chain node, LIMITS more options.
+EnvironmentFile=/etc/quorumbook/claimer.env
+StateDirectory=quorumbook-claimer
+StateDirectoryMode=0700
+# The keys of nodes and settlers are there.
+InaccessiblePaths=-/var/lib/quorumbook""",
+)
+RECORDER: Final = ProgramKind(
+    name="recorder",
+    title="recorder of the history",
+    page="exchange/history.md",
+    command=f"history record {_SERVING}",
+    folder="history",
+    starter="history.start_history",
+    sign="history/output.log history/process.lock",
+    role="reader",
+    port=4,
+    unit_port="9100",
+    job="quorumbook-history",
+    unit=_DATABASE,
+)
+PUBLISHER: Final = ProgramKind(
+    name="publisher",
+    title="publisher of events",
+    page="exchange/publishing-events.md",
+    command=f"history publish {_SERVING}",
+    port=5,
+    unit_port="9101",
+    job="quorumbook-history",
+    unit=_DATABASE,
+)
+WEB: Final = ProgramKind(
+    name="web",
+    title="web process",
+    page="exchange/web-process.md",
+    command="web run --config {data}/web-{n}/web.toml --json",
+    folder="web-{n}",
+    starter="web.start_web",
+    sign="web-*/web.toml",
+    role="broker",
+    port=100,
+    port_step=1,
+    job="quorumbook-web",
+    unit="""
+RestartSec=1s
+LimitNOFILE=65536
+# The second folder has the server key and the copy of keys and logins, the third a SQLite database.
+ReadWritePaths=/var/lib/quorumbook/web-%i -/var/lib/quorumbook/web -/var/lib/quorumbook/history""",
+)
+BACKUP: Final = ProgramKind(
+    name="backup",
+    title="backups of node",
+    page="exchange/backups.md",
+    command=f"backup run {{n}} {_SERVING}",
+    folder="backup",
+    starter="backups.start_backups",
+    port=3,
+    unit_port="9105",
+    job="quorumbook-backup",
+    unit_options="$OPTIONS",
+    unit=f"""
+# QUORUMBOOK_BACKUPS, the AWS_ variables for S3, QUORUMBOOK_HISTORY, and OPTIONS such as --keep 30d.
+EnvironmentFile=/etc/quorumbook/backup.env{_LOW_PRIORITY}
+# A reader of the snapshot writes to its lock file, and so does one of SQLite.
+ReadWritePaths=/var/lib/quorumbook/node-%i -/var/lib/quorumbook/history -/var/backups/quorumbook
+InaccessiblePaths=-/var/lib/quorumbook/node-%i/cluster.key -/var/lib/quorumbook/node-%i/tls \
+-/var/lib/quorumbook/keys -/var/lib/quorumbook/settler-%i -/var/lib/quorumbook/maker""",
+)
+SCHEDULER: Final = ProgramKind(
+    name="scheduler",
+    title="scheduler of series",
+    page="exchange/series.md",
+    command=f"series run {{markets}} {_SERVING}",
+    folder="scheduler",
+    sign="scheduler/process.lock",
+    role="creator",
+    port=6,
+    job="quorumbook-scheduler",
+    unit=_DATABASE,
+)
+RESOLVER: Final = ProgramKind(
+    name="resolver",
+    title="resolver",
+    page="exchange/resolvers.md",
+    command=f"resolver run {{markets}} --key {{data}}/keys/resolver-{{n}}.key {_SERVING}",
+    folder="resolver-{n}",
+    sign="resolver-*/process.lock",
+    role="resolver",
+    port=14,
+    port_step=PORTS_PER_NODE,
+    unit_port="74%i4",
+    job="quorumbook-resolver",
+    unit=f"""{_DATABASE}
+# QUORUMBOOK_CHAINS, and the QUORUMBOOK_FEED_ variables of the sources.
+EnvironmentFile=-/etc/quorumbook/resolver-%i.env""",
+)
+MAKER: Final = ProgramKind(
+    name="maker",
+    title="market maker",
+    page="exchange/market-maker.md",
+    command=f"maker run {{markets}} {_SERVING}",
+    folder="maker",
+    sign="maker/process.lock",
+    port=7,
+    job="quorumbook-maker",
+)
+AUDIT: Final = ProgramKind(
+    name="vault-audit",
+    title="audit of the vault",
+    page="auditors/audit.md",
+    command="settlement audit --follow --recent --metrics {metrics} --json",
+    port=2,
+    unit_port="9102",
+    job="quorumbook-vault-audit",
+    unit_options="--vault ${VAULT}",
+    unit="""
+# VAULT is the vault's address, QUORUMBOOK_RPC the URL of a chain node.
+EnvironmentFile=/etc/quorumbook/vault-audit.env""",
+)
+AGENT: Final = ProgramKind(
+    name="agent",
+    title="MCP server for AI agents",
+    page="traders/agents.md",
+    command="agent serve --http {metrics} --json",
+    port=200,
+    health="/health",
+    job="quorumbook-agent",
+    unit_options="$OPTIONS",
+    unit="""
+# It has no key and no file of its own.
+DynamicUser=yes
+# QUORUMBOOK_URL, and OPTIONS such as --real-money.
+EnvironmentFile=-/etc/quorumbook/agent.env""",
+)
+BACKUP_TRIAL: Final = ProgramKind(
+    name="backup-trial",
+    title="trial of the newest backup",
+    page="exchange/backups.md",
+    command="backup try --scratch /var/cache/quorumbook-backup-trial --json",
+    unit=f"""
+Type=oneshot
+TimeoutStartSec=12h
+# QUORUMBOOK_BACKUPS, and the AWS_ variables for S3.
+EnvironmentFile=/etc/quorumbook/backup.env{_LOW_PRIORITY}
+CacheDirectory=quorumbook-backup-trial
+CacheDirectoryMode=0700
+ReadWritePaths=-/var/backups/quorumbook
+InaccessiblePaths=-/var/lib/quorumbook""",
+)
+"""It ends by itself, and its timer starts it. So it has a unit, but no place in `PROGRAMS`."""
+
+OF_SETTLEMENT: Final = (CHAIN, SETTLER)
+OF_MARKETS: Final = (SCHEDULER, RESOLVER, MAKER)
+PROGRAMS: Final = (
+    *(NODE, SIGNER, *OF_SETTLEMENT, CLAIMER, RECORDER, PUBLISHER, WEB, BACKUP),
+    *(*OF_MARKETS, AUDIT, AGENT),
+)
+"""In the order of their start. A web process tells users of the claimer, and needs the database."""
+MARKETS_FOLDERS: Final = tuple(one.pattern for one in OF_MARKETS)
+OTHER_FOLDERS: Final = tuple(
+    one.pattern for one in PROGRAMS if one.folder and one not in OF_SETTLEMENT
+)
+
+
+def kind_of(folder: str) -> ProgramKind | None:
+    """Return the program that runs in a folder of that name."""
+    named = (one for one in PROGRAMS if re.fullmatch(one.folder.format(n=".+"), folder))
+    return next(named, None)
