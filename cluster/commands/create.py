@@ -14,6 +14,7 @@ from quorumbook.cluster.commands.options.placement_options import (
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result
+from quorumbook.cluster.deploy.programs import CLAIMER, MAKER
 from quorumbook.cluster.local.deployment import (
     DEFAULT_BASE_PORT,
     Deployment,
@@ -23,8 +24,10 @@ from quorumbook.cluster.local.deployment import (
 )
 from quorumbook.cluster.machines.folders import Folders, create_exchange
 from quorumbook.cluster.machines.kept_keys import KeptKeys, read_kept_keys
-from quorumbook.cluster.machines.placement import Placement, checked_host
-from quorumbook.cluster.output.console import print_lines
+from quorumbook.cluster.machines.placement import MarketsPlacement, Placement, checked_host
+from quorumbook.cluster.markets.maker.funding import cash_needed
+from quorumbook.cluster.markets.maker.wallet import wallet_file
+from quorumbook.cluster.output.console import print_lines, usdc
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.config import profile_names
 from quorumbook.contracts.addresses import AddressError
@@ -121,8 +124,31 @@ def _about_machines(folders: Folders, placement: Placement) -> Result:
     root, gas = folders.deployment.root, folders.gas_addresses
     lines = [f"{folders.folder(host)}: {', '.join(parts)}" for host, parts in folders.parts.items()]
     lines += [f"send ETH for the gas of settler {number} to {one}" for number, one in gas.items()]
+    if claimer := folders.wallets.get(CLAIMER.name):
+        lines.append(f"send ETH for the gas of the claimer to {claimer}")
+    if markets := placement.markets:
+        lines += _about_markets(markets, folders, has_vault=placement.vault is not None)
     lines.append(f"keep a copy of all of {root} in a safe place: a restore needs its keys")
     if not placement.backups:
         lines.append("warning: without --backups, nothing is backed up")
     record = {"url": placement.url, "machines": dict(folders.parts), "gas_addresses": gas}
-    return Result({**_record(folders.deployment), **record}, *lines)
+    return Result({**_record(folders.deployment), **record, "wallets": folders.wallets}, *lines)
+
+
+def _about_markets(markets: MarketsPlacement, folders: Folders, *, has_vault: bool) -> list[str]:
+    lines = [f"note: {note}" for note in markets.file.notes]
+    if markets.file.events:
+        lines.append(f"once the nodes run: quorumbook market import {markets.file.path}")
+    if markets.maker:
+        cash, owner = usdc(cash_needed(markets.file)), folders.wallets[MAKER.name]
+        wallet = wallet_file(folders.folder(markets.maker) / "data")
+        how = (
+            "" if has_vault else ", with `quorumbook account create maker --wallet FILE --deposit`"
+        )
+        lines.append(f"deposit {cash} USDC for the market maker, {owner}{how}. Its key is {wallet}")
+    if len(set(markets.resolvers)) < len(markets.resolvers):
+        lines.append(
+            "warning: whoever controls a machine with several resolvers may decide results alone; "
+            "give each its own with --resolver"
+        )
+    return lines

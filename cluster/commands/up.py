@@ -113,7 +113,7 @@ _LOOK_EVERY_SECONDS = 0.25
 @click.option(
     "--vault-version",
     type=click.IntRange(1, 3),
-    help="With a development chain: version of a new vault.  [default: that of --rules]",
+    help="With a development chain: version of a new vault.  [default: that of --rules, at most 3]",
 )
 @click.option(
     "--withdrawal-delay",

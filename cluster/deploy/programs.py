@@ -69,6 +69,10 @@ class ProgramKind:
         """Return its command. A value with spaces stays one word."""
         return [word.format(**values) for word in self.command.split()]
 
+    def argv(self, **values: object) -> list[str]:
+        """Return the same with the name of the executable. A node does without the command line."""
+        return [*["quorumbook"] * (not self.command.startswith("python")), *self.words(**values)]
+
 
 _SERVING: Final = "--metrics {metrics} --data {data} --json"
 _DATABASE: Final = """
@@ -263,6 +267,9 @@ MAKER: Final = ProgramKind(
     sign="maker/process.lock",
     port=7,
     job="quorumbook-maker",
+    unit="""
+# QUORUMBOOK_MAKER_VAULT, if the cluster's folder has no record of the vault.
+EnvironmentFile=-/etc/quorumbook/maker.env""",
 )
 AUDIT: Final = ProgramKind(
     name="vault-audit",

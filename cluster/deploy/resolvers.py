@@ -21,7 +21,7 @@ from quorumbook.node.domain.terms import Role
 
 COUNT: Final = 3
 """With the usual quorum of two, one may fail."""
-_COUNT_MAX: Final = 9
+COUNT_MAX: Final = 9
 """The next port would be one of the web process's."""
 
 
@@ -30,23 +30,34 @@ def start_resolvers(deployment: Deployment, file: MarketsFile) -> list[str]:
 
     Raises DeploymentError.
     """
-    check_readable(file)
-    tables, root = source_tables(file), deployment.root
-    if not tables:
+    root, vault = deployment.root, bound_vault(deployment.root)
+    if not check_sources(file, vault.chain_id if vault and not vault.usdc else None):
         return []
-    vault = bound_vault(root)
-    try:
-        for table in tables:
-            require_test_money(table, vault.chain_id if vault and not vault.usdc else None)
-    except ValueError as error:
-        raise MarketsFileError(f"{file.path}: {error}") from error
-    quorum = max(
-        read(root, lambda client: client.queries.status()).limits[Limit.RESOLVER_QUORUM],
-        *(one.terms.quorum for one in file.series),
-        *(one.terms.quorum for event in file.events for one in event.markets if one.rule),
-    )
-    names = [f"resolver-{number + 1}" for number in range(min(_COUNT_MAX, max(COUNT, quorum)))]
+    limits = read(root, lambda client: client.queries.status()).limits
+    quorum = quorum_of(file, limits[Limit.RESOLVER_QUORUM])
+    names = [f"resolver-{number + 1}" for number in range(min(COUNT_MAX, max(COUNT, quorum)))]
     for number, name in enumerate(names, 1):
         grant_role(root, Role.RESOLVER, bytes(ensure_key(deployment.key_file(name)).verify_key))
         start_program(deployment, RESOLVER, n=number, markets=file.path)
     return [f"a quorum of {quorum} needs more resolvers than these"] * (quorum > len(names))
+
+
+def check_sources(file: MarketsFile, real_chain: int | None) -> bool:
+    """Return whether a file has sources for resolvers. Raises MarketsFileError if one cannot serve.
+
+    `real_chain` is the ID of the vault's chain, if the money is real.
+    """
+    check_readable(file)
+    tables = source_tables(file)
+    try:
+        for table in tables:
+            require_test_money(table, real_chain)
+    except ValueError as error:
+        raise MarketsFileError(f"{file.path}: {error}") from error
+    return bool(tables)
+
+
+def quorum_of(file: MarketsFile, least: int) -> int:
+    """Return the largest quorum that a market of the file needs."""
+    rows = (one.terms.quorum for event in file.events for one in event.markets if one.rule)
+    return max([least, *rows, *(one.terms.quorum for one in file.series)])

@@ -4,6 +4,8 @@
     DATA/machines/HOST/units    the systemd units that run there
     DATA/machines/HOST/data/    becomes /var/lib/quorumbook
     DATA/machines/HOST/env/     becomes /etc/quorumbook
+    DATA/machines/HOST/markets/ the markets file, for /etc/quorumbook
+    DATA/machines/HOST/claimer/ becomes /var/lib/quorumbook-claimer
     DATA/machines/HOST/caddy/, prometheus/, postgresql/   the settings of these servers
 
 config/deployment/install.sh puts them in place.
@@ -11,16 +13,32 @@ config/deployment/install.sh puts them in place.
 
 import secrets
 from collections import defaultdict
+from collections.abc import Mapping
 from importlib.resources import files
 from pathlib import Path
-from typing import Final
+from typing import Final, cast
 from urllib.parse import urlsplit
 
 from coincurve import PrivateKey
 from nacl.signing import SigningKey
 
 from quorumbook.client.history import location
-from quorumbook.cluster.deploy.settlement import METRICS_PORT
+from quorumbook.cluster.deploy.programs import (
+    AUDIT,
+    BACKUP,
+    CLAIMER,
+    MAKER,
+    NODE,
+    PUBLISHER,
+    RECORDER,
+    RESOLVER,
+    SCHEDULER,
+    SETTLER,
+    SIGNER,
+    WEB,
+    ProgramKind,
+)
+from quorumbook.cluster.deploy.units import MARKETS_FOLDER, unit_name
 from quorumbook.cluster.local.certificates import AUTHORITY_FOLDER
 from quorumbook.cluster.local.deployment import (
     CLUSTER_KEY,
@@ -31,12 +49,15 @@ from quorumbook.cluster.local.deployment import (
 )
 from quorumbook.cluster.local.secret_files import make_folder, replace, sync_folder
 from quorumbook.cluster.machines import program_settings, server_settings
+from quorumbook.cluster.machines.compose import Process, compose_file
 from quorumbook.cluster.machines.kept_keys import KeptKeys
-from quorumbook.cluster.machines.placement import Placement, Vault
+from quorumbook.cluster.machines.markets import name_on_machines, pictures_of_series
+from quorumbook.cluster.machines.placement import MarketsPlacement, Placement, Vault
 from quorumbook.cluster.machines.roles import Grant, RoleName, write_grants
+from quorumbook.cluster.markets.maker.wallet import wallet_file
+from quorumbook.cluster.markets.programs import CREATOR
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.signers.signatures import address
-from quorumbook.config import Endpoint
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.node.tls.files import AUTHORITIES, FOLDER
 
@@ -70,11 +91,13 @@ class Folders:
         """By host: the names of its units and servers."""
         self.gas_addresses: Final[dict[int, str]] = {}
         """By settler: the address that pays for its transactions."""
+        self.wallets: Final[dict[str, str]] = {}
+        """The addresses of the maker and the claimer, which need money."""
         self._kept = kept
         self._root = deployment.root
         self._placement = placement
         self._units: dict[str, list[str]] = defaultdict(list)
-        self._jobs: dict[str, list[Endpoint]] = defaultdict(list)
+        self._processes: list[Process] = []
         self._grants: dict[str, Grant] = {}
         self._password = secrets.token_hex(24)
         self._database = server_settings.database_address(placement, self._password)
@@ -92,6 +115,10 @@ class Folders:
         self._history()
         if self._placement.backups:
             self._backups()
+        if self._placement.markets is not None:
+            self._markets(self._placement.markets)
+        if self._placement.vault is not None:
+            self._vault_programs(self._placement.vault)
         self._servers()
         for host in self.parts:
             if self._units[host]:
@@ -108,7 +135,7 @@ class Folders:
         self._write(self._root / AUTHORITY_FOLDER / CLUSTER_KEY, (first / CLUSTER_KEY).read_bytes())
         stoppers: set[str] = set()
         for member in self.deployment.members:
-            data = self._add(member.host, f"node@{member.number}", "quorumbook", member.http)
+            data = self._add(NODE, member.host, member.number)
             folder = self.deployment.folder(member.number)
             self._make_folder(data)
             moved = folder.rename(data / folder.name)
@@ -122,23 +149,20 @@ class Folders:
     def _settlers(self, vault: Vault) -> None:
         for member in self.deployment.members:
             name = f"settler-{member.number}"
-            metrics = Endpoint(member.host, member.client_port + METRICS_PORT)
-            self._units[member.host].append("quorumbook-signer")
-            self.parts[member.host].append("signer")
-            data = self._add(member.host, f"settler@{member.number}", "quorumbook-settler", metrics)
-            settings = program_settings.settler_settings(member.number, metrics.port, vault)
+            self._add(SIGNER, member.host)
+            data = self._add(SETTLER, member.host, member.number)
+            port = self._placement.address(SETTLER, member.host, member.number).port
+            settings = program_settings.settler_settings(member.number, port, vault)
             self._write(data / name / "settler.toml", settings)
-            self._write(data / name / "settler.key", self._key(name, "replica"))
-            gas_key = self._kept.gas_keys.get(name) or PrivateKey().secret
-            self._write(data / name / "gas.key", f"{gas_key.hex()}\n")
-            self.gas_addresses[member.number] = checksummed(address(PrivateKey(gas_key)))
+            self._write(data / name / "settler.key", self._key(name, SETTLER.role))
+            self.gas_addresses[member.number] = self._wallet(data / name / "gas.key")
 
     def _web(self, *, has_tls: bool) -> None:
         # Approvals for agents name the broker's key, so all processes have the same one.
-        broker_key = self._key("web", "broker")
+        broker_key = self._key("web", WEB.role)
         server_key = self._kept.server_key or f"{secrets.token_hex(32)}\n"
         for number, end in enumerate(self._placement.web_ends, start=1):
-            data = self._add(end.host, f"web@{number}", "quorumbook-web", end)
+            data = self._add(WEB, end.host, number)
             settings = program_settings.web_settings(
                 self.deployment, self._placement, end, self._database, has_tls=has_tls
             )
@@ -150,15 +174,13 @@ class Folders:
                 self._write(root / "web" / "server.key", server_key)
 
     def _history(self) -> None:
-        placement, job = self._placement, "quorumbook-history"
-        data = self._add(placement.recorder, "recorder", job, placement.recorder_metrics)
-        self._write(data / "keys" / "history.key", self._key("history", "reader"))
+        placement = self._placement
+        data = self._add(RECORDER, placement.recorder)
+        self._write(data / "keys" / "history.key", self._key("history", RECORDER.role))
         self._name_database(data)
-        self._variables(placement.recorder, "recorder", METRICS=placement.recorder_metrics)
         if placement.nats:
-            host, metrics = placement.publisher, placement.publisher_metrics
-            self._name_database(self._add(host, "publisher", job, metrics))
-            self._variables(host, "publisher", METRICS=metrics, QUORUMBOOK_NATS=placement.nats)
+            data = self._add(PUBLISHER, placement.publisher, QUORUMBOOK_NATS=placement.nats)
+            self._name_database(data)
 
     def _backups(self) -> None:
         placement = self._placement
@@ -169,18 +191,48 @@ class Folders:
         for member in self.deployment.members:
             nodes.setdefault(member.host, member.number)
         for host, number in list(nodes.items())[:_BACKUP_MACHINES]:
-            metrics = placement.backup_metrics(host)
-            self._add(host, f"backup@{number}", "quorumbook-backup", metrics)
-            self._backup_settings(host, METRICS=metrics)
+            self._add(BACKUP, host, number)
+            if host != placement.recorder:
+                self._backup_settings(host)
 
-    def _backup_settings(self, host: str, **own: object) -> None:
+    def _backup_settings(self, host: str) -> None:
         placement = self._placement
-        variables = {**own, **placement.backups, location.VARIABLE: self._database}
-        self._variables(host, "backup", **variables)
+        self._variables(host, "backup", {**placement.backups, location.VARIABLE: self._database})
         if placement.backup_authorities:
             folder = self.folder(host) / ("data" if placement.in_containers else "env")
             name = Path(placement.backup_authorities_file).name
             self._write(folder / name, placement.backup_authorities)
+
+    def _markets(self, markets: MarketsPlacement) -> None:
+        file, vault = markets.file, self._placement.vault
+        content, name = file.path.read_bytes(), name_on_machines(file)
+        path = {"MARKETS": f"{MARKETS_FOLDER}/{name}"}
+        for host in filter(None, {markets.scheduler, markets.maker, *markets.resolvers}):
+            self._write(self.folder(host) / "markets" / name, content)
+        if markets.scheduler:
+            data = self._add(SCHEDULER, markets.scheduler, 1, **path)
+            self._write(data / "keys" / f"{CREATOR}.key", self._key(CREATOR, SCHEDULER.role))
+            self._name_database(data)
+            for place, picture in pictures_of_series(file).items():
+                self._write(self.folder(markets.scheduler) / "markets" / place, picture)
+        for number, host in enumerate(markets.resolvers, 1):
+            data = self._add(RESOLVER, host, number, **path, **markets.variables)
+            key = RESOLVER.folder.format(n=number)
+            self._write(data / "keys" / f"{key}.key", self._key(key, RESOLVER.role))
+            self._name_database(data)
+        if markets.maker:
+            bound = {"QUORUMBOOK_MAKER_VAULT": f"{vault.chain_id}:{vault.address}"} if vault else {}
+            data = self._add(MAKER, markets.maker, 1, **path, **bound)
+            owner = self.wallets[MAKER.name] = self._wallet(wallet_file(data))
+            for host in self._placement.web:  # For their revenue page.
+                self._write(self.folder(host) / "data/web/maker.address", f"{owner.lower()}\n")
+
+    def _vault_programs(self, vault: Vault) -> None:
+        if host := self._placement.claimer:
+            self._add(CLAIMER, host, VAULT=vault.address, QUORUMBOOK_RPC=vault.urls[0])
+            self.wallets[CLAIMER.name] = self._wallet(self.folder(host) / "claimer" / "gas.key")
+        if host := self._placement.audit:
+            self._add(AUDIT, host, VAULT=vault.address, QUORUMBOOK_RPC=vault.urls[-1])
 
     def _servers(self) -> None:
         placement = self._placement
@@ -192,26 +244,42 @@ class Folders:
         if placement.certificate:
             self._write(folder / "certificate.pem", placement.certificate)
         folder = self._server(placement.prometheus, "prometheus")
-        self._write(folder / "prometheus.yml", server_settings.prometheus_settings(self._jobs))
+        jobs = defaultdict(list)
+        for process in self._processes:
+            jobs[process.kind.job].append(process.address)
+        self._write(folder / "prometheus.yml", server_settings.prometheus_settings(jobs))
         alerts = files("quorumbook.config") / "monitoring" / "alerts.yml"
         self._write(folder / "alerts.yml", alerts.read_bytes())
 
     def _compose(self) -> None:
         placement = self._placement
-        file = files("quorumbook.config") / "deployment" / "exchange-compose.yml"
-        self._write(self._root / "compose.yml", file.read_bytes())
+        name = name_on_machines(placement.markets.file) if placement.markets else ""
+        text = compose_file(self._root, self._processes, f"{MARKETS_FOLDER}/{name}")
+        self._write(self._root / "compose.yml", text)
         port = urlsplit(placement.url).port or 443
         self._write(self._root / ".env", program_settings.environment({"HTTPS_PORT": port}))
         # Docker would create these folders for root, and the containers could not write there.
         for name in ("backups", "caddy", "nats", "postgresql", "prometheus"):
             self._make_folder(self._root / "volumes" / name)
 
-    def _add(self, host: str, unit: str, job: str, metrics: Endpoint) -> Path:
-        """Add a program to a machine and to Prometheus, and return the machine's data folder."""
-        self.parts[host].append(unit)
-        self._units[host].append(f"quorumbook-{unit}")
-        self._jobs[job].append(metrics)
+    def _add(self, kind: ProgramKind, host: str, number: int = 1, **variables: object) -> Path:
+        """Add a process to a machine and to Prometheus, and return the machine's data folder."""
+        unit = unit_name(kind, number)
+        self.parts[host].append(unit.removeprefix("quorumbook-"))
+        self._units[host].append(unit)
+        if kind.port is not None:
+            end = self._placement.address(kind, host, number)
+            self._processes.append(Process(kind, number, end))
+            if "{metrics}" in kind.command:
+                name = kind.folder.format(n=number) if kind.port_step else kind.name
+                self._variables(host, name, {"METRICS": end, **variables})
         return self.folder(host) / "data"
+
+    def _wallet(self, file: Path) -> str:
+        """Write a key that will hold money or gas, and return its address."""
+        key = PrivateKey(self._kept.gas_keys.get(file.parent.name))
+        self._write(file, f"{key.secret.hex()}\n")
+        return checksummed(address(key))
 
     def _name_cluster(self, data: Path) -> None:
         """Let the programs and commands on a machine find the nodes, and verify them."""
@@ -230,18 +298,20 @@ class Folders:
         self.parts[host].append(name)
         return self.folder(host) / name
 
-    def _key(self, name: str, role: RoleName) -> str:
+    def _key(self, name: str, role: str) -> str:
         """Return the file's text of a key, and note the role that it needs."""
         key = self._kept.by_name.get(name) or SigningKey.generate()
-        self._grants[name] = Grant(role, bytes(key.verify_key).hex())
+        self._grants[name] = Grant(cast("RoleName", role), bytes(key.verify_key).hex())
         return bytes(key).hex() + "\n"
 
     def _name_database(self, data: Path) -> None:
         self._write(data / location.FOLDER / location.ADDRESS_FILE, f"{self._database}\n")
 
-    def _variables(self, host: str, name: str, **variables: object) -> None:
-        text = program_settings.environment(variables)
-        self._write(self.folder(host) / "env" / f"{name}.env", text)
+    def _variables(self, host: str, name: str, variables: Mapping[str, object]) -> None:
+        """Add to a machine's file of variables."""
+        file = self.folder(host) / "env" / f"{name}.env"
+        before = file.read_text() if file.exists() else ""
+        self._write(file, before + program_settings.environment(variables))
 
     def _make_folder(self, folder: Path) -> None:
         if folder != self._root:

@@ -21,7 +21,7 @@ class KeptKeys:
     server_key: str = ""
     """API secrets are derived from it."""
     gas_keys: Mapping[str, bytes] = field(default_factory=dict)
-    """By the name of the settler's folder."""
+    """By the name of their program's folder. The maker's wallet is here, too."""
 
 
 def read_kept_keys(folder: Path) -> KeptKeys:
@@ -40,9 +40,10 @@ def read_kept_keys(folder: Path) -> KeptKeys:
             f"{folder}/machines lacks these keys: {', '.join(missing)}. Use a complete copy. To "
             f"get new keys instead, delete their tables from {folder}/roles.toml"
         )
-    gas_files = folder.glob("machines/*/data/settler-*/gas.key")
+    names = ("data/settler-*/gas.key", "data/maker/wallet.key", "claimer/gas.key")
+    wallets = [file for name in names for file in folder.glob(f"machines/*/{name}")]
     return KeptKeys(
         {name: found[one.public_key.lower()] for name, one in grants.items()},
         (folder / "web" / "server.key").read_text(),
-        {file.parent.name: bytes(read_key(file)) for file in gas_files},
+        {file.parent.name: bytes(read_key(file)) for file in wallets},
     )

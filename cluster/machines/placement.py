@@ -7,16 +7,13 @@ from dataclasses import dataclass, field
 from typing import Final
 from urllib.parse import urlsplit
 
+from quorumbook.cluster.deploy.programs import WEB, ProgramKind
+from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.config import Endpoint
 
 DATABASE_PORT: Final = 5432
 PROMETHEUS_PORT: Final = 9090
-_BACKUP_PORT: Final = 3
-_RECORDER_PORT: Final = 4
-_PUBLISHER_PORT: Final = 5
-_WEB_PORT: Final = 100
-"""These four count from the base port."""
 _NAME: Final = re.compile(r"(?=.{1,253}$)[A-Za-z0-9_](?:[A-Za-z0-9_.-]*[A-Za-z0-9_])?")
 
 
@@ -28,6 +25,18 @@ class Vault:
     chain_id: int
     urls: tuple[str, ...]
     """Nodes of its chain. They may contain a provider's key."""
+
+
+@dataclass(frozen=True, slots=True)
+class MarketsPlacement:
+    """A markets file, and the hosts of its programs. Those that it does not need have none."""
+
+    file: MarketsFile
+    scheduler: str
+    maker: str
+    resolvers: tuple[str, ...]
+    variables: Mapping[str, str]
+    """What resolvers need to read their sources."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,6 +65,10 @@ class Placement:
     """The hosts are the services of config/deployment/exchange-compose.yml."""
     backup_authorities: bytes = b""
     """The certificates by which backups verify the server of S3, if not the system's."""
+    markets: MarketsPlacement | None = None
+    claimer: str = ""
+    audit: str = ""
+    """Hosts. Without one, that program does not run."""
 
     @property
     def backup_authorities_file(self) -> str:
@@ -70,22 +83,11 @@ class Placement:
     @property
     def web_ends(self) -> list[Endpoint]:
         """Return where each web process listens. Each has a port of its own, as nodes do."""
-        first = self.base_port + _WEB_PORT
-        return [Endpoint(host, port) for port, host in enumerate(self.web, first)]
+        return [self.address(WEB, host, number) for number, host in enumerate(self.web, 1)]
 
-    def backup_metrics(self, host: str) -> Endpoint:
-        """Return where the backup process on a node's machine serves metrics."""
-        return Endpoint(host, self.base_port + _BACKUP_PORT)
-
-    @property
-    def recorder_metrics(self) -> Endpoint:
-        """Return where the recorder serves metrics."""
-        return Endpoint(self.recorder, self.base_port + _RECORDER_PORT)
-
-    @property
-    def publisher_metrics(self) -> Endpoint:
-        """Return where the publisher serves metrics."""
-        return Endpoint(self.publisher, self.base_port + _PUBLISHER_PORT)
+    def address(self, kind: ProgramKind, host: str, number: int = 1) -> Endpoint:
+        """Return where a process serves its health check and metrics."""
+        return Endpoint(host, kind.port_of(self.base_port, number))
 
 
 def checked_host(host: str) -> str:

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 
 import orjson
 
+from quorumbook.cluster.deploy.claimer import LEAST
 from quorumbook.cluster.local.deployment import Deployment
 from quorumbook.cluster.machines.placement import PROMETHEUS_PORT, Placement, Vault
 from quorumbook.cluster.output.failure import DeploymentError
@@ -28,7 +29,9 @@ def web_settings(
         "proxies": [str(ipaddress.ip_network(placement.proxy_address))],
         "prometheus": f"http://{Endpoint(placement.prometheus, PROMETHEUS_PORT)}",
     }
-    chain = {"url": placement.vault.urls[0]} if placement.vault else {}
+    chain: dict[str, object] = {"url": placement.vault.urls[0]} if placement.vault else {}
+    if placement.claimer:
+        chain["claimed_from"] = float(LEAST)
     return _toml("web-process.md", values, chain)
 
 
@@ -52,10 +55,10 @@ def environment(variables: Mapping[str, object]) -> str:
     They differ about quotes, so a value that would need them raises DeploymentError.
     """
     for name, value in variables.items():
-        if re.search(r"""[\s"'`$#\\]""", str(value)):
+        if re.search(r"""^ | $|[^\S ]|["'`$#\\]""", str(value)):
             raise DeploymentError(
-                f"{name} cannot contain spaces, quotes, $, # or \\. In an address, write them as "
-                "%20, %22 and so on"
+                f"{name} cannot contain line breaks, quotes, $, # or \\, or spaces at its ends. "
+                "In an address, write them as %22, %24 and so on"
             )
     return "".join(f"{name}={value}\n" for name, value in variables.items())
 

@@ -14,7 +14,7 @@ from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.config.loading import convert, read
 
 FILE: Final = "roles.toml"
-RoleName = Literal["broker", "reader", "replica", "stopper"]
+RoleName = Literal["broker", "creator", "reader", "replica", "resolver", "stopper"]
 
 
 class Grant(Struct, frozen=True, forbid_unknown_fields=True):

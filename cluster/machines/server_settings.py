@@ -3,8 +3,7 @@
 from collections.abc import Mapping, Sequence
 from typing import Final
 
-import orjson
-
+from quorumbook.cluster.deploy.generated import job_entry
 from quorumbook.cluster.machines.placement import DATABASE_PORT, Placement
 from quorumbook.config import Endpoint
 
@@ -63,11 +62,6 @@ alerting:
 
 scrape_configs:
 """
-_JOB: Final = """\
-  - job_name: {}
-    static_configs:
-      - targets: {}
-"""
 _DATABASE: Final = """\
 -- Written by `quorumbook create`, for psql. It may be run again, and keeps a database that exists.
 SELECT 'CREATE ROLE quorumbook' WHERE to_regrole('quorumbook') IS NULL \\gexec
@@ -90,9 +84,7 @@ def caddyfile(placement: Placement) -> str:
 
 def prometheus_settings(jobs: Mapping[str, Sequence[Endpoint]]) -> str:
     """Return prometheus.yml for the targets of each job."""
-    return _PROMETHEUS + "".join(
-        _JOB.format(job, orjson.dumps(list(map(str, ends))).decode()) for job, ends in jobs.items()
-    )
+    return _PROMETHEUS + "".join(job_entry(job, [*map(str, ends)]) for job, ends in jobs.items())
 
 
 def database_setup(password: str) -> str:

@@ -1,5 +1,5 @@
-# A whole exchange on one machine. `quorumbook create --compose` copies this file into the
-# exchange's folder as compose.yml, where its paths begin.
+# A whole exchange on one machine. `quorumbook create --compose` adds a service for each program,
+# and writes this file into the exchange's folder as compose.yml, where its paths begin.
 # docs/exchange/containers.md has the commands.
 
 x-program: &program
@@ -26,80 +26,6 @@ networks:
       config: [{ subnet: 172.29.74.0/24, ip_range: 172.29.74.128/25, gateway: 172.29.74.1 }]
 
 services:
-  node-1:
-    <<: *program
-    hostname: node-1
-    command: python -P -m quorumbook.node --config /data/node-1/node.toml
-    volumes: ["./machines/node-1/data:/data"]
-    healthcheck:
-      test: [CMD, python, -c, "from urllib.request import urlopen; urlopen('http://node-1:7412/readyz', timeout=5)"]
-
-  node-2:
-    <<: *program
-    hostname: node-2
-    command: python -P -m quorumbook.node --config /data/node-2/node.toml
-    volumes: ["./machines/node-2/data:/data"]
-    healthcheck:
-      test: [CMD, python, -c, "from urllib.request import urlopen; urlopen('http://node-2:7422/readyz', timeout=5)"]
-
-  node-3:
-    <<: *program
-    hostname: node-3
-    command: python -P -m quorumbook.node --config /data/node-3/node.toml
-    volumes: ["./machines/node-3/data:/data"]
-    healthcheck:
-      test: [CMD, python, -c, "from urllib.request import urlopen; urlopen('http://node-3:7432/readyz', timeout=5)"]
-
-  web:
-    <<: *program
-    hostname: web
-    command: quorumbook web run --config /data/web-1/web.toml --json
-    volumes: ["./machines/web/data:/data"]
-    depends_on: [postgresql]
-    healthcheck:
-      test: [CMD, python, -c, "from urllib.request import urlopen; urlopen('http://web:7500/readyz', timeout=5)"]
-
-  recorder:
-    <<: *program
-    hostname: recorder
-    command: quorumbook history record --metrics recorder:7404 --data /data --json
-    volumes: ["./machines/recorder/data:/data"]
-    depends_on: [postgresql]
-    healthcheck:
-      test: [CMD, python, -c, "from urllib.request import urlopen; urlopen('http://recorder:7404/readyz', timeout=5)"]
-
-  publisher:
-    <<: *program
-    hostname: publisher
-    command: quorumbook history publish --metrics publisher:7405 --data /data --json
-    env_file: [./machines/publisher/env/publisher.env]
-    volumes: ["./machines/publisher/data:/data"]
-    depends_on: [nats, recorder]
-    healthcheck:
-      test: [CMD, python, -c, "from urllib.request import urlopen; urlopen('http://publisher:7405/readyz', timeout=5)"]
-
-  # LMDB tells its readers apart by process ID, so a backup shares its node's PID namespace. It then
-  # restarts with the node, and can share its network, too.
-  backup-1:
-    <<: *program
-    pid: service:node-1
-    network_mode: service:node-1
-    command: quorumbook backup run 1 --metrics node-1:7403 --data /data --json
-    env_file: [./machines/node-1/env/backup.env]
-    volumes: ["./machines/node-1/data:/data", "./volumes/backups:/backups"]
-    healthcheck:
-      test: [CMD, python, -c, "from urllib.request import urlopen; urlopen('http://node-1:7403/readyz', timeout=5)"]
-
-  backup-2:
-    <<: *program
-    pid: service:node-2
-    network_mode: service:node-2
-    command: quorumbook backup run 2 --metrics node-2:7403 --data /data --json
-    env_file: [./machines/node-2/env/backup.env]
-    volumes: ["./machines/node-2/data:/data", "./volumes/backups:/backups"]
-    healthcheck:
-      test: [CMD, python, -c, "from urllib.request import urlopen; urlopen('http://node-2:7403/readyz', timeout=5)"]
-
   postgresql:
     <<: *server
     command: postgresql.sh

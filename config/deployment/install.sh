@@ -37,6 +37,15 @@ install -m 0644 "$files/units" /etc/quorumbook/
 for certificates in "$files"/env/*.pem; do
   [ ! -e "$certificates" ] || install -m 0644 "$certificates" /etc/quorumbook/
 done
+if [ -d "$files/markets" ]; then
+  (cd "$files/markets" && find . -type f -exec install -D -m 0640 -g quorumbook {} /etc/quorumbook/{} \;)
+fi
+if [ -d "$files/claimer" ]; then
+  install -d -o quorumbook -g quorumbook -m 0700 "$data-claimer"
+  [ ! -e "$data-claimer/gas.key" ] || cmp -s "$files/claimer/gas.key" "$data-claimer/gas.key" ||
+    fail "$data-claimer has another gas.key, which may hold ETH; move it away"
+  install -o quorumbook -g quorumbook -m 0600 "$files/claimer/gas.key" "$data-claimer/"
+fi
 
 # It listens on one address, which must be up before it starts.
 if [ -d "$files/postgresql" ]; then

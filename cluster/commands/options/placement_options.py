@@ -10,13 +10,16 @@ from typing import Any, Final, TypeVar
 import click
 
 from quorumbook.cluster.backups.s3_settings import S3Settings
+from quorumbook.cluster.machines.markets import place_markets
 from quorumbook.cluster.machines.placement import (
+    MarketsPlacement,
     Placement,
     Vault,
     checked_host,
     checked_url,
     is_address,
 )
+from quorumbook.cluster.markets.file import read_markets_file
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.config.settler import is_http_address
@@ -43,6 +46,20 @@ _OPTIONS: Final = (
     click.option("--publish", is_flag=True, help="Publish events to NATS at QUORUMBOOK_NATS."),
     click.option("--vault", help="Address of the vault, for settlers. Set QUORUMBOOK_RPC, too."),
     click.option("--chain-id", type=click.IntRange(1, 2**63 - 1), help="ID of the vault's chain."),
+    click.option("--claimer", help="With --vault: host of a claimer of withdrawals."),
+    click.option("--audit", help="With --vault: host of an audit that follows the vault."),
+    click.option(
+        "--markets",
+        type=click.Path(dir_okay=False, path_type=Path),
+        help="A markets file, for the scheduler, resolvers and market maker that it needs.",
+    ),
+    click.option("--scheduler", help="Host of the scheduler. Default: --recorder."),
+    click.option("--maker", help="Host of the market maker. Default: --recorder."),
+    click.option(
+        "--resolver",
+        multiple=True,
+        help="Host of a resolver; may be repeated. Default: three at --recorder.",
+    ),
     click.option("--compose", is_flag=True, help="Run all parts in containers on one machine."),
 )
 
@@ -70,6 +87,12 @@ class PlacementOptions:
     vault: str | None
     chain_id: int | None
     compose: bool
+    claimer: str | None = None
+    audit: str | None = None
+    markets: Path | None = None
+    scheduler: str | None = None
+    maker: str | None = None
+    resolver: tuple[str, ...] = ()
 
     def placement(self, base_port: int) -> Placement | None:
         """Return where the parts run; None for only nodes. Raises DeploymentError, AddressError."""
@@ -87,6 +110,9 @@ class PlacementOptions:
                 f"web processes know the proxy by its IP address: give --proxy that of {proxy}"
             )
         recorder = checked_host(self.recorder or database)
+        vault = self._vault()
+        if vault is None:
+            self._refuse(("claimer", "audit"), "needs --vault")
         placement = Placement(
             url=checked_url(self.url),
             web=web,
@@ -99,13 +125,17 @@ class PlacementOptions:
             base_port=base_port,
             nats=_variable("QUORUMBOOK_NATS", "--publish") if self.publish else "",
             certificate=self._certificate(),
-            vault=self._vault(),
+            vault=vault,
+            markets=self._markets(lambda _: recorder, vault),
+            claimer=_optional_host(self.claimer),
+            audit=_optional_host(self.audit),
         )
         return self._with_backups(placement)
 
     def _in_containers(self, base_port: int) -> Placement:
-        hosts = ("web", "proxy", "database", "recorder", "prometheus")
-        self._refuse((*hosts, "publish", "vault", "chain_id"), "does not go with --compose")
+        hosts = ("web", "proxy", "database", "recorder", "prometheus", "scheduler", "maker")
+        others = ("resolver", "claimer", "audit", "publish", "vault", "chain_id")
+        self._refuse((*hosts, *others), "does not go with --compose")
         return Placement(
             url=checked_url(self.url or "https://localhost:8443"),
             web=("web",),
@@ -120,7 +150,16 @@ class PlacementOptions:
             certificate=self._certificate(),
             backups={"QUORUMBOOK_BACKUPS": "/backups"},
             in_containers=True,
+            markets=self._markets(lambda service: service, None),
         )
+
+    def _markets(self, host: Callable[[str], str], vault: Vault | None) -> MarketsPlacement | None:
+        if self.markets is None:
+            self._refuse(("scheduler", "maker", "resolver"), "needs --markets")
+            return None
+        resolvers = tuple(map(checked_host, self.resolver))
+        given = (_optional_host(self.scheduler), _optional_host(self.maker), resolvers)
+        return place_markets(read_markets_file(self.markets), given, host, vault)
 
     def _refuse(self, names: tuple[str, ...], reason: str) -> None:
         for name in names:
@@ -171,6 +210,10 @@ class PlacementOptions:
             file = placement.backup_authorities_file
             variables |= dict.fromkeys(settings.authority_variables(), file)
         return replace(placement, backups=variables, backup_authorities=authorities)
+
+
+def _optional_host(host: str | None) -> str:
+    return "" if host is None else checked_host(host)
 
 
 def _variable(name: str, option: str) -> str:

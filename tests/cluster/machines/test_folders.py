@@ -20,6 +20,7 @@ from quorumbook.cluster.web.settings import load_settings
 from quorumbook.config.settler import load_settler
 from quorumbook.node.wallet.signature import address_of
 from tests.support.paths import ROOT
+from tests.support.series_file import SERIES
 from tests.support.terminal import Terminal
 
 NODES: Final = "--host 10.0.0.1 --host 10.0.0.2 --host 10.0.0.3"
@@ -150,6 +151,68 @@ def test_every_unit_exists_and_prometheus_scrapes_every_program(tmp_path: Path) 
     }
 
 
+@pytest.fixture
+def markets(tmp_path: Path) -> str:
+    """Return the options of an exchange with all programs, on a development chain."""
+    (tmp_path / "pictures").mkdir()
+    (tmp_path / "pictures" / "btc.gif").write_bytes(b"GIF89a")
+    (tmp_path / "m.toml").write_text(f'{SERIES}picture = "pictures/btc.gif"')
+    more = f"--markets {tmp_path / 'm.toml'} --maker 10.0.1.1 --claimer 10.0.1.2 --audit 10.0.1.3"
+    return f"{EVERYTHING.replace('42161', '31337')} {more}"
+
+
+def test_markets_file_claimer_and_audit_get_units_keys_and_jobs(
+    tmp_path: Path, markets: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("QUORUMBOOK_FEED_KEY", "Bearer abc")
+    root = tmp_path / "new"
+    output = Terminal(root)("create", *markets.split())
+    machines, roles = root / "machines", read_grants(root)
+    jobs = (machines / "10.0.0.8/prometheus/prometheus.yml").read_text()
+
+    assert output["machines"]["10.0.0.7"][-4:] == [
+        *("scheduler", "resolver@1", "resolver@2", "resolver@3")
+    ]
+    assert [output["machines"][f"10.0.1.{n}"] for n in (1, 2, 3)] == [
+        *(["maker"], ["claimer"], ["vault-audit"])
+    ]
+    assert (roles["creator"].role, roles["resolver-3"].role) == ("creator", "resolver")
+    assert secrets_in(machines / "10.0.1.1") == {"data/maker/wallet.key"}
+    assert secrets_in(machines / "10.0.1.2") == {"claimer/gas.key"}
+    assert secrets_in(machines / "10.0.1.3") == set()
+    assert (machines / "10.0.0.7/markets/pictures/btc.gif").read_bytes() == b"GIF89a"
+    variables = (machines / "10.0.0.7/env/resolver-2.env").read_text().splitlines()
+    assert {"METRICS=10.0.0.7:7424", "QUORUMBOOK_FEED_KEY=Bearer abc"} <= set(variables)
+    assert (
+        f"QUORUMBOOK_MAKER_VAULT=31337:{VAULT}" in (machines / "10.0.1.1/env/maker.env").read_text()
+    )
+    assert all(end in jobs for end in ("0.7:7406", "0.7:7434", "1.1:7407", "1.2:7408", "1.3:7402"))
+    web = load_settings(machines / "10.0.0.5/data/web-2/web.toml")
+    assert web.chain is not None
+    assert web.chain.claimed_from == 1
+
+
+def test_restored_exchange_keeps_the_wallets_of_maker_and_claimer(
+    tmp_path: Path, markets: str
+) -> None:
+    old = Terminal(tmp_path / "old")("create", *markets.split())
+    new = Terminal(tmp_path / "new")("create", *markets.split(), "--secrets", str(tmp_path / "old"))
+
+    assert list(new["wallets"]) == ["maker", "claimer"]
+    assert new["wallets"] == old["wallets"]
+    assert read_grants(tmp_path / "new") == read_grants(tmp_path / "old")
+
+
+@pytest.mark.parametrize(
+    ("options", "reason"),
+    [("--chain-id 42161", "only for test money"), ("--resolver 10.0.1.4", "the quorum is 2")],
+)
+def test_markets_that_could_not_resolve_are_refused(
+    tmp_path: Path, markets: str, options: str, reason: str
+) -> None:
+    assert reason in Terminal(tmp_path / "new")("create", *f"{markets} {options}".split(), code=1)
+
+
 def test_parts_without_a_host_share_the_first_web_machine(tmp_path: Path) -> None:
     output = Terminal(tmp_path / "new")("create", *SMALLEST.split())
 
@@ -237,6 +300,8 @@ def test_url_is_written_as_browsers_write_it(typed: str, url: str) -> None:
         (f"{SMALLEST} --backups /mnt/backups", "", "s3://BUCKET"),
         (f"{SMALLEST} --vault {VAULT}", "", "need each other"),
         (f"{SMALLEST} --vault 0x11 --chain-id 1", "", "not an address"),
+        (f"{SMALLEST} --claimer 10.0.0.5", "", "--claimer needs --vault"),
+        (f"{SMALLEST} --resolver 10.0.0.5", "", "--resolver needs --markets"),
         (f"{SMALLEST} --base-port 65500", "", "base port 65500"),
         (EVERYTHING.replace("10.0.0.2", "10.0.0.1"), "", "needs its own machine"),
         ("--compose --web 10.0.0.4", "", "--web does not go with --compose"),

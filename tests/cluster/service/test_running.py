@@ -35,17 +35,17 @@ async def nothing() -> None:
 
 def test_port_that_is_still_in_use_is_waited_for(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delenv(WAIT_VARIABLE, raising=False)
-    said = []
+    answers = []
 
     async def work() -> None:
-        said.append(await asyncio.to_thread(ask_health, address))
+        answers.append(await asyncio.to_thread(ask_health, address))
 
     with socket.create_server(("127.0.0.1", 0)) as other:
         address = Endpoint(*other.getsockname())
         monkeypatch.setattr("time.sleep", lambda _: other.close())
         asyncio.run(running.until_stopped(work, Failing(), address))
 
-    assert said == ["no \\x1b[2Jdatabase"]
+    assert answers == ["no \\x1b[2Jdatabase"]
     assert ask_health(address) == NO_ANSWER
 
 

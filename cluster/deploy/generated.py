@@ -1,0 +1,77 @@
+"""The files of the project that come from the table: units, Prometheus's jobs and the manual."""
+
+import json
+from collections import defaultdict
+from pathlib import Path
+from typing import Final
+
+from quorumbook.cluster.deploy.programs import BACKUP_TRIAL, NODE, PROGRAMS, ProgramKind
+from quorumbook.cluster.deploy.units import unit_name, unit_text
+from quorumbook.cluster.local.deployment import DEFAULT_BASE_PORT, LOCAL_HOST, PORTS_PER_NODE
+
+_JOBS: Final = ("config/monitoring/prometheus.yml", "scrape_configs:\n")
+_MANUAL: Final = (
+    "docs/exchange/cluster.md",
+    "<!-- Generated from cluster/deploy/programs.py -->\n",
+)
+_HEAD: Final = """\
+| program | command | folder | role of its key | port | health check | unit |
+|---|---|---|---|---|---|---|
+"""
+
+
+def generated_files(project: Path) -> dict[Path, str]:
+    """Return what each file should contain."""
+    files = {
+        project / "config" / "deployment" / f"{unit_name(kind)}.service": unit_text(kind)
+        for kind in (*PROGRAMS, BACKUP_TRIAL)
+        if kind.unit is not None
+    }
+    name, mark = _JOBS
+    files[project / name] = (project / name).read_text().partition(mark)[0] + mark + _jobs()
+    name, mark = _MANUAL
+    before, _, rest = (project / name).read_text().partition(mark)
+    after = rest.strip("\n").partition("\n\n")[2]
+    table = _HEAD + "".join(map(_row, PROGRAMS))
+    files[project / name] = f"{before}{mark}\n{table}\n{after}\n"
+    return files
+
+
+def job_entry(job: str, targets: list[str]) -> str:
+    """Return one job for prometheus.yml."""
+    listed = json.dumps(targets)
+    return f"  - job_name: {job}\n    static_configs:\n      - targets: {listed}\n"
+
+
+def _jobs() -> str:
+    """Return the jobs for a cluster of three. All but that of the nodes are comments."""
+    jobs = defaultdict(list)
+    for kind in PROGRAMS:
+        for number in range(1, 4 if kind.port_step == PORTS_PER_NODE else 2) if kind.job else ():
+            by_hand = "" if kind.folder else kind.unit_port
+            port = by_hand or kind.port_of(DEFAULT_BASE_PORT, number)
+            jobs[kind.job].append(f"{LOCAL_HOST}:{port}")
+    entries = [job_entry(NODE.job, jobs.pop(NODE.job))]
+    for job, targets in jobs.items():
+        entries.append("".join(f"  #{line[1:]}\n" for line in job_entry(job, targets).splitlines()))
+    return "\n".join(entries)
+
+
+def _row(kind: ProgramKind) -> str:
+    port = health = ""
+    if kind.port is not None:
+        port = str(kind.port_of(DEFAULT_BASE_PORT))
+        port += f", {kind.port_of(DEFAULT_BASE_PORT, 2)}, ..." if kind.port_step else ""
+        port += f" (unit: {kind.unit_port})" if kind.unit_port.isdecimal() else ""
+        health = f"`{kind.health}`" if kind.health else "the port is open"
+    start = kind.command.partition(" --")[0].replace("{chain}", "devchain")
+    cells = (
+        f"[{kind.title}{' N' * kind.is_numbered}](../{kind.page})",
+        f"`{start.format(n='N', markets='FILE')}`",
+        kind.folder and f"`{kind.folder.format(n='N')}`",
+        kind.role,
+        port,
+        health,
+        "" if kind.unit is None else f"`{unit_name(kind, 'N')}`",
+    )
+    return f"| {' | '.join(cells)} |\n"

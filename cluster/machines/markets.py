@@ -1,0 +1,78 @@
+"""Which programs a markets file needs on the machines, and which files they read."""
+
+import os
+from collections.abc import Callable
+from pathlib import Path
+
+from quorumbook.cluster.deploy.resolvers import COUNT, COUNT_MAX, check_sources, quorum_of
+from quorumbook.cluster.machines.placement import MarketsPlacement, Vault
+from quorumbook.cluster.markets.file import MarketsFile
+from quorumbook.cluster.markets.maker.funding import cash_needed
+from quorumbook.cluster.markets.pictures import load_picture
+from quorumbook.cluster.markets.resolvers.sources import CHAINS_VARIABLE
+from quorumbook.cluster.markets.secret_addresses import SECRET_PREFIX
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.contracts.deploy import DEVELOPMENT_CHAINS
+from quorumbook.node.domain.genesis import default_limits
+from quorumbook.node.domain.limits import Limit
+
+
+def place_markets(
+    file: MarketsFile,
+    given: tuple[str, str, tuple[str, ...]],
+    default: Callable[[str], str],
+    vault: Vault | None,
+) -> MarketsPlacement:
+    """Return the hosts of scheduler, maker and resolvers: those `given`, else their `default`.
+
+    Raises DeploymentError for a host of a program that the file does not need.
+    """
+    scheduler, maker, resolvers = given
+    is_real = vault is not None and vault.chain_id not in DEVELOPMENT_CHAINS
+    has_sources = check_sources(file, vault.chain_id if vault and is_real else None)
+    for option, host, is_needed, what in (
+        ("--scheduler", scheduler, file.series, "[[series]]"),
+        ("--maker", maker, cash_needed(file), "`liquidity`"),
+        ("--resolver", resolvers, has_sources, "source that resolvers read"),
+    ):
+        if host and not is_needed:
+            raise DeploymentError(f"{option} is not needed: {file.path} has no {what}")
+    quorum = quorum_of(file, default_limits()[Limit.RESOLVER_QUORUM])
+    if has_sources and not resolvers:
+        resolvers = tuple(default(f"resolver-{n + 1}") for n in range(max(COUNT, quorum)))
+    if has_sources and not quorum <= len(resolvers) <= COUNT_MAX:
+        raise DeploymentError(
+            f"the quorum is {quorum}: give --resolver {quorum} to {COUNT_MAX} times"
+        )
+    return MarketsPlacement(
+        file,
+        (scheduler or default("scheduler")) if file.series else "",
+        (maker or default("maker")) if cash_needed(file) else "",
+        resolvers,
+        {
+            name: value.strip()
+            for name, value in os.environ.items()
+            if name == CHAINS_VARIABLE or name.startswith(SECRET_PREFIX)
+        },
+    )
+
+
+def name_on_machines(file: MarketsFile) -> str:
+    """Return the name of a file's copies."""
+    return "markets.toml" if file.path.suffix.lower() == ".toml" else "markets.csv"
+
+
+def pictures_of_series(file: MarketsFile) -> dict[Path, bytes]:
+    """Return the pictures that the scheduler loads from files, by their paths from the file."""
+    pictures = {}
+    for series in file.series:
+        name = series.texts.picture
+        if name and "://" not in name:
+            path = Path(os.path.relpath(name, file.path.parent))
+            if ".." in path.parts:
+                raise DeploymentError(f"move the picture {name} into the folder of {file.path}")
+            try:
+                pictures[path] = load_picture(name)
+            except ValueError as error:
+                raise DeploymentError(f"the picture {name}: {error}") from error
+    return pictures

@@ -1,0 +1,33 @@
+"""Units, Prometheus's jobs and the manual's table come from the table of programs."""
+
+import re
+
+from quorumbook.cluster.deploy.generated import generated_files
+from quorumbook.cluster.deploy.programs import NODE, PROGRAMS
+from quorumbook.cluster.deploy.units import unit_text
+from tests.support.paths import ROOT
+
+
+def test_generated_files_are_current() -> None:
+    """If this fails: python -m quorumbook.cluster.deploy."""
+    files = generated_files(ROOT)
+
+    assert [file.name for file, text in files.items() if file.read_text() != text] == []
+    assert set(ROOT.glob("config/deployment/*.service")) <= files.keys()
+
+
+def test_systemd_gives_up_only_on_a_node_with_damage_or_wrong_settings() -> None:
+    for kind in (one for one in PROGRAMS if one.unit is not None):
+        found = re.findall(
+            r"^(Restart|RestartPrevent\w+|StartLimit\w+)=(.*)", unit_text(kind), re.MULTILINE
+        )
+        restarts = {"Restart": "always"}
+        if kind is NODE:
+            restarts = {"Restart": "on-failure", "RestartPreventExitStatus": "2 70"}
+        assert dict(found) == {"StartLimitIntervalSec": "0", **restarts}
+
+
+def test_alert_rules_name_only_jobs_of_the_table() -> None:
+    rules = (ROOT / "config" / "monitoring" / "alerts.yml").read_text()
+
+    assert set(re.findall(r'job="([^"]+)"', rules)) == {one.job for one in PROGRAMS if one.job}
