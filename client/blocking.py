@@ -188,6 +188,7 @@ class BlockingQueries(Blocking[Queries]):
     market_timers = blocking(Queries.market_timers)
     resolution = blocking(Queries.resolution)
     pauses = blocking(Queries.pauses)
+    market_restrictions = blocking(Queries.market_restrictions)
     kill_switches = blocking(Queries.kill_switches)
     keys = blocking(Queries.keys)
     withdrawals = blocking(Queries.withdrawals)

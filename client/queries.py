@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, NamedTuple
+from functools import partial
+from typing import TYPE_CHECKING, Final, NamedTuple
 
 from quorumbook.client.arguments import checked
 from quorumbook.client.errors import QueryRefusedError
@@ -22,7 +23,7 @@ from quorumbook.client.units import (
     money_units,
     price_units,
 )
-from quorumbook.node.domain.terms import Intent, SelfTrade, TimeInForce
+from quorumbook.node.domain.terms import Intent, PauseScope, Scope, SelfTrade, TimeInForce
 from quorumbook.node.protocol import messages, refusals
 from quorumbook.node.protocol.command_frames import CommandFrames
 from quorumbook.node.protocol.encoding import encode_preview
@@ -30,6 +31,8 @@ from quorumbook.node.protocol.encoding import encode_preview
 if TYPE_CHECKING:
     from quorumbook.client.streams.answers import Answer
     from quorumbook.client.streams.reader import Reader
+
+_SUBJECT_BITS: Final = 32
 
 
 class Depth(NamedTuple):
@@ -308,6 +311,21 @@ class Queries:
         answer = await self._reader.ask_all(messages.STOPS, owner, linearizable=linearizable)
         return life_records.parse_kill_switches(answer.records)
 
+    async def market_restrictions(
+        self, *, linearizable: bool = True
+    ) -> tuple[list[life_records.PauseRecord], list[life_records.KillSwitchRecord]]:
+        """Return the pauses and kill switches of the venue, of events and of markets.
+
+        Unlike `pauses` and `kill_switches`, it takes no longer where there are many accounts.
+        """
+        read = partial(self._scopes, linearizable=linearizable)
+        paused = await read(messages.PAUSES, 0, PauseScope.MARKET)
+        stopped = await read(messages.STOPS, Scope.MARKET, Scope.VENUE)
+        return (
+            [one for one in life_records.parse_pauses(paused) if one.scope != PauseScope.ACCOUNT],
+            life_records.parse_kill_switches(stopped),
+        )
+
     async def keys(self, account: int = 0, *, linearizable: bool = True) -> list[KeyRecord]:
         """Return the keys of an account, including those of agents and revoked ones."""
         answer = await self._listed(messages.KEYS, account, 0, linearizable)
@@ -403,6 +421,18 @@ class Queries:
             await self._reader.connected()
             account = self._reader.account
         return account
+
+    async def _scopes(self, subject: int, first: int, last: int, *, linearizable: bool) -> bytes:
+        """Return the records from one scope to at least another. A cursor begins with its scope."""
+        owner, cursor, parts = await self._own(0), first << _SUBJECT_BITS, []
+        while True:
+            answer = await self._reader.ask(
+                subject, owner, linearizable=linearizable, cursor=cursor
+            )
+            parts.append(answer.records)
+            cursor = answer.cursor
+            if not cursor or cursor >> _SUBJECT_BITS > last:
+                return b"".join(parts)
 
     async def _archived(
         self,

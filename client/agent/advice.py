@@ -2,6 +2,7 @@
 
 from typing import Final
 
+from quorumbook.client.agent.answers import visible
 from quorumbook.client.agent.exchange import NO_BUDGET
 from quorumbook.client.agent.web_api import ApiError
 
@@ -37,7 +38,20 @@ _BY_CODE: Final = {
     "not_found": "Take numbers from search_events or list_orders.",
     "unknown_market": "Take the number of a market from search_events.",
     "unknown_order": "The order has filled, expired or been cancelled. See list_orders.",
-    "field_invalid": "Correct that value. A price is in USDC a share, such as 0.62.",
+    "field_invalid": (
+        "Correct that value. A price is in USDC a share, such as 0.62. Round shares down to at "
+        "most 2 decimals, and `spend` to 6."
+    ),
+    "spend_invalid": "`spend` is only for a buy. To sell, give `shares`.",
+    "nothing_to_reduce": "See list_positions, and list_orders for shares on offer.",
+    **dict.fromkeys(
+        ("size_below_minimum", "value_below_minimum"),
+        "Order more. To sell a small rest, call close_position.",
+    ),
+    **dict.fromkeys(
+        ("paused_post_only", "paused_cancel_only", "paused_halted"),
+        "Try again when get_market no longer shows a `halt`.",
+    ),
 }
 _BY_STATUS: Final = {
     "rejected": "The same call will not do better. get_market shows a market's state and limits.",
@@ -51,4 +65,4 @@ _BY_STATUS: Final = {
 def explain(error: ApiError) -> str:
     """Return what went wrong, and what to do next."""
     advice = _BY_CODE.get(error.code) or _BY_STATUS.get(error.status, _BY_STATUS["rejected"])
-    return f"{error.code}: {str(error).rstrip('.')}. {advice}"
+    return f"{error.code}: {visible(str(error)).rstrip('.')}. {advice}"

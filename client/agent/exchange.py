@@ -6,6 +6,7 @@ import httpx2
 from mcp.server.auth.middleware.auth_context import get_access_token
 
 from quorumbook.client.agent.answers import answer, utc
+from quorumbook.client.agent.market_answers import halt_in, read_pauses
 from quorumbook.client.agent.web_api import ApiError, ApiKey, Json, WebApi
 
 NO_BUDGET = "key_without_budget"
@@ -46,6 +47,7 @@ class Exchange:
         """Return a budget as a tool's answer."""
         is_real = await self.has_real_money()
         own = budget["subaccount"] or {}
+        without_bid = own.get("shares_without_bid", "0")
         return answer(
             state=budget["state"],
             remaining_usdc=budget["remaining"],
@@ -58,6 +60,8 @@ class Exchange:
             ends=utc(budget["expires_at"]),
             cash_usdc=own.get("cash"),
             result_usdc=own.get("result"),
+            shares_without_bid=None if without_bid == "0" else without_bid,
+            halt=halt_in(await read_pauses(self.api)),
             money="real" if is_real else "test",
             orders_allowed=self.allows_real_money or not is_real,
             owner_confirms_orders=self.requires_confirmation,

@@ -2,23 +2,48 @@
 
 import hashlib
 import socket
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import Final
 
 import uvicorn
 from mcp.server.auth.provider import AccessToken
 from mcp.server.auth.settings import AuthSettings
+from mcp.server.transport_security import TransportSecurityMiddleware, TransportSecuritySettings
 from prometheus_client import CONTENT_TYPE_LATEST, Metric, generate_latest
 from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily
 from pydantic import AnyHttpUrl
 from starlette.requests import Request
 from starlette.responses import JSONResponse, Response
+from starlette.types import ASGIApp, Receive, Scope, Send
 
 from quorumbook.client.agent.exchange import Exchange, read_budget
 from quorumbook.client.agent.server import AgentServer
 from quorumbook.client.agent.web_api import ApiError, ApiKey, WebApi
+from quorumbook.config.outgoing.messages import shown
 
 _SHUTDOWN_SECONDS: Final = 5
+_LOCAL_ORIGINS: Final = tuple(
+    f"{scheme}://{host}{port}"
+    for scheme in ("http", "https")
+    for host in ("127.0.0.1", "localhost", "[::1]")
+    for port in ("", ":*")
+)
+
+
+class OriginCheck:
+    """Answers 403 to the pages of other sites, before anything looks at a key."""
+
+    def __init__(self, app: ASGIApp, origins: Sequence[str]) -> None:
+        self._app = app
+        # Any Host header is accepted, as a proxy needs.
+        allowed = [*_LOCAL_ORIGINS, *origins]
+        settings = TransportSecuritySettings(validate_host=False, allowed_origins=allowed)
+        self._check = TransportSecurityMiddleware(settings).validate_request
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        """Pass on a request without an origin, or with one that is allowed."""
+        refusal = await self._check(Request(scope)) if scope["type"] == "http" else None
+        await (refusal or self._app)(scope, receive, send)
 
 
 class KeyVerifier:
@@ -62,11 +87,13 @@ class Readings:
         yield calls
 
 
-async def serve_http(exchange: Exchange, listener: socket.socket) -> None:
+async def serve_http(
+    exchange: Exchange, listener: socket.socket, origins: Sequence[str] = ()
+) -> None:
     """Answer `/mcp`, `/health` and `/metrics` until a signal comes."""
     # The exchange issues the keys. There is no OAuth server for clients to discover.
     auth = AuthSettings(
-        issuer_url=AnyHttpUrl(str(exchange.http.base_url)),
+        issuer_url=AnyHttpUrl(shown(str(exchange.http.base_url))),
         resource_server_url=None,
         validate_token_resource=False,
     )
@@ -82,9 +109,10 @@ async def serve_http(exchange: Exchange, listener: socket.socket) -> None:
 
     server.custom_route("/health", ["GET"])(health)
     server.custom_route("/metrics", ["GET"])(metrics)
-    # Without a `host`, any Host header is accepted, as a proxy needs. A page that reaches this port
-    # by DNS rebinding has no key.
-    app = server.streamable_http_app(host="")
+    # A restart ends every session, and some clients open no new one. Only a question to the owner
+    # needs a session. Without a `host`, `mcp` checks no headers itself.
+    is_stateless = not exchange.requires_confirmation
+    app = OriginCheck(server.streamable_http_app(host="", stateless_http=is_stateless), origins)
     config = uvicorn.Config(app, log_level="warning", timeout_graceful_shutdown=_SHUTDOWN_SECONDS)
     await uvicorn.Server(config).serve([listener])
 

@@ -1,24 +1,35 @@
 """The tools that read. Their docstrings are what a model learns about them."""
 
+import asyncio
 from typing import Annotated, Final, Literal
 
+from mcp.server.mcpserver.exceptions import ToolError
 from pydantic import Field
 
 from quorumbook.client.agent.answers import (
-    TEXT_MAX,
     UNTRUSTED_NOTICE,
+    amount_text,
     answer,
-    complement,
     page,
     present,
-    untrusted,
     utc,
 )
+from quorumbook.client.agent.books import book_of_others, open_orders
 from quorumbook.client.agent.exchange import Exchange
-from quorumbook.client.agent.web_api import Json
+from quorumbook.client.agent.market_answers import (
+    chosen_markets,
+    condition,
+    read_pauses,
+    short_event,
+    short_market,
+    titles,
+    whole_market,
+)
+from quorumbook.client.agent.web_api import ApiError, Json, WebApi
+from quorumbook.client.search_words import words_of
 
-MARKETS_SHOWN: Final = 10
-"""Of each event in a search."""
+PAYOUTS_SHOWN: Final = 5
+"""Beside the positions."""
 Market = Annotated[int, Field(ge=1, description="The number of a market")]
 AnyMarket = Annotated[int, Field(ge=0, description="The number of a market, or 0 for all")]
 Cursor = Annotated[str, Field(description="The `next_cursor` of the last answer")]
@@ -34,19 +45,34 @@ class ReadingTools:
 
     async def search_events(
         self,
-        words: Annotated[str, Field(description="Words that must all occur; none for all")] = "",
-        state: Literal["open", "over", "all"] = "open",
+        words: Annotated[str, Field(description="Words that must all occur, in any order")] = "",
+        state: Annotated[
+            Literal["open", "closed", "over", "all"],
+            Field(description="A closed event waits for its result, and one that is over has it"),
+        ] = "open",
         limit: Count = 5,
         cursor: Cursor = "",
+        sort: Annotated[
+            Literal["volume", "closing", "new"],
+            Field(description="First the most traded, the next to close, or the newest"),
+        ] = "volume",
     ) -> str:
-        """Find events and their markets, the most traded first.
+        """Find events and their markets; without words, all.
 
-        `buy_yes` and `buy_no` are the lowest prices on offer, in USDC a share.
+        `buy_yes` and `buy_no` are the lowest prices on offer, in USDC a share. A large event shows
+        the markets that the words name, and the likeliest. An event `closes` with its last market.
         """
-        found = await self._exchange.api.get(
-            "/v1/events", search=words, state=state, limit=limit, cursor=cursor
+        api = self._exchange.api
+        found = await api.get(
+            "/v1/events", search=words, state=state, sort=sort, limit=limit, cursor=cursor
         )
-        events = [_event(one) for one in found["data"]]
+        chosen = [
+            (event, chosen_markets(event, words_of(words), by_closing=sort == "closing"))
+            for event in found["data"]
+        ]
+        await _leave_out_own_prices(api, [one for _, markets in chosen for one in markets])
+        pauses = await read_pauses(api)
+        events = [short_event(event, markets, pauses) for event, markets in chosen]
         return page("events", events, found["next_cursor"], notice=UNTRUSTED_NOTICE)
 
     async def list_markets(
@@ -56,46 +82,40 @@ class ReadingTools:
         cursor: Cursor = "",
     ) -> str:
         """List the markets of an event that has more than a search shows."""
-        found = await self._exchange.api.get("/v1/markets", event=event, limit=limit, cursor=cursor)
-        markets = [_market(one) for one in found["data"]]
+        api = self._exchange.api
+        found = await api.get("/v1/markets", event=event, limit=limit, cursor=cursor)
+        await _leave_out_own_prices(api, found["data"])
+        pauses = await read_pauses(api)
+        markets = [short_market(one, pauses) for one in found["data"]]
         return page("markets", markets, found["next_cursor"], notice=UNTRUSTED_NOTICE)
 
     async def get_market(self, market: Market) -> str:
-        """Get a market with its rules, closing time, tick and fee. Read it before you trade."""
-        one = await self._exchange.api.get(f"/v1/markets/{market}")
-        event = await self._exchange.api.get(f"/v1/events/{one['event']}")
-        texts = {name: one[name] or event[name] for name in ("description", "rules", "source")}
-        fields = _market(one)
-        fields["untrusted"] = untrusted(TEXT_MAX, event=event["name"], title=one["name"], **texts)
-        return answer(
-            notice=UNTRUSTED_NOTICE,
-            **fields,
-            event=one["event"],
-            last_yes_price=one["last_price"],
-            tick=one["tick"],
-            least_shares=one["least_shares"],
-            taker_fee_bps=one["fee"]["taker_bps"],
-            volume_shares=one["volume"],
-            closes=utc(one["closes_at"]),
-            proposed_yes_payout=one["proposal"] and one["proposal"]["price"],
-        )
+        """Get a market with its rules, times, tick and fee. Read it before you trade.
+
+        It also says if trading is halted, and which texts were changed after trading began.
+        """
+        api = self._exchange.api
+        one = await api.get(f"/v1/markets/{market}")
+        event = await api.get(f"/v1/events/{one['event']}")
+        await _leave_out_own_prices(api, [one])
+        fields = whole_market(one, event, await read_pauses(api, market))
+        return answer(notice=UNTRUSTED_NOTICE, **fields)
 
     async def get_book(
         self, market: Market, outcome: Literal["yes", "no"] = "yes", levels: Count = 5
     ) -> str:
         """Get the prices at which you can buy and sell an outcome now, the best first.
 
-        Each level is [USDC a share, shares].
+        Each level is [USDC a share, shares]. Your own orders are left out.
         """
-        book = await self._exchange.api.get(f"/v1/markets/{market}/book", depth=levels + 1)
-        buy, sell = book["asks"], book["bids"]
-        if outcome == "no":
-            buy, sell = (
-                [[complement(price), shares] for price, shares in side] for side in (sell, buy)
-            )
+        api = self._exchange.api
+        shown = await api.get(f"/v1/markets/{market}")
+        book = await book_of_others(api, market, levels + 1, await open_orders(api, market))
+        sell, buy = ([list(map(amount_text, one)) for one in side] for side in book.of(outcome))
         return answer(
             market=market,
             outcome=outcome,
+            halt=condition(shown, await read_pauses(api, market)).get("halt"),
             you_can_buy=buy[:levels],
             you_can_sell=sell[:levels],
             complete=max(len(buy), len(sell)) <= levels,
@@ -116,14 +136,19 @@ class ReadingTools:
     async def list_fills(
         self, market: AnyMarket = 0, limit: Count = 20, cursor: Cursor = ""
     ) -> str:
-        """List your trades, the newest first. One may take a second to appear."""
+        """List your trades, and the payouts of resolved markets, the newest first.
+
+        One may take a second to appear. For older payouts, name their market.
+        """
         found = await self._exchange.api.get("/v1/fills", market=market, limit=limit, cursor=cursor)
         fills = [
             {**_order_terms(one), "shares": one["shares"], "fee_usdc": one["fee"]}
             | {"time": utc(one["time"])}
             for one in found["data"]
         ]
-        return page("fills", fills, found["next_cursor"])
+        payouts = {} if cursor else await self._payouts(market, limit)
+        notice = UNTRUSTED_NOTICE if "payouts" in payouts else None
+        return page("fills", fills, found["next_cursor"], notice=notice, **payouts)
 
     async def list_orders(
         self, market: AnyMarket = 0, limit: Count = 20, cursor: Cursor = ""
@@ -139,14 +164,23 @@ class ReadingTools:
         return page("orders", orders, found["next_cursor"])
 
     async def list_positions(self, limit: Count = 50, cursor: Cursor = "") -> str:
-        """List the shares that you hold, with their value and profit at today's prices."""
-        held = (await self._exchange.api.get("/v1/positions"))["data"]
-        after = int(cursor) if cursor.isdecimal() else 0
+        """List the shares that you hold, and your latest payouts.
+
+        The value is what others bid for them now, before fees. Shares without a bid count as 0.
+        """
+        if cursor and not cursor.isdecimal():
+            raise ToolError("Pass `cursor` exactly as the last answer gave it, or leave it out.")
+        api, after = self._exchange.api, int(cursor or 0)
+        held = (await api.get("/v1/positions"))["data"]
         later = sorted(
             (one for one in held if one["market"] > after), key=lambda one: one["market"]
         )
         next_cursor = str(later[limit - 1]["market"]) if len(later) > limit else None
-        return page("positions", [_position(one) for one in later[:limit]], next_cursor)
+        markets, pauses = await _markets_of(api, later[:limit]), await read_pauses(api)
+        positions = [_position(one, markets.get(one["market"]), pauses) for one in later[:limit]]
+        payouts = {} if cursor else await self._payouts(0, PAYOUTS_SHOWN)
+        notice = UNTRUSTED_NOTICE if positions or "payouts" in payouts else None
+        return page("positions", positions, next_cursor, notice=notice, **payouts)
 
     async def get_balance(self) -> str:
         """Get your cash."""
@@ -157,40 +191,62 @@ class ReadingTools:
         """Get what remains of your budget, your other limits, and whether the money is real."""
         return await self._exchange.describe(await self._exchange.budget())
 
+    async def _payouts(self, market: int, limit: int) -> Json:
+        """Return the fields about the newest payouts. A list must not wait for the history."""
+        exchange = self._exchange
+        api = WebApi(exchange.http, exchange.key, retry_seconds=0)
+        try:
+            found = await api.get("/v1/activity", kind="redeem", market=market, limit=limit)
+            markets = await _markets_of(api, found["data"])
+        except ApiError as error:
+            return {"payouts_unknown": f"They cannot be read now: {error.code}."}
+        payouts = [
+            present(
+                market=one["market"],
+                untrusted=titles(markets[one["market"]]) if one["market"] in markets else None,
+                yes_payout=one["price"],
+                shares=one["shares"],
+                paid_usdc=one["amount"],
+                time=utc(one["time"]),
+            )
+            for one in found["data"]
+        ]
+        return present(payouts=payouts or None, more_payouts=bool(found["next_cursor"]) or None)
 
-def _event(event: Json) -> Json:
-    markets = event["markets"]
-    return present(
-        event=event["id"],
-        untrusted=untrusted(title=event["name"], category=event["category"]),
-        exactly_one_market_wins=event["kind"] != "independent" or None,
-        closes=utc(event["closes_at"]),
-        markets=[_market(one) for one in markets[:MARKETS_SHOWN]],
-        more_markets=max(len(markets) - MARKETS_SHOWN, 0) or None,
-    )
+
+async def _markets_of(api: WebApi, items: list[Json]) -> dict[int, Json]:
+    """Return the markets that these items name, by number."""
+    if not items:
+        return {}
+    numbers = ",".join(str(one["market"]) for one in items)
+    found = await api.get("/v1/markets", ids=numbers, limit=len(items))
+    return {one["id"]: one for one in found["data"]}
 
 
-def _market(market: Json) -> Json:
-    return present(
-        market=market["id"],
-        untrusted=untrusted(title=market["name"]),
-        state=market["state"],
-        buy_yes=market["ask"],
-        buy_no=complement(market["bid"]),
-        yes_payout=market["result"],
-    )
+async def _leave_out_own_prices(api: WebApi, markets: list[Json]) -> None:
+    """Change `bid` and `ask` of these markets to the best prices of others."""
+    own = await open_orders(api, markets[0]["id"] if len(markets) == 1 else 0) if markets else []
+    numbers = {one["market"] for one in own}
+    quoted = [one for one in markets if one["id"] in numbers]
+    books = await asyncio.gather(*(book_of_others(api, one["id"], 1, own) for one in quoted))
+    for market, book in zip(quoted, books, strict=True):
+        market["bid"], market["ask"] = (amount_text(side[0][0]) if side else None for side in book)
 
 
 def _order_terms(one: Json) -> Json:
     return {name: one[name] for name in ("order_id", "market", "side", "outcome", "price")}
 
 
-def _position(one: Json) -> Json:
+def _position(one: Json, market: Json | None, pauses: list[Json]) -> Json:
+    without_bid = one.get("without_bid")
     return present(
         market=one["market"],
+        untrusted=market and titles(market),
+        **(condition(market, pauses) if market else {}),
         yes_shares=one["yes"],
         no_shares=one["no"],
         average_price=one["average_price"],
         value_usdc=one["value"],
         profit_usdc=one["profit"],
+        shares_without_bid=None if without_bid == "0" else without_bid,
     )

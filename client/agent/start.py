@@ -2,13 +2,17 @@
 
 import asyncio
 import os
+import re
 import socket
 import sys
+from collections.abc import Sequence
 from contextlib import suppress
 from importlib.util import find_spec
 from pathlib import Path
 from typing import Final
 from urllib.parse import urlsplit
+
+from quorumbook.config.outgoing.messages import RequestError, shown
 
 URL_VARIABLE: Final = "QUORUMBOOK_URL"
 KEY_VARIABLE: Final = "QUORUMBOOK_AGENT_KEY"
@@ -18,25 +22,38 @@ URL_HELP: Final = f"Address of the exchange's web API. Default: ${URL_VARIABLE},
 HTTP_HELP: Final = "Serve streamable HTTP at this address, instead of standard input and output."
 REAL_MONEY_HELP: Final = "Allow orders on an exchange with real money."
 CONFIRM_HELP: Final = "Ask the owner before each order. Orders fail if the MCP client cannot ask."
+ORIGIN_HELP: Final = "With --http, also serve requests with this Origin header. Can be repeated."
 
 
 class StartError(Exception):
     """The server cannot start. The text says what to change."""
 
 
-def serve(url: str | None, http: str | None, *, real_money: bool, confirm: bool) -> None:
+def serve(
+    url: str | None,
+    http: str | None,
+    *,
+    real_money: bool,
+    confirm: bool,
+    origins: Sequence[str] = (),
+) -> None:
     """Run until standard input ends, or with `http` until a signal comes. Raises StartError."""
     address = _web_address(url or os.environ.get(URL_VARIABLE) or DEFAULT_URL)
+    if origins and not http:
+        raise StartError("--allow-origin needs --http")
+    allowed = [_origin(one) for one in origins]
     if not (find_spec("mcp") and find_spec("prometheus_client")):
         raise StartError(
             "the MCP server needs more packages: pip install './quorumbook-client[agent]', "
             "or '.[agent]' for the whole project"
         )
     with suppress(KeyboardInterrupt):
-        asyncio.run(_serve(address, http, real_money=real_money, confirm=confirm))
+        asyncio.run(_serve(address, http, allowed, real_money=real_money, confirm=confirm))
 
 
-async def _serve(url: str, http: str | None, *, real_money: bool, confirm: bool) -> None:
+async def _serve(
+    url: str, http: str | None, origins: list[str], *, real_money: bool, confirm: bool
+) -> None:
     from quorumbook.client.agent import exchange, http_server, server, web_api  # noqa: PLC0415
 
     try:
@@ -44,7 +61,11 @@ async def _serve(url: str, http: str | None, *, real_money: bool, confirm: bool)
     except ValueError as error:
         advice = f"set {KEY_VARIABLE} to what `quorumbook agent create` or the page has shown"
         raise StartError(f"{advice}: {error}") from None
-    async with web_api.connect(url) as connections:
+    try:
+        pool = web_api.connect(url)
+    except RequestError as error:
+        raise StartError(f"{shown(url)} {error}") from None
+    async with pool as connections:
         reached = exchange.Exchange(connections, key, real_money, confirm)
         if not http:
             await server.AgentServer(reached).run_stdio_async()
@@ -52,9 +73,9 @@ async def _serve(url: str, http: str | None, *, real_money: bool, confirm: bool)
         with _listen(http) as listener:
             host = http.rpartition(":")[0] or "127.0.0.1"
             sys.stderr.write(
-                f"MCP server for {url}: http://{host}:{listener.getsockname()[1]}/mcp\n"
+                f"MCP server for {shown(url)}: http://{host}:{listener.getsockname()[1]}/mcp\n"
             )
-            await http_server.serve_http(reached, listener)
+            await http_server.serve_http(reached, listener, origins)
 
 
 def _web_address(text: str) -> str:
@@ -65,6 +86,14 @@ def _web_address(text: str) -> str:
         if has_host and parts.path.rstrip("/") in {"", "/v1"}:
             return f"{parts.scheme}://{parts.netloc}"
     raise StartError(f"{text!r} is not the address of a web API, such as {DEFAULT_URL}")
+
+
+def _origin(text: str) -> str:
+    origin = text.strip().removesuffix("/")
+    if not re.fullmatch(r"[A-Za-z][\w+.-]*://[^/?#@*\s]+", origin):
+        raise StartError(f"--allow-origin takes an origin such as https://example.com: {text!r}")
+    # A browser leaves out the default port.
+    return origin.removesuffix({"http": ":80", "https": ":443"}.get(origin.split(":")[0], ""))
 
 
 def _listen(address: str) -> socket.socket:

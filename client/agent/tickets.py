@@ -11,6 +11,8 @@ from quorumbook.client.agent.web_api import ApiKey, Json
 
 TICKET_SECONDS: Final = 90
 """With all retries this stays within the two minutes for which the web API knows an order."""
+OWNER_SECONDS: Final = 300
+"""How long a ticket lasts if the owner must confirm it. Before it is placed, it is looked up."""
 _SIGNATURE_DIGITS: Final = 16
 
 
@@ -27,22 +29,30 @@ class Ticket(msgspec.Struct, array_like=True, frozen=True):
     """0 for an order that fills at once or not at all."""
     valid_until: int
     nonce: bytes = msgspec.field(default_factory=lambda: secrets.token_bytes(6))
+    prepared_at: int = 0
+    """0 in a ticket of an older version."""
+    reduce_only: bool = False
+    self_trade: str = ""
 
     def order(self) -> Json:
         """Return the body of the order's request."""
-        size = {"shares": self.shares} if self.shares else {"spend": self.spend}
+        given = {"shares": self.shares, "spend": self.spend, "reduce_only": self.reduce_only}
+        given["self_trade"] = self.self_trade
         duration = (
             {"time_in_force": "gtd", "expires_at": self.expires_at * 1_000}
             if self.expires_at
             else {"time_in_force": "ioc"}
         )
         terms = {"market": self.market, "side": self.side, "outcome": self.outcome}
-        return {**terms, "price": self.price, **size, **duration}
+        given = {name: one for name, one in given.items() if one}
+        return {**terms, "price": self.price, **given, **duration}
 
     def describe(self) -> str:
         """Return the order in words. They contain nothing that a market's author has written."""
         outcome = self.outcome.upper()
-        size = f"{self.shares} {outcome}" if self.shares else f"{outcome} for {self.spend} USDC"
+        size = f"{self.shares} {outcome}".strip()
+        if self.spend:
+            size += f" for {self.spend} USDC"
         bound = "or less" if self.side == "buy" else "or more"
         return f"{self.side} {size} in market {self.market} at {self.price} USDC a share {bound}"
 

@@ -1,37 +1,49 @@
 """The tools that write. Their docstrings are what a model learns about them.
 
-The engine enforces the budget. The checks here only keep an agent from trading where its owner does
-not expect it.
+The web API checks an order's terms, and the engine enforces the budget. The checks here only keep
+an agent from trading where its owner does not expect it.
 """
 
 import time
 from collections.abc import Awaitable, Callable
+from decimal import Decimal
 from typing import Annotated, Any, Final, Literal
 from uuid import uuid4
 
-from mcp.server.mcpserver import AcceptedElicitation, Context, Elicit, ElicitationResult, Resolve
+from mcp.server.mcpserver import Context, Elicit, ElicitationResult, Resolve
 from mcp.server.mcpserver.exceptions import ToolError
-from pydantic import BaseModel, Field
+from msgspec.structs import replace
+from pydantic import Field
 
-from quorumbook.client.agent.answers import UNTRUSTED_NOTICE, answer, decimal_text, untrusted, utc
+from quorumbook.client.agent.answers import (
+    UNTRUSTED_NOTICE,
+    amount_text,
+    answer,
+    decimal_text,
+    fills_money,
+    present,
+    utc,
+)
+from quorumbook.client.agent.consent import Consent, check_consent, check_may_order, question
 from quorumbook.client.agent.exchange import Exchange
+from quorumbook.client.agent.market_answers import titles
 from quorumbook.client.agent.reading import AnyMarket, Market
-from quorumbook.client.agent.tickets import TICKET_SECONDS, Ticket
-from quorumbook.client.agent.web_api import ApiError, Json
+from quorumbook.client.agent.tickets import OWNER_SECONDS, TICKET_SECONDS, Ticket
+from quorumbook.client.agent.web_api import ApiError, Json, WebApi
 
 REST_MINUTES: Final = 10
 REST_MINUTES_MAX: Final = 24 * 60
 _AMOUNT_MAX: Final = 1e9
+_STOPS_AT_OWN: Final = "An order stops where it meets one of your owner, or one of your own."
+_EXPIRED: Final = (
+    "The ticket has expired, and this call has placed nothing. If you confirmed it before, look at "
+    "list_orders and list_fills. Otherwise call prepare_order again."
+)
+_OrderId = Annotated[str, Field(pattern="^[0-9]{1,19}$")] | Annotated[int, Field(ge=1)]
 
 
 def _amount(description: str) -> Any:  # noqa: ANN401
     return Field(ge=0, le=_AMOUNT_MAX, description=description)
-
-
-class Consent(BaseModel):
-    """The owner's answer."""
-
-    place: bool = Field(title="Place this order")
 
 
 class TradingTools:
@@ -58,10 +70,9 @@ class TradingTools:
         ] = REST_MINUTES,
     ) -> str:
         """Check an order and show what it would do now. Nothing is traded until confirm_order."""
-        _check_size(side, shares, spend)
-        await self._check_may_order()
+        budget = await check_may_order(self._exchange)
         api, now = self._exchange.api, int(time.time())
-        valid_until = now + TICKET_SECONDS
+        seconds = OWNER_SECONDS if self._exchange.requires_confirmation else TICKET_SECONDS
         ticket = Ticket(
             market,
             side,
@@ -70,23 +81,29 @@ class TradingTools:
             decimal_text(shares) if shares else "",
             decimal_text(spend) if spend else "",
             # At least until the ticket ends, so that every valid ticket can be placed.
-            max(now + 60 * rest_minutes, valid_until + 30) if rest_minutes and shares else 0,
-            valid_until,
+            now + max(60 * rest_minutes, seconds + 30) if rest_minutes and not spend else 0,
+            now + seconds,
+            prepared_at=now,
+            # Under rules 3, the default would cancel the owner's orders too.
+            self_trade="" if budget.get("spares_owner") else "cancel_taker",
         )
-        preview = await api.send("POST", "/v1/orders/preview", ticket.order())
-        if preview["code"] != "ok":
-            raise ApiError("rejected", preview["code"], preview["message"])
+        ticket, preview = await _previewed(api, ticket)
         shown = await api.get(f"/v1/markets/{market}")
+        buys_shares = side == "buy" and preview["filled"] != "0"
         return answer(
             notice=UNTRUSTED_NOTICE,
             order=ticket.describe(),
-            untrusted=untrusted(event=shown["event_name"], title=shown["name"]),
+            untrusted=titles(shown),
+            rules_changed=shown["rules_changed"] or None,
+            closes=utc(shown["closes_at"]),
             would_fill_shares=preview["filled"],
             would_rest_shares=preview["rests"],
-            **_money(preview),
+            **_would_not_fill(ticket, preview),
+            **fills_money(preview),
+            payout_if_it_wins_usdc=preview["filled"] if buys_shares else None,
             expires=utc(ticket.expires_at * 1_000),
             ticket=ticket.write(self._exchange.key),
-            next=f"Nothing is traded yet. Call confirm_order within {TICKET_SECONDS} seconds.",
+            next=f"Nothing is traded yet. Call confirm_order within {seconds} seconds.",
         )
 
     def confirm_order_tool(self) -> Callable[..., Awaitable[str]]:
@@ -97,14 +114,22 @@ class TradingTools:
             consent: Annotated[ElicitationResult[Consent], Resolve(self._ask_owner)],
         ) -> str:
             """Place a prepared order. Repeating this call with the same ticket trades only once."""
-            if not (isinstance(consent, AcceptedElicitation) and consent.data.place):
-                raise ToolError("Your owner has declined this order. Do not offer it again.")
-            return await self._place(self._valid(ticket))
+            order = self._read(ticket)
+            # Looked up after the owner's answer too: another call may have placed it meanwhile.
+            placed = await self._placed_before(order)
+            if placed is None:
+                if time.time() > order.valid_until:
+                    raise ToolError(_EXPIRED)
+                check_consent(consent)
+                placed = await self._exchange.api.send(
+                    "POST", "/v1/orders", order.order(), idempotency_key=order.idempotency_key()
+                )
+            return await self._describe(order, placed)
 
         return confirm_order
 
     async def cancel(
-        self, order_id: Annotated[int, Field(ge=1, description="From list_orders")]
+        self, order_id: Annotated[_OrderId, Field(description="From list_orders")]
     ) -> str:
         """Cancel an open order. This works whatever your budget is."""
         await self._write("DELETE", f"/v1/orders/{order_id}")
@@ -139,77 +164,105 @@ class TradingTools:
         api = self._exchange.api
         return await api.send(method, path, body, query=query, idempotency_key=str(uuid4()))
 
-    async def _check_may_order(self) -> None:
-        await self._exchange.budget()
-        if not self._exchange.allows_real_money and await self._exchange.has_real_money():
-            raise ToolError(
-                "This exchange has real money, and orders are switched off. "
-                "Only your owner can allow them, by starting this server with --real-money."
-            )
-
-    def _valid(self, text: str) -> Ticket:
+    def _read(self, text: str) -> Ticket:
         ticket = Ticket.read(text, self._exchange.key)
         if ticket is None:
             raise ToolError("This is no ticket of yours. Pass it exactly as prepare_order gave it.")
-        if time.time() > ticket.valid_until:
-            raise ToolError(
-                "The ticket has expired, and this call has placed nothing. If you confirmed it "
-                "before, look at list_orders and list_fills. Otherwise call prepare_order again."
-            )
         return ticket
 
     async def _ask_owner(self, ticket: str, context: Context) -> Consent | Elicit[Consent]:
         """Return the question, if any. One call can run this twice, so it changes nothing."""
-        order = self._valid(ticket)
-        await self._check_may_order()
+        order = self._read(ticket)
+        if time.time() > order.valid_until or await self._placed_before(order):
+            return Consent(place=False)  # There is nothing to decide.
+        await check_may_order(self._exchange)
         if not self._exchange.requires_confirmation:
             return Consent(place=True)
-        if not _can_ask(context):
-            raise ToolError(
-                "Your owner wants to confirm each order, but this MCP client cannot ask. "
-                "Tell your owner to use another client, or to start this server without --confirm."
-            )
-        market = await self._exchange.api.get(f"/v1/markets/{order.market}")
-        title = " / ".join(untrusted(event=market["event_name"], title=market["name"]).values())
-        return Elicit(f'The agent wants to {order.describe()}. The market is "{title}".', Consent)
+        text = await question(self._exchange, context, order.describe(), order.market)
+        until = time.strftime("%H:%M:%S", time.gmtime(order.valid_until))
+        seconds = order.valid_until - order.prepared_at if order.prepared_at else TICKET_SECONDS
+        limit = f"Answer within {seconds} seconds of its preparation, by {until} UTC."
+        return Elicit(f"{text} {limit}", Consent)
 
-    async def _place(self, ticket: Ticket) -> str:
-        placed = await self._exchange.api.send(
-            "POST", "/v1/orders", ticket.order(), idempotency_key=ticket.idempotency_key()
-        )
-        may_rest = bool(ticket.expires_at) and placed["filled"] != ticket.shares
+    async def _placed_before(self, ticket: Ticket) -> Json | None:
+        """Return the first answer to a ticket's order, unless sending it again would return that.
+
+        Raises ApiError.
+        """
+        prepared_at = ticket.prepared_at or ticket.valid_until - TICKET_SECONDS
+        is_new = time.time() <= min(ticket.valid_until, prepared_at + TICKET_SECONDS)
+        if is_new and not self._exchange.requires_confirmation:
+            return None
+        query: Json = {"idempotency_key": ticket.idempotency_key(), "from": prepared_at * 1_000}
+        try:
+            return await self._exchange.api.get("/v1/placed-order", **query)
+        except ApiError as error:
+            if error.code == "not_found" or time.time() > ticket.valid_until:
+                return None
+            # An earlier call may have placed it, so "nothing happened" would be wrong.
+            if error.status == "refused":
+                raise ApiError("unknown", "outcome_unknown", str(error)) from None
+            raise
+
+    async def _describe(self, ticket: Ticket, placed: Json) -> str:
         return answer(
             order=ticket.describe(),
             order_id=placed["order_id"],
             filled_shares=placed["filled"],
-            **_money(placed),
-            rest_is_open_until=utc(ticket.expires_at * 1_000) if may_rest else None,
+            **fills_money(placed),
+            **await self._rest(ticket, placed),
             placed_by_an_earlier_call=placed["repeated"] or None,
         )
 
+    async def _rest(self, ticket: Ticket, placed: Json) -> Json:
+        """Return the fields about what did not fill at once."""
+        unfilled = Decimal(ticket.shares or 0) - Decimal(placed["filled"])
+        fields = {"unfilled_shares": amount_text(unfilled)} if ticket.shares else {}
+        if ticket.spend and (placed["total"] or placed["filled"] == "0"):
+            unspent = Decimal(ticket.spend) - Decimal(placed["total"] or 0)
+            return fields | {"unspent_usdc": amount_text(unspent)}
+        if unfilled <= 0:
+            return fields
+        if not ticket.expires_at:
+            return fields | {"note": "The unfilled shares were cancelled. Nothing stays on offer."}
+        api = WebApi(self._exchange.http, self._exchange.key, retry_seconds=0)
+        try:
+            rest = await api.get(f"/v1/orders/{placed['order_id']}")
+        except ApiError as error:
+            note = "See list_orders for whether the rest is open."
+            if error.code == "not_found":
+                note = (
+                    "The rest is not open: it was cancelled, or has filled since. "
+                    f"See list_fills. {_STOPS_AT_OWN}"
+                )
+            return fields | {"note": note}
+        until = utc(rest["expires_at"])
+        return fields | present(open_shares=rest["remaining"], rest_is_open_until=until)
 
-def _check_size(side: str, shares: float, spend: float) -> None:
-    if bool(shares) == bool(spend):
-        raise ToolError("Give either `shares` or `spend`.")
-    if spend and side == "sell":
-        raise ToolError("`spend` is only for a buy. To sell, give `shares`.")
-    for name, amount, places in (("shares", shares, 2), ("spend", spend, 6)):
-        if round(amount, places) != amount:
-            raise ToolError(f"Round `{name}` down to at most {places} decimals.")
+
+async def _previewed(api: WebApi, ticket: Ticket) -> tuple[Ticket, Json]:
+    """Return an order that the exchange would accept, and its preview. Raises ApiError."""
+    preview = await api.send("POST", "/v1/orders/preview", ticket.order())
+    if ticket.side == "sell" and preview["code"] in {"size_below_minimum", "value_below_minimum"}:
+        # The whole rest of a position may be below the minimum, if it is sold at once.
+        ticket = replace(ticket, expires_at=0, reduce_only=True)
+        preview = await api.send("POST", "/v1/orders/preview", ticket.order())
+    if preview["code"] != "ok":
+        raise ApiError("rejected", preview["code"], preview["message"])
+    return ticket, preview
 
 
-def _money(fills: Json) -> Json:
-    if fills["average_price"] is None:
+def _would_not_fill(ticket: Ticket, preview: Json) -> Json:
+    """Return the fields about the part of an order that would neither fill nor rest."""
+    if ticket.spend:
+        unspent = Decimal(ticket.spend) - Decimal(preview["total"])
+        return {"would_not_spend_usdc": amount_text(unspent)}
+    lost = Decimal(ticket.shares) - Decimal(preview["filled"]) - Decimal(preview["rests"])
+    if not lost:
         return {}
-    return {
-        "average_price": fills["average_price"],
-        "fee_usdc": fills["fee"],
-        "total_usdc": fills["total"],
-    }
-
-
-def _can_ask(context: Context) -> bool:
-    declared = context.client_capabilities
-    ways = declared.elicitation if declared else None
-    # A client that names no way can show forms.
-    return ways is not None and (ways.form is not None or ways.url is None)
+    note = f"{_STOPS_AT_OWN} Choose another price, or cancel your own order."
+    if not ticket.expires_at:
+        note = f"Too little is offered at this price. {_STOPS_AT_OWN}"
+    if ticket.reduce_only:
+        note = f"A sale below the market's minimum cannot stay on offer. {note}"
+    return {"would_be_cancelled_shares": amount_text(lost), "note": note}

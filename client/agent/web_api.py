@@ -11,6 +11,11 @@ from urllib.parse import urlencode
 import httpx2
 import msgspec
 
+from quorumbook.config.outgoing.certificates import tls_context
+from quorumbook.config.outgoing.messages import shown
+from quorumbook.config.outgoing.proxies import usable_proxy_of
+from quorumbook.config.outgoing.retries import PASSING_STATUSES, retry_after_s
+
 RETRY_SECONDS: Final = 15.0
 """Longer than a failover or the restart of a web process, shorter than MCP clients wait."""
 REQUEST_SECONDS: Final = 10.0
@@ -52,8 +57,14 @@ class ApiKey:
 
 
 def connect(url: str) -> httpx2.AsyncClient:
-    """Return a pool of connections to the web API at this address."""
-    return httpx2.AsyncClient(base_url=url, timeout=REQUEST_SECONDS)
+    """Return a pool of connections to the web API at this address. Raises RequestError."""
+    return httpx2.AsyncClient(
+        base_url=url,
+        timeout=REQUEST_SECONDS,
+        trust_env=False,
+        proxy=usable_proxy_of(url),
+        verify=tls_context(),
+    )
 
 
 class WebApi:
@@ -107,8 +118,10 @@ class WebApi:
             headers |= {"X-API-Key": self._key.id, "X-Timestamp": stamp, "X-Signature": signature}
         is_write = bool(idempotency_key)
         try:
-            response = await self._http.request(method, target, content=body, headers=headers)
-        except httpx2.HTTPError as error:
+            # The pool's own limit holds for each read, and an answer can come byte by byte.
+            async with asyncio.timeout(REQUEST_SECONDS):
+                response = await self._http.request(method, target, content=body, headers=headers)
+        except (httpx2.HTTPError, TimeoutError) as error:
             may_have_run = is_write and not isinstance(error, _NOT_SENT)
             raise self._no_answer(type(error).__name__, may_have_run=may_have_run) from None
         answer = _decode(response.content)
@@ -118,12 +131,18 @@ class WebApi:
             where = f"{answer['field']}: " if answer.get("field") else ""
             raise ApiError(answer["status"], answer["code"], where + answer["message"], answer)
         cause = f"HTTP {response.status_code}"
-        if response.is_server_error or response.status_code == 429:  # A proxy's own page.
-            raise self._no_answer(cause, may_have_run=is_write)
-        raise ApiError("rejected", "wrong_address", f"no web API at {self._http.base_url}: {cause}")
+        if response.is_server_error or response.status_code in PASSING_STATUSES:  # From a proxy.
+            failure = self._no_answer(cause, may_have_run=is_write)
+            failure.wait_seconds = retry_after_s(response.headers) or 0
+            raise failure
+        raise ApiError("rejected", "wrong_address", f"no web API at {self._address}: {cause}")
+
+    @property
+    def _address(self) -> str:
+        return shown(str(self._http.base_url))
 
     def _no_answer(self, cause: str, *, may_have_run: bool) -> ApiError:
-        message = f"{self._http.base_url} does not answer ({cause})"
+        message = f"{self._address} does not answer ({cause})"
         if may_have_run:
             return ApiError("unknown", "outcome_unknown", message)
         return ApiError("refused", "exchange_unreachable", message)

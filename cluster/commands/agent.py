@@ -42,11 +42,18 @@ def command() -> None:
 @command.command("serve", short_help="run the MCP server")
 @click.option("--url", help=start.URL_HELP)
 @click.option("--http", metavar="[HOST:]PORT", help=start.HTTP_HELP)
+@click.option("--allow-origin", "origins", metavar="ORIGIN", multiple=True, help=start.ORIGIN_HELP)
 @_real_money_option
 @_confirm_option
 @json_option
 def serve(
-    url: str | None, http: str | None, *, real_money: bool, confirm: bool, as_json: bool
+    url: str | None,
+    http: str | None,
+    *,
+    origins: tuple[str, ...],
+    real_money: bool,
+    confirm: bool,
+    as_json: bool,
 ) -> None:
     """Serve an agent's tools over MCP. It talks only to the web API.
 
@@ -57,7 +64,7 @@ def serve(
     """
     del as_json  # Standard output is the protocol's. The option only makes an error JSON.
     with failures_explained(start.StartError):
-        start.serve(url, http, real_money=real_money, confirm=confirm)
+        start.serve(url, http, real_money=real_money, confirm=confirm, origins=origins)
 
 
 @command.command("create", short_help="give an agent a subaccount, a budget and a key")
@@ -148,11 +155,12 @@ def create(
 def report(account: str, name: str | None, *, data: Path) -> Result:
     """Show the result, the budget and the refused attempts of ACCOUNT's agents, or of NAME.
 
-    The result counts shares at the middle of their book.
+    The result counts shares as what other owners bid for them, or as what a proposed result pays.
 
     Example: quorumbook agent report alice
     """
     from quorumbook.cluster.web.agents import report_on
+    from quorumbook.cluster.web.views.amounts import shares_text
 
     with failures_explained(ClientError, ValueError):
         owner = _owner(data, account)
@@ -166,7 +174,13 @@ def report(account: str, name: str | None, *, data: Path) -> Result:
     text = [Table(columns, rows, "amounts in USDC"), *map(_refusals, records)]
     if not records:
         return Result({"agents": []}, f"{account} has no agents")
-    return Result({"agents": records}, *(table for table in text if table.rows))
+    notes = [
+        f"{one['name']}: nobody else bids for {shares_text(one['lots_without_bid'])} of its "
+        "shares now, so they count as 0"
+        for one in records
+        if one["lots_without_bid"]
+    ]
+    return Result({"agents": records}, text[0], *notes, *(one for one in text[1:] if one.rows))
 
 
 @command.command("stop", short_help="end an agent, and return its cash")
@@ -220,6 +234,7 @@ def _record(found: "AgentReport") -> dict[str, Any]:
         "returned": approval.returned,
         "cash": found.cash,
         "positions_value": found.positions_value,
+        "lots_without_bid": found.lots_without_bid,
         "budget": approval.spend,
         "remaining": approval.remaining,
         "ends_ns": approval.expiry_ns,

@@ -23,10 +23,9 @@ from quorumbook.cluster.web.http.operations import Access
 from quorumbook.cluster.web.installation import existing_server_key
 from quorumbook.cluster.web.login.refusals import RefusedAttempt
 from quorumbook.cluster.web.processes import find_web
+from quorumbook.cluster.web.venue.agent_worth import worth_of
 from quorumbook.cluster.web.venue.approvals import FIRST_RULES
-from quorumbook.cluster.web.views.amounts import share_price
 from quorumbook.node.domain.commands import MAX_SLOT
-from quorumbook.node.domain.units import PRICE_SCALE
 
 
 class Owner(NamedTuple):
@@ -50,10 +49,12 @@ class AgentReport(NamedTuple):
     cash: int
     positions_value: int
     refusals: list[RefusedAttempt]
+    lots_without_bid: int = 0
+    """They count as 0."""
 
     @property
     def result(self) -> int:
-        """Its profit at today's prices."""
+        """Its profit if it sold its shares to other owners now."""
         approval = self.agent.approval
         return self.cash + self.positions_value + approval.returned - approval.deposited
 
@@ -132,25 +133,9 @@ def stop_agent(data: Path, owner: Owner, agent: Agent) -> None:
 def report_on(data: Path, owner: Owner, agent: Agent) -> AgentReport:
     """Return an agent's money and its refused attempts. Raises DeploymentError."""
     account = agent.approval.account
-
-    async def money(client: Client) -> tuple[int, int]:
-        record, value = await client.queries.account(account), 0
-        assert record is not None
-        for held in await client.queries.positions(account):
-            price = await _price(client, held.market)
-            if price is not None:
-                value += (held.yes_free + held.yes_locked) * price
-                value += (held.no_free + held.no_locked) * (PRICE_SCALE - price)
-        return record.cash_free + record.cash_locked, value
-
-    cash, value = read(data, money, owner.key)
-    return AgentReport(agent, cash, value, refusals_of(data, account, agent.approval.slot))
-
-
-async def _price(client: Client, number: int) -> int | None:
-    market, depth = await client.queries.market(number), await client.queries.depth(number)
-    bid, ask = (side[0].price if side else 0 for side in (depth.bids, depth.asks))
-    return share_price(bid, ask, market.last_price if market else 0)
+    worth = read(data, lambda client: worth_of(client.queries, [account]), owner.key)[account]
+    refusals = refusals_of(data, account, agent.approval.slot)
+    return AgentReport(agent, worth.cash, worth.value, refusals, worth.lots_without_bid)
 
 
 def _approvals(data: Path, owner: Owner) -> list[ApprovalRecord]:

@@ -35,6 +35,7 @@ from quorumbook.cluster.web.routes import (
     leaderboard,
     money,
     operator,
+    order_checks,
     orders,
     past_operations,
     public,
@@ -48,7 +49,7 @@ from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.settings import origin_of
 
 _TOPICS: Final = (
-    *(orders, shares, public, past_operations, account, approvals, money, session),
+    *(orders, order_checks, shares, public, past_operations, account, approvals, money, session),
     *(series, leaderboard),
     *(access, catalogue_editing, development_wallet, operator, revenue, system),
 )

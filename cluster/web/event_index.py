@@ -4,6 +4,7 @@ from collections.abc import Callable
 from typing import Final, NamedTuple
 
 from quorumbook.client.record_types.records import EventRecord
+from quorumbook.client.search_words import fold
 from quorumbook.cluster.web.catalogue import Catalogue, Kind
 from quorumbook.cluster.web.venue.market_lists import SETTLED_STATES
 from quorumbook.cluster.web.venue.markets import Markets
@@ -99,7 +100,7 @@ class EventIndex:
             self.stage(number),
             about.category.casefold(),
             about.series,
-            " ".join(texts).casefold(),
+            fold(" ".join(texts)),
         )
 
     def _refresh(self) -> None:

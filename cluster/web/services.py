@@ -43,6 +43,7 @@ from quorumbook.cluster.web.venue.markets import Markets
 from quorumbook.cluster.web.venue.owners import Owners
 from quorumbook.cluster.web.venue.past import LIMITS as HISTORY_LIMITS
 from quorumbook.cluster.web.venue.past import Past, asker
+from quorumbook.cluster.web.venue.pauses import Pauses
 from quorumbook.cluster.web.venue.shared_requests import SharedRequests
 
 VAULT_SECONDS: Final = 10.0
@@ -85,6 +86,7 @@ class Services:
         history = open_database(settings.database, limits=HISTORY_LIMITS)
         self.past: Final = Past(history, self.store, self.owners, self._reader, clock)
         self.markets: Final = Markets(client, clock, self.past)
+        self.pauses: Final = Pauses(client.queries, clock)
         self._adoption = Adoption(self.store, self._reader, self.permissions.refresh)
         self.catalogue: Final = Catalogue(self.store, clock, self._subjects, self._adoption.now)
         self.index: Final = EventIndex(self.markets, self.catalogue, clock)

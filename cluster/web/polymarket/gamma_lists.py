@@ -9,6 +9,7 @@ from typing import Final, NamedTuple
 from zlib import crc32
 
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
+from quorumbook.client.search_words import fold, words_of
 from quorumbook.cluster.web.catalogue import Kind
 from quorumbook.cluster.web.http.problems import invalid
 from quorumbook.cluster.web.polymarket.cursors import read_numbers
@@ -153,7 +154,7 @@ class Row:
         known, title = self._services.markets.markets, self._services.catalogue.title
         names = [title(known[one]) for one in self.markets]
         own = " ".join([self.about.title, self.about.category, self.about.description, *names])
-        return all(word in own.casefold() for word in text.casefold().split())
+        return all(map(fold(own).__contains__, words_of(text)))
 
     def _times(self, name: str) -> Iterable[int]:
         return filter(None, (getattr(one.times, name) for one in self.details if one.times))

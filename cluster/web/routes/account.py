@@ -11,6 +11,7 @@ from quorumbook.client.record_types.records import AccountRecord, PositionRecord
 from quorumbook.client.streams.tickers import Ticker
 from quorumbook.cluster.web.http.operations import Access, Call, Operations
 from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.venue.agent_worth import worth_of
 from quorumbook.cluster.web.views.amounts import money_text, share_price, shares_text
 from quorumbook.cluster.web.views.order_views import average_text
 from quorumbook.node.domain.units import PRICE_SCALE
@@ -31,6 +32,9 @@ class Position(msgspec.Struct, frozen=True):
 
     `value` is what they are worth at the market's price, and `profit` that less their cost. The
     average price and the profit need the history, and are null without it.
+
+    For a key with a budget of its own, `value` is what other owners bid for the shares, or what a
+    proposed result pays. `without_bid` of its shares count as 0.
     """
 
     market: int
@@ -41,6 +45,7 @@ class Position(msgspec.Struct, frozen=True):
     value: str | None
     average_price: str | None = None
     profit: str | None = None
+    without_bid: str | None = None
 
 
 class Positions(msgspec.Struct, frozen=True):
@@ -65,7 +70,8 @@ async def get_balances(call: Call) -> Balances:
 @operations.get("/v1/positions", Access.READ)
 async def list_positions(call: Call) -> Positions:
     """List the shares that the account holds."""
-    return Positions(await read_positions(call.services, call.account, linearizable=True))
+    read = read_agent_positions if call.caller.slot else read_positions
+    return Positions(await read(call.services, call.account, linearizable=True))
 
 
 async def read_balances(services: Services, account: int, *, linearizable: bool) -> Balances:
@@ -88,18 +94,35 @@ async def read_positions(services: Services, account: int, *, linearizable: bool
     )
     tickers = services.markets.tickers
     return [
-        _position(one, tickers.get(one.market), past.get(one.market))
+        _position(one, _market_value(one, tickers.get(one.market)), past.get(one.market))
         for one in found
         if _holds(one)
     ]
 
 
-async def read_holdings(services: Services, account: int) -> Holdings:
+async def read_agent_positions(
+    services: Services, account: int, *, linearizable: bool
+) -> list[Position]:
+    """Return the same at prices that the account cannot move."""
+    worth, past = await asyncio.gather(
+        worth_of(services.exchange.client.queries, [account], linearizable=linearizable),
+        services.past.positions(account),
+    )
+    return [
+        msgspec.structs.replace(
+            _position(one, value, past.get(one.market)), without_bid=shares_text(without_bid)
+        )
+        for one, value, without_bid in worth[account].positions
+    ]
+
+
+async def read_holdings(services: Services, account: int, *, is_agent: bool = False) -> Holdings:
     """Return cash and shares as any node has them now."""
+    read = read_agent_positions if is_agent else read_positions
     return Holdings(
         *await asyncio.gather(
             read_balances(services, account, linearizable=False),
-            read_positions(services, account, linearizable=False),
+            read(services, account, linearizable=False),
         )
     )
 
@@ -114,10 +137,8 @@ def _holds(one: PositionRecord) -> bool:
     return bool(one.yes_free or one.yes_locked or one.no_free or one.no_locked)
 
 
-def _position(one: PositionRecord, ticker: Ticker | None, past: PastPosition | None) -> Position:
+def _position(one: PositionRecord, value: int | None, past: PastPosition | None) -> Position:
     yes, no = one.yes_free + one.yes_locked, one.no_free + one.no_locked
-    price = _price(ticker)
-    value = None if price is None else yes * price + no * (PRICE_SCALE - price)
     cost = _cost(past, yes, no)
     return Position(
         one.market,
@@ -143,5 +164,9 @@ def _cost(past: PastPosition | None, yes: int, no: int) -> int | None:
     return cost
 
 
-def _price(ticker: Ticker | None) -> int | None:
-    return None if ticker is None else share_price(ticker.bid, ticker.ask, ticker.last_price)
+def _market_value(one: PositionRecord, ticker: Ticker | None) -> int | None:
+    price = None if ticker is None else share_price(ticker.bid, ticker.ask, ticker.last_price)
+    if price is None:
+        return None
+    yes, no = one.yes_free + one.yes_locked, one.no_free + one.no_locked
+    return yes * price + no * (PRICE_SCALE - price)

@@ -20,9 +20,9 @@ from quorumbook.cluster.web.http.problems import (
     refused,
 )
 from quorumbook.cluster.web.login.refusals import RefusedAttempt
-from quorumbook.cluster.web.routes.account import read_balances, read_positions
 from quorumbook.cluster.web.routes.money import HexSignature, Transaction, owner_of, registry_of
 from quorumbook.cluster.web.venue.acting import act, require_admission
+from quorumbook.cluster.web.venue.agent_worth import Worth, worth_of
 from quorumbook.cluster.web.venue.approvals import (
     approval_in,
     approvals_of,
@@ -30,7 +30,7 @@ from quorumbook.cluster.web.venue.approvals import (
     has_approvals,
     require_approvals,
 )
-from quorumbook.cluster.web.views.amounts import MONEY_PLACES, money_text, read_amount
+from quorumbook.cluster.web.views.amounts import money_text, shares_text
 from quorumbook.cluster.web.views.approval_views import (
     Approval,
     ApprovalRequest,
@@ -46,6 +46,7 @@ from quorumbook.node.wallet.registration import NO_VAULT
 from quorumbook.node.wallet.signature import SIGNATURE_SIZE
 
 operations: Final = Operations("Approvals")
+_RULES_THAT_SPARE_OWNERS: Final = 4
 _DIGITS: Final = 2 * (APPROVE_SIZE - REGISTER_OWNER)
 
 
@@ -89,7 +90,7 @@ async def list_approvals(call: Call) -> Approvals:
     if not await has_approvals(call):
         return Approvals(available=False, required=False, data=[])
     found, is_protected = await asyncio.gather(approvals_of(call), _is_protected(call))
-    views = [await _view(call, one, is_protected=is_protected) for one in found]
+    views = await _views(call, found, is_protected=is_protected)
     return Approvals(available=True, required=is_protected, data=views)
 
 
@@ -215,25 +216,30 @@ async def _is_protected(call: Call) -> bool:
 
 async def _view_of_slot(call: Call, slot: int) -> Approval:
     found = await approval_in(call, slot)
-    return await _view(call, found, is_protected=await _is_protected(call))
+    (view,) = await _views(call, [found], is_protected=await _is_protected(call))
+    return view
 
 
-async def _view(call: Call, one: ApprovalRecord, *, is_protected: bool) -> Approval:
-    keys = await call.services.logins.keys_of(one.account)
-    names = [KeyName(key.id, key.label) for key in keys if key.slot == one.slot]
-    money = await _subaccount(call, one) if one.has_own_account else None
-    return approval_view(one, call.services.broker, money, names, is_protected=is_protected)
+async def _views(call: Call, found: list[ApprovalRecord], *, is_protected: bool) -> list[Approval]:
+    services = call.services
+    subaccounts = {one.account for one in found if one.has_own_account}
+    worth = await worth_of(services.exchange.client.queries, subaccounts)
+    spares_owners = await services.exchange.has_rules(_RULES_THAT_SPARE_OWNERS)
+    views = []
+    for one in found:
+        keys = await services.logins.keys_of(one.account)
+        names = [KeyName(key.id, key.label) for key in keys if key.slot == one.slot]
+        money = _subaccount(one, worth[one.account]) if one.has_own_account else None
+        terms = {"is_protected": is_protected, "spares_owners": spares_owners}
+        views.append(approval_view(one, services.broker, money, names, **terms))
+    return views
 
 
-async def _subaccount(call: Call, one: ApprovalRecord) -> Subaccount:
-    balances, positions = await asyncio.gather(
-        read_balances(call.services, one.account, linearizable=True),
-        read_positions(call.services, one.account, linearizable=True),
-    )
-    cash = sum(read_amount(text, MONEY_PLACES) for text in (balances.cash, balances.locked))
-    value = sum(read_amount(position.value or "0", MONEY_PLACES) for position in positions)
-    result = cash + value + one.returned - one.deposited
-    return Subaccount(*map(money_text, (one.deposited, one.returned, cash, value, result)))
+def _subaccount(one: ApprovalRecord, worth: Worth) -> Subaccount:
+    result = worth.cash + worth.value + one.returned - one.deposited
+    amounts = (one.deposited, one.returned, worth.cash, worth.value, result)
+    texts = [*map(money_text, amounts), shares_text(worth.lots_without_bid)]
+    return Subaccount(*texts)
 
 
 def _not_signed() -> Problem:

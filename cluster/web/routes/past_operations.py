@@ -60,6 +60,12 @@ class PastQuery(msgspec.Struct, frozen=True, rename={"since": "from", "until": "
         return since_ns, until_ns
 
 
+class ActivityQuery(PastQuery, frozen=True, rename={"since": "from", "until": "to"}):
+    """The same; with `kind=redeem` only the payouts of markets."""
+
+    kind: Literal["all", "redeem"] = "all"
+
+
 class CandlesQuery(msgspec.Struct, frozen=True, rename={"since": "from", "until": "to"}):
     """Candles of an interval, by default the last 500 up to now."""
 
@@ -210,7 +216,7 @@ async def list_fills(call: Call, query: PastQuery) -> Page[OwnFill]:
 
 
 @operations.get("/v1/activity", Access.READ)
-async def list_activity(call: Call, query: PastQuery) -> Page[Activity]:
+async def list_activity(call: Call, query: ActivityQuery) -> Page[Activity]:
     """List every change of the account's cash and shares, the newest first.
 
     `from` and `to` select a period, which includes `from` and excludes `to`.
@@ -219,6 +225,7 @@ async def list_activity(call: Call, query: PastQuery) -> Page[Activity]:
     page = await call.services.past.ask(
         lambda history: history.entries(
             call.account,
+            kind=EntryType.REDEEM if query.kind == "redeem" else 0,
             market=query.market or 0,
             since_ns=since_ns,
             until_ns=until_ns,

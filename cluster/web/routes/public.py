@@ -9,6 +9,7 @@ from msgspec import Meta
 
 from quorumbook.client.history.paging import cursor_of
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
+from quorumbook.client.search_words import words_of
 from quorumbook.cluster.web.catalogue import Kind
 from quorumbook.cluster.web.event_index import Row
 from quorumbook.cluster.web.http.lists import LIMIT_DEFAULT, LIMIT_MAX, Page, PageQuery
@@ -33,8 +34,6 @@ from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import FeeShape, MarketState
 
 operations: Final = Operations("Markets")
-CLOSING_MAX: Final = 500
-"""Of so many events, those with the most volume, the times are asked for."""
 IN_ARCHIVE: Final = 1 << 32
 """A cursor from here on is this plus the number of the last archived event."""
 ARCHIVE_SEARCHED: Final = 500
@@ -48,10 +47,10 @@ _OVER: Final = frozenset({MarketState.RESOLVED, MarketState.VOIDED})
 
 
 class EventsQuery(PageQuery, frozen=True):
-    """Which events. `search` looks for all its words in names, descriptions and categories.
+    """Which events. `search` looks for all its words, in any order.
 
-    A `closed` event waits for a result, and one that is `over` has it. With `periods=current` a
-    series appears once, as its present period.
+    It looks in titles, descriptions and categories. A `closed` event waits for a result, and one
+    that is `over` has it. With `periods=current` a series appears once, as its present period.
     """
 
     search: str = ""
@@ -157,7 +156,7 @@ def _matching(rows: Iterable[Row], query: EventsQuery) -> list[int]:
         rows = [row for row in rows if row.category == category]
     if query.series:
         rows = [row for row in rows if row.period and row.period.name == query.series]
-    for word in query.search.casefold().split():
+    for word in words_of(query.search):
         rows = [row for row in rows if word in row.text]
     return [row.number for row in rows]
 
@@ -166,9 +165,7 @@ async def _sorted(services: Services, query: EventsQuery, events: list[int]) -> 
     if query.sort == "new":
         return sorted(events, reverse=True)
     if query.sort == "closing":
-        events = events[:CLOSING_MAX]
-        times = await asyncio.gather(*map(services.markets.closing_at, events))
-        return sorted(events, key=dict(zip(events, times, strict=True)).__getitem__)
+        return sorted(events, key=(await services.markets.closing_times(events)).__getitem__)
     return events
 
 

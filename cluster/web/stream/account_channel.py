@@ -1,6 +1,7 @@
 """The private stream of an account: every event, in order, to each connection that follows."""
 
 import asyncio
+from functools import partial
 from typing import Final, Protocol
 
 from quorumbook.client import ClientError
@@ -30,11 +31,14 @@ class Reader(Protocol):
 class AccountChannel:
     """Sends one connection what happens to its account."""
 
-    def __init__(self, services: Services, account: int, reader: Reader) -> None:
+    def __init__(
+        self, services: Services, account: int, reader: Reader, *, is_agent: bool = False
+    ) -> None:
         """Prepare; `run` sends."""
         self._services = services
         self._account = account
         self._reader = reader
+        self._read_holdings = partial(read_holdings, services, account, is_agent=is_agent)
         self._news = asyncio.Event()
 
     async def run(self, after: int | None) -> None:
@@ -70,7 +74,7 @@ class AccountChannel:
         sequence = feed.sequence
         queries = self._services.exchange.client.queries
         orders = await queries.open_orders(self._account, linearizable=False)
-        balances, positions = await read_holdings(self._services, self._account)
+        balances, positions = await self._read_holdings()
         shown = [open_order(one) for one in orders]
         self._reader.send(encode(AccountSnapshot(sequence, sequence, balances, positions, shown)))
         return sequence
@@ -80,7 +84,7 @@ class AccountChannel:
         events = await self._behind(feed, sequence)
         if events is None:
             return await self._send_state(feed)
-        balances, positions = await read_holdings(self._services, self._account)
+        balances, positions = await self._read_holdings()
         newest = events[-1].header.stream_sequence
         self._reader.send(
             encode(AccountUpdate(newest, sequence, describe(events), balances, positions))

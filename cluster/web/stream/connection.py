@@ -229,7 +229,7 @@ class StreamConnection(WSListener):
             raise Problem(409, "account_missing", "this wallet has no account yet")
         if self._account is not None:
             self._account.cancel()
-        channel = AccountChannel(self._hub.services, caller.account, self)
+        channel = AccountChannel(self._hub.services, caller.account, self, is_agent=caller.slot > 0)
         self._account = asyncio.create_task(channel.run(after))
         self._account.add_done_callback(self._account_ended)
 

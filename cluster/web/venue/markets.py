@@ -16,6 +16,7 @@ from quorumbook.client.record_types.records import (
     ScheduleRecord,
 )
 from quorumbook.client.streams.tickers import Ticker, TickerFeed
+from quorumbook.cluster.web.venue.closing_schedule import ClosingSchedule
 from quorumbook.cluster.web.venue.closing_times import CLOSED_STATES, ClosingTimes
 from quorumbook.cluster.web.venue.market_lists import UNUSED_SECONDS, MarketLists, read_terms
 from quorumbook.cluster.web.venue.past import Past
@@ -73,6 +74,7 @@ class Markets:
         """Markets to read before the next answer, because they are new or have another state."""
         self._changed: set[int] = set()
         self._closings = ClosingTimes(past, clock)
+        self._schedule = ClosingSchedule(client.queries, clock)
         self._details: dict[int, tuple[float, Details]] = {}
 
     @property
@@ -117,6 +119,7 @@ class Markets:
     def invalidate(self, market: int) -> None:
         """Read a market and its details again when they are next needed."""
         self._urgent.add(market)
+        self._schedule.forget(market)
         self._details.pop(market, None)
 
     async def fresh(self) -> None:
@@ -185,6 +188,7 @@ class Markets:
         for market in dropped:
             self._details.pop(market, None)
             self._closings.forget(market)
+            self._schedule.forget(market)
         self._past.forget_changes(dropped)
 
     async def load_markets(self, numbers: Iterable[int]) -> None:
@@ -246,9 +250,16 @@ class Markets:
         known = self.tickers.get(market) or self.markets.get(market)
         return known.state if known else 0
 
-    async def closing_at(self, event: int) -> int:
-        """Return when the next market of an event closes, in ns; the latest time if none does."""
-        numbers = self.of_event.get(event, ())
-        found = [await self.details(one) for one in numbers if self.state(one) not in CLOSED_STATES]
-        times = [one.times.closes_at_ns for one in found if one.times and one.times.closes_at_ns]
-        return min(times, default=1 << 62)
+    async def closing_times(self, events: list[int]) -> dict[int, int]:
+        """Return when the next market of each event closes, in ns; the latest time if none does."""
+        trading = {
+            event: [
+                one for one in self.of_event.get(event, ()) if self.state(one) not in CLOSED_STATES
+            ]
+            for event in events
+        }
+        times = await self._schedule.of([one for markets in trading.values() for one in markets])
+        return {
+            event: min((times[one] for one in markets if times[one]), default=1 << 62)
+            for event, markets in trading.items()
+        }

@@ -93,7 +93,8 @@ class Subaccount(msgspec.Struct, frozen=True):
     """The money of an approval's own subaccount.
 
     `result` is cash, the value of its shares and what has returned, less what was deposited.
-    Shares of a market without a price count as 0.
+    Shares count as what other owners bid for them, or as what a proposed result pays.
+    `shares_without_bid` count as 0.
     """
 
     deposited: str
@@ -101,6 +102,7 @@ class Subaccount(msgspec.Struct, frozen=True):
     cash: str
     positions_value: str
     result: str
+    shares_without_bid: str = "0"
 
 
 class KeyName(msgspec.Struct, frozen=True):
@@ -114,7 +116,8 @@ class Approval(msgspec.Struct, frozen=True):
     """What the owner has allowed, and what is left of it. `reserved` is what open orders count.
 
     The state `other_broker` means that it names a key that this server does not have. Slot 0 is not
-    `enforced` for orders until the exchange is protected.
+    `enforced` for orders until the exchange is protected. With `spares_owner`, its orders never
+    cancel those of the owner's other keys, whatever their `self_trade` is.
     """
 
     slot: int
@@ -133,6 +136,7 @@ class Approval(msgspec.Struct, frozen=True):
     expires_at: int
     subaccount: Subaccount | None
     keys: list[KeyName]
+    spares_owner: bool = False
 
 
 def approval_view(
@@ -142,6 +146,7 @@ def approval_view(
     keys: list[KeyName],
     *,
     is_protected: bool,
+    spares_owners: bool = False,
 ) -> Approval:
     """Return an approval as the server with the key `broker` shows it."""
     return Approval(
@@ -161,6 +166,7 @@ def approval_view(
         expires_at=one.expiry_ns // _MS,
         subaccount=subaccount,
         keys=keys,
+        spares_owner=spares_owners and one.slot > 0,
     )
 
 

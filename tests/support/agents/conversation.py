@@ -83,10 +83,12 @@ async def in_process(
 
 
 @contextmanager
-def http_server(web_url: str, port: int = 0) -> Iterator[str]:
+def http_server(web_url: str, port: int = 0, *options: str) -> Iterator[str]:
     """Run `quorumbook agent serve --http`, and yield its origin."""
     words = ["-m", "quorumbook.cluster", "agent", "serve", "--url", web_url, "--http", str(port)]
-    with subprocess.Popen([sys.executable, *words], stderr=subprocess.PIPE, text=True) as process:
+    with subprocess.Popen(
+        [sys.executable, *words, *options], stderr=subprocess.PIPE, text=True
+    ) as process:
         try:
             assert process.stderr is not None
             line = next(one for one in process.stderr if one.startswith("MCP server"))

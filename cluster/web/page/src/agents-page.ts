@@ -136,6 +136,7 @@ export class AgentsPage extends View {
         ${figure('In shares', dollars(money.positions_value))}
         ${runs ? figure('Budget left', dollars(agent.remaining)) : ''}
       </dl>
+      ${Number(money.shares_without_bid) ? html`<p>Nobody else bids for ${money.shares_without_bid} of its shares now, so they count as $0.</p>` : ''}
       ${this.#advice(agent)} ${this.#refused(this.#refusals.get(slot))}
       ${this.trouble.slot === slot ? html`<p role="alert">${this.trouble.text}</p>` : ''}
     </article>`;
@@ -167,7 +168,7 @@ export class AgentsPage extends View {
       return agent.keys.length
         ? ''
         : html`<p><b>It has no key yet.</b> Choose “New key” to finish, or “Stop” to get its cash back.</p>`;
-    return Number(agent.subaccount.positions_value)
+    return Number(agent.subaccount.positions_value) || Number(agent.subaccount.shares_without_bid)
       ? html`<p>Its shares pay out to you when their markets resolve. Start it again to have it sell them.</p>`
       : '';
   }

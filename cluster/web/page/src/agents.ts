@@ -7,7 +7,14 @@ import type { Wallet } from './wallet';
 
 export interface Agent extends Approval {
   account: number;
-  subaccount: { deposited: string; returned: string; cash: string; positions_value: string; result: string };
+  subaccount: {
+    deposited: string;
+    returned: string;
+    cash: string;
+    positions_value: string;
+    result: string;
+    shares_without_bid: string;
+  };
   keys: { id: string; label: string }[];
 }
 

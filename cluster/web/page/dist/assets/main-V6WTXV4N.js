@@ -145,10 +145,11 @@ var cg=Object.defineProperty;var ug=Object.getOwnPropertyDescriptor;var md=t=>{t
         ${u("In shares",G(r.positions_value))}
         ${l?u("Budget left",G(e.remaining)):""}
       </dl>
+      ${Number(r.shares_without_bid)?h`<p>Nobody else bids for ${r.shares_without_bid} of its shares now, so they count as $0.</p>`:""}
       ${$(this,ct,Dh).call(this,e)} ${$(this,ct,Lh).call(this,g(this,Yn).get(n))}
       ${this.trouble.slot===n?h`<p role="alert">${this.trouble.text}</p>`:""}
     </article>`},Ch=function(e,n){let{slot:r}=e,o=()=>{this.ended=e,this.querySelector("#agent-amount")?.focus()},i=async()=>{e.keys.length&&!confirm(`The key that ${n} has now will stop working.`)||(this.made=await La(e,n))},l=async()=>{await Da(r),this.made?.slot===r&&(this.made=void 0)};return ls(e)?h`<button ?disabled=${this.busy===r} @click=${()=>$(this,ct,Cc).call(this,r,i)}>New key</button>
-      <button class="main" ?disabled=${this.busy===r} @click=${()=>$(this,ct,Cc).call(this,r,l)}>Stop</button>`:h`<button @click=${o}>Start again</button>`},Dh=function(e){return e.state==="other_broker"?h`<p>It cannot trade, because the exchange has replaced its key. Stop it, and its cash returns.</p>`:ls(e)?e.keys.length?"":h`<p><b>It has no key yet.</b> Choose “New key” to finish, or “Stop” to get its cash back.</p>`:Number(e.subaccount.positions_value)?h`<p>Its shares pay out to you when their markets resolve. Start it again to have it sell them.</p>`:""},Lh=function(e){return e?e.length?h`<details>
+      <button class="main" ?disabled=${this.busy===r} @click=${()=>$(this,ct,Cc).call(this,r,l)}>Stop</button>`:h`<button @click=${o}>Start again</button>`},Dh=function(e){return e.state==="other_broker"?h`<p>It cannot trade, because the exchange has replaced its key. Stop it, and its cash returns.</p>`:ls(e)?e.keys.length?"":h`<p><b>It has no key yet.</b> Choose “New key” to finish, or “Stop” to get its cash back.</p>`:Number(e.subaccount.positions_value)||Number(e.subaccount.shares_without_bid)?h`<p>Its shares pay out to you when their markets resolve. Start it again to have it sell them.</p>`:""},Lh=function(e){return e?e.length?h`<details>
       <summary>${e.length} refused ${e.length===1?"attempt":"attempts"}</summary>
       <ul>
         ${e.map(({at:n,action:r,code:o,message:i})=>h`<li>

@@ -1,0 +1,165 @@
+"""The tool that closes positions. Its docstring is what a model learns about it."""
+
+from collections.abc import Awaitable, Callable
+from decimal import Decimal
+from typing import Annotated, Final
+from uuid import uuid4
+
+from mcp.server.mcpserver import Context, Elicit, ElicitationResult, Resolve
+from mcp.server.mcpserver.exceptions import ToolError
+from pydantic import Field
+
+from quorumbook.client.agent.advice import explain
+from quorumbook.client.agent.answers import (
+    UNTRUSTED_NOTICE,
+    amount_text,
+    answer,
+    decimal_text,
+    fills_money,
+    present,
+)
+from quorumbook.client.agent.books import DEPTH_MAX, book_of_others
+from quorumbook.client.agent.consent import Consent, check_consent, check_may_order, question
+from quorumbook.client.agent.exchange import Exchange
+from quorumbook.client.agent.market_answers import halt_in, read_pauses, titles
+from quorumbook.client.agent.reading import AnyMarket
+from quorumbook.client.agent.web_api import ApiError, Json
+
+SLIPPAGE: Final = 0.1
+_Slippage = Annotated[
+    float, Field(ge=0, le=1, description="Sell at most this many USDC a share below the best bid")
+]
+_WorstPrice = Annotated[
+    float, Field(ge=0, lt=1, description="Never sell below this price, in USDC a share")
+]
+
+
+class ClosingTool:
+    """Sells what the agent holds to the best bids."""
+
+    def __init__(self, exchange: Exchange) -> None:
+        self._exchange = exchange
+
+    def close_position_tool(self) -> Callable[..., Awaitable[str]]:
+        """Return the tool `close_position`. Its annotations must name this object's method."""
+
+        async def close_position(
+            consent: Annotated[ElicitationResult[Consent], Resolve(self._ask_owner)],
+            market: AnyMarket = 0,
+            slippage: _Slippage = SLIPPAGE,
+            worst_price: _WorstPrice = 0,
+        ) -> str:
+            """Cancel your orders and sell all your shares at once, in one market or in all.
+
+            This trades without confirm_order, whatever your budget is. The answer says what was
+            not sold, and why. Another call sells that, to the bids that are then the best.
+            """
+            check_consent(consent)
+            limits = (Decimal(decimal_text(one)) for one in (slippage, worst_price))
+            return await self._close(market, *limits)
+
+        return close_position
+
+    async def _ask_owner(
+        self, market: int, slippage: float, worst_price: float, context: Context
+    ) -> Consent | Elicit[Consent]:
+        """Return the question, if any. One call can run this twice, so it changes nothing."""
+        if not (await check_may_order(self._exchange))["subaccount"]:
+            raise ToolError(
+                "Your key trades in your owner's own account, so its shares are not all yours. "
+                "Sell those that you have bought with prepare_order."
+            )
+        if not self._exchange.requires_confirmation:
+            return Consent(place=True)
+        where = f"market {market}" if market else "all markets"
+        floor = f", and not below {decimal_text(worst_price)}" if worst_price else ""
+        action = (
+            f"cancel its orders and sell all its shares in {where}, at most "
+            f"{decimal_text(slippage)} USDC a share below the best bid{floor}"
+        )
+        return Elicit(await question(self._exchange, context, action, market), Consent)
+
+    async def _close(self, market: int, slippage: Decimal, worst_price: Decimal) -> str:
+        api = self._exchange.api
+        # Open sales lock shares, and open purchases would open the position again.
+        cancelled = await api.send(
+            "DELETE", "/v1/orders", query={"market": market}, idempotency_key=str(uuid4())
+        )
+        held = [
+            (one["market"], outcome, Decimal(one[outcome]))
+            for one in (await api.get("/v1/positions"))["data"]
+            for outcome in ("yes", "no")
+            if market in {0, one["market"]} and Decimal(one[outcome])
+        ]
+        sales: list[Json] = []
+        is_reachable = True
+        for number, outcome, shares in held:
+            sale: Json = {"market": number, "outcome": outcome}
+            unsold = {"sold_shares": "0", "unsold_shares": amount_text(shares)}
+            if not is_reachable:
+                sales.append(sale | unsold | {"reason": "Not tried. Call close_position again."})
+                continue
+            try:
+                sale |= await self._sell(number, outcome, shares, slippage, worst_price)
+            except ApiError as error:
+                is_reachable = error.status == "rejected"
+                if error.status == "unknown":
+                    sale["reason"] = "The sale may have happened. See list_positions."
+                else:
+                    sale |= unsold | {"reason": explain(error)}
+            sales.append(sale)
+        return answer(
+            notice=UNTRUSTED_NOTICE if sales else None,
+            closed=all(one.get("unsold_shares") == "0" for one in sales),
+            cancelled_orders=cancelled["cancelled"],
+            sales=sales,
+            note=None if sales else "You hold no shares there.",
+        )
+
+    async def _sell(
+        self, market: int, outcome: str, shares: Decimal, slippage: Decimal, worst_price: Decimal
+    ) -> Json:
+        """Sell one outcome, and return what that came to. Raises ApiError."""
+        api = self._exchange.api
+        shown = await api.get(f"/v1/markets/{market}")
+        reason, placed = halt_in(await read_pauses(api, market), shown), None
+        if shown["state"] in {"closed", "resolved", "voided"}:
+            reason = "The market has closed. Its shares pay out when its result is final."
+        elif reason is None:
+            bids = (await book_of_others(api, market, DEPTH_MAX, [])).of(outcome).bids
+            floor = max(bids[0][0] - slippage, worst_price) if bids else worst_price
+            if prices := [price for price, _ in bids if price >= floor]:
+                placed = await self._place(market, outcome, shares, prices)
+            reason = "Nobody bids for these shares. Offer them with prepare_order, or hold them."
+            if bids:
+                reason = (
+                    f"No more bids of {amount_text(max(floor, Decimal(0)))} or better could be "
+                    "filled. A sale also stops at a bid of your owner. See get_book."
+                )
+        sold = Decimal(placed["filled"] if placed else 0)
+        return present(
+            untrusted=titles(shown),
+            order_id=placed and placed["order_id"],
+            sold_shares=amount_text(sold),
+            **(fills_money(placed) if placed else {}),
+            unsold_shares=amount_text(shares - sold),
+            reason=reason if sold < shares else None,
+        )
+
+    async def _place(
+        self, market: int, outcome: str, shares: Decimal, prices: list[Decimal]
+    ) -> Json:
+        """Sell down to the lowest of these prices that the market accepts. Raises ApiError."""
+        order = {"market": market, "side": "sell", "outcome": outcome, "time_in_force": "ioc"}
+        # Only a reduce-only order may be smaller than the market's minimum.
+        order |= {"shares": amount_text(shares), "reduce_only": True, "self_trade": "cancel_taker"}
+        while True:
+            body = order | {"price": amount_text(prices[-1])}
+            try:
+                return await self._exchange.api.send(
+                    "POST", "/v1/orders", body, idempotency_key=str(uuid4())
+                )
+            except ApiError as error:
+                if error.code not in {"price_outside_band", "price_off_tick"} or len(prices) == 1:
+                    raise
+                prices = prices[: len(prices) // 2]

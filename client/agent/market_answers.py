@@ -1,0 +1,144 @@
+"""Events and markets as the tools show them."""
+
+from decimal import Decimal
+from typing import Final
+
+from quorumbook.client.agent.answers import TEXT_MAX, complement, present, untrusted, utc
+from quorumbook.client.agent.web_api import ApiError, Json, WebApi
+from quorumbook.client.search_words import fold
+
+MARKETS_SHOWN: Final = 10
+"""Of each event in a search."""
+_TRADING: Final = frozenset({"open", "auction", "uncrossing", "halted"})
+_MEANINGS: Final = {
+    "post_only": "Trading is paused for {}: these tools can only cancel orders.",
+    "cancel_only": "Trading is paused for {}: you can only cancel orders.",
+    "stopped": "Trading is halted by a kill switch for {}: open orders are cancelled.",
+    "halted": "Trading is halted for {}: you can neither place nor cancel orders.",
+}
+"""The strictest last."""
+_SUBJECTS: Final = {"exchange": "the whole exchange", "account": "your account"}
+_NEVER: Final = 1 << 62
+
+
+async def read_pauses(api: WebApi, market: int = 0) -> list[Json]:
+    """Return the exchange's pauses, or those that cover the agent in a market. Raises ApiError."""
+    try:
+        return list((await api.get("/v1/pauses", market=market))["data"])
+    except ApiError as error:
+        if error.code == "not_found":  # The exchange is older than these tools.
+            return []
+        raise
+
+
+def halt_in(pauses: list[Json], market: Json | None = None) -> str | None:
+    """Return in words what keeps the agent from trading in a market, or else in all."""
+    covering = [
+        one
+        for one in pauses
+        if one["what"] in _SUBJECTS
+        or (market and one["id"] == market["event" if one["what"] == "event" else "id"])
+    ]
+    if market and market["state"] not in _TRADING:
+        return None
+    if market and market["state"] == "halted":
+        covering.append({"what": "market", "level": "cancel_only"})
+    if not covering:
+        return None
+    pause = max(covering, key=lambda one: list(_MEANINGS).index(one["level"]))
+    return _MEANINGS[pause["level"]].format(_SUBJECTS.get(pause["what"], f"this {pause['what']}"))
+
+
+def titles(market: Json) -> dict[str, str]:
+    """Return the titles of a market and of its event."""
+    return untrusted(event=market["event_name"], title=market["name"])
+
+
+def condition(market: Json, pauses: list[Json]) -> Json:
+    """Return what a trader must know of a market besides its prices."""
+    halt = halt_in(pauses, market)
+    return present(
+        state="halted" if halt else market["state"],
+        halt=halt,
+        rules_changed=market["rules_changed"] or None,
+        opens=utc(market["opens_at"]) if market["state"] in {"created", "auction"} else None,
+        closes=utc(market["closes_at"]),
+        match_starts=utc(market["starts_at"]),
+        proposed_yes_payout=market["proposal"] and market["proposal"]["price"],
+        yes_payout=market["result"],
+    )
+
+
+def short_market(market: Json, pauses: list[Json]) -> Json:
+    """Return a market as lists show it."""
+    return present(
+        market=market["id"],
+        untrusted=untrusted(title=market["name"]),
+        **condition(market, pauses),
+        buy_yes=market["ask"],
+        buy_no=complement(market["bid"]),
+    )
+
+
+def whole_market(market: Json, event: Json, pauses: list[Json]) -> Json:
+    """Return a market with its texts and terms."""
+    texts = {name: market[name] or event[name] for name in ("description", "rules", "source")}
+    if event["rules"] != texts["rules"]:
+        texts["event_rules"] = event["rules"]
+    changes = {f"event_{one['field']}": one for one in event["text_changes"]}
+    changes |= {one["field"]: one for one in market["text_changes"]}
+    texts |= {f"{name}_before": one["before"] for name, one in changes.items()}
+    proposal, period = market["proposal"] or {}, market["series"] or event["series"] or {}
+    return short_market(market, pauses) | present(
+        untrusted=untrusted(
+            TEXT_MAX,
+            event=event["name"],
+            title=market["name"],
+            price_to_beat=market["price_to_beat"],
+            **texts,
+        ),
+        changed_after_trading_began={name: utc(one["changed_at"]) for name, one in changes.items()}
+        or None,
+        event=market["event"],
+        last_yes_price=market["last_price"],
+        tick=market["tick"],
+        least_shares=market["least_shares"],
+        taker_fee_bps=market["fee"]["taker_bps"],
+        volume_shares=market["volume"],
+        period_starts=utc(period.get("starts_at")),
+        period_ends=utc(period.get("ends_at")),
+        proposal_is_disputed=proposal.get("disputed") or None,
+        proposal_is_final_at=utc(proposal.get("final_at")),
+    )
+
+
+def short_event(event: Json, markets: list[Json], pauses: list[Json]) -> Json:
+    """Return an event as a search shows it, with these of its markets."""
+    return present(
+        event=event["id"],
+        untrusted=untrusted(title=event["name"], category=event["category"]),
+        exactly_one_market_wins=event["kind"] != "independent" or None,
+        closes=utc(event["closes_at"]),
+        markets=[short_market(one, pauses) for one in markets],
+        more_markets=len(event["markets"]) - len(markets) or None,
+    )
+
+
+def chosen_markets(event: Json, words: list[str], *, by_closing: bool) -> list[Json]:
+    """Return the markets that a search shows: those that it names, and then the likeliest."""
+
+    def rank(market: Json) -> tuple[int, int, bool, int, Decimal]:
+        title = fold(market["name"])
+        chance = market["result"] or market["bid"] or market["last_price"] or market["ask"] or 0
+        return (
+            -sum(word in title.split() for word in words),
+            -sum(word in title for word in words),
+            market["state"] not in _TRADING,
+            (market["closes_at"] or _NEVER) if by_closing else 0,
+            -Decimal(chance),
+        )
+
+    chosen = sorted(event["markets"], key=rank)[:MARKETS_SHOWN]
+    if by_closing:
+        return sorted(chosen, key=lambda one: rank(one)[2:])
+    return sorted(chosen, key=lambda one: one["id"])

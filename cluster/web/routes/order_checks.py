@@ -1,0 +1,121 @@
+"""Operations that a program calls before it sends an order: may it trade, and has it done so."""
+
+from typing import Annotated, Final
+
+import msgspec
+from msgspec import Meta
+
+from quorumbook.cluster.catalogue.store import now_ms
+from quorumbook.cluster.web.http.idempotency import WINDOW_SECONDS
+from quorumbook.cluster.web.http.operations import Access, Call, Operations
+from quorumbook.cluster.web.http.problems import not_found, refused
+from quorumbook.cluster.web.routes.order_copies import order_id_for_key
+from quorumbook.cluster.web.routes.past_operations import Time
+from quorumbook.cluster.web.venue.account_feed import AccountFeed
+from quorumbook.cluster.web.venue.past_events import past_executions
+from quorumbook.cluster.web.venue.past_orders import PastOrder, PastOrders
+from quorumbook.cluster.web.venue.pauses import Level, Pause
+from quorumbook.cluster.web.venue.placing import EVENTS_MAX, learn_earlier_orders
+from quorumbook.cluster.web.views.about import MS
+from quorumbook.cluster.web.views.order_views import Money, Number, Placed, placed_for
+from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.terms import Intent, TimeInForce
+
+operations: Final = Operations("Orders")
+_LEVELS: Final[dict[Code, Level]] = {
+    Code.PAUSED_POST_ONLY: "post_only",
+    Code.PAUSED_CANCEL_ONLY: "cancel_only",
+    Code.PAUSED_HALTED: "halted",
+    Code.ACCOUNT_STOPPED: "stopped",
+    Code.KEY_STOPPED: "stopped",
+}
+_CLOCK_ERROR_MS: Final = 30_000
+"""By how much the clock of a caller can differ, whose signature is accepted."""
+
+
+class PausesQuery(msgspec.Struct, frozen=True):
+    """With `market`, only what covers that market, and for a login also its own account."""
+
+    market: Number | None = None
+
+
+class PauseList(msgspec.Struct, frozen=True):
+    """Of those that cover an order, the strictest counts."""
+
+    data: list[Pause]
+
+
+class PlacedQuery(msgspec.Struct, frozen=True, rename={"since": "from"}):
+    """The Idempotency-Key of an order without a `client_order_id`, and when it was first sent."""
+
+    idempotency_key: Annotated[str, Meta(pattern="^[!-~]{1,64}$")]
+    since: Time
+
+
+@operations.get("/v1/pauses", knows_caller=True)
+async def list_pauses(call: Call, query: PausesQuery) -> PauseList:
+    """List the pauses and kill switches of the exchange, of events and of markets.
+
+    They are up to a second old. They do not change the `state` of a market.
+    """
+    services = call.services
+    found = await services.pauses.current()
+    if query.market is None:
+        return PauseList(found)
+    await services.markets.load_markets([query.market])
+    market = services.markets.markets.get(query.market)
+    if market is None:
+        raise not_found("market")
+    subjects = {("exchange", 0), ("event", market.event), ("market", market.number)}
+    found = [one for one in found if (one.what, one.id) in subjects]
+    own = await _own_level(call, market.number) if call.caller.account else None
+    if own is not None and own not in {one.level for one in found}:
+        found.append(Pause("account", call.account, own))
+    return PauseList(found)
+
+
+async def _own_level(call: Call, market: int) -> Level | None:
+    """Ask with a preview: to list the pauses of one account, a node would look at all accounts."""
+    preview = await call.services.exchange.client.queries.preview(
+        *(market, Intent.SELL_YES, 1, 1),
+        time_in_force=TimeInForce.IOC,
+        account=call.account,
+        slot=call.caller.slot,
+        linearizable=False,
+    )
+    return _LEVELS.get(preview.code)
+
+
+@operations.get("/v1/placed-order", Access.READ)
+async def get_placed_order(call: Call, query: PlacedQuery) -> Placed:
+    """Get the first answer to an order by its Idempotency-Key, without sending the order again.
+
+    404 means that it was not placed since `from`.
+    """
+    name = order_id_for_key(call.account, query.idempotency_key, 0)
+    feed = await call.services.account_feeds.of(call.account)
+    await learn_earlier_orders(feed)
+    past, since = feed.recent_orders.get(name), query.since - _CLOCK_ERROR_MS
+    if past is None and now_ms() - since > WINDOW_SECONDS * 1_000:
+        past = await _older_order(call, feed, name, since * MS)
+    if past is None:
+        raise not_found("order")
+    money = Money(past.filled, past.value, past.fee)
+    return placed_for(past.log_index, past.order_id, name, past.intent or 0, money, repeated=True)
+
+
+async def _older_order(call: Call, feed: AccountFeed, name: int, since_ns: int) -> PastOrder | None:
+    """Search the account's events. Raises Problem if they do not reach back far enough."""
+    upto = feed.sequence
+    too_old = refused("history_unavailable", "the orders of that time cannot be read here")
+    try:
+        events = await past_executions(
+            call.services.exchange, call.account, max(0, upto - EVENTS_MAX), upto
+        )
+    except TimeoutError as error:
+        raise too_old from error
+    past = PastOrders(events).get(name)
+    # Nodes drop only old events, so a short list is complete for the last minutes.
+    if past is None and len(events) >= EVENTS_MAX and events[0].header.stamp_ns > since_ns:
+        raise too_old
+    return past
