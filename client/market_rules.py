@@ -15,6 +15,14 @@ def rules_hash(text: str) -> bytes:
     return hashlib.sha256(plain.encode()).digest() if plain else bytes(RULES_HASH_SIZE)
 
 
+class KeyWithDetail(str):  # noqa: SLOT000 - a text cannot have slots
+    """A key whose last 32 bits in the log stand for a detail. The others are those of its text."""
+
+    detail = ""
+
+
 def key_number(key: str) -> int:
     """Return the 63 bits that stand for a key in the log: the first ones of its SHA-256."""
+    if isinstance(key, KeyWithDetail):
+        return key_number(str(key)) >> 32 << 32 | key_number(f"{key}\n{key.detail}") >> 31
     return int.from_bytes(hashlib.sha256(key.encode()).digest()[:8], "big") >> 1 or 1

@@ -247,6 +247,7 @@ def show(file: Path) -> Result:
     from itertools import islice
 
     from quorumbook.cluster.markets.file import read_markets_file
+    from quorumbook.cluster.markets.safeguards import with_safeguards
 
     with failures_explained():
         content = read_markets_file(file)
@@ -257,7 +258,7 @@ def show(file: Path) -> Result:
         (event, market)
         for series in content.series
         for event in map(series.event, islice(series.starts(time.time_ns(), 1 << 63), 3))
-        for market in event.markets
+        for market in with_safeguards(event).markets
     ]
     records = [{**_as_dict(*one), "rules": one[1].texts.rules} for one in found]
     return Result(records, Table(_COLUMNS, [_row(*one) for one in found]))

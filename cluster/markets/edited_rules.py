@@ -1,42 +1,99 @@
 """Refuses edits of a markets file that would change the result of a market that exists.
 
-Resolvers take a market's rule from their file, so the catalogue keeps the rule that it was listed
-with.
+Resolvers take a market's rule from their file. The catalogue keeps the rule that it was listed
+with, and for a market with safeguards the log has a digest of it.
 """
 
 import asyncio
+from collections.abc import Collection
+from typing import Final
 
 import orjson
 
 from quorumbook.client import Client
+from quorumbook.client.market_rules import key_number
 from quorumbook.cluster.catalogue.tables import Kind, Subjects
-from quorumbook.cluster.markets.directory import Directory
+from quorumbook.cluster.markets.directory import Directory, Listed
 from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.texts import CatalogueAccess, rule_columns
+from quorumbook.cluster.markets.model import MarketsFileError, Rule
+from quorumbook.cluster.markets.safeguards import (
+    is_sold_with,
+    key_with_rule,
+    rule_columns,
+    safeguarded,
+)
+from quorumbook.cluster.markets.secret_addresses import comparable
+from quorumbook.cluster.markets.texts import CatalogueAccess
+
+_ADVICE: Final = (
+    "That could change its result: undo the edit, or remove the market from the file and resolve "
+    "it by hand. A source that is broken takes its new keys in `repair`"
+)
 
 
 async def refuse_edited_rules(
-    client: Client, file: MarketsFile, catalogue: CatalogueAccess
-) -> None:
-    """Raise MarketsFileError if the file has another rule for a market that is not paid out."""
+    client: Client, file: MarketsFile, catalogue: CatalogueAccess | None
+) -> list[Listed]:
+    """Return the file's markets that have a rule and are not paid out.
+
+    Raises MarketsFileError if the file has another rule for one of them, and DatabaseError.
+    """
     if not file.series and not any(one.rule for event in file.events for one in event.markets):
-        return
+        return []
     directory = Directory(file)
     await directory.refresh(client.queries)
-    listed = directory.listed.values()
+    listed = [one for one in directory.listed.values() if one.plan.rule]
+    if catalogue is not None:
+        await check_catalogue(client, listed, catalogue)
+    for one in listed:
+        await sold_rule(client, one)
+    return listed
+
+
+async def sold_rule(client: Client, listed: Listed) -> Rule:
+    """Return the file's rule with the terms that the market was sold with.
+
+    Raises MarketsFileError if the log has another rule.
+    """
+    rule, key = await _rule_and_key(client, listed)
+    names = listed.event_record.name, listed.record.name
+    if rule.has_safeguards and key != key_number(key_with_rule(*names, rule)):
+        place = listed.plan.place
+        raise MarketsFileError(
+            f"{place.file}, line {place.line}: market {listed.number} was listed with another "
+            f"source, above, ties, starts or closes. {_ADVICE}"
+        )
+    return rule
+
+
+async def check_catalogue(
+    client: Client, listed: Collection[Listed], catalogue: CatalogueAccess
+) -> None:
+    """Raise MarketsFileError if the catalogue has another rule for a market, or DatabaseError."""
     events = {one.event_number: one.event_record for one in listed}
     subjects = Subjects(client.cluster_id, events, {one.number: one.record for one in listed})
     entries = await asyncio.to_thread(catalogue.entries, subjects)
     for one in listed:
         stored = entries.get((Kind.MARKET.value, one.number), {}).get("resolver_rule")
-        if not stored or one.plan.rule is None:
+        if not stored:
             continue
         first = orjson.loads(stored)
-        for column, value in rule_columns(one.plan.rule).items():
+        first["source"] = comparable(first["source"])  # An earlier version has kept its secrets.
+        rule, _ = await _rule_and_key(client, one)
+        for column, value in rule_columns(rule).items():
             if first[column] != value:
                 raise one.plan.place.error(
                     column,
                     f"market {one.number} was listed with {first[column] or 'none'}, and the file "
-                    f"says {value or 'none'}. That could change its result: undo the edit, or "
-                    "remove the market from the file and resolve it by hand",
+                    f"says {value or 'none'}. {_ADVICE}",
                 )
+
+
+async def _rule_and_key(client: Client, listed: Listed) -> tuple[Rule, int]:
+    rule, event = listed.plan.rule, listed.event_record
+    assert rule is not None
+    terms = await client.queries.market_terms(listed.number)
+    key = terms.key if terms else 0
+    if is_sold_with(key, event.name, listed.record.name):
+        rule = safeguarded(rule, is_exclusive=bool(event.exclusive))
+    return rule, key

@@ -15,8 +15,9 @@ from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.listing import Listing
 from quorumbook.cluster.markets.model import MarketPlan
 from quorumbook.cluster.markets.pictures import load_pictures
+from quorumbook.cluster.markets.resolvers.trials import try_new_sources
 from quorumbook.cluster.markets.series import is_period
-from quorumbook.cluster.markets.source import require_test_money
+from quorumbook.cluster.markets.source import repair_text, require_test_money
 from quorumbook.cluster.markets.texts import CatalogueAccess, is_corrected, planned_entry
 from quorumbook.cluster.output.console import usdc
 from quorumbook.cluster.output.market_table import RESOLVED
@@ -54,7 +55,7 @@ async def plan_import(client: Client, file: MarketsFile, catalogue: CatalogueAcc
     """Compare a file with the cluster, and change nothing. Raises MarketsFileError."""
     status = await client.queries.status(linearizable=True)
     await require_rules(client, "a markets file")
-    await refuse_edited_rules(client, file, catalogue)
+    running = await refuse_edited_rules(client, file, catalogue)
     listings = [await steps.survey(client, event) for event in file.events]
     planned = Import(client.cluster_id, listings, list(file.notes))
     if any(one.event is None for one in listings):
@@ -67,6 +68,8 @@ async def plan_import(client: Client, file: MarketsFile, catalogue: CatalogueAcc
     samples = [market for one in file.series for market in one.event(0).markets]
     await check_terms(client, [*new, *samples], status)
     await _check_room(client, new, status)
+    selling = {one.event.period.series for one in running if one.event.period}
+    planned.notes += await try_new_sources(file, new, selling)
     planned.notes += [*_differences(listings, entries), *planned.unserved]
     wanted = [market for one in listings for market in _without_picture(one, entries)]
     planned.pictures, failed = await asyncio.to_thread(load_pictures, [*wanted, *samples])
@@ -205,7 +208,7 @@ async def _check_room(client: Client, new: list[MarketPlan], status: StatusRecor
 def _differences(listings: list[Listing], entries: dict[Key, Entry]) -> Iterator[str]:
     """Yield a note for each row that says something else than the exchange, which keeps its own."""
     for one in listings:
-        for market in one.plan.markets:
+        for market in one.sold.markets:
             found = one.markets.get(market.name)
             if found is None or one.event is None:
                 continue
@@ -213,6 +216,8 @@ def _differences(listings: list[Listing], entries: dict[Key, Entry]) -> Iterator
             texts = planned_entry(one.plan, market) if entry.get("title") else {}
             texts.pop("game_start", None)  # "in 48h" is another time at each import.
             texts.pop("resolver_rule", None)  # It may differ only after the payout.
+            if market.rule and repair_text(market.rule.source):
+                texts |= {"source": "", "source_url": ""}
             other = [name for name, text in texts.items() if text and text != entry[name]]
             if is_corrected(entry.get("title", ""), market.title, found.name):
                 other.remove("title")

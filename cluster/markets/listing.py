@@ -14,7 +14,8 @@ from quorumbook.client.market_rules import rules_hash
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
 from quorumbook.cluster.catalogue.tables import Kind, Subjects
 from quorumbook.cluster.markets.model import EventPlan, MarketPlan
-from quorumbook.cluster.markets.texts import add_texts, planned_entry
+from quorumbook.cluster.markets.safeguards import is_sold_with, key_with_rule, with_safeguards
+from quorumbook.cluster.markets.texts import add_texts, planned_entry, show_repair
 from quorumbook.cluster.parsing.titles import name_key
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit
@@ -37,6 +38,13 @@ class Listing:
     """The markets that were created from a file and have no times yet."""
     is_by_hand: bool = False
     """Whether the event was found by its name, not by its key."""
+    safeguarded: set[str] = field(default_factory=set)
+    """The markets that were created with the terms of `safeguards.py`."""
+
+    @property
+    def sold(self) -> EventPlan:
+        """Return the plan with the terms that the markets which exist were created with."""
+        return with_safeguards(self.plan, self.safeguarded)
 
     @property
     def missing(self) -> list[MarketPlan]:
@@ -50,7 +58,7 @@ def event_key(event: EventPlan) -> str:
 
 
 def market_key(event: EventPlan, market: MarketPlan) -> str:
-    """Return the key with which the cluster creates a market only once."""
+    """Return the key with which the cluster creates a market without a rule only once."""
     return f"{event_key(event)}\n{name_key(market.name)}"
 
 
@@ -66,6 +74,9 @@ async def survey(client: Client, plan: EventPlan, event: EventRecord | None = No
             listing.markets[market.name] = found
             if await _is_unfinished(client, found):
                 listing.unfinished.add(market.name)
+            terms = market.rule and await client.queries.market_terms(found.number)
+            if terms and is_sold_with(terms.key, listing.event.name, found.name):
+                listing.safeguarded.add(market.name)
     return listing
 
 
@@ -85,13 +96,17 @@ async def create(client: Client, listing: Listing) -> None:
         listing.event = await client.queries.event(reply.result)
     assert listing.event is not None
     for market in listing.missing:
+        key = market_key(plan, market)
+        if market.rule is not None:
+            key = key_with_rule(listing.event.name, market.name, market.rule)
+            listing.safeguarded.add(market.name)
         reply = await client.admin.create_market(
             listing.event.number,
             market.name,
             tick=market.terms.tick,
             taker_fee_bps=market.terms.taker_fee_bps,
             maker_fee_bps=market.terms.maker_fee_bps,
-            key=market_key(plan, market),
+            key=key,
         )
         record = await client.queries.market(reply.result)
         assert record is not None
@@ -104,7 +119,7 @@ def describe(
     transaction: Transaction, cluster_id: bytes, listing: Listing, pictures: dict[str, bytes]
 ) -> None:
     """Write the texts that the catalogue lacks, for an event whose markets exist."""
-    plan, event = listing.plan, listing.event
+    plan, event = listing.sold, listing.event
     assert event is not None
     records = {one.number: one for one in listing.markets.values()}
     subjects = Subjects(cluster_id, {event.number: event}, records)
@@ -114,11 +129,13 @@ def describe(
             key = (Kind.MARKET.value, listing.markets[market.name].number)
         planned, picture = planned_entry(plan, market), pictures.get((market or plan).texts.picture)
         add_texts(transaction, key, subjects, planned, picture, is_original=not listing.is_by_hand)
+        if market is not None:
+            show_repair(transaction, key[1], subjects, market)
 
 
 async def finish(client: Client, listing: Listing) -> None:
     """Give the new markets their terms and times, and open those that are due."""
-    for market in listing.plan.markets:
+    for market in listing.sold.markets:
         if market.name in listing.unfinished:
             number = listing.markets[market.name].number
             try:
@@ -128,6 +145,21 @@ async def finish(client: Client, listing: Listing) -> None:
                 if found is None or await _is_unfinished(client, found):
                     raise  # Otherwise another program was first, or the timer opens it.
             listing.unfinished.remove(market.name)
+
+
+async def withdraw(client: Client, number: int) -> bool:
+    """Keep a market from opening; return whether it was going to. It still closes on time."""
+    market, times = await client.queries.market(number), await client.queries.market_times(number)
+    if market is None or market.state != MarketState.CREATED or not (times and times.opens_at_ns):
+        return False
+    try:
+        await client.admin.set_market_times(number, closes_at_ns=times.closes_at_ns)
+    except RejectedError:
+        found = await client.queries.market(number)
+        if found is not None and found.state == MarketState.CREATED:
+            raise
+        return False  # Its timer was first.
+    return True
 
 
 async def _finish(client: Client, number: int, market: MarketPlan) -> None:

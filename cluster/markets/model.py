@@ -79,6 +79,10 @@ class Rule:
     end_ns: int
     is_tie_given: bool = False
     """Whether the file names `ties`."""
+    has_safeguards: bool = False
+    """Whether the market was sold with the terms of `safeguards.py`."""
+    give_up_ns: int = 0
+    """So long after its end, a market without a value pays half. With 0, an operator decides."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -11,7 +11,7 @@ from quorumbook.cluster.catalogue.tables import (
 )
 from quorumbook.cluster.markets.directory import Listed
 from quorumbook.cluster.markets.model import evidence_hash
-from quorumbook.cluster.markets.texts import CatalogueAccess
+from quorumbook.cluster.markets.texts import CatalogueAccess, show_repair
 
 
 class Observations:
@@ -38,6 +38,11 @@ class Observations:
         subjects = _subjects(cluster_id, listed)
         with self._catalogue.writing() as transaction:
             write_evidence(transaction, listed.number, subjects, evidence_hash(text), text, price)
+
+    def repair(self, cluster_id: bytes, listed: Listed) -> None:
+        """Say that a market's source is repaired, and how."""
+        with self._catalogue.writing() as transaction:
+            show_repair(transaction, listed.number, _subjects(cluster_id, listed), listed.plan)
 
     def close(self) -> None:
         """Close the connections."""

@@ -8,7 +8,7 @@ import asyncio
 import time
 from collections import Counter
 from collections.abc import Callable, Iterator
-from contextlib import suppress
+from contextlib import aclosing, suppress
 from dataclasses import dataclass, field
 from typing import Final
 
@@ -20,10 +20,14 @@ from prometheus_client.registry import Collector
 from quorumbook.client import Client, ClientError, RejectedError
 from quorumbook.client.history.database import DatabaseError
 from quorumbook.cluster.markets import listing as steps
+from quorumbook.cluster.markets.edited_rules import refuse_edited_rules
 from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.importing import check_terms
 from quorumbook.cluster.markets.listing import Listing
+from quorumbook.cluster.markets.model import MarketsFileError, Rule
 from quorumbook.cluster.markets.pictures import load_picture
+from quorumbook.cluster.markets.resolvers.sources import Sources, chain_urls
+from quorumbook.cluster.markets.resolvers.trials import Trials
 from quorumbook.cluster.markets.series import Series
 from quorumbook.cluster.markets.texts import CatalogueAccess
 from quorumbook.cluster.output.error_hints import advised
@@ -38,6 +42,8 @@ RECHECK_SECONDS: Final = 60.0
 SILENCE_SECONDS_MAX: Final = 60.0
 MISSED_SECONDS: Final = 600.0
 """How long a missed period raises its alert."""
+_WITHDRAW_NS: Final = 30 * NANOSECONDS_PER_SECOND
+"""So long before it opens, a period with a broken source is withdrawn."""
 _PERIODS_BACK: Final = 1_000
 """How far a scheduler looks for the last period before an outage."""
 _LOOKUPS_AT_ONCE: Final = 50
@@ -61,6 +67,10 @@ class Schedule:
     missed: int = 0
     missed_at: float = float("-inf")
     """When a missed period was last noticed."""
+    unsold: set[int] = field(default_factory=set)
+    """The starts of the periods that are held back, because their source cannot decide them."""
+    broken: str = ""
+    """Why the source certainly cannot work."""
 
 
 async def _last_run(client: Client, series: Series, now_ns: int) -> int:
@@ -83,6 +93,9 @@ class Scheduler(Collector):
     ) -> None:
         """`connect` returns a new client whose key may create markets."""
         self._schedules = [Schedule(one) for one in file.series]
+        self._file = file
+        self._sources = Sources(chain_urls(file.resolvers))
+        self._trials = Trials(self._sources)
         self._connect = connect
         self._catalogue = catalogue
         self._cluster_id = b""
@@ -96,10 +109,35 @@ class Scheduler(Collector):
         self._process = ProcessCollector(registry=None)
 
     async def run(self) -> None:
-        """Work until cancelled. A database that fails delays texts, but no market."""
-        async with asyncio.TaskGroup() as tasks:
-            tasks.create_task(self._keep_describing())
-            tasks.create_task(self._keep_scheduling())
+        """Work until cancelled. A database that fails delays texts, but no market.
+
+        Raises MarketsFileError if the file has edited a rule: no file would then suit both the
+        markets that exist and the new ones.
+        """
+        await self._refuse_edited_rules()
+        try:
+            async with aclosing(self._trials), asyncio.TaskGroup() as tasks:
+                tasks.create_task(self._keep_describing())
+                tasks.create_task(self._keep_scheduling())
+        finally:
+            await self._sources.close()
+
+    async def _refuse_edited_rules(self) -> None:
+        catalogue: CatalogueAccess | None = self._catalogue
+        while True:
+            try:
+                async with self._connect() as client:
+                    await require_rules(client, "a series")
+                    await refuse_edited_rules(client, self._file, catalogue)
+            except DatabaseError:
+                catalogue = None
+            except MarketsFileError:
+                raise
+            except (ClientError, DeploymentError) as error:
+                self._fail("cluster", "cluster", reason_of(error))
+                await asyncio.sleep(ROUND_SECONDS)
+            else:
+                return
 
     async def _keep_scheduling(self) -> None:
         while True:
@@ -135,13 +173,38 @@ class Scheduler(Collector):
     async def _advance(self, client: Client, schedule: Schedule) -> None:
         series, now_ns = schedule.series, time.time_ns()
         await self._count_missed(client, schedule, now_ns)
+        schedule.broken = ""
         for start_ns in series.starts(now_ns, now_ns + series.lead_ns + series.ahead_ns):
+            if await self._hold_back(client, schedule, start_ns):
+                continue
             checked_at = schedule.complete.get(start_ns, float("-inf"))
             if time.monotonic() - checked_at > RECHECK_SECONDS:
                 one = await steps.survey(client, series.event(start_ns))
                 await self._complete(client, schedule, one)
                 schedule.complete[start_ns] = self._round_at = time.monotonic()
             schedule.covered_ns = max(schedule.covered_ns, series.end(start_ns))
+        if schedule.broken:
+            raise series.place.error("source", schedule.broken)
+
+    async def _hold_back(self, client: Client, schedule: Schedule, start_ns: int) -> bool:
+        """Return whether a period must not be sold, and keep it from opening if it exists."""
+        series = schedule.series
+        if series.source is None:
+            return False
+        rule = Rule(
+            series.source, next(iter(series.above), None), 0, start_ns, series.end(start_ns)
+        )
+        schedule.broken = broken = (await self._trials.of(rule)).broken
+        if broken and start_ns - series.lead_ns > time.time_ns() + _WITHDRAW_NS:
+            return True  # The source may work again before this period opens.
+        obstacle = broken or await self._trials.obstacle(rule)
+        if obstacle and start_ns not in schedule.unsold:
+            one = await steps.survey(client, series.event(start_ns))
+            kept = [await steps.withdraw(client, found.number) for found in one.markets.values()]
+            if any(kept) or not kept:
+                _log.warning("period_not_sold", name=one.plan.name, reason=obstacle)
+            schedule.unsold.add(start_ns)
+        return bool(obstacle)
 
     async def _complete(self, client: Client, schedule: Schedule, one: Listing) -> None:
         if missing := one.missing:
@@ -170,6 +233,7 @@ class Scheduler(Collector):
                     schedule.missed_at = time.monotonic()
                     _log.warning("period_missed", name=one.plan.name)
             schedule.complete.pop(start_ns, None)
+            schedule.unsold.discard(start_ns)
             schedule.checked_ns = series.end(start_ns)
 
     async def _keep_describing(self) -> None:

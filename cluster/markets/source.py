@@ -8,24 +8,27 @@ from decimal import Decimal
 from typing import Final
 from urllib.parse import urlsplit
 
+from quorumbook.cluster.markets.secret_addresses import SECRET_PREFIX as SECRET_PREFIX  # noqa: PLC0414 - a released name
+from quorumbook.cluster.markets.secret_addresses import VARIABLE, comparable, public
 from quorumbook.cluster.output.times import at_text
 from quorumbook.cluster.parsing.written_durations import written_duration
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 DEVELOPMENT_CHAINS: Final = (1_337, 31_337)
-SECRET_PREFIX: Final = "QUORUMBOOK_FEED_"  # noqa: S105 - the start of a variable's name
-"""A markets file can have only these variables sent to a server."""
+GIVE_UP_NS: Final = 7 * 86_400 * NANOSECONDS_PER_SECOND
+TOLERANCE_SECONDS: Final = 59
+"""The candle of another minute is another value."""
 _ARBITRUM_ONE: Final = 42_161
 _ARBITRUM_SEQUENCER: Final = "0xfdb631f5ee196f0ed6faa767959853a9f217697d"
 _DEPTHS: Final = ("latest", "safe", "finalized")
 _KEYS: Final = {
     "simulated": ("around",),
-    "chainlink": ("chain", "heartbeat", "sequencer", "depth"),
-    "json": ("value", "final", "headers"),
+    "chainlink": ("chain", "heartbeat", "sequencer", "depth", "give_up", "repair"),
+    "json": ("value", "final", "final_when", "time", "tolerance", "headers", "give_up", "repair"),
 }
 _ADDRESS: Final = re.compile(r"0x[0-9a-f]{40}")
 _HEADER: Final = re.compile(r"[A-Za-z0-9-]+")
-_PLACEHOLDER: Final = re.compile(r"\{([^{}]*)\}")
+_PLACEHOLDER: Final = re.compile(rf"(?!{VARIABLE.pattern})\{{(?P<name>[^{{}}]*)\}}", re.ASCII)
 _PLACEHOLDERS: Final = ("time", "date", "seconds", "milliseconds")
 
 
@@ -50,6 +53,11 @@ class Simulated:
     def identity(self) -> str:
         """The keys that say which value is read."""
         return f"{self.label} around {self.around.normalize():f}"
+
+    @property
+    def checks(self) -> str:
+        """The keys that say which values count."""
+        return ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,6 +86,12 @@ class Chainlink:
         """The keys that say which value is read."""
         return self.label
 
+    @property
+    def checks(self) -> str:
+        """The keys that say which values count."""
+        sequencer = f" and the sequencer {self.sequencer}" if self.sequencer else ""
+        return f" with a heartbeat of {self.heartbeat_s} s{sequencer}"
+
 
 @dataclass(frozen=True, slots=True)
 class JsonAddress:
@@ -88,6 +102,11 @@ class JsonAddress:
     final: str | None = None
     headers: tuple[tuple[str, str], ...] = ()
     """Names of headers, each with the environment variable that has its value."""
+    final_when: tuple[str, ...] = ()
+    """The words at `final` that mean final. Without any, the usual ones count."""
+    time: str | bool = True
+    """A pointer to the time of the value; True to look for one, False to check none."""
+    tolerance_s: int = TOLERANCE_SECONDS
 
     @property
     def label(self) -> str:
@@ -96,14 +115,24 @@ class JsonAddress:
 
     @property
     def link(self) -> str:
-        """Where traders can look; "" if that depends on the time."""
-        return "" if _PLACEHOLDER.search(self.url) else self.url
+        """Where traders can look; "" if that depends on the time or needs a secret."""
+        return "" if _PLACEHOLDER.search(self.url) or public(self.url) != self.url else self.url
 
     @property
     def identity(self) -> str:
         """The keys that say which value is read."""
-        final = "" if self.final is None else f' once "{self.final}" is true'
-        return f'"{self.value}" of {self.url}{final}'
+        words = " or ".join(self.final_when) or "true"
+        final = "" if self.final is None else f' once "{self.final}" is {words}'
+        time = "" if self.time else " of any time"
+        if isinstance(self.time, str):
+            time = f' with its time at "{self.time}"'
+        within = "" if self.tolerance_s == TOLERANCE_SECONDS else f" within {self.tolerance_s} s"
+        return f'"{self.value}" of {comparable(self.url)}{final}{time}{within}'
+
+    @property
+    def checks(self) -> str:
+        """The keys that say which values count; `identity` has them all."""
+        return ""
 
     @property
     def has_time(self) -> bool:
@@ -130,9 +159,37 @@ def parse_source(table: Mapping[str, object]) -> Source:
 
 def check_source(table: Mapping[str, object], *, needs_start: bool = False) -> None:
     """Raise ValueError if resolvers cannot read a source, at the end and perhaps at the start."""
-    source = parse_source(table)
-    if needs_start and isinstance(source, JsonAddress) and not source.has_time:
-        raise ValueError("to compare two times, the json address needs one, such as {time}")
+    give_up_ns(table)
+    for source in (parse_source(table), source_in_use(table)):
+        if needs_start and isinstance(source, JsonAddress) and not source.has_time:
+            raise ValueError("to compare two times, the json address needs one, such as {time}")
+
+
+def source_in_use(table: Mapping[str, object]) -> Source:
+    """Return what resolvers read: the source with the keys of its `repair`. Raises ValueError."""
+    repair = table.get("repair", {})
+    if not isinstance(repair, Mapping) or repair.keys() & {"repair", "give_up", "simulated"}:
+        raise ValueError(
+            '`repair` has the keys that say what is read, as in { json = "https://…" }'
+        )
+    try:
+        return parse_source({**table, **repair})
+    except ValueError as error:
+        raise ValueError(f"with `repair`: {error}" if repair else str(error)) from error
+
+
+def repair_text(table: Mapping[str, object]) -> str:
+    """Return what resolvers read after a repair, for traders; "" if that is what was sold."""
+    sold, used = (one.identity + one.checks for one in (parse_source(table), source_in_use(table)))
+    return "" if used == sold else used
+
+
+def give_up_ns(table: Mapping[str, object]) -> int:
+    """Return for how long after the close resolvers wait for a value. Raises ValueError."""
+    span_ns = _seconds(table, "give_up") * NANOSECONDS_PER_SECOND if "give_up" in table else None
+    if span_ns == 0:
+        raise ValueError("`give_up` is how long resolvers wait for a value, so it is not 0")
+    return span_ns or GIVE_UP_NS
 
 
 def is_simulated(table: Mapping[str, object]) -> bool:
@@ -158,7 +215,7 @@ def with_time(text: str, at_ns: int) -> str:
     """Return a URL or a pointer with its placeholders filled in. Times are in UTC."""
     time = at_text(at_ns)
     values = (time, time[:10], at_ns // NANOSECONDS_PER_SECOND, at_ns // 1_000_000)
-    return _PLACEHOLDER.sub(lambda found: str(values[_PLACEHOLDERS.index(found[1])]), text)
+    return _PLACEHOLDER.sub(lambda found: str(values[_PLACEHOLDERS.index(found["name"])]), text)
 
 
 def _simulated(table: Mapping[str, object]) -> Simulated:
@@ -173,8 +230,7 @@ def _chainlink(table: Mapping[str, object]) -> Chainlink:
     chain = table.get("chain")
     if not isinstance(chain, int) or isinstance(chain, bool) or chain <= 0:
         raise ValueError("`chain` is the ID of the feed's chain, such as 42161 for Arbitrum One")
-    heartbeat = _text(table, "heartbeat", '"1h"')
-    heartbeat_s = written_duration(heartbeat, most_days=30) // NANOSECONDS_PER_SECOND
+    heartbeat_s = _seconds(table, "heartbeat", most_days=30)
     if not heartbeat_s:
         raise ValueError("`heartbeat` is the longest time between two updates, so it is not 0")
     depth = table.get("depth", _DEPTHS[0])
@@ -190,11 +246,22 @@ def _json_address(table: Mapping[str, object]) -> JsonAddress:
     url = _text(table, "json", '"https://example.com/price?at={time}"')
     _check_url(url)
     final = _pointer(table, "final") if "final" in table else None
-    source = JsonAddress(url, _pointer(table, "value"), final, _headers(table))
-    for name in _PLACEHOLDER.findall(f"{url} {source.value} {final}"):
-        if name not in _PLACEHOLDERS:
-            known = ", ".join(f"{{{one}}}" for one in _PLACEHOLDERS)
-            raise ValueError(f"{{{name}}} is not known; there are {known}")
+    time = table.get("time", True)
+    source = JsonAddress(
+        url,
+        _pointer(table, "value"),
+        final,
+        _headers(table),
+        _final_words(table),
+        time if isinstance(time, bool) else _pointer(table, "time"),
+        _seconds(table, "tolerance") if "tolerance" in table else TOLERANCE_SECONDS,
+    )
+    if VARIABLE.search(f"{source.value} {final} {time}"):
+        raise ValueError("only the address may have a variable; a pointer is public")
+    for found in _PLACEHOLDER.finditer(f"{url} {source.value} {final} {time}"):
+        if found["name"] not in _PLACEHOLDERS:
+            known = ", ".join(f"{{{one}}}" for one in (*_PLACEHOLDERS, f"{SECRET_PREFIX}…"))
+            raise ValueError(f"{found[0]} is not known; there are {known}")
     if final is None and not source.has_time:
         raise ValueError(
             "a resolver that asks later would get another value: put a time such as {time} into "
@@ -203,9 +270,21 @@ def _json_address(table: Mapping[str, object]) -> JsonAddress:
     return source
 
 
+def _final_words(table: Mapping[str, object]) -> tuple[str, ...]:
+    if "final_when" not in table:
+        return ()
+    given = table["final_when"]
+    words = given if isinstance(given, list) else [given]
+    if not words or not all(isinstance(one, str | int) and str(one).strip() for one in words):
+        raise ValueError('`final_when` has the words that mean final, as in ["FT", "AET"]')
+    if "final" not in table:
+        raise ValueError("`final_when` needs `final`, the pointer to the status")
+    return tuple(sorted({str(one).strip().casefold() for one in words}))
+
+
 def _check_url(url: str) -> None:
     parts = urlsplit(url)
-    if not parts.hostname or _PLACEHOLDER.search(parts.netloc) or parts.port == 0:
+    if not parts.hostname or "{" in parts.netloc or parts.port == 0:
         raise ValueError("the json address needs a fixed host, as in https://example.com/price")
     if parts.username or parts.password:
         raise ValueError("the json address is public: send a password with `headers`")
@@ -245,6 +324,11 @@ def _address(table: Mapping[str, object], key: str) -> str:
     if not isinstance(address, str) or not _ADDRESS.fullmatch(address.strip().lower()):
         raise ValueError(f"`{key}` is an address in quotes: 0x and 40 hexadecimal digits")
     return address.strip().lower()
+
+
+def _seconds(table: Mapping[str, object], key: str, *, most_days: int = 366) -> int:
+    text = _text(table, key, '"1h"')
+    return written_duration(text, most_days=most_days) // NANOSECONDS_PER_SECOND
 
 
 def _text(table: Mapping[str, object], key: str, example: str) -> str:

@@ -3,7 +3,6 @@
 from collections.abc import Iterator, Mapping
 from contextlib import closing, contextmanager
 from dataclasses import asdict
-from decimal import Decimal
 from pathlib import Path
 from typing import Final
 
@@ -27,12 +26,12 @@ from quorumbook.cluster.catalogue.tables import (
     write_entry,
     write_picture,
 )
-from quorumbook.cluster.markets.model import EventPlan, MarketPlan, Rule
-from quorumbook.cluster.markets.source import parse_source
-from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.markets.model import EventPlan, MarketPlan
+from quorumbook.cluster.markets.safeguards import rule_columns as rule_columns  # noqa: PLC0414 - a released name
+from quorumbook.cluster.markets.secret_addresses import comparable, public, without_keys
+from quorumbook.cluster.markets.source import repair_text, source_in_use
 from quorumbook.cluster.parsing.titles import log_name, name_key
 from quorumbook.cluster.parsing.typed_names import plain_name
-from quorumbook.node.domain.units import PRICE_SCALE
 
 _AT_ONCE: Final = WaitLimits(connect=2.0, lock=2.0, statement=5.0)
 
@@ -105,17 +104,6 @@ def planned_entry(event: EventPlan, market: MarketPlan | None) -> Entry:
     return entry
 
 
-def rule_columns(rule: Rule) -> dict[str, str]:
-    """Return what decides a market's result, by the columns of a file."""
-    return {
-        "source": parse_source(rule.source).identity,
-        "above": "" if rule.above is None else f"{rule.above.normalize():f}",
-        "ties": f"{Decimal(rule.tie_price) / PRICE_SCALE:f}",
-        "starts": at_text(rule.start_ns) if rule.above is None else "",
-        "closes": at_text(rule.end_ns),
-    }
-
-
 def is_corrected(shown: str, planned: str, name: str) -> bool:
     """Return whether the file has a new title, and the catalogue still the first."""
     first = name_key(name)
@@ -144,3 +132,35 @@ def add_texts(
         changes["picture"] = write_picture(transaction, picture)
     if changes:
         write_entry(transaction, kind, number, changes, subjects, is_original=is_original)
+    if hidden := _without_secrets(known):  # As a change, traders would be shown the first text.
+        write_entry(transaction, kind, number, hidden, subjects, is_original=True)
+
+
+def _without_secrets(known: Entry) -> Entry:
+    """Return new texts for those in which an earlier version has published a secret."""
+    link, rule = known.get("source_url", ""), orjson.loads(known.get("resolver_rule") or "{}")
+    texts = {
+        "source": without_keys(known.get("source", "")),
+        "source_url": link if without_keys(link) == link else "",
+    }
+    if rule:
+        if link and public(link) != link and f" of {link}" in rule["source"]:
+            texts["source_url"] = ""
+        rule["source"] = comparable(rule["source"])
+        texts["resolver_rule"] = orjson.dumps(rule).decode()
+    return {name: text for name, text in texts.items() if text != known.get(name, "")}
+
+
+def show_repair(
+    transaction: Transaction, number: int, subjects: Subjects, market: MarketPlan
+) -> None:
+    """Name a repaired source in the catalogue. Once trading has begun, that shows as a change."""
+    if market.rule is None or not (repair := repair_text(market.rule.source)):
+        return
+    known = own_entry(transaction, Kind.MARKET, number, subjects)
+    if hidden := _without_secrets(known):
+        write_entry(transaction, Kind.MARKET, number, hidden, subjects, is_original=True)
+    source = f"{market.texts.source}, repaired: resolvers read {repair}"
+    if known.get("source") != source:
+        changes = {"source": source, "source_url": source_in_use(market.rule.source).link}
+        write_entry(transaction, Kind.MARKET, number, changes, subjects)

@@ -5,12 +5,18 @@ their IDs jump when the aggregator is replaced.
 """
 
 import time
-from collections.abc import Sequence
+from collections.abc import Awaitable, Callable, Sequence
 from decimal import Decimal
-from typing import Any, Final, NamedTuple
+from typing import Any, Final, NamedTuple, TypeVar
 from urllib.parse import urlsplit
 
-from quorumbook.cluster.markets.resolvers.reading import NotYetError, Reading, SourceFailedError
+from quorumbook.cluster.markets.resolvers.reading import (
+    BrokenSourceError,
+    NoAccessError,
+    NotYetError,
+    Reading,
+    UnresolvableError,
+)
 from quorumbook.cluster.markets.source import Chainlink
 from quorumbook.cluster.output.times import chain_time
 from quorumbook.cluster.settlement.chain.http_provider import HttpProvider
@@ -28,6 +34,8 @@ _LATEST_ROUND_DATA: Final = "0xfeaf968c"
 _DECIMALS: Final = "0x313ce567"
 _DECIMALS_MAX: Final = 77
 _WORD: Final = 32
+_KEPT: Final = 4_096
+_T = TypeVar("_T")
 
 
 class _Block(NamedTuple):
@@ -44,23 +52,70 @@ class _Round(NamedTuple):
     updated_at: int
 
 
+class _NoFeedError(NodeError):
+    """A contract does not answer as a feed does."""
+
+
 class ChainlinkReader:
     """Reads feeds through nodes of their chains. If one node fails, the next is asked."""
 
     def __init__(self, urls: Sequence[str]) -> None:
         """Use the nodes at `urls`, which may be of several chains."""
         self._nodes = [_Node(url) for url in urls]
+        self._known: dict[tuple[Chainlink, int], tuple[_Block, Reading | str]] = {}
+        """For a time: the first block after it, and the price or why there is none."""
 
     async def read(self, feed: Chainlink, at_ns: int) -> Reading:
         """Return the feed's price at a time. Raises NotYetError or SourceFailedError."""
-        failures = []
+        at = at_ns // NANOSECONDS_PER_SECOND
+        found = await self._ask_any(feed, lambda node: self._read(node, feed, at), NoAccessError)
+        if isinstance(found, str):
+            raise UnresolvableError(found)
+        return found
+
+    async def outage(self, feed: Chainlink) -> tuple[str, int]:
+        """Return why the feed has no valid price now, if so, and the second of the earliest end.
+
+        Raises SourceFailedError.
+        """
+        return await self._ask_any(feed, lambda node: _outage(node, feed), BrokenSourceError)
+
+    async def _read(self, node: "_Node", feed: Chainlink, at: int) -> Reading | str:
+        known = self._known.get((feed, at))
+        # Only a reorganisation changes the past. This check needs no state of old blocks.
+        if known is not None and (await node.block(known[0].number)).hash == known[0].hash:
+            return known[1]
+        block, later = await _last_block(node, await _later_block(node, feed.depth, at), at)
+        found: Reading | str
+        try:
+            found = await _price(node, feed, block, at)
+        except UnresolvableError as error:
+            found = str(error)
+        if len(self._known) >= _KEPT:
+            del self._known[next(iter(self._known))]
+        self._known[feed, at] = later, found
+        return found
+
+    async def _ask_any(
+        self,
+        feed: Chainlink,
+        work: Callable[["_Node"], Awaitable[_T]],
+        without_node: type[NoAccessError | BrokenSourceError],
+    ) -> _T:
+        """Return what the first node of the feed's chain finds that works."""
+        failures: list[tuple[_Node, NodeError]] = []
         for node in self._nodes:
             try:
                 if await node.chain() == feed.chain:
-                    return await _read(node, feed, at_ns // NANOSECONDS_PER_SECOND)
+                    return await work(node)
             except NodeError as error:
-                failures.append(f"the node at {node.host} {error}")
-        raise SourceFailedError("; ".join(failures) or f"no node is of chain {feed.chain}")
+                failures.append((node, error))
+        if not failures:
+            kind = without_node if self._nodes else NoAccessError
+            raise kind(f"no node is of chain {feed.chain}")
+        is_broken = all(isinstance(error, _NoFeedError) for _, error in failures)
+        text = "; ".join(f"the node at {node.host} {error}" for node, error in failures)
+        raise BrokenSourceError(text) if is_broken else NoAccessError(text)
 
     async def close(self) -> None:
         """Close all connections."""
@@ -104,7 +159,7 @@ class _Node:
         except ValueError as error:
             raise NodeError("answers a call with something that is not hexadecimal") from error
         if len(content) != count * _WORD:
-            raise NodeError(f"finds no feed at {contract} in block {block.number}")
+            raise _NoFeedError(f"finds no feed at {contract} in block {block.number}")
         starts = range(0, len(content), _WORD)
         return [int.from_bytes(content[at : at + _WORD], signed=True) for at in starts]
 
@@ -115,7 +170,9 @@ class _Node:
     async def _ask(self, method: str, *parameters: object) -> Any:  # noqa: ANN401 - whatever a node says
         (answer,) = await self.provider.ask([(method, list(parameters))])
         if "error" in answer:
-            raise NodeError(f"answers {method} with: {answer['error']['message']}")
+            message = answer["error"]["message"]
+            kind = _NoFeedError if "revert" in message.casefold() else NodeError
+            raise kind(f"answers {method} with: {message}")
         return answer["result"]
 
 
@@ -126,20 +183,34 @@ def _quantity(text: object) -> int:
         raise NodeError("answers with a number that is not hexadecimal") from error
 
 
-async def _read(node: _Node, feed: Chainlink, at: int) -> Reading:
-    block = await _last_block(node, await _later_block(node, feed.depth, at), at)
+async def _outage(node: _Node, feed: Chainlink) -> tuple[str, int]:
+    block = await node.block("latest")
+    await node.round(feed.proxy, block)  # A wrong address counts also while the sequencer is down.
+    try:
+        await _price(node, feed, block, block.seconds)
+    except UnresolvableError as error:
+        until = block.seconds
+        if feed.sequencer:
+            status = await node.round(feed.sequencer, block)
+            until = max(until, (until if status.answer else status.started_at) + GRACE_SECONDS)
+        return str(error), until
+    return "", 0
+
+
+async def _price(node: _Node, feed: Chainlink, block: _Block, at: int) -> Reading:
+    """Return the price in the last block of a time. Raises UnresolvableError."""
     if at - block.seconds > BLOCK_GAP_SECONDS:
-        raise SourceFailedError(f"the chain made no block in the minute before {chain_time(at)}")
+        raise UnresolvableError(f"the chain made no block in the minute before {chain_time(at)}")
     if feed.sequencer:
         _check_sequencer(await node.round(feed.sequencer, block), at)
     last = await node.round(feed.proxy, block)
     (decimals,) = await node.words(feed.proxy, _DECIMALS, block, 1)
     if last.answer <= 0 or not 0 <= decimals <= _DECIMALS_MAX:
-        raise SourceFailedError(f"the feed's answer {last.answer} is not a price")
+        raise UnresolvableError(f"the feed's answer {last.answer} is not a price")
     if not 0 < last.updated_at <= at:
-        raise SourceFailedError(f"the feed's round {last.id} has no valid time")
+        raise UnresolvableError(f"the feed's round {last.id} has no valid time")
     if at - last.updated_at > feed.heartbeat_s + max(MARGIN_SECONDS, feed.heartbeat_s // 10):
-        raise SourceFailedError(
+        raise UnresolvableError(
             f"the feed was stale at {chain_time(at)}: its last update was at "
             f"{chain_time(last.updated_at)}"
         )
@@ -148,14 +219,14 @@ async def _read(node: _Node, feed: Chainlink, at: int) -> Reading:
         "answer": str(last.answer),
         "updated_at": chain_time(last.updated_at),
     }
-    return Reading(Decimal(f"{last.answer}e-{decimals}"), facts)
+    return Reading(Decimal(f"{last.answer}e-{decimals}"), facts, facts["round"])
 
 
 def _check_sequencer(status: _Round, at: int) -> None:
     if status.answer != 0:
-        raise SourceFailedError(f"the sequencer was down at {chain_time(at)}")
+        raise UnresolvableError(f"the sequencer was down at {chain_time(at)}")
     if not 0 < status.started_at <= at - GRACE_SECONDS:
-        raise SourceFailedError(f"the sequencer had not been up for an hour at {chain_time(at)}")
+        raise UnresolvableError(f"the sequencer had not been up for an hour at {chain_time(at)}")
 
 
 async def _later_block(node: _Node, depth: str, at: int) -> _Block:
@@ -169,12 +240,12 @@ async def _later_block(node: _Node, depth: str, at: int) -> _Block:
     raise NotYetError(f"no block after {chain_time(at)} is {depth} yet")
 
 
-async def _last_block(node: _Node, later: _Block, at: int) -> _Block:
-    """Return the last block with a timestamp of at most `at`. Several may have the same one."""
+async def _last_block(node: _Node, later: _Block, at: int) -> tuple[_Block, _Block]:
+    """Return the last block with a timestamp of at most `at`, and the block after it."""
     earlier, distance = later, 4
     while earlier.seconds > at:
         if earlier.number == 0:
-            raise SourceFailedError(f"the chain began after {chain_time(at)}")
+            raise BrokenSourceError(f"the chain began after {chain_time(at)}")
         later, earlier = earlier, await node.block(max(0, earlier.number - distance))
         distance *= 8
     while later.number - earlier.number > 1:
@@ -182,4 +253,4 @@ async def _last_block(node: _Node, later: _Block, at: int) -> _Block:
         earlier, later = (earlier, middle) if middle.seconds > at else (middle, later)
     if later.parent != earlier.hash:
         raise NodeError("has changed its blocks during the search")
-    return earlier
+    return earlier, later

@@ -6,7 +6,14 @@ from typing import NamedTuple
 
 from quorumbook.cluster.markets.model import Rule, evidence_hash
 from quorumbook.cluster.markets.resolvers.reading import Reading, number_text
-from quorumbook.cluster.markets.source import JsonAddress, Simulated, parse_source
+from quorumbook.cluster.markets.safeguards import HALF, pays_half_if_unmoved
+from quorumbook.cluster.markets.source import (
+    JsonAddress,
+    Simulated,
+    parse_source,
+    repair_text,
+    source_in_use,
+)
 from quorumbook.cluster.output.times import at_text
 from quorumbook.node.domain.units import PRICE_SCALE
 
@@ -29,8 +36,8 @@ def find_result(rule: Rule, end: Reading, start: Reading | None) -> Finding:
     Attestations agree only if their texts are equal. So the text has no raw answer, no time of a
     request, and nothing that resolvers may set differently, such as the depth.
     """
-    source = parse_source(rule.source)
-    facts = {"source": source.label, "time": at_text(rule.end_ns), **end.facts}
+    source = source_in_use(rule.source)
+    facts = {"source": _source_text(rule), "time": at_text(rule.end_ns), **end.facts}
     threshold = rule.above
     if threshold is None:
         assert start is not None
@@ -38,17 +45,36 @@ def find_result(rule: Rule, end: Reading, start: Reading | None) -> Finding:
         facts["start_time"] = at_text(rule.start_ns)
         facts |= {f"start_{name}": fact for name, fact in start.facts.items()}
     price = rule.tie_price if end.value == threshold else PRICE_SCALE * (end.value > threshold)
+    why = f"YES pays 1 above the price to beat, 0 below, {_pays(rule.tie_price)} at it"
+    is_unmoved = start is not None and bool(end.update) and end.update == start.update
+    if is_unmoved and end.value == threshold and pays_half_if_unmoved(rule):
+        price, why = HALF, "both sides pay 0.5: the source has the same update for start and end"
     facts |= {
         "value": number_text(end.value),
         "price_to_beat": number_text(threshold),
-        "rule": f"YES pays 1 above the price to beat, 0 below, {_pays(rule.tie_price)} at it",
+        "rule": why,
         "result": _pays(price),
     }
     if isinstance(source, JsonAddress):
         facts["field"] = source.value
     if isinstance(source, Simulated):
         facts["simulated"] = "yes"
+    return _finding(price, facts)
+
+
+def no_result(rule: Rule, reason: str) -> Finding:
+    """Return the result of a market whose source has no value. All must give the same reason."""
+    facts = {"source": _source_text(rule), "time": at_text(rule.end_ns), "result": _pays(HALF)}
+    return _finding(HALF, facts | {"rule": f"both sides pay 0.5: {reason}"})
+
+
+def _finding(price: int, facts: dict[str, str]) -> Finding:
     return Finding(price, json.dumps(facts, sort_keys=True, separators=(",", ":")))
+
+
+def _source_text(rule: Rule) -> str:
+    label, repair = parse_source(rule.source).label, repair_text(rule.source)
+    return f"{label}, repaired: {repair}" if repair else label
 
 
 def _pays(price: int) -> str:

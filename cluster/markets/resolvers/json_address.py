@@ -1,19 +1,29 @@
 """Reads a number from a JSON document on the web."""
 
 import asyncio
-import json
 import os
-import re
-from decimal import Decimal
+import time
+from collections import defaultdict
+from collections.abc import AsyncIterator
+from contextlib import AsyncExitStack, asynccontextmanager, suppress
 from http import HTTPStatus
 from typing import Final
+from urllib.parse import quote, urlsplit
 
-import aiohttp
-import orjson
-
-from quorumbook.cluster.markets.resolvers.reading import NotYetError, Reading, SourceFailedError
+from quorumbook.cluster.markets.resolvers.json_fields import read_document, read_value
+from quorumbook.cluster.markets.resolvers.reading import (
+    BrokenSourceError,
+    MissingSecretError,
+    NoAccessError,
+    NotYetError,
+    Reading,
+    SourceFailedError,
+)
+from quorumbook.cluster.markets.secret_addresses import VARIABLE, public
 from quorumbook.cluster.markets.source import JsonAddress, with_time
-from quorumbook.contracts.proxies import proxy_of
+from quorumbook.config.outgoing.asynchronous import fetch
+from quorumbook.config.outgoing.messages import Answer, Failure, Request, RequestError, Retry
+from quorumbook.config.outgoing.retries import retry_after_s
 
 BYTES_MAX: Final = 4 << 20
 """Of an answer, after it is decompressed."""
@@ -21,15 +31,37 @@ TIMEOUT_SECONDS: Final = 10.0
 PAUSE_SECONDS: Final = 3.0
 """Between the two readings that must be equal."""
 _HEADERS: Final = {"Accept": "application/json", "Cache-Control": "no-cache"}
-_NUMBER: Final = re.compile(r"-?\d+(\.\d+)?([eE][+-]?\d{1,3})?", re.ASCII)
-_INDEX: Final = re.compile(r"0|[1-9]\d{0,8}", re.ASCII)
-_DIGITS_MAX: Final = 80
-_MEANINGS: Final = (
-    (TimeoutError, "does not answer in time"),
-    (aiohttp.ClientSSLError, "has a TLS certificate that is not accepted here"),
-    (aiohttp.ClientPayloadError, "ends its answer in the middle"),
-    (ValueError, "cannot be asked with this address and these headers"),
-)
+_BUSY_SECONDS: Final = 10.0
+"""The pause after HTTP 429 that names none."""
+_TURN_SECONDS: Final = 1.0
+"""So long a request waits for the one before it, whose answer may ask for a pause."""
+_KEPT: Final = 4_096
+_GONE: Final = {HTTPStatus.MOVED_PERMANENTLY, HTTPStatus.PERMANENT_REDIRECT, HTTPStatus.GONE}
+_DENIED: Final = {401, 402, 403, 407, 429, 451}
+_OWN_FAILURES: Final = {
+    *(Failure.UNUSABLE, Failure.AUTHORITIES, Failure.CERTIFICATE),
+    *(Failure.PROXY_KIND, Failure.PROXY_SILENT, Failure.PROXY_REFUSES),
+}
+
+
+class _Server:
+    """One host, and the pause that it has asked for."""
+
+    def __init__(self) -> None:
+        self._lock = asyncio.Lock()
+        self.free_at = 0.0
+        self.reason = ""
+
+    @asynccontextmanager
+    async def turn(self) -> AsyncIterator[None]:
+        """Wait until a request may go. Raises NoAccessError during a pause."""
+        async with AsyncExitStack() as held:
+            with suppress(TimeoutError):
+                async with asyncio.timeout(_TURN_SECONDS):
+                    await held.enter_async_context(self._lock)
+            if time.monotonic() < self.free_at:
+                raise NoAccessError(self.reason)
+            yield
 
 
 class JsonReader:
@@ -37,84 +69,97 @@ class JsonReader:
 
     def __init__(self, timeout_s: float = TIMEOUT_SECONDS, pause_s: float = PAUSE_SECONDS) -> None:
         """Wait `timeout_s` for a whole answer, and `pause_s` between two readings."""
-        self._timeout = aiohttp.ClientTimeout(total=timeout_s)
+        self._timeout_s = timeout_s
         self._pause_s = pause_s
+        self._servers: dict[str, _Server] = defaultdict(_Server)
+        self._seen: dict[tuple[JsonAddress, int], tuple[Reading, float]] = {}
+        """The last reading for a time, and since when the source has given it."""
 
     async def read(self, source: JsonAddress, at_ns: int) -> Reading:
-        """Return a value that was read twice. Raises NotYetError or SourceFailedError."""
+        """Return a value that was read now, and also a while ago.
+
+        Raises NotYetError or SourceFailedError.
+        """
+        first, age_s = await self._observe(source, at_ns)
+        if age_s > self._pause_s:
+            return first
+        await asyncio.sleep(self._pause_s - age_s)
+        second, _ = await self._observe(source, at_ns)
+        if first.value != second.value:
+            raise SourceFailedError(
+                f"{source.label} changed its value from {first.value} to {second.value}"
+            )
+        return second
+
+    async def sample(self, source: JsonAddress, at_ns: int) -> Reading:
+        """Return what one request finds. Raises NotYetError or SourceFailedError."""
         try:
-            first = await self._read_once(source, at_ns)
-            await asyncio.sleep(self._pause_s)
-            second = await self._read_once(source, at_ns)
-        except SourceFailedError as error:
-            raise SourceFailedError(f"{source.label} {error}") from error
-        if first != second:
-            raise SourceFailedError(f"{source.label} changed its value from {first} to {second}")
-        return Reading(first, {"url": with_time(source.url, at_ns)})
+            document = read_document(await self._fetch(source, at_ns))
+            value, update = read_value(document, source, at_ns)
+        except (NotYetError, SourceFailedError) as error:
+            raise type(error)(f"{source.label} {error}") from error
+        return Reading(value, {"url": with_time(public(source.url), at_ns)}, update)
 
-    async def _read_once(self, source: JsonAddress, at_ns: int) -> Decimal:
+    async def _observe(self, source: JsonAddress, at_ns: int) -> tuple[Reading, float]:
+        """Return a reading, and for how many seconds the source has been seen to give its value."""
         try:
-            content = await self._fetch(with_time(source.url, at_ns), _headers(source))
-        except (aiohttp.ClientError, OSError, ValueError) as error:
-            meanings = (text for kind, text in _MEANINGS if isinstance(error, kind))
-            raise SourceFailedError(next(meanings, "cannot be reached")) from error
-        document = _document(content)
-        if source.final is not None:
-            final = _field(document, with_time(source.final, at_ns))
-            if not isinstance(final, bool):
-                raise SourceFailedError(f"has neither true nor false at {source.final}")
-            if not final:
-                raise NotYetError(f"{source.label} says that the value is not final")
-        pointer = with_time(source.value, at_ns)
-        return _number(_field(document, pointer), pointer)
+            reading = await self.sample(source, at_ns)
+        except NotYetError:
+            self._seen.pop((source, at_ns), None)
+            raise
+        now = time.monotonic()
+        last, since = self._seen.pop((source, at_ns), (reading, now))
+        since = since if last.value == reading.value else now
+        if len(self._seen) >= _KEPT:
+            del self._seen[next(iter(self._seen))]
+        self._seen[source, at_ns] = reading, since
+        return reading, now - since
 
-    async def _fetch(self, url: str, headers: dict[str, str]) -> bytes:
-        content = bytearray()
-        async with (
-            aiohttp.ClientSession(timeout=self._timeout, headers=headers) as session,
-            session.get(url, allow_redirects=False, proxy=proxy_of(url)) as response,
-        ):
-            if response.status != HTTPStatus.OK:
-                moved = ", a redirect, which is not followed" * (response.status // 100 == 3)
-                raise SourceFailedError(f"answers HTTP {response.status}{moved}")
-            async for part in response.content.iter_chunked(1 << 16):
-                content += part
-                if len(content) > BYTES_MAX:
-                    raise SourceFailedError(f"answers with more than {BYTES_MAX >> 20} MiB")
-        return bytes(content)
+    async def _fetch(self, source: JsonAddress, at_ns: int) -> bytes:
+        url = VARIABLE.sub(
+            lambda one: quote(_secret(one[1]), safe=""), with_time(source.url, at_ns)
+        )
+        request = Request(
+            url,
+            headers=_HEADERS | {name: _secret(variable) for name, variable in source.headers},
+            seconds=self._timeout_s,
+            bytes_max=BYTES_MAX,
+            retry=Retry.DROPPED,
+        )
+        server = self._servers[urlsplit(source.url).netloc]
+        async with server.turn():
+            answer = await _send(request)
+            if answer.status == HTTPStatus.OK:
+                return answer.content
+            text, wait_s = f"answers HTTP {answer.status}", retry_after_s(answer.headers)
+            if wait_s is None and answer.status == HTTPStatus.TOO_MANY_REQUESTS:
+                wait_s = _BUSY_SECONDS
+            if wait_s:
+                server.free_at = max(server.free_at, time.monotonic() + wait_s)
+                server.reason = f"{text} and asks for a pause of {wait_s:.0f} s"
+                raise NoAccessError(server.reason)
+        raise _refusal(source, answer.status, text)
 
 
-def _headers(source: JsonAddress) -> dict[str, str]:
-    for _, variable in source.headers:
-        if not os.environ.get(variable):
-            raise SourceFailedError(f"needs the variable {variable}, which is not set")
-    return _HEADERS | {name: os.environ[variable].strip() for name, variable in source.headers}
-
-
-def _document(content: bytes) -> object:
-    """Return a document with its numbers as texts: a float would lose digits."""
+async def _send(request: Request) -> Answer:
     try:
-        text = content.decode("utf-8-sig")
-        orjson.loads(text)  # It is stricter: it refuses NaN and deep nesting.
-        return json.loads(text, parse_float=str, parse_int=str)
-    except (ValueError, RecursionError) as error:
-        raise SourceFailedError("answers with something that is not JSON") from error
+        return await fetch(request)
+    except RequestError as error:
+        if error.failure is Failure.TOO_LONG:
+            raise BrokenSourceError(f"answers with more than {BYTES_MAX >> 20} MiB") from error
+        kind = NoAccessError if error.failure in _OWN_FAILURES else SourceFailedError
+        raise kind(str(error)) from error
 
 
-def _field(document: object, pointer: str) -> object:
-    """Return what a JSON pointer (RFC 6901) names."""
-    for escaped in pointer.split("/")[1:]:
-        name = escaped.replace("~1", "/").replace("~0", "~")
-        if isinstance(document, dict) and name in document:
-            document = document[name]
-        elif isinstance(document, list) and _INDEX.fullmatch(name) and int(name) < len(document):
-            document = document[int(name)]
-        else:
-            raise SourceFailedError(f"has nothing at {pointer}")
-    return document
+def _refusal(source: JsonAddress, status: int, text: str) -> SourceFailedError:
+    text += ", a redirect, which is not followed" * (status // 100 == 3)
+    has_secret = bool(source.headers) or public(source.url) != source.url
+    if status in _GONE or (status == HTTPStatus.UNAUTHORIZED and not has_secret):
+        return BrokenSourceError(text)
+    return NoAccessError(text) if status in _DENIED else SourceFailedError(text)
 
 
-def _number(field: object, pointer: str) -> Decimal:
-    if not isinstance(field, str) or len(field) > _DIGITS_MAX or not _NUMBER.fullmatch(field):
-        raise SourceFailedError(f"has no number at {pointer}")
-    return Decimal(field)
+def _secret(variable: str) -> str:
+    if not (value := os.environ.get(variable, "").strip()):
+        raise MissingSecretError(f"needs the variable {variable}, which is not set")
+    return value

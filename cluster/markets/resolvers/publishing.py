@@ -35,6 +35,10 @@ class CataloguePublisher:
         write = self._observations.evidence
         self._add(partial(write, cluster_id, listed, finding.text, finding.price))
 
+    def repair(self, cluster_id: bytes, listed: Listed) -> None:
+        """Show that another address is read than the one that was sold."""
+        self._add(partial(self._observations.repair, cluster_id, listed))
+
     async def run(self) -> None:
         """Write until cancelled."""
         while True:

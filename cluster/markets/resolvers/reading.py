@@ -11,6 +11,8 @@ class Reading(NamedTuple):
     value: Decimal
     facts: Mapping[str, str]
     """Where it came from. Every resolver finds the same ones, whenever and whomever it asks."""
+    update: str = ""
+    """Identifies the round or the candle that has the value; "" if the source does not say."""
 
 
 class NotYetError(Exception):
@@ -19,6 +21,22 @@ class NotYetError(Exception):
 
 class SourceFailedError(Exception):
     """The source gave no value that can be trusted. The message has no secrets."""
+
+
+class UnresolvableError(SourceFailedError):
+    """The source will never have a value for that time. Every resolver finds the same message."""
+
+
+class BrokenSourceError(SourceFailedError):
+    """The source cannot work as the file describes it."""
+
+
+class NoAccessError(SourceFailedError):
+    """The source may have the value, but this resolver cannot get or understand it."""
+
+
+class MissingSecretError(NoAccessError):
+    """A variable that the source needs is not set."""
 
 
 def number_text(value: Decimal) -> str:

@@ -3,6 +3,7 @@
 import asyncio
 import time
 from collections.abc import Callable
+from contextlib import aclosing
 from dataclasses import dataclass, field
 from typing import Final, Protocol
 
@@ -11,20 +12,33 @@ from nacl.signing import SigningKey
 
 from quorumbook.client import Client, ClientError, RejectedError
 from quorumbook.client.commands.resolving import Attestation
+from quorumbook.client.history.database import DatabaseError
 from quorumbook.client.record_types.life_records import ResolutionRecord
 from quorumbook.cluster.markets.directory import Directory, Listed
+from quorumbook.cluster.markets.edited_rules import check_catalogue, refuse_edited_rules, sold_rule
 from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.model import Rule
-from quorumbook.cluster.markets.resolvers.findings import Finding, find_result
+from quorumbook.cluster.markets.model import MarketsFileError, evidence_hash
+from quorumbook.cluster.markets.resolvers.cases import Case as Case  # noqa: PLC0414 - a released name
+from quorumbook.cluster.markets.resolvers.findings import Finding, find_result, no_result
 from quorumbook.cluster.markets.resolvers.reading import (
+    NoAccessError,
     NotYetError,
     Reading,
     SourceFailedError,
+    UnresolvableError,
     number_text,
 )
 from quorumbook.cluster.markets.resolvers.sources import Sources
-from quorumbook.cluster.markets.resolvers.verdicts import Verdict, verdict
-from quorumbook.cluster.markets.source import is_simulated, parse_source, require_test_money
+from quorumbook.cluster.markets.resolvers.trials import Trials
+from quorumbook.cluster.markets.resolvers.verdicts import Verdict, is_attested, verdict
+from quorumbook.cluster.markets.safeguards import span_words
+from quorumbook.cluster.markets.source import (
+    is_simulated,
+    repair_text,
+    require_test_money,
+    source_in_use,
+)
+from quorumbook.cluster.markets.texts import CatalogueAccess
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import MarketState, ResolutionStage
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
@@ -33,6 +47,8 @@ LOOK_SECONDS: Final = 1.0
 _PAUSE_MIN_SECONDS: Final = 0.25
 _PAUSE_MAX_SECONDS: Final = 10.0
 _READ_PAUSE_MAX_SECONDS: Final = 60.0
+_TRIAL_SECONDS: Final = 15.0
+"""A source that is read sooner than this is not tried before."""
 _OVERTAKEN: Final = frozenset(
     {
         Code.MARKET_STATE_INVALID,
@@ -56,23 +72,8 @@ class Publisher(Protocol):
     def evidence(self, cluster_id: bytes, listed: Listed, finding: Finding, /) -> None:
         """Show the text whose hash is attested."""
 
-
-@dataclass(slots=True)
-class Case:
-    """One market, and what this process knows about it."""
-
-    listed: Listed
-    rule: Rule
-    start: Reading | None = None
-    finding: Finding | None = None
-    attested_round: int = -1
-    failure: str = ""
-    """Why the source cannot be read, or the exchange does not take the result."""
-    is_proposed: bool = False
-    is_contested: bool = False
-    """Whether it is disputed, or has another result than this resolver has found."""
-    tries: int = 0
-    """Passes since something has changed."""
+    def repair(self, cluster_id: bytes, listed: Listed, /) -> None:
+        """Show that another address is read than the one that was sold."""
 
 
 @dataclass(slots=True)
@@ -98,8 +99,14 @@ class Resolver:
         *,
         publisher: Publisher | None = None,
         clock: Callable[[], int] = time.time_ns,
+        catalogue: CatalogueAccess | None = None,
     ) -> None:
-        """Work through `client`, which logs in with `key`."""
+        """Work through `client`, which logs in with `key`. `catalogue` has the rules as sold."""
+        self._file = file
+        self._catalogue = catalogue
+        self._in_catalogue: set[int] = set()
+        """The markets whose rules were compared with the catalogue at the start."""
+        self._trials = Trials(sources)
         self._client = client
         self._key = key
         self._directory = Directory(file)
@@ -108,21 +115,40 @@ class Resolver:
         self._clock = clock
         self.status: Final = ResolverStatus()
 
+    async def refuse_edited_rules(self) -> None:
+        """Wait for the cluster. Raises MarketsFileError if the file has edited a market's rule."""
+        catalogue = self._catalogue
+        while True:
+            try:
+                await self._client.open()
+                listed = await refuse_edited_rules(self._client, self._file, catalogue)
+            except ClientError as error:
+                self._interrupted(error)
+                await asyncio.sleep(LOOK_SECONDS)
+            except DatabaseError:
+                catalogue = None  # The markets that need it wait, each by itself.
+            else:
+                self._in_catalogue = {one.number for one in listed if catalogue}
+                return
+
     async def run(self) -> None:
         """Work until cancelled."""
         tasks: dict[int, asyncio.Task[None]] = {}
-        async with asyncio.TaskGroup() as group:
+        async with aclosing(self._trials), asyncio.TaskGroup() as group:
             while True:
                 try:
                     await self._client.open()
                     await self._directory.refresh(self._client.queries)
                     self.status.trouble = ""
                 except ClientError as error:
-                    if str(error) != self.status.trouble:
-                        _log.warning("resolver_interrupted", reason=str(error))
-                    self.status.trouble = str(error)
+                    self._interrupted(error)
                 self._assign(group, tasks)
                 await asyncio.sleep(LOOK_SECONDS)
+
+    def _interrupted(self, error: ClientError) -> None:
+        if str(error) != self.status.trouble:
+            _log.warning("resolver_interrupted", reason=str(error))
+        self.status.trouble = str(error)
 
     def _assign(self, group: asyncio.TaskGroup, tasks: dict[int, asyncio.Task[None]]) -> None:
         """Give each market a task, so that a slow source delays only its own markets."""
@@ -147,44 +173,145 @@ class Resolver:
                 if error.code not in _OVERTAKEN:
                     self._fail(case, f"the exchange rejects the result: {error.code.name}")
                 pause = _backoff(case, _PAUSE_MAX_SECONDS)
-            except (NotYetError, SourceFailedError) as error:
-                self._fail(case, str(error) if isinstance(error, SourceFailedError) else "")
+            except (NotYetError, SourceFailedError, MarketsFileError, DatabaseError) as error:
+                self._fail(case, "" if isinstance(error, NotYetError) else str(error))
                 pause = max(LOOK_SECONDS, _backoff(case, _READ_PAUSE_MAX_SECONDS))
             except ClientError:  # `run` reports it, and opens a new session.
                 pause = LOOK_SECONDS
             if pause is None:
                 self._directory.forget(case.listed.number)
                 return
-            await asyncio.sleep(pause)
+            until_wake = (case.wake_ns - self._clock()) / NANOSECONDS_PER_SECOND
+            await asyncio.sleep(min(pause, until_wake) if until_wake > 0 else pause)
 
     async def _step(self, case: Case) -> float | None:
         """Do what is due. Return the seconds until the next step; None if there is none."""
-        rule, number = case.rule, case.listed.number
-        needs_start = rule.above is None and case.start is None
+        number = case.listed.number
+        if case.failure and await self._state(number) is None:
+            return None
+        if not case.is_verified:
+            await self._verify(case)
+        rule = case.rule
+        needs_start = rule.above is None and not case.has_start
         early = ((rule.start_ns if needs_start else rule.end_ns) - self._clock()) / 1e9
         if early > 0:
-            return min(early, _READ_PAUSE_MAX_SECONDS)  # The clock may be set meanwhile.
-        market = await self._client.queries.market(number)
-        if market is None or market.state in {MarketState.RESOLVED, MarketState.VOIDED}:
+            case.wake_ns = rule.start_ns if needs_start else rule.end_ns
+            if early > _TRIAL_SECONDS and (case.failure or not case.tries):
+                self._fail(case, (await self._trials.of(rule)).fault)
+                case.tries = 1
+            return _READ_PAUSE_MAX_SECONDS  # The clock may be set meanwhile.
+        state = await self._state(number)
+        if state is None:
             return None
-        is_closed = market.state == MarketState.CLOSED
-        resolution = await self._client.queries.resolution(number) if is_closed else None
-        case.is_proposed = resolution is not None and resolution.stage != ResolutionStage.ATTESTING
+        if state == MarketState.CLOSED:
+            return await self._resolve(case)
         if needs_start:
-            case.start = await self._read(case, rule.start_ns)
-            if self._publisher is not None:
-                value = number_text(case.start.value)
-                self._publisher.price_to_beat(self._client.cluster_id, case.listed, value)
+            case.wake_ns = rule.end_ns
+            await self._read_start(case)
             return 0
-        if not is_closed:
-            return _backoff(case, _PAUSE_MAX_SECONDS)
-        if case.finding is None:
-            case.finding = find_result(rule, await self._read(case, rule.end_ns), case.start)
-            _log.info("resolver_found", market=number, evidence=case.finding.text)
+        return _backoff(case, _PAUSE_MAX_SECONDS)
+
+    async def _state(self, number: int) -> int | None:
+        """Return the state of a market; None if it is settled."""
+        market = await self._client.queries.market(number)
+        is_over = market is None or market.state in {MarketState.RESOLVED, MarketState.VOIDED}
+        return None if market is None or is_over else market.state
+
+    async def _verify(self, case: Case) -> None:
+        """Take the terms that a market was sold with. Raises MarketsFileError, DatabaseError."""
+        case.rule = await sold_rule(self._client, case.listed)
+        is_checked = case.rule.has_safeguards or case.listed.number in self._in_catalogue
+        if self._catalogue is not None and not is_checked:
+            await check_catalogue(self._client, [case.listed], self._catalogue)
+        if self._publisher is not None and repair_text(case.rule.source):
+            self._publisher.repair(self._client.cluster_id, case.listed)
+        case.is_verified, case.failure, case.tries = True, "", 0
+
+    async def _read_start(self, case: Case) -> None:
+        try:
+            self._show_start(case, await self._read(case, case.rule.start_ns))
+        except UnresolvableError:
+            if not case.rule.give_up_ns:
+                raise
+        case.has_start, case.failure, case.tries = True, "", 0
+
+    def _show_start(self, case: Case, start: Reading) -> None:
+        if self._publisher is not None and case.start is None:
+            value = number_text(start.value)
+            self._publisher.price_to_beat(self._client.cluster_id, case.listed, value)
+        case.start, case.has_start = start, True
+
+    async def _resolve(self, case: Case) -> float:
+        """Take the next step for a closed market. Only a new reading leads to a command."""
+        number = case.listed.number
+        if case.window_ns is None:
+            terms = await self._client.queries.market_terms(number)
+            case.window_ns = (terms.challenge_seconds if terms else 0) * NANOSECONDS_PER_SECOND
+            case.tries = 0
+        resolution = await self._resolution(case)
+        is_due = (
+            resolution is not None
+            and case.is_proposed
+            and (self._clock() >= case.next_reading_ns(resolution))
+        )
+        if case.finding is None or is_due or _next_command(case, resolution):
+            try:
+                await self._find_in_time(case, resolution)
+            except (NotYetError, SourceFailedError) as error:
+                await self._doubt(case, is_withdrawn=isinstance(error, NotYetError))
+                raise
+            resolution = await self._resolution(case)
+            await self._act(case, resolution)
+        case.failure = ""
+        case.is_contested = case.is_proposed and _verdict(case, resolution) is not Verdict.AGREE
+        pause = _backoff(case, _PAUSE_MAX_SECONDS)
+        if resolution is not None and resolution.stage == ResolutionStage.PROPOSED:
+            # A changed proposal has at least the time that this one has left.
+            left = (resolution.final_at_ns - self._clock()) / NANOSECONDS_PER_SECOND
+            return min(pause, max(_PAUSE_MIN_SECONDS, left / 4))
+        # A proposal must be noticed before its last reading is due.
+        return min(pause, case.margin_ns / 2 / NANOSECONDS_PER_SECOND) if case.window_ns else pause
+
+    async def _resolution(self, case: Case) -> ResolutionRecord | None:
+        found = await self._client.queries.resolution(case.listed.number)
+        case.is_proposed = found is not None and found.stage != ResolutionStage.ATTESTING
+        if found is not None and case.is_proposed:
+            due_ns, last_ns = case.next_reading_ns(found), found.final_at_ns - case.margin_ns
+            case.wake_ns = due_ns if due_ns > self._clock() else last_ns
+        return found
+
+    async def _find_in_time(self, case: Case, resolution: ResolutionRecord | None) -> None:
+        """Read the source, but leave the time to dispute before a window ends."""
+        seconds = None
+        if case.found and resolution is not None and resolution.stage == ResolutionStage.PROPOSED:
+            left_ns = resolution.final_at_ns - self._clock()
+            if left_ns > 0:
+                seconds = max(left_ns - case.margin_ns // 2, left_ns // 2) / NANOSECONDS_PER_SECOND
+        try:
+            async with asyncio.timeout(seconds):
+                finding, has_given_up = await self._find(case)
+        except TimeoutError as error:
+            raise NoAccessError("the source does not answer before the window ends") from error
+        if finding != case.finding:
+            _log.info("resolver_found", market=case.listed.number, evidence=finding.text)
             if self._publisher is not None:
-                self._publisher.evidence(self._client.cluster_id, case.listed, case.finding)
-            return 0
-        return await self._act(case, case.finding, resolution)
+                self._publisher.evidence(self._client.cluster_id, case.listed, finding)
+        case.note(finding, self._clock(), has_given_up=has_given_up)
+
+    async def _find(self, case: Case) -> tuple[Finding, bool]:
+        """Return the result by the market's terms, and whether no value has come in time."""
+        rule = case.rule
+        try:
+            if rule.above is None:
+                self._show_start(case, await self._read(case, rule.start_ns))
+            return find_result(rule, await self._read(case, rule.end_ns), case.start), False
+        except (NotYetError, SourceFailedError) as error:
+            if isinstance(error, UnresolvableError) and rule.give_up_ns:
+                return no_result(rule, str(error)), False
+            if not case.gives_up(error, self._clock()):
+                raise
+        reason = f"the source had no valid value {span_words(rule.give_up_ns)} after the close"
+        return no_result(rule, reason), True
 
     async def _read(self, case: Case, at_ns: int) -> Reading:
         if is_simulated(case.rule.source):
@@ -193,32 +320,31 @@ class Resolver:
                 require_test_money(case.rule.source, vault.chain_id if vault else None)
             except ValueError as error:
                 raise SourceFailedError(str(error)) from error
-        reading = await self._sources.read(parse_source(case.rule.source), at_ns)
-        case.failure, case.tries = "", 0
-        return reading
+        return await self._sources.read(source_in_use(case.rule.source), at_ns)
 
-    async def _act(
-        self, case: Case, finding: Finding, resolution: ResolutionRecord | None
-    ) -> float:
-        number, step = case.listed.number, verdict(resolution, finding.price)
-        turn = resolution.round if resolution else 0
-        case.is_contested = step is not Verdict.AGREE and case.is_proposed
-        if step is Verdict.DISPUTE:
-            await self._client.resolving.dispute(number, finding.evidence)
-            _log.warning("resolver_disputed", market=number, evidence=finding.text)
-            self.status.disputes += 1
-            case.tries = 0
-            return 0
-        is_missing = case.attested_round != turn or not (resolution and resolution.attestations)
-        if step is Verdict.ATTEST and is_missing:
-            await self._attest(case, finding, turn)
-        case.failure = ""
-        pause = _backoff(case, _PAUSE_MAX_SECONDS)
-        if resolution is not None and resolution.stage == ResolutionStage.PROPOSED:
-            # A changed proposal has at least the time that this one has left.
-            left = (resolution.final_at_ns - self._clock()) / NANOSECONDS_PER_SECOND
-            pause = min(pause, max(_PAUSE_MIN_SECONDS, left / 4))
-        return pause
+    async def _doubt(self, case: Case, *, is_withdrawn: bool) -> None:
+        """Dispute resolvers' result if the source has withdrawn it, or does not confirm it."""
+        found = await self._resolution(case) if case.found else None
+        if found is None or found.stage != ResolutionStage.PROPOSED or not is_attested(found):
+            return
+        is_own = found.evidence in case.found and not case.has_given_up
+        if (is_withdrawn and is_own) or case.is_unconfirmed(found, self._clock()):
+            await self._dispute(case, found, "the source does not confirm the result")
+
+    async def _act(self, case: Case, resolution: ResolutionRecord | None) -> None:
+        assert case.finding is not None
+        command = _next_command(case, resolution)
+        if command is Verdict.ATTEST:
+            await self._attest(case, case.finding, resolution.round if resolution else 0)
+        elif command is Verdict.DISPUTE and resolution is not None:
+            await self._dispute(case, resolution, case.finding.text)
+            case.has_disputed = True
+
+    async def _dispute(self, case: Case, resolution: ResolutionRecord, text: str) -> None:
+        await self._client.resolving.dispute(case.listed.number, evidence_hash(text))
+        _log.warning("resolver_disputed", market=case.listed.number, evidence=text)
+        self.status.disputes += 1
+        case.disputed_round, case.tries, case.is_contested = resolution.round + 1, 0, True
 
     async def _attest(self, case: Case, finding: Finding, turn: int) -> None:
         number, cluster_id = case.listed.number, self._client.cluster_id
@@ -240,6 +366,26 @@ class Resolver:
                 "resolver_failed", market=market.number, name=market.plan.name, reason=reason
             )
         case.failure = reason
+
+
+def _verdict(case: Case, resolution: ResolutionRecord | None) -> Verdict:
+    assert case.finding is not None
+    step = verdict(
+        resolution,
+        case.finding.price,
+        has_disputed=case.has_disputed,
+        is_among_resolvers=resolution is not None and resolution.round == case.disputed_round,
+        was_own_result=resolution is not None and resolution.evidence in case.found,
+    )
+    # Who has no value does not contradict those who have one.
+    return Verdict.LEAVE_TO_OPERATOR if step is Verdict.DISPUTE and case.has_given_up else step
+
+
+def _next_command(case: Case, resolution: ResolutionRecord | None) -> Verdict | None:
+    """Return ATTEST or DISPUTE if the last finding calls for one."""
+    step, turn = _verdict(case, resolution), resolution.round if resolution else 0
+    is_missing = case.attested_round != turn or not (resolution and resolution.attestations)
+    return step if step is Verdict.DISPUTE or (step is Verdict.ATTEST and is_missing) else None
 
 
 def _backoff(case: Case, most: float) -> float:

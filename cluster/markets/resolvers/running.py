@@ -10,6 +10,7 @@ from quorumbook.cluster.markets.resolvers.metrics import ResolverMetrics
 from quorumbook.cluster.markets.resolvers.publishing import CataloguePublisher
 from quorumbook.cluster.markets.resolvers.resolver import Resolver
 from quorumbook.cluster.markets.resolvers.sources import Sources, chain_urls, check_readable
+from quorumbook.cluster.markets.texts import CatalogueAccess
 from quorumbook.cluster.service.running import until_stopped
 from quorumbook.cluster.service.source import Source
 
@@ -17,14 +18,18 @@ from quorumbook.cluster.service.source import Source
 async def run_resolver(
     exchange: Source, file: MarketsFile, database: str | None, metrics: Address | None
 ) -> None:
-    """Resolve until SIGTERM or SIGINT. Raises DeploymentError if a source can never be read."""
+    """Resolve until SIGTERM or SIGINT. Raises DeploymentError for a file that it must not use."""
     check_readable(file)
     client = Client(exchange.nodes, exchange.key, tls=exchange.authorities)
     sources = Sources(chain_urls(file.resolvers))
     publisher = CataloguePublisher(Observations(database)) if database else None
-    resolver = Resolver(client, exchange.key, file, sources, publisher=publisher)
+    catalogue = CatalogueAccess(database) if database else None
+    resolver = Resolver(
+        client, exchange.key, file, sources, publisher=publisher, catalogue=catalogue
+    )
 
     async def work() -> None:
+        await resolver.refuse_edited_rules()
         async with asyncio.TaskGroup() as group:
             group.create_task(resolver.run())
             if publisher is not None:

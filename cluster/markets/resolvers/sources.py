@@ -1,11 +1,11 @@
-"""Reads any kind of source, once for all markets that need the same value."""
+"""Reads any kind of source, once for all markets that need the same value at the same moment."""
 
 import asyncio
 import os
 import re
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
-from functools import cached_property
+from functools import cached_property, partial
 from importlib.util import find_spec
 from typing import TYPE_CHECKING, Final
 from urllib.parse import urlsplit
@@ -14,7 +14,13 @@ from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.model import MarketsFileError
 from quorumbook.cluster.markets.resolvers.reading import Reading
 from quorumbook.cluster.markets.resolvers.simulated import simulated_price
-from quorumbook.cluster.markets.source import Chainlink, Simulated, Source, is_simulated
+from quorumbook.cluster.markets.source import (
+    Chainlink,
+    JsonAddress,
+    Simulated,
+    Source,
+    is_simulated,
+)
 
 if TYPE_CHECKING:
     from quorumbook.cluster.markets.resolvers.chainlink import ChainlinkReader
@@ -23,7 +29,8 @@ if TYPE_CHECKING:
 CHAINS_VARIABLE: Final = "QUORUMBOOK_CHAINS"
 _AT_ONCE: Final = 4
 """Readings of one source. After an outage, its server is not asked for all periods together."""
-_KEPT: Final = 1_024
+_SHARED_SECONDS: Final = 1.0
+"""How long a reading serves other markets. After that, the source may have corrected it."""
 
 
 def source_tables(file: MarketsFile) -> list[Mapping[str, object]]:
@@ -84,12 +91,27 @@ class Sources:
         if isinstance(source, Simulated):
             return Reading(simulated_price(source, at_ns), {})
         task = self._readings.get((source, at_ns))
-        if task is None or (task.done() and task.exception()):
-            if len(self._readings) >= _KEPT:
-                self._readings = {key: one for key, one in self._readings.items() if not one.done()}
+        if task is None:
             task = self._readings[source, at_ns] = asyncio.create_task(self._ask(source, at_ns))
-            task.add_done_callback(lambda one: one.cancelled() or one.exception())
+            task.add_done_callback(partial(self._expire, (source, at_ns)))
         return await asyncio.shield(task)
+
+    async def outage(self, feed: Chainlink) -> tuple[str, int]:
+        """Return why a feed has no valid price now, if so, and the second of the earliest end.
+
+        Raises SourceFailedError.
+        """
+        return await self._chainlink.outage(feed)
+
+    async def sample(self, source: JsonAddress, at_ns: int) -> None:
+        """Ask an address once. Raises NotYetError or SourceFailedError unless it gives a value."""
+        await self._json.sample(source, at_ns)
+
+    def _expire(self, key: tuple[Source, int], task: asyncio.Task[Reading]) -> None:
+        if task.cancelled() or task.exception():
+            del self._readings[key]
+        else:
+            asyncio.get_running_loop().call_later(_SHARED_SECONDS, self._readings.pop, key)
 
     async def close(self) -> None:
         """End all readings and close the connections."""

@@ -19,16 +19,34 @@ class Verdict(Enum):
     LEAVE_TO_OPERATOR = auto()
 
 
-def verdict(resolution: ResolutionRecord | None, price: int) -> Verdict:
-    """Return the step of a resolver that has found `price`."""
+def verdict(
+    resolution: ResolutionRecord | None,
+    price: int,
+    *,
+    has_disputed: bool = False,
+    is_among_resolvers: bool = False,
+    was_own_result: bool = False,
+) -> Verdict:
+    """Return the step of a resolver that has found `price`.
+
+    It `has_disputed` for this price before. It may know that a dispute `is_among_resolvers`, or
+    that what is proposed `was_own_result` before the source changed.
+    """
     if resolution is None or resolution.stage == ResolutionStage.ATTESTING:
         return Verdict.ATTEST
     if resolution.stage == ResolutionStage.PROPOSED:
         if resolution.price == price:
             return Verdict.AGREE
-        return Verdict.DISPUTE if resolution.round == 0 else Verdict.LEAVE_TO_OPERATOR
-    # A resolver that disputes attests next. Without an attestation, a person has disputed.
-    is_among_resolvers = resolution.price != price or bool(resolution.attestations)
-    if resolution.round == 1 and is_among_resolvers:
+        is_open = resolution.round == 0 or (is_attested(resolution) and not has_disputed)
+        return Verdict.DISPUTE if is_open else Verdict.LEAVE_TO_OPERATOR
+    # A resolver that disputes attests next. Without an attestation, a person may have disputed.
+    is_outdated = resolution.price != price and (resolution.round == 1 or was_own_result)
+    if is_among_resolvers or is_outdated or resolution.attestations:
         return Verdict.ATTEST
     return Verdict.LEAVE_TO_OPERATOR
+
+
+def is_attested(resolution: ResolutionRecord) -> bool:
+    """Return whether a proposal is one that resolvers have attested, and not an operator's."""
+    proposed = (resolution.price, resolution.evidence)
+    return any((one.price, one.evidence) == proposed for one in resolution.attestations)

@@ -27,6 +27,7 @@ from quorumbook.cluster.markets.file import read_markets_file
 from quorumbook.cluster.markets.scheduler import Scheduler
 from quorumbook.cluster.markets.texts import CatalogueAccess
 from quorumbook.cluster.venue.clients import trade
+from tests.support.free_ports import free_ports
 from tests.support.terminal import Terminal, running_cluster, settle
 
 pytestmark = pytest.mark.integration
@@ -111,6 +112,7 @@ def test_title_that_is_corrected_in_the_file_keeps_its_market(
     assert 'write "Centrel bank" in a column event_was' in note
 
 
+(CLOSED_PORT,) = free_ports(1)
 RULED = """
 [[markets]]
 event = "{name}"
@@ -120,21 +122,21 @@ closes = 2099-02-01T00:00:00Z
 above = 2.5
 ties = "no"
 challenge = 0
-source = {{ json = "https://example.com/{{time}}", value = "/goals", final = "/over" }}
+source = {{ json = "http://127.0.0.1:{port}/{{time}}", value = "/goals", final = "/over" }}
 """
 
 
 def import_rule(
     terminal: Terminal, folder: Path, name: str, edit: tuple[str, str] = ("", ""), code: int = 0
 ) -> Any:
-    (folder / "m.toml").write_text(RULED.format(name=name).replace(*edit))
+    (folder / "m.toml").write_text(RULED.format(name=name, port=CLOSED_PORT).replace(*edit))
     return terminal("market", "import", str(folder / "m.toml"), code=code)
 
 
 def test_edit_that_could_change_a_result_is_refused_until_the_payout(
     terminal: Terminal, tmp_path: Path
 ) -> None:
-    import_rule(terminal, tmp_path, "Goals")
+    assert "cannot be reached" in import_rule(terminal, tmp_path, "Goals")["notes"][0]
     for edit, message in (
         (("2.5", "3.5"), "line 7, column above: market"),
         (("above = 2.5", ""), "listed with 2.5, and the file says none"),
@@ -142,7 +144,7 @@ def test_edit_that_could_change_a_result_is_refused_until_the_payout(
         (("2099-02", "2099-03"), "line 6, column closes"),
         (("/goals", "/corners"), "line 10, column source"),
         (("/over", "/started"), "line 10, column source"),
-        (("example.com", "example.org"), "line 10, column source"),
+        (("127.0.0.1", "localhost"), "line 10, column source"),
     ):
         assert message in import_rule(terminal, tmp_path, "Goals", edit, code=1)
     for edit in (

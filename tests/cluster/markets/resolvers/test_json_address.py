@@ -133,8 +133,8 @@ def test_value_counts_only_when_it_is_final() -> None:
     assert read(answering(b'{"p": 1, "done": true}'), final="/done").value == 1
     with pytest.raises(NotYetError):
         read(answering(b'{"p": null, "done": false}'), final="/done")
-    with pytest.raises(SourceFailedError, match="neither true nor false"):
-        read(answering(b'{"p": 1, "done": "false"}'), final="/done")
+    with pytest.raises(SourceFailedError, match="neither true, false nor a word"):
+        read(answering(b'{"p": 1, "done": {"code": 3}}'), final="/done")
 
 
 def test_request_has_the_time_and_the_secret_header(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -61,6 +61,9 @@ class Shown:
     def evidence(self, _: bytes, listed: Listed, finding: Finding, /) -> None:
         self.findings[listed.number] = finding
 
+    def repair(self, _: bytes, listed: Listed, /) -> None:
+        raise AssertionError(f"market {listed.number} has no repair")
+
 
 async def granted(exchange: Exchange) -> SigningKey:
     key = SigningKey.generate()

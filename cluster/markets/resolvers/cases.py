@@ -1,0 +1,103 @@
+"""What a resolver knows about one market, and when it must read the source again."""
+
+from dataclasses import dataclass, field
+from typing import Final
+
+from quorumbook.client.record_types.life_records import ResolutionRecord
+from quorumbook.cluster.markets.directory import Listed
+from quorumbook.cluster.markets.model import HOUR_NS, Rule
+from quorumbook.cluster.markets.resolvers.findings import Finding
+from quorumbook.cluster.markets.resolvers.reading import (
+    BrokenSourceError,
+    NoAccessError,
+    Reading,
+)
+from quorumbook.cluster.markets.source import JsonAddress, source_in_use
+from quorumbook.node.domain.terms import ResolutionStage
+from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
+
+_LEAST_NS: Final = 2 * NANOSECONDS_PER_SECOND
+_MARGIN_MAX_NS: Final = 30 * NANOSECONDS_PER_SECOND
+_RECHECK_MAX_NS: Final = 300 * NANOSECONDS_PER_SECOND
+
+
+@dataclass(slots=True)
+class Case:
+    """One market, and what this process knows about it."""
+
+    listed: Listed
+    rule: Rule
+    start: Reading | None = None
+    finding: Finding | None = None
+    attested_round: int = -1
+    failure: str = ""
+    """Why the source cannot be read, or the exchange does not take the result."""
+    is_proposed: bool = False
+    is_contested: bool = False
+    """Whether it is disputed, or has another result than this resolver has found."""
+    tries: int = 0
+    """Passes since something has changed."""
+    is_verified: bool = False
+    """Whether `rule` is the one that the market was sold with."""
+    has_start: bool = False
+    """Whether the value at the start is shown, or will never exist."""
+    window_ns: int | None = None
+    """The challenge window, once the market is closed."""
+    read_ns: int = 0
+    """When the source last gave `finding`."""
+    found: set[bytes] = field(default_factory=set)
+    """The evidence of all findings so far."""
+    failing_since_ns: int | None = None
+    has_given_up: bool = False
+    """Whether `finding` only says that no value has come in time."""
+    disputed_round: int = -1
+    """The round that this resolver's last dispute has begun."""
+    has_disputed: bool = False
+    """Whether it has disputed since it came to its present result."""
+    wake_ns: int = 0
+    """No pause may last beyond this time, if it is still to come."""
+
+    @property
+    def margin_ns(self) -> int:
+        """How long before the end of the window the source is read for the last time."""
+        return min(_MARGIN_MAX_NS, max(_LEAST_NS, (self.window_ns or 0) // 3))
+
+    def next_reading_ns(self, resolution: ResolutionRecord) -> int:
+        """Return when the source must be read again, while a result is proposed or disputed."""
+        regular = self.read_ns + min(_RECHECK_MAX_NS, max(_LEAST_NS, (self.window_ns or 0) // 4))
+        if resolution.stage != ResolutionStage.PROPOSED:
+            return self.read_ns + _RECHECK_MAX_NS
+        last = resolution.final_at_ns - self.margin_ns
+        return min(regular, last) if self.read_ns < last else regular
+
+    def is_unconfirmed(self, resolution: ResolutionRecord, now_ns: int) -> bool:
+        """Return whether the last reading of a window is due and has not succeeded."""
+        return self.read_ns < resolution.final_at_ns - self.margin_ns <= now_ns
+
+    def note(self, finding: Finding, now_ns: int, *, has_given_up: bool = False) -> None:
+        """Keep what the source says now."""
+        if self.finding is None or self.finding.price != finding.price:
+            self.has_disputed = False
+        if self.finding != finding:
+            self.tries = 0
+        self.finding, self.read_ns, self.has_given_up = finding, now_ns, has_given_up
+        self.found.add(finding.evidence)
+        if not has_given_up:
+            self.failing_since_ns = None
+
+    def gives_up(self, error: Exception, now_ns: int) -> bool:
+        """Count a reading without a value; return whether the terms now end the market.
+
+        A resolver's own trouble says nothing about the source, and neither does one failure just
+        after its start. A chain keeps its past, so there only a feed that does not exist counts.
+        """
+        is_json = isinstance(source_in_use(self.rule.source), JsonAddress)
+        if isinstance(error, NoAccessError) or not (
+            is_json or isinstance(error, BrokenSourceError)
+        ):
+            self.failing_since_ns = None
+            return False
+        self.failing_since_ns = self.failing_since_ns or now_ns
+        wait_ns = self.rule.give_up_ns
+        has_tried = now_ns - self.failing_since_ns >= min(HOUR_NS, wait_ns // 2)
+        return bool(wait_ns) and now_ns >= self.rule.end_ns + wait_ns and has_tried

@@ -1,0 +1,112 @@
+"""The terms that end a market whose source decides nothing, and which markets have them.
+
+Markets that were sold without these terms keep theirs. The log tells them apart: the key with which
+a market is created has a digest of its rule. So every resolver knows a market's terms, and notices
+an edited rule, without the catalogue.
+"""
+
+from collections.abc import Collection
+from dataclasses import replace
+from decimal import Decimal
+from typing import Final
+
+import orjson
+
+from quorumbook.client.market_rules import KeyWithDetail, key_number
+from quorumbook.cluster.markets.model import EventPlan, MarketPlan, Rule
+from quorumbook.cluster.markets.source import give_up_ns, is_simulated, parse_source
+from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.parsing.titles import name_key
+from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
+
+HALF: Final = PRICE_SCALE // 2
+_UNITS: Final = (("day", 86_400), ("hour", 3_600), ("minute", 60), ("second", 1))
+
+
+def safeguarded(rule: Rule, *, is_exclusive: bool = False) -> Rule:
+    """Return a rule as new markets have it.
+
+    The outcomes of an exclusive event must add up to 1, so they cannot each pay half.
+    """
+    gives_up = not is_exclusive and not is_simulated(rule.source)
+    return replace(rule, has_safeguards=True, give_up_ns=give_up_ns(rule.source) * gives_up)
+
+
+def pays_half_if_unmoved(rule: Rule) -> bool:
+    """Return whether the same update of the source at both ends pays half."""
+    return bool(rule.give_up_ns) and rule.above is None and not rule.is_tie_given
+
+
+def with_safeguards(event: EventPlan, names: Collection[str] | None = None) -> EventPlan:
+    """Return an event in which the markets with these names, or all, have and state the terms."""
+    markets = tuple(
+        _stated(one, is_exclusive=event.exclusive) if names is None or one.name in names else one
+        for one in event.markets
+    )
+    # The page shows a text that the event and its markets share only once.
+    pairs = zip(event.markets, markets, strict=True)
+    shared = {new.texts.rules for old, new in pairs if old.texts.rules == event.texts.rules}
+    rules = shared.pop() if len(shared) == 1 and event.texts.rules else event.texts.rules
+    return replace(event, markets=markets, texts=replace(event.texts, rules=rules))
+
+
+def _stated(market: MarketPlan, *, is_exclusive: bool) -> MarketPlan:
+    if market.rule is None:
+        return market
+    rule, sentences = safeguarded(market.rule, is_exclusive=is_exclusive), []
+    if pays_half_if_unmoved(rule):
+        sentences.append(
+            "A source that has not moved decides nothing: if it has the same round or update at "
+            "the start and at the end, both sides pay 0.50."
+        )
+    if rule.give_up_ns:
+        sentences.append(
+            "If the source can never have a valid value for a time that counts, or still has none "
+            f"{span_words(rule.give_up_ns)} after the close, both sides pay 0.50."
+        )
+    rules = "\n\n".join(filter(None, (market.texts.rules, " ".join(sentences))))
+    return replace(market, rule=rule, texts=replace(market.texts, rules=rules))
+
+
+def span_words(span_ns: int) -> str:
+    """Return a duration of whole seconds, such as `7 days`."""
+    seconds = span_ns // NANOSECONDS_PER_SECOND
+    name, unit = next((name, unit) for name, unit in _UNITS if not seconds % unit)
+    return f"{seconds // unit} {name}{'s' * (seconds != unit)}"
+
+
+def rule_columns(rule: Rule) -> dict[str, str]:
+    """Return what decides a market's result, by the columns of a file.
+
+    The log has a digest of this for each market, so its form must never change.
+    """
+    source = parse_source(rule.source)
+    columns = {
+        "source": source.identity,
+        "above": "" if rule.above is None else f"{rule.above.normalize():f}",
+        "ties": f"{Decimal(rule.tie_price) / PRICE_SCALE:f}",
+        "starts": at_text(rule.start_ns) if rule.above is None else "",
+        "closes": at_text(rule.end_ns),
+    }
+    if rule.has_safeguards and not is_simulated(rule.source):
+        columns["source"] += f"{source.checks} for {span_words(give_up_ns(rule.source))}"
+        if rule.above is None and not rule.is_tie_given:
+            columns["ties"] += " by default"
+    return columns
+
+
+def key_with_rule(event: str, market: str, rule: Rule) -> str:
+    """Return the key with which a new market is created, from the names in the log."""
+    key = KeyWithDetail(_plain_key(event, market))
+    key.detail = orjson.dumps(rule_columns(safeguarded(rule))).decode()
+    return key
+
+
+def is_sold_with(key: int, event: str, market: str) -> bool:
+    """Return whether the key of a market in the log says that it has the safeguards."""
+    plain = key_number(_plain_key(event, market))
+    return key != plain and key >> 32 == plain >> 32
+
+
+def _plain_key(event: str, market: str) -> str:
+    return f"{name_key(event)}\n{name_key(market)}"

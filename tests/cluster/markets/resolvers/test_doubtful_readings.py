@@ -1,0 +1,190 @@
+"""What markets pay when their source stands still, corrects itself, or fails."""
+
+import json
+
+import pytest
+from aiohttp import web
+
+from quorumbook.client.market_rules import rules_hash
+from quorumbook.cluster.markets.resolvers.metrics import ResolverMetrics
+from tests.cluster.markets.resolvers.fast_time import BEGINS
+from tests.cluster.markets.resolvers.world import (
+    CHAINLINK,
+    HALF,
+    NO,
+    YES,
+    World,
+    at,
+    now,
+    with_world,
+)
+
+pytestmark = pytest.mark.integration
+MATCH = 'json = "URL/match", value = "/total", final = "/status"'
+CANDLE = 'json = "URL/candles?until={seconds}", value = "/candles/0/open"'
+UP_OR_DOWN = f"starts = {at(10)}"
+
+
+def finished(total: int) -> dict[str, object]:
+    return {"status": "FINISHED", "total": total}
+
+
+@pytest.mark.parametrize(
+    ("ties", "price"), [("", HALF), ('ties = "yes"', YES), ('ties = "no"', NO)]
+)
+@with_world
+async def test_same_round_at_both_ends_pays_half_unless_ties_is_given(
+    world: World, ties: str, price: int
+) -> None:
+    world.chain.price = lambda _: (100, -1_000)
+    file = world.file(world.row(CHAINLINK, f"{UP_OR_DOWN}\n{ties}"))
+    await world.sell(file)
+    await world.resolvers(file)
+    assert await world.paid(until=150) == price
+    rules, terms = (await world.entry())["rules"], await world.queries.market_terms(1)
+    assert ("same round" in rules) == (not ties)
+    assert terms is not None
+    assert terms.rules_hash == rules_hash(rules)
+
+
+@with_world
+async def test_equal_prices_of_two_rounds_are_a_tie(world: World) -> None:
+    file = world.file(world.row(CHAINLINK, UP_OR_DOWN))
+    await world.sell(file)
+    await world.resolvers(file)
+    assert await world.paid(until=150) == YES
+
+
+@with_world
+async def test_markets_sold_without_safeguards_keep_their_terms(world: World) -> None:
+    world.chain.price = lambda _: (100, -1_000)
+    stale = CHAINLINK.replace('"1h"', '"1m"')
+    more = f'{UP_OR_DOWN}\nrules = "Up or equal"'
+    file = world.file(world.row(CHAINLINK, more) + world.row(stale, more, "Stale"))
+    await world.sell_without_safeguards(file)
+    assert await world.sell(file) == []
+    one, _ = await world.resolvers(file)
+    assert await world.paid(until=150) == YES
+    assert await world.queries.resolution(2) is None
+    assert "stale" in ResolverMetrics(one.status).trouble()
+    terms = await world.queries.market_terms(1)
+    assert terms is not None
+    assert (
+        terms.rules_hash == rules_hash((await world.entry())["rules"]) == rules_hash("Up or equal")
+    )
+
+
+@with_world
+async def test_price_that_can_never_be_read_pays_half_and_is_read_once(world: World) -> None:
+    file = world.file(world.row(CHAINLINK, UP_OR_DOWN))
+    await world.sell(file)
+    world.chain.sequencer_since = lambda _: 5
+    one, _ = await world.resolvers(file)
+    await world.until(20)
+    calls = world.chain.calls
+    assert await world.paid(until=150) == HALF
+    assert world.chain.calls == calls
+    assert not ResolverMetrics(one.status).trouble()
+    assert "sequencer had not been up" in (await world.entry())["evidence"]
+
+
+@with_world
+async def test_reorganisation_in_the_window_changes_the_result(world: World) -> None:
+    file = world.file(world.row(CHAINLINK))
+    await world.sell(file)
+    await world.resolvers(file)
+    await world.until(45)
+    world.chain.price, world.chain.fork = lambda second: (1, second), 1
+    assert await world.paid(until=250) == NO
+
+
+@pytest.mark.parametrize(
+    ("changes", "price"),
+    [({40: 3}, YES), ({70: 3}, YES), ({40: 3, 65: 1}, NO), ({40: 1}, NO)],
+    ids=["early", "late", "twice", "same side"],
+)
+@with_world
+async def test_correction_in_the_window_is_paid(
+    world: World, changes: dict[int, int], price: int
+) -> None:
+    world.answer = lambda _: finished([2, *(new for t, new in changes.items() if t <= now())][-1])
+    file = world.file(world.row(MATCH))
+    await world.sell(file)
+    await world.resolvers(file, 3)
+    assert await world.paid(until=300) == price
+
+
+@pytest.mark.parametrize("trouble", ["withdrawn", "down", "mute"])
+@with_world
+async def test_result_that_the_source_does_not_confirm_waits_for_it(
+    world: World, trouble: str
+) -> None:
+    world.answer = lambda _: finished(2)
+    file = world.file(world.row(MATCH))
+    await world.sell(file)
+    await world.resolvers(file)
+    await world.until(40)
+    world.answer = lambda _: {"status": "IN_PLAY", "total": 2}
+    world.refusal = lambda: web.Response(status=500) if trouble == "down" else None
+    world.is_mute = lambda: trouble == "mute"
+    assert await world.paid(until=130) is None
+    world.answer, world.refusal, world.is_mute = lambda _: finished(3), lambda: None, lambda: False
+    assert await world.paid(until=400) == YES
+
+
+@with_world
+async def test_value_of_another_time_decides_nothing_and_the_market_ends_by_its_terms(
+    world: World,
+) -> None:
+    world.answer = lambda _: {"candles": [{"time": BEGINS - 5 * 3_600, "open": "3"}]}
+    file = world.file(world.row(f'{CANDLE}, give_up = "2m"'))
+    await world.sell(file)
+    one, _ = await world.resolvers(file)
+    await world.until(145)
+    assert await world.queries.resolution(1) is None
+    assert "a value of 2027-01-01T09:00:00" in ResolverMetrics(one.status).trouble()
+    assert await world.paid(until=300) == HALF
+    entry = await world.entry()
+    assert "still has none 2 minutes after the close, both sides pay 0.50" in entry["rules"]
+    (evidence,) = json.loads(entry["evidence"]).values()
+    assert "no valid value 2 minutes after" in evidence["text"]
+
+
+@pytest.mark.parametrize("status", [403, 429])
+@with_world
+async def test_resolver_without_access_does_not_give_up(world: World, status: int) -> None:
+    world.refusal = lambda: web.Response(status=status)
+    file = world.file(world.row(f'{CANDLE}, give_up = "10s"'))
+    await world.sell(file)
+    await world.resolvers(file)
+    await world.until(120)
+    assert await world.queries.resolution(1) is None
+
+
+@with_world
+async def test_one_failure_after_a_late_start_does_not_end_a_market(world: World) -> None:
+    world.answer = lambda _: finished(3)
+    file = world.file(world.row(f'{MATCH}, give_up = "1m"'))
+    await world.sell(file)
+    await world.until(120)
+    world.refusal = lambda: web.Response(status=502) if now() < 130 else None
+    await world.resolvers(file)
+    await world.until(lambda: now() > 129)
+    assert await world.queries.resolution(1) is None
+    assert await world.paid(until=250) == YES
+
+
+@with_world
+async def test_retry_after_holds_for_all_markets_of_a_server(world: World) -> None:
+    world.answer = lambda _: finished(3)
+    rows = (world.row(MATCH.replace("match", name), name=name) for name in ("aa", "bb", "cc"))
+    file = world.file("".join(rows))
+    await world.sell(file)
+    await world.resolvers(file)
+    await world.until(25)
+    world.asked.clear()
+    busy = {"Retry-After": "100"}
+    world.refusal = lambda: web.Response(status=429, headers=busy) if now() < 100 else None
+    await world.until(129)
+    assert len(world.asked) == 2
+    assert await world.paid(until=300, market=3) == YES

@@ -1,0 +1,105 @@
+"""Which values of a document are final and of the right time, and what of an address is public."""
+
+import json
+
+import pytest
+
+from quorumbook.cluster.markets.resolvers.json_fields import read_document, read_value
+from quorumbook.cluster.markets.resolvers.reading import (
+    BrokenSourceError,
+    NoAccessError,
+    NotYetError,
+    SourceFailedError,
+)
+from quorumbook.cluster.markets.secret_addresses import comparable, public
+from quorumbook.cluster.markets.source import JsonAddress, parse_source
+
+AT = 1_798_812_000
+DAY = "https://a.example/{date}"
+
+
+def value_of(document: object, **keys: object) -> int:
+    source = parse_source({"json": "https://a.example/{seconds}", "value": "/p", **keys})
+    assert isinstance(source, JsonAddress)
+    return int(read_value(read_document(json.dumps(document).encode()), source, AT * 10**9)[0])
+
+
+@pytest.mark.parametrize("word", ["FINISHED", "FT", "closed", "Match Finished", "STATUS_FINAL"])
+def test_usual_word_means_final(word: str) -> None:
+    assert value_of({"p": 1, "s": word}, final="/s") == 1
+
+
+@pytest.mark.parametrize("word", ["IN_PLAY", "HT", "POSTPONED", "Cancelled", "false", None])
+def test_usual_word_means_not_final(word: str | None) -> None:
+    with pytest.raises(NotYetError):
+        value_of({"p": 1, "s": word}, final="/s")
+
+
+def test_unknown_status_counts_only_if_the_file_names_it() -> None:
+    with pytest.raises(NoAccessError, match=r"has 'Beendet' at /s.*final_when"):
+        value_of({"p": 1, "s": "Beendet"}, final="/s")
+    assert value_of({"p": 1, "s": "Beendet"}, final="/s", final_when="beendet") == 1
+    assert value_of({"p": 1, "s": 100}, final="/s", final_when=[100, 110]) == 1
+    with pytest.raises(NotYetError):
+        value_of({"p": 1, "s": "FT"}, final="/s", final_when=["AET"])
+
+
+@pytest.mark.parametrize(
+    ("document", "keys"),
+    [
+        ({"p": 1, "time": AT}, {}),
+        ({"p": 1, "t": AT * 1_000 - 1}, {}),
+        ({"p": 1, "datetime": "2027-01-01T15:00:00+01:00"}, {}),
+        ([[(AT - 3_600) * 1_000, "1", AT * 1_000 - 1]], {"value": "/0/1"}),
+        ({"timestamp": AT + 900, "data": {"p": 1}}, {"value": "/data/p"}),
+        ({"date": "2027-01-01", "rates": {"p": 1}}, {"json": DAY, "value": "/rates/p"}),
+        ({"p": 1, "time": AT - 14 * 3_600}, {"json": DAY}),
+        ({"p": 1, "time": AT - 3_600}, {"tolerance": "1h"}),
+        ({"p": 1, "time": AT - 3_600}, {"time": False}),
+        ({"p": 1, "time": AT + 900, "when": AT}, {"time": "/when"}),
+    ],
+)
+def test_value_of_the_time_asked_for_counts(document: object, keys: dict[str, object]) -> None:
+    assert value_of(document, **keys) == 1
+
+
+@pytest.mark.parametrize(
+    ("document", "keys"),
+    [
+        ({"p": 1, "time": AT - 60}, {}),
+        ({"p": 1, "openTime": (AT + 60) * 1_000}, {}),
+        ([[(AT - 7_200) * 1_000, "1"]], {"value": "/0/1"}),
+        ({"c": [1], "t": [AT - 3_600]}, {"value": "/c/0", "time": "/t/0"}),
+        ({"c": [1], "t": [AT - 3_600]}, {"value": "/c/0"}),
+        ({"date": "2026-12-31", "rates": {"p": 1}}, {"json": DAY, "value": "/rates/p"}),
+    ],
+)
+def test_value_of_another_time_does_not_count(document: object, keys: dict[str, object]) -> None:
+    with pytest.raises(SourceFailedError, match="answers with a value of"):
+        value_of(document, **keys)
+
+
+@pytest.mark.parametrize("document", [{"round1": 1}, {"error": "later"}, {"round2": None}])
+def test_field_that_may_still_come_does_not_mean_a_broken_source(document: object) -> None:
+    with pytest.raises(SourceFailedError) as failure:
+        value_of(document, value="/round2")
+    assert not isinstance(failure.value, BrokenSourceError)
+
+
+@pytest.mark.parametrize(
+    "rest",
+    [
+        "/api/v3/klines?symbol=BTCUSDT&startTime={milliseconds}&limit=1",
+        "/matches/manchester-united-v-liverpool-2030",
+        "/v1/historicalPriceSeries/1798812000000000",
+        "/tokens/0x6ce185860a4963106506C203335A2910413708e9",
+    ],
+)
+def test_address_without_a_secret_stays_as_it_is(rest: str) -> None:
+    assert public(f"https://a.example{rest}") == f"https://a.example{rest}"
+
+
+def test_hidden_id_of_a_match_still_tells_two_sources_apart() -> None:
+    first, second = (f"https://a.example/{one}fd3a9c1-77b2-4e0a-9f3c-0a1b2c3d4e5f" for one in "01")
+    assert public(first) == public(second) == "https://a.example/***"
+    assert comparable(second) != comparable(first) == comparable(comparable(first))
