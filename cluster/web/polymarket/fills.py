@@ -11,7 +11,7 @@ from itertools import islice
 from typing import Final, NamedTuple
 
 from quorumbook.client import ClientError
-from quorumbook.client.event_types.private_events import OrderFilled, OrderRested
+from quorumbook.client.event_types.private_events import OrderAmended, OrderFilled, OrderRested
 from quorumbook.client.event_types.public_events import Fill
 from quorumbook.client.history import History
 from quorumbook.client.history.paging import all_items
@@ -102,8 +102,11 @@ async def origins_of(
     feed = await services.feed_of(account)
     opened: dict[int, int] = {}
     trades: dict[int, dict[int, int]] = defaultdict(dict)
+    amended: set[int] = set()
     for event in feed.events if feed else ():
-        if isinstance(event, OrderRested):
+        if isinstance(event, OrderAmended):
+            amended.add(event.order_id)  # It may rest again, which is not its beginning.
+        elif isinstance(event, OrderRested) and event.order_id not in amended:
             opened.setdefault(event.order_id, event.header.stamp_ns)
         elif isinstance(event, OrderFilled):
             trades[event.order_id][event.fill_id] = event.lots

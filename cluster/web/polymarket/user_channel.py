@@ -1,14 +1,12 @@
 """The private stream of an account: its orders and trades, in Polymarket's words."""
 
 import asyncio
-from collections.abc import Sequence
-from contextlib import suppress
 from typing import Any, Final, NamedTuple
 
 from msgspec.json import encode
 from msgspec.structs import asdict
 
-from quorumbook.client import ClientError, NotConnectedError
+from quorumbook.client import NotConnectedError
 from quorumbook.client.event_types import private_events
 from quorumbook.client.event_types.events import Event
 from quorumbook.cluster.web.polymarket.account_views import Owner, trade_view
@@ -24,16 +22,16 @@ from quorumbook.cluster.web.polymarket.markets import known_market
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.stream.account_channel import AccountChannel, Reader
 from quorumbook.cluster.web.venue.account_feed import AccountFeed
+from quorumbook.cluster.web.venue.order_states import read_states
+from quorumbook.cluster.web.views.account_events import OrderState
 from quorumbook.cluster.web.views.amounts import price_text, shares_text
 from quorumbook.cluster.web.views.market_views import MS
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 Json = dict[str, Any]
-EXPIRY_SECONDS: Final = 1.0
 TRADES_MAX: Final = 1_000
 """An order's message names its newest trades, up to this many."""
-_ORDER_QUERIES_MAX: Final = 20
 
 
 class _Order(NamedTuple):
@@ -66,7 +64,6 @@ class UserChannel(AccountChannel):
         self._orders: dict[int, _Order] = {}
         self._entered: dict[int, list[private_events.OrderFilled]] = {}
         """The fills that orders had before the event in which they rest."""
-        self._expiries: dict[int, int] = {}
 
     async def _send_state(self, feed: AccountFeed) -> int:
         """Learn which orders are open. Nothing is sent: clients ask for them."""
@@ -91,13 +88,14 @@ class UserChannel(AccountChannel):
             for one in events
             if isinstance(one, private_events.OrderFilled) and self._wants(one.market)
         ]
-        matches, self._expiries = await asyncio.gather(
-            live_matches(self._services, fills), self._read_expiries(events)
+        queries = self._services.exchange.client.queries
+        matches, states = await asyncio.gather(
+            live_matches(self._services, fills), read_states(queries, feed, events)
         )
         for event in events:
             if isinstance(event, private_events.OrderFilled) and self._wants(event.market):
                 await self._send_trade(event, matches.get(event.fill_id))
-            order = self._follow(event)
+            order = self._follow(event, states.get(event.header.stream_sequence))
             if order is not None and self._wants(order[1].market):
                 self._reader.send(encode(self._order_message(event, *order)))
         return events[-1].header.stream_sequence
@@ -105,28 +103,14 @@ class UserChannel(AccountChannel):
     def _wants(self, market: int) -> bool:
         return not self.markets or condition_text(market) in self.markets
 
-    async def _read_expiries(self, events: Sequence[Event]) -> dict[int, int]:
-        """Return when new orders expire, which their events do not say."""
-        new = {one.order_id for one in events if isinstance(one, private_events.OrderRested)}
-        queries = self._services.exchange.client.queries
-        # Without a leader, the events matter more than this field.
-        with suppress(ClientError, TimeoutError):
-            async with asyncio.timeout(EXPIRY_SECONDS):
-                if len(new) > _ORDER_QUERIES_MAX:
-                    return {
-                        one.order_id: one.expiry_ns
-                        for one in await queries.open_orders(self._account)
-                    }
-                found = await asyncio.gather(*(queries.order(one, self._account) for one in new))
-                return {one.order_id: one.expiry_ns for one in found if one is not None}
-        return {}
-
-    def _follow(self, event: Event) -> tuple[int, _Order, str] | None:
+    def _follow(self, event: Event, state: OrderState | None) -> tuple[int, _Order, str] | None:
         """Return which order changed, what it is now, and how; None if none in the book did."""
         orders, entered = self._orders, self._entered
         match event:
+            case private_events.OrderRested() if state and not state.is_new:
+                return None  # It has moved, and the message of its amendment has said so.
             case private_events.OrderRested():
-                order = orders[event.order_id] = self._rested(event)
+                order = orders[event.order_id] = _with_state(self._rested(event), state)
                 return event.order_id, order, "PLACEMENT"
             case private_events.OrderFilled() if event.order_id not in orders:
                 if event.leaves:
@@ -150,6 +134,7 @@ class UserChannel(AccountChannel):
                 order = order._replace(price=event.price, lots=event.lots, leaves=event.leaves)
             case _:
                 return None
+        order = _with_state(order, state)
         if order.leaves:
             orders[event.order_id] = order
         else:
@@ -165,7 +150,7 @@ class UserChannel(AccountChannel):
             event.leaves + sum(one.lots for one in fills),
             event.leaves,
             event.header.stamp_ns,
-            self._expiries.get(event.order_id, 0),
+            0,
             tuple(str(one.fill_id) for one in fills),
         )
 
@@ -201,6 +186,15 @@ class UserChannel(AccountChannel):
         fields = {"event_type": "trade", "type": "TRADE", **asdict(view), **_times(fill)}
         for status in ("MATCHED", "CONFIRMED"):
             self._reader.send(encode({**fields, "status": status, "trade_owner": view.owner}))
+
+
+def _with_state(order: _Order, state: OrderState | None) -> _Order:
+    """Return an order with what the exchange knows beyond its events."""
+    if state is not None and state.filled is not None:
+        order = order._replace(lots=order.leaves + state.filled)
+    if state is not None and state.record is not None:
+        order = order._replace(expiry_ns=state.record.expiry_ns)
+    return order
 
 
 def _times(event: Event) -> Json:

@@ -10,6 +10,7 @@ from quorumbook.cluster.web.routes.account import read_holdings
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.stream.messages import AccountSnapshot, AccountUpdate, encode
 from quorumbook.cluster.web.venue.account_feed import AccountFeed
+from quorumbook.cluster.web.venue.order_states import read_states
 from quorumbook.cluster.web.venue.past_events import past_executions
 from quorumbook.cluster.web.views.account_events import describe
 from quorumbook.cluster.web.views.order_views import open_order
@@ -85,9 +86,10 @@ class AccountChannel:
         if events is None:
             return await self._send_state(feed)
         balances, positions = await self._read_holdings()
+        states = await read_states(self._services.exchange.client.queries, feed, events)
         newest = events[-1].header.stream_sequence
         self._reader.send(
-            encode(AccountUpdate(newest, sequence, describe(events), balances, positions))
+            encode(AccountUpdate(newest, sequence, describe(events, states), balances, positions))
         )
         return newest
 

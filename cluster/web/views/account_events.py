@@ -1,28 +1,41 @@
 """What happens to an account, as the API tells it."""
 
-from collections.abc import Iterable
-from typing import Any, Final
+from collections.abc import Iterable, Mapping
+from typing import Any, Final, NamedTuple
 
 from quorumbook.client.event_types import private_events
 from quorumbook.client.event_types.events import Event
+from quorumbook.client.record_types.records import OrderRecord
 from quorumbook.cluster.web.views.amounts import money_text, price_text, shares_text
 from quorumbook.cluster.web.views.market_views import MS
-from quorumbook.cluster.web.views.order_views import SIDES, liquidity_name
+from quorumbook.cluster.web.views.order_views import SIDES, liquidity_name, open_order
 from quorumbook.node.domain.terms import CloseReason, WithdrawalState
 
 _REASONS: Final = {int(one): one.name.lower() for one in CloseReason}
 _WITHDRAWALS: Final = {int(one): one.name.lower() for one in WithdrawalState}
 
 
-def describe(found: Iterable[Event]) -> list[dict[str, Any]]:
-    """Return events for a message."""
-    entered: dict[int, int] = {}
-    """Lots that orders have filled before the event in which they rest."""
+class OrderState(NamedTuple):
+    """An order after one of its events. None stands for what is unknown, because it has closed."""
+
+    filled: int | None
+    price: int | None
+    is_new: bool
+    """Whether it has entered the book for the first time."""
+    record: OrderRecord | None
+    """As of a later moment: for the terms that no event has."""
+
+
+_UNKNOWN: Final = OrderState(None, None, is_new=True, record=None)
+
+
+def describe(
+    found: Iterable[Event], states: Mapping[int, OrderState] | None = None
+) -> list[dict[str, Any]]:
+    """Return events for a message. `states` has their orders, by the events' sequences."""
     described = []
     for event in found:
-        if isinstance(event, private_events.OrderFilled):
-            entered[event.order_id] = entered.get(event.order_id, 0) + event.lots
-        said = _describe(event, entered)
+        said = _describe(event, (states or {}).get(event.header.stream_sequence, _UNKNOWN))
         header = {"time": event.header.stamp_ns // MS, "log_index": event.header.log_index}
         described.append({**said, **header})
     return described
@@ -42,30 +55,19 @@ def fill_view(event: private_events.OrderFilled) -> dict[str, Any]:
     }
 
 
-def _describe(event: Event, entered: dict[int, int]) -> dict[str, Any]:
+def _describe(event: Event, state: OrderState) -> dict[str, Any]:
     if isinstance(event, private_events.OrderRested):
-        filled = entered.get(event.order_id, 0)
-        return {
-            "kind": "order_opened",
-            **_order(event),
-            **_side(event.intent),
-            "price": price_text(event.price),
-            "shares": shares_text(event.leaves + filled),
-            "filled": shares_text(filled),
-            "remaining": shares_text(event.leaves),
-        }
+        kind = "order_opened" if state.is_new else "order_changed"
+        terms = _terms(event.leaves, state.filled or 0, event.price, state.record)
+        return {"kind": kind, **_order(event), **_side(event.intent), **terms}
     if isinstance(event, private_events.OrderFilled):
         return {"kind": "order_filled", **fill_view(event)}
     if isinstance(event, private_events.OrderReduced):
-        return {"kind": "order_changed", **_order(event), "remaining": shares_text(event.leaves)}
+        terms = _terms(event.leaves, state.filled, state.price, state.record)
+        return {"kind": "order_changed", **_order(event), **terms}
     if isinstance(event, private_events.OrderAmended):
-        return {
-            "kind": "order_changed",
-            **_order(event),
-            "price": price_text(event.price),
-            "shares": shares_text(event.lots),
-            "remaining": shares_text(event.leaves),
-        }
+        terms = _terms(event.leaves, event.lots - event.leaves, event.price, state.record)
+        return {"kind": "order_changed", **_order(event), **terms}
     if isinstance(event, private_events.OrderClosed):
         reason = _REASONS.get(event.reason, "other")
         return {
@@ -75,6 +77,25 @@ def _describe(event: Event, entered: dict[int, int]) -> dict[str, Any]:
             "remaining": shares_text(event.leaves),
         }
     return _describe_money(event)
+
+
+def _terms(
+    leaves: int, filled: int | None, price: int | None, record: OrderRecord | None
+) -> dict[str, Any]:
+    """Return the fields of an open order in REST, as far as they are known."""
+    terms: dict[str, Any] = {"remaining": shares_text(leaves)}
+    if price is not None:
+        terms["price"] = price_text(price)
+    if filled is not None:
+        terms |= {"shares": shares_text(leaves + filled), "filled": shares_text(filled)}
+    if record is not None:
+        shown = open_order(record)
+        terms |= _side(record.intent) | {
+            "time_in_force": shown.time_in_force.value,
+            "expires_at": shown.expires_at,
+            "reduce_only": shown.reduce_only,
+        }
+    return terms
 
 
 def _describe_money(event: Event) -> dict[str, Any]:

@@ -127,7 +127,7 @@ BAD_ORDERS = [
     Bad({"reduce_only": True}, "flags_invalid", fits_mcp=False),
     Bad({"shares": None}, FIELD),
     Bad({"shares": "-1"}, FIELD),
-    Bad({"shares": True}, FIELD, fits_mcp=False),
+    Bad({"shares": True}, FIELD),
     Bad(IOC | {"shares": None, "spend": "5", "side": "sell"}, "spend_invalid"),
     Bad(IOC | {"shares": None, "spend": "0.0000001"}, FIELD),
     # In the tools, 0 is the documented way to leave a number out.
