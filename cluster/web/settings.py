@@ -112,6 +112,8 @@ class WebSettings(Struct, frozen=True, forbid_unknown_fields=True):
     """Under which addresses people open it, such as https://trade.example."""
     status: tuple[str, ...] = ()
     """Where the nodes answer HTTP (status and metrics), as host:port; for the operator's page."""
+    settlers: tuple[str, ...] = ()
+    """Where the settlers answer HTTP, as host:port. By default at each node's client port + 3."""
     prometheus: str = ""
     """The address of a Prometheus, whose alerts the operator's page shows."""
     maker: Annotated[str, Meta(pattern="^(0x[0-9a-fA-F]{40})?$")] = ""
@@ -198,7 +200,7 @@ def load_settings(file: Path) -> WebSettings:
     loaded = convert(given, WebSettings, str(file))
     try:
         loaded.access.check(has_proxies=bool(loaded.proxies))
-        for one in (loaded.listen, *loaded.nodes, *loaded.status):
+        for one in (loaded.listen, *loaded.nodes, *loaded.status, *loaded.settlers):
             endpoint_of(one)
         for one in (*loaded.proxies, *loaded.metrics_networks):
             ipaddress.ip_network(one)

@@ -1,6 +1,7 @@
 """Operations for the operator's page. They only read: the exchange is operated by commands."""
 
 import asyncio
+import time
 from contextlib import suppress
 from typing import Final, Literal, get_args
 
@@ -9,8 +10,17 @@ import msgspec
 from quorumbook.client import Client, ClientError
 from quorumbook.client.record_types.vault_records import BatchRecord, VaultRecord
 from quorumbook.cluster.monitoring.firing_alerts import firing_alerts
+from quorumbook.cluster.web.health import checks_of
 from quorumbook.cluster.web.http.operations import Access, Call, Operations
 from quorumbook.cluster.web.node_metrics import Measured, measure_nodes, milliseconds
+from quorumbook.cluster.web.routes.operator_findings import (
+    EXCHANGE_SILENT,
+    SETTLER_PORT,
+    AlertView,
+    batch_findings,
+    settler_findings,
+    web_findings,
+)
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.settings import endpoint_of
 from quorumbook.config import Endpoint
@@ -72,19 +82,12 @@ class PauseView(msgspec.Struct, frozen=True):
     event_name: str
 
 
-class AlertView(msgspec.Struct, frozen=True):
-    """An alert that fires; `severity` is `critical` or `warning`."""
-
-    name: str
-    severity: str
-    summary: str
-
-
 class Overview(msgspec.Struct, frozen=True):
     """The exchange during the last second.
 
     `alerts` is null unless the settings name a Prometheus. `challenge_seconds` is how long people
     can dispute a result: 0 if the operator decides alone, null if the exchange does not answer.
+    `findings` are what this server sees by itself: alarms of settlers, and what it cannot see.
     """
 
     is_up: bool
@@ -97,6 +100,7 @@ class Overview(msgspec.Struct, frozen=True):
     pauses: list[PauseView]
     alerts: list[AlertView] | None
     challenge_seconds: int | None
+    findings: list[AlertView]
 
 
 class _Said(msgspec.Struct, frozen=True):
@@ -105,13 +109,14 @@ class _Said(msgspec.Struct, frozen=True):
     batches: list[BatchView] = []
     pauses: list[PauseView] = []
     challenge_seconds: int | None = None
+    has_vault: bool = False
 
 
 @operations.get("/v1/operator", Access.OPERATOR)
 async def get_overview(call: Call) -> Overview:
     """Get how the exchange is. It takes a second, in which the nodes are measured."""
     services = call.services
-    ends = await _status_addresses(services)
+    ends, settlers = await _addresses(services)
     nodes, said, alerts = await asyncio.gather(
         measure_nodes(ends), _ask(services), _alerts(services.settings.prometheus)
     )
@@ -128,18 +133,32 @@ async def get_overview(call: Call) -> Overview:
         pauses=said.pauses,
         alerts=alerts,
         challenge_seconds=said.challenge_seconds,
+        findings=await _findings(services, said, settlers),
     )
 
 
-async def _status_addresses(services: Services) -> list[Endpoint]:
-    """Return where to measure the nodes: as the settings say, until the members have changed."""
-    ends = [endpoint_of(one) for one in services.settings.status]
+async def _addresses(services: Services) -> tuple[list[Endpoint], list[Endpoint]]:
+    """Return where nodes and settlers answer: as the settings say, until the members change."""
+    settings = services.settings
+    ends, nodes = [*map(endpoint_of, settings.status)], [*map(endpoint_of, settings.nodes)]
     with suppress(ClientError, TimeoutError):
         async with asyncio.timeout(_MEMBERS_SECONDS):
             members = await services.exchange.client.queries.members(linearizable=False)
         if ends and members and members[0].version:
-            return [Endpoint(one.host, one.http_port) for one in members]
-    return ends
+            ends = [Endpoint(one.host, one.http_port) for one in members]
+            nodes = [Endpoint(one.host, one.client_port) for one in members]
+    beside_nodes = [Endpoint(one.host, one.port + SETTLER_PORT) for one in nodes]
+    return ends, [*map(endpoint_of, settings.settlers)] or beside_nodes
+
+
+async def _findings(services: Services, said: _Said, settlers: list[Endpoint]) -> list[AlertView]:
+    is_silent = said.challenge_seconds is None
+    has_settlers = said.has_vault or (is_silent and services.chain is not None)
+    found = await settler_findings(settlers) if has_settlers else []
+    waiting = [one for one in said.batches if one.state == "sealed"]
+    if oldest := min(waiting, key=lambda one: one.number, default=None):
+        found += batch_findings(oldest.number, (time.time() - oldest.time / 1_000) / 60)
+    return [*found, *([EXCHANGE_SILENT] if is_silent else []), *web_findings(checks_of(services))]
 
 
 def _node(address: str, one: Measured | None, newest: int) -> NodeView:
@@ -171,6 +190,7 @@ async def _ask(services: Services) -> _Said:
                 [_batch(one, vault) for one in batches if vault and one.sequence > vault.final],
                 pauses,
                 status.limits[Limit.CHALLENGE_SECONDS],
+                has_vault=vault is not None,
             )
     return _Said()
 
@@ -229,7 +249,7 @@ async def _alerts(prometheus: str) -> list[AlertView] | None:
         return None
     try:
         found = await asyncio.to_thread(firing_alerts, prometheus)
-    except OSError:
-        silent = "The Prometheus in web.toml does not answer: nobody here knows of alerts."
+    except OSError as error:
+        silent = f"The alerts of the Prometheus in web.toml are unknown: {error}."
         return [AlertView("PrometheusSilent", "warning", silent)]
     return [AlertView(*one) for one in found]

@@ -226,6 +226,8 @@ export interface Overview {
   pauses: Pause[];
   /** Null if the server knows no Prometheus. */
   alerts: { name: string; severity: string; summary: string }[] | null;
+  /** What the server sees by itself, or cannot see. */
+  findings: NonNullable<Overview['alerts']>;
   /** 0 if the operator decides alone; null if the exchange does not answer. */
   challenge_seconds: number | null;
 }

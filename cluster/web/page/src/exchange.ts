@@ -180,11 +180,8 @@ class Exchange {
     this.balances = message.balances as Balances;
     this.positions = message.positions as Position[];
     if (message.type === 'snapshot') this.orders = message.orders as OpenOrder[];
-    for (const event of (message.events ?? []) as { kind: string; order_id: string }[]) {
-      const known = this.orders.findIndex((order) => order.order_id === event.order_id);
-      if (event.kind === 'order_opened') this.orders.push(event as unknown as OpenOrder);
-      else if (known >= 0 && event.kind === 'order_closed') this.orders.splice(known, 1);
-      else if (known >= 0) this.orders[known] = changed(this.orders[known]!, event);
+    for (const event of (message.events ?? []) as OrderEvent[]) {
+      this.orders = followed(this.orders, event);
       this.listeners.forEach((listener) => listener(event));
     }
     if (this.positions.length) this.#readCostsSoon();
@@ -203,20 +200,21 @@ class Exchange {
   }
 }
 
+type OrderEvent = Partial<OpenOrder> & { kind: string };
+
+/** The open orders after an event. The snapshot may have had the event in it already. */
+function followed(orders: OpenOrder[], event: OrderEvent): OpenOrder[] {
+  const isIt = ({ order_id: id }: OpenOrder): boolean => id === event.order_id;
+  if (event.kind === 'order_closed' || event.remaining === '0') return orders.filter((order) => !isIt(order));
+  if (event.kind === 'order_opened' && !orders.some(isIt)) return [...orders, event as OpenOrder];
+  return orders.map((order) => (isIt(order) ? changed(order, event) : order));
+}
+
 // A fill has the fill's own price and shares; of the order, only what remains changes.
-function changed(
-  order: OpenOrder,
-  event: { kind: string; remaining?: Decimal; price?: Decimal; shares?: Decimal },
-): OpenOrder {
+function changed(order: OpenOrder, event: OrderEvent): OpenOrder {
   const { remaining = order.remaining } = event;
-  const terms =
-    event.kind === 'order_changed' ? { price: event.price ?? order.price, shares: event.shares ?? order.shares } : {};
-  return {
-    ...order,
-    ...terms,
-    remaining,
-    filled: String(Number((terms as OpenOrder).shares ?? order.shares) - Number(remaining)),
-  };
+  const next = event.kind === 'order_filled' ? { ...order, remaining } : { ...order, ...event };
+  return { ...next, filled: (Number(next.shares) - Number(remaining)).toFixed(2) };
 }
 
 export const exchange = new Exchange();

@@ -12,9 +12,15 @@ export const bars = (rows: number): TemplateResult =>
 export class Loading<T> {
   value?: T;
   #trouble = '';
+  #hasFailed = false;
   #latest = 0;
 
   constructor(private readonly load: () => Promise<T>) {}
+
+  /** Whether the value is there, and the last request has not failed. */
+  get isKnown(): boolean {
+    return this.value !== undefined && !this.#hasFailed;
+  }
 
   /** Asks, or asks again; what was there stays until the answer comes. An answer that was overtaken is dropped. */
   async start(): Promise<void> {
@@ -26,6 +32,7 @@ export class Loading<T> {
     } catch (error) {
       if (mine === this.#latest) this.#trouble = reason(error);
     }
+    if (mine === this.#latest) this.#hasFailed = Boolean(this.#trouble);
     redraw();
   }
 

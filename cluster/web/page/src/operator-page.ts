@@ -84,15 +84,21 @@ export class OperatorPage extends View {
     batches,
     pauses,
     alerts,
+    findings,
     challenge_seconds: challenge,
     ...now
   }: Overview): TemplateResult {
     const markets = undecided(this.#markets.value ?? []);
     const open = markets.filter(({ proposal }) => !proposal || proposal.disputed).length;
     const silent = nodes.filter(({ node }) => node === null).length;
-    const need = open + silent + pauses.length + (alerts?.length ?? 0);
-    // Without alerts, the page would not know of a theft.
-    const calm = alerts ? 'Nothing needs you.' : 'Alerts are not connected.';
+    const alarms = [...findings, ...(alerts ?? [])];
+    const need = open + silent + pauses.length + alarms.length;
+    // The page is calm only about what it has seen.
+    const unseen =
+      (!this.#overview.isKnown && 'This page is out of date.') ||
+      (!this.#markets.isKnown && 'The markets to decide are unknown.') ||
+      (!alerts && 'Alerts are not connected.');
+    const calm = isUp ? unseen || 'Nothing needs you.' : '';
     const isPaused = pauses.some(({ what }) => what === 'exchange');
     const ms = (value: number | null): string => (value === null ? '–' : `${value.toFixed(1)} ms`);
     const total = (name: string, value: string): TemplateResult =>
@@ -108,7 +114,8 @@ export class OperatorPage extends View {
         alerts
           ? ''
           : html`<p>
-              This page shows no alarm of the settlers until <code>prometheus</code> is set in <code>web.toml</code>.
+              Alerts about disks, backups and the other programs are missing here until <code>prometheus</code> is set
+              in <code>web.toml</code>.
             </p>`
       }
       <dl class="totals">
@@ -116,11 +123,11 @@ export class OperatorPage extends View {
         ${total('Slowest 1%', ms(now.p99_ms))} ${total('Open orders', count(now.open_orders))}
       </dl>
       ${
-        alerts?.length || pauses.length
+        alarms.length || pauses.length
           ? html`<section>
               <h2>Alerts and pauses</h2>
               <ul>
-                ${alerts?.map(alertView)} ${pauses.map((pause) => this.#pause(pause))}
+                ${alarms.map(alertView)} ${pauses.map((pause) => this.#pause(pause))}
               </ul>
             </section>`
           : ''
@@ -132,7 +139,7 @@ export class OperatorPage extends View {
             ? html`<ul>
                 ${markets.map((market) => this.#decision(market, Boolean(market.challenge_seconds ?? challenge)))}
               </ul>`
-            : html`<p class="empty">No market waits for a decision.</p>`
+            : html`<p class="empty">${this.#markets.isKnown ? 'No market waits for a decision.' : 'Unknown.'}</p>`
         }
       </section>
       <div class="halves">
@@ -189,7 +196,7 @@ export class OperatorPage extends View {
                     )}
                   </tbody>
                 </table>`
-              : html`<p class="empty">All batches are final.</p>`
+              : html`<p class="empty">${challenge === null ? 'Unknown.' : 'All batches are final.'}</p>`
           }
         </section>
       </div>
