@@ -3,11 +3,15 @@
 import asyncio
 import gzip
 import socket
+import ssl
 import traceback
 from collections.abc import Callable
+from pathlib import Path
 
 import pytest
+from cryptography.hazmat.primitives.serialization import Encoding
 
+from quorumbook.cluster.local.certificates import make_authority, make_client_port
 from quorumbook.config.outgoing import asynchronous, blocking, retries
 from quorumbook.config.outgoing.messages import Answer, Failure, Request, RequestError, Retry, shown
 from quorumbook.config.outgoing.proxies import proxy_of
@@ -154,6 +158,22 @@ def test_redirect_to_another_server_takes_no_secret_along(fetch: Fetch) -> None:
 
     assert first.asked[1].headers["Authorization"] == "Basic bWU6cHc="
     assert {"Authorization", "X-Key"}.isdisjoint(other.asked[0].headers)
+
+
+@pytest.mark.parametrize("variable", ["SSL_CERT_FILE", "REQUESTS_CA_BUNDLE"])
+def test_private_authority_is_trusted_once_a_variable_names_it(
+    fetch: Fetch, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, variable: str
+) -> None:
+    signer, own, authority = make_authority(), tmp_path / "own.pem", tmp_path / "authority.pem"
+    own.write_bytes(make_client_port(signer, "127.0.0.1"))
+    authority.write_bytes(signer.certificate.public_bytes(Encoding.PEM))
+    tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    tls.load_cert_chain(own)
+    with web_server(answers(), tls=tls) as server:
+        request = Request(f"https://127.0.0.1:{server.port}/{SECRET}")
+        assert failure_of(fetch, request) is Failure.CERTIFICATE
+        monkeypatch.setenv(variable, str(authority))
+        assert fetch(request).content == b"ok"
 
 
 def test_only_the_server_of_an_address_is_shown() -> None:

@@ -1,6 +1,7 @@
 """A server on loopback that answers HTTP requests as a test says, also badly."""
 
 import socket
+import ssl
 import threading
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
@@ -60,7 +61,7 @@ class WebServer:
 
 
 @contextmanager
-def web_server(*acts: Act) -> Iterator[WebServer]:
+def web_server(*acts: Act, tls: ssl.SSLContext | None = None) -> Iterator[WebServer]:
     """Treat the requests with `acts` in turn; the last one goes on."""
     running, connections = WebServer(), list[socket.socket]()
 
@@ -75,6 +76,8 @@ def web_server(*acts: Act) -> Iterator[WebServer]:
         do_POST = do_PUT = do_HEAD = do_CONNECT = do_GET  # noqa: N815 - the library's names
 
     with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
+        if tls is not None:
+            server.socket = tls.wrap_socket(server.socket, server_side=True)
         running.port = server.server_port
         threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
         try:
