@@ -12,6 +12,7 @@ from quorumbook.client import Client, ClientError, RejectedError
 from quorumbook.client.transport.connection import Address
 from quorumbook.cluster.commands.history.recorder import Place, metrics_option
 from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.key_options import role_key_option
 from quorumbook.cluster.commands.options.titles import catalogue_of
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option, wide_option
@@ -44,9 +45,7 @@ def creator_options(command: Callable[..., None]) -> Callable[..., None]:
         multiple=True,
         help="A node's address for clients; may be repeated. By default those in --data.",
     )
-    key = click.option(
-        "--key",
-        type=_FILE,
+    key = role_key_option(
         help="A creator's key. By default keys/creator.key in --data, or else the operator's.",
     )
     authorities = click.option(

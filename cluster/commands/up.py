@@ -7,6 +7,7 @@ import click
 from click.core import ParameterSource
 
 from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.durations import Seconds
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result
@@ -117,10 +118,9 @@ _LOOK_EVERY_SECONDS = 0.25
 )
 @click.option(
     "--withdrawal-delay",
-    type=click.IntRange(0, 3 * 86_400),
-    metavar="SECONDS",
-    help="With a development chain and version 3: time until a withdrawal can be claimed.  "
-    "[default: 600]",
+    type=Seconds(0, 3 * 86_400),
+    help="With a development chain and version 3: time until a withdrawal can be claimed, in "
+    "seconds or like 1h.  [default: 600]",
 )
 @click.option(
     "--web", is_flag=True, help="Also run the web API and the trading page, with --history."

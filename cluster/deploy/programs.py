@@ -121,7 +121,7 @@ SIGNER: Final = ProgramKind(
     title="signer",
     page="exchange/vault-deployment.md",
     command="settlement signer --socket /run/quorumbook-signer/socket "
-    "--key file:{data}/signer.key --record {data}/signed.db --json",
+    "--signer-key file:{data}/signer.key --record {data}/signed.db --json",
     unit_data="/var/lib/quorumbook-signer",
     unit="""
 User=quorumbook-signer
@@ -160,7 +160,7 @@ CLAIMER: Final = ProgramKind(
     port=8,
     job="quorumbook-claimer",
     unit_data="/var/lib/quorumbook-claimer",
-    unit_options="--vault ${VAULT} --key /var/lib/quorumbook-claimer/gas.key $LIMITS",
+    unit_options="--vault ${VAULT} --wallet /var/lib/quorumbook-claimer/gas.key $LIMITS",
     unit="""
 # VAULT is the vault's address, QUORUMBOOK_RPC the URL of a chain node, LIMITS more options.
 EnvironmentFile=/etc/quorumbook/claimer.env
@@ -246,7 +246,7 @@ RESOLVER: Final = ProgramKind(
     name="resolver",
     title="resolver",
     page="exchange/resolvers.md",
-    command=f"resolver run {{markets}} --key {{data}}/keys/resolver-{{n}}.key {_SERVING}",
+    command=f"resolver run {{markets}} --role-key {{data}}/keys/resolver-{{n}}.key {_SERVING}",
     folder="resolver-{n}",
     sign="resolver-*/process.lock",
     role="resolver",

@@ -31,7 +31,7 @@ from quorumbook.cluster.local.side_processes import SideProcess, require
 from quorumbook.cluster.markets.file import MarketsFile, read_markets_file
 from quorumbook.cluster.markets.texts import CatalogueAccess
 from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.settlement.bound_vault import DEVELOPMENT, bound_vault
+from quorumbook.cluster.settlement.bound_vault import DEVELOPMENT, bound_vault, deposit_lock
 from quorumbook.cluster.settlement.chain import wallet
 from quorumbook.cluster.venue.clients import read, trade
 from quorumbook.cluster.venue.roles import grant_role
@@ -80,7 +80,8 @@ def example_exchange(deployment: Deployment) -> Iterator[str]:
     with ThreadPoolExecutor() as beside:
         web = beside.submit(start_web, deployment)
         # The market maker's deposit follows this one, so waiting for that is enough.
-        wallet.deposit(vault.url, (vault.vault, vault.usdc), _OWNERS, _CASH)
+        with deposit_lock(root):
+            wallet.deposit(vault.url, (vault.vault, vault.usdc), _OWNERS, _CASH)
         grant_role(root, Role.BROKER, bytes(ensure_key(deployment.key_file(_KEY)).verify_key))
         for line in run_markets(deployment, file):
             if line.startswith("warning"):

@@ -56,6 +56,7 @@ def test_every_command_has_an_example_in_its_help(path: str) -> None:
 
     assert code == 0
     assert f"Example: quorumbook {path}" in text
+    assert not re.search(r"--key\b", text), "each kind of key has an option of its own"
 
 
 @pytest.mark.parametrize("path", sorted(LEAVES))
