@@ -66,8 +66,11 @@ def is_topped_up(root: Path, file: MarketsFile) -> bool:
     vault = bound_vault(root)
     if vault is not None and not vault.usdc:
         return False
-    status = read(root, lambda client: client.queries.status())
-    return cash_needed(file) <= status.limits[Limit.DEPOSIT_AMOUNT]
+    return cash_needed(file) <= _largest_deposit(root)
+
+
+def _largest_deposit(root: Path) -> int:
+    return read(root, lambda client: client.queries.status()).limits[Limit.DEPOSIT_AMOUNT]
 
 
 def _fund(deployment: Deployment, address: bytes, needed: int) -> list[str]:
@@ -81,6 +84,7 @@ def _fund(deployment: Deployment, address: bytes, needed: int) -> list[str]:
             f"the market maker needs {usdc(missing)} USDC: deposit them for 0x{address.hex()}",
             f"back up its wallet, {wallet_file(root)}",
         ]
+    missing = min(missing, _largest_deposit(root))  # A larger one would never be credited.
 
     async def open_and_credit(client: Client) -> None:
         unused = bytes(SigningKey.generate().verify_key)  # The wallet registers the maker's keys.
