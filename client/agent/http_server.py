@@ -113,7 +113,9 @@ async def serve_http(
     # needs a session. Without a `host`, `mcp` checks no headers itself.
     is_stateless = not exchange.requires_confirmation
     app = OriginCheck(server.streamable_http_app(host="", stateless_http=is_stateless), origins)
-    config = uvicorn.Config(app, log_level="warning", timeout_graceful_shutdown=_SHUTDOWN_SECONDS)
+    config = uvicorn.Config(
+        app, log_config=None, log_level="warning", timeout_graceful_shutdown=_SHUTDOWN_SECONDS
+    )
     await uvicorn.Server(config).serve([listener])
 
 

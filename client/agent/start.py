@@ -5,7 +5,7 @@ import os
 import re
 import socket
 import sys
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from importlib.util import find_spec
 from pathlib import Path
@@ -29,6 +29,10 @@ class StartError(Exception):
     """The server cannot start. The text says what to change."""
 
 
+def _print_addresses(exchange: str, own: str) -> None:
+    sys.stderr.write(f"MCP server for {exchange}: {own}\n")
+
+
 def serve(
     url: str | None,
     http: str | None,
@@ -36,8 +40,12 @@ def serve(
     real_money: bool,
     confirm: bool,
     origins: Sequence[str] = (),
+    announce: Callable[[str, str], object] = _print_addresses,
 ) -> None:
-    """Run until standard input ends, or with `http` until a signal comes. Raises StartError."""
+    """Run until standard input ends, or with `http` until a signal comes. Raises StartError.
+
+    With `http`, `announce` gets the exchange's address and the server's own.
+    """
     address = _web_address(url or os.environ.get(URL_VARIABLE) or DEFAULT_URL)
     if origins and not http:
         raise StartError("--allow-origin needs --http")
@@ -48,11 +56,19 @@ def serve(
             "or '.[agent]' for the whole project"
         )
     with suppress(KeyboardInterrupt):
-        asyncio.run(_serve(address, http, allowed, real_money=real_money, confirm=confirm))
+        asyncio.run(
+            _serve(address, http, allowed, announce, real_money=real_money, confirm=confirm)
+        )
 
 
 async def _serve(
-    url: str, http: str | None, origins: list[str], *, real_money: bool, confirm: bool
+    url: str,
+    http: str | None,
+    origins: list[str],
+    announce: Callable[[str, str], object],
+    *,
+    real_money: bool,
+    confirm: bool,
 ) -> None:
     from quorumbook.client.agent import exchange, http_server, server, web_api  # noqa: PLC0415
 
@@ -72,9 +88,7 @@ async def _serve(
             return
         with _listen(http) as listener:
             host = http.rpartition(":")[0] or "127.0.0.1"
-            sys.stderr.write(
-                f"MCP server for {shown(url)}: http://{host}:{listener.getsockname()[1]}/mcp\n"
-            )
+            announce(shown(url), f"http://{host}:{listener.getsockname()[1]}/mcp")
             await http_server.serve_http(reached, listener, origins)
 
 

@@ -1,6 +1,7 @@
 """`quorumbook agent`: AI agents that trade within a budget."""
 
 import time
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final
 
@@ -62,9 +63,18 @@ def serve(
 
     Example: quorumbook agent serve --http 7600
     """
-    del as_json  # Standard output is the protocol's. The option only makes an error JSON.
+    run = partial(start.serve, url, http, real_money=real_money, confirm=confirm, origins=origins)
     with failures_explained(start.StartError):
-        start.serve(url, http, real_money=real_money, confirm=confirm, origins=origins)
+        if as_json and http:  # Without --http, standard output is the protocol's.
+            import structlog
+
+            from quorumbook.cluster.service.logs import log_to_output
+
+            log_to_output(as_json=True, takes_root=True)
+            log = structlog.get_logger()
+            run(announce=lambda at, own: log.info("agent_started", exchange=at, url=own))
+        else:
+            run()
 
 
 @command.command("create", short_help="give an agent a subaccount, a budget and a key")

@@ -6,10 +6,17 @@ from pathlib import Path
 from typing import Final, NamedTuple
 
 from quorumbook.cluster.deploy.programs import PROGRAMS, RECORDER, SETTLER, ProgramKind, kind_of
-from quorumbook.cluster.deploy.wanted import read_wanted, want
-from quorumbook.cluster.local.deployment import LOCAL_HOST, Deployment
-from quorumbook.cluster.local.process_table import listening_addresses, tcp_ports
-from quorumbook.cluster.local.side_processes import SideProcess, found, require, running, start
+from quorumbook.cluster.deploy.wanted import FILE, read_wanted, want
+from quorumbook.cluster.local.deployment import LOCAL_HOST, Deployment, open_deployment
+from quorumbook.cluster.local.process_table import listening_addresses, lock_owner, tcp_ports
+from quorumbook.cluster.local.side_processes import (
+    SideProcess,
+    found,
+    lock_file,
+    require,
+    running,
+    start,
+)
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.progress import Progress
 from quorumbook.cluster.service.probe import NO_ANSWER, OK, STOPPED, UNKNOWN, ask_health
@@ -65,21 +72,31 @@ def state_of(root: Path, name: str) -> ProgramState:
     # Older recorders have no port, and a settler's settings need not name one.
     is_working = kind in {RECORDER, SETTLER} and tcp_ports(process)[1]
     address = next(iter(listening_addresses(process)), None)
+    if (
+        address is None
+        and running(root / name)
+        and lock_owner(lock_file(root, name), process) is None
+    ):
+        # Root in a container may not look into the processes of the folder's owner.
+        number = name.rpartition("-")[2]
+        port = kind.port_of(
+            open_deployment(root).base_port, int(number) if number.isdecimal() else 1
+        )
+        address = Endpoint(LOCAL_HOST, port)
     if address is None:
         return ProgramState(name, process, UNKNOWN if is_working else NO_ANSWER)
     return ProgramState(name, process, ask_health(address, kind.health) if kind.health else OK)
 
 
-def program_states(root: Path, kinds: Iterable[ProgramKind] = PROGRAMS) -> list[ProgramState]:
+def program_states(root: Path) -> list[ProgramState]:
     """Return the processes that run, and the stopped ones of programs that the cluster wants."""
-    wanted = read_wanted(root)
-    return [
-        state_of(root, name)
-        for kind in kinds
-        if kind.folder
-        for name, process in found(root, [kind.pattern]).items()
-        if process or kind in wanted
-    ]
+    wanted, states = read_wanted(root), []
+    for kind in (one for one in PROGRAMS if one.folder):
+        processes = found(root, [kind.pattern])
+        if kind.starter and not processes and (root / FILE).exists():  # Its folder is gone.
+            processes = {kind.folder.format(n=1): None}
+        states += [state_of(root, name) for name, one in processes.items() if one or kind in wanted]
+    return states
 
 
 def await_programs(

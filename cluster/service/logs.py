@@ -24,8 +24,11 @@ class _Printer(logging.Handler):
         structlog.PrintLogger(sys.stdout).msg(self.format(record))
 
 
-def log_to_output(*, as_json: bool) -> None:
-    """Write this process's log to its standard output, for the program that runs it."""
+def log_to_output(*, as_json: bool, takes_root: bool = False) -> None:
+    """Write this process's log to its standard output, for the program that runs it.
+
+    `takes_root` is for a program with a library that would set up Python's root logger itself.
+    """
     stamps: list[Processor] = [
         structlog.processors.add_log_level,
         structlog.processors.TimeStamper(fmt="iso", utc=True),
@@ -44,3 +47,5 @@ def log_to_output(*, as_json: bool) -> None:
         )
     )
     logging.lastResort = handler
+    if takes_root:
+        logging.basicConfig(handlers=[handler])

@@ -6,6 +6,7 @@ import pytest
 
 from quorumbook.cluster.deploy.history import has_history
 from quorumbook.cluster.deploy.programs import BACKUP, OF_MARKETS, PROGRAMS, kind_of
+from quorumbook.cluster.deploy.starter import program_states
 from quorumbook.cluster.deploy.wanted import FILE, forget, read_wanted, want
 from quorumbook.cluster.output.failure import DeploymentError
 
@@ -32,6 +33,12 @@ def test_recorder_is_still_wanted_after_its_log_was_deleted(older: Path) -> None
     assert has_history(older)
     assert read_wanted(older).programs == ["backup", "claimer", "recorder", "web"]
     assert read_wanted(older).backups == "/mnt/backups"
+
+
+def test_wanted_program_whose_folder_is_gone_is_shown_as_stopped(tmp_path: Path) -> None:
+    want(tmp_path, BACKUP, "/mnt/backups")
+
+    assert program_states(tmp_path) == [("backup", None, "stopped")]
 
 
 @pytest.mark.parametrize("content", [b"", b"\xff", b'{"programs": "web"}'])
