@@ -13,6 +13,8 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Final
 
+from quorumbook.cluster.local.root_files import give_to_programs, is_service_user
+from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.node.folder_owner import FolderOwner, other_owner
 
@@ -28,12 +30,30 @@ def owners_kept(paths: Iterable[Path]) -> Iterator[None]:
     """Hand over what root creates meanwhile in the clusters that `paths` are in, or name."""
     if os.geteuid() == 0:
         for folder in {folder for path in paths for folder in _cluster_folders(path)}:
+            _take_over(folder)
             keep_owner(folder)
     try:
         yield
     finally:
         hand_over()
         _watched.clear()
+
+
+def _take_over(cluster: Path) -> None:
+    """Correct what root has done there with other tools, before a program is started."""
+    for folder in give_to_programs(cluster):
+        print_lines(f"note: root's files in {folder} now belong to the program's user", err=True)
+
+
+def keep_owner_of_store(store: Path, writer: Path | None = None) -> None:
+    """Hand over what root adds to a folder with backups, if another user's program fills it.
+
+    Such a folder is a store of that user already, or belongs to the owner of the folder `writer`.
+    """
+    with suppress(OSError):
+        signs = [one for one in (store / "store.json", writer) if one and one.exists()]
+        if signs and signs[0].stat().st_uid == store.stat().st_uid:
+            keep_owner(store)
 
 
 def keep_owner(folder: Path) -> None:
@@ -119,7 +139,8 @@ def _cluster_folders(path: Path) -> list[Path]:
 def _has_cluster(folder: Path) -> bool:
     """Return False for a folder such as /tmp, where anybody can leave a file with any name."""
     is_shared = folder.is_dir() and folder.stat().st_mode & stat.S_ISVTX
-    return not is_shared and any(any(folder.glob(sign)) for sign in _SIGNS)
+    is_services = folder.is_dir() and is_service_user(folder.stat().st_uid)
+    return not is_shared and (is_services or any(any(folder.glob(sign)) for sign in _SIGNS))
 
 
 def _is_foreign(folder: Path) -> bool:

@@ -1,6 +1,7 @@
 """Commands run as root in a service user's cluster create no files owned by root."""
 
 import os
+import pwd
 import shutil
 import subprocess
 import sys
@@ -14,14 +15,17 @@ import pytest
 
 from quorumbook.client.history.database import open_database
 from quorumbook.cluster.load.demonstration import free_base_port
+from quorumbook.cluster.local import root_files
 from quorumbook.cluster.local.deployment import Plan, create_deployment, open_deployment
 from quorumbook.cluster.local.ownership import owners_kept
 from quorumbook.cluster.local.processes import spawn_node, stop_all
 from quorumbook.cluster.local.secret_files import replace
 from quorumbook.cluster.local.side_processes import SideProcess, start
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.node.consensus.journal.journal import Journal
 from quorumbook.node.folder_owner import other_owner
 from tests.support.installations import install
+from tests.support.paths import ROOT
 
 pytestmark = [pytest.mark.integration, pytest.mark.skipif(os.geteuid() != 0, reason="needs root")]
 SERVICE = 65534
@@ -94,6 +98,65 @@ def test_existing_root_files_and_link_targets_keep_their_owner(data: Path) -> No
         (data / "soft").symlink_to(outside)
     assert files_of_root(data) == ["hard", "operator.key", "renamed", "soft"]
     assert outside.stat().st_uid == 0
+
+
+def test_folder_and_files_that_root_made_with_other_tools_go_to_the_programs_user(
+    data: Path,
+) -> None:
+    shutil.rmtree(data / "node-2")
+    (data / "node-2").mkdir(mode=0o700)
+    (data / "node-3" / "cluster.key").unlink()
+    for name in ("node-2/genesis.bin", "node-2/cluster.key", "node-3/cluster.key"):
+        shutil.copy(data / "node-1" / Path(name).name, data / name)
+    with owners_kept([data]):
+        assert files_of_root(data) == []
+
+
+def test_secrets_of_root_and_a_node_that_ran_as_root_are_not_handed_over(data: Path) -> None:
+    for name in ("moved", "linked", "target"):
+        (data.parent / name).touch()
+    os.utime(data.parent / "moved", (1, 1))
+    (data.parent / "moved").rename(data / "node-1" / "moved")
+    (data / "node-1" / "linked").hardlink_to(data.parent / "linked")
+    (data / "node-1" / "soft").symlink_to(data.parent / "target")
+    (data / "node-2" / "node.lock").unlink(missing_ok=True)
+    (data / "node-2" / "node.lock").touch()
+    with owners_kept([data]):
+        assert files_of_root(data) == ["linked", "moved", "node.lock", "soft"]
+    assert (data.parent / "target").stat().st_uid == 0
+
+
+def test_cluster_of_root_in_another_users_folder_stays_roots(data: Path) -> None:
+    own = create_deployment(data.parent / "own", Plan(3, 7_000, "dev")).root
+    os.chown(own, SERVICE, SERVICE)
+    with owners_kept([own]):
+        assert {one.stat().st_uid for one in own.rglob("*")} == {0}
+
+
+def test_key_that_root_creates_in_the_signers_folder_belongs_to_the_signer(
+    data: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(root_files, "_SERVICE_USERS", (pwd.getpwuid(SERVICE).pw_name,))
+    key = data.parent / "signer" / "next.key"
+    key.parent.mkdir()
+    os.chown(key.parent, SERVICE, SERVICE)
+    with owners_kept([key]):
+        key.touch()
+    assert key.stat().st_uid == SERVICE
+
+
+def test_root_leaves_no_files_in_the_store_of_a_service(data: Path) -> None:
+    store = data.parent / "store"
+    store.mkdir()
+    os.chown(store, SERVICE, SERVICE)
+    (data / "node-1" / "fresh").unlink()
+    with closing(Journal(data / "node-1" / "journal")) as journal:
+        journal.save_vote(1, 1)
+    assert not quorumbook("backup", "run", "1", store, "--once", "--no-database", "--data", data)
+    assert not quorumbook("backup", "try", store)
+
+    assert any(store.glob("trials/*"))
+    assert files_of_root(store) == files_of_root(data) == []
 
 
 def test_node_that_already_ran_as_root_keeps_running_as_root(data: Path) -> None:
@@ -173,6 +236,21 @@ def test_node_is_not_started_if_its_owner_cannot_run_it(data: Path, tmp_path: Pa
     python = install(tmp_path / "private") / "python"
     error = quorumbook("node", "start", "1", "--recover", "--data", data, python=python)
     assert "who cannot run this installation" in error
+    assert files_of_root(data) == []
+
+
+@pytest.mark.slow
+def test_root_follows_the_runbook_for_a_lost_folder_and_the_node_runs_as_its_owner(
+    data: Path,
+) -> None:
+    python = python_for_service(data.parent / "python")
+    shutil.rmtree(data / "node-2")
+    page = (ROOT / "docs/on-call/node-recovery.md").read_text()
+    steps = page.partition("**A lost disk or folder.**")[2].split("```")[1]
+    command = f'quorumbook() {{ {python} -m quorumbook.cluster "$@" --data {data}; }}'
+    script = command + steps.replace(".quorumbook", str(data))
+    subprocess.run(["bash", "-e", "-c", script], check=True, cwd="/")
+    assert Path(f"/proc/{open_deployment(data).running(2)}").stat().st_uid == SERVICE
     assert files_of_root(data) == []
 
 
