@@ -2,7 +2,9 @@
 
 import shutil
 from collections.abc import Iterator
+from contextlib import suppress
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
 from blake3 import blake3
@@ -10,6 +12,7 @@ from blake3 import blake3
 from quorumbook.client.history.database import Database
 from quorumbook.client.history.log_marks import check_cluster, read_mark
 from quorumbook.cluster.backups.contents import HISTORY_FILE, TABLES_FILE
+from quorumbook.cluster.backups.expiry import TABLES_COPIES_KEPT
 from quorumbook.cluster.backups.files import StoreError
 from quorumbook.cluster.backups.replaying import Start, Tell, entries_after, newest_start
 from quorumbook.cluster.backups.restore_point import RestorePoint
@@ -20,6 +23,7 @@ from quorumbook.cluster.backups.web_tables import (
     count_keys,
     load_tables,
     revoke_keys_made_between,
+    revoke_keys_of,
 )
 from quorumbook.cluster.history.rebuild import record_replay
 from quorumbook.cluster.history.rewind import rewind
@@ -59,17 +63,24 @@ def restore_tables(
     """Load the newest copy of the web tables, whatever the point is: it has every revocation."""
     in_backups = _copies_in_backups(store, TABLES_FILE, warn)
     file = scratch / TABLES_FILE
-    newest = _fetch_first(store, sorted([*in_backups, *store.tables_copies()])[::-1], file, warn)
+    alone = store.tables_copies()
+    newest = _fetch_first(store, sorted([*in_backups, *alone])[::-1], file, warn)
     if newest is None:
         raise StoreError(f"{store.address} has no undamaged copy of the database")
     load_tables(file, database)
-    file = scratch / f"pictures-{TABLES_FILE}"
-    if newest not in in_backups and _fetch_first(store, in_backups[::-1], file, warn):
-        load_tables(file, database, only=PICTURES)
     later = 0
     if point is not None and point.cut_ns:
         later = revoke_keys_made_between(database, point.cut_ns, point.restored_ns)
-    return RestoredTables(newest.created_ns, count_keys(database), later)
+        later += revoke_keys_of(file, database, made_after_ns=point.cut_ns)
+    # Earlier versions have named copies by their own clock, so another may really be the newest.
+    for other in {*in_backups[-TABLES_COPIES_KEPT:], *alone[-TABLES_COPIES_KEPT:]} - {newest}:
+        with TemporaryDirectory(dir=scratch) as folder, suppress(*DAMAGE):
+            store.fetch(other.name, other.blake3, Path(folder, TABLES_FILE))
+            revoke_keys_of(Path(folder, TABLES_FILE), database)
+    file = scratch / f"pictures-{TABLES_FILE}"
+    if newest not in in_backups and _fetch_first(store, in_backups[::-1], file, warn):
+        load_tables(file, database, only=PICTURES)
+    return RestoredTables(min(newest.created_ns, newest.written_ns), count_keys(database), later)
 
 
 def restore_history_file(
@@ -79,7 +90,7 @@ def restore_history_file(
     copies = _copies_in_backups(store, HISTORY_FILE, warn)
     cut_ns = point.cut_ns if point is not None else 0
     # Adding events to an earlier copy is faster than rewinding a later one.
-    later = [one for one in copies if 0 < cut_ns < one.created_ns]
+    later = [one for one in copies if 0 < cut_ns < one.written_ns]
     earlier = [one for one in copies if one not in later]
     target.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
     draft = target.with_name(f"{target.name}.new")
@@ -140,13 +151,13 @@ def _copies_in_backups(store: Store, name: str, warn: Tell) -> list[TablesCopy]:
     found = []
     for backup in store.required_backups():
         try:
-            files = store.manifest(backup).files
+            manifest = store.manifest(backup)
         except DAMAGE as error:
             warn(f"a backup is left out: {error}")
             continue
         found += [
-            TablesCopy(backup.created_ns, backup.file(name), file.blake3)
-            for file in files
+            TablesCopy(backup.created_ns, backup.file(name), file.blake3, manifest.created_ns)
+            for file in manifest.files
             if file.path == name
         ]
     return found

@@ -8,6 +8,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Final, NamedTuple
 
+from quorumbook.cluster.backups.mounts import require_mounted
 from quorumbook.cluster.local.secret_files import make_folder, sync_folder
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.node.audit.archive import write_in_steps
@@ -21,6 +22,10 @@ class StoreError(DeploymentError):
 
 class MissingFileError(StoreError):
     """The store answers, and has no file of that name."""
+
+
+class LockedFileError(StoreError):
+    """The store keeps a file from being deleted or replaced for some time, as Object Lock does."""
 
 
 class StoredFile(NamedTuple):
@@ -69,6 +74,7 @@ class FolderFiles(Files):
 
     def create(self) -> None:
         """Create the folder. Nothing else does, so a disk that is no longer mounted is noticed."""
+        require_mounted(self._root)
         self._root.mkdir(mode=0o700, parents=True, exist_ok=True)
 
     def below(self, folder: str) -> list[StoredFile]:

@@ -1,5 +1,6 @@
 """What the backup program tells Prometheus."""
 
+import math
 from collections.abc import Iterator
 from typing import Final
 
@@ -31,11 +32,16 @@ class BackupMetrics(Collector):
             ("newest_timestamp_seconds", "When the newest backup was made", now.newest_backup_at),
             ("untried_seconds", "Since a backup last passed a trial", now.untried_seconds),
             ("period_seconds", "The time between two backups", now.periods.backup),
+            ("expiry_failing", "1 while old backups cannot be deleted", now.is_expiry_failing),
             ("log_index", "The last log index in the store", now.log.last_index),
             ("held_bytes", "Segments that are kept for the store", now.log.held_bytes),
         )
         for name, text, value in gauges:
             yield GaugeMetricFamily(f"{PREFIX}_{name}", text, value=value)
+        age = GaugeMetricFamily(f"{PREFIX}_age_seconds", "Since the newest backup was made")
+        if math.isfinite(now.backup_age_seconds):
+            age.add_metric([], now.backup_age_seconds)
+        yield age
         yield CounterMetricFamily(f"{PREFIX}_log_gaps", "Gaps in the log", value=now.log.gaps)
         failures = CounterMetricFamily(f"{PREFIX}_failures", "Failed attempts", labels=["part"])
         for job in now.jobs:

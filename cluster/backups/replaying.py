@@ -48,7 +48,7 @@ def newest_start(
 ) -> Start | None:
     """Return the newest undamaged start up to an index and a time; None if all are later."""
     damage: Exception | None = None
-    for backup in sorted(store.required_backups(), key=_progress, reverse=True):
+    for backup in reversed(store.required_backups()):
         if index is not None and backup.snapshot_index > index:
             continue
         try:
@@ -68,10 +68,6 @@ def newest_start(
     if damage is not None:
         raise damage
     return None
-
-
-def _progress(backup: Backup) -> tuple[int, int]:
-    return backup.snapshot_index, backup.created_ns
 
 
 def entries_after(store: Store, start: Start, tell: Tell) -> Iterator[JournalEntry]:

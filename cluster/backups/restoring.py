@@ -2,7 +2,7 @@
 
 import time
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Final, NamedTuple
 
@@ -11,7 +11,7 @@ from blake3 import blake3
 from quorumbook.cluster.backups.files import StoreError
 from quorumbook.cluster.backups.replaying import LogGapError, Tell, entries_after, newest_start
 from quorumbook.cluster.backups.restore_point import RestorePoint, write_point
-from quorumbook.cluster.backups.store import Store
+from quorumbook.cluster.backups.store import DAMAGE, Store
 from quorumbook.cluster.local.deployment import (
     CLUSTER_KEY,
     Plan,
@@ -148,6 +148,9 @@ def give_state(
             f"{root} has the keys of the old nodes, which could join the restored cluster; "
             "restore into a new folder"
         )
+    last_stamp_ns = 0
+    with suppress(*DAMAGE):
+        last_stamp_ns = store.last_stamp_ns()
     digests = state.write_nodes(nodes, scratch)
     copies = sorted(root.rglob(_GENESIS))
     for file in copies:
@@ -164,7 +167,8 @@ def give_state(
         digests.index,
         state.stamp_ns,
         reached.cut_ns,
-        time.time_ns(),
+        # All of the old cluster was before it, also if this machine's clock is behind.
+        max(time.time_ns(), state.stamp_ns, last_stamp_ns),
         digests.chain.hex(),
         digests.state.hex(),
         digests.ledger.hex(),

@@ -5,39 +5,36 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from datetime import timedelta
+from http import HTTPStatus
 from pathlib import Path
 from typing import TYPE_CHECKING, Final, cast
 
 from obstore.exceptions import BaseError
 from obstore.store import S3Store
 
-from quorumbook.cluster.backups.files import Files, MissingFileError, StoredFile, StoreError
+from quorumbook.cluster.backups.files import (
+    Files,
+    LockedFileError,
+    MissingFileError,
+    StoredFile,
+    StoreError,
+)
+from quorumbook.cluster.backups.s3_errors import Refusal, refusal_in
 from quorumbook.cluster.backups.s3_settings import S3Settings
 from quorumbook.cluster.parsing.written_times import nanoseconds_of
+from quorumbook.config.outgoing.messages import RequestError
+from quorumbook.config.outgoing.proxies import usable_proxy_of
+from quorumbook.config.outgoing.retries import FIRST_PAUSE_SECONDS, TRIES
 
 if TYPE_CHECKING:
-    from obstore.store import ClientConfig, S3Config
+    from obstore.store import ClientConfig, RetryConfig, S3Config
 
 REQUEST_SECONDS: float = 60.0
 """For one request, which carries one part at most."""
 RETRY_SECONDS: float = 10.0
-"""A failed request is repeated for so long. Commands should say soon that S3 is down."""
+"""A failed request is repeated only within this time. Commands should say soon that S3 is down."""
 _PART_BYTES: Final = 8 << 20
-_CAUSES: Final = {
-    "InvalidAccessKeyId": "the server does not know AWS_ACCESS_KEY_ID",
-    "SignatureDoesNotMatch": "AWS_SECRET_ACCESS_KEY is wrong",
-    "ExpiredToken": "AWS_SESSION_TOKEN has expired",
-    "RequestTimeTooSkewed": "this machine's clock is wrong",
-    "NoSuchBucket": "the bucket does not exist; create it first",
-    "AccessDenied": "access is denied; the key must list, read, write and delete there",
-    "AuthorizationHeaderMalformed": "AWS_REGION is not the bucket's region",
-    "redirect": "AWS_REGION is not the bucket's region",
-    "TimedOut": "the server does not answer in time",
-    "ConnectionRefused": "the server refuses the connection",
-    "No CA certificates": "this machine has no certificates: install the package ca-certificates",
-    "UnknownIssuer": "the server's certificate is not trusted; SSL_CERT_FILE names its authority",
-}
-"""By a word in the library's message, which has many lines and may quote a signed request."""
+_ERRORS: Final = (BaseError, OSError, ValueError)
 
 
 class S3Files(Files):
@@ -47,29 +44,32 @@ class S3Files(Files):
         """Check address and settings, without a request. Raises StoreError."""
         settings = S3Settings(address, environment)
         self.address = address.rstrip("/")
-        has_tls = not settings.endpoint.startswith("http://")
-        options: ClientConfig = {
-            "allow_http": not has_tls,
-            "timeout": timedelta(seconds=REQUEST_SECONDS),
+        self._secrets = settings.secrets()
+        options = _client_options(settings)
+        retries: RetryConfig = {
+            "max_retries": TRIES - 1,
+            "retry_timeout": timedelta(seconds=RETRY_SECONDS),
+            "backoff": {"init_backoff": timedelta(seconds=FIRST_PAUSE_SECONDS)},
         }
-        if has_tls and (authorities := settings.authorities()):
-            options["root_certificate"] = authorities
-        with self._explained():
-            self._store = S3Store(
-                settings.bucket,
-                prefix=settings.prefix or None,
-                config=cast("S3Config", settings.config),
-                client_options=options,
-                retry_config={
-                    "max_retries": 8,
-                    "retry_timeout": timedelta(seconds=RETRY_SECONDS),
-                    "backoff": {"max_backoff": timedelta(seconds=2)},
-                },
+        with self._explained("open"):
+            with_checksum, without = (
+                S3Store(
+                    settings.bucket,
+                    prefix=settings.prefix or None,
+                    config=cast("S3Config", checksum | settings.config),
+                    client_options=options,
+                    retry_config=retries,
+                )
+                for checksum in ({"checksum_algorithm": "SHA256"}, dict[str, str]())
             )
+        self._store = without
+        self._uploads = (with_checksum, without)
+        """A bucket with Object Lock needs a checksum, and some servers refuse one. The way that
+        has worked last comes first."""
 
     def below(self, folder: str) -> list[StoredFile]:
         """Return all files below a folder, sorted by name."""
-        with self._explained():
+        with self._explained("list", folder):
             return sorted(
                 StoredFile(one["path"], one["size"], nanoseconds_of(one["last_modified"]))
                 for page in self._store.list(folder, chunk_size=1_000)
@@ -80,11 +80,11 @@ class S3Files(Files):
         """Yield a file in parts: the time limit of a request includes its whole answer."""
         done, size = 0, 1
         while done < size:
-            with self._explained(name):
+            with self._explained("read", name):
                 try:
                     answer = self._store.get(name, options={"range": (done, done + _PART_BYTES)})
                 except BaseError as error:
-                    if "416 Range Not Satisfiable" in str(error):
+                    if self._refusal(error).status == HTTPStatus.REQUESTED_RANGE_NOT_SATISFIABLE:
                         return  # The file is empty.
                     raise
                 size, part = answer.meta["size"], bytes(answer.bytes())
@@ -93,23 +93,57 @@ class S3Files(Files):
 
     def write(self, name: str, content: bytes | Path) -> None:
         """Upload a file. S3 shows it only when all its parts have arrived."""
-        with self._explained():
-            self._store.put(name, content, chunk_size=_PART_BYTES, max_concurrency=2)
+        first, second = self._uploads
+        with self._explained("write", name):
+            try:
+                first.put(name, content, chunk_size=_PART_BYTES, max_concurrency=2)
+            except _ERRORS as error:
+                refusal = self._refusal(error)
+                if not refusal.may_be_about_checksum:
+                    raise
+                try:
+                    second.put(name, content, chunk_size=_PART_BYTES, max_concurrency=2)
+                except _ERRORS as other:
+                    raise (other if refusal.names_checksum else error) from None
+                self._uploads = (second, first)
 
     def delete(self, names: Iterable[str]) -> None:
         """Delete files one by one, because not every server takes a list."""
         for name in names:
-            with suppress(MissingFileError), self._explained(name):
+            with suppress(MissingFileError), self._explained("delete", name):
                 self._store.delete(name)
 
+    def _refusal(self, error: Exception) -> Refusal:
+        return refusal_in(error, self._secrets)
+
     @contextmanager
-    def _explained(self, name: str = "") -> Iterator[None]:
+    def _explained(self, action: str, name: str = "") -> Iterator[None]:
         try:
             yield
-        except (BaseError, OSError, ValueError) as error:
-            text = str(error)
-            if name and isinstance(error, FileNotFoundError) and "NoSuchBucket" not in text:
-                raise MissingFileError(f"{self.address}/{name} is missing") from error
-            first_line = text.partition("\n")[0].partition("<")[0].strip(": ")
-            cause = next((why for word, why in _CAUSES.items() if word in text), first_line)
-            raise StoreError(f"{self.address}: {cause}") from error
+        except _ERRORS as error:
+            refusal, place = self._refusal(error), f"{self.address}/{name}".removesuffix("/")
+            is_missing = isinstance(error, FileNotFoundError) and refusal.code != "NoSuchBucket"
+            if is_missing and action in {"read", "delete"}:
+                raise MissingFileError(f"{place} is missing") from error
+            kind = LockedFileError if refusal.is_lock else StoreError
+            raise kind(f"cannot {action} {place}: {refusal.reason}") from error
+
+
+def _client_options(settings: S3Settings) -> ClientConfig:
+    """Return options by which the library chooses the same proxy as our other clients."""
+    try:
+        proxy = usable_proxy_of(settings.url)
+    except RequestError as error:
+        raise StoreError(f"S3 {error}") from error
+    has_tls = settings.url.startswith("https://")
+    options: ClientConfig = {
+        "allow_http": not has_tls,
+        "timeout": timedelta(seconds=REQUEST_SECONDS),
+        # Without a proxy here the library reads the variables, by other rules. So name one that
+        # nothing uses. The credentials of a machine's role never pass a proxy.
+        "proxy_url": proxy or "http://127.0.0.1:1",
+        "proxy_excludes": "169.254.0.0/16,fd00:ec2::/32" if proxy else "*,0.0.0.0/0,::/0",
+    }
+    if has_tls and (authorities := settings.authorities()):
+        options["root_certificate"] = authorities
+    return options

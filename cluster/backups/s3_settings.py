@@ -13,7 +13,6 @@ MACHINE_ROLE: Final = "QUORUMBOOK_S3_MACHINE_ROLE"
 KEYS: Final = ("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY")
 _ENDPOINTS: Final = ("AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL", "AWS_ENDPOINT")
 _VIRTUAL_HOSTS: Final = "AWS_VIRTUAL_HOSTED_STYLE_REQUEST"
-_CHECKSUMS: Final = "AWS_REQUEST_CHECKSUM_CALCULATION"
 _PASSED_ON: Final = (
     "AWS_CHECKSUM_ALGORITHM",
     "AWS_REQUEST_PAYER",
@@ -33,11 +32,12 @@ _PORTABLE: Final = (
     *_ENDPOINTS,
     "AWS_ALLOW_HTTP",
     _VIRTUAL_HOSTS,
-    _CHECKSUMS,
     *_PASSED_ON,
 )
 _AUTHORITIES: Final = {
     "AWS_CA_BUNDLE": "AWS_CA_BUNDLE",
+    "REQUESTS_CA_BUNDLE": "AWS_CA_BUNDLE",
+    "CURL_CA_BUNDLE": "AWS_CA_BUNDLE",
     "SSL_CERT_FILE": "SSL_CERT_FILE",
     "SSL_CERT_DIR": "SSL_CERT_FILE",
 }
@@ -65,16 +65,22 @@ class S3Settings:
             "region": self._value("AWS_REGION", "AWS_DEFAULT_REGION") or "us-east-1",
             "disable_bulk_delete": True,
             "virtual_hosted_style_request": self._is_on(_VIRTUAL_HOSTS),
-            **self._checksums(),
             **{name[4:].lower(): value for name in _PASSED_ON if (value := self._value(name))},
             **self._credentials(),
         }
         """The library's settings."""
-        self.endpoint: Final = self._endpoint()
-        """Empty for AWS."""
-        if self.endpoint:
+        endpoint, region = self._endpoint(), self.config["region"]
+        host = f"{self.bucket}.s3" if self._is_on(_VIRTUAL_HOSTS) else "s3"
+        self.url: Final = endpoint or f"https://{host}.{region}.amazonaws.com"
+        """Where requests go."""
+        if endpoint:
             # The library reads the variables too, and prefers the second setting.
-            self.config["endpoint"] = self.config["aws_endpoint_url_s3"] = self.endpoint
+            self.config["endpoint"] = self.config["aws_endpoint_url_s3"] = endpoint
+
+    def secrets(self) -> list[str]:
+        """Return what no message may show."""
+        names = (*KEYS, "AWS_SESSION_TOKEN", "AWS_SSE_CUSTOMER_KEY_BASE64")
+        return [value for name in names if (value := self._value(name))]
 
     def portable_variables(self) -> dict[str, str]:
         """Return the variables that are set, and mean the same on another machine."""
@@ -88,7 +94,7 @@ class S3Settings:
         """Return the certificates that the variables name, without any key. Raises StoreError."""
         found: list[bytes] = []
         for name in filter(self._value, _AUTHORITIES):
-            if name == "SSL_CERT_DIR":
+            if name == "SSL_CERT_DIR" or Path(self._value(name)).is_dir():
                 folders = map(Path, filter(None, self._value(name).split(os.pathsep)))
                 for file in sorted(file for folder in folders for file in folder.glob("*")):
                     if file.is_file() and os.access(file, os.R_OK):
@@ -105,13 +111,6 @@ class S3Settings:
         if value not in _YES | _NO:
             raise StoreError(f"{name} must be true or false")
         return value in _YES
-
-    def _checksums(self) -> dict[str, str]:
-        """Send a checksum with each upload: a bucket with Object Lock takes none without."""
-        choice = self._value(_CHECKSUMS).lower()
-        if choice not in {"", "when_supported", "when_required"}:
-            raise StoreError(f"{_CHECKSUMS} must be when_supported or when_required")
-        return {} if choice == "when_required" else {"checksum_algorithm": "SHA256"}
 
     def _credentials(self) -> dict[str, str]:
         """Refuse to go on without keys, unless the machine's role is wanted.

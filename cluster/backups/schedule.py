@@ -1,6 +1,7 @@
 """The backup program of one node: its jobs, when each is due, and what is wrong with them."""
 
 import fcntl
+import math
 import shutil
 import threading
 import time
@@ -14,17 +15,17 @@ from typing import Final
 import structlog
 
 from quorumbook.client.history.database import open_database
+from quorumbook.cluster.backups.age import Age
 from quorumbook.cluster.backups.contents import TABLES_FILE, Contents
-from quorumbook.cluster.backups.expiry import expire, newest_with_tables
-from quorumbook.cluster.backups.files import StoreError
+from quorumbook.cluster.backups.expiry import expire, expire_tables_copies, newest_with_tables
+from quorumbook.cluster.backups.job import Job
 from quorumbook.cluster.backups.log_copy import LogCopy
 from quorumbook.cluster.backups.priority import lower_priority
 from quorumbook.cluster.backups.store import Backup, Store
 from quorumbook.cluster.backups.web_tables import copy_tables
-from quorumbook.cluster.output.failure import DeploymentError, reason_of
+from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.node.audit.archive import back_up_live
 
-TABLES_COPIES_KEPT: Final = 3
 LATE_SECONDS: Final = 120.0
 """How long a job may run beyond its turn before the program is unhealthy."""
 _LOOK_SECONDS: Final = 60.0
@@ -46,36 +47,6 @@ class Periods:
     database: float = 60
 
 
-@dataclass(slots=True)
-class Job:
-    """Work that is repeated in a thread of its own, so that a slow one delays no other."""
-
-    name: str
-    work: Callable[[], None]
-    seconds: float
-    retry_seconds_max: float
-    done_at: float = 0.0
-    """When the last run that succeeded began, in seconds since 1970."""
-    failures: int = 0
-    failure: str = ""
-
-    def run(self) -> bool:
-        """Do the work once; return whether it succeeded."""
-        began = time.time()
-        try:
-            self.work()
-        except Exception as error:  # noqa: BLE001 - whatever it is, it must show, and be tried again
-            reason = reason_of(error)
-            if reason != self.failure:
-                _log.error("backup_failed", part=self.name, reason=reason)
-            self.failures, self.failure = self.failures + 1, reason
-            return False
-        if self.failure:
-            _log.info("backup_recovered", part=self.name)
-        self.done_at, self.failure = began, ""
-        return True
-
-
 class Schedule:
     """Keeps a store up to date with one node and the database."""
 
@@ -95,48 +66,76 @@ class Schedule:
         self._database = database
         self._check_node = check_node
         self._tables_digest = b""
-        self._tables_copied_at = 0.0
+        self._tables_time_ns = 0
+        self._backup_time_ns = 0
+        """The TIME in the names of this program's last copy, and of the store's last backup."""
+        self._snapshot_index = 0
+        """The highest of the store's backups."""
+        self._backup_age, self._tables_age, self._trial_age = Age(), Age(), Age()
+        self._untried_since: float | None = None
+        self._has_locked_backups = False
         self._lacks_database = ""
         self._expiry_due_for: Backup | None = None
         """The newest backup, until those that it makes unnecessary are deleted."""
         self._stopping = threading.Event()
         self.periods: Final = periods
         self.log: Final = LogCopy(node, work / "held", store)
-        self.newest_backup_at = 0.0
-        self._tried_at = time.time()
         self._log_job = Job("log", self._copy_log, periods.log, periods.log)
         self._hold_job = Job("hold", self.log.hold, 1, 1)
-        self.jobs: Final = [self._hold_job, self._log_job]
+        look_seconds = min(periods.backup, _LOOK_SECONDS)
+        self.jobs: Final = [
+            self._hold_job,
+            self._log_job,
+            Job("check", self.log.check, periods.log, _LOOK_SECONDS),
+        ]
         if database is not None:
             self.jobs.append(Job("database", self._copy_tables, periods.database, periods.database))
-        self._backup_job = Job(
-            "backup", self._back_up_if_due, min(periods.backup, _LOOK_SECONDS), _RETRY_SECONDS_MAX
-        )
-        self.jobs.append(self._backup_job)
+        self._backup_job = Job("backup", self._back_up_if_due, look_seconds, _RETRY_SECONDS_MAX)
+        self._expiry_job = Job("expiry", self._expire, look_seconds, _RETRY_SECONDS_MAX)
+        self.jobs.extend([self._backup_job, self._expiry_job])
         shutil.rmtree(self._scratch, ignore_errors=True)
         self._scratch.mkdir(mode=0o700)
 
     @property
+    def backup_age_seconds(self) -> float:
+        """Return the age of the newest whole backup; infinite if none is known."""
+        return self._backup_age.seconds
+
+    @property
+    def newest_backup_at(self) -> float:
+        """Return the same in seconds since 1970, by this machine's clock; 0 if none is known."""
+        return max(0.0, time.time() - self.backup_age_seconds)
+
+    @property
     def untried_seconds(self) -> float:
         """Return the time since the last trial that passed; without one, since the first backup."""
-        return time.time() - self._tried_at
+        if math.isfinite(self._trial_age.seconds):
+            return self._trial_age.seconds
+        return 0.0 if self._untried_since is None else time.monotonic() - self._untried_since
+
+    @property
+    def is_expiry_failing(self) -> bool:
+        """Return whether old backups stay. A lock is no trouble: it is there to keep them."""
+        return self._has_locked_backups or bool(self._expiry_job.failure)
 
     def trouble(self) -> str:
         """Return why the store is not up to date; "" if it is."""
-        now = time.time()
+        now = time.monotonic()
         for job in self.jobs:
             if job.failure:
                 return f"{job.name}: {job.failure}"
         for job in self.jobs:
-            if job is self._backup_job:
-                continue  # A large one takes long. Its age is checked below.
+            if job.name not in {"hold", "log", "database"}:
+                continue  # The others may take long. The backup's age is checked below.
             if not job.done_at:
                 return f"{job.name}: not copied yet"
             if now - job.done_at > job.seconds + LATE_SECONDS:
                 return f"{job.name}: not copied for {now - job.done_at:.0f} s"
-        if not self.newest_backup_at:
+        age = self.backup_age_seconds
+        if math.isinf(age):
             return "backup: there is none yet"
-        age = now - self.newest_backup_at
+        if not self._reaches_log():
+            return "backup: the log has a gap after the newest"
         is_late = age > 1.25 * self.periods.backup + LATE_SECONDS
         return f"backup: the newest is {age:.0f} s old" if is_late else ""
 
@@ -146,7 +145,11 @@ class Schedule:
         self.log.copy()
         self._back_up()
         self.log.copy()
+        self.log.check()
         self.log.hold()
+        if not self._expiry_job.run():
+            reason = self._expiry_job.failure
+            raise DeploymentError(f"the backup was saved, but old ones stay: {reason}")
         if self._lacks_database:
             raise DeploymentError(f"the backup was saved, but {self._lacks_database}")
 
@@ -197,48 +200,58 @@ class Schedule:
             digest = copy_tables(database, file, pictures=False)
             # A restore takes the newest copy, and a backup has the time of its end. So it may hide
             # a copy with a change, such as a revoked key, that came while it was written.
-            if digest == self._tables_digest and self._tables_copied_at > self.newest_backup_at:
+            if digest == self._tables_digest and self._tables_time_ns >= self._backup_time_ns:
                 return
-            self._store.add_tables_copy(file, began_ns)
-        self._tables_digest, self._tables_copied_at = digest, began_ns / 1e9
-        old = self._store.tables_copies()[:-TABLES_COPIES_KEPT]
-        self._store.files.delete(one.name for one in old)
+            self.log.binding.require_in_place()
+            time_ns = self._store.add_tables_copy(file, began_ns)
+            self.log.binding.require_in_place()
+        self._tables_digest, self._tables_time_ns = digest, time_ns
 
     def _back_up_if_due(self) -> None:
-        if self._store.identity() is None:
-            raise StoreError(
-                f"{self._store.address} has lost its files; if you mean to begin anew, restart this"
-            )
-        backups = self._store.backups()
-        self.newest_backup_at = backups[-1].created_ns / 1e9 if backups else 0
-        oldest_ns = backups[0].created_ns if backups else time.time_ns()
-        self._tried_at = max(self._store.trials().values(), default=oldest_ns) / 1e9
-        # After a gap, no older backup leads to the newest entries.
-        reaches_log = any(one.snapshot_index + 1 >= self.log.first_index for one in backups)
-        is_due = not reaches_log or time.time() - self.newest_backup_at >= self.periods.backup
-        if is_due or self._is_database_due(backups):
+        self._look()
+        is_due = not self._reaches_log() or self.backup_age_seconds >= self.periods.backup
+        if is_due or self._is_database_due():
             self._check_node()
             self._back_up()
-        else:
-            self._expire()
         if self._lacks_database:
             raise DeploymentError(self._lacks_database)
 
-    def _is_database_due(self, backups: list[Backup]) -> bool:
+    def _look(self) -> None:
+        """Learn what the programs of other nodes and the trials have done, and what is lost."""
+        store = self._store
+        self.log.binding.require_in_place()
+        backups = store.backups()
+        self._snapshot_index = max((one.snapshot_index for one in backups), default=0)
+        self._backup_time_ns = max((one.created_ns for one in backups), default=0)
+        last = sorted(backups)[-1:]
+        self._backup_age.look(self._dated([one for one in last if store.is_whole(one)]))
+        if self._database is not None:
+            self._tables_age.look(self._dated(newest_with_tables(store, sorted(backups))))
+        self._trial_age.look(store.trials().items())
+        if backups and self._untried_since is None:
+            age = time.time() - store.made_ns(backups[0]) / 1e9
+            self._untried_since = time.monotonic() - max(age, 0)
+
+    def _dated(self, backups: list[Backup]) -> list[tuple[str, int]]:
+        return [(one.folder, self._store.made_ns(one)) for one in backups]
+
+    def _reaches_log(self) -> bool:
+        """Return False after a gap, when no backup leads to the newest entries."""
+        return self._snapshot_index + 1 >= self.log.first_index
+
+    def _is_database_due(self) -> bool:
         """Return whether the recent backups lack the database, as those of other nodes may."""
         if self._lacks_database:
-            return time.time() - self.newest_backup_at >= _AGAIN_SECONDS
-        return self._database is not None and not any(
-            time.time() - one.created_ns / 1e9 < self.periods.backup
-            for one in newest_with_tables(self._store, backups)
-        )
+            return self.backup_age_seconds >= _AGAIN_SECONDS
+        return self._database is not None and self._tables_age.seconds >= self.periods.backup
 
     def _back_up(self) -> None:
         began, contents = time.monotonic(), Contents(self._database)
         with TemporaryDirectory(dir=self._scratch) as scratch:
             manifest = back_up_live(self._node, Path(scratch, "backup"), contents)
+            self.log.binding.require_in_place()
             backup = self._store.add_backup(Path(scratch, "backup"), manifest)
-        self.newest_backup_at = backup.created_ns / 1e9
+        self._look()
         _log.info(
             "backup_saved",
             backup=self._store.place_of(backup),
@@ -247,13 +260,21 @@ class Schedule:
         )
         self._lacks_database = contents.failure and f"it lacks the database: {contents.failure}"
         self._expiry_due_for = backup
-        self._expire()
 
     def _expire(self) -> None:
         """Delete old backups. After a failure each round tries again, so that its alert stays."""
-        if self._expiry_due_for is not None:
-            for one in expire(self._store, self._expiry_due_for, int(self.periods.keep * 1e9)):
-                _log.info("backup_expired", backup=self._store.place_of(one))
+        store, periods, good = self._store, self.periods, self._expiry_due_for
+        self.log.binding.require_in_place()
+        expire_tables_copies(store)
+        if good is None:
+            return
+        expired = expire(store, good, int(periods.keep * 1e9), int(periods.backup * 1e9))
+        for one in expired.deleted:
+            _log.info("backup_expired", backup=store.place_of(one))
+        for one in expired.locked[:1]:
+            _log.warning("backup_locked", backup=store.place_of(one), count=len(expired.locked))
+        self._has_locked_backups = bool(expired.locked)
+        if self._expiry_due_for is good:
             self._expiry_due_for = None
 
 

@@ -5,14 +5,17 @@
     log/FIRST-LAST                committed entries, which are the same on every node
     database/TIME-BLAKE3          the web tables, without pictures
     trials/BACKUP                 empty: that backup has passed a trial
+    writers/FINGERPRINT           empty: nodes with that cluster key have this log
 
-No file is ever changed, so the programs of several nodes can write to one store.
+No file is ever changed, so the programs of several nodes can write to one store. Each TIME is later
+than all that the store had before, also if a clock is or was wrong: it gives the order of writing.
 """
 
 import os
 import re
 import zlib
 from collections.abc import Callable, Iterable, Sequence
+from contextlib import suppress
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Final, NamedTuple
@@ -23,6 +26,7 @@ from blake3 import blake3
 from quorumbook.cluster.backups.files import (
     Files,
     FolderFiles,
+    LockedFileError,
     MissingFileError,
     StoreError,
     is_address,
@@ -35,19 +39,21 @@ from quorumbook.node.audit.archive import (
     decode_manifest,
     hash_file,
 )
-from quorumbook.node.audit.past_state import JournalEntry
+from quorumbook.node.audit.past_state import JournalEntry, stamp_of
 
 BACKUPS: Final = "backups"
 LOG: Final = "log"
 DATABASE: Final = "database"
 TRIALS: Final = "trials"
-_IDENTITY: Final = "store.json"
+IDENTITY: Final = "store.json"
+_WRITERS: Final = "writers"
 _FORMAT: Final = 1
 _TIME: Final = "%Y%m%dT%H%M%S.%fZ"
 _FOLDER: Final = re.compile(rf"({BACKUPS}/(\d{{8}}T\d{{6}}\.\d{{6}}Z)-(\d+))/")
 _BACKUP: Final = re.compile(_FOLDER.pattern + MANIFEST_NAME)
 _SEGMENT: Final = re.compile(rf"{LOG}/(\d{{20}})-(\d{{20}})")
 _TABLES: Final = re.compile(rf"{DATABASE}/(\d{{8}}T\d{{6}}\.\d{{6}}Z)-([0-9a-f]{{64}})")
+_TIME_STEP_NS: Final = 1_000
 _DIGEST_SIZE: Final = 32
 
 
@@ -71,6 +77,7 @@ class Backup(NamedTuple):
     """A finished backup. `folder` is "" if it is all that the address names."""
 
     created_ns: int
+    """The TIME in its name. `Store.made_ns` has its date."""
     snapshot_index: int
     folder: str
 
@@ -85,7 +92,6 @@ class Segment(NamedTuple):
     first: int
     last: int
     name: str
-    written_ns: int
 
 
 class TablesCopy(NamedTuple):
@@ -94,6 +100,8 @@ class TablesCopy(NamedTuple):
     created_ns: int
     name: str
     blake3: str
+    written_ns: int
+    """By another clock than the TIME in its name, which is later after a clock was ahead."""
 
 
 class Store:
@@ -106,11 +114,11 @@ class Store:
     def identity(self) -> Identity | None:
         """Return the store's identity; None for a single backup, or where nothing is."""
         try:
-            found = msgspec.json.decode(self.files.read(_IDENTITY), type=Identity)
+            found = msgspec.json.decode(self.files.read(IDENTITY), type=Identity)
         except MissingFileError:
             return None
         except msgspec.DecodeError as error:
-            raise DamagedFileError(f"{self.address}/{_IDENTITY} is damaged") from error
+            raise DamagedFileError(f"{self.address}/{IDENTITY} is damaged") from error
         if found.format != _FORMAT:
             raise StoreError(f"a newer version of Quorumbook wrote {self.address}: install that")
         return found
@@ -118,14 +126,18 @@ class Store:
     def create(self, genesis: bytes) -> Identity:
         """Make this the store of a cluster."""
         self.files.create()
+        for backup in self.backups()[-1:]:  # The store has lost its identity.
+            if self.manifest(backup).genesis_hash != blake3(genesis).hexdigest():
+                raise StoreError(f"{self.address} has the backups of another cluster")
         identity = Identity(_FORMAT, os.urandom(16).hex(), genesis)
-        self.files.write(_IDENTITY, msgspec.json.encode(identity))
+        self.files.write(IDENTITY, msgspec.json.encode(identity))
         return identity
 
     def backups(self) -> list[Backup]:
-        """Return the finished backups, oldest first."""
+        """Return the finished backups, oldest first: by their place in the log, then by name."""
         found = (_BACKUP.fullmatch(file.name) for file in self.files.below(BACKUPS))
-        return [Backup(_time_in(one[2]), int(one[3]), one[1]) for one in found if one]
+        backups = [Backup(_time_in(one[2]), int(one[3]), one[1]) for one in found if one]
+        return sorted(backups, key=lambda one: one.snapshot_index)
 
     def required_backups(self) -> list[Backup]:
         """Return the same, or the single backup at this address. Raises StoreError for none."""
@@ -149,14 +161,41 @@ class Store:
         content = self.files.read(backup.file(MANIFEST_NAME))
         return decode_manifest(Path(backup.folder or self.address), content)
 
+    def made_ns(self, backup: Backup) -> int:
+        """Return when a backup was made, by the clock of its machine."""
+        try:
+            return self.manifest(backup).created_ns
+        except DAMAGE:
+            return backup.created_ns
+
+    def is_whole(self, backup: Backup) -> bool:
+        """Return whether all files of a backup are there with their sizes, without reading them."""
+        try:
+            return self._has_files(backup, self.manifest(backup))
+        except DAMAGE:
+            return False
+
+    def _has_files(self, backup: Backup, manifest: BackupManifest) -> bool:
+        sizes = {file.name: file.size for file in self.files.below(backup.folder)}
+        return all(sizes.get(backup.file(one.path)) == one.size for one in manifest.files)
+
+    def _next_time(self, now_ns: int) -> int:
+        """Return the TIME for a new backup or copy."""
+        begun = (_FOLDER.match(file.name) for file in self.files.below(BACKUPS))
+        times = [_time_in(one[2]) for one in begun if one]
+        times += [one.created_ns for one in self.tables_copies()[-1:]]
+        return _time_in(_time_text(max(now_ns, max(times, default=0) + _TIME_STEP_NS)))
+
     def add_backup(self, folder: Path, manifest: BackupManifest) -> Backup:
         """Upload a backup and delete its local files. It counts once all of it was read back."""
-        name = f"{BACKUPS}/{_time_text(manifest.created_ns)}-{manifest.snapshot_index}"
-        backup = Backup(manifest.created_ns, manifest.snapshot_index, name)
+        time_ns, index = self._next_time(manifest.created_ns), manifest.snapshot_index
+        backup = Backup(time_ns, index, f"{BACKUPS}/{_time_text(time_ns)}-{index}")
         for file in manifest.files:
             self.files.write(backup.file(file.path), folder / file.path)
             self.check(backup.file(file.path), file.blake3)
             (folder / file.path).unlink()
+        if not self._has_files(backup, manifest):
+            raise StoreError(f"{self.place_of(backup)} has lost files during its upload")
         self.files.write(backup.file(MANIFEST_NAME), folder / MANIFEST_NAME)
         self.manifest(backup)
         return backup
@@ -189,16 +228,24 @@ class Store:
     def segments(self) -> list[Segment]:
         """Return the files of the log by their first index. Those of two nodes overlap."""
         return [
-            Segment(int(found[1]), int(found[2]), file.name, file.written_ns)
+            Segment(int(found[1]), int(found[2]), file.name)
             for file in self.files.below(LOG)
             if (found := _SEGMENT.fullmatch(file.name))
         ]
 
-    def add_segment(self, entries: Sequence[JournalEntry]) -> None:
+    def add_segment(self, entries: Sequence[JournalEntry]) -> Segment:
         """Upload entries whose indexes have no gap."""
         body = zlib.compress(msgspec.msgpack.encode(entries), 1)
-        name = f"{LOG}/{entries[0].index:020}-{entries[-1].index:020}"
-        self.files.write(name, blake3(body).digest() + body)
+        first, last = entries[0].index, entries[-1].index
+        segment = Segment(first, last, f"{LOG}/{first:020}-{last:020}")
+        try:
+            self.files.write(segment.name, blake3(body).digest() + body)
+        except LockedFileError:  # Another node's program, or an earlier try, may have written it.
+            with suppress(*DAMAGE):
+                if self.entries_in(segment) == list(entries):
+                    return segment
+            raise
+        return segment
 
     def entries_in(self, segment: Segment) -> list[JournalEntry]:
         """Return the entries of a file. Raises DamagedFileError."""
@@ -210,14 +257,24 @@ class Store:
                 return entries
         raise DamagedFileError(f"{self.address}/{segment.name} differs from what was written")
 
+    def last_stamp_ns(self) -> int:
+        """Return the log's time in its last file; 0 if that has none. Raises DamagedFileError."""
+        newest = max(self.segments(), key=lambda one: one.last, default=None)
+        return max(map(stamp_of, self.entries_in(newest))) if newest else 0
+
     def tables_copies(self) -> list[TablesCopy]:
         """Return the copies of the web tables, oldest first."""
-        found = (_TABLES.fullmatch(file.name) for file in self.files.below(DATABASE))
-        return [TablesCopy(_time_in(one[1]), one[0], one[2]) for one in found if one]
+        return [
+            TablesCopy(_time_in(found[1]), file.name, found[2], file.written_ns)
+            for file in self.files.below(DATABASE)
+            if (found := _TABLES.fullmatch(file.name))
+        ]
 
-    def add_tables_copy(self, file: Path, created_ns: int) -> None:
-        """Upload a copy of the web tables."""
-        self.files.write(f"{DATABASE}/{_time_text(created_ns)}-{hash_file(file).hex()}", file)
+    def add_tables_copy(self, file: Path, created_ns: int) -> int:
+        """Upload a copy of the web tables, and return the TIME in its name."""
+        time_ns = self._next_time(created_ns)
+        self.files.write(f"{DATABASE}/{_time_text(time_ns)}-{hash_file(file).hex()}", file)
+        return time_ns
 
     def trials(self) -> dict[str, int]:
         """Return when backups last passed a trial, by their folders."""
@@ -229,6 +286,15 @@ class Store:
     def note_trial(self, backup: Backup) -> None:
         """Record that a backup has passed a trial now."""
         self.files.write(trial_name(backup.folder), b"")
+
+    def writers(self) -> set[str]:
+        """Return the fingerprints of the cluster keys whose nodes have this store's log."""
+        return {file.name.removeprefix(f"{_WRITERS}/") for file in self.files.below(_WRITERS)}
+
+    def note_writer(self, fingerprint: str) -> None:
+        """Add one of them."""
+        if fingerprint not in self.writers():
+            self.files.write(f"{_WRITERS}/{fingerprint}", b"")
 
 
 def open_store(address: str) -> Store:
@@ -268,6 +334,16 @@ def ranges_of(segments: Iterable[Segment]) -> list[tuple[int, int]]:
         else:
             ranges.append((one.first, one.last))
     return ranges
+
+
+def gaps_in(ranges: Iterable[tuple[int, int]], first: int, last: int) -> list[tuple[int, int]]:
+    """Return the stretches from `first` to `last` that `ranges_of` did not find."""
+    gaps = []
+    for begin, end in (*ranges, (last + 1, last + 1)):
+        if first < min(begin, last + 1):
+            gaps.append((first, min(begin - 1, last)))
+        first = max(first, end + 1)
+    return gaps
 
 
 def _time_text(time_ns: int) -> str:

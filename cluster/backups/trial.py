@@ -17,7 +17,16 @@ from quorumbook.cluster.backups.replaying import (
     newest_start,
     start_at,
 )
-from quorumbook.cluster.backups.store import DAMAGE, Backup, Store
+from quorumbook.cluster.backups.store import (
+    DAMAGE,
+    IDENTITY,
+    TRIALS,
+    Backup,
+    Store,
+    gaps_in,
+    ranges_of,
+)
+from quorumbook.cluster.output.failure import reason_of
 from quorumbook.node.audit.archive import BackupManifest
 from quorumbook.node.audit.past_state import snapshot_digests
 from quorumbook.node.audit.replay import StateDigests
@@ -34,6 +43,8 @@ class Trial(NamedTuple):
     stamp_ns: int
     keys: int | None
     """Valid API keys; None without a database."""
+    is_recorded: bool
+    """Whether the store knows of it."""
 
 
 def try_newest(store: Store, scratch: Path, tell: Tell, warn: Tell) -> Trial:
@@ -53,9 +64,21 @@ def try_newest(store: Store, scratch: Path, tell: Tell, warn: Tell) -> Trial:
     if any(file.path == TABLES_FILE for file in manifest.files) or store.tables_copies():
         with closing(open_database(scratch / "restored.db")) as database:
             keys = restore_tables(store, database, None, scratch, _fail).keys.valid
-    if backup.folder:
+    is_recorded = bool(backup.folder) and _record(store, backup, warn)
+    return Trial(backup, compared_from, digests, start.state.stamp_ns, keys, is_recorded)
+
+
+def _record(store: Store, backup: Backup, warn: Tell) -> bool:
+    """Return False where the store cannot be written: the backup is good all the same."""
+    try:
         store.note_trial(backup)
-    return Trial(backup, compared_from, digests, start.state.stamp_ns, keys)
+    except (StoreError, OSError) as error:
+        warn(
+            f"the trial is not recorded, so it does not count for alerts and expiry; for that, "
+            f"allow writing below {store.address}/{TRIALS}. {reason_of(error)}"
+        )
+        return False
+    return True
 
 
 def _compare(
@@ -86,16 +109,21 @@ def _compare(
 
 
 def verify_store(store: Store, tell: Tell) -> BackupManifest:
-    """Read every file of a store, and return the newest manifest. Raises with all damage."""
+    """Read every file of a store, and return the newest manifest. Raises with all faults."""
     backups = store.required_backups()
     findings: list[str] = []
+    with _noted(findings):
+        if backups[0].folder and store.identity() is None:
+            findings.append(f"{store.address}/{IDENTITY} is missing")
     for backup in backups:
         tell(f"reading {store.place_of(backup)}")
         with _noted(findings):
             for file in store.manifest(backup).files:
                 with _noted(findings):
                     store.check(backup.file(file.path), file.blake3)
-    for segment in store.segments():
+    segments = store.segments()
+    findings += _gaps(store, backups, ranges_of(segments))
+    for segment in segments:
         tell(f"reading the log: index {segment.first:,}")
         with _noted(findings):
             store.entries_in(segment)
@@ -105,6 +133,17 @@ def verify_store(store: Store, tell: Tell) -> BackupManifest:
     if findings:
         raise StoreError("; ".join(findings))
     return store.manifest(backups[-1])
+
+
+def _gaps(store: Store, backups: list[Backup], ranges: list[tuple[int, int]]) -> list[str]:
+    """Name the entries that are missing between the oldest backup or entry and the newest."""
+    first = min([backups[0].snapshot_index + 1, *(begin for begin, _ in ranges)])
+    last = max([backups[-1].snapshot_index, *(end for _, end in ranges)])
+    return [
+        f"the log in {store.address} has a gap: entries {begin} to {end} are missing"
+        + (", and a later backup does not need them" if end <= backups[-1].snapshot_index else "")
+        for begin, end in gaps_in(ranges, first, last)
+    ]
 
 
 @contextmanager

@@ -126,6 +126,22 @@ def revoke_keys_made_between(database: Database, after_ns: int, before_ns: int) 
         )
 
 
+def revoke_keys_of(file: Path, database: Database, *, made_after_ns: int = 2**63 - 1) -> int:
+    """Revoke the keys that are revoked in a copy, or that it has from after a time; count them."""
+    with closing(open_database(file, create=False, limits=MAINTENANCE_LIMITS)) as copy:
+        copy.migrate(SCHEMA, MIGRATIONS)
+        with copy.transaction(read_only=True) as source:
+            ended = source.rows(
+                "SELECT revoked_at, id FROM web_keys WHERE revoked_at > 0 OR created_at > ?",
+                (made_after_ns // 10**6,),
+            )
+    with database.transaction(limits=MAINTENANCE_LIMITS) as target:
+        valid = {key for (key,) in target.rows("SELECT id FROM web_keys WHERE revoked_at = 0")}
+        rows = [(revoked_at or now_ms(), key) for revoked_at, key in ended if key in valid]
+        target.execute_many("UPDATE web_keys SET revoked_at = ? WHERE id = ?", rows)
+    return len(rows)
+
+
 def count_keys(database: Database) -> KeyCounts:
     """Return how many keys a database with web tables has."""
     with database.transaction(read_only=True) as transaction:

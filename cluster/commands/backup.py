@@ -50,6 +50,7 @@ def create(
     """
     from quorumbook.cluster.backups.contents import TABLES_FILE, Contents
     from quorumbook.cluster.backups.files import is_address
+    from quorumbook.cluster.backups.mounts import require_mounted
     from quorumbook.cluster.backups.node_watch import await_commit_record
     from quorumbook.cluster.backups.priority import with_low_priority
     from quorumbook.node.audit.archive import back_up, back_up_live, is_running
@@ -61,6 +62,7 @@ def create(
         deployment = open_deployment(data)
         node = backup_store.node_folder(deployment, number)
         contents = Contents(database_to_back_up(data, web_config, no_database=no_database))
+        require_mounted(folder)
         with locked(folder.absolute().parent), Progress(quiet=True) as progress:
             progress(f"copying node {number}")
             if not is_running(node):
@@ -81,7 +83,8 @@ def create(
 def verify(backup: str) -> Result:
     """Check that every byte of BACKUP is unchanged. Exits with code 1 and names the damage if not.
 
-    BACKUP may also be a store of `backup run`, in a folder or in S3.
+    BACKUP may also be a store of `backup run`, in a folder or in S3. Then a gap in its log is
+    damage too.
 
     Example: quorumbook backup verify /backups/today
     """

@@ -113,7 +113,7 @@ def _restore_node(address: str, target: Path, scratch: Path | None) -> Result:
             manifest = restore_backup(Path(address), target)
     missing = {name: why for name, why in _NEVER_IN_BACKUPS.items() if not (target / name).exists()}
     hints = [
-        "Before you start the node, add to this folder:",
+        "Before you start the node, add to this folder, with the folder's owner (`cp -a`):",
         *(f"  {name:<11}  {why}" for name, why in missing.items()),
         "Then start it without --recover, which would discard the restored data.",
     ]

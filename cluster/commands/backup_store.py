@@ -24,6 +24,7 @@ from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.local.deployment import Deployment, open_deployment
+from quorumbook.cluster.local.ownership import keep_owner_of_store
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.progress import Progress
 from quorumbook.cluster.output.times import at_text
@@ -86,6 +87,7 @@ def run(  # noqa: PLR0913 - one argument for each option
             )
         periods = Periods(every, keep, log_every, database_every)
         opened = open_store(store)
+        keep_owner_of_store(Path(store), node)
         with work_folder(node / "backup") as work:
             check = partial(require_current, deployment, number)
             schedule = Schedule(node, work, opened, database, periods, check)
@@ -127,18 +129,16 @@ def list_backups(store: str) -> Result:
     Example: quorumbook backup list s3://backups/exchange
     """
     from quorumbook.cluster.backups.store import ranges_of
-    from quorumbook.node.audit.past_state import stamp_of
 
     with backup_failures_explained():
         opened = open_store(store)
         backups, trials, segments = opened.required_backups(), opened.trials(), opened.segments()
-        newest = max(segments, key=lambda one: one.last, default=None)
-        stamp_ns = max(map(stamp_of, opened.entries_in(newest))) if newest else 0
+        stamp_ns, dates = opened.last_stamp_ns(), {one: opened.made_ns(one) for one in backups}
     ranges = ranges_of(segments)
     records = [
         {
             "address": opened.place_of(one),
-            "created_ns": one.created_ns,
+            "created_ns": dates[one],
             "snapshot_index": one.snapshot_index,
             "tried_ns": trials.get(one.folder),
         }
@@ -146,7 +146,7 @@ def list_backups(store: str) -> Result:
     ]
     rows = [
         (
-            at_text(one.created_ns // 10**9 * 10**9),
+            at_text(dates[one] // 10**9 * 10**9),
             one.snapshot_index,
             "yes" if one.folder in trials else "no",
             one.folder or ".",
@@ -169,7 +169,8 @@ def try_backup(store: str, *, scratch: Path | None) -> Result:
     """Restore the newest backup of STORE, the log after it and the database in a scratch folder.
 
     It also replays the log from the backup before, and compares the digests with those that the
-    node computed. Exits with code 1 and names the fault if anything differs or is missing.
+    node computed. Exits with code 1 and names the fault if anything differs or is missing. A key
+    that may only read is enough.
 
     Example: quorumbook backup try s3://backups/exchange
     """
@@ -177,6 +178,7 @@ def try_backup(store: str, *, scratch: Path | None) -> Result:
 
     with backup_failures_explained(), scratch_folder(scratch) as folder, Progress() as progress:
         opened = open_store(store)
+        keep_owner_of_store(Path(store))
         trial = try_newest(opened, folder, progress, warn)
     compared = (
         "no earlier snapshot leads to it, so only its own digests were checked"
@@ -192,6 +194,7 @@ def try_backup(store: str, *, scratch: Path | None) -> Result:
             "state_digest": trial.digests.state.hex(),
             "ledger_digest": trial.digests.ledger.hex(),
             "api_keys": trial.keys,
+            "recorded": trial.is_recorded,
         },
         f"{opened.place_of(trial.backup)}: passed; {compared}",
         f"restored to log index {trial.digests.index} of {at_text(trial.stamp_ns)}, "

@@ -404,12 +404,21 @@ groups:
           summary: "{{ $labels.instance }} does not copy log, database or backups, or cannot delete old ones"
           runbook_url: docs/on-call/restore.md#when-backups-fail
 
+      # The age needs no right clock on the program's machine. The date counts while no program knows the age.
       - alert: QuorumbookBackupMissing
-        expr: time() - max(max_over_time(quorumbook_backup_newest_timestamp_seconds[1d])) > 1.25 * max(last_over_time(quorumbook_backup_period_seconds[1d])) or (count(up{job="quorumbook-backup"}) unless count(last_over_time(quorumbook_backup_period_seconds[1d])))
+        expr: (min(quorumbook_backup_age_seconds) or time() - max(max_over_time(quorumbook_backup_newest_timestamp_seconds[1d]))) > 1.25 * max(last_over_time(quorumbook_backup_period_seconds[1d])) or (count(up{job="quorumbook-backup"}) unless count(last_over_time(quorumbook_backup_period_seconds[1d])))
         for: 5m
         labels: { severity: critical }
         annotations:
           summary: "The newest backup is overdue"
+          runbook_url: docs/on-call/restore.md#when-backups-fail
+
+      - alert: QuorumbookBackupExpiryFailing
+        expr: quorumbook_backup_expiry_failing == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} cannot delete old backups, so the store grows"
           runbook_url: docs/on-call/restore.md#when-backups-fail
 
       - alert: QuorumbookBackupUntried

@@ -8,6 +8,7 @@ from quorumbook.node.consensus.journal.journal_recovery import recover
 from quorumbook.node.domain.genesis import newer_rules
 from quorumbook.node.domain.groups import GROUP_RULES_VERSION, GROUP_SHARD, NEWEST_RULES
 from quorumbook.node.storage import backup as backups
+from quorumbook.node.storage import identity_checksum
 from quorumbook.node.storage.backup import (
     MANIFEST_NAME,
     Additions,
@@ -35,6 +36,7 @@ __all__ = [
     "decode_manifest",
     "hash_file",
     "is_running",
+    "key_fingerprint",
     "restore_backup",
     "room_for_others",
     "sync_file",
@@ -69,6 +71,11 @@ def back_up_live(root: Path, destination: Path, add: Additions | None = None) ->
 def is_running(root: Path) -> bool:
     """Return whether a process, also one in another container, runs the node at `root`."""
     return DataDirectory(root).in_use()
+
+
+def key_fingerprint(root: Path) -> str:
+    """Return a name for the cluster key of the node at `root`; "" if it is not known."""
+    return identity_checksum.key_fingerprint(DataDirectory(root))
 
 
 def _node_at(root: Path) -> DataDirectory:

@@ -44,6 +44,15 @@ def seal_identity(directory: DataDirectory) -> None:
         durable.write_whole(directory.identity_seal, body + checksum)
 
 
+def key_fingerprint(directory: DataDirectory) -> str:
+    """Return a name for the node's cluster key that may be public; "" without a checksum file.
+
+    It does not read the key, which the backup program may not open.
+    """
+    sealed = _sealed(directory)
+    return "" if sealed is None else blake3(sealed[1]).hexdigest(16)
+
+
 def _sealed(directory: DataDirectory) -> tuple[bytes, bytes] | None:
     """Return the two checksums.
 

@@ -7,6 +7,7 @@ from typing import Final
 import pytest
 
 from tests.support.backups import backup_command, backup_program
+from tests.support.bucket import ADDRESS, object_lock, running_bucket
 from tests.support.monitoring.alert_stack import alert_stack
 from tests.support.monitoring.caused_alerts import CausedAlerts
 from tests.support.terminal import running_cluster, settle
@@ -14,6 +15,7 @@ from tests.support.terminal import running_cluster, settle
 pytestmark = [pytest.mark.integration, pytest.mark.soak]
 
 FAILING: Final = {"QuorumbookBackupFailing"}
+EXPIRY: Final = {"QuorumbookBackupExpiryFailing"}
 MISSING: Final = {"QuorumbookBackupMissing"}
 UNTRIED: Final = {"QuorumbookBackupUntried"}
 
@@ -42,3 +44,21 @@ def test_lost_store_and_old_trial_raise_their_alerts(tmp_path: Path) -> None:
             alerts.await_firing(UNTRIED)
             backup_command("try", store)
             alerts.await_clear()
+
+
+@pytest.mark.timeout(900)
+def test_locked_backups_raise_the_alert_of_expiry(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    options = ("--no-database", "--every", "5s", "--keep", "1s")
+    with running_bucket() as bucket, running_cluster(tmp_path / "cluster") as cluster:
+        bucket.rule = object_lock
+        for name, value in bucket.environment.items():
+            monkeypatch.setenv(name, value)
+        with backup_program(cluster, ADDRESS, *options) as program:
+            jobs = {"quorumbook-backup": [program.url.removeprefix("http://")]}
+            with alert_stack(tmp_path, cluster.deployment, jobs) as stack:
+                alerts = CausedAlerts(stack)
+                alerts.await_firing(EXPIRY)
+                bucket.rule = lambda _request: None
+                alerts.await_clear()

@@ -75,6 +75,13 @@ class GrowingNode:
         return Schedule(self.folder, work, store, database, Periods(**periods))
 
 
+def round_of(schedule: Schedule) -> str:
+    """Run each job once, and return the program's trouble."""
+    for job in schedule.jobs:
+        job.run()
+    return schedule.trouble()
+
+
 @cache
 def digests_at(index: int) -> StateDigests:
     """Return the digests of an auditor's replay of LOG up to an index."""
@@ -104,7 +111,7 @@ def backup_command(*words: object, code: int = 0, env: dict[str, str] | None = N
 
 
 @contextmanager
-def backup_program(terminal: Terminal, store: Path, *words: str) -> Iterator[Browser]:
+def backup_program(terminal: Terminal, store: Path | str, *words: str) -> Iterator[Browser]:
     """Run `backup run` for node 2, and yield its HTTP port. It must end well after SIGTERM."""
     address = f"127.0.0.1:{free_ports(1)[0]}"
     command = [sys.executable, "-m", "quorumbook.cluster", "backup", "run", "2", str(store), *words]

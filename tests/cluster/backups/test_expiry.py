@@ -24,7 +24,8 @@ def daily(store: Store, days: int, *, tables_until: int = 99) -> list[Backup]:
         manifest = BackupManifest(START + day * DAY, "", 10 * day, files)
         store.files.write(f"{folder}/journal/segment", b"")
         store.files.write(f"{folder}/manifest.json", _encode(manifest))
-        written(store, store.segments()[-1].name, day)
+        written(store, f"{folder}/manifest.json", day)
+        written(store, f"{folder}/journal/segment", day)
     return store.backups()
 
 
@@ -37,18 +38,24 @@ def indexes(store: Store) -> list[int]:
 
 
 def test_whole_period_can_still_be_restored(store: Store) -> None:
-    expire(store, daily(store, 9)[-1], 3 * DAY + DAY // 2)
+    expire(store, daily(store, 9)[-1], 3 * DAY + DAY // 2, DAY)
 
     assert indexes(store) == [50, 60, 70, 80, 90]
     assert ranges_of(store.segments()) == [(41, 90)]
     assert len(list(Path(store.address, "backups").iterdir())) == 5
 
 
+def test_long_pause_between_two_backups_counts_as_one_period(store: Store) -> None:
+    expire(store, daily(store, 9)[-1], 3 * DAY, DAY // 2)
+
+    assert indexes(store) == [30, 40, 50, 60, 70, 80, 90]
+
+
 def test_backup_that_passed_a_trial_last_stays_with_its_log(store: Store) -> None:
     backups = daily(store, 9)
     store.note_trial(backups[0])
     store.note_trial(backups[2])
-    expire(store, backups[-1], 1)
+    expire(store, backups[-1], 1, DAY)
 
     assert indexes(store) == [30, 80, 90]
     assert ranges_of(store.segments()) == [(21, 90)]
@@ -56,13 +63,13 @@ def test_backup_that_passed_a_trial_last_stays_with_its_log(store: Store) -> Non
 
 
 def test_last_backup_with_the_database_stays(store: Store) -> None:
-    expire(store, daily(store, 5, tables_until=2)[-1], 1)
+    expire(store, daily(store, 5, tables_until=2)[-1], 1, DAY)
 
     assert indexes(store) == [20, 40, 50]
 
 
 def test_only_backup_and_newest_log_stay_however_short_the_period(store: Store) -> None:
-    expire(store, daily(store, 1)[-1], 0)
+    expire(store, daily(store, 1)[-1], 0, DAY)
 
     assert (indexes(store), ranges_of(store.segments())) == ([10], [(1, 10)])
 
@@ -75,7 +82,7 @@ def test_interrupted_upload_is_deleted_but_not_one_under_way(store: Store) -> No
     ):
         store.files.write(name, b"part")
         written(store, name, day)
-    expire(store, backups[-1], 99 * DAY)
+    expire(store, backups[-1], 99 * DAY, DAY)
 
     assert [one.parent.name for one in Path(store.address).rglob("state.lmdb")] == [
         "20270106T000001.000000Z-50"

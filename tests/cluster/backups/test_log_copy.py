@@ -66,7 +66,7 @@ def test_segments_that_the_node_deletes_are_held_until_the_store_is_back(
     copy.copy()
     (tmp_path / "store").rename(tmp_path / "unmounted")
     node.grow(110)
-    with pytest.raises(FileNotFoundError):
+    with pytest.raises(StoreError, match="has lost its files"):
         copy.copy()
     copy.hold()
     held_bytes = copy.held_bytes
@@ -188,7 +188,7 @@ def test_log_that_differs_from_the_store_is_refused(
     restored.grow(39)
     restored.journal.close()
     for _ in range(2):
-        with pytest.raises(StoreError, match="differs from this node at 30"):
+        with pytest.raises(StoreError, match="differs from this node at 21"):
             copy.copy()
 
     assert not copy.is_same_log
@@ -208,7 +208,7 @@ def test_node_that_is_restored_beside_the_running_program_is_refused(
         node.journal.append(LOG[index][0], index, 1)
     node.grow(39)
 
-    with pytest.raises(StoreError, match="differs from this node at 30"):
+    with pytest.raises(StoreError, match="differs from this node at 2"):
         copy.copy()
     assert not copy.is_same_log
 

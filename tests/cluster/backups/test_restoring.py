@@ -115,6 +115,17 @@ def test_gap_in_the_log_is_refused_with_the_last_index_that_can_be_restored(
     assert f"`--to-index {segment.first - 1}` restores" in refused(source, "--latest")
 
 
+@pytest.mark.parametrize(("index", "is_needed"), [(50, False), (90, True)])
+def test_verify_names_a_gap(source: Path, index: int, is_needed: bool) -> None:
+    backup_command("verify", source)
+    (lost,) = (one for one in open_store(str(source)).segments() if one.first <= index <= one.last)
+    (source / lost.name).unlink()
+    text = backup_command("verify", source, code=1)
+
+    assert f"entries {lost.first} to {lost.last} are missing" in text
+    assert ("does not need them" not in text) == is_needed
+
+
 def test_log_of_another_cluster_is_not_joined_to_a_backup(source: Path) -> None:
     open_store(str(source)).add_segment([ENTRIES[80]._replace(payload=ENTRIES[70].payload)])
 

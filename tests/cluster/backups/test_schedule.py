@@ -1,24 +1,18 @@
 """When the backup program makes a backup, and when it calls itself healthy."""
 
 import shutil
+from collections.abc import Iterable
 from contextlib import closing
 from pathlib import Path
 
 import pytest
 
 from quorumbook.client.history.database import open_database
-from quorumbook.cluster.backups.schedule import Schedule, work_folder
+from quorumbook.cluster.backups.schedule import work_folder
 from quorumbook.cluster.backups.store import Store
 from quorumbook.cluster.output.failure import DeploymentError
-from tests.support.backups import GrowingNode
+from tests.support.backups import ENTRIES, GrowingNode, round_of, stored_entries
 from tests.support.terminal import settle
-
-
-def round_of(schedule: Schedule) -> str:
-    """Run each job once, and return the program's trouble."""
-    for job in schedule.jobs:
-        job.run()
-    return schedule.trouble()
 
 
 def test_restart_makes_no_backup_before_it_is_due(node: GrowingNode, store: Store) -> None:
@@ -66,21 +60,50 @@ def test_store_that_was_emptied_is_not_healthy(node: GrowingNode, store: Store) 
 def test_store_that_refuses_to_delete_is_not_healthy_until_it_does(
     node: GrowingNode, store: Store, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    def refuse(_names: object) -> None:
-        raise PermissionError("this key may not delete")
+    def refuse(names: Iterable[str]) -> None:
+        if list(names):
+            raise PermissionError("this key may not delete")
 
     for _ in range(2):
         round_of(node.schedule(store, backup=1e-6))
     schedule = node.schedule(store, keep=1e-6)
     with monkeypatch.context() as patch:
         patch.setattr(store.files, "delete", refuse)
-        with pytest.raises(PermissionError):
+        with pytest.raises(DeploymentError, match="was saved, but old ones stay"):
             schedule.run_once()
         assert all("may not delete" in round_of(schedule) for _ in range(2))
-    assert len(store.backups()) == 3
+    assert (len(store.backups()), schedule.is_expiry_failing) == (3, True)
 
     assert round_of(schedule) == ""
     assert len(store.backups()) == 2
+
+
+def test_lost_files_of_log_and_backup_are_written_again(node: GrowingNode, store: Store) -> None:
+    schedule = node.schedule(store)
+    for last in (10, 20, 30):
+        node.grow(last)
+        round_of(schedule)
+    store.files.delete([store.segments()[1].name, store.backups()[0].file("genesis.bin")])
+
+    assert round_of(schedule) == ""
+    assert stored_entries(store) == ENTRIES[:30]
+    assert [store.is_whole(one) for one in store.backups()] == [False, True]
+
+
+@pytest.mark.integration
+def test_lost_entries_that_the_node_lacks_too_are_trouble_until_the_next_backup(
+    node: GrowingNode, store: Store
+) -> None:
+    schedule = node.schedule(store)
+    for last in (10, 20, 110):
+        node.grow(last)
+        round_of(schedule)
+    node.snapshot()
+    store.files.delete([store.segments()[1].name])
+    schedule.log.check()
+
+    assert "has a gap" in schedule.trouble()
+    assert [round_of(schedule), round_of(schedule), len(store.backups())] == ["", "", 2]
 
 
 def test_log_is_copied_once_more_at_the_end(node: GrowingNode, store: Store) -> None:

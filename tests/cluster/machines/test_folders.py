@@ -33,7 +33,8 @@ EVERYTHING: Final = (
 VARIABLES: Final = {
     "AWS_ACCESS_KEY_ID": "id",
     "AWS_SECRET_ACCESS_KEY": "secret/+=",
-    **dict.fromkeys(("AWS_SESSION_TOKEN", "AWS_CA_BUNDLE", "SSL_CERT_FILE", "SSL_CERT_DIR"), ""),
+    **dict.fromkeys(("AWS_SESSION_TOKEN", "SSL_CERT_FILE", "SSL_CERT_DIR"), ""),
+    **dict.fromkeys(("AWS_CA_BUNDLE", "CURL_CA_BUNDLE", "REQUESTS_CA_BUNDLE"), ""),
     "QUORUMBOOK_NATS": "nats://10.0.0.10:4222",
     "QUORUMBOOK_RPC": "https://one.example/key https://two.example",
 }

@@ -195,6 +195,9 @@ CASES: Final[dict[str, Case]] = {
         f"quorumbook_backup_newest_timestamp_seconds{{{_BACKUP}}}": gauge(-_DAY, -_DAY),
         f"quorumbook_backup_period_seconds{{{_BACKUP}}}": gauge(_DAY, _DAY // 2),
     },
+    "QuorumbookBackupExpiryFailing": {
+        f"quorumbook_backup_expiry_failing{{{_BACKUP}}}": gauge(0, 1)
+    },
     "QuorumbookBackupUntried": {
         f"quorumbook_backup_untried_seconds{{{_BACKUP}}}": gauge(_DAY, 3 * _DAY)
     },
