@@ -1,4 +1,4 @@
-"""Upgrades a whole exchange of 12dd9f1 under load, and switches it to rules 3.
+"""Upgrades a whole exchange of 12dd9f1 under load, and switches it to the newest rules.
 
 `python -m tests.released.whole_upgrade` starts that version with vault, history and web process,
 and types the commands of docs/exchange/upgrades.md, `--back` too, while clients of both versions
@@ -18,6 +18,7 @@ from typing import Any, Final
 
 from quorumbook.client.history.database import open_database
 from quorumbook.cluster.history.rebuild import rebuild
+from quorumbook.node.domain.groups import NEWEST_RULES
 from tests.cluster.history.kills import TABLES, counts, digest
 from tests.released.installed import SECONDS_MAX, BrokenError, Cluster, Installed, replayed
 from tests.released.report import Report
@@ -120,13 +121,15 @@ def _go_back(cluster: Cluster) -> Iterator[str]:
 def _upgrade(cluster: Cluster, expected: set[str]) -> Iterator[str]:
     yield from _move(cluster, expected)
     rules = cluster.ask("config", "rules")
-    if rules != {"rules": 2, "newest": dict.fromkeys("123", 3)}:
+    if rules != {"rules": 2, "newest": dict.fromkeys("123", NEWEST_RULES)}:
         yield f"`config rules` says {rules}"
 
 
 def _switch(cluster: Cluster) -> None:
-    cluster.quorumbook("config", "rules", "3")
-    _until("rules 3 apply", lambda: cluster.ask("config", "rules")["rules"] == 3)
+    cluster.quorumbook("config", "rules", str(NEWEST_RULES))
+    _until(
+        "the newest rules apply", lambda: cluster.ask("config", "rules")["rules"] == NEWEST_RULES
+    )
 
 
 def _money_moves(cluster: Cluster) -> None:
@@ -227,9 +230,9 @@ def upgrade_whole_exchange(old: Installed, new: Installed, work: Path, rate: int
             check("`upgrade --back` leaves only the web process", lambda: _go_back(cluster))
             check("trading and settlement go on with the old nodes", lambda: _goes_on(cluster, web))
             check("`upgrade` works again", lambda: _upgrade(cluster, _PROCESSES - {"web-1"}))
-            check("the cluster switches to rules 3", lambda: _switch(cluster))
+            check("the cluster switches to the newest rules", lambda: _switch(cluster))
             check("a fourth node joins and leaves", lambda: _change_members(cluster))
-            check("trading and settlement go on under rules 3", lambda: _goes_on(cluster, web))
+            check("trading and settlement go on under them", lambda: _goes_on(cluster, web))
             check("money enters and leaves the old vault", lambda: _money_moves(cluster))
             check("a new agent trades", lambda: _agent_trades(cluster, address))
         clients = {"alice": alice[0], "bob": bob[0]}
