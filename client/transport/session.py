@@ -97,6 +97,7 @@ class TradeSession:
         """Why nothing can be sent any more; None while all is well."""
         self.frames = CommandFrames(1)
         self.number = 0
+        self.key_number = 0
         self.account = 0
         self.role = 0
         self.cluster_id = b""
@@ -148,6 +149,7 @@ class TradeSession:
         if self.number == 0:
             self.number = accepted.session
             self._window = self.queue.window = accepted.window
+            self.key_number = accepted.key
             self.account = accepted.account
             self.role = accepted.role
             self.cluster_id = connection.cluster

@@ -41,6 +41,7 @@ from quorumbook.cluster.markets.programs import (
     record_of,
     remembered_file,
 )
+from quorumbook.cluster.markets.resolvers.sources import check_readable
 from quorumbook.cluster.markets.texts import CatalogueAccess
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
@@ -90,6 +91,7 @@ def _refuse_edited_rules(root: Path, file: MarketsFile) -> None:
 
 def _import(deployment: Deployment, file: MarketsFile) -> list[str]:
     root = deployment.root
+    check_readable(file)  # No market may open that the resolvers of this machine cannot read.
     read(root, lambda client: require_rules(client, "a markets file"))
     grant_role(root, Role.CREATOR, bytes(ensure_key(deployment.key_file(CREATOR)).verify_key))
     may_lack = cash_needed(file) and not is_topped_up(root, file)

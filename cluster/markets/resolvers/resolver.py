@@ -172,7 +172,7 @@ class Resolver:
             except RejectedError as error:
                 if error.code not in _OVERTAKEN:
                     self._fail(case, f"the exchange rejects the result: {error.code.name}")
-                pause = _backoff(case, _PAUSE_MAX_SECONDS)
+                pause = _backoff(case, _READ_PAUSE_MAX_SECONDS)  # Each try reads the source.
             except (NotYetError, SourceFailedError, MarketsFileError, DatabaseError) as error:
                 self._fail(case, "" if isinstance(error, NotYetError) else str(error))
                 pause = max(LOOK_SECONDS, _backoff(case, _READ_PAUSE_MAX_SECONDS))
@@ -283,7 +283,7 @@ class Resolver:
     async def _find_in_time(self, case: Case, resolution: ResolutionRecord | None) -> None:
         """Read the source, but leave the time to dispute before a window ends."""
         seconds = None
-        if case.found and resolution is not None and resolution.stage == ResolutionStage.PROPOSED:
+        if resolution is not None and self._vouches_for(case, resolution):
             left_ns = resolution.final_at_ns - self._clock()
             if left_ns > 0:
                 seconds = max(left_ns - case.margin_ns // 2, left_ns // 2) / NANOSECONDS_PER_SECOND
@@ -324,12 +324,21 @@ class Resolver:
 
     async def _doubt(self, case: Case, *, is_withdrawn: bool) -> None:
         """Dispute resolvers' result if the source has withdrawn it, or does not confirm it."""
-        found = await self._resolution(case) if case.found else None
-        if found is None or found.stage != ResolutionStage.PROPOSED or not is_attested(found):
+        found = await self._resolution(case) if case.is_proposed or case.found else None
+        if found is None or not self._vouches_for(case, found):
             return
         is_own = found.evidence in case.found and not case.has_given_up
         if (is_withdrawn and is_own) or case.is_unconfirmed(found, self._clock()):
             await self._dispute(case, found, "the source does not confirm the result")
+
+    def _vouches_for(self, case: Case, resolution: ResolutionRecord) -> bool:
+        """Return whether resolvers' result is proposed, and this one has ever read the source.
+
+        Its attestation shows that also after a restart. One that never could must not delay others.
+        """
+        keys = (one.key for one in resolution.attestations)
+        has_read = bool(case.found) or self._client.session.key_number in keys
+        return has_read and resolution.stage == ResolutionStage.PROPOSED and is_attested(resolution)
 
     async def _act(self, case: Case, resolution: ResolutionRecord | None) -> None:
         assert case.finding is not None

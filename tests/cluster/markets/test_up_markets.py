@@ -2,6 +2,8 @@
 
 import os
 import signal
+import subprocess
+import sys
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
@@ -97,6 +99,11 @@ def test_spreadsheet_with_30_markets_gets_two_sided_books(tmp_path: Path) -> Non
         ]
         file.write_text("event,market,closes\nLate,M,2020-01-01\n")
         assert "has passed" in terminal("up", "--markets", str(file), "--detach", code=1)
+        feed = f'{{ chainlink = "0x{"12" * 20}", chain = 1, heartbeat = "1h" }}'
+        quoted = feed.replace('"', '""')
+        file.write_text(f'event,market,closes,above,source\nFeed,M,2099-01-01,1,"{quoted}"\n')
+        assert "needs a node" in terminal("up", "--markets", str(file), "--detach", code=1)
+        assert "no event is called" in terminal("event", "show", "Feed", code=2)
         assert found(terminal.data, MARKETS_FOLDERS)["maker"]
         terminal("down")
         assert found(terminal.data, MARKETS_FOLDERS) == {"maker": None}
@@ -116,6 +123,21 @@ def test_resolvers_never_start_with_an_edited_rule(tmp_path: Path) -> None:
 
         settle(is_refused)
         assert "column ties" in terminal("up", "--markets", str(file), "--detach", code=1)
+        key = str(terminal.deployment.key_file("resolver-1"))
+        for words in (
+            ("resolver", "run", str(file), "--role-key", key),
+            ("series", "run", str(file)),
+        ):
+            program = [
+                sys.executable,
+                "-m",
+                "quorumbook.cluster",
+                *words,
+                "--data",
+                str(terminal.data),
+            ]
+            done = subprocess.run(program, capture_output=True, text=True, timeout=120, check=False)
+            assert (done.returncode, done.stderr.count("column ties")) == (1, 1)
         for command in ("restart", "upgrade"):
             assert "run `quorumbook up` first" in terminal(command, code=1)
         # As if the file had been saved while those commands restarted the nodes.

@@ -114,7 +114,7 @@ async def test_correction_in_the_window_is_paid(
     assert await world.paid(until=300) == price
 
 
-@pytest.mark.parametrize("trouble", ["withdrawn", "down", "mute"])
+@pytest.mark.parametrize("trouble", ["withdrawn", "down", "mute", "down and restarted"])
 @with_world
 async def test_result_that_the_source_does_not_confirm_waits_for_it(
     world: World, trouble: str
@@ -125,8 +125,10 @@ async def test_result_that_the_source_does_not_confirm_waits_for_it(
     await world.resolvers(file)
     await world.until(40)
     world.answer = lambda _: {"status": "IN_PLAY", "total": 2}
-    world.refusal = lambda: web.Response(status=500) if trouble == "down" else None
+    world.refusal = lambda: web.Response(status=500) if "down" in trouble else None
     world.is_mute = lambda: trouble == "mute"
+    if "restarted" in trouble:
+        await world.restart_resolvers(file)
     assert await world.paid(until=130) is None
     world.answer, world.refusal, world.is_mute = lambda _: finished(3), lambda: None, lambda: False
     assert await world.paid(until=400) == YES

@@ -86,6 +86,7 @@ class World:
         self.exchange, self.queries, self._ending = exchange, exchange.operator.queries, ending
         self._database = database
         self.catalogue = ending.enter_context(closing(CatalogueAccess(database)))
+        self._running: dict[SigningKey, asyncio.Task[None]] = {}
         self.url = ""
         self.chain = Chain()
         self.answer: Callable[[web.Request], object] = lambda _: {}
@@ -141,10 +142,14 @@ class World:
                 listing.describe(transaction, client.cluster_id, one, {})
             await listing.finish(client, one)
 
-    async def resolver(self, file: MarketsFile, *, has_database: bool = False) -> Resolver:
-        """Start a resolver as its command does."""
-        key, sources = SigningKey.generate(), Sources(chain_urls(file.resolvers))
-        await self.exchange.operator.admin.grant_key(Role.RESOLVER, bytes(key.verify_key))
+    async def resolver(
+        self, file: MarketsFile, *, has_database: bool = False, key: SigningKey | None = None
+    ) -> Resolver:
+        """Start a resolver as its command does, with a new key unless one is given."""
+        if key is None:
+            key = SigningKey.generate()
+            await self.exchange.operator.admin.grant_key(Role.RESOLVER, bytes(key.verify_key))
+        sources = Sources(chain_urls(file.resolvers))
         self._ending.push_async_callback(sources.close)
         publisher = None
         if has_database:
@@ -161,8 +166,14 @@ class World:
             catalogue=self.catalogue if has_database else None,
         )
         await one.refuse_edited_rules()
-        self._start(one.run())
+        self._running[key] = self._start(one.run())
         return one
+
+    async def restart_resolvers(self, file: MarketsFile) -> None:
+        """Replace each resolver by a new one with its key."""
+        for key, task in list(self._running.items()):
+            await self.exchange.stop(task)
+            await self.resolver(file, key=key)
 
     async def resolvers(self, file: MarketsFile, count: int = 2) -> list[Resolver]:
         """Start resolvers, of which the first has the database."""
@@ -174,8 +185,10 @@ class World:
         self._start(one.run())
         return one
 
-    def _start(self, work: Any) -> None:
-        self._ending.push_async_callback(self.exchange.stop, self.exchange.start(work))
+    def _start(self, work: Any) -> asyncio.Task[None]:
+        task = self.exchange.start(work)
+        self._ending.push_async_callback(self.exchange.stop, task)
+        return task
 
     async def until(self, reached: float | Callable[[], object]) -> None:
         """Let time pass until a second, or until something is true."""
