@@ -64,6 +64,23 @@ MOVED_IN_CLUSTER = {
     "web.catalogue_tables": "catalogue.tables",
     "web.embedded": "deploy.web",
     "web.store": "catalogue.store",
+    "web.admission.countries": "web.countries",
+    "web.http.endpoint": "web.serving.endpoint",
+    "web.http.fast_path": "web.serving.fast_path",
+    "web.http.http_protocol": "web.serving.http_protocol",
+    "web.http.idempotency": "web.retries.answers",
+    "web.http.open_files": "web.serving.open_files",
+    "web.http.operations": "web.serving.operations",
+    "web.http.request_input": "web.serving.request_input",
+    "web.http.routing": "web.serving.routing",
+    "web.routes.order_copies": "web.retries.order_copies",
+    "web.stream.fragments": "web.http.fragments",
+    "web.venue.acting": "web.trading.acting",
+    "web.venue.approvals": "web.trading.approvals",
+    "web.venue.past_orders": "web.retries.past_orders",
+    "web.venue.placing": "web.trading.placing",
+    "web.venue.recent_orders": "web.retries.recent_orders",
+    "web.venue.shared_requests": "web.retries.shared_requests",
 }
 """Modules that moved after they were released as `quorumbook.cluster.NAME`."""
 
@@ -90,6 +107,11 @@ MOVED_NAMES = {
     },
     "parsing.written_times": {"parsing.written_durations": "duration_text written_duration"},
     "settlement.settler.metrics": {"service.health": "serve"},
+    "web.trading.placing": {
+        "web.retries.earlier_orders": "EVENTS_MAX",
+        "web.retries.order_feed": "CHECK_SECONDS",
+        "web.retries.order_ids": "client_order_id_of",
+    },
 }
 """Names that left a module of `quorumbook.cluster` which still exists, by their new module.
 

@@ -131,7 +131,7 @@ def key(
     Example: quorumbook web key alice
     """
     from quorumbook.cluster.web.administration import create_key
-    from quorumbook.cluster.web.http.operations import Access
+    from quorumbook.cluster.web.serving.operations import Access
 
     access = Access.READ if read_only else Access.TRADE
     with failures_explained(ClientError, ValueError):
@@ -158,8 +158,8 @@ def keys(account: str, *, data: Path, as_json: bool) -> None:
     Example: quorumbook web keys alice
     """
     from quorumbook.cluster.web.administration import list_keys, list_logins
-    from quorumbook.cluster.web.http.operations import Access
     from quorumbook.cluster.web.login.tables import LOGIN_SECONDS
+    from quorumbook.cluster.web.serving.operations import Access
 
     with failures_explained(ClientError, ValueError):
         try:

@@ -20,7 +20,6 @@ from quorumbook.cluster.venue.market_rules import change_terms
 from quorumbook.cluster.venue.roles import has_rules
 from quorumbook.cluster.web.admission.terms import Acceptance, find_acceptances
 from quorumbook.cluster.web.adoption import adopt, read_subjects
-from quorumbook.cluster.web.http.operations import Access
 from quorumbook.cluster.web.installation import (
     catalogue_address,
     existing_server_key,
@@ -38,6 +37,7 @@ from quorumbook.cluster.web.login.logins import (
 from quorumbook.cluster.web.login.refusals import Refusals, RefusedAttempt
 from quorumbook.cluster.web.login.tables import KEYS, LOGINS, ApiKey, Login, Permission, Table
 from quorumbook.cluster.web.processes import STOPPED, find_web, health_of
+from quorumbook.cluster.web.serving.operations import Access
 from quorumbook.cluster.web.venue.owners import owner_text
 
 

@@ -19,12 +19,12 @@ from quorumbook.cluster.web.administration import (
     refusals_of,
     revoke_named,
 )
-from quorumbook.cluster.web.http.operations import Access
 from quorumbook.cluster.web.installation import existing_server_key
 from quorumbook.cluster.web.login.refusals import RefusedAttempt
 from quorumbook.cluster.web.processes import find_web
+from quorumbook.cluster.web.serving.operations import Access
+from quorumbook.cluster.web.trading.approvals import FIRST_RULES
 from quorumbook.cluster.web.venue.agent_worth import worth_of
-from quorumbook.cluster.web.venue.approvals import FIRST_RULES
 from quorumbook.node.domain.commands import MAX_SLOT
 
 

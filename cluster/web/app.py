@@ -18,10 +18,7 @@ from quorumbook.client.history.database import DatabaseError
 from quorumbook.cluster.output.version import installed_version
 from quorumbook.cluster.web.forkast.routes import forkast_routes
 from quorumbook.cluster.web.health import health_routes
-from quorumbook.cluster.web.http.endpoint import Endpoint
-from quorumbook.cluster.web.http.operations import Operation
 from quorumbook.cluster.web.http.problems import ProblemAnswer
-from quorumbook.cluster.web.http.routing import fixed_first, routes_of
 from quorumbook.cluster.web.openapi import make_document
 from quorumbook.cluster.web.pages import Pages
 from quorumbook.cluster.web.polymarket.routes import clob_routes
@@ -46,6 +43,9 @@ from quorumbook.cluster.web.routes import (
     system,
 )
 from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.serving.endpoint import Endpoint
+from quorumbook.cluster.web.serving.operations import Operation
+from quorumbook.cluster.web.serving.routing import fixed_first, routes_of
 from quorumbook.cluster.web.settings import origin_of
 
 _TOPICS: Final = (

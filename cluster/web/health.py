@@ -13,8 +13,8 @@ from starlette.requests import Request
 from starlette.responses import JSONResponse, PlainTextResponse, Response
 from starlette.routing import Route
 
-from quorumbook.cluster.web.http.http_protocol import WebProtocol
 from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.serving.http_protocol import WebProtocol
 
 PREFIX: Final = "quorumbook_web"
 _FOR_ORDERS: Final = ("exchange", "accounts", "permissions")

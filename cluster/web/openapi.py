@@ -6,8 +6,8 @@ from typing import Any, Final
 
 import msgspec
 
-from quorumbook.cluster.web.http.operations import Access, Operation, Weight
 from quorumbook.cluster.web.http.problems import ProblemAnswer
+from quorumbook.cluster.web.serving.operations import Access, Operation, Weight
 from quorumbook.cluster.web.stream.order_messages import COMMANDS
 
 _PARAMETER: Final = re.compile(r"\{(\w+)(?::(\w+))?\}")

@@ -14,13 +14,13 @@ from picows.common import WSUpgradeResponse
 
 from quorumbook.cluster.service.running import patiently
 from quorumbook.cluster.web.app import make_app
-from quorumbook.cluster.web.http.endpoint import Endpoint
-from quorumbook.cluster.web.http.fast_path import FastPath
-from quorumbook.cluster.web.http.http_protocol import Sockets, WebProtocol
-from quorumbook.cluster.web.http.open_files import connections_allowed
 from quorumbook.cluster.web.polymarket.sockets import ClobStreams
 from quorumbook.cluster.web.routes import orders
 from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.serving.endpoint import Endpoint
+from quorumbook.cluster.web.serving.fast_path import FastPath
+from quorumbook.cluster.web.serving.http_protocol import Sockets, WebProtocol
+from quorumbook.cluster.web.serving.open_files import connections_allowed
 from quorumbook.cluster.web.settings import WebSettings, origin_of
 from quorumbook.cluster.web.stream.connection import TradingConnection, headers_of
 from quorumbook.cluster.web.stream.handshake import Handshake

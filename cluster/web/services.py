@@ -24,7 +24,6 @@ from quorumbook.cluster.web.catalogue import Catalogue, Kind, Subjects
 from quorumbook.cluster.web.event_index import EventIndex
 from quorumbook.cluster.web.http.callers import Caller, Weight
 from quorumbook.cluster.web.http.headers import Proxies
-from quorumbook.cluster.web.http.idempotency import Idempotency
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.http.rates import Rate, RateLimits
 from quorumbook.cluster.web.leaderboard import Leaderboard
@@ -32,8 +31,9 @@ from quorumbook.cluster.web.login.logins import Logins
 from quorumbook.cluster.web.login.permissions import open_permissions
 from quorumbook.cluster.web.login.refusals import Refusals
 from quorumbook.cluster.web.login.server_key import ServerKey, read_server_key
+from quorumbook.cluster.web.retries import Retries, follow_orders
 from quorumbook.cluster.web.settings import WebSettings, endpoint_of
-from quorumbook.cluster.web.venue.account_feed import AccountFeed, follow_account
+from quorumbook.cluster.web.venue.account_feed import AccountFeed
 from quorumbook.cluster.web.venue.chain import Chain
 from quorumbook.cluster.web.venue.exchange import Exchange
 from quorumbook.cluster.web.venue.forwarded_login import WaitingLogins
@@ -44,7 +44,6 @@ from quorumbook.cluster.web.venue.owners import Owners
 from quorumbook.cluster.web.venue.past import LIMITS as HISTORY_LIMITS
 from quorumbook.cluster.web.venue.past import Past, asker
 from quorumbook.cluster.web.venue.pauses import Pauses
-from quorumbook.cluster.web.venue.shared_requests import SharedRequests
 
 VAULT_SECONDS: Final = 10.0
 RECENT_EVENTS: Final = 500
@@ -93,13 +92,12 @@ class Services:
         self.leaderboard: Final = Leaderboard(self.store, self.owners, self.past, clock)
         self.logins: Final = Logins(self.permissions, self.key, self.owners, self._adoption.now)
         self.account_feeds: Final = KeptFeeds(
-            partial(follow_account, self.exchange), settings.accounts, "accounts"
+            partial(follow_orders, self.exchange), settings.accounts, "accounts"
         )
         self.market_feeds: Final = KeptFeeds(
             partial(follow_market, self.exchange), settings.books, "books"
         )
-        self.idempotency: Final = Idempotency()
-        self.shared_requests: Final = SharedRequests(self.store)
+        self.retries: Final = Retries(self.store, self.exchange, self.account_feeds)
         self.refusals: Final = Refusals(self.store, self.owners.last_owner_of)
         self.admission: Final = Admission(settings, self.store, client.queries)
         rates = settings.rates
@@ -121,7 +119,7 @@ class Services:
             *parts,
             self.permissions,
             self.logins.streams,
-            self.shared_requests,
+            self.retries,
             self.refusals,
             self.admission,
         ):

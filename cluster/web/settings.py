@@ -7,7 +7,7 @@ from urllib.parse import urlsplit
 
 from msgspec import Meta, Struct
 
-from quorumbook.cluster.web.admission.countries import read_place
+from quorumbook.cluster.web.countries import read_place
 from quorumbook.config import ConfigError, Endpoint
 from quorumbook.config.loading import convert, read
 

@@ -29,7 +29,7 @@ from quorumbook.cluster.local.deployment import Deployment
 from quorumbook.cluster.local.side_processes import running
 from quorumbook.cluster.output.console import print_table
 from quorumbook.cluster.web.administration import create_key
-from quorumbook.cluster.web.http.operations import Access
+from quorumbook.cluster.web.serving.operations import Access
 from quorumbook.node.domain.terms import Intent
 from tests.support.web.browser import Browser
 

@@ -25,10 +25,10 @@ from quorumbook.client.history.location import history_address
 from quorumbook.cluster.deploy.web import server_key_file
 from quorumbook.cluster.local.processes import signal_node
 from quorumbook.cluster.output.console import print_table
-from quorumbook.cluster.web.http.operations import Access
 from quorumbook.cluster.web.login.logins import key_secret, new_key
 from quorumbook.cluster.web.login.server_key import read_server_key
 from quorumbook.cluster.web.login.tables import KEYS
+from quorumbook.cluster.web.serving.operations import Access
 from quorumbook.cluster.web.stream.connection import CHANNELS_MAX
 from quorumbook.cluster.web.venue.owners import owner_text
 from quorumbook.node.domain.terms import Intent

@@ -9,8 +9,8 @@ from typing import Final, NamedTuple, Protocol
 from quorumbook.client.queries import Queries
 from quorumbook.cluster.catalogue.store import Store
 from quorumbook.cluster.web.admission.block_list import BlockList
-from quorumbook.cluster.web.admission.countries import COUNTRIES
 from quorumbook.cluster.web.admission.terms import Terms
+from quorumbook.cluster.web.countries import COUNTRIES
 from quorumbook.cluster.web.http.callers import Caller
 from quorumbook.cluster.web.http.headers import Proxies
 from quorumbook.cluster.web.http.problems import Problem, not_found

@@ -8,10 +8,10 @@ from typing import Any, Final
 
 import msgspec
 
-from quorumbook.cluster.web.http.endpoint import Endpoint
-from quorumbook.cluster.web.http.operations import Access, Caller
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.login.server_key import ServerKey
+from quorumbook.cluster.web.serving.endpoint import Endpoint
+from quorumbook.cluster.web.serving.operations import Access, Caller
 
 TOKEN_SECONDS: Final = 86_400
 _HEADER: Final = {"alg": "HS256", "typ": "JWT"}

@@ -9,10 +9,10 @@ from msgspec import Meta
 
 from quorumbook.cluster.web.catalogue import Kind
 from quorumbook.cluster.web.forkast.times import NEVER, UNKNOWN_START, moment
-from quorumbook.cluster.web.http.operations import Call, Operations
 from quorumbook.cluster.web.http.problems import invalid, not_found
 from quorumbook.cluster.web.routes.public import show_event
 from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.serving.operations import Call, Operations
 from quorumbook.cluster.web.venue.market_feed import MarketFeed
 from quorumbook.cluster.web.venue.names import is_named
 from quorumbook.cluster.web.venue.tokens import token_of

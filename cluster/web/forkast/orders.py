@@ -15,13 +15,13 @@ from quorumbook.cluster.web.forkast.signed_order import (
     read_order,
 )
 from quorumbook.cluster.web.forkast.times import moment
-from quorumbook.cluster.web.http.operations import Access, Call, Operations, Weight
 from quorumbook.cluster.web.http.problems import invalid, problem_of, refused
 from quorumbook.cluster.web.login.exchange_orders import OrderDomain
 from quorumbook.cluster.web.login.wallet_login import read_address
 from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.venue.acting import act
-from quorumbook.cluster.web.venue.placing import place_order
+from quorumbook.cluster.web.serving.operations import Access, Call, Operations, Weight
+from quorumbook.cluster.web.trading.acting import act
+from quorumbook.cluster.web.trading.placing import place_order
 from quorumbook.cluster.web.venue.tokens import outcome_of, token_of
 from quorumbook.cluster.web.views.amounts import money_text, price_text, shares_text
 from quorumbook.cluster.web.views.order_views import SIDES, Number, Side, average_text
@@ -133,7 +133,7 @@ async def place(call: Call, body: OrderBody) -> bytes:
         )
         return msgspec.json.encode(PlacedAnswer(view))
 
-    return await services.idempotency.run((account, digest.hex()), (), work)
+    return await services.retries.once((account, digest.hex()), (), work)
 
 
 @operations.get("/forkast/v1/order", Access.READ)

@@ -6,8 +6,8 @@ from starlette.routing import Route
 
 from quorumbook.cluster.web.forkast import chain_calls, markets, orders, wallet
 from quorumbook.cluster.web.forkast.access import ForkastEndpoint
-from quorumbook.cluster.web.http.routing import routes_of
 from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.serving.routing import routes_of
 
 _TOPICS: Final = (orders, markets, wallet, chain_calls)
 OPERATIONS: Final = [one for topic in _TOPICS for one in topic.operations.all]

@@ -14,7 +14,7 @@ from quorumbook.cluster.web.login.exchange_orders import (
     signer_of,
 )
 from quorumbook.cluster.web.login.wallet_login import read_address
-from quorumbook.cluster.web.venue.placing import client_order_id_of
+from quorumbook.cluster.web.retries import client_order_id_of
 from quorumbook.cluster.web.venue.tokens import outcome_of
 from quorumbook.cluster.web.views.amounts import PRICE_PLACES, SHARES_PLACES, Amount, Price
 from quorumbook.cluster.web.views.meaning import Expiration, OrderTerms, signed_terms

@@ -8,12 +8,12 @@ from msgspec import Meta
 
 from quorumbook.cluster.web.forkast.access import make_token
 from quorumbook.cluster.web.forkast.markets import Status
-from quorumbook.cluster.web.http.operations import Access, Call, Operations
 from quorumbook.cluster.web.http.problems import Problem, invalid
 from quorumbook.cluster.web.login.exchange_orders import signer_of
 from quorumbook.cluster.web.login.wallet_login import read_address, text_digest
 from quorumbook.cluster.web.routes.account import Position, read_positions
 from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.serving.operations import Access, Call, Operations
 from quorumbook.cluster.web.venue.tokens import outcome_of, token_of
 from quorumbook.cluster.web.views.amounts import money_text, shares_text
 from quorumbook.cluster.web.views.order_views import Number, Outcome

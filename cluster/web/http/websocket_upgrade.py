@@ -10,8 +10,8 @@ from typing import Final
 from picows import WSAutoPingStrategy, WSListener, WSUpgradeRequest, WSUpgradeResponseWithListener
 from picows.picows import WSProtocol  # type: ignore[attr-defined] # its types leave it out
 
+from quorumbook.cluster.web.http.fragments import MESSAGE_BYTES_MAX
 from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.stream.fragments import MESSAGE_BYTES_MAX
 
 VERSION: Final = b"13"
 Accept = Callable[[WSUpgradeRequest, str], WSListener | WSUpgradeResponseWithListener]

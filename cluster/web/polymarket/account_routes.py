@@ -9,7 +9,6 @@ from quorumbook.client.history import History
 from quorumbook.client.history.paging import cursor_of
 from quorumbook.client.history.records import FillRecord
 from quorumbook.client.record_types.records import OrderRecord
-from quorumbook.cluster.web.http.operations import Access, Call, Operations
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.polymarket.account_views import (
     OrderView,
@@ -41,6 +40,7 @@ from quorumbook.cluster.web.polymarket.identifiers import (
 )
 from quorumbook.cluster.web.polymarket.markets import known_market
 from quorumbook.cluster.web.polymarket.typed_data import EXCHANGES, read_address
+from quorumbook.cluster.web.serving.operations import Access, Call, Operations
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 operations: Final = Operations("Polymarket: account")

@@ -13,7 +13,6 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.web.http.operations import Access, Caller
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.login.exchange_orders import signer_of
 from quorumbook.cluster.web.login.logins import ApiKey
@@ -25,6 +24,7 @@ from quorumbook.cluster.web.polymarket.typed_data import (
     read_signature,
 )
 from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.serving.operations import Access, Caller
 from quorumbook.contracts.addresses import checksummed
 
 CLOCK_SECONDS_MAX: Final = 60

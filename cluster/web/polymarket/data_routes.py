@@ -11,7 +11,6 @@ from typing import Final
 
 from quorumbook.client.history.paging import cursor_of
 from quorumbook.cluster.web.catalogue import Kind
-from quorumbook.cluster.web.http.operations import Access, Call, Caller, Operations
 from quorumbook.cluster.web.http.problems import Problem, invalid, refused
 from quorumbook.cluster.web.polymarket import data_queries as queries
 from quorumbook.cluster.web.polymarket.account_views import ANONYMOUS
@@ -44,6 +43,7 @@ from quorumbook.cluster.web.polymarket.identifiers import (
 )
 from quorumbook.cluster.web.polymarket.markets import OVER, SETTLED, SHARE, USDC, known_market
 from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.serving.operations import Access, Call, Caller, Operations
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.node.domain.units import PRICE_SCALE
 

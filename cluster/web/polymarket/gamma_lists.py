@@ -23,10 +23,10 @@ from quorumbook.cluster.web.polymarket.gamma_queries import (
 from quorumbook.cluster.web.polymarket.identifiers import read_condition, read_token, split_names
 from quorumbook.cluster.web.polymarket.markets import OVER, SETTLED, SHARE
 from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.venue.markets import Details
 from quorumbook.cluster.web.venue.names import is_named
 from quorumbook.cluster.web.venue.past import DAY_NS
 from quorumbook.cluster.web.views.about import About
+from quorumbook.cluster.web.views.market_details import Details
 from quorumbook.node.domain.terms import MarketState, ResolutionStage
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 

@@ -6,7 +6,6 @@ from typing import Final
 
 from quorumbook.client.history.paging import cursor_of
 from quorumbook.cluster.web.catalogue import Kind
-from quorumbook.cluster.web.http.operations import Call, Operations
 from quorumbook.cluster.web.http.problems import invalid, not_found
 from quorumbook.cluster.web.polymarket.cursors import write_cursor
 from quorumbook.cluster.web.polymarket.gamma_lists import (
@@ -28,6 +27,7 @@ from quorumbook.cluster.web.polymarket.gamma_queries import (
 )
 from quorumbook.cluster.web.polymarket.gamma_views import Json, event_view, market_view
 from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.serving.operations import Call, Operations
 
 operations: Final = Operations("Polymarket: events")
 OFFSET_LIMIT: Final = 100

@@ -7,13 +7,13 @@ import msgspec
 from msgspec import Meta
 
 from quorumbook.client.history import History
-from quorumbook.cluster.web.http.operations import Access, Call, Operations, Weight
 from quorumbook.cluster.web.http.problems import invalid
 from quorumbook.cluster.web.polymarket.cursors import data_page, read_number
 from quorumbook.cluster.web.polymarket.identifiers import Token, read_token
 from quorumbook.cluster.web.polymarket.market_routes import state_of
 from quorumbook.cluster.web.polymarket.markets import OVER, known_market
 from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.serving.operations import Access, Call, Operations, Weight
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 
 operations: Final = Operations("Polymarket: history")

@@ -12,8 +12,8 @@ from typing import Final, NamedTuple
 from quorumbook.client.record_types.records import OrderRecord
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.login.server_key import ServerKey
+from quorumbook.cluster.web.retries import client_order_id_of
 from quorumbook.cluster.web.venue import tokens
-from quorumbook.cluster.web.venue.placing import client_order_id_of
 from quorumbook.cluster.web.views.order_views import Outcome
 from quorumbook.node.domain.terms import Intent
 from quorumbook.node.domain.units import PRICE_SCALE

@@ -5,7 +5,6 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.web.http.operations import Access, Call, Operations, Weight
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.polymarket.credentials import (
     Credentials,
@@ -13,6 +12,7 @@ from quorumbook.cluster.web.polymarket.credentials import (
     create_credentials,
     find_credentials,
 )
+from quorumbook.cluster.web.serving.operations import Access, Call, Operations, Weight
 
 operations: Final = Operations("Polymarket: logins")
 

@@ -8,7 +8,6 @@ from typing import Any, Final
 import msgspec
 
 from quorumbook.cluster.web.catalogue import Kind
-from quorumbook.cluster.web.http.operations import Call, Operations
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.polymarket.cursors import LIMIT, Listed, read_number, write_cursor
 from quorumbook.cluster.web.polymarket.identifiers import (
@@ -28,6 +27,7 @@ from quorumbook.cluster.web.polymarket.markets import (
 )
 from quorumbook.cluster.web.polymarket.price_routes import best_prices, last_trade
 from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.serving.operations import Call, Operations
 from quorumbook.cluster.web.views.about import About
 from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE

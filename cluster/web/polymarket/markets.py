@@ -6,8 +6,8 @@ from quorumbook.client.event_types.public_events import GridChanged
 from quorumbook.client.record_types.records import MarketRecord, ScheduleRecord
 from quorumbook.cluster.web.polymarket.identifiers import no_book
 from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.venue.markets import Details
 from quorumbook.cluster.web.views.amounts import price_text
+from quorumbook.cluster.web.views.market_details import Details
 from quorumbook.node.domain.terms import FeeShape, MarketState
 
 SHARE: Final = 100

@@ -9,7 +9,6 @@ from msgspec import Meta
 from msgspec.json import decode, encode
 
 from quorumbook.client import ClientError, RejectedError
-from quorumbook.cluster.web.http.operations import Access, Call, Operations, Weight
 from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, problem_of
 from quorumbook.cluster.web.polymarket.identifiers import (
     order_text,
@@ -22,8 +21,9 @@ from quorumbook.cluster.web.polymarket.identifiers import (
 from quorumbook.cluster.web.polymarket.markets import known_market
 from quorumbook.cluster.web.polymarket.order_terms import OrderType, read_terms
 from quorumbook.cluster.web.polymarket.typed_data import SignedOrder, check_order
-from quorumbook.cluster.web.venue.acting import act
-from quorumbook.cluster.web.venue.placing import place_order
+from quorumbook.cluster.web.serving.operations import Access, Call, Operations, Weight
+from quorumbook.cluster.web.trading.acting import act
+from quorumbook.cluster.web.trading.placing import place_order
 from quorumbook.cluster.web.views.amounts import SHARES_PLACES, read_amount
 from quorumbook.cluster.web.views.meaning import OrderTerms
 from quorumbook.cluster.web.views.order_views import Placed
@@ -207,7 +207,7 @@ async def _run(call: Call, terms: OrderTerms) -> PlacedOrder:
 
     name = (call.account, f"polymarket {terms.client_order_id}")
     try:
-        placed = decode(await call.services.idempotency.run(name, (), work), type=Placed)
+        placed = decode(await call.services.retries.once(name, (), work), type=Placed)
     except RejectedError as error:
         raise _rejected(error) from error
     except ClientError as error:
@@ -272,4 +272,8 @@ async def _cancel_all(call: Call, market: int) -> Canceled:
     client = call.services.exchange.client
     found = await client.queries.open_orders(call.account, market=market)
     await act(call, lambda orders: orders.cancel_all(market, account=call.account), "cancel")
-    return Canceled([order_text(one.order_id) for one in found], {})
+    kept = set[int]()
+    if call.caller.slot:  # A key with a budget cancels only its own orders.
+        left = await client.queries.open_orders(call.account, market=market)
+        kept = {one.order_id for one in left}
+    return Canceled([order_text(one.order_id) for one in found if one.order_id not in kept], {})

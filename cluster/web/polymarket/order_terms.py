@@ -10,7 +10,7 @@ from typing import Final, Literal
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.polymarket.identifiers import Token
 from quorumbook.cluster.web.polymarket.typed_data import SignedOrder
-from quorumbook.cluster.web.venue.placing import client_order_id_of
+from quorumbook.cluster.web.retries import client_order_id_of
 from quorumbook.cluster.web.views.meaning import Expiration, OrderTerms, signed_terms
 from quorumbook.node.domain.terms import TimeInForce
 from quorumbook.node.domain.units import PRICE_SCALE

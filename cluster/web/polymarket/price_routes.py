@@ -8,7 +8,6 @@ from typing import Annotated, Any, Final, TypeVar
 import msgspec
 from msgspec import Meta
 
-from quorumbook.cluster.web.http.operations import Access, Call, Operations, Weight
 from quorumbook.cluster.web.http.problems import invalid
 from quorumbook.cluster.web.polymarket.identifiers import (
     Token,
@@ -19,6 +18,7 @@ from quorumbook.cluster.web.polymarket.identifiers import (
 )
 from quorumbook.cluster.web.polymarket.markets import KnownMarket, known_market
 from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.serving.operations import Access, Call, Operations, Weight
 from quorumbook.cluster.web.venue.market_feed import MarketFeed
 from quorumbook.cluster.web.views.amounts import price_text, shares_text, write_amount
 from quorumbook.node.domain.terms import BID

@@ -4,9 +4,7 @@ from typing import Final
 
 from starlette.routing import Route
 
-from quorumbook.cluster.web.http.operations import Access, Call, Operation, Operations
 from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.http.routing import routes_of
 from quorumbook.cluster.web.polymarket import (
     account_routes,
     data_routes,
@@ -20,6 +18,8 @@ from quorumbook.cluster.web.polymarket import (
 from quorumbook.cluster.web.polymarket.data_routes import DataEndpoint
 from quorumbook.cluster.web.polymarket.endpoint import ClobEndpoint
 from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.serving.operations import Access, Call, Operation, Operations
+from quorumbook.cluster.web.serving.routing import routes_of
 
 _TOPICS: Final = (
     *(order_routes, price_routes, account_routes, market_routes, history_routes),

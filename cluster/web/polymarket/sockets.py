@@ -11,7 +11,6 @@ from picows import WSListener, WSTransport, WSUpgradeRequest
 
 from quorumbook.client import ClientError
 from quorumbook.cluster.web.http.json_input import JsonDecoder
-from quorumbook.cluster.web.http.operations import Caller, Weight
 from quorumbook.cluster.web.http.problems import Problem, problem_of
 from quorumbook.cluster.web.polymarket.account_views import Owner
 from quorumbook.cluster.web.polymarket.credentials import (
@@ -23,6 +22,7 @@ from quorumbook.cluster.web.polymarket.identifiers import Token, read_condition,
 from quorumbook.cluster.web.polymarket.market_news import MarketNews
 from quorumbook.cluster.web.polymarket.token_topic import TokenTopics
 from quorumbook.cluster.web.polymarket.user_channel import UserChannel
+from quorumbook.cluster.web.serving.operations import Caller, Weight
 from quorumbook.cluster.web.stream.connection import CHANNELS_MAX, StreamConnection, headers_of
 from quorumbook.cluster.web.stream.hub import Hub
 

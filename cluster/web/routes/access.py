@@ -6,8 +6,8 @@ import msgspec
 
 from quorumbook.cluster.catalogue.store import now_ms
 from quorumbook.cluster.web.admission.terms import Acceptance, Terms
-from quorumbook.cluster.web.http.operations import Call, Operations
 from quorumbook.cluster.web.http.problems import Problem
+from quorumbook.cluster.web.serving.operations import Call, Operations
 
 operations: Final = Operations("Who may trade")
 

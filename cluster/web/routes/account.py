@@ -9,8 +9,8 @@ from quorumbook.client import ClientError
 from quorumbook.client.history.records import PastPosition
 from quorumbook.client.record_types.records import AccountRecord, PositionRecord
 from quorumbook.client.streams.tickers import Ticker
-from quorumbook.cluster.web.http.operations import Access, Call, Operations
 from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.serving.operations import Access, Call, Operations
 from quorumbook.cluster.web.venue.agent_worth import worth_of
 from quorumbook.cluster.web.views.amounts import money_text, share_price, shares_text
 from quorumbook.cluster.web.views.order_views import average_text

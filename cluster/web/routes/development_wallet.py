@@ -12,8 +12,8 @@ import msgspec
 from msgspec import Meta
 
 from quorumbook.cluster.web.http.json_input import JsonDecoder
-from quorumbook.cluster.web.http.operations import Access, Call, Operations, Weight
 from quorumbook.cluster.web.http.problems import Problem, invalid, not_found, refused
+from quorumbook.cluster.web.serving.operations import Access, Call, Operations, Weight
 from quorumbook.cluster.web.venue.chain import Chain
 from quorumbook.node.wallet.keccak import keccak
 

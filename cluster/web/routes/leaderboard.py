@@ -6,7 +6,7 @@ import msgspec
 from msgspec import Meta
 
 from quorumbook.cluster.web.http.lists import Page, PageQuery
-from quorumbook.cluster.web.http.operations import Access, Call, Operations, require_wallet
+from quorumbook.cluster.web.serving.operations import Access, Call, Operations, require_wallet
 from quorumbook.cluster.web.views.amounts import money_text
 
 operations: Final = Operations("Leaderboard")

@@ -17,11 +17,17 @@ from quorumbook.client.commands.depositing import deposit_calls
 from quorumbook.client.record_types.vault_records import VaultRecord
 from quorumbook.client.wallet import KeyRegistry
 from quorumbook.cluster.web.http.json_input import JsonDecoder
-from quorumbook.cluster.web.http.operations import Access, Call, Operations, Weight, require_wallet
 from quorumbook.cluster.web.http.problems import Problem, invalid, not_found
 from quorumbook.cluster.web.login.exchange_orders import signer_of
-from quorumbook.cluster.web.venue.acting import act_once, require_admission
-from quorumbook.cluster.web.venue.approvals import require_approvals
+from quorumbook.cluster.web.serving.operations import (
+    Access,
+    Call,
+    Operations,
+    Weight,
+    require_wallet,
+)
+from quorumbook.cluster.web.trading.acting import act_once, require_admission
+from quorumbook.cluster.web.trading.approvals import require_approvals
 from quorumbook.cluster.web.venue.chain import ChainError
 from quorumbook.cluster.web.venue.forwarded_login import ForwardedLogin
 from quorumbook.cluster.web.venue.vault_queue import (

@@ -11,7 +11,6 @@ from quorumbook.client import Client, ClientError
 from quorumbook.client.record_types.vault_records import BatchRecord, VaultRecord
 from quorumbook.cluster.monitoring.firing_alerts import firing_alerts
 from quorumbook.cluster.web.health import checks_of
-from quorumbook.cluster.web.http.operations import Access, Call, Operations
 from quorumbook.cluster.web.node_metrics import Measured, measure_nodes, milliseconds
 from quorumbook.cluster.web.routes.operator_findings import (
     EXCHANGE_SILENT,
@@ -22,6 +21,7 @@ from quorumbook.cluster.web.routes.operator_findings import (
     web_findings,
 )
 from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.serving.operations import Access, Call, Operations
 from quorumbook.cluster.web.settings import endpoint_of
 from quorumbook.config import Endpoint
 from quorumbook.node.domain.limits import Limit

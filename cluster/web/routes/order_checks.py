@@ -6,16 +6,16 @@ import msgspec
 from msgspec import Meta
 
 from quorumbook.cluster.catalogue.store import now_ms
-from quorumbook.cluster.web.http.idempotency import WINDOW_SECONDS
-from quorumbook.cluster.web.http.operations import Access, Call, Operations
 from quorumbook.cluster.web.http.problems import not_found, refused
-from quorumbook.cluster.web.routes.order_copies import order_id_for_key
+from quorumbook.cluster.web.retries.answers import WINDOW_SECONDS
+from quorumbook.cluster.web.retries.order_copies import order_id_for_key
+from quorumbook.cluster.web.retries.past_orders import PastOrder, PastOrders
 from quorumbook.cluster.web.routes.past_operations import Time
+from quorumbook.cluster.web.serving.operations import Access, Call, Operations
+from quorumbook.cluster.web.trading.placing import EVENTS_MAX, learn_earlier_orders
 from quorumbook.cluster.web.venue.account_feed import AccountFeed
 from quorumbook.cluster.web.venue.past_events import past_executions
-from quorumbook.cluster.web.venue.past_orders import PastOrder, PastOrders
 from quorumbook.cluster.web.venue.pauses import Level, Pause
-from quorumbook.cluster.web.venue.placing import EVENTS_MAX, learn_earlier_orders
 from quorumbook.cluster.web.views.about import MS
 from quorumbook.cluster.web.views.order_views import Money, Number, Placed, placed_for
 from quorumbook.node.domain.codes import Code
@@ -92,30 +92,8 @@ async def get_placed_order(call: Call, query: PlacedQuery) -> Placed:
 
     404 means that it was not placed since `from`.
     """
-    name = order_id_for_key(call.account, query.idempotency_key, 0)
-    feed = await call.services.account_feeds.of(call.account)
-    await learn_earlier_orders(feed)
-    past, since = feed.recent_orders.get(name), query.since - _CLOCK_ERROR_MS
-    if past is None and now_ms() - since > WINDOW_SECONDS * 1_000:
-        past = await _older_order(call, feed, name, since * MS)
-    if past is None:
+    since_ns = (query.since - _CLOCK_ERROR_MS) * MS
+    found = await call.services.retries.order_of_key(call.account, query.idempotency_key, since_ns)
+    if found is None:
         raise not_found("order")
-    money = Money(past.filled, past.value, past.fee)
-    return placed_for(past.log_index, past.order_id, name, past.intent or 0, money, repeated=True)
-
-
-async def _older_order(call: Call, feed: AccountFeed, name: int, since_ns: int) -> PastOrder | None:
-    """Search the account's events. Raises Problem if they do not reach back far enough."""
-    upto = feed.sequence
-    too_old = refused("history_unavailable", "the orders of that time cannot be read here")
-    try:
-        events = await past_executions(
-            call.services.exchange, call.account, max(0, upto - EVENTS_MAX), upto
-        )
-    except TimeoutError as error:
-        raise too_old from error
-    past = PastOrders(events).get(name)
-    # Nodes drop only old events, so a short list is complete for the last minutes.
-    if past is None and len(events) >= EVENTS_MAX and events[0].header.stamp_ns > since_ns:
-        raise too_old
-    return past
+    return found

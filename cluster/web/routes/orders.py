@@ -1,37 +1,33 @@
 """Operations on orders."""
 
+from collections.abc import Sequence
 from random import SystemRandom
 from typing import Annotated, Any, Final
 
 import msgspec
 from msgspec import Meta
 
-from quorumbook.client import ClientError, NewOrder, Reply
+from quorumbook.client import ClientError, NewOrder
 from quorumbook.client.queries import Queries
 from quorumbook.client.record_types.records import OrderRecord
 from quorumbook.cluster.web.http.lists import Page, PageQuery, paginate
-from quorumbook.cluster.web.http.operations import Access, Call, Operations, Weight
-from quorumbook.cluster.web.http.problems import Problem, ProblemAnswer, not_found, problem_of
-from quorumbook.cluster.web.routes.order_copies import order_id_for_key, use_first_key
-from quorumbook.cluster.web.venue.account_feed import AccountFeed
-from quorumbook.cluster.web.venue.acting import (
+from quorumbook.cluster.web.http.problems import not_found, problem_of
+from quorumbook.cluster.web.retries import order_id_for_key
+from quorumbook.cluster.web.serving.operations import Access, Call, Operations, Weight
+from quorumbook.cluster.web.trading import placing
+from quorumbook.cluster.web.trading.acting import (
     act,
-    act_many,
     is_purchase,
     note_rejection,
     refusal_of,
     require_admission,
 )
-from quorumbook.cluster.web.venue.estimate import estimate, rejected_estimate
-from quorumbook.cluster.web.venue.placing import (
+from quorumbook.cluster.web.trading.placing import (
     TERMS,
-    earlier_answer,
-    feed_for_orders,
-    first_answer,
-    learn_earlier_orders,
     place_order,
     placed,
 )
+from quorumbook.cluster.web.venue.estimate import estimate, rejected_estimate
 from quorumbook.cluster.web.views.meaning import rejection_of
 from quorumbook.cluster.web.views.order_views import (
     BATCH_MAX,
@@ -108,7 +104,7 @@ async def create_order(call: Call, body: OrderRequest) -> Placed:
     if body.client_order_id:
         order = body.read()
     else:
-        await use_first_key(call, [body])
+        await _use_first_key(call, [body])
         order = body.read(_client_order_id(call))
     return await place_order(
         call,
@@ -218,23 +214,13 @@ async def place_orders(call: Call, body: Batch) -> BatchPlaced:
     none of the others.
     """
     call.services.rates.take(call.account, Weight.WRITE, len(body.orders) - 1)
-    await use_first_key(call, body.orders)
+    await _use_first_key(call, body.orders)
     orders = [one.terms(_client_order_id(call, number)) for number, one in enumerate(body.orders)]
-    feed = await feed_for_orders(call.services, call.account, may_repeat=bool(call.idempotency_key))
-    refusals = [await refusal_of(call, one) for one in orders]
-    if any(refusals) and call.idempotency_key:
-        await learn_earlier_orders(feed)
-    earlier = [
-        _earlier(call, feed, order, request) or (refusal.answer() if refusal else None)
-        for order, request, refusal in zip(orders, body.orders, refusals, strict=True)
-    ]
-    new = [order for order, before in zip(orders, earlier, strict=True) if before is None]
-    if feed is not None:
-        for order in new:
-            feed.recent_orders.note_sent(order.client_order_id)
-    replies = await act_many(call, lambda entry: entry.place_many(new, account=call.account), new)
-    results = iter([await _result(call, feed, *both) for both in zip(new, replies, strict=True)])
-    return BatchPlaced([before or next(results) for before in earlier])
+    own_ids, may_repeat = (
+        [bool(one.client_order_id) for one in body.orders],
+        bool(call.idempotency_key),
+    )
+    return BatchPlaced([*await placing.place_orders(call, orders, own_ids, may_repeat=may_repeat)])
 
 
 @operations.post("/v1/orders/batch-cancel", weight=Weight.CANCEL)
@@ -255,30 +241,14 @@ async def cancel_batch(call: Call, body: BatchCancel) -> BatchCancelled:
 _RANDOM: Final = SystemRandom()
 
 
-def _earlier(
-    call: Call, feed: AccountFeed | None, order: NewOrder, request: OrderRequest
-) -> Placed | ProblemAnswer | None:
-    """Return the answer to an order of a batch that is not to be sent again."""
-    if not call.idempotency_key:
-        return None
-    try:
-        return earlier_answer(feed, order, is_own_id=bool(request.client_order_id))
-    except Problem as problem:
-        return problem.answer()
-
-
-async def _result(
-    call: Call, feed: AccountFeed | None, order: NewOrder, reply: Reply | ClientError
-) -> Placed | ProblemAnswer:
-    """Return the answer to an order of a batch that was sent."""
-    if not isinstance(reply, ClientError):
-        return await placed(feed, reply, order.client_order_id)
-    may_repeat = bool(call.idempotency_key)
-    try:
-        before = await first_answer(call.services, feed, order, reply) if may_repeat else None
-    except Problem as problem:
-        return problem.answer()
-    return before or problem_of(reply).answer()
+async def _use_first_key(call: Call, orders: Sequence[OrderRequest]) -> None:
+    """Give a copy of a signed request the idempotency key of the original. Raises Problem."""
+    # The signature covers ids in the body.
+    if call.signature and not all(one.client_order_id for one in orders):
+        time_ms = int(call.headers[b"x-timestamp"])
+        call.idempotency_key = await call.services.retries.key_of_orders(
+            call.account, call.signature, call.idempotency_key, time_ms, orders
+        )
 
 
 async def _buys_more(call: Call, price: int, lots: int) -> bool:

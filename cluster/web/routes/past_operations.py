@@ -11,8 +11,8 @@ from quorumbook.client.history.queries import FOREVER_NS
 from quorumbook.client.history.records import Candle, EntryType, FillRecord, StatementEntry
 from quorumbook.cluster.web.catalogue import Kind
 from quorumbook.cluster.web.http.lists import LIMIT_DEFAULT, LIMIT_MAX, Page
-from quorumbook.cluster.web.http.operations import Access, Call, Operations
 from quorumbook.cluster.web.http.problems import invalid, not_found
+from quorumbook.cluster.web.serving.operations import Access, Call, Operations
 from quorumbook.cluster.web.views.amounts import money_text, optional_price, price_text, shares_text
 from quorumbook.cluster.web.views.market_views import MS
 from quorumbook.cluster.web.views.order_views import SIDES, Number, Outcome, Side, liquidity_name

@@ -13,9 +13,9 @@ from quorumbook.client.search_words import words_of
 from quorumbook.cluster.web.catalogue import Kind
 from quorumbook.cluster.web.event_index import Row
 from quorumbook.cluster.web.http.lists import LIMIT_DEFAULT, LIMIT_MAX, Page, PageQuery
-from quorumbook.cluster.web.http.operations import Call, Operations
 from quorumbook.cluster.web.http.problems import not_found
 from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.serving.operations import Call, Operations
 from quorumbook.cluster.web.views.amounts import money_text
 from quorumbook.cluster.web.views.market_views import (
     SHAPES,

@@ -9,8 +9,8 @@ import msgspec
 from msgspec import Meta
 
 from quorumbook.client.history.revenue import DAY_NS, Figures
-from quorumbook.cluster.web.http.operations import Access, Call, Operations
 from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.serving.operations import Access, Call, Operations
 from quorumbook.cluster.web.settings import WebSettings
 from quorumbook.cluster.web.views.amounts import money_text, shares_text
 

@@ -6,10 +6,10 @@ import msgspec
 from msgspec import Meta
 
 from quorumbook.cluster.web.catalogue import Kind
-from quorumbook.cluster.web.http.operations import Call, Operations
 from quorumbook.cluster.web.http.problems import not_found
 from quorumbook.cluster.web.routes.public import show_event
 from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.serving.operations import Call, Operations
 from quorumbook.cluster.web.venue.market_lists import SETTLED_STATES
 from quorumbook.cluster.web.views.amounts import price_text
 from quorumbook.cluster.web.views.market_views import EventView

@@ -7,12 +7,18 @@ from typing import Annotated, Final, Literal
 import msgspec
 from msgspec import Meta
 
-from quorumbook.cluster.web.http.operations import Access, Call, Caller, Operations, require_wallet
 from quorumbook.cluster.web.http.problems import Problem, invalid, not_found
 from quorumbook.cluster.web.login.logins import COOKIE, LOGIN_SECONDS, ApiKey, read_networks
 from quorumbook.cluster.web.login.tables import slot_of
 from quorumbook.cluster.web.login.wallet_login import check_answer, make_challenge, read_address
-from quorumbook.cluster.web.venue.approvals import approval_in, approvals_of, end_slot
+from quorumbook.cluster.web.serving.operations import (
+    Access,
+    Call,
+    Caller,
+    Operations,
+    require_wallet,
+)
+from quorumbook.cluster.web.trading.approvals import approval_in, approvals_of, end_slot
 from quorumbook.cluster.web.views.approval_views import Slot
 
 operations: Final = Operations("Login")

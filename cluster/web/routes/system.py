@@ -7,7 +7,7 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.web.http.operations import Call, Operations
+from quorumbook.cluster.web.serving.operations import Call, Operations
 from quorumbook.cluster.web.venue.chain import Chain, ChainError
 from quorumbook.cluster.web.views.amounts import money_text
 from quorumbook.contracts.addresses import checksummed

@@ -15,9 +15,9 @@ import structlog
 from quorumbook.client import ClientError, RejectedError, Reply
 from quorumbook.client.commands.batch import run_all
 from quorumbook.client.commands.order_entry import OrderEntry
-from quorumbook.cluster.web.http.operations import Call
 from quorumbook.cluster.web.http.problems import UNKNOWN, Problem
-from quorumbook.cluster.web.venue.acting import act
+from quorumbook.cluster.web.serving.operations import Call
+from quorumbook.cluster.web.trading.acting import act
 from quorumbook.cluster.web.venue.turns import Turn
 from quorumbook.cluster.web.views.order_views import Force, OrderRequest, Placed
 from quorumbook.node.domain.codes import Code

@@ -8,11 +8,11 @@ import msgspec
 from picows import WSCloseCode, WSFrame, WSListener, WSMsgType, WSTransport, WSUpgradeRequest
 
 from quorumbook.client import ClientError
+from quorumbook.cluster.web.http.fragments import Fragments, FrameError, text_frame
 from quorumbook.cluster.web.http.json_input import JsonDecoder
-from quorumbook.cluster.web.http.operations import Access, Caller, Weight
 from quorumbook.cluster.web.http.problems import Problem, problem_of
+from quorumbook.cluster.web.serving.operations import Access, Caller, Weight
 from quorumbook.cluster.web.stream.account_channel import AccountChannel
-from quorumbook.cluster.web.stream.fragments import Fragments, FrameError, text_frame
 from quorumbook.cluster.web.stream.handshake import Handshake
 from quorumbook.cluster.web.stream.hub import Hub
 from quorumbook.cluster.web.stream.messages import Channel, ErrorMessage, Request, encode

@@ -62,10 +62,10 @@ class Handshake:
         services = self._services
         caller = await services.logins.identify(self.headers, "GET", target, b"", self.peer)
         if caller.key and caller.access >= Access.TRADE:
-            self._is_copy = services.idempotency.first_key(self._name, self._mark) != self._mark
+            self._is_copy = services.retries.first_key(self._name, self._mark) != self._mark
             if not self._is_copy:
-                services.shared_requests.add(self._name, self._mark)
-                self._stored_mark = asyncio.create_task(services.shared_requests.find([self._name]))
+                services.retries.share_key(self._name, self._mark)
+                self._stored_mark = asyncio.create_task(services.retries.shared_key(self._name))
         return caller
 
     async def _check(self) -> Caller:

@@ -4,11 +4,11 @@ import asyncio
 from contextlib import suppress
 from typing import Final
 
-from quorumbook.cluster.web.http.endpoint import Endpoint, read_idempotency_key
-from quorumbook.cluster.web.http.operations import Call
 from quorumbook.cluster.web.http.problems import Problem, refused
 from quorumbook.cluster.web.routes import orders
 from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.serving.endpoint import Endpoint, read_idempotency_key
+from quorumbook.cluster.web.serving.operations import Call
 from quorumbook.cluster.web.stream.cancel_on_disconnect import CancelOnDisconnect, Peer
 from quorumbook.cluster.web.stream.handshake import Handshake
 from quorumbook.cluster.web.stream.messages import encode

@@ -3,8 +3,7 @@
 import asyncio
 import time
 from collections import deque
-from collections.abc import Callable
-from functools import partial
+from collections.abc import Callable, Sequence
 from typing import Final
 
 import structlog
@@ -14,8 +13,6 @@ from quorumbook.client.event_types.events import Event, iterate_events
 from quorumbook.client.event_types.private_events import OrderFilled
 from quorumbook.client.streams.subscription import Subscription
 from quorumbook.cluster.web.venue.exchange import Exchange
-from quorumbook.cluster.web.venue.past_events import past_executions
-from quorumbook.cluster.web.venue.recent_orders import RecentOrders
 
 KEPT_MAX: Final = 512
 """Events, for readers that are slow or come back. What is older is asked of the cluster."""
@@ -34,9 +31,6 @@ class AccountFeed:
         self._subscription = subscription
         self.sequence = subscription.last_sequence
         """The number of the newest event in the account's stream."""
-        self.recent_orders: Final = RecentOrders(
-            self.sequence, partial(past_executions, exchange, account)
-        )
         self._catching_up: asyncio.Task[None] | None = None
         self.events: deque[Event] = deque(maxlen=KEPT_MAX)
         self.listeners: dict[object, Callable[[], None]] = {}
@@ -128,10 +122,7 @@ class AccountFeed:
     async def _run(self) -> None:
         try:
             while frames := await self._subscription.batch():
-                events = list(iterate_events(frames))
-                self.events.extend(events)
-                self.recent_orders.add(events)
-                self.sequence = events[-1].header.stream_sequence
+                self._take(list(iterate_events(frames)))
                 self._tell()
         except ClientError as error:
             _log.warning("account_stream_lost", account=self.account, reason=str(error))
@@ -139,12 +130,11 @@ class AccountFeed:
             self.ended = True
             self._tell()
 
+    def _take(self, events: Sequence[Event]) -> None:
+        self.events.extend(events)
+        self.sequence = events[-1].header.stream_sequence
+
     def _tell(self) -> None:
         self._news.set()
         for listener in list(self.listeners.values()):
             listener()
-
-
-async def follow_account(exchange: Exchange, account: int) -> AccountFeed:
-    """Return a new feed. Raises ClientError."""
-    return AccountFeed(exchange, account, await exchange.client.market_data.executions(account))

@@ -6,9 +6,8 @@ from typing import Final
 
 from quorumbook.client.streams.tickers import Ticker
 from quorumbook.cluster.web.venue.past import Past
-from quorumbook.node.domain.terms import MarketState
+from quorumbook.cluster.web.views.market_details import CLOSED_STATES
 
-CLOSED_STATES: Final = frozenset({MarketState.CLOSED, MarketState.RESOLVED, MarketState.VOIDED})
 _READ_AGAIN_SECONDS: Final = 5.0
 _TIMER_DELAY_NS: Final = 5 * 10**9
 

@@ -3,23 +3,23 @@
 import asyncio
 from collections.abc import Callable, Iterable
 from contextlib import suppress
-from typing import Final, NamedTuple
+from typing import Final
 
 import structlog
 
 from quorumbook.client import Client, ClientError
-from quorumbook.client.record_types.life_records import ResolutionRecord, TermsRecord, TimesRecord
+from quorumbook.client.record_types.life_records import TimesRecord
 from quorumbook.client.record_types.records import (
     EventRecord,
     MarketRecord,
-    RulesRecord,
     ScheduleRecord,
 )
 from quorumbook.client.streams.tickers import Ticker, TickerFeed
 from quorumbook.cluster.web.venue.closing_schedule import ClosingSchedule
-from quorumbook.cluster.web.venue.closing_times import CLOSED_STATES, ClosingTimes
+from quorumbook.cluster.web.venue.closing_times import ClosingTimes
 from quorumbook.cluster.web.venue.market_lists import UNUSED_SECONDS, MarketLists, read_terms
 from quorumbook.cluster.web.venue.past import Past
+from quorumbook.cluster.web.views.market_details import CLOSED_STATES, Details
 
 _log = structlog.get_logger()
 LISTS_SECONDS: Final = 10.0
@@ -30,16 +30,6 @@ LIVE_SECONDS: Final = 3.0
 RECORDS_FOR_A_QUERY: Final = 50
 """Reading so many records in a list costs as much as asking for one."""
 _AGAIN_SECONDS: Final = 1.0
-
-
-class Details(NamedTuple):
-    """What is set for one market, and rarely changes."""
-
-    rules: RulesRecord | None
-    times: TimesRecord | None
-    resolution: ResolutionRecord | None
-    terms: TermsRecord | None = None
-    """None while a node of an older version answers."""
 
 
 class Markets:

@@ -12,8 +12,6 @@ from quorumbook.client.market_rules import rules_hash
 from quorumbook.client.record_types.life_records import ResolutionRecord
 from quorumbook.client.record_types.records import EventRecord, MarketRecord, ScheduleRecord
 from quorumbook.client.streams.tickers import Ticker
-from quorumbook.cluster.web.venue.closing_times import CLOSED_STATES
-from quorumbook.cluster.web.venue.markets import Details
 from quorumbook.cluster.web.views.about import MS as MS  # noqa: PLC0414 - other views take it from here
 from quorumbook.cluster.web.views.about import About, Evidence, SeriesPeriod, TextChange
 from quorumbook.cluster.web.views.amounts import (
@@ -23,6 +21,7 @@ from quorumbook.cluster.web.views.amounts import (
     shares_text,
     write_amount,
 )
+from quorumbook.cluster.web.views.market_details import CLOSED_STATES, Details
 from quorumbook.node.domain.terms import BID, EventKind, FeeShape, MarketState, ResolutionStage
 
 SHAPES: Final = {FeeShape.SHAPED: "price_times_complement", FeeShape.FLAT: "price"}

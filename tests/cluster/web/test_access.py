@@ -10,9 +10,9 @@ import pytest
 from quorumbook.cluster.catalogue.store import now_ms
 from quorumbook.cluster.web import app
 from quorumbook.cluster.web.forkast import routes as forkast
-from quorumbook.cluster.web.http.operations import Access, Weight
 from quorumbook.cluster.web.polymarket import data_routes
 from quorumbook.cluster.web.polymarket import routes as polymarket
+from quorumbook.cluster.web.serving.operations import Access, Weight
 from tests.cluster.web import test_forkast, test_polymarket_api
 from tests.cluster.web.conftest import Venue
 from tests.cluster.web.test_approvals import agent_of, order

@@ -12,8 +12,8 @@ from urllib.parse import urlsplit
 
 import pytest
 
-from quorumbook.cluster.web.http.http_protocol import HEAD_BYTES_MAX
-from quorumbook.cluster.web.http.open_files import RESERVED
+from quorumbook.cluster.web.serving.http_protocol import HEAD_BYTES_MAX
+from quorumbook.cluster.web.serving.open_files import RESERVED
 from tests.cluster.web.conftest import Venue
 from tests.cluster.web.test_api import another_process
 from tests.support.paths import ROOT

@@ -9,8 +9,8 @@ import pytest
 from quorumbook.client import Client, SyncClient
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.location import history_address
-from quorumbook.cluster.web.http.idempotency import WINDOW_SECONDS, Idempotency
 from quorumbook.cluster.web.http.problems import Problem, refused
+from quorumbook.cluster.web.retries.answers import WINDOW_SECONDS, Idempotency
 from tests.cluster.web.conftest import Venue
 from tests.cluster.web.test_api import another_process
 from tests.cluster.web.test_forkast import Program

@@ -12,10 +12,10 @@ from websockets.sync.client import connect
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.location import history_address
 from quorumbook.cluster.web.forkast.access import make_token
-from quorumbook.cluster.web.http.operations import Access
 from quorumbook.cluster.web.login.logins import COOKIE, key_secret, new_key
 from quorumbook.cluster.web.login.server_key import read_server_key
 from quorumbook.cluster.web.login.tables import KEYS, LOGINS, Login
+from quorumbook.cluster.web.serving.operations import Access
 from quorumbook.cluster.web.venue.owners import owner_text
 from tests.cluster.web.conftest import Venue
 from tests.support.paths import ROOT

@@ -25,7 +25,7 @@ from quorumbook.cluster.web.polymarket.identifiers import (
 from quorumbook.cluster.web.polymarket.markets import KnownMarket
 from quorumbook.cluster.web.polymarket.order_terms import OrderType, read_terms
 from quorumbook.cluster.web.polymarket.typed_data import SignedOrder, check_order
-from quorumbook.cluster.web.venue.markets import Details
+from quorumbook.cluster.web.views.market_details import Details
 from quorumbook.node.domain.terms import Intent, Liquidity, TimeInForce
 
 WALLET: Final = "0x1a642f0E3c3aF545E7AcBD38b07251B3990914F1"

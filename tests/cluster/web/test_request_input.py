@@ -9,7 +9,7 @@ import pytest
 from quorumbook.cluster.web.app import OPERATIONS
 from quorumbook.cluster.web.http.headers import UNKNOWN_ADDRESS, Proxies, combine
 from quorumbook.cluster.web.http.json_input import DEPTH_MAX, JsonDecoder
-from quorumbook.cluster.web.http.operations import Access
+from quorumbook.cluster.web.serving.operations import Access
 from quorumbook.cluster.web.settings import origin_of
 from tests.cluster.web.conftest import Venue
 from tests.support.web.browser import Browser

@@ -8,7 +8,7 @@ from quorumbook.client import Client, SyncClient
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.location import history_address
 from quorumbook.cluster.web.administration import create_key
-from quorumbook.cluster.web.http.operations import Access
+from quorumbook.cluster.web.serving.operations import Access
 from tests.cluster.web.conftest import Venue
 from tests.cluster.web.test_api import another_process
 from tests.cluster.web.test_idempotency import through

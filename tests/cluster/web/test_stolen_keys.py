@@ -10,9 +10,9 @@ import pytest
 from quorumbook.client import Client, RejectedError, SyncClient, load_key
 from quorumbook.cluster.web import app
 from quorumbook.cluster.web.forkast import routes as forkast_routes
-from quorumbook.cluster.web.http.operations import Access, Operation
 from quorumbook.cluster.web.polymarket import data_routes
 from quorumbook.cluster.web.polymarket import routes as polymarket_routes
+from quorumbook.cluster.web.serving.operations import Access, Operation
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import Intent
 from tests.cluster.web import test_forkast, test_polymarket_api

@@ -3,13 +3,13 @@
 import asyncio
 from collections.abc import Sequence
 from types import SimpleNamespace
-from typing import cast
+from typing import Any, cast
 
 import pytest
 
 from quorumbook.cluster.web.http.callers import Access, Caller
-from quorumbook.cluster.web.http.idempotency import Idempotency
 from quorumbook.cluster.web.http.problems import Problem
+from quorumbook.cluster.web.retries import Retries
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.stream.handshake import Handshake
 
@@ -31,11 +31,13 @@ async def trader(*_: object) -> Caller:
 
 
 async def handshake_at_new_process(rows: Rows) -> Handshake:
+    nothing: Any = None
+    retries = Retries(nothing, nothing, nothing)
+    retries._shared = cast("Any", rows)
     services = SimpleNamespace(
         peer_of=lambda _, hop: hop,
         logins=SimpleNamespace(identify=trader, of_key=trader),
-        idempotency=Idempotency(),
-        shared_requests=rows,
+        retries=retries,
     )
     headers = {b"x-signature": b"same"}
     handshake = Handshake(cast("Services", services), headers, b"/v1/stream", "127.0.0.1")

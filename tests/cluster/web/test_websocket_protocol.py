@@ -7,7 +7,7 @@ from contextlib import contextmanager
 import pytest
 from websockets.frames import Close, Frame, Opcode
 
-from quorumbook.cluster.web.stream.fragments import MESSAGE_BYTES_MAX
+from quorumbook.cluster.web.http.fragments import MESSAGE_BYTES_MAX
 from tests.cluster.web.conftest import Venue
 from tests.cluster.web.test_http_protocol import Connection, connected
 

@@ -67,7 +67,7 @@ def as_repeated(answer: bytes) -> bytes:
 class Idempotency:
     """The answers of recent writes, by idempotency key.
 
-    Orders also run once when the next request reaches another process: see `venue.placing`.
+    Orders also run once when the next request reaches another process: see `earlier_orders`.
     """
 
     def __init__(self, kept: int = KEPT, clock: Callable[[], float] = time.monotonic) -> None:

@@ -12,19 +12,18 @@ from typing import TYPE_CHECKING, Final, TypeVar
 
 from quorumbook.client import (
     ClientError,
-    OutcomeUnknownError,
     RejectedError,
     Reply,
     SessionOverError,
 )
-from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, code_name, explain
+from quorumbook.cluster.web.http.problems import Problem, code_name, explain
 from quorumbook.cluster.web.views.amounts import money_text, price_text, shares_text
 from quorumbook.cluster.web.views.order_views import SIDES, Order, Side
 from quorumbook.node.domain.codes import Code
 
 if TYPE_CHECKING:
     from quorumbook.client.commands.order_entry import OrderEntry
-    from quorumbook.cluster.web.http.operations import Call
+    from quorumbook.cluster.web.serving.operations import Call
 
 _Result = TypeVar("_Result")
 _NO_REFUSALS: Final = frozenset({Code.OK, Code.CLIENT_ORDER_ID_IN_USE, Code.UNKNOWN_ORDER})
@@ -77,23 +76,10 @@ async def act_once(
 
     Unlike an order, it has no ID by which the exchange would reject a second one.
     """
-    shared = call.services.shared_requests
-    given = (call.idempotency_key, call.signature)
-    names = list({f"sent {call.account} {one}" for one in given if one})
-    if names and not await shared.claim(names):
-        message = (
-            "an earlier request with this idempotency key was sent, and its answer is not known "
-            "here: try again in a second, or look at the account"
-        )
-        raise Problem(504, "outcome_unknown", message, status=UNKNOWN)
-    try:
+    async with call.services.retries.claim(call.account, (call.idempotency_key, call.signature)):
         if opens_position:
             await require_admission(call, action)
         return await act(call, command, action)
-    except (ClientError, Problem) as error:
-        if names and not isinstance(error, OutcomeUnknownError):
-            await shared.release(names)
-        raise
 
 
 async def refusal_of(call: Call, action: Order | str) -> Problem | None:

@@ -9,8 +9,8 @@ import msgspec
 from starlette.types import Receive
 
 from quorumbook.cluster.web.http.json_input import JsonDecoder
-from quorumbook.cluster.web.http.operations import Operation
 from quorumbook.cluster.web.http.problems import Problem, invalid, refused
+from quorumbook.cluster.web.serving.operations import Operation
 
 BODY_BYTES_MAX: Final = 1 << 18
 DISCARDED_BYTES_MAX: Final = 1 << 25

@@ -5,21 +5,20 @@ Requests come from ASGI, from the fast path and from WebSockets. Each check is h
 
 import re
 from collections.abc import Awaitable, Callable, Mapping
+from functools import partial
 from typing import Any, ClassVar, Final
 
 import msgspec
 import structlog
-from blake3 import blake3
 from starlette.types import Receive, Scope, Send
 
-from quorumbook.client import ClientError, RejectedError, trace_context
+from quorumbook.client import ClientError, trace_context
 from quorumbook.client.history.database import DatabaseError
 from quorumbook.cluster.web.http.headers import combine
-from quorumbook.cluster.web.http.idempotency import as_repeated, key_reused
-from quorumbook.cluster.web.http.operations import Access, Call, Caller, Operation, Weight
 from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, problem_of, refused
-from quorumbook.cluster.web.http.request_input import RequestInput, read_body
 from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.serving.operations import Access, Call, Caller, Operation, Weight
+from quorumbook.cluster.web.serving.request_input import RequestInput, read_body
 
 Headers = list[tuple[bytes, bytes]]
 _KEY: Final = re.compile(rb"[!-~]{1,64}")
@@ -122,30 +121,17 @@ class Endpoint:
     async def run(self, call: Call, arguments: Mapping[str, Any]) -> bytes:
         """Run an admitted request, once for each idempotency key. Raises Problem, ClientError."""
         account, operation = call.caller.account, self.operation
-        idempotency = self.services.idempotency
+        retries = self.services.retries
         if call.signature:  # A copy runs once, whatever its unsigned headers say.
-            call.idempotency_key = idempotency.first_key(call.signature, call.idempotency_key)
+            call.idempotency_key = retries.first_key(call.signature, call.idempotency_key)
         if not (call.idempotency_key and self._is_write and account):
-            return _content(await self._call(call, arguments))
+            return await self._call(call, arguments)
         # What was read, and not its bytes: a retry may come over REST after a WebSocket broke.
         request = (operation.method, operation.path, _encode(arguments), *call.path.values())
-        name = (account, call.idempotency_key)
-        earlier = idempotency.begin(name, request)
-        try:
-            if earlier is not None:
-                return await earlier
-            if operation.shares_answer:
-                content = await self._call_shared(call, arguments, request)
-            else:
-                content = _content(await self._call(call, arguments))
-        except BaseException as error:
-            if earlier is None:
-                idempotency.end(name, error)
-            if call.signature and isinstance(error, RejectedError):
-                idempotency.note_rejection(call.signature, problem_of(error))
-            raise
-        idempotency.end(name, content)
-        return content
+        name, work = (account, call.idempotency_key), partial(self._call, call, arguments)
+        return await retries.once(
+            name, request, work, call.signature, is_shared=operation.shares_answer
+        )
 
     def problem_for(self, error: Exception) -> Problem:
         """Return what an error of this operation means for the client."""
@@ -171,31 +157,13 @@ class Endpoint:
         self.services.counters.requests[self.operation.path, status] += 1
         return status, content
 
-    async def _call_shared(
-        self, call: Call, arguments: Mapping[str, Any], request: tuple[object, ...]
-    ) -> bytes:
-        """Return the answer that another process has given, or run the request and share ours."""
-        shared = self.services.shared_requests
-        names = [f"{call.account} {call.idempotency_key}", *filter(None, [call.signature])]
-        digest = blake3(repr(request).encode()).hexdigest(16)
-        earlier = await shared.find(names)
-        if earlier is not None:
-            if not earlier.startswith(digest):
-                raise key_reused()
-            return as_repeated(earlier.removeprefix(digest).encode())
-        answer = _content(await self._call(call, arguments))
-        for name in names:
-            shared.add(name, digest + answer.decode())
-        return answer
-
-    def _call(self, call: Call, arguments: Mapping[str, Any]) -> Awaitable[object]:
+    async def _call(self, call: Call, arguments: Mapping[str, Any]) -> bytes:
         if self._is_write and b"traceparent" in call.headers:
-            return self._call_traced(call, arguments)
-        return self.operation.handler(call, **arguments)
-
-    async def _call_traced(self, call: Call, arguments: Mapping[str, Any]) -> object:
-        with trace_context(call.headers[b"traceparent"].decode("latin-1")):
-            return await self.operation.handler(call, **arguments)
+            with trace_context(call.headers[b"traceparent"].decode("latin-1")):
+                answer = await self.operation.handler(call, **arguments)
+        else:
+            answer = await self.operation.handler(call, **arguments)
+        return answer if type(answer) is bytes else _encode(answer)
 
     def _check(self, caller: Caller, headers: Mapping[bytes, bytes]) -> None:
         """Raise Problem unless the caller may do this."""
@@ -226,10 +194,6 @@ async def respond(
     headers = [*HEADERS, (b"content-length", b"%d" % len(content)), *(extra or ())]
     await send({"type": "http.response.start", "status": status, "headers": headers})
     await send({"type": "http.response.body", "body": content})
-
-
-def _content(answer: object) -> bytes:
-    return answer if type(answer) is bytes else _encode(answer)
 
 
 def read_idempotency_key(raw: bytes | None) -> str:

@@ -12,10 +12,10 @@ import httptools
 import msgspec
 from uvicorn.protocols.http.httptools_impl import HttpToolsProtocol
 
-from quorumbook.cluster.web.http.fast_path import FastCycle, FastPath
 from quorumbook.cluster.web.http.headers import combine
 from quorumbook.cluster.web.http.problems import Problem, refused
 from quorumbook.cluster.web.http.websocket_upgrade import VERSION, Accept, hand_over
+from quorumbook.cluster.web.serving.fast_path import FastCycle, FastPath
 
 REQUEST_SECONDS: Final = 10.0
 """For a request to arrive whole, and for the first one to begin."""

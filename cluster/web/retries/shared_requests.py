@@ -18,7 +18,7 @@ import structlog
 
 from quorumbook.client.history.database import DatabaseError, Transaction
 from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.web.http.idempotency import WINDOW_SECONDS
+from quorumbook.cluster.web.retries.answers import WINDOW_SECONDS
 
 READ_SECONDS: Final = 0.5
 """After this, a request goes on without the database."""

@@ -11,8 +11,8 @@ from typing import Any, Final, Protocol
 
 from starlette.routing import compile_path
 
-from quorumbook.cluster.web.http.endpoint import HEADERS, Endpoint, Headers
-from quorumbook.cluster.web.http.routing import route_path
+from quorumbook.cluster.web.serving.endpoint import HEADERS, Endpoint, Headers
+from quorumbook.cluster.web.serving.routing import route_path
 
 BODY_BYTES_MAX: Final = 1 << 16
 """Longer bodies take the ordinary path, which has flow control and the limit."""

@@ -1,0 +1,18 @@
+"""Recognises a request that has come before, so that it runs once. `Retries` is the only entry.
+
+A retry is found in the first of these places that knows it:
+
+1. this process's memory, with the first answer (`answers`),
+2. the database, if it came to another process and is not an order (`shared_requests`),
+3. the account's recent events, if it is an order (`earlier_orders`, `recent_orders`),
+4. the exchange, which rejects a client order id that is in use.
+
+A copy of a signed request first gets the idempotency key of its original (`order_copies`).
+"""
+
+from quorumbook.cluster.web.retries.earlier_orders import EarlierOrders
+from quorumbook.cluster.web.retries.entry import Retries
+from quorumbook.cluster.web.retries.order_feed import follow_orders
+from quorumbook.cluster.web.retries.order_ids import client_order_id_of, order_id_for_key
+
+__all__ = ["EarlierOrders", "Retries", "client_order_id_of", "follow_orders", "order_id_for_key"]

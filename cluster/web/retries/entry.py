@@ -1,0 +1,134 @@
+"""The one entry to the recognition of retries."""
+
+from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
+from contextlib import asynccontextmanager, suppress
+from functools import partial
+
+from blake3 import blake3
+
+from quorumbook.client import ClientError, OutcomeUnknownError, RejectedError
+from quorumbook.cluster.catalogue.store import Store
+from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, problem_of
+from quorumbook.cluster.web.retries.answers import Idempotency, Name, as_repeated, key_reused
+from quorumbook.cluster.web.retries.earlier_orders import EarlierOrders, answer_since
+from quorumbook.cluster.web.retries.order_ids import order_id_for_key
+from quorumbook.cluster.web.retries.order_copies import Signed, original_key
+from quorumbook.cluster.web.retries.order_feed import OrderFeed
+from quorumbook.cluster.web.retries.shared_requests import SharedRequests
+from quorumbook.cluster.web.venue.exchange import Exchange
+from quorumbook.cluster.web.venue.kept_feeds import KeptFeeds
+from quorumbook.cluster.web.views.order_views import OrderRequest, Placed
+
+Work = Callable[[], Awaitable[bytes]]
+
+
+class Retries:
+    """What a web process knows of earlier requests, its own and those of other processes."""
+
+    def __init__(self, store: Store, exchange: Exchange, feeds: KeptFeeds[OrderFeed]) -> None:
+        """Use the web processes' database, and the feeds of accounts."""
+        self._answers = Idempotency()
+        self._shared = SharedRequests(store)
+        self._exchange = exchange
+        self._feeds = feeds
+
+    async def run(self) -> None:
+        """Tell other processes of requests, until cancelled."""
+        await self._shared.run()
+
+    def first_key(self, signature: str, key: str) -> str:
+        """Return the key with which a signature came to this process first. Raises Problem."""
+        return self._answers.first_key(signature, key)
+
+    def share_key(self, signature: str, key: str) -> None:
+        """Tell other processes with which key a signature came, unless one has done so."""
+        self._shared.add(signature, key)
+
+    async def shared_key(self, signature: str) -> str | None:
+        """Return what `share_key` was told first; None if that is not known now."""
+        return await self._shared.find([signature])
+
+    async def key_of_orders(
+        self, account: int, signature: str, key: str, time_ms: int, orders: Sequence[OrderRequest]
+    ) -> str:
+        """Return the key with which signed orders came to any process first. Raises Problem."""
+        feed = await self._feeds.of(account)
+        # Otherwise each recent order came through this process, which knows its signature.
+        if not feed.recent_orders.are_all_own:
+            key = await original_key(self._shared, feed, Signed(signature, key, time_ms), orders)
+        self._shared.add(signature, key)
+        return key
+
+    async def once(
+        self,
+        name: Name,
+        request: tuple[object, ...],
+        work: Work,
+        signature: str = "",
+        *,
+        is_shared: bool = False,
+    ) -> bytes:
+        """Return the JSON that `work` answers, or the first answer to the request of this name.
+
+        With `is_shared`, other processes give that answer too. Raises Problem, ClientError.
+        """
+        if is_shared:
+            names = [f"{name[0]} {name[1]}", *filter(None, [signature])]
+            work = partial(self._once_everywhere, names, request, work)
+        try:
+            return await self._answers.run(name, request, work)
+        except RejectedError as error:
+            if signature:
+                self._answers.note_rejection(signature, problem_of(error))
+            raise
+
+    async def earlier_orders(self, account: int, *, may_repeat: bool) -> EarlierOrders:
+        """Return what knows the retries among a request's orders. Raises ClientError, Problem."""
+        feed = self._feeds.running(account)
+        if may_repeat:
+            feed = feed or await self._feeds.of(account)
+            if not (feed.recent_orders.are_all_own and feed.is_fresh):
+                await feed.learn_enough()
+        elif feed is None:
+            with suppress(ClientError, Problem):  # The answer then lacks the prices of its fills.
+                feed = await self._feeds.of(account)
+        return EarlierOrders(self._exchange, feed, may_repeat=may_repeat)
+
+    async def order_of_key(self, account: int, key: str, since_ns: int) -> Placed | None:
+        """Return the first answer to the order with an idempotency key. Raises the same."""
+        feed = await self._feeds.of(account)
+        return await answer_since(self._exchange, feed, order_id_for_key(account, key, 0), since_ns)
+
+    @asynccontextmanager
+    async def claim(self, account: int, keys: Sequence[str]) -> AsyncIterator[None]:
+        """Run a block unless a request with one of these keys may have sent its command.
+
+        This is for a command without an ID, by which the exchange would reject a second one.
+        """
+        names = list({f"sent {account} {one}" for one in keys if one})
+        if names and not await self._shared.claim(names):
+            message = (
+                "an earlier request with this idempotency key was sent, and its answer is not "
+                "known here: try again in a second, or look at the account"
+            )
+            raise Problem(504, "outcome_unknown", message, status=UNKNOWN)
+        try:
+            yield
+        except (ClientError, Problem) as error:
+            if names and not isinstance(error, OutcomeUnknownError):
+                await self._shared.release(names)
+            raise
+
+    async def _once_everywhere(
+        self, names: Sequence[str], request: tuple[object, ...], work: Work
+    ) -> bytes:
+        digest = blake3(repr(request).encode()).hexdigest(16)
+        earlier = await self._shared.find(names)
+        if earlier is not None:
+            if not earlier.startswith(digest):
+                raise key_reused()
+            return as_repeated(earlier.removeprefix(digest).encode())
+        answer = await work()
+        for name in names:
+            self._shared.add(name, digest + answer.decode())
+        return answer

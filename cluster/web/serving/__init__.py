@@ -1,0 +1,1 @@
+"""Turns requests into calls of operations, and their results into answers."""

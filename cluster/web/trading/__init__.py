@@ -1,0 +1,1 @@
+"""Sends commands to the exchange for a caller. Every API goes through it."""

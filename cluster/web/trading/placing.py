@@ -1,0 +1,137 @@
+"""Orders for an account that was checked before: what every API of the web process goes through.
+
+APIs in the form of other exchanges use it, too: they have their own requests and logins,
+and call `place_order` with a client order id that is always the same for the same request.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Sequence
+from functools import partial
+from typing import TYPE_CHECKING, Final, TypeVar
+
+from quorumbook.client import ClientError, NewOrder, RejectedError, Reply
+from quorumbook.client.event_types.private_events import OrderFilled
+from quorumbook.cluster.web.http.problems import Problem, ProblemAnswer, problem_of
+from quorumbook.cluster.web.retries import EarlierOrders
+from quorumbook.cluster.web.trading.acting import act, act_many, refusal_of
+from quorumbook.cluster.web.views.meaning import Order, OrderTerms
+from quorumbook.cluster.web.views.order_views import Placed, placed_with
+
+if TYPE_CHECKING:
+    from quorumbook.client.commands.order_entry import OrderEntry
+    from quorumbook.cluster.web.serving.operations import Call
+    from quorumbook.cluster.web.venue.account_feed import AccountFeed
+
+_Answer = TypeVar("_Answer")
+FILLS_SECONDS: Final = 2.0
+"""An order is answered without its prices if the stream with its fills is later than this."""
+TERMS: Final = (
+    *("market", "intent", "price", "lots", "time_in_force", "client_order_id", "expiry_ns"),
+    *("self_trade", "spend", "flags"),
+)
+
+
+async def place_order(
+    call: Call, order: Order, *, may_repeat: bool, is_own_id: bool = False
+) -> Placed:
+    """Place an order, and return what it came to. Raises ClientError, Problem.
+
+    With `may_repeat` its client order id belongs to one request: if the order was placed before,
+    the answer is that of the first time. `is_own_id` says that the client chose that id.
+    """
+    account = call.account
+    earlier = await call.services.retries.earlier_orders(account, may_repeat=may_repeat)
+    before = await _answer_without_sending(call, earlier, order, is_own_id=is_own_id)
+    if before is not None:
+        return before
+    earlier.note_sent(order)
+    outcome: Reply | ClientError
+    try:
+        outcome = await act(call, partial(_send, account, order), order)
+    except RejectedError as error:
+        outcome = error
+    return await _answer(earlier, order, outcome)
+
+
+async def place_orders(
+    call: Call, orders: Sequence[NewOrder], are_own_ids: Sequence[bool], *, may_repeat: bool
+) -> list[Placed | ProblemAnswer]:
+    """Do the same for orders that are sent together, and return the answer to each."""
+    account = call.account
+    earlier = await call.services.retries.earlier_orders(account, may_repeat=may_repeat)
+    answers = [
+        await _or_problem(_answer_without_sending(call, earlier, order, is_own_id=is_own_id))
+        for order, is_own_id in zip(orders, are_own_ids, strict=True)
+    ]
+    new = [order for order, answer in zip(orders, answers, strict=True) if answer is None]
+    for order in new:
+        earlier.note_sent(order)
+    outcomes = await act_many(call, lambda entry: entry.place_many(new, account=account), new)
+    sent = iter(
+        [await _or_problem(_answer(earlier, *both)) for both in zip(new, outcomes, strict=True)]
+    )
+    return [answer or next(sent) for answer in answers]
+
+
+async def _answer_without_sending(
+    call: Call, earlier: EarlierOrders, order: Order, *, is_own_id: bool
+) -> Placed | None:
+    """Return the first answer to a retry; None for an order to send. Raises Problem."""
+    before = earlier.answer(order, is_own_id=is_own_id)
+    if before is not None:
+        return before
+    refusal = order.lateness() if type(order) is OrderTerms and order.expiration else None
+    if refusal is None and call.services.admission.has_rules:
+        refusal = await refusal_of(call, order)
+    if refusal is None:
+        return None
+    before = await earlier.answer_before_refusal(order, is_own_id=is_own_id)
+    if before is None:
+        raise refusal
+    return before
+
+
+async def _answer(earlier: EarlierOrders, order: Order, outcome: Reply | ClientError) -> Placed:
+    """Return the answer to an order that was sent. Raises ClientError, Problem."""
+    if isinstance(outcome, ClientError):
+        before = await earlier.answer_after(order, outcome)
+        if before is None:
+            raise outcome
+        return before
+    if not outcome.filled:
+        return placed_with(outcome.log_index, outcome.result, order.client_order_id, 0, ())
+    return await placed(earlier.feed, outcome, order.client_order_id)
+
+
+async def _or_problem(work: Awaitable[_Answer]) -> _Answer | ProblemAnswer:
+    try:
+        return await work
+    except Problem as problem:
+        return problem.answer()
+    except ClientError as error:
+        return problem_of(error).answer()
+
+
+def _send(account: int, one: Order, orders: OrderEntry) -> Awaitable[Reply]:
+    """Send an order. A plain one needs none of the client's checks and conversions."""
+    name, sender = one.client_order_id, orders.sender
+    if (
+        name
+        and sender.session.has_room
+        and not (one.expiry_ns or one.self_trade or one.spend or one.flags)
+    ):
+        terms = (account, one.market, name, one.price, one.intent, one.time_in_force, one.lots)
+        try:
+            return sender.submit(lambda frames: frames.place(*terms))
+        except (ValueError, OverflowError):
+            pass  # A number does not fit. The client's check names it.
+    return orders.place(account=account, **{name: getattr(one, name) for name in TERMS})
+
+
+async def placed(feed: AccountFeed | None, reply: Reply, client_order_id: int | None) -> Placed:
+    """Return the answer to an order, with the prices of what it filled at once."""
+    fills: Sequence[OrderFilled] = ()
+    if reply.filled and feed is not None:
+        fills = await feed.fills(reply.result, reply.log_index, reply.filled, FILLS_SECONDS)
+    return placed_with(reply.log_index, reply.result, client_order_id, reply.filled, fills)
