@@ -13,8 +13,8 @@ from quorumbook.cluster.web.venue.exchange import Exchange
 from quorumbook.cluster.web.venue.past_events import past_executions
 from quorumbook.cluster.web.views.meaning import Order
 from quorumbook.cluster.web.views.order_views import Money, Placed, placed_for
-from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 EVENTS_MAX: Final = 8_192
 """How far back to look for an order whose id the exchange still knows."""

@@ -11,9 +11,9 @@ from quorumbook.cluster.catalogue.store import Store
 from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, problem_of
 from quorumbook.cluster.web.retries.answers import Idempotency, Name, as_repeated, key_reused
 from quorumbook.cluster.web.retries.earlier_orders import EarlierOrders, answer_since
-from quorumbook.cluster.web.retries.order_ids import order_id_for_key
 from quorumbook.cluster.web.retries.order_copies import Signed, original_key
 from quorumbook.cluster.web.retries.order_feed import OrderFeed
+from quorumbook.cluster.web.retries.order_ids import order_id_for_key
 from quorumbook.cluster.web.retries.shared_requests import SharedRequests
 from quorumbook.cluster.web.venue.exchange import Exchange
 from quorumbook.cluster.web.venue.kept_feeds import KeptFeeds

@@ -5,19 +5,12 @@ from typing import Annotated, Final
 import msgspec
 from msgspec import Meta
 
-from quorumbook.cluster.catalogue.store import now_ms
-from quorumbook.cluster.web.http.problems import not_found, refused
-from quorumbook.cluster.web.retries.answers import WINDOW_SECONDS
-from quorumbook.cluster.web.retries.order_copies import order_id_for_key
-from quorumbook.cluster.web.retries.past_orders import PastOrder, PastOrders
+from quorumbook.cluster.web.http.problems import not_found
 from quorumbook.cluster.web.routes.past_operations import Time
 from quorumbook.cluster.web.serving.operations import Access, Call, Operations
-from quorumbook.cluster.web.trading.placing import EVENTS_MAX, learn_earlier_orders
-from quorumbook.cluster.web.venue.account_feed import AccountFeed
-from quorumbook.cluster.web.venue.past_events import past_executions
 from quorumbook.cluster.web.venue.pauses import Level, Pause
 from quorumbook.cluster.web.views.about import MS
-from quorumbook.cluster.web.views.order_views import Money, Number, Placed, placed_for
+from quorumbook.cluster.web.views.order_views import Number, Placed
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import Intent, TimeInForce
 
