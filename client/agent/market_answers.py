@@ -7,8 +7,6 @@ from quorumbook.client.agent.answers import TEXT_MAX, complement, present, untru
 from quorumbook.client.agent.web_api import ApiError, Json, WebApi
 from quorumbook.client.search_words import fold
 
-MARKETS_SHOWN: Final = 10
-"""Of each event in a search."""
 _TRADING: Final = frozenset({"open", "auction", "uncrossing", "halted"})
 _MEANINGS: Final = {
     "post_only": "Trading is paused for {}: these tools can only cancel orders.",
@@ -124,7 +122,7 @@ def short_event(event: Json, markets: list[Json], pauses: list[Json]) -> Json:
     )
 
 
-def chosen_markets(event: Json, words: list[str], *, by_closing: bool) -> list[Json]:
+def chosen_markets(event: Json, words: list[str], most: int, *, by_closing: bool) -> list[Json]:
     """Return the markets that a search shows: those that it names, and then the likeliest."""
 
     def rank(market: Json) -> tuple[int, int, bool, int, Decimal]:
@@ -138,7 +136,7 @@ def chosen_markets(event: Json, words: list[str], *, by_closing: bool) -> list[J
             -Decimal(chance),
         )
 
-    chosen = sorted(event["markets"], key=rank)[:MARKETS_SHOWN]
+    chosen = sorted(event["markets"], key=rank)[:most]
     if by_closing:
         return sorted(chosen, key=lambda one: rank(one)[2:])
     return sorted(chosen, key=lambda one: one["id"])

@@ -28,6 +28,8 @@ from quorumbook.client.agent.market_answers import (
 from quorumbook.client.agent.web_api import ApiError, Json, WebApi
 from quorumbook.client.search_words import words_of
 
+MARKETS_SHOWN: Final = 10
+"""Of each event in a search."""
 PAYOUTS_SHOWN: Final = 5
 """Beside the positions."""
 Market = Annotated[int, Field(ge=1, description="The number of a market")]
@@ -66,8 +68,9 @@ class ReadingTools:
         found = await api.get(
             "/v1/events", search=words, state=state, sort=sort, limit=limit, cursor=cursor
         )
+        wanted = words_of(words)
         chosen = [
-            (event, chosen_markets(event, words_of(words), by_closing=sort == "closing"))
+            (event, chosen_markets(event, wanted, MARKETS_SHOWN, by_closing=sort == "closing"))
             for event in found["data"]
         ]
         await _leave_out_own_prices(api, [one for _, markets in chosen for one in markets])
