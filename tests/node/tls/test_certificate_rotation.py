@@ -83,7 +83,7 @@ def test_restarted_node_reconnects_after_every_rotation_step(
             await cluster.stop(3)
             await cluster.start(3)
             await wait_until(lambda: cluster.machines[3].replica.connected_peers == [1, 2])
-            await (await cluster.leader()).propose(" ".join(step).encode() or b"certificates")
+            await cluster.commit(" ".join(step).encode() or b"certificates")
         refusals = [machine.replica.stats.refusals for machine in cluster.machines.values()]
         for node in (1, 2, 3):
             await cluster.stop(node)

@@ -21,6 +21,7 @@ from blake3 import blake3
 from quorumbook.node.consensus.raft.timing import Timing
 from quorumbook.node.consensus.replica import Replica
 
+DEADLINE = 20.0
 SNAPSHOT_EVERY = 100
 TIMING = Timing(margin_bytes=20_000, gossip=0.05)
 
@@ -135,12 +136,16 @@ class ListMachine:
         return blake3(b"\n".join(self.groups)).hexdigest()
 
     async def propose(self, group: bytes) -> int:
-        """Propose `group`, and return its position in the list once it is applied here."""
+        """Propose `group`, and return its position in the list once it is applied here.
+
+        Raises TimeoutError, because a leader that is deposed may never apply it.
+        """
         future: asyncio.Future[int] = asyncio.get_running_loop().create_future()
         self.asked[group] = future
         self.waiting.append(group)
         self.replica.schedule_pass()
-        return await future
+        async with asyncio.timeout(DEADLINE):
+            return await future
 
 
 def make_replica(

@@ -2,17 +2,17 @@
 
 import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable
-from contextlib import asynccontextmanager, suppress
+from contextlib import asynccontextmanager
 from pathlib import Path
 from typing import Any
 
 import uvloop
 
 from quorumbook.node.consensus.replica import Replica
-from tests.support.consensus.replica_process import ListMachine, make_replica
+from tests.support.consensus.replica_process import DEADLINE, ListMachine, make_replica
 from tests.support.free_ports import free_ports
 
-DEADLINE = 20.0
+__all__ = ["DEADLINE", "ThreeReplicas", "run", "three_replicas", "wait_until"]
 
 
 async def wait_until(condition: Callable[[], bool]) -> None:
@@ -20,6 +20,20 @@ async def wait_until(condition: Callable[[], bool]) -> None:
     async with asyncio.timeout(DEADLINE):
         while not condition():
             await asyncio.sleep(0.005)
+
+
+async def _is_applied_in_this_term(leader: ListMachine, group: bytes) -> bool:
+    """Propose `group`, and wait until it is applied or the leader is deposed."""
+    term = leader.replica.term
+    applied = asyncio.create_task(leader.propose(group))
+    try:
+        while not applied.done() and leader.replica.is_leader and leader.replica.term == term:
+            await asyncio.wait([applied], timeout=0.005)
+        return applied.done() and applied.result() > 0
+    finally:
+        applied.cancel()
+        if group in leader.waiting:
+            leader.waiting.remove(group)
 
 
 class ThreeReplicas:
@@ -51,13 +65,13 @@ class ThreeReplicas:
         return next(machine for machine in self.machines.values() if machine.replica.ready)
 
     async def commit(self, group: bytes) -> None:
-        """Propose a group until it is applied: a leader that is replaced meanwhile may lose it."""
-        while True:
-            leader = await self.leader()
-            with suppress(TimeoutError):
-                async with asyncio.timeout(DEADLINE / 4):
-                    await leader.propose(group)
-                    return
+        """Propose a group until it is applied: a leader that is replaced meanwhile may lose it.
+
+        So it may be applied twice. Raises TimeoutError.
+        """
+        async with asyncio.timeout(DEADLINE):
+            while not await _is_applied_in_this_term(await self.leader(), group):
+                pass
 
     async def wait_until_equal(self) -> None:
         """Wait until all nodes have applied the same."""
