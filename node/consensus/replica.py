@@ -265,6 +265,8 @@ class Replica(ReplicaStatus):
         assert self._loop is not None
         self._timer = self._loop.call_later(self._timing.heartbeat / 2, self._on_timer)
         try:
+            for peer in self._transport.still_arriving():
+                self.guard.receive_part(peer)
             self.guard.heartbeat()
             now = self._surroundings.monotonic()
             if now >= self._hinted_at:

@@ -178,6 +178,11 @@ class RecoveryResponse(NamedTuple):
 
 
 TAKING, INSTALLED, UNWANTED = 0, 1, 2
+NO_PROBE: Final = 0
+"""In an `Appended` that only says that a long message is still arriving. It asks for entry 1.
+
+Older leaders take it for a late answer, which also shows them that the follower is alive.
+"""
 
 Message = (
     Append

@@ -34,6 +34,9 @@ MAX_PENDING_CONNECTIONS = 64
 
 The oldest one is closed to make room for another.
 """
+TLS_RECORD_BYTES = 2 << 10
+"""TLS hands over only whole records. Its usual 16 KiB take longer than an election timeout on a
+link of 100 kB a second."""
 _SILENT_LOOKS = 4
 """Checks in a row without data, after which a connection is closed."""
 
@@ -179,7 +182,15 @@ class PeerConnection(asyncio.Protocol):
         elif self._plain is None:
             stream.writelines(wire.encode_frame(message))
         else:
-            stream.write(b"".join(wire.encode_frame(message)))  # Not a TLS record for each part.
+            frame = b"".join(wire.encode_frame(message))  # Not a TLS record for each part.
+            if len(frame) <= TLS_RECORD_BYTES:
+                stream.write(frame)
+            else:
+                stream.writelines(_records(frame))
+
+    def take_growth(self) -> bool:
+        """Return whether more of an incomplete message has arrived since the last call."""
+        return self._wire is not None and self._wire.take_growth()
 
     def close_if_silent(self) -> None:
         """Close the connection if no byte has arrived since the last few checks.
@@ -357,6 +368,10 @@ class PeerTransport:
         if connection is not None:
             connection.send(message)
 
+    def still_arriving(self) -> list[int]:
+        """Return the peers of which more of an incomplete message has come since the last call."""
+        return [peer for peer, one in self._connections.items() if one.take_growth()]
+
     @property
     def connected(self) -> list[int]:
         """The peers connected now."""
@@ -374,6 +389,12 @@ class PeerTransport:
         await _abort_all([one for one in self._dialled if not one.closed.is_set()])
         if self._server is not None:
             await self._server.wait_closed()
+
+
+def _records(frame: bytes) -> list[memoryview]:
+    """Return `frame` in parts, of which the TLS transport makes one record each."""
+    view = memoryview(frame)
+    return [view[at : at + TLS_RECORD_BYTES] for at in range(0, len(frame), TLS_RECORD_BYTES)]
 
 
 async def _abort_all(connections: list[PeerConnection | PeerTlsHandshake]) -> None:

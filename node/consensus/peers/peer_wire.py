@@ -55,6 +55,7 @@ class PeerWire:
         self._sent = 0
         self._received = 0
         self._buffer = bytearray()
+        self._has_grown = False
         self._offer = b""
         if channel_binding:
             self._offer = _OFFER + blake3(channel_binding).digest(length=_TLS_NAME_SIZE)
@@ -104,7 +105,13 @@ class PeerWire:
             start = end
         if start:
             del buffer[:start]
+        self._has_grown = len(buffer) > 0
         return messages
+
+    def take_growth(self) -> bool:
+        """Return whether a frame is incomplete, and bytes of it have come since the last call."""
+        has_grown, self._has_grown = self._has_grown, False
+        return has_grown
 
     def _take_short(self, start: int, size: int, messages: list[Message]) -> int:
         """Add the message at `start` of the buffer if it is complete; return where to go on."""

@@ -1,4 +1,8 @@
-"""Who leads: silence of the leader, pre-votes, votes, check-quorum and handing leadership over."""
+"""Who leads: silence of the leader, pre-votes, votes, check-quorum and handing leadership over.
+
+Section numbers are those of the Raft thesis: Diego Ongaro, "Consensus: Bridging Theory and
+Practice", 2014.
+"""
 
 from collections.abc import Callable
 from random import Random
@@ -19,9 +23,10 @@ from quorumbook.node.consensus.raft.voters import Voters
 
 
 class Election:
-    """Starts elections and answers vote requests.
+    """Starts elections and answers vote requests (section 3.4).
 
-    A node asks with a pre-vote first, so that an isolated node does not increase the term.
+    A node asks with a pre-vote first, so that an isolated node does not increase the term (section
+    9.6).
     """
 
     def __init__(
@@ -42,6 +47,10 @@ class Election:
         self._random = random
         self._voters: Voters = voters or Voters(core.number, peers)
         self._contact_at = NEVER
+        self._answered_at = NEVER
+        """When the leader's last message, or a part of one, got an answer."""
+        self._slow_until = NEVER
+        """Until when the link from the leader counts as slow."""
         self._pre_votes: set[int] = set()
         self._pre_term = 0
         self._votes: set[int] = set()
@@ -68,11 +77,30 @@ class Election:
 
     def record_leader_contact(self) -> None:
         """Record that the leader of the current term is alive."""
+        self._answered_at = self._now()
+        self._postpone(self._answered_at)
+
+    def record_part_from_leader(self) -> bool:
+        """Record that more of a message has arrived; return whether the leader must be told.
+
+        That is when two heartbeats are overdue, which shows that the link is slow.
+        """
         now = self._now()
+        is_overdue = now - self._answered_at >= 2 * self._timing.heartbeat
+        if is_overdue:
+            self._answered_at = now
+            self._slow_until = now + self._timing.slow_link_memory
+        self._postpone(now)
+        return is_overdue
+
+    def _postpone(self, now: float) -> None:
         self._contact_at = now
         self._defer_until = now + self._timing.wrong_clock_delay
         self._pre_term = 0
-        self.deadline = now + self._patience
+        self.deadline = now + self._patience + self._grace(self._slow_until, now)
+
+    def _grace(self, slow_until: float, now: float) -> float:
+        return self._timing.slow_link_grace if now < slow_until else 0.0
 
     def record_lost_connection(self, peer: int) -> None:
         """Count a leader whose connection has closed as silent already: its process may have ended.
@@ -82,6 +110,7 @@ class Election:
         """
         if peer != self._core.leader:
             return
+        self._slow_until = NEVER
         silent_since = self._now() - self._timing.election_least
         self._contact_at = min(self._contact_at, silent_since)
         self.deadline = min(self.deadline, silent_since + self._patience)
@@ -117,8 +146,13 @@ class Election:
         return self._voters.is_majority([one.peer for one in self._electors() if one.peer in peers])
 
     def _check_quorum(self, now: float) -> None:
+        """Step down if no majority has answered for an election timeout (section 6.2)."""
         least = now - self._timing.election_most
-        heard = [one.peer for one in self._voters.others if one.last_answer_at > least]
+        heard = [
+            one.peer
+            for one in self._voters.others
+            if one.last_answer_at + self._grace(one.slow_until, now) > least
+        ]
         if not self._voters.is_majority(heard):
             self._core.step_down()
         elif self.transferring_to is not None:
@@ -140,7 +174,11 @@ class Election:
                 self._outbound.send_when_durable(progress.peer, message)
 
     def receive_pre_vote_request(self, peer: int, message: PreVoteRequest) -> None:
-        """Answer whether `peer` would get our vote. It does not while we hear a leader."""
+        """Answer whether `peer` would get our vote. It does not while we hear a leader.
+
+        Section 4.2.3 applies that rule to votes. Here it holds for pre-votes only (section 9.6), so
+        a transfer of the leadership needs no exception.
+        """
         journal = self._core.journal
         fresh = (message.last_term, message.last_index) >= (journal.last_term, journal.last_index)
         silent = self._now() - self._contact_at >= self._timing.election_least
@@ -185,7 +223,10 @@ class Election:
             self._outbound.send_when_durable(progress.peer, message)
 
     def receive_vote_request(self, peer: int, message: VoteRequest) -> None:
-        """Vote for `peer` if Raft and our own state allow it."""
+        """Vote for `peer` if our own state allows it, and Raft does (sections 3.4 and 3.6.1).
+
+        The vote is sent when it is on the disk (section 3.8).
+        """
         term = self._core.term
         if message.term < term:
             self._outbound.send_when_durable(peer, NewerTerm(term))
@@ -213,7 +254,8 @@ class Election:
     def transfer(self, peer: int | None) -> bool:
         """Start to transfer the leadership to `peer`, or to the most up-to-date voter that stays.
 
-        Return whether a node can take it.
+        Return whether a node can take it. As in section 3.10, the leader proposes nothing more,
+        sends `TimeoutNow` once that node has its log, and gives up after an election timeout.
         """
         candidates = [
             progress

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from quorumbook.node.consensus.errors import LogContradictionError
 from quorumbook.node.consensus.journal.journal import Journal
 from quorumbook.node.consensus.peers.outbound import Outbound
-from quorumbook.node.consensus.peers.peer_messages import Append, Appended
+from quorumbook.node.consensus.peers.peer_messages import NO_PROBE, Append, Appended
 from quorumbook.node.consensus.raft.peer_progress import Progress
 from quorumbook.node.consensus.raft.raft_core import RaftCore
 from quorumbook.node.consensus.raft.spare_followers import SpareFollowers
@@ -16,7 +16,9 @@ from quorumbook.node.consensus.raft.voters import Voters
 class LogReplication:
     """Sends entries to peers and counts their acknowledgements.
 
-    Entries are pipelined, within a window for each peer.
+    Entries are pipelined, within a window for each peer (Raft thesis, section 10.2.2). No timer
+    sends them again: a connection loses nothing, however slow it is. If the peer has dropped
+    entries, it refuses the next heartbeat, which names the last entry sent.
     """
 
     def __init__(
@@ -85,7 +87,6 @@ class LogReplication:
         return progress.connected and (
             (progress.next_index <= self._journal.last_index and not self._may_wait(progress))
             or now - progress.sent_at >= self._timing.heartbeat
-            or self._is_stuck(progress, now)
         )
 
     def send(self, progress: Progress, now: float) -> None:
@@ -94,8 +95,6 @@ class LogReplication:
         Send a heartbeat if one is due. Both contain the commit index, which alone is no reason to
         send.
         """
-        if self._is_stuck(progress, now):
-            self._resend(progress, now)
         if progress.transfer is not None or self.needs_snapshot(progress):
             if now - progress.sent_at >= self._timing.heartbeat:
                 # It names the leader and claims nothing about the log.
@@ -105,11 +104,9 @@ class LogReplication:
         sent = False
         while self._may_send(progress):
             sent = True
-            entries, size = self._gather(progress.next_index)
+            entries, size = self._gather(progress.next_index, self._message_size(progress))
             previous = progress.next_index - 1
             self._send(progress, previous, self._journal.term_at(previous), entries, commit)
-            if not progress.in_flight:
-                progress.progress_at = now
             progress.in_flight.append((progress.next_index, entries[-1][1], size))
             progress.next_index = entries[-1][1] + 1
             progress.in_flight_bytes += size
@@ -142,18 +139,24 @@ class LogReplication:
         if progress.next_index > self._journal.last_index:
             return False
         if progress.probing:
-            return not progress.in_flight
-        return progress.in_flight_bytes < self._timing.window_bytes
+            # A larger entry waits until the peer has accepted a heartbeat.
+            entry = self._journal.entries[progress.next_index - self._journal.base_index]
+            return not progress.in_flight and len(entry[0]) <= self._timing.probe_bytes
+        return progress.in_flight_bytes < min(self._timing.window_bytes, progress.window.size)
 
-    def _gather(self, first: int) -> tuple[list[tuple[bytes, int, int]], int]:
-        """Return entries from `first` on that fit one message, at least one, and their size."""
+    def _message_size(self, progress: Progress) -> int:
+        most = self._timing.probe_bytes if progress.probing else progress.window.message_size
+        return min(most, self._timing.frame_bytes)
+
+    def _gather(self, first: int, most: int) -> tuple[list[tuple[bytes, int, int]], int]:
+        """Return entries from `first` on that fit `most` bytes, at least one, and their size."""
         entries = self._journal.entries
         start = first - self._journal.base_index
         size = 0
         at = start
         while at < len(entries):
             size_next = size + len(entries[at][0]) + 16
-            if at > start and size_next > self._timing.frame_bytes:
+            if at > start and size_next > most:
                 break
             size = size_next
             at += 1
@@ -175,15 +178,6 @@ class LogReplication:
         )
         self._outbound.send_now(progress.peer, message)
 
-    def _is_stuck(self, progress: Progress, now: float) -> bool:
-        """Return whether the peer has acknowledged nothing for too long."""
-        return bool(progress.in_flight) and now - progress.progress_at > self._timing.retry
-
-    def _resend(self, progress: Progress, now: float) -> None:
-        self.rewinds += 1
-        progress.progress_at = now
-        progress.rewind(max(progress.match_index + 1, progress.in_flight[0][0]))
-
     def receive(self, progress: Progress, message: Appended) -> None:
         """Process a follower's answer in the current term."""
         now = self._now()
@@ -204,8 +198,11 @@ class LogReplication:
                 f"our log ends at {self._journal.last_index}"
             )
         if message.probe == progress.probe:
-            progress.acknowledge(message.next_index)
-        progress.progress_at = now
+            progress.acknowledge(message.next_index, now)
+        elif message.probe == NO_PROBE:
+            progress.slow_until = now + self._timing.slow_link_memory
+            if progress.transfer is not None:
+                progress.transfer.progress_at = now
         if progress.hold_index is not None and matched > progress.hold_index:
             # The remaining entries are on their way.
             caught_up = progress.next_index > self._journal.last_index
@@ -217,7 +214,7 @@ class LogReplication:
     def count(self) -> None:
         """Report to the core what a quorum has stored durably.
 
-        This node counts only up to what its own disk has.
+        This node counts only up to what its own disk has (Raft thesis, section 10.2.1).
         """
         matches = [self._journal.synced_index]
         for progress in self._counted_peers():

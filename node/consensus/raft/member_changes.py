@@ -1,4 +1,8 @@
-"""The leader's side of member changes: when a list may be appended, and which comes next."""
+"""The leader's side of member changes: when a list may be appended, and which comes next.
+
+Section numbers are those of the Raft thesis (see `election`). Voters change one at a time, as in
+section 4.1, and never by joint consensus.
+"""
 
 from collections.abc import Callable
 from typing import Final
@@ -101,12 +105,15 @@ class MemberChanges:
         )
 
     def _has_committed_in_term(self) -> bool:
-        """Until then, an earlier leader's list may still win, and differ from ours by two."""
+        """Until then, an earlier leader's list may still win, and differ from ours by two.
+
+        Section 4.1 lacks this condition. The script `rival-lists` shows why it is needed.
+        """
         core = self._core
         return core.journal.term_at(core.commit_index) == core.term
 
     def _last_list_is_committed(self) -> bool:
-        """Only the majorities of neighbouring lists are sure to overlap."""
+        """Only the majorities of neighbouring lists are sure to overlap (section 4.1)."""
         return self._history.newest_index <= self._core.commit_index
 
     def _majority_answers(self, following: Membership) -> bool:
@@ -130,7 +137,10 @@ class MemberChanges:
         self._core.propose(MEMBERS + following.encode())
 
     def _hand_over(self, following: Membership) -> None:
-        """Ask the voters that stay to lead, by turns: one may decline, if its clock is off."""
+        """Ask the voters that stay to lead, by turns: one may decline, if its clock is off.
+
+        A leader never removes itself. This is the first of the two ways in section 4.2.2.
+        """
         staying = [one for one in following.voters if one in following.final_voters]
         able = [one for one in staying if self._answers(one)]
         now = self._now()
@@ -143,6 +153,11 @@ class MemberChanges:
     # Catching up.
 
     def _count_round(self) -> None:
+        """Count the rounds in which each learner kept up.
+
+        New nodes catch up in rounds before they vote (section 4.2.1). Here a round has a fixed
+        length, and a slow learner is waited for until an operator cancels the change.
+        """
         now = self._now()
         if now < self._round_ends:
             return

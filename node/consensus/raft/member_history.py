@@ -8,7 +8,10 @@ from quorumbook.node.membership.member_list import Membership, decode_membership
 
 
 class MemberHistory:
-    """A list counts from the moment that its entry is appended, until that entry is cut."""
+    """A list counts from the moment that its entry is appended, until that entry is cut.
+
+    That is the rule of section 4.1 of the Raft thesis.
+    """
 
     def __init__(self, first: Membership) -> None:
         """Use `first` while neither snapshot nor log has a list."""

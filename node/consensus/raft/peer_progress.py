@@ -3,6 +3,7 @@
 from collections import deque
 
 from quorumbook.node.consensus.raft.outgoing_transfer import OutgoingTransfer
+from quorumbook.node.consensus.raft.send_window import SendWindow
 
 NEVER = -1e9
 
@@ -25,6 +26,8 @@ class Progress:
         """The peer has lost its disk: its messages do not count towards a quorum."""
         self.last_answer_at = NEVER
         """When it last answered in the current term."""
+        self.slow_until = NEVER
+        """Until when its link counts as slow."""
         self.next_index = 1
         self.match_index = 0
         """The peer has stored our entries durably up to this index."""
@@ -36,7 +39,7 @@ class Progress:
         self.in_flight: deque[tuple[int, int, int]] = deque()
         """(first index, last index, bytes) of each message of entries not yet acknowledged."""
         self.in_flight_bytes = 0
-        self.progress_at = NEVER
+        self.window = SendWindow()
         self.sent_at = NEVER
         self.commit_sent = 0
         self.read_number = 0
@@ -54,6 +57,7 @@ class Progress:
         peer is asked first: it may have loaded a snapshot meanwhile.
         """
         self.connected = True
+        self.window = SendWindow()
         self.rewind((self.match_index or last_index) + 1)
 
     def disconnect(self, now: float) -> None:
@@ -64,6 +68,7 @@ class Progress:
         """
         self.connected = False
         self.disconnected_at = now
+        self.slow_until = NEVER
 
     def start_term(self, next_index: int, now: float) -> None:
         """Start over as the leader of a new term."""
@@ -72,6 +77,7 @@ class Progress:
         self.read_number = 0
         self.last_answer_at = now
         self.hold_index = None
+        self.window = SendWindow()
         self.rewind(next_index)
 
     def rewind(self, next_index: int) -> None:
@@ -80,16 +86,18 @@ class Progress:
         Answers to earlier messages are ignored.
         """
         self.next_index = max(1, next_index)
-        self.probe = (self.probe + 1) & 0xFFFFFFFF
+        self.probe = self.probe % 0xFFFFFFFF + 1  # Never `NO_PROBE`.
         self.probing = True
         self.in_flight.clear()
         self.in_flight_bytes = 0
         self.sent_at = NEVER
         self.commit_sent = 0
 
-    def acknowledge(self, next_index: int) -> None:
+    def acknowledge(self, next_index: int, now: float) -> None:
         """Record that everything before `next_index` has arrived."""
         self.probing = False
         self.next_index = max(self.next_index, next_index)
         while self.in_flight and self.in_flight[0][1] < next_index:
-            self.in_flight_bytes -= self.in_flight.popleft()[2]
+            size = self.in_flight.popleft()[2]
+            self.in_flight_bytes -= size
+            self.window.acknowledge(size, now)

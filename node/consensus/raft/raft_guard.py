@@ -15,6 +15,7 @@ from typing import Any
 from quorumbook.node.consensus.peers.member_lists import MemberLists
 from quorumbook.node.consensus.peers.outbound import Outbound
 from quorumbook.node.consensus.peers.peer_messages import (
+    NO_PROBE,
     Append,
     Appended,
     Gossip,
@@ -240,6 +241,17 @@ class RaftGuard:
                 handle(progress, message)
             return
         self._others[kind](progress, message)
+
+    def receive_part(self, peer: int) -> None:
+        """Count a part of a long message from the leader as a heartbeat.
+
+        On a slow link, the real heartbeats wait behind that message for seconds.
+        """
+        if peer != self.core.leader or not self.rules.may_take_part(peer):
+            return
+        if self.election.record_part_from_leader():
+            answer = Appended(self.core.term, NO_PROBE, 1, True, self.recovery.active)  # noqa: FBT003 - a tuple
+            self.outbound.send_when_term_durable(peer, answer)
 
     def _check_leader_term(self, peer: int, term: int) -> bool:
         """Return whether a leader's message has the current or a newer term."""

@@ -1,6 +1,6 @@
 """Linearizable reads without writing to the log.
 
-The commit index, once a quorum confirmed who leads.
+The commit index, once a quorum confirmed who leads (Raft thesis, section 6.4).
 """
 
 from collections import deque

@@ -33,8 +33,10 @@ class RecoveryMode:
         self._outbound = outbound
         self._timing = timing
         self._now = now
-        self._ask_at = now() + 2 * timing.election_most
-        self._nonce = 0
+        started_at = now()
+        self._ask_at = started_at + 2 * timing.election_most
+        self._nonce = self._nonce_before = int(started_at * 1e9)
+        """From the clock, so that an answer to an earlier process does not count."""
         self._mark: tuple[int, int] | None = None
 
     def heartbeat(self) -> None:
@@ -55,6 +57,9 @@ class RecoveryMode:
             self._outbound.send_now(core.leader, RecoveryRequest(self._nonce))
 
     def receive_answer(self, message: RecoveryResponse) -> None:
-        """Store the mark from the leader of the current term."""
-        if message.nonce == self._nonce and message.term == self._core.term:
+        """Store the mark from the leader of the current term.
+
+        Any request of this process counts: on a slow link, it has asked again by then.
+        """
+        if self._nonce_before < message.nonce <= self._nonce and message.term == self._core.term:
             self._mark = (message.term, message.commit)

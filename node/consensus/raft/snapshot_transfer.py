@@ -110,11 +110,10 @@ class SnapshotSender:
         copy = transfer.copy
         if copy is None:
             return
-        window = self._timing.chunk_bytes * self._timing.chunk_window
+        window = min(self._timing.chunk_bytes * self._timing.chunk_window, progress.window.size)
+        chunk_size = min(self._timing.chunk_bytes, progress.window.message_size)
         while transfer.sent < copy.size and transfer.sent - transfer.taken < window:
-            data = copy.read(
-                transfer.sent, min(self._timing.chunk_bytes, copy.size - transfer.sent)
-            )
+            data = copy.read(transfer.sent, min(chunk_size, copy.size - transfer.sent))
             chunk = SnapshotChunk(self._core.term, transfer.number, transfer.sent, data)
             transfer.sent += len(data)
             self.sent_bytes += len(data)
@@ -127,7 +126,9 @@ class SnapshotSender:
             return
         transfer.progress_at = self._now()
         if message.state == TAKING:
-            transfer.taken = max(transfer.taken, message.offset)
+            taken = max(transfer.taken, message.offset)
+            progress.window.acknowledge(taken - transfer.taken, transfer.progress_at)
+            transfer.taken = taken
             self._send_chunks(progress, transfer)
             return
         self.cancel(progress)

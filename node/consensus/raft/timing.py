@@ -12,6 +12,10 @@ class Timing:
     election_least: float = 0.15
     election_most: float = 0.30
     """Time without a leader before a follower asks for votes: a random value between the two."""
+    slow_link_grace: float = 1.5
+    """More silence that leader and follower allow on a slow link: TCP must repeat lost packets."""
+    slow_link_memory: float = 5.0
+    """For which a link counts as slow after a message took longer than two heartbeats."""
     wrong_clock_delay: float = 3.0
     """Time that others have to take the leadership if this node's clock is off.
 
@@ -22,7 +26,7 @@ class Timing:
     gossip: float = 0.1
     """Between two exchanges of clock and digest."""
     retry: float = 1.0
-    """Without progress of a peer before everything unacknowledged is sent to it again."""
+    """Between two attempts to send a snapshot to a peer."""
     handshake: float = 2.0
     """For a connection to authenticate."""
     silence_timeout: float = 3.0
@@ -44,8 +48,10 @@ class Timing:
     """Of applying entries before the loop gets to breathe."""
     frame_bytes: int = 1 << 20
     """Of entries in one message, unless a single entry is larger."""
+    probe_bytes: int = 4 << 10
+    """Of entries in a message that the peer may refuse, because its log is unknown."""
     window_bytes: int = 16 << 20
-    """Of entries sent to a peer and not acknowledged."""
+    """Of entries sent to a peer and not acknowledged. `SendWindow` allows less on a slow link."""
     chunk_bytes: int = 256 << 10
     """Of a snapshot in one message."""
     chunk_window: int = 8

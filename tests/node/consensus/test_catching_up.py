@@ -179,19 +179,3 @@ def test_log_retention_for_a_disconnected_peer_is_limited_by_time_and_size() -> 
             harness.now += timing.hold_seconds + 1
         commit_and_compact(harness, 10)
         assert harness.journal.base_index == harness.core.commit_index
-
-
-def test_entries_are_resent_to_a_peer_without_progress() -> None:
-    harness = GuardHarness()
-    harness.win_election()
-    harness.sync()
-    harness.take_sent(Append)
-    harness.guard.receive(2, accepted(harness, 2, harness.journal.last_index))
-    harness.core.propose(GROUP)
-    harness.sync()
-    assert any(message.entries for peer, message in harness.take_sent(Append) if peer == 2)
-
-    harness.now += 1.1
-    harness.guard.advance()
-
-    assert any(message.entries for peer, message in harness.take_sent(Append) if peer == 2)

@@ -4,7 +4,8 @@ import asyncio
 import gc
 import ssl
 from collections.abc import Awaitable, Callable
-from contextlib import suppress
+from contextlib import closing, suppress
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -14,7 +15,7 @@ import uvloop
 from quorumbook.cluster.local.certificates import Signer, make_authority
 from quorumbook.node.consensus.errors import ConsensusError
 from quorumbook.node.consensus.peers.peer_tls import PeerTlsHandshake
-from quorumbook.node.consensus.peers.peer_transport import MAX_PENDING_CONNECTIONS
+from quorumbook.node.consensus.peers.peer_transport import MAX_PENDING_CONNECTIONS, TLS_RECORD_BYTES
 from quorumbook.node.consensus.replica import Replica
 from quorumbook.node.tls.files import peer_name
 from tests.support.consensus.replica_process import TIMING
@@ -63,12 +64,52 @@ async def ended(reader: asyncio.StreamReader) -> None:
 
 def test_small_and_maximum_size_entries_replicate_over_tls(tmp_path: Path) -> None:
     async def scenario(cluster: TlsReplicas) -> None:
-        leader = await cluster.leader()
-        await leader.propose(b"small")
+        await cluster.commit(b"small")
         await cluster.start(3)
-        await leader.propose(b"x" * (8 << 20))
+        await cluster.commit(b"x" * (8 << 20))
         await cluster.wait_until_equal()
-        assert len(cluster.machines[3].groups) == 2
+        assert {len(group) for group in cluster.machines[3].groups} == {5, 8 << 20}
+
+    run(scenario, tmp_path)
+
+
+def test_leader_stays_while_an_entry_crosses_a_slow_link_once(tmp_path: Path) -> None:
+    """The entry takes two seconds, twice the election timeout, and a majority needs it."""
+    timing = replace(TIMING, election_least=0.7, election_most=1.0)
+    entry = b"x" * 200_000
+    records: list[int] = []
+
+    async def copy_slowly(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        with suppress(OSError, asyncio.IncompleteReadError), closing(writer):
+            while header := await reader.readexactly(5):
+                record = await reader.readexactly(int.from_bytes(header[3:]))
+                records.append(len(record))
+                await asyncio.sleep(len(record) / 100_000)
+                writer.write(header + record)
+
+    async def scenario(cluster: TlsReplicas) -> None:
+        direct = cluster.ports[0]
+
+        async def relay(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+            back, on = await asyncio.open_connection("127.0.0.1", direct)
+            await asyncio.gather(copy_slowly(reader, on), copy_slowly(back, writer))
+
+        await cluster.stop(1)
+        await cluster.stop(2)
+        await cluster.start(1, timing=timing)
+        server = await asyncio.start_server(relay, "127.0.0.1", 0)
+        cluster.ports[0] = server.sockets[0].getsockname()[1]
+        await cluster.start(2, timing=timing)
+        leader = await cluster.leader()
+        term = leader.replica.term
+        records.clear()
+        await leader.propose(entry)
+        await cluster.wait_until_equal()
+        server.close()
+
+        assert (leader.replica.is_leader, leader.replica.term) == (True, term)
+        assert len(entry) < sum(records) < 2 * len(entry)
+        assert max(records) == TLS_RECORD_BYTES + 17  # With its type and its tag.
 
     run(scenario, tmp_path)
 
@@ -105,7 +146,7 @@ def test_direct_connections_drop_the_keyed_hash_and_relayed_ones_keep_it(tmp_pat
         third = await cluster.start(3)
         cluster.ports[0] = direct
         await wait_until(lambda: relies_on_tls(third) == {1: False, 2: True})
-        await (await cluster.leader()).propose(b"on both kinds of connection")
+        await cluster.commit(b"on both kinds of connection")
         await cluster.wait_until_equal()
         assert relies_on_tls(third) == {1: False, 2: True}
         server.close()
@@ -137,7 +178,7 @@ def test_node_with_an_invalid_certificate_is_refused_with_the_reason(
         await wait_until(lambda: refused.stats.refusals["certificate"] > 0)
         assert cluster.machines[1].replica.stats.refusals["certificate"] > 0
         assert refused.connected_peers == []
-        await (await cluster.leader()).propose(b"without it")
+        await cluster.commit(b"without it")
 
     run(scenario, tmp_path)
 
