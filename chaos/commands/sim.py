@@ -20,7 +20,13 @@ from quorumbook.chaos.report.target import TARGET_FILE
 from quorumbook.chaos.simulation.campaign import Tally, WorkerDiedError, run_cases
 from quorumbook.chaos.simulation.cases import Cases
 from quorumbook.chaos.simulation.faults.members import COMPLETED, LEADER_FAULTS
-from quorumbook.chaos.simulation.faults.registry import FAULTS, MEMBER_CHANGES, PLANNED, FaultKind
+from quorumbook.chaos.simulation.faults.registry import (
+    FAULTS,
+    MEMBER_CHANGES,
+    ON_REQUEST,
+    PLANNED,
+    FaultKind,
+)
 from quorumbook.chaos.simulation.invariants.registry import INVARIANTS
 from quorumbook.chaos.simulation.quiet_logs import silence
 from quorumbook.chaos.simulation.rolling_upgrade import FAULTS as UPGRADES
@@ -141,6 +147,7 @@ def _list_faults() -> None:
     groups = {
         "": _described(FAULTS),
         "\nin every fifth seed, or in all if --faults names one:\n": _described(MEMBER_CHANGES),
+        "\nonly if --faults names it:\n": _described(ON_REQUEST),
         "\nin most of these changes:\n": LEADER_FAULTS,
         "\nof their own accord, in every fourth seed:\n": {**UPGRADES, **FAULTS_OF_CHAINS},
     }

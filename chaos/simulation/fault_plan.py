@@ -4,7 +4,7 @@ from collections.abc import Collection
 from random import Random
 from typing import NamedTuple
 
-from quorumbook.chaos.simulation.faults.registry import FAULTS, MEMBER_CHANGES
+from quorumbook.chaos.simulation.faults.registry import FAULTS, KINDS, MEMBER_CHANGES
 
 _FIRST_MS = 350.0
 """Time without faults in most runs, for the first election and the first logins.
@@ -27,12 +27,13 @@ class PlannedFault(NamedTuple):
 def draw_plan(
     seed: int, seconds: float, kinds: Collection[str] | None = None
 ) -> list[PlannedFault]:
-    """Draw the faults of a run of `seconds`, of all kinds or only of `kinds`."""
+    """Draw the faults of a run of `seconds`, of the usual kinds or only of `kinds`."""
     random = Random(seed ^ 0x5EED_FA17)
-    names = [name for name in FAULTS if kinds is None or name in kinds]
+    wanted = FAULTS if kinds is None else kinds
+    names = [name for name in KINDS if name in wanted and name not in MEMBER_CHANGES]
     if not names:
         return []
-    weights = [FAULTS[name].weight for name in names]
+    weights = [KINDS[name].weight for name in names]
     spacing_ms = random.choice((60.0, 120.0, 240.0))
     at_ms = _FIRST_MS if random.random() < 0.8 else 0.0
     plan: list[PlannedFault] = []

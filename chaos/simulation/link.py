@@ -25,6 +25,8 @@ class LinkFault(NamedTuple):
     """The chance that a packet must be sent again, 200 ms later."""
     note_effect: Callable[[], None] = _ignore_effect
     """Called whenever it has delayed or dropped something."""
+    bytes_per_second: int = 0
+    """The most that the link carries; 0 for no limit."""
 
 
 CUT = LinkFault(cut=True)
@@ -35,7 +37,7 @@ class Link:
 
     Messages may only overtake each other on different connections, because streams keep their
     order. Several faults may affect a link: it is interrupted while one of them says so, as slow as
-    all together, and loses as many as the worst.
+    all together, and loses as many and carries as little as the worst.
     """
 
     def __init__(self, scheduler: Scheduler, random: Random) -> None:
@@ -47,6 +49,18 @@ class Link:
         self._suffered = 0
         self.cut = False
         """Whether a fault interrupts it now."""
+        self.bytes_per_second = 0
+        """The most that it carries now; 0 for no limit."""
+        self._busy_until_ns = 0
+
+    def occupy(self, size: int) -> int:
+        """Take a limited link for `size` bytes, after earlier ones; return when they have left."""
+        begin_ns = max(self._busy_until_ns, self._scheduler.now_ns)
+        self._busy_until_ns = begin_ns + size * 1_000_000_000 // self.bytes_per_second
+        for fault in self._faults.values():
+            if fault.bytes_per_second:
+                fault.note_effect()
+        return self._busy_until_ns
 
     def arrival_ns(self) -> int:
         """Draw when something sent now arrives."""
@@ -88,7 +102,7 @@ class Link:
         """Apply `fault` until the returned action is called. Other faults are not affected."""
         self._suffered = number = self._suffered + 1
         self._faults[number] = fault
-        self.cut |= fault.cut
+        self._combine_faults()
 
         def end() -> None:
             if self._faults.pop(number, None) is not None:
@@ -101,9 +115,15 @@ class Link:
         self._faults.clear()
         self._let_go()
 
+    def _combine_faults(self) -> None:
+        faults = self._faults.values()
+        self.cut = any(fault.cut for fault in faults)
+        limits = [fault.bytes_per_second for fault in faults if fault.bytes_per_second]
+        self.bytes_per_second = min(limits, default=0)
+
     def _let_go(self) -> None:
         """Unless a fault still interrupts the link, deliver what was held, in order."""
-        self.cut = any(fault.cut for fault in self._faults.values())
+        self._combine_faults()
         if self.cut:
             return
         held, self._held = self._held, deque()

@@ -8,7 +8,7 @@ from quorumbook.chaos.simulation.committed_log import Applied
 from quorumbook.chaos.simulation.members.member_probes import attach_member_probes
 from quorumbook.chaos.simulation.world import ViolationError, World
 from quorumbook.node.consensus.errors import ConsensusError, WireError
-from quorumbook.node.consensus.peers.peer_messages import Appended, Message, Vote
+from quorumbook.node.consensus.peers.peer_messages import Append, Appended, Message, Vote
 from quorumbook.node.consensus.raft.raft_core import LEADER
 
 if TYPE_CHECKING:
@@ -19,13 +19,13 @@ _PROMISES: Final = (Appended, Vote)
 
 
 def attach_probes(world: World, host: Host, node: Assembly) -> None:
-    """Report a starting node's roles, promises, applied groups, refusals and timestamps.
+    """Report a starting node's roles, messages, applied groups, refusals and timestamps.
 
     The node supports the rules of its host's program only.
     """
     _limit_rules(host, node)
     _watch_roles(world, host, node)
-    _watch_promises(world, host, node)
+    _watch_messages(world, host, node)
     _watch_applies(world, host, node)
     _watch_refusals(world, host, node)
     _watch_stamps(world, host, node)
@@ -57,13 +57,15 @@ def _watch_roles(world: World, host: Host, node: Assembly) -> None:
     node.replica._core.on_state = state_changed
 
 
-def _watch_promises(world: World, host: Host, node: Assembly) -> None:
+def _watch_messages(world: World, host: Host, node: Assembly) -> None:
     outbound = node.replica.guard.outbound
     send = outbound.send_now
 
     def sent(peer: int, message: Message) -> None:
         if type(message) in _PROMISES:
             world.watch("promised", host, peer, message)
+        elif type(message) is Append and message.entries:
+            world.watch("sent_entries", host, peer, message)
         send(peer, message)
 
     outbound.send_now = sent

@@ -14,11 +14,11 @@ from quorumbook.chaos.simulation.chain.root_vault import small_chunks
 from quorumbook.chaos.simulation.cluster import Cluster
 from quorumbook.chaos.simulation.fault_plan import PlannedFault, draw_changes, draw_plan
 from quorumbook.chaos.simulation.faults.injection import Injection
-from quorumbook.chaos.simulation.faults.registry import MEMBER_CHANGES, PLANNED
+from quorumbook.chaos.simulation.faults.registry import KINDS, MEMBER_CHANGES
 from quorumbook.chaos.simulation.invariants.registry import INVARIANTS
 from quorumbook.chaos.simulation.scripts.registry import SCRIPTS
-from quorumbook.chaos.simulation.scripts.script import PATIENT
 from quorumbook.chaos.simulation.world import START_NS, ViolationError
+from quorumbook.node.consensus.raft.timing import Timing
 
 LEAST_SECONDS: Final = 0.6
 MOST_SECONDS: Final = 1.4
@@ -27,6 +27,8 @@ SEEDS_PER_CHANGING: Final = 5
 _CHANGING_SECONDS: Final = 0.4
 """Such a seed injects faults for so much longer."""
 _ENDS_OF_LEADERS: Final = ("kill-leader", "power-loss-leader")
+_ON_SLOW_LINKS: Final = Timing(margin_bytes=4_000, probe_bytes=100)
+"""Real windows, but most entries are too large for a probe, and snapshots are needed soon."""
 REST_SECONDS: Final = 12.0
 """Time after the end of all faults within which progress is required."""
 
@@ -58,6 +60,13 @@ class Case(NamedTuple):
         if self.kinds is not None:
             return any(kind in MEMBER_CHANGES for kind in self.kinds)
         return (self.seed + 1) % SEEDS_PER_CHANGING == 0
+
+    @property
+    def timing(self) -> Timing | None:
+        """The times and sizes of the nodes; None lets the seed decide."""
+        if self.script:
+            return SCRIPTS[self.script].timing
+        return _ON_SLOW_LINKS if "slow-link" in (self.kinds or ()) else None
 
     @property
     def duration(self) -> float:
@@ -134,13 +143,12 @@ def run_case(
     gc.disable()  # Dead processes must not wake up to be collected in the middle of a run.
     cluster: Cluster | None = None
     try:
-        timing = PATIENT if case.script else None
         cluster = Cluster(
             case.seed,
             case.nodes,
-            INVARIANTS,
+            INVARIANTS + (SCRIPTS[case.script].invariants if case.script else ()),
             record=record,
-            timing=timing,
+            timing=case.timing,
             changes_members=case.changes_members,
         )
         on_cluster(cluster)
@@ -193,7 +201,7 @@ def _schedule(cluster: Cluster, plan: list[PlannedFault]) -> dict[str, int]:
             cluster.leaders_ended_at_ns.append(cluster.scheduler.now_ns)
 
     def injection(planned: PlannedFault) -> None:
-        PLANNED[planned.kind].inject(Injection(cluster, planned.kind, planned.fault_seed, count))
+        KINDS[planned.kind].inject(Injection(cluster, planned.kind, planned.fault_seed, count))
 
     for planned in plan:
         at_ns = START_NS + round(planned.at_ms * 1e6)
@@ -244,5 +252,5 @@ def kinds_named(names: Collection[str]) -> tuple[str, ...]:
     Raises KeyError.
     """
     for name in names:
-        PLANNED[name]
-    return tuple(name for name in PLANNED if name in names)
+        KINDS[name]
+    return tuple(name for name in KINDS if name in names)

@@ -27,7 +27,7 @@ _SMALL = Timing(
     margin_bytes=400,
     group_bytes=4_096,
 )
-_LARGE = Timing(margin_bytes=64 << 10)
+_LARGE = Timing(margin_bytes=64 << 10, probe_bytes=1 << 20)
 _OPERATOR = SigningKey(b"operator of a simulated venue".ljust(32, b"."))
 
 

@@ -12,6 +12,7 @@ from quorumbook.chaos.simulation.scheduler import Action, Scheduler
 from quorumbook.chaos.simulation.virtual_loop import VirtualLoop
 
 _HIGH_WATER_BYTES = 64 << 10
+_PACKET_BYTES = 1_448
 END = b""
 """In place of data: the other end has closed."""
 
@@ -66,6 +67,8 @@ class VirtualStream(asyncio.Transport):
         self._protocol: asyncio.Protocol | None = None
         self._closing = False
         self._unsent: list[bytes] = []
+        self._queued: deque[bytes] = deque()
+        """Packets that wait for a link with a limited rate. They end with the process."""
         self._unread_bytes = 0
         """Bytes written here that the other end has not read."""
         self._last_arrival_ns = 0
@@ -142,7 +145,7 @@ class VirtualStream(asyncio.Transport):
         if self._closing:
             return
         self._closing = True
-        self._unsent.clear()
+        self._drop_unsent()
         self._send_reset()
         self.loop.call_soon(self._ended, None)
 
@@ -166,6 +169,27 @@ class VirtualStream(asyncio.Transport):
     def _send(self, segment: bytes) -> None:
         if segment is END and self._unsent:
             self._depart()
+        if not self._link.bytes_per_second and not self._queued:
+            self._carry(segment)
+            return
+        was_idle = not self._queued
+        starts = range(0, len(segment), _PACKET_BYTES)
+        self._queued.extend([segment[at : at + _PACKET_BYTES] for at in starts] or [END])
+        if was_idle:
+            self._send_queued()
+
+    def _send_queued(self) -> None:
+        while self._queued and not self._link.bytes_per_second:
+            self._carry(self._queued.popleft())
+        if self._queued:
+            self._network.scheduler.at(self._link.occupy(len(self._queued[0])), self._packet_left)
+
+    def _packet_left(self) -> None:
+        if self._queued:
+            self._carry(self._queued.popleft())
+            self._send_queued()
+
+    def _carry(self, segment: bytes) -> None:
         self._network.segments += 1
         self._last_arrival_ns = self._link.carry(
             partial(self.peer.arrive, segment), self._last_arrival_ns
@@ -227,6 +251,10 @@ class VirtualStream(asyncio.Transport):
 
     # The end.
 
+    def _drop_unsent(self) -> None:
+        self._unsent.clear()
+        self._queued.clear()
+
     def reset(self) -> None:
         """Reset the connection at both ends; data in flight is lost."""
         for end in (self, self.peer):
@@ -237,7 +265,7 @@ class VirtualStream(asyncio.Transport):
         if self.ended or self._closing:
             return
         self._closing = True
-        self._unsent.clear()
+        self._drop_unsent()
         self._arrived.clear()
         self.loop.call_soon(self._ended, error)
 
@@ -254,6 +282,6 @@ class VirtualStream(asyncio.Transport):
             return
         self.ended = True
         self._closing = True
-        self._unsent.clear()
+        self._drop_unsent()
         if not silent:
             self._send_reset()

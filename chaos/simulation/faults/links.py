@@ -2,10 +2,12 @@
 
 from collections.abc import Callable
 from functools import partial
+from itertools import permutations
 
 from quorumbook.chaos.simulation.faults.injection import Injection
 from quorumbook.chaos.simulation.host import Host
 from quorumbook.chaos.simulation.link import Link, LinkFault
+from quorumbook.chaos.simulation.network import Network
 from quorumbook.chaos.simulation.stream import Forgery
 
 
@@ -192,6 +194,24 @@ def delay(injection: Injection) -> None:
     until = injection.later(_duration(injection), end)
     text = f"from node {one.number} to {other.number} takes {slow_ms} ms more"
     injection.note("network", text, until)
+
+
+def slow_link(injection: Injection) -> None:
+    """Limit the links of one node, or of all nodes, to 10 to 100 kB a second."""
+    hosts = injection.hosts
+    slow = injection.random.choice((hosts, [injection.random.choice(hosts)]))
+    rate = injection.random.choice((10_000, 30_000, 100_000))
+    fault = LinkFault(bytes_per_second=rate, note_effect=injection.note_effect)
+    end = _add_link_fault(links_of(injection.cluster.network, slow, hosts), fault)
+    until = injection.later(2 * _duration(injection), end)
+    numbers = [host.number for host in slow]
+    injection.note("network", f"links of nodes {numbers} carry {rate // 1_000} kB a second", until)
+
+
+def links_of(network: Network, chosen: list[Host], hosts: list[Host]) -> list[Link]:
+    """Return the links between `hosts` that begin or end at one of `chosen`."""
+    ways = [(one, other) for one, other in permutations(hosts, 2) if {one, other} & set(chosen)]
+    return [network.link(one.address, other.address) for one, other in ways]
 
 
 def loss(injection: Injection) -> None:

@@ -59,3 +59,7 @@ MEMBER_CHANGES: Final[dict[str, FaultKind]] = {
 }
 """Planned beside the others, in runs that change members."""
 PLANNED: Final = FAULTS | MEMBER_CHANGES
+"""What seeds draw by themselves."""
+ON_REQUEST: Final[dict[str, FaultKind]] = {"slow-link": FaultKind(8, links.slow_link)}
+"""Drawn only if they are named: one more kind in `FAULTS` would change the run of every seed."""
+KINDS: Final = PLANNED | ON_REQUEST

@@ -13,13 +13,14 @@ if TYPE_CHECKING:
     from quorumbook.chaos.simulation.world import Answered
     from quorumbook.client.streams.order_queues import OrderQueues
     from quorumbook.client.streams.tickers import Ticker
-    from quorumbook.node.consensus.peers.peer_messages import Appended, Vote
+    from quorumbook.node.consensus.peers.peer_messages import Append, Appended, Vote
     from quorumbook.node.membership.member_list import Membership
 
 
 OCCASIONS: Final = (
     "started",
     "promised",
+    "sent_entries",
     "state_changed",
     "stamped",
     "applied",
@@ -85,6 +86,9 @@ class Invariant:
 
     def promised(self, host: "Host", peer: int, promise: "Appended | Vote") -> None:
         """Check what a node tells `peer` about its log, or its vote, when it is sent."""
+
+    def sent_entries(self, host: "Host", peer: int, message: "Append") -> None:
+        """Look at entries that a leader sends to `peer`."""
 
     def state_changed(self, host: "Host", state: int) -> None:
         """Look at a node whose Raft state has changed."""

@@ -34,6 +34,7 @@ from quorumbook.chaos.simulation.invariants.promises import PromisesAreKept
 from quorumbook.chaos.simulation.invariants.reads import FeedsAreExact, ReadsAreLinearizable
 from quorumbook.chaos.simulation.invariants.rules import RulesAreSupported
 from quorumbook.chaos.simulation.invariants.settlement import BatchesSettle
+from quorumbook.chaos.simulation.invariants.slow_links import EntriesAreSentOnce
 from quorumbook.chaos.simulation.invariants.venue import (
     BooksAreSound,
     KillSwitchesHold,
@@ -51,6 +52,7 @@ INVARIANTS: Final[tuple[type[Invariant], ...]] = (
     LogTimeAdvances,
     CommitNeverGoesBack,
     DurableOnAQuorum,
+    EntriesAreSentOnce,
     OneVoterAtATime,
     NodesCountByTheirLogs,
     RemovedMeansGone,

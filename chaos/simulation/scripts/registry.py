@@ -10,6 +10,7 @@ from quorumbook.chaos.simulation.scripts.new_fees import NewFees
 from quorumbook.chaos.simulation.scripts.rival_lists import RivalLists
 from quorumbook.chaos.simulation.scripts.script import Script
 from quorumbook.chaos.simulation.scripts.short_log import ShortLog
+from quorumbook.chaos.simulation.scripts.slow_links import SlowLinks
 from quorumbook.chaos.simulation.scripts.stale_vote import StaleVote
 from quorumbook.chaos.simulation.scripts.stopped_maker import StoppedMaker
 from quorumbook.chaos.simulation.scripts.unaware_voter import UnawareVoter
@@ -25,4 +26,5 @@ SCRIPTS: Final[dict[str, type[Script]]] = {
     "lost-request": LostRequest,
     "unaware-voter": UnawareVoter,
     "rival-lists": RivalLists,
+    "slow-links": SlowLinks,
 }

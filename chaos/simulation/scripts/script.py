@@ -5,6 +5,7 @@ from dataclasses import replace
 from struct import pack
 from typing import TYPE_CHECKING, Final
 
+from quorumbook.chaos.simulation.invariants.invariant import Invariant
 from quorumbook.chaos.simulation.link import CUT, Link
 from quorumbook.node.consensus.log_group import build_group
 from quorumbook.node.consensus.raft.raft_core import GROUP
@@ -31,22 +32,25 @@ _STRANGER: Final = 999
 """A session that does not exist: its commands are refused, and that is a result like any other."""
 
 
-def _large_group(stamp_ns: int) -> bytes:
-    """Return a group that fills a message of its own, so that later ones travel later."""
+def _large_group(stamp_ns: int, commands: int) -> bytes:
+    """Return a group of commands that change nothing."""
     frames = CommandFrames(1)
     records = []
-    for _ in range(30):
+    for _ in range(commands):
         frames.checkpoint()
         records.append(pack("<ii", _STRANGER, 0) + frames.take())
     return build_group(records, len(records), stamp_ns, shard=0)
 
 
 class Script:
-    """Controls a cluster that was created with the timing PATIENT; no client interferes."""
+    """Controls a cluster that was created with its `timing`; no client interferes."""
 
     nodes = 3
     """How many machines it is for."""
     changes_members = False
+    timing = PATIENT
+    invariants: tuple[type[Invariant], ...] = ()
+    """Checked besides the usual ones."""
 
     def __init__(self, cluster: "Cluster") -> None:
         """Take control of the cluster before anything happens in it."""
@@ -148,9 +152,9 @@ class Script:
                     return replica
         raise AssertionError(f"node {number} is not elected: {self.cluster.describe()}")
 
-    def propose(self, leader: int) -> None:
+    def propose(self, leader: int, commands: int = 30) -> None:
         """Let a leader append an entry that fills a message, and let a little time pass."""
         replica = self.replica(leader)
-        replica._core.propose(GROUP + _large_group(replica.clock.next_stamp_ns()))
+        replica._core.propose(GROUP + _large_group(replica.clock.next_stamp_ns(), commands))
         replica.schedule_pass()
         self.wait()

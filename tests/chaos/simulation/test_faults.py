@@ -74,6 +74,27 @@ def test_link_stays_cut_until_the_last_overlapping_cut_ends() -> None:
     assert carried == [0, 1, 2]
 
 
+def test_link_carries_bytes_in_turn_at_the_lowest_rate_of_its_faults() -> None:
+    _scheduler, link, _carried = link_at_rest()
+    link.add_fault(LinkFault(bytes_per_second=100_000))
+    end_slower = link.add_fault(LinkFault(bytes_per_second=10_000))
+    assert link.occupy(1_000) == 100_000_000
+    end_slower()
+    assert link.occupy(1_000) == 110_000_000
+    link.heal()
+    assert link.bytes_per_second == 0
+
+
+@pytest.mark.parametrize("seed", range(3))
+def test_invariants_hold_on_slow_links_among_other_faults(seed: int) -> None:
+    quiet_logs.silence()
+    result = run_case(Case(seed, seconds=1.5, kinds=("kill-leader", "bounce", "slow-link")))
+    structlog.reset_defaults()
+
+    assert result.held, f"{result.case.command()}: {result.what}"
+    assert result.faults["slow-link"]
+
+
 def test_ending_a_cut_does_not_end_a_delay() -> None:
     scheduler, link, _carried = link_at_rest()
     end_cut = link.add_fault(CUT)
