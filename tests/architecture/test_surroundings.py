@@ -18,6 +18,7 @@ EXEMPT: Final = {
     "node/audit/verify.py": "an auditor's command, not a node: it says how long it took",
     "node/consensus/journal/disk_thread.py": "the real disk; `Ground.disk` can replace it",
     "node/consensus/journal/kernel_disk.py": "the real disk, as above",
+    "node/passing_errors.py": "waits for the real machine, before a node is put together",
     "node/storage/backup.py": "an operator's command, not a node: it dates the backup",
     "node/storage/data_directory.py": "waits for the directory's lock, which a process has",
     "node/storage/probe.py": "a child process, which says how long it took",
