@@ -12,7 +12,9 @@ import pytest
 from cryptography.hazmat.primitives.serialization import Encoding
 
 from quorumbook.cluster.local.certificates import make_authority, make_client_port
+from quorumbook.cluster.settlement.chain.vault_wallet import opened
 from quorumbook.cluster.settlement.chain.wallet import deploy_development_vault, deposit
+from quorumbook.cluster.settlement.signers.key_signers import read_key
 from quorumbook.contracts.addresses import parse_address
 from quorumbook.contracts.devchain.server import CHAIN_ID
 from tests.support.history.postgresql_server import find_programs
@@ -20,6 +22,7 @@ from tests.support.namespaces.guide import WAIT_SECONDS, await_targets, blocks_o
 from tests.support.namespaces.network import Machine, Network, isolated_network
 from tests.support.paths import ROOT
 from tests.support.s3_server import running_s3
+from tests.support.series_file import SERIES
 from tests.support.terminal import settle
 
 pytestmark = pytest.mark.soak
@@ -37,6 +40,12 @@ JOBS: Final = {
     "quorumbook-history": 1,
     "quorumbook-backup": 2,
 }
+READY: Final = (
+    *((DATABASE, port) for port in (7406, 7407, 7414, 7424, 7434)),
+    (5, 7408),
+    (4, 7402),
+)
+"""Scheduler, maker, three resolvers, claimer and audit."""
 
 
 @pytest.fixture(autouse=True)
@@ -166,7 +175,7 @@ def test_exchange_trades_loses_all_machines_and_trades_again_with_the_same_api_k
         await_targets(site.machines[DATABASE], JOBS)
 
 
-def test_exchange_with_a_vault_credits_a_deposit_that_its_settlers_have_seen(
+def test_exchange_with_a_vault_and_a_series_credits_deposits_and_all_programs_are_ready(
     tmp_path: Path,
 ) -> None:
     outside, trader = tmp_path / "outside", "0x" + "33" * 20
@@ -184,15 +193,31 @@ def test_exchange_with_a_vault_credits_a_deposit_that_its_settlers_have_seen(
         signers = [site.machines[number].run(make_key).split()[-1] for number in (1, 2, 3)]
         deployed = deploy_development_vault(chain, signers, 3)
         vault = f"--vault {deployed.vault} --chain-id {CHAIN_ID}"
-        for block in (CREATE.replace("--backups s3://backups/first", vault), INSTALL, START):
+        (outside / "markets.toml").write_text(SERIES.replace("1h", "1d"))
+        more = "--markets /media/markets.toml --claimer 10.0.0.5 --audit 10.0.0.4 --json"
+        created = json.loads(
+            site.type(CREATE.replace("--backups s3://backups/first", f"{vault} {more}"))
+        )
+        for block in (INSTALL, START):
             site.type(block)
         site.type(f"quorumbook settlement bind {vault} --fee-owner {deployed.fee_owner}")
-        deposit(chain, (deployed.vault, deployed.usdc), [parse_address(trader)], 10**9)
-        site.type(f"until quorumbook web key {trader}; do sleep 1; done")
-        site.type(PREPARE.partition("\n")[2].replace("key alice", f"key {trader}"))
+        owners = [parse_address(one) for one in (trader, created["wallets"]["maker"])]
+        deposit(chain, (deployed.vault, deployed.usdc), owners, 10**9)
+        gas_key = read_key(outside / "safe/exchange/machines/10.0.0.5/claimer/gas.key")
+        with opened(chain, deployed.vault, gas_key):  # On a development chain, this gives it ETH.
+            pass
+        site.type(f"until quorumbook web key {trader} >alice.api-key; do sleep 1; done")
 
+        # Market 1 is the scheduler's, and its offers are the maker's.
+        proxy = f"10.0.0.{PROXY}"
+        for host, port in READY:
+            site.type(f"until curl -fsS http://10.0.0.{host}:{port}/readyz; do sleep 2; done")
+        settle(
+            lambda: bool(first_book(URL, proxy, outside / "authority.pem")["asks"]), WAIT_SECONDS
+        )
         settle(lambda: site.order().get("status") == "accepted", WAIT_SECONDS)
-        jobs = {**JOBS, "quorumbook-settler": 3, "quorumbook-backup": 0}
+        jobs = {**JOBS, "quorumbook-settler": 3, "quorumbook-backup": 0, "quorumbook-resolver": 3}
+        jobs |= {f"quorumbook-{one}": 1 for one in ("scheduler", "maker", "claimer", "vault-audit")}
         await_targets(site.machines[DATABASE], jobs)
         assert {machine.run(FORBIDDEN_CALLS) for machine in site.machines.values()} == {""}
 
