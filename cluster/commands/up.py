@@ -51,7 +51,7 @@ from quorumbook.cluster.local.unreadable_nodes import warn_unreadable
 from quorumbook.cluster.markets.file import read_markets_file
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.bound_vault import DEVELOPMENT
+from quorumbook.cluster.settlement.bound_vault import DEVELOPMENT, bound_vault
 from quorumbook.cluster.venue.roles import RULES
 from quorumbook.cluster.web.processes import find_web
 from quorumbook.config import profile_names
@@ -239,7 +239,7 @@ def _up(
     try:
         _require_free_ports(deployment)
         outcome = _start(deployment, deployment.numbers_here(), wish, beside)
-        _require_all(beside)
+        _require_all(data, beside)
     except BaseException:
         # Otherwise the next attempt would find a cluster and ignore its options.
         with undisturbed():
@@ -249,8 +249,10 @@ def _up(
     return deployment, *outcome
 
 
-def _require_all(beside: Beside) -> None:
-    if beside.failures:
+def _require_all(data: Path, beside: Beside) -> None:
+    """Give up a new cluster that lacks a program, unless a real vault may have its first batch."""
+    vault = bound_vault(data)
+    if beside.failures and (vault is None or vault.usdc):
         raise DeploymentError("; ".join(beside.failures))
 
 
