@@ -5,6 +5,8 @@ import re
 from collections.abc import Iterable
 from typing import Final, NamedTuple
 
+from quorumbook.config.outgoing.messages import without_addresses
+
 _ADVICE: Final = {
     "InvalidAccessKeyId": "the server does not know AWS_ACCESS_KEY_ID",
     "SignatureDoesNotMatch": "AWS_SECRET_ACCESS_KEY is wrong",
@@ -73,7 +75,8 @@ def refusal_in(error: Exception, secrets: Iterable[str]) -> Refusal:
         cause = next((why for word, why in _CAUSES.items() if word in whole), "")
         # The innermost value of the details is the most exact, such as `CaUsedAsEndEntity`.
         inner = max(details.splitlines(), key=lambda one: len(one) - len(one.lstrip()), default="")
-        return Refusal(0, "", cause or _line(f"{text} ({inner.strip(' ,')})").removesuffix(" ()"))
+        own_words = without_addresses(f"{text} ({inner.strip(' ,')})")
+        return Refusal(0, "", cause or _line(own_words).removesuffix(" ()"))
     if code:
         parts = [code, _element(text, "Message")]
         if server_time := _element(text, "ServerTime"):

@@ -5,14 +5,12 @@ import threading
 import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing, contextmanager
+from contextlib import closing, contextmanager, suppress
 from dataclasses import dataclass
 from http import HTTPStatus
-from http.client import HTTPConnection, HTTPException
 from importlib.util import find_spec
 from pathlib import Path
 from typing import Final
-from urllib.parse import urlsplit
 
 from blake3 import blake3
 
@@ -36,6 +34,8 @@ from quorumbook.cluster.settlement.chain import wallet
 from quorumbook.cluster.venue.clients import read, trade
 from quorumbook.cluster.venue.roles import grant_role
 from quorumbook.config import Endpoint
+from quorumbook.config.outgoing.blocking import fetch
+from quorumbook.config.outgoing.messages import Request, Retry
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.identifiers import ADDRESS_SIZE
 from quorumbook.node.domain.terms import MarketState, Role
@@ -173,13 +173,11 @@ class PageAnswers:
     def ask(self, url: str) -> None:
         """Ask for the front page's events once."""
         began = time.monotonic_ns()
-        try:
-            with closing(HTTPConnection(urlsplit(url).netloc, timeout=_ANSWER_SECONDS)) as page:
-                page.request("GET", "/v1/events")
-                answer = page.getresponse()
-                self.answered += bool(answer.read()) and answer.status == HTTPStatus.OK
-        except (OSError, HTTPException):
-            pass  # It counts as not answered.
+        page = Request(
+            f"{url}/v1/events", seconds=_ANSWER_SECONDS, retry=Retry.NEVER, is_internal=True
+        )
+        with suppress(OSError):  # It counts as not answered.
+            self.answered += fetch(page).status == HTTPStatus.OK
         self.asked += 1
         self.slowest_ns = max(self.slowest_ns, time.monotonic_ns() - began)
 

@@ -144,9 +144,11 @@ def test_dropped_write_is_repeated_only_if_it_is_idempotent(fetch: Fetch) -> Non
     assert [one.body for one in server.asked] == [b"1", b"2", b"2"]
 
 
-@pytest.mark.parametrize("said", ["7", "Sun, 06 Nov 1994 08:49:44 GMT", "Sun Nov  6 08:49:44 1994"])
-def test_retry_after_has_seconds_or_a_date_by_the_servers_clock(said: str) -> None:
-    answer = Answer(503, {"Retry-After": said, "Date": "Sun, 06 Nov 1994 08:49:37 GMT"}, b"")
+@pytest.mark.parametrize(
+    "header", ["7", "Sun, 06 Nov 1994 08:49:44 GMT", "Sun Nov  6 08:49:44 1994"]
+)
+def test_retry_after_has_seconds_or_a_date_by_the_servers_clock(header: str) -> None:
+    answer = Answer(503, {"Retry-After": header, "Date": "Sun, 06 Nov 1994 08:49:37 GMT"}, b"")
     assert retries.Tries(Request(ELSEWHERE, seconds=600)).pause_after(answer) == 7
 
 

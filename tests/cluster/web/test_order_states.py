@@ -94,13 +94,13 @@ def test_both_streams_agree_with_rest_after_each_change(venue: Venue) -> None:
             with stream(alice) as again:
                 again.send(op="subscribe", channel="account", after=previous)
                 assert last_change(again, log_index)[0] == event
-            told = json.loads(user.recv(30))
-            while told["log_index"] < log_index or told.get("status") != "LIVE":
-                told = json.loads(user.recv(30))
+            message = json.loads(user.recv(30))
+            while message["log_index"] < log_index or message.get("status") != "LIVE":
+                message = json.loads(user.recv(30))
             [listed] = program("GET", "/data/orders").json["data"]
             listed["created_at"] = str(listed["created_at"])
-            assert {name: told[name] for name in listed} == listed
-            assert told["type"] == ("PLACEMENT" if kind == "order_opened" else "UPDATE")
+            assert {name: message[name] for name in listed} == listed
+            assert message["type"] == ("PLACEMENT" if kind == "order_opened" else "UPDATE")
 
         placed = alice("POST", "/v1/orders", order(market, "buy", "yes", "0.4", "10") | terms).json
         check(placed["log_index"], "order_opened", "10", "0")
