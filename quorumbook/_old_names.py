@@ -46,6 +46,11 @@ MOVED = {
 }
 """Modules that have another place in their package now."""
 
+_CHAIN_MODULES = (
+    "batch_sender event_search funds http_provider node_errors recent_chain root_history rpc_nodes "
+    "settle_calldata typed_data vault_chain vault_history vault_interface vault_reader "
+    "vault_wallet wallet web3_chain withdrawal_queue"
+)
 MOVED_IN_CLUSTER = {
     "commands.history.durations": "commands.options.durations",
     "history.embedded": "deploy.history",
@@ -56,11 +61,15 @@ MOVED_IN_CLUSTER = {
     "markets.maker.embedded": "deploy.maker",
     "markets.maker.settings": "markets.maker_settings",
     "markets.resolvers.embedded": "deploy.resolvers",
+    "settlement.chain": "chain",
+    **{f"settlement.chain.{module}": f"chain.{module}" for module in _CHAIN_MODULES.split()},
     "settlement.claimer.embedded": "deploy.claimer",
     "settlement.embedded": "deploy.settlement",
+    "settlement.ledger.payload": "chain.payload",
     "settlement.log_rotation": "service.log_rotation",
     "settlement.logs": "service.logs",
     "settlement.settler_nodes": "deploy.settler_nodes",
+    "web.agents": "agents",
     "web.catalogue_tables": "catalogue.tables",
     "web.embedded": "deploy.web",
     "web.store": "catalogue.store",

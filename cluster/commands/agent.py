@@ -22,7 +22,7 @@ from quorumbook.cluster.output.times import at_text
 from quorumbook.node.domain.units import MAX_SUPPLY
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.web.agents import Agent, AgentReport, Owner
+    from quorumbook.cluster.agents import Agent, AgentReport, Owner
 
 TURNOVER: Final = 5
 """The default budget, as a multiple of the agent's cash."""
@@ -122,8 +122,8 @@ def create(
 
     Example: quorumbook agent create alice scout --spend 50 --hours 24
     """
+    from quorumbook.cluster.agents import create_agent, web_address
     from quorumbook.cluster.deploy.web import broker_public_key
-    from quorumbook.cluster.web.agents import create_agent, web_address
 
     if not 0 < len(name) <= _NAME_MAX or not name.isprintable() or name.strip().isdecimal():
         raise click.BadParameter(
@@ -169,7 +169,7 @@ def report(account: str, name: str | None, *, data: Path) -> Result:
 
     Example: quorumbook agent report alice
     """
-    from quorumbook.cluster.web.agents import report_on
+    from quorumbook.cluster.agents import report_on
     from quorumbook.cluster.web.views.amounts import shares_text
 
     with failures_explained(ClientError, ValueError):
@@ -206,7 +206,7 @@ def stop(account: str, name: str, *, data: Path) -> Result:
 
     Example: quorumbook agent stop alice scout
     """
-    from quorumbook.cluster.web.agents import stop_agent
+    from quorumbook.cluster.agents import stop_agent
 
     with failures_explained(ClientError, ValueError):
         owner = _owner(data, account)
@@ -216,13 +216,13 @@ def stop(account: str, name: str, *, data: Path) -> Result:
 
 
 def _owner(data: Path, account: str) -> "Owner":
-    from quorumbook.cluster.web.agents import Owner
+    from quorumbook.cluster.agents import Owner
 
     return Owner(account_number(data, account), owner_of(account).key)
 
 
 def _named(data: Path, owner: "Owner", name: str | None) -> "list[Agent]":
-    from quorumbook.cluster.web.agents import agents_of
+    from quorumbook.cluster.agents import agents_of
 
     agents = agents_of(data, owner)
     found = [one for one in agents if name in {None, one.name, str(one.approval.slot)}]

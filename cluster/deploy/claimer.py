@@ -54,7 +54,7 @@ def start_claimer(deployment: Deployment) -> None:
 
 
 def _give_ether(vault: BoundVault, key: bytes) -> None:
-    from quorumbook.cluster.settlement.chain.vault_wallet import opened
+    from quorumbook.cluster.chain.vault_wallet import opened
     from quorumbook.contracts.deploy import FAILURES
 
     try:

@@ -13,6 +13,7 @@ import msgspec
 from nacl.signing import SigningKey
 
 from quorumbook.client import Client, RejectedError
+from quorumbook.cluster.chain.vault_chain import ROOT_VERSION
 from quorumbook.cluster.deploy.programs import CHAIN, SETTLER
 from quorumbook.cluster.deploy.settler_nodes import follow_nodes, settler_numbers
 from quorumbook.cluster.deploy.starter import (
@@ -47,7 +48,6 @@ from quorumbook.cluster.settlement.bound_vault import (
     chain_failures_explained,
     vault_file,
 )
-from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION
 from quorumbook.cluster.venue.clients import read, trade
 from quorumbook.config import Endpoint
 from quorumbook.config.settler import EVERY_MS
@@ -221,7 +221,7 @@ def _await_chain(deployment: Deployment, kind: str) -> None:
             print_lines(f"the chain has been loading its blocks for {said - began:.0f} s", err=True)
         time.sleep(POLL_SECONDS)
     if kind == ANVIL:
-        from quorumbook.cluster.settlement.chain import wallet
+        from quorumbook.cluster.chain import wallet
 
         with chain_failures_explained():
             wallet.make_final(_chain_url(deployment))
@@ -229,7 +229,7 @@ def _await_chain(deployment: Deployment, kind: str) -> None:
 
 def _found(deployment: Deployment, kind: str, wish: SettlementOptions) -> BoundVault:
     """Deploy to the development chain, for replicas whose keys are created here."""
-    from quorumbook.cluster.settlement.chain import wallet
+    from quorumbook.cluster.chain import wallet
     from quorumbook.cluster.settlement.signers.key_signers import KeySigner, make_key, read_key
     from quorumbook.contracts.devchain.accounts import development_keys
     from quorumbook.contracts.devchain.server import CHAIN_ID
@@ -284,7 +284,7 @@ def _vault_address(wish: SettlementOptions) -> str:
 
 def _join(deployment: Deployment, wish: SettlementOptions) -> BoundVault:
     """Look at a vault that was deployed before, and note where the replicas' keys are."""
-    from quorumbook.cluster.settlement.chain import wallet
+    from quorumbook.cluster.chain import wallet
 
     with chain_failures_explained():
         chain_id, fee_owner = wallet.look_at_vault(wish.chain, wish.vault)

@@ -17,6 +17,7 @@ from blake3 import blake3
 from quorumbook import config
 from quorumbook.client import Client, ClientError, RejectedError
 from quorumbook.client.history.location import history_address
+from quorumbook.cluster.chain import wallet
 from quorumbook.cluster.deploy.claimer import start_claimer
 from quorumbook.cluster.deploy.history import start_history
 from quorumbook.cluster.deploy.markets import run_markets
@@ -30,7 +31,6 @@ from quorumbook.cluster.markets.file import MarketsFile, read_markets_file
 from quorumbook.cluster.markets.texts import CatalogueAccess
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.settlement.bound_vault import DEVELOPMENT, bound_vault, deposit_lock
-from quorumbook.cluster.settlement.chain import wallet
 from quorumbook.cluster.venue.clients import read, trade
 from quorumbook.cluster.venue.roles import grant_role
 from quorumbook.config import Endpoint

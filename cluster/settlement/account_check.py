@@ -4,9 +4,9 @@ import asyncio
 from dataclasses import dataclass
 from typing import Any
 
+from quorumbook.cluster.chain.vault_chain import ROOT_VERSION
 from quorumbook.cluster.local.deployment import Deployment
 from quorumbook.cluster.settlement.bound_vault import settler_file
-from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION
 from quorumbook.cluster.settlement.ledger.history import settled_ledger
 from quorumbook.cluster.settlement.reconciling import (
     Difference,

@@ -52,7 +52,7 @@ def settler_file(root: Path) -> Path:
 
 def deposit(root: Path, owners: Sequence[bytes], amount: int) -> None:
     """Mint USDC on the development chain, deposit `amount` for each owner, and await the credit."""
-    from quorumbook.cluster.settlement.chain import wallet
+    from quorumbook.cluster.chain import wallet
 
     vault = bound_vault(root)
     if vault is None:

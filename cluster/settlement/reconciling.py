@@ -4,9 +4,10 @@ from copy import deepcopy
 from typing import TYPE_CHECKING, Final, NamedTuple, cast
 
 from quorumbook.client.record_types.vault_records import VaultRecord
+from quorumbook.cluster.chain.payload import read
+from quorumbook.cluster.chain.vault_chain import ROOT_VERSION, Chain, Progress
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.alarms import ForeignBatchAlarm
-from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION, Chain, Progress
 from quorumbook.cluster.settlement.ledger.history import (
     advanced,
     new_ledger,
@@ -14,14 +15,13 @@ from quorumbook.cluster.settlement.ledger.history import (
     take_entries,
 )
 from quorumbook.cluster.settlement.ledger.ledger import Ledger
-from quorumbook.cluster.settlement.ledger.payload import read
 from quorumbook.cluster.settlement.ledger.vault_balances import CASH
 from quorumbook.cluster.settlement.published.audit import Audit
 from quorumbook.cluster.settlement.settler.any_verifier import AnyVerifier
 from quorumbook.cluster.settlement.settler.venue_client import VenueBooks, VenueClient
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.settlement.chain.web3_chain import Web3Chain
+    from quorumbook.cluster.chain.web3_chain import Web3Chain
 
 LANES_AT_ONCE: Final = 5_000
 """Accounts in one question, for which a node has ten seconds."""

@@ -5,7 +5,7 @@ from typing import Final, NamedTuple
 from quorumbook.client import Client
 from quorumbook.client.record_types.records import AccountRecord
 from quorumbook.client.record_types.vault_records import VaultRecord
-from quorumbook.cluster.settlement.chain.vault_interface import vault_interface
+from quorumbook.cluster.chain.vault_interface import vault_interface
 from quorumbook.cluster.venue.holdings import accounts_of_owner
 from quorumbook.cluster.web.venue.chain import Chain, ChainError
 from quorumbook.cluster.web.venue.vault_events import VaultEvent, find_events

@@ -20,8 +20,8 @@ from quorumbook.chaos.simulation.chain.vault import SimulatedVault
 from quorumbook.chaos.simulation.network import Network
 from quorumbook.chaos.simulation.scheduler import Scheduler
 from quorumbook.chaos.simulation.virtual_loop import VirtualLoop, new_loop
+from quorumbook.cluster.chain.vault_chain import ROOT_VERSION, Header, VaultSettings
 from quorumbook.cluster.output.console import print_lines, print_table
-from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION, Header, VaultSettings
 from quorumbook.cluster.settlement.settler.root_verifier import Resources
 from quorumbook.cluster.settlement.settler.settler import PollIntervals, Settler
 from quorumbook.cluster.settlement.signers.key_signers import KeySigner

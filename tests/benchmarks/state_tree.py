@@ -10,7 +10,7 @@ from random import Random
 from time import process_time
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.settlement.ledger.payload import read
+from quorumbook.cluster.chain.payload import read
 from quorumbook.cluster.settlement.state_tree.encoding import encode
 from quorumbook.cluster.settlement.state_tree.tree import rebuild
 from tests.benchmarks.crowds import RETAIL, Crowd

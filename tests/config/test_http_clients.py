@@ -13,12 +13,12 @@ import pytest
 from quorumbook.client.agent import web_api
 from quorumbook.cluster.backups import s3
 from quorumbook.cluster.backups.files import StoreError
+from quorumbook.cluster.chain.http_provider import HttpProvider
 from quorumbook.cluster.markets import pictures
 from quorumbook.cluster.markets.resolvers.json_address import JsonReader
 from quorumbook.cluster.markets.resolvers.reading import SourceFailedError
 from quorumbook.cluster.markets.source import JsonAddress
 from quorumbook.cluster.monitoring import firing_alerts
-from quorumbook.cluster.settlement.chain.http_provider import HttpProvider
 from quorumbook.contracts.json_rpc import NodeError
 from quorumbook.contracts.node_provider import NodeProvider
 from quorumbook.node.telemetry import trace_senders

@@ -4,9 +4,9 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.settlement.chain import wallet
-from quorumbook.cluster.settlement.chain.vault_chain import RefusedError
-from quorumbook.cluster.settlement.ledger.payload import MarketMoved, Payload, PoolBegun, PoolMoved
+from quorumbook.cluster.chain import wallet
+from quorumbook.cluster.chain.payload import MarketMoved, Payload, PoolBegun, PoolMoved
+from quorumbook.cluster.chain.vault_chain import RefusedError
 from quorumbook.contracts import deploy
 from tests.cluster.settlement.test_exits import DAY, USDC, Owner, account_of
 from tests.cluster.settlement.test_key_rotation import Operators

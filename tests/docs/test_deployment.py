@@ -11,9 +11,9 @@ from typing import Final
 import pytest
 from cryptography.hazmat.primitives.serialization import Encoding
 
+from quorumbook.cluster.chain.vault_wallet import opened
+from quorumbook.cluster.chain.wallet import deploy_development_vault, deposit
 from quorumbook.cluster.local.certificates import make_authority, make_client_port
-from quorumbook.cluster.settlement.chain.vault_wallet import opened
-from quorumbook.cluster.settlement.chain.wallet import deploy_development_vault, deposit
 from quorumbook.cluster.settlement.signers.key_signers import read_key
 from quorumbook.contracts.addresses import parse_address
 from quorumbook.contracts.devchain.server import CHAIN_ID

@@ -9,8 +9,8 @@ import msgspec
 from quorumbook.chaos.simulation.chain.blocks import Change, SimulatedChain, Transaction
 from quorumbook.chaos.simulation.chain.root_vault import SimulatedRootVault
 from quorumbook.chaos.simulation.chain.vault import SimulatedVault
-from quorumbook.cluster.settlement.chain.typed_data import entry_hash
-from quorumbook.cluster.settlement.chain.vault_chain import (
+from quorumbook.cluster.chain.typed_data import entry_hash
+from quorumbook.cluster.chain.vault_chain import (
     DEPOSITED,
     Batch,
     ChainError,

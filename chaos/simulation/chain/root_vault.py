@@ -6,7 +6,7 @@ from typing import Final
 from unittest.mock import patch
 
 from quorumbook.chaos.simulation.chain.vault import SimulatedVault
-from quorumbook.cluster.settlement.chain.vault_chain import (
+from quorumbook.cluster.chain.vault_chain import (
     EXIT_REQUESTED,
     ROOT_VERSION,
     Batch,

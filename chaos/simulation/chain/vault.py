@@ -1,7 +1,8 @@
 """The vault as a contract on a simulated chain: the settlers' own model, fed by owners."""
 
-from quorumbook.cluster.settlement.chain.typed_data import entry_hash
-from quorumbook.cluster.settlement.chain.vault_chain import (
+from quorumbook.cluster.chain.payload import read
+from quorumbook.cluster.chain.typed_data import entry_hash
+from quorumbook.cluster.chain.vault_chain import (
     DEPOSITED,
     EXIT_REQUESTED,
     KEY_BOUND,
@@ -12,7 +13,6 @@ from quorumbook.cluster.settlement.chain.vault_chain import (
     VaultSettings,
 )
 from quorumbook.cluster.settlement.ledger.ledger import Ledger
-from quorumbook.cluster.settlement.ledger.payload import read
 from quorumbook.cluster.settlement.ledger.vault_balances import CASH
 from quorumbook.cluster.settlement.signers.signatures import check_quorum
 

@@ -1,7 +1,7 @@
 """Invariants of the data that version 3 of the vault has published."""
 
 from quorumbook.chaos.simulation.chain.root_vault import SimulatedRootVault
-from quorumbook.cluster.settlement.chain.vault_chain import Batch
+from quorumbook.cluster.chain.vault_chain import Batch
 from quorumbook.cluster.settlement.ledger.ledger import Ledger
 from quorumbook.cluster.settlement.state_tree import root_payload
 from quorumbook.cluster.settlement.state_tree.encoding import encode

@@ -11,7 +11,7 @@ from quorumbook.client.record_types.vault_records import (
     parse_position_changes,
     parse_vault_accounts,
 )
-from quorumbook.cluster.settlement.chain.vault_chain import RefusedError
+from quorumbook.cluster.chain.vault_chain import RefusedError
 from quorumbook.cluster.settlement.ledger.ledger import Ledger
 from quorumbook.cluster.settlement.ledger.vault_balances import CASH
 from quorumbook.cluster.settlement.old_vaults.liabilities import Liabilities

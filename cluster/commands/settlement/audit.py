@@ -12,7 +12,7 @@ from quorumbook.cluster.output.console import usdc
 from quorumbook.cluster.output.progress import Progress
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.settlement.chain.web3_chain import Web3Chain
+    from quorumbook.cluster.chain.web3_chain import Web3Chain
     from quorumbook.cluster.settlement.published.audit import Audit
 
 _EVERY_S: Final = 5.0
@@ -42,8 +42,8 @@ def audit(
 
     Example: quorumbook settlement audit --vault 0x... --follow --metrics 127.0.0.1:9102
     """
+    from quorumbook.cluster.chain.vault_chain import ROOT_VERSION
     from quorumbook.cluster.service.logs import log_to_output
-    from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION
     from quorumbook.cluster.settlement.published import following
     from quorumbook.cluster.settlement.published.audit import Audit
 

@@ -133,7 +133,7 @@ def redeem(*, markets: tuple[int, ...], block: int, owner: str | None, access: A
     Example: quorumbook settlement redeem --wallet wallet.key
     """
     with access.opened() as own, rebuilding() as show:
-        from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION
+        from quorumbook.cluster.chain.vault_chain import ROOT_VERSION
         from quorumbook.cluster.settlement.procedures import exits, proven_exits
         from quorumbook.cluster.settlement.procedures.loading import Loader
 
@@ -171,7 +171,7 @@ def escape(*, owner: str | None, access: Access) -> Result:
     Example: quorumbook settlement escape --wallet wallet.key
     """
     with access.opened() as own, rebuilding() as show:
-        from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION
+        from quorumbook.cluster.chain.vault_chain import ROOT_VERSION
         from quorumbook.cluster.settlement.procedures import exits, proven_exits
         from quorumbook.cluster.settlement.procedures.loading import Loader
 

@@ -23,7 +23,7 @@ from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.times import chain_time
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.settlement.chain.vault_reader import VaultReader
+    from quorumbook.cluster.chain.vault_reader import VaultReader
     from quorumbook.cluster.settlement.procedures.guardian import GuardianStatus
 
 _PAUSE_HOURS_MAX: Final = 72
@@ -134,7 +134,7 @@ def give_back(
         raise click.UsageError(
             "give the numbers of withdrawals, or the last correct batch with --after"
         )
-    from quorumbook.cluster.settlement.chain.withdrawal_queue import queued
+    from quorumbook.cluster.chain.withdrawal_queue import queued
     from quorumbook.cluster.settlement.procedures.guardian import returns, returns_after
 
     if after is not None:
@@ -206,7 +206,7 @@ def approve(*, vault: "VaultReader", proposal: Path) -> list[Call]:
 
     Example: quorumbook settlement guardian approve keys.json --wallet guardian.key
     """
-    from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION
+    from quorumbook.cluster.chain.vault_chain import ROOT_VERSION
     from quorumbook.cluster.settlement.procedures.multisig_message import (
         MessageFileError,
         read_message,

@@ -11,7 +11,7 @@ from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.progress import Progress
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.settlement.chain.vault_reader import VaultReader
+    from quorumbook.cluster.chain.vault_reader import VaultReader
 
 
 @contextmanager

@@ -23,7 +23,7 @@ from quorumbook.cluster.output.console import usdc
 from quorumbook.cluster.output.times import chain_time
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.settlement.chain.vault_reader import VaultReader
+    from quorumbook.cluster.chain.vault_reader import VaultReader
     from quorumbook.cluster.settlement.procedures.moving import MoveStatus
 
 

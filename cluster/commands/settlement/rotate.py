@@ -304,7 +304,7 @@ def _public_key(text: str) -> bytes:
 
 @contextmanager
 def _explained() -> Iterator[None]:
-    from quorumbook.cluster.settlement.chain.vault_chain import ChainError, RefusedError
+    from quorumbook.cluster.chain.vault_chain import ChainError, RefusedError
     from quorumbook.cluster.settlement.procedures.multisig_message import MessageFileError
     from quorumbook.cluster.settlement.signers.signers import SignerError
     from quorumbook.contracts.deploy import FAILURES

@@ -8,6 +8,7 @@ import click
 
 from quorumbook.client import Client, ClientError
 from quorumbook.client.record_types.vault_records import BatchRecord, ReplicaRecord, VaultRecord
+from quorumbook.cluster.chain.vault_chain import ROOT_VERSION
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
@@ -24,10 +25,9 @@ from quorumbook.cluster.commands.venue_access import read, trade
 from quorumbook.cluster.output.console import usdc
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.times import at_text
-from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.settlement.chain.vault_chain import Chain
+    from quorumbook.cluster.chain.vault_chain import Chain
     from quorumbook.cluster.settlement.settler.venue_client import VenueClient
 
 
@@ -199,8 +199,8 @@ def proof(*, account: str, block: int, access: Access) -> Result:
 
     Example: quorumbook settlement proof 17 --vault 0x...
     """
+    from quorumbook.cluster.chain.vault_chain import ROOT_VERSION
     from quorumbook.cluster.settlement.alarms import Alarm
-    from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION
     from quorumbook.cluster.settlement.ledger.history import settled_ledger
 
     async def work(chain: "Chain") -> dict[str, object]:

@@ -16,8 +16,8 @@ from quorumbook.cluster.settlement.procedures.settler_chain import answering, pa
 from quorumbook.config import load_settler
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.settlement.chain.vault_chain import Chain
-    from quorumbook.cluster.settlement.chain.vault_wallet import VaultWallet
+    from quorumbook.cluster.chain.vault_chain import Chain
+    from quorumbook.cluster.chain.vault_wallet import VaultWallet
     from quorumbook.cluster.settlement.settler.venue_client import VenueClient
 
 _T = TypeVar("_T")
@@ -35,8 +35,8 @@ config_option = click.option(
 
 def with_chain(file: Path, work: Callable[["Chain", "VenueClient"], Awaitable[_T]]) -> _T:
     """Run `work` with the chain and the node from a settler's configuration."""
+    from quorumbook.cluster.chain.vault_chain import ChainError
     from quorumbook.cluster.settlement.alarms import Alarm
-    from quorumbook.cluster.settlement.chain.vault_chain import ChainError
     from quorumbook.cluster.settlement.settler import running
     from quorumbook.cluster.settlement.signers.signers import SignerError
 
@@ -51,8 +51,8 @@ def with_chain(file: Path, work: Callable[["Chain", "VenueClient"], Awaitable[_T
 @contextmanager
 def opened_by_settler(file: Path) -> "Iterator[VaultWallet]":
     """Open the vault with the key that pays a settler's gas. Explains failures."""
-    from quorumbook.cluster.settlement.chain.vault_chain import ChainError, RefusedError
-    from quorumbook.cluster.settlement.chain.vault_wallet import opened
+    from quorumbook.cluster.chain.vault_chain import ChainError, RefusedError
+    from quorumbook.cluster.chain.vault_wallet import opened
     from quorumbook.cluster.settlement.signers.signers import SignerError
     from quorumbook.contracts.deploy import FAILURES
 

@@ -23,8 +23,8 @@ from quorumbook.cluster.commands.settlement.vault_options import signer_option
 from quorumbook.config import load_settler
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.settlement.chain.vault_chain import Chain, VaultSettings
-    from quorumbook.cluster.settlement.ledger.payload import Payout
+    from quorumbook.cluster.chain.payload import Payout
+    from quorumbook.cluster.chain.vault_chain import Chain, VaultSettings
     from quorumbook.cluster.settlement.settler.venue_client import VenueClient
 
 _PART_GAS: Final = 8_000_000
@@ -35,7 +35,7 @@ _parts = click.argument("parts", type=click.Path(dir_okay=False, path_type=Path)
 
 def _root_vault(file: Path) -> "VaultSettings | None":
     """Return a settler's vault if it stores a root, and so has no parts. The node is not asked."""
-    from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION, ChainError
+    from quorumbook.cluster.chain.vault_chain import ROOT_VERSION, ChainError
     from quorumbook.cluster.settlement.settler.running import open_chain
     from quorumbook.cluster.settlement.signers.signers import SignerError
 

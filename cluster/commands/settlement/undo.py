@@ -65,7 +65,7 @@ def give_back(*, access: Access) -> Result:
 
     Example: quorumbook settlement undo return --wallet wallet.key
     """
-    from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION
+    from quorumbook.cluster.chain.vault_chain import ROOT_VERSION
     from quorumbook.cluster.settlement.procedures import undoing
 
     with access.opened() as own:
@@ -134,8 +134,8 @@ def prepare(
 
     Example: quorumbook settlement undo prepare undo.json --after 1207 --vault 0x...
     """
+    from quorumbook.cluster.chain.vault_chain import ROOT_VERSION
     from quorumbook.cluster.settlement.alarms import Alarm
-    from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION
     from quorumbook.cluster.settlement.old_vaults import undoing as old_undoing
     from quorumbook.cluster.settlement.procedures import undoing, whole_state_undo
     from quorumbook.cluster.settlement.procedures.multisig_message import write_message

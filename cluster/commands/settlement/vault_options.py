@@ -18,8 +18,8 @@ from quorumbook.config.settler import is_http_address
 from quorumbook.contracts.addresses import AddressError, parse_address
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.settlement.chain.vault_reader import VaultReader
-    from quorumbook.cluster.settlement.chain.vault_wallet import VaultWallet
+    from quorumbook.cluster.chain.vault_reader import VaultReader
+    from quorumbook.cluster.chain.vault_wallet import VaultWallet
 
 _Command = TypeVar("_Command", bound=Callable[..., Any])
 
@@ -54,7 +54,7 @@ class Access(NamedTuple):
     def open_reader(self) -> Iterator["VaultReader"]:
         """Open the vault for reading, without a key. A failure ends the program with its reason."""
         with _explained():
-            from quorumbook.cluster.settlement.chain.vault_reader import open_vault
+            from quorumbook.cluster.chain.vault_reader import open_vault
 
             with open_vault(*self.place) as vault:
                 yield vault
@@ -66,7 +66,7 @@ class Access(NamedTuple):
         On a development chain, no key is needed, also `as_guardian`.
         """
         with _explained():
-            from quorumbook.cluster.settlement.chain.vault_wallet import opened
+            from quorumbook.cluster.chain.vault_wallet import opened
             from quorumbook.cluster.settlement.signers.key_signers import read_key
 
             key = read_key(self.key) if self.key else None
@@ -147,7 +147,7 @@ def address(text: str) -> bytes:
 
 @contextmanager
 def _explained() -> Iterator[None]:
-    from quorumbook.cluster.settlement.chain.vault_chain import ChainError, RefusedError
+    from quorumbook.cluster.chain.vault_chain import ChainError, RefusedError
     from quorumbook.cluster.settlement.signers.signers import SignerError
     from quorumbook.contracts.deploy import FAILURES
 

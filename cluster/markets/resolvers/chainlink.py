@@ -10,6 +10,7 @@ from decimal import Decimal
 from typing import Any, Final, NamedTuple, TypeVar
 from urllib.parse import urlsplit
 
+from quorumbook.cluster.chain.http_provider import HttpProvider
 from quorumbook.cluster.markets.resolvers.reading import (
     BrokenSourceError,
     NoAccessError,
@@ -19,7 +20,6 @@ from quorumbook.cluster.markets.resolvers.reading import (
 )
 from quorumbook.cluster.markets.source import Chainlink
 from quorumbook.cluster.output.times import chain_time
-from quorumbook.cluster.settlement.chain.http_provider import HttpProvider
 from quorumbook.contracts.json_rpc import NodeError
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 

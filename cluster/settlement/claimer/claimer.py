@@ -8,9 +8,9 @@ from typing import Final
 
 import structlog
 
-from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION, RefusedError
-from quorumbook.cluster.settlement.chain.vault_reader import VaultReader
-from quorumbook.cluster.settlement.chain.withdrawal_queue import Queued, queued
+from quorumbook.cluster.chain.vault_chain import ROOT_VERSION, RefusedError
+from quorumbook.cluster.chain.vault_reader import VaultReader
+from quorumbook.cluster.chain.withdrawal_queue import Queued, queued
 from quorumbook.cluster.settlement.claimer.budget import Budget
 from quorumbook.cluster.settlement.claimer.sender import ClaimSender
 

@@ -6,10 +6,10 @@ from typing import Final
 
 import structlog
 
+from quorumbook.cluster.chain.vault_chain import ChainError
+from quorumbook.cluster.chain.vault_reader import VaultReader, open_vault
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.visible_text import visible
-from quorumbook.cluster.settlement.chain.vault_chain import ChainError
-from quorumbook.cluster.settlement.chain.vault_reader import VaultReader, open_vault
 from quorumbook.cluster.settlement.claimer.claimer import Claimer
 from quorumbook.contracts import deploy
 

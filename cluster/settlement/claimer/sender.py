@@ -7,15 +7,15 @@ from hexbytes import HexBytes
 from web3.exceptions import ContractLogicError, TimeExhausted, Web3RPCError
 from web3.types import TxParams
 
-from quorumbook.cluster.settlement.chain.batch_sender import (
+from quorumbook.cluster.chain.batch_sender import (
     GasPrice,
     InsufficientGasFundsError,
     with_spare,
 )
-from quorumbook.cluster.settlement.chain.node_errors import explain, refusal
-from quorumbook.cluster.settlement.chain.vault_chain import ChainError
-from quorumbook.cluster.settlement.chain.vault_interface import vault_interface
-from quorumbook.cluster.settlement.chain.vault_reader import VaultReader
+from quorumbook.cluster.chain.node_errors import explain, refusal
+from quorumbook.cluster.chain.vault_chain import ChainError
+from quorumbook.cluster.chain.vault_interface import vault_interface
+from quorumbook.cluster.chain.vault_reader import VaultReader
 from quorumbook.cluster.settlement.claimer.budget import Budget
 from quorumbook.contracts import deploy
 

@@ -5,12 +5,13 @@ from typing import Final, Self
 import msgspec
 
 from quorumbook.client.inclusion import Inclusion
-from quorumbook.cluster.settlement.chain.typed_data import (
+from quorumbook.cluster.chain.payload import Amounts, Payload, read
+from quorumbook.cluster.chain.typed_data import (
     batch_digest,
     domain_separator,
     entry_hash,
 )
-from quorumbook.cluster.settlement.chain.vault_chain import (
+from quorumbook.cluster.chain.vault_chain import (
     DEPOSITED,
     EXIT_REQUESTED,
     KEY_BOUND,
@@ -20,7 +21,6 @@ from quorumbook.cluster.settlement.chain.vault_chain import (
     RefusedError,
     VaultSettings,
 )
-from quorumbook.cluster.settlement.ledger.payload import Amounts, Payload, read
 from quorumbook.cluster.settlement.ledger.pools import Market, Pool, Pools, held
 from quorumbook.cluster.settlement.ledger.vault_balances import CASH, Undo, VaultBalances
 from quorumbook.cluster.settlement.old_vaults.liabilities import Liabilities

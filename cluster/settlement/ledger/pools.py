@@ -4,14 +4,14 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.settlement.chain.vault_chain import RefusedError
-from quorumbook.cluster.settlement.ledger.payload import (
+from quorumbook.cluster.chain.payload import (
     Amounts,
     MarketMoved,
     Payout,
     PoolBegun,
     PoolMoved,
 )
+from quorumbook.cluster.chain.vault_chain import RefusedError
 from quorumbook.cluster.settlement.ledger.vault_balances import (
     CASH,
     LANE_MAX,

@@ -5,15 +5,15 @@ from copy import deepcopy
 from itertools import chain
 from typing import Final
 
-from quorumbook.cluster.settlement.chain.vault_chain import RefusedError
-from quorumbook.cluster.settlement.ledger.ledger import Ledger
-from quorumbook.cluster.settlement.ledger.payload import (
+from quorumbook.cluster.chain.payload import (
     Amounts,
     MarketMoved,
     Payload,
     Payout,
     PoolMoved,
 )
+from quorumbook.cluster.chain.vault_chain import RefusedError
+from quorumbook.cluster.settlement.ledger.ledger import Ledger
 from quorumbook.cluster.settlement.ledger.pools import PRICE_SCALE
 from quorumbook.cluster.settlement.ledger.vault_balances import CASH
 

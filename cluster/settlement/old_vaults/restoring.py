@@ -4,15 +4,15 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from copy import deepcopy
 
-from quorumbook.cluster.settlement.ledger.ledger import Ledger
-from quorumbook.cluster.settlement.ledger.loss_sharing import divide_cash
-from quorumbook.cluster.settlement.ledger.payload import (
+from quorumbook.cluster.chain.payload import (
     Amounts,
     MarketMoved,
     Payload,
     Payout,
     PoolMoved,
 )
+from quorumbook.cluster.settlement.ledger.ledger import Ledger
+from quorumbook.cluster.settlement.ledger.loss_sharing import divide_cash
 from quorumbook.cluster.settlement.ledger.pools import PRICE_SCALE
 from quorumbook.cluster.settlement.ledger.vault_balances import CASH
 from quorumbook.cluster.settlement.old_vaults.batch_parts import divided, growth

@@ -4,9 +4,10 @@ from collections.abc import Sequence
 from copy import deepcopy
 
 from quorumbook.client.record_types.vault_records import WholeBatch
-from quorumbook.cluster.settlement.chain.typed_data import after_all_parts, part_digest
-from quorumbook.cluster.settlement.chain.vault_chain import Chain, RefusedError
-from quorumbook.cluster.settlement.chain.vault_wallet import VaultWallet
+from quorumbook.cluster.chain.payload import Payload, Payout, read, write
+from quorumbook.cluster.chain.typed_data import after_all_parts, part_digest
+from quorumbook.cluster.chain.vault_chain import Chain, RefusedError
+from quorumbook.cluster.chain.vault_wallet import VaultWallet
 from quorumbook.cluster.settlement.ledger.history import (
     complete,
     new_ledger,
@@ -14,7 +15,6 @@ from quorumbook.cluster.settlement.ledger.history import (
     take_entries,
     take_settled,
 )
-from quorumbook.cluster.settlement.ledger.payload import Payload, Payout, read, write
 from quorumbook.cluster.settlement.old_vaults.batch_parts import divide
 from quorumbook.cluster.settlement.old_vaults.remainder import NotInBatchError, remainder
 from quorumbook.cluster.settlement.procedures.multisig_message import (

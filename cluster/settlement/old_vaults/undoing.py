@@ -4,7 +4,8 @@ from collections.abc import Sequence
 from copy import deepcopy
 from typing import Final
 
-from quorumbook.cluster.settlement.chain.vault_chain import (
+from quorumbook.cluster.chain.payload import Payload, write
+from quorumbook.cluster.chain.vault_chain import (
     EXIT_REQUESTED,
     RETURNED,
     Chain,
@@ -12,8 +13,8 @@ from quorumbook.cluster.settlement.chain.vault_chain import (
     Header,
     RefusedError,
 )
-from quorumbook.cluster.settlement.chain.vault_reader import VaultReader
-from quorumbook.cluster.settlement.chain.withdrawal_queue import queued_after
+from quorumbook.cluster.chain.vault_reader import VaultReader
+from quorumbook.cluster.chain.withdrawal_queue import queued_after
 from quorumbook.cluster.settlement.ledger.history import (
     applied_payloads,
     applied_since,
@@ -23,7 +24,6 @@ from quorumbook.cluster.settlement.ledger.history import (
     settled_batches,
 )
 from quorumbook.cluster.settlement.ledger.ledger import Ledger
-from quorumbook.cluster.settlement.ledger.payload import Payload, write
 from quorumbook.cluster.settlement.old_vaults.batch_parts import divide, estimated_gas
 from quorumbook.cluster.settlement.old_vaults.restoring import (
     PricesNeededError,

@@ -3,10 +3,10 @@
 from collections.abc import Sequence
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION, Chain, RefusedError
-from quorumbook.cluster.settlement.chain.vault_wallet import VaultWallet
-from quorumbook.cluster.settlement.chain.wallet import pass_time
-from quorumbook.cluster.settlement.chain.withdrawal_queue import Queued, cancelled, queued
+from quorumbook.cluster.chain.vault_chain import ROOT_VERSION, Chain, RefusedError
+from quorumbook.cluster.chain.vault_wallet import VaultWallet
+from quorumbook.cluster.chain.wallet import pass_time
+from quorumbook.cluster.chain.withdrawal_queue import Queued, cancelled, queued
 from quorumbook.cluster.settlement.ledger.history import applied_since
 from quorumbook.contracts.deploy import DeploymentRefusedError
 

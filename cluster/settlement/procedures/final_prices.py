@@ -4,13 +4,13 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.settlement.chain.typed_data import prices_digest, prices_digest_v2
-from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION, RefusedError
-from quorumbook.cluster.settlement.chain.vault_interface import vault_interface
-from quorumbook.cluster.settlement.chain.vault_reader import VaultReader
-from quorumbook.cluster.settlement.chain.vault_wallet import VaultWallet
-from quorumbook.cluster.settlement.chain.wallet import call_vault
-from quorumbook.cluster.settlement.ledger.payload import read_prices, write_prices
+from quorumbook.cluster.chain.payload import read_prices, write_prices
+from quorumbook.cluster.chain.typed_data import prices_digest, prices_digest_v2
+from quorumbook.cluster.chain.vault_chain import ROOT_VERSION, RefusedError
+from quorumbook.cluster.chain.vault_interface import vault_interface
+from quorumbook.cluster.chain.vault_reader import VaultReader
+from quorumbook.cluster.chain.vault_wallet import VaultWallet
+from quorumbook.cluster.chain.wallet import call_vault
 from quorumbook.cluster.settlement.procedures.loading import Loader, last_tree
 from quorumbook.cluster.settlement.procedures.multisig_message import (
     MessageFileError,

@@ -4,9 +4,9 @@ from collections.abc import Sequence
 from typing import Any, NamedTuple
 
 from quorumbook.client.commands.depositing import Call
-from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION, RefusedError
-from quorumbook.cluster.settlement.chain.vault_reader import VaultReader
-from quorumbook.cluster.settlement.chain.withdrawal_queue import (
+from quorumbook.cluster.chain.vault_chain import ROOT_VERSION, RefusedError
+from quorumbook.cluster.chain.vault_reader import VaultReader
+from quorumbook.cluster.chain.withdrawal_queue import (
     Queued,
     cancelled,
     queued,

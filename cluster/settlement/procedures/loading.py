@@ -4,9 +4,9 @@ from collections.abc import Iterable
 from functools import cached_property
 from typing import Final
 
-from quorumbook.cluster.settlement.chain.vault_chain import RefusedError
-from quorumbook.cluster.settlement.chain.vault_reader import VaultReader
-from quorumbook.cluster.settlement.chain.vault_wallet import VaultWallet
+from quorumbook.cluster.chain.vault_chain import RefusedError
+from quorumbook.cluster.chain.vault_reader import VaultReader
+from quorumbook.cluster.chain.vault_wallet import VaultWallet
 from quorumbook.cluster.settlement.published.batches import Show, progress_bar, show_nothing
 from quorumbook.cluster.settlement.published.rebuilding import Rebuilt, rebuilt
 from quorumbook.cluster.settlement.state_tree.state import State

@@ -4,12 +4,12 @@ from collections.abc import Sequence
 from typing import Final, NamedTuple
 
 from quorumbook.client.commands.depositing import Call
-from quorumbook.cluster.settlement.chain.typed_data import move_digest, move_digest_v3
-from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION, RefusedError
-from quorumbook.cluster.settlement.chain.vault_reader import VaultReader
-from quorumbook.cluster.settlement.chain.vault_wallet import VaultWallet
-from quorumbook.cluster.settlement.chain.wallet import call_vault, pass_time
-from quorumbook.cluster.settlement.chain.withdrawal_queue import cancelled, queued
+from quorumbook.cluster.chain.typed_data import move_digest, move_digest_v3
+from quorumbook.cluster.chain.vault_chain import ROOT_VERSION, RefusedError
+from quorumbook.cluster.chain.vault_reader import VaultReader
+from quorumbook.cluster.chain.vault_wallet import VaultWallet
+from quorumbook.cluster.chain.wallet import call_vault, pass_time
+from quorumbook.cluster.chain.withdrawal_queue import cancelled, queued
 from quorumbook.cluster.settlement.ledger.vault_balances import CASH
 from quorumbook.cluster.settlement.procedures.loading import Loader, last_tree
 from quorumbook.cluster.settlement.procedures.multisig_message import (

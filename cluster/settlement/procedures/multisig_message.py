@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING, TypeVar
 import msgspec
 from coincurve import PrivateKey
 
-from quorumbook.cluster.settlement.chain.typed_data import domain_separator
-from quorumbook.cluster.settlement.chain.wallet import call_vault
+from quorumbook.cluster.chain.typed_data import domain_separator
+from quorumbook.cluster.chain.wallet import call_vault
 from quorumbook.cluster.settlement.signers.signatures import (
     SIGNATURE_SIZE,
     SignatureError,

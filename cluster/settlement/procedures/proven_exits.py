@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from quorumbook.cluster.settlement.chain.vault_chain import ChainError, RefusedError
-from quorumbook.cluster.settlement.chain.vault_wallet import VaultWallet
+from quorumbook.cluster.chain.vault_chain import ChainError, RefusedError
+from quorumbook.cluster.chain.vault_wallet import VaultWallet
 from quorumbook.cluster.settlement.ledger.vault_balances import CASH
 from quorumbook.cluster.settlement.procedures import exits
 from quorumbook.cluster.settlement.procedures.exits import Redeemed

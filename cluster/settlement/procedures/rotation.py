@@ -9,11 +9,11 @@ from pathlib import Path
 from typing import Final, NamedTuple
 
 from quorumbook.client.commands.depositing import Call
-from quorumbook.cluster.settlement.chain import wallet
-from quorumbook.cluster.settlement.chain.typed_data import rotation_digest, rotation_digest_v2
-from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION
-from quorumbook.cluster.settlement.chain.vault_reader import VaultReader, open_vault
-from quorumbook.cluster.settlement.chain.vault_wallet import VaultWallet, opened
+from quorumbook.cluster.chain import wallet
+from quorumbook.cluster.chain.typed_data import rotation_digest, rotation_digest_v2
+from quorumbook.cluster.chain.vault_chain import ROOT_VERSION
+from quorumbook.cluster.chain.vault_reader import VaultReader, open_vault
+from quorumbook.cluster.chain.vault_wallet import VaultWallet, opened
 from quorumbook.cluster.settlement.procedures.multisig_message import (
     MessageFileError,
     MultisigMessage,

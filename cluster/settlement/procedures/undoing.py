@@ -5,10 +5,10 @@ from typing import NamedTuple
 
 import msgspec
 
-from quorumbook.cluster.settlement.chain.typed_data import batch_digest
-from quorumbook.cluster.settlement.chain.vault_chain import DEPOSITED, Entry, Header
-from quorumbook.cluster.settlement.chain.vault_wallet import VaultWallet
-from quorumbook.cluster.settlement.chain.withdrawal_queue import cancelled, queued
+from quorumbook.cluster.chain.typed_data import batch_digest
+from quorumbook.cluster.chain.vault_chain import DEPOSITED, Entry, Header
+from quorumbook.cluster.chain.vault_wallet import VaultWallet
+from quorumbook.cluster.chain.withdrawal_queue import cancelled, queued
 from quorumbook.cluster.settlement.procedures.exits import return_withdrawal
 from quorumbook.cluster.settlement.procedures.multisig_message import (
     MessageFileError,

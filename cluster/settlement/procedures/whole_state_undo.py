@@ -10,15 +10,15 @@ from typing import Final, NamedTuple
 
 from msgspec.structs import replace
 
-from quorumbook.cluster.settlement.chain.vault_chain import (
+from quorumbook.cluster.chain.vault_chain import (
     RETURNED,
     Entry,
     Header,
     Progress,
     RootChain,
 )
-from quorumbook.cluster.settlement.chain.vault_reader import VaultReader
-from quorumbook.cluster.settlement.chain.withdrawal_queue import Queued, cancelled, queued
+from quorumbook.cluster.chain.vault_reader import VaultReader
+from quorumbook.cluster.chain.withdrawal_queue import Queued, cancelled, queued
 from quorumbook.cluster.settlement.ledger.ledger import FEE_ACCOUNT
 from quorumbook.cluster.settlement.ledger.loss_sharing import divide_cash
 from quorumbook.cluster.settlement.ledger.pools import PRICE_SCALE

@@ -2,7 +2,7 @@
 
 from typing import TYPE_CHECKING, Final, NamedTuple
 
-from quorumbook.cluster.settlement.chain.vault_chain import ChainError
+from quorumbook.cluster.chain.vault_chain import ChainError
 from quorumbook.cluster.settlement.ledger.history import BATCHES_AT_ONCE
 from quorumbook.cluster.settlement.ledger.vault_balances import CASH
 from quorumbook.cluster.settlement.published.batches import (
@@ -29,8 +29,8 @@ from quorumbook.cluster.settlement.state_tree.state import State
 from quorumbook.cluster.settlement.state_tree.tree import StateTree
 
 if TYPE_CHECKING:  # These load web3, which takes a second.
-    from quorumbook.cluster.settlement.chain.funds import Funds
-    from quorumbook.cluster.settlement.chain.web3_chain import Web3Chain
+    from quorumbook.cluster.chain.funds import Funds
+    from quorumbook.cluster.chain.web3_chain import Web3Chain
 
 BAD_DATA: Final = "bad_data"
 WRONG_ROOT: Final = "wrong_root"

@@ -5,7 +5,7 @@ from collections.abc import Awaitable, Callable
 from functools import partial
 from typing import Final, NamedTuple, TypeVar
 
-from quorumbook.cluster.settlement.chain.vault_chain import Batch, Chain, ChainError, Header
+from quorumbook.cluster.chain.vault_chain import Batch, Chain, ChainError, Header
 from quorumbook.cluster.settlement.ledger.history import BATCHES_AT_ONCE, settled_batches
 from quorumbook.cluster.settlement.state_tree.root_payload import RootPayload, read
 

@@ -3,8 +3,8 @@
 from collections import Counter
 from collections.abc import AsyncIterator, Iterable
 
-from quorumbook.cluster.settlement.chain.typed_data import entry_hash
-from quorumbook.cluster.settlement.chain.vault_chain import (
+from quorumbook.cluster.chain.typed_data import entry_hash
+from quorumbook.cluster.chain.vault_chain import (
     DEPOSITED,
     RETURNED,
     Chain,

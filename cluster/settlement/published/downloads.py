@@ -6,7 +6,7 @@ from collections.abc import AsyncIterator, Sequence
 from functools import partial
 from typing import Final
 
-from quorumbook.cluster.settlement.chain.vault_chain import RootChain
+from quorumbook.cluster.chain.vault_chain import RootChain
 from quorumbook.cluster.settlement.published.batches import (
     PublishedBatch,
     Show,

@@ -10,8 +10,8 @@ from prometheus_client import ProcessCollector
 from prometheus_client.core import GaugeMetricFamily, Metric
 from prometheus_client.registry import Collector
 
+from quorumbook.cluster.chain.vault_chain import ChainError
 from quorumbook.cluster.service.running import until_stopped
-from quorumbook.cluster.settlement.chain.vault_chain import ChainError
 from quorumbook.cluster.settlement.published.audit import KINDS, Audit, Finding
 
 PREFIX: Final = "quorumbook_vault_audit"

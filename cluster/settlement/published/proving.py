@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from quorumbook.cluster.settlement.chain.vault_chain import RootChain
+from quorumbook.cluster.chain.vault_chain import RootChain
 from quorumbook.cluster.settlement.ledger.vault_balances import CASH
 from quorumbook.cluster.settlement.published.batches import Show
 from quorumbook.cluster.settlement.published.credits import Credits

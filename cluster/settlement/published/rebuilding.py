@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from quorumbook.cluster.settlement.chain.vault_chain import RootChain
+from quorumbook.cluster.chain.vault_chain import RootChain
 from quorumbook.cluster.settlement.published.batches import (
     PublishedBatch,
     Show,

@@ -4,7 +4,7 @@ from pathlib import Path
 from typing import Final, cast
 
 from quorumbook.client.record_types.vault_records import VaultRecord
-from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION, Chain, Progress, RootChain
+from quorumbook.cluster.chain.vault_chain import ROOT_VERSION, Chain, Progress, RootChain
 from quorumbook.cluster.settlement.ledger.ledger import Ledger
 from quorumbook.cluster.settlement.settler.batch_verifier import BatchVerifier
 from quorumbook.cluster.settlement.settler.root_verifier import Resources, RootVerifier

@@ -5,13 +5,13 @@ from collections.abc import Sequence
 from typing import Final
 
 from quorumbook.client.record_types.vault_records import SignatureRecord, VaultRecord, WholeBatch
-from quorumbook.cluster.settlement.alarms import NoSignerAlarm
-from quorumbook.cluster.settlement.chain.vault_chain import (
+from quorumbook.cluster.chain.vault_chain import (
     ROOT_VERSION,
     Chain,
     ChainError,
     VaultSettings,
 )
+from quorumbook.cluster.settlement.alarms import NoSignerAlarm
 from quorumbook.cluster.settlement.settler.lateness import Lateness
 from quorumbook.cluster.settlement.settler.venue_client import VenueClient
 from quorumbook.cluster.settlement.settler.verifier import VerifiedBatch, Verifier

@@ -6,14 +6,14 @@ from contextlib import suppress
 from typing import Final, NamedTuple, cast
 
 from quorumbook.client.record_types.vault_records import WholeBatch
-from quorumbook.cluster.settlement.alarms import DissentAlarm, OutvotedAlarm, VaultRefusesAlarm
-from quorumbook.cluster.settlement.chain.vault_chain import (
+from quorumbook.cluster.chain.vault_chain import (
     Chain,
     ChainError,
     RefusedError,
     RootChain,
     VaultSettings,
 )
+from quorumbook.cluster.settlement.alarms import DissentAlarm, OutvotedAlarm, VaultRefusesAlarm
 from quorumbook.cluster.settlement.settler.lateness import Lateness
 from quorumbook.cluster.settlement.settler.venue_client import VenueClient
 from quorumbook.cluster.settlement.settler.verifier import VerifiedBatch, Verifier

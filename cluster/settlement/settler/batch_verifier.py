@@ -7,8 +7,8 @@ import msgspec
 import structlog
 
 from quorumbook.client.record_types.vault_records import VaultRecord
+from quorumbook.cluster.chain.vault_chain import Chain, Progress
 from quorumbook.cluster.settlement.alarms import OtherBatchAlarm, OtherHistoryAlarm
-from quorumbook.cluster.settlement.chain.vault_chain import Chain, Progress
 from quorumbook.cluster.settlement.ledger.history import complete, take_entries, take_settled
 from quorumbook.cluster.settlement.ledger.ledger import Ledger
 from quorumbook.cluster.settlement.ledger.saved_ledger import load, save

@@ -6,6 +6,15 @@ from typing import Final
 import msgspec
 
 from quorumbook.client.record_types.vault_records import VaultRecord
+from quorumbook.cluster.chain.payload import Payload
+from quorumbook.cluster.chain.typed_data import entry_hash
+from quorumbook.cluster.chain.vault_chain import (
+    ROOT_VERSION,
+    Chain,
+    Depth,
+    Entry,
+    Progress,
+)
 from quorumbook.cluster.settlement.alarms import (
     BatchInPartsAlarm,
     ForeignBatchAlarm,
@@ -14,16 +23,7 @@ from quorumbook.cluster.settlement.alarms import (
     OtherHistoryAlarm,
     WrongOwnerAlarm,
 )
-from quorumbook.cluster.settlement.chain.typed_data import entry_hash
-from quorumbook.cluster.settlement.chain.vault_chain import (
-    ROOT_VERSION,
-    Chain,
-    Depth,
-    Entry,
-    Progress,
-)
 from quorumbook.cluster.settlement.ledger.history import ENTRIES_AT_ONCE
-from quorumbook.cluster.settlement.ledger.payload import Payload
 from quorumbook.cluster.settlement.old_vaults.part_verifier import PartVerifier
 from quorumbook.cluster.settlement.settler.venue_client import VenueClient
 from quorumbook.cluster.settlement.settler.verifier import Verifier, check_vault

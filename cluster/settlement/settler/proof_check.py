@@ -5,8 +5,8 @@ Otherwise a difference between the tree and the contract would show only after a
 
 from typing import Final
 
+from quorumbook.cluster.chain.vault_chain import RootChain
 from quorumbook.cluster.settlement.alarms import BadDataAlarm
-from quorumbook.cluster.settlement.chain.vault_chain import RootChain
 from quorumbook.cluster.settlement.settler.verifier import Verifier
 
 

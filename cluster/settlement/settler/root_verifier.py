@@ -8,6 +8,15 @@ from typing import Any, Final, NamedTuple
 import structlog
 
 from quorumbook.client.record_types.vault_records import VaultRecord, WholeBatch
+from quorumbook.cluster.chain.payload import read
+from quorumbook.cluster.chain.vault_chain import (
+    Batch,
+    ChainError,
+    Header,
+    Progress,
+    RefusedError,
+    RootChain,
+)
 from quorumbook.cluster.settlement.alarms import (
     Alarm,
     BadDataAlarm,
@@ -16,17 +25,8 @@ from quorumbook.cluster.settlement.alarms import (
     BatchRefusedAlarm,
     OtherBatchAlarm,
 )
-from quorumbook.cluster.settlement.chain.vault_chain import (
-    Batch,
-    ChainError,
-    Header,
-    Progress,
-    RefusedError,
-    RootChain,
-)
 from quorumbook.cluster.settlement.ledger.history import settled_batches, take_entries
 from quorumbook.cluster.settlement.ledger.ledger import Ledger
-from quorumbook.cluster.settlement.ledger.payload import read
 from quorumbook.cluster.settlement.settler.batch_files import BatchFiles, SavedBatch
 from quorumbook.cluster.settlement.settler.venue_client import VenueClient
 from quorumbook.cluster.settlement.settler.verifier import VerifiedBatch, check_vault, header_of

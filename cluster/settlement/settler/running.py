@@ -9,9 +9,9 @@ import structlog
 
 from quorumbook.client import Client, load_key
 from quorumbook.client.transport.known_nodes import KnownNodes
+from quorumbook.cluster.chain.web3_chain import Settings, Web3Chain
 from quorumbook.cluster.local.deployment import GENESIS_CLUSTER_ID
 from quorumbook.cluster.service.running import until_stopped
-from quorumbook.cluster.settlement.chain.web3_chain import Settings, Web3Chain
 from quorumbook.cluster.settlement.settler.batch_files import BatchFiles
 from quorumbook.cluster.settlement.settler.metrics import GasPrice, SettlerMetrics
 from quorumbook.cluster.settlement.settler.root_verifier import Resources

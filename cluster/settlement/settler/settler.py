@@ -9,9 +9,9 @@ import msgspec
 import structlog
 
 from quorumbook.client.errors import ClientError
+from quorumbook.cluster.chain.recent_chain import RecentChain
+from quorumbook.cluster.chain.vault_chain import Chain, ChainError, Depth
 from quorumbook.cluster.settlement.alarms import Alarm
-from quorumbook.cluster.settlement.chain.recent_chain import RecentChain
-from quorumbook.cluster.settlement.chain.vault_chain import Chain, ChainError, Depth
 from quorumbook.cluster.settlement.settler.any_verifier import AnyVerifier
 from quorumbook.cluster.settlement.settler.batch_signer import BatchSigner
 from quorumbook.cluster.settlement.settler.batch_submitter import BatchSubmitter

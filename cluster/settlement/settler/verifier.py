@@ -5,8 +5,8 @@ from typing import Protocol
 import msgspec
 
 from quorumbook.client.record_types.vault_records import BatchRecord, VaultRecord
+from quorumbook.cluster.chain.vault_chain import Header, Progress, VaultSettings
 from quorumbook.cluster.settlement.alarms import WrongVaultAlarm, WrongVersionAlarm
-from quorumbook.cluster.settlement.chain.vault_chain import Header, Progress, VaultSettings
 from quorumbook.cluster.settlement.ledger.ledger import Ledger
 from quorumbook.cluster.settlement.state_tree.tree import Proof
 

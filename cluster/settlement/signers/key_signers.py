@@ -6,9 +6,9 @@ from typing import Any, Final
 
 from coincurve import PrivateKey
 
+from quorumbook.cluster.chain.typed_data import batch_digest, domain_separator
+from quorumbook.cluster.chain.vault_chain import Header
 from quorumbook.cluster.local import secret_files
-from quorumbook.cluster.settlement.chain.typed_data import batch_digest, domain_separator
-from quorumbook.cluster.settlement.chain.vault_chain import Header
 from quorumbook.cluster.settlement.signers.remote_signer import RemoteSigner
 from quorumbook.cluster.settlement.signers.signatures import address, sign
 from quorumbook.cluster.settlement.signers.signers import Signer, SignerError, Vault

@@ -10,7 +10,7 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.settlement.chain.vault_chain import Header
+from quorumbook.cluster.chain.vault_chain import Header
 from quorumbook.cluster.settlement.signers.signers import SignerError, Vault
 from quorumbook.node.wallet.keccak import keccak
 

@@ -2,7 +2,7 @@
 
 from coincurve import PrivateKey
 
-from quorumbook.cluster.settlement.chain.vault_chain import RefusedError
+from quorumbook.cluster.chain.vault_chain import RefusedError
 from quorumbook.node.wallet.signature import (
     SIGNATURE_SIZE,
     V_FIRST,

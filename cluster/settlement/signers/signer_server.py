@@ -14,8 +14,8 @@ import msgspec
 import structlog
 from coincurve import PrivateKey
 
+from quorumbook.cluster.chain.typed_data import digest_by_hash, domain_separator
 from quorumbook.cluster.service.log_rotation import reopen_on_signal
-from quorumbook.cluster.settlement.chain.typed_data import digest_by_hash, domain_separator
 from quorumbook.cluster.settlement.signers.remote_signer import (
     LINE_BYTES_MAX,
     Answer,

@@ -3,9 +3,9 @@
 from collections import Counter, defaultdict
 from collections.abc import Mapping
 
-from quorumbook.cluster.settlement.chain.vault_chain import DEPOSITED, RETURNED, Entry
+from quorumbook.cluster.chain.payload import Payload
+from quorumbook.cluster.chain.vault_chain import DEPOSITED, RETURNED, Entry
 from quorumbook.cluster.settlement.ledger.ledger import Ledger
-from quorumbook.cluster.settlement.ledger.payload import Payload
 from quorumbook.cluster.settlement.ledger.vault_balances import CASH
 from quorumbook.cluster.settlement.state_tree.difference import Difference
 from quorumbook.cluster.settlement.state_tree.state import PoolState, State

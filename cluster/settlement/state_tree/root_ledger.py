@@ -6,9 +6,9 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.settlement.chain.vault_chain import Entry, Header, VaultSettings
+from quorumbook.cluster.chain.payload import Amounts, Payload
+from quorumbook.cluster.chain.vault_chain import Entry, Header, VaultSettings
 from quorumbook.cluster.settlement.ledger.ledger import Ledger, Totals
-from quorumbook.cluster.settlement.ledger.payload import Amounts, Payload
 from quorumbook.cluster.settlement.ledger.pools import Market, Pool
 from quorumbook.cluster.settlement.ledger.vault_balances import CASH
 from quorumbook.cluster.settlement.state_tree import root_payload

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import Any, Final, NamedTuple
 
-from quorumbook.cluster.settlement.chain.vault_interface import vault_interface
+from quorumbook.cluster.chain.vault_interface import vault_interface
 from quorumbook.cluster.web.venue.chain import Chain
 
 _WIDTHS: Final = (1 << 62, 10_000, 2_000, 500, 10)

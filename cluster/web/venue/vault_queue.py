@@ -6,8 +6,8 @@ from typing import Any, Final, NamedTuple
 
 from eth_abi.exceptions import DecodingError
 
-from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION
-from quorumbook.cluster.settlement.chain.vault_interface import vault_interface
+from quorumbook.cluster.chain.vault_chain import ROOT_VERSION
+from quorumbook.cluster.chain.vault_interface import vault_interface
 from quorumbook.cluster.web.venue.chain import Chain
 from quorumbook.cluster.web.venue.vault_events import find_events
 

@@ -5,7 +5,7 @@ from contextlib import AsyncExitStack
 
 import pytest
 
-from quorumbook.cluster.settlement.chain.web3_chain import Web3Chain
+from quorumbook.cluster.chain.web3_chain import Web3Chain
 from quorumbook.cluster.settlement.reconciling import reconcile_vault
 from quorumbook.cluster.settlement.settler.settler import PollIntervals, Settler
 from quorumbook.contracts.devchain.accounts import development_keys

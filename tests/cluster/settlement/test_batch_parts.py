@@ -11,13 +11,7 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 from msgspec.structs import astuple, replace
 
-from quorumbook.cluster.settlement.alarms import Alarm, BatchInPartsAlarm, ForeignPartsAlarm
-from quorumbook.cluster.settlement.chain.vault_chain import Header
-from quorumbook.cluster.settlement.chain.vault_wallet import opened
-from quorumbook.cluster.settlement.chain.web3_chain import Web3Chain
-from quorumbook.cluster.settlement.ledger.history import next_entries
-from quorumbook.cluster.settlement.ledger.ledger import Ledger, Totals
-from quorumbook.cluster.settlement.ledger.payload import (
+from quorumbook.cluster.chain.payload import (
     MarketMoved,
     Payload,
     Payout,
@@ -26,6 +20,12 @@ from quorumbook.cluster.settlement.ledger.payload import (
     read,
     write,
 )
+from quorumbook.cluster.chain.vault_chain import Header
+from quorumbook.cluster.chain.vault_wallet import opened
+from quorumbook.cluster.chain.web3_chain import Web3Chain
+from quorumbook.cluster.settlement.alarms import Alarm, BatchInPartsAlarm, ForeignPartsAlarm
+from quorumbook.cluster.settlement.ledger.history import next_entries
+from quorumbook.cluster.settlement.ledger.ledger import Ledger, Totals
 from quorumbook.cluster.settlement.old_vaults import splitting
 from quorumbook.cluster.settlement.old_vaults.batch_parts import divide
 from quorumbook.cluster.settlement.old_vaults.remainder import NotInBatchError, remainder

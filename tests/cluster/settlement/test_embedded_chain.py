@@ -13,6 +13,7 @@ import pytest
 from click.testing import CliRunner
 
 from quorumbook.cluster.app import app
+from quorumbook.cluster.chain.wallet import pass_time
 from quorumbook.cluster.deploy.settlement import ANVIL
 from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.processes import stop_all
@@ -23,7 +24,6 @@ from quorumbook.cluster.settlement.bound_vault import (
     bound_vault,
     settler_file,
 )
-from quorumbook.cluster.settlement.chain.wallet import pass_time
 from quorumbook.contracts import deploy
 from tests.support.paths import ROOT
 from tests.support.settlement.development_chain import CHAINS, need_anvil

@@ -10,16 +10,16 @@ from msgspec.structs import astuple
 
 from quorumbook.client.record_types.vault_records import VaultRecord
 from quorumbook.cluster.app import app
-from quorumbook.cluster.settlement.chain import wallet
-from quorumbook.cluster.settlement.chain.batch_sender import InsufficientGasFundsError
-from quorumbook.cluster.settlement.chain.vault_wallet import opened
-from quorumbook.cluster.settlement.ledger.payload import (
+from quorumbook.cluster.chain import wallet
+from quorumbook.cluster.chain.batch_sender import InsufficientGasFundsError
+from quorumbook.cluster.chain.payload import (
     MarketMoved,
     Payload,
     PoolBegun,
     PoolMoved,
     write,
 )
+from quorumbook.cluster.chain.vault_wallet import opened
 from quorumbook.cluster.settlement.procedures import exits
 from quorumbook.contracts.deploy import DeploymentRefusedError, local_account
 from quorumbook.contracts.devchain.accounts import development_keys

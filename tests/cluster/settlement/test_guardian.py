@@ -9,9 +9,9 @@ from click.testing import CliRunner
 from msgspec.structs import astuple
 
 from quorumbook.cluster.app import app
-from quorumbook.cluster.settlement.chain import wallet
-from quorumbook.cluster.settlement.chain.vault_interface import vault_interface
-from quorumbook.cluster.settlement.ledger.payload import Payload, write
+from quorumbook.cluster.chain import wallet
+from quorumbook.cluster.chain.payload import Payload, write
+from quorumbook.cluster.chain.vault_interface import vault_interface
 from tests.cluster.settlement.test_exits import DAY, USDC, Owner, account_of, settle
 from tests.support.settlement.development_chain import Development
 

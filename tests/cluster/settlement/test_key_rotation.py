@@ -12,7 +12,7 @@ from structlog.testing import capture_logs
 
 from quorumbook.client import Client, LoginRefusedError
 from quorumbook.cluster.app import app
-from quorumbook.cluster.settlement.chain.web3_chain import Web3Chain
+from quorumbook.cluster.chain.web3_chain import Web3Chain
 from quorumbook.cluster.settlement.settler.settler import Settler
 from quorumbook.cluster.settlement.signers.key_signers import KeySigner, make_key, read_key
 from quorumbook.contracts.devchain.accounts import development_keys

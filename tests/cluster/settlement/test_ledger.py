@@ -7,10 +7,7 @@ from typing import Any
 import msgspec
 import pytest
 
-from quorumbook.cluster.settlement.chain.typed_data import batch_digest
-from quorumbook.cluster.settlement.chain.vault_chain import Header, RefusedError
-from quorumbook.cluster.settlement.ledger.ledger import Ledger
-from quorumbook.cluster.settlement.ledger.payload import (
+from quorumbook.cluster.chain.payload import (
     MarketMoved,
     Payload,
     Payout,
@@ -19,6 +16,9 @@ from quorumbook.cluster.settlement.ledger.payload import (
     read,
     write,
 )
+from quorumbook.cluster.chain.typed_data import batch_digest
+from quorumbook.cluster.chain.vault_chain import Header, RefusedError
+from quorumbook.cluster.settlement.ledger.ledger import Ledger
 from quorumbook.cluster.settlement.signers.signatures import (
     SIGNATURE_SIZE,
     address,

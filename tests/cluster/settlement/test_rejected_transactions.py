@@ -11,10 +11,10 @@ from eth_utils.crypto import keccak
 from hexbytes import HexBytes
 
 from quorumbook.client.commands.depositing import Call
-from quorumbook.cluster.settlement.chain.vault_chain import ChainError, RefusedError
-from quorumbook.cluster.settlement.chain.vault_wallet import opened
-from quorumbook.cluster.settlement.chain.web3_chain import Web3Chain
-from quorumbook.cluster.settlement.ledger.payload import Payload, write
+from quorumbook.cluster.chain.payload import Payload, write
+from quorumbook.cluster.chain.vault_chain import ChainError, RefusedError
+from quorumbook.cluster.chain.vault_wallet import opened
+from quorumbook.cluster.chain.web3_chain import Web3Chain
 from quorumbook.contracts import deploy
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.cluster.settlement.test_rpc_nodes import FaultyNode

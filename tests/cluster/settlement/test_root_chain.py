@@ -2,8 +2,8 @@
 
 import pytest
 
-from quorumbook.cluster.settlement.chain.vault_chain import Batch, ChainError, RefusedError
-from quorumbook.cluster.settlement.ledger.payload import MarketMoved, Payload, PoolBegun, PoolMoved
+from quorumbook.cluster.chain.payload import MarketMoved, Payload, PoolBegun, PoolMoved
+from quorumbook.cluster.chain.vault_chain import Batch, ChainError, RefusedError
 from quorumbook.cluster.settlement.state_tree.root_ledger import SealedBatch
 from quorumbook.node.wallet.keccak import keccak
 from tests.support.settlement.root_vault import RootVault

@@ -10,9 +10,9 @@ import orjson
 import pytest
 from aiohttp import ClientSession, web
 
-from quorumbook.cluster.settlement.chain.vault_chain import ChainError, Depth, Header, RefusedError
-from quorumbook.cluster.settlement.chain.web3_chain import Web3Chain
-from quorumbook.cluster.settlement.ledger.payload import Payload
+from quorumbook.cluster.chain.payload import Payload
+from quorumbook.cluster.chain.vault_chain import ChainError, Depth, Header, RefusedError
+from quorumbook.cluster.chain.web3_chain import Web3Chain
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.cluster.settlement.test_exits import settle
 from tests.support.settlement.development_chain import Development

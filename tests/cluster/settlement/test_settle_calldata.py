@@ -7,14 +7,14 @@ import pytest
 from msgspec.structs import astuple
 
 from quorumbook.client.commands.depositing import Call
-from quorumbook.cluster.settlement.chain.typed_data import batch_digest, domain_separator
-from quorumbook.cluster.settlement.chain.vault_chain import Header, RefusedError
-from quorumbook.cluster.settlement.chain.vault_interface import vault_interface
-from quorumbook.cluster.settlement.chain.vault_wallet import opened
-from quorumbook.cluster.settlement.chain.web3_chain import Web3Chain
+from quorumbook.cluster.chain.payload import Payload, PoolBegun, write
+from quorumbook.cluster.chain.typed_data import batch_digest, domain_separator
+from quorumbook.cluster.chain.vault_chain import Header, RefusedError
+from quorumbook.cluster.chain.vault_interface import vault_interface
+from quorumbook.cluster.chain.vault_wallet import opened
+from quorumbook.cluster.chain.web3_chain import Web3Chain
 from quorumbook.cluster.settlement.ledger.history import settled_ledger, take_entries
 from quorumbook.cluster.settlement.ledger.ledger import Ledger
-from quorumbook.cluster.settlement.ledger.payload import Payload, PoolBegun, write
 from quorumbook.cluster.settlement.reconciling import reconcile_vault
 from tests.cluster.settlement.test_batch_parts import settle_part
 from tests.cluster.settlement.test_exits import USDC, Owner, account_of

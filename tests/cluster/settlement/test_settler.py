@@ -7,8 +7,8 @@ from random import Random
 import msgspec
 import pytest
 
+from quorumbook.cluster.chain.vault_chain import Batch, ChainError, Depth, Progress
 from quorumbook.cluster.settlement.alarms import DissentAlarm, ForeignBatchAlarm, OtherBatchAlarm
-from quorumbook.cluster.settlement.chain.vault_chain import Batch, ChainError, Depth, Progress
 from quorumbook.cluster.settlement.ledger.saved_ledger import load, save
 from quorumbook.cluster.settlement.reconciling import reconcile_vault, reconcile_venue
 from quorumbook.cluster.settlement.settler.batch_verifier import BatchVerifier

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from quorumbook.cluster.settlement.chain.vault_chain import ChainError, Header, VaultSettings
+from quorumbook.cluster.chain.vault_chain import ChainError, Header, VaultSettings
 from quorumbook.cluster.settlement.settler.batch_submitter import BatchSubmitter
 from tests.benchmarks.settler_pace import default_world
 from tests.support.reference_model.settlement import SettlementWorld

@@ -12,7 +12,7 @@ import msgspec
 import pytest
 from eth_keyfile.keyfile import create_keyfile_json
 
-from quorumbook.cluster.settlement.chain.vault_chain import Header
+from quorumbook.cluster.chain.vault_chain import Header
 from quorumbook.cluster.settlement.signers.key_signers import KeySigner, make_key, open_signer
 from quorumbook.cluster.settlement.signers.remote_signer import Request
 from quorumbook.cluster.settlement.signers.signatures import signer

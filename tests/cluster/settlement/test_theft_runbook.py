@@ -11,9 +11,9 @@ import pytest
 from click.testing import CliRunner
 
 from quorumbook.cluster.app import app
-from quorumbook.cluster.settlement.chain import wallet
-from quorumbook.cluster.settlement.chain.vault_chain import RefusedError
-from quorumbook.cluster.settlement.ledger.payload import Payload
+from quorumbook.cluster.chain import wallet
+from quorumbook.cluster.chain.payload import Payload
+from quorumbook.cluster.chain.vault_chain import RefusedError
 from quorumbook.cluster.settlement.procedures import rotation
 from quorumbook.cluster.settlement.procedures.multisig_message import MessageFileError
 from quorumbook.cluster.settlement.settler.rotation_watcher import RotationWatcher

@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
+from quorumbook.cluster.chain.payload import Payload
+from quorumbook.cluster.chain.web3_chain import Web3Chain
 from quorumbook.cluster.settlement.alarms import UnannouncedKeysAlarm
-from quorumbook.cluster.settlement.chain.web3_chain import Web3Chain
-from quorumbook.cluster.settlement.ledger.payload import Payload
 from quorumbook.cluster.settlement.settler.metrics import SettlerMetrics
 from quorumbook.cluster.settlement.settler.rotation_watcher import RotationWatcher
 from quorumbook.cluster.settlement.settler.settler import Settler

@@ -8,11 +8,11 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorumbook.cluster.settlement.chain import wallet
-from quorumbook.cluster.settlement.chain.vault_wallet import opened
+from quorumbook.cluster.chain import wallet
+from quorumbook.cluster.chain.payload import MarketMoved, Payload, PoolBegun, PoolMoved
+from quorumbook.cluster.chain.vault_wallet import opened
 from quorumbook.cluster.settlement.ledger.ledger import Ledger, Totals
 from quorumbook.cluster.settlement.ledger.loss_sharing import share
-from quorumbook.cluster.settlement.ledger.payload import MarketMoved, Payload, PoolBegun, PoolMoved
 from quorumbook.cluster.settlement.old_vaults import undoing
 from quorumbook.cluster.settlement.old_vaults.restoring import Restoration
 from quorumbook.cluster.settlement.procedures.multisig_message import MessageFileError

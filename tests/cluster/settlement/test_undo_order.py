@@ -8,9 +8,7 @@ from random import Random
 
 import pytest
 
-from quorumbook.cluster.settlement.chain.vault_chain import RefusedError
-from quorumbook.cluster.settlement.ledger.ledger import Ledger, Totals
-from quorumbook.cluster.settlement.ledger.payload import (
+from quorumbook.cluster.chain.payload import (
     MarketMoved,
     Payload,
     Payout,
@@ -18,6 +16,8 @@ from quorumbook.cluster.settlement.ledger.payload import (
     PoolMoved,
     read,
 )
+from quorumbook.cluster.chain.vault_chain import RefusedError
+from quorumbook.cluster.settlement.ledger.ledger import Ledger, Totals
 from quorumbook.cluster.settlement.ledger.vault_balances import CASH
 from quorumbook.cluster.settlement.old_vaults import restore_order, undoing
 from quorumbook.cluster.settlement.old_vaults.batch_parts import growth

@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 from msgspec.structs import astuple
 
-from quorumbook.cluster.settlement.chain.vault_wallet import VaultWallet, opened
-from quorumbook.cluster.settlement.ledger.payload import Payload, PoolBegun, write
+from quorumbook.cluster.chain.payload import Payload, PoolBegun, write
+from quorumbook.cluster.chain.vault_wallet import VaultWallet, opened
 from quorumbook.cluster.settlement.procedures import undoing
 from quorumbook.cluster.settlement.reconciling import reconcile_vault
 from tests.cluster.settlement.test_batch_parts import settle_part

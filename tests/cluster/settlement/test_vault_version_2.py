@@ -9,10 +9,10 @@ import pytest
 from click.testing import CliRunner
 
 from quorumbook.cluster.app import app
-from quorumbook.cluster.settlement.chain import vault_reader, wallet
-from quorumbook.cluster.settlement.chain.vault_chain import RefusedError
-from quorumbook.cluster.settlement.chain.vault_wallet import VaultWallet
-from quorumbook.cluster.settlement.ledger.payload import MarketMoved, Payload, PoolBegun, PoolMoved
+from quorumbook.cluster.chain import vault_reader, wallet
+from quorumbook.cluster.chain.payload import MarketMoved, Payload, PoolBegun, PoolMoved
+from quorumbook.cluster.chain.vault_chain import RefusedError
+from quorumbook.cluster.chain.vault_wallet import VaultWallet
 from quorumbook.contracts import deploy
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.cluster.settlement import test_guardian

@@ -8,10 +8,10 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser as Chromium
 from playwright.sync_api import expect
 
+from quorumbook.cluster.chain import wallet as chain
 from quorumbook.cluster.local.processes import stop_all
 from quorumbook.cluster.local.side_processes import stop_side_processes
 from quorumbook.cluster.settlement.bound_vault import bound_vault
-from quorumbook.cluster.settlement.chain import wallet as chain
 from tests.cluster.web.conftest import Venue
 from tests.cluster.web.test_operator_page import type_in
 from tests.cluster.web.test_page import WIDTHS, Visitor, chromium

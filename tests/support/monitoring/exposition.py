@@ -13,6 +13,7 @@ from quorumbook.client.agent.http_server import Readings
 from quorumbook.client.agent.server import AgentServer
 from quorumbook.cluster.backups.metrics import BackupMetrics
 from quorumbook.cluster.backups.schedule import Periods, Schedule
+from quorumbook.cluster.chain.web3_chain import Settings, Web3Chain
 from quorumbook.cluster.history.metrics import PublisherMetrics, RecorderMetrics
 from quorumbook.cluster.history.progress import Progress, PublisherProgress
 from quorumbook.cluster.markets.file import read_markets_file
@@ -21,7 +22,6 @@ from quorumbook.cluster.markets.maker.metrics import MakerMetrics
 from quorumbook.cluster.markets.resolvers.metrics import ResolverMetrics
 from quorumbook.cluster.markets.resolvers.resolver import ResolverStatus
 from quorumbook.cluster.markets.scheduler import Scheduler
-from quorumbook.cluster.settlement.chain.web3_chain import Settings, Web3Chain
 from quorumbook.cluster.settlement.claimer.budget import Budget
 from quorumbook.cluster.settlement.claimer.claimer import ClaimerStatus
 from quorumbook.cluster.settlement.claimer.metrics import ClaimerMetrics

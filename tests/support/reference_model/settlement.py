@@ -22,9 +22,9 @@ from quorumbook.client.record_types.vault_records import (
     VaultRecord,
     WholeBatch,
 )
-from quorumbook.cluster.settlement.chain.vault_chain import Entry, Header, VaultSettings
+from quorumbook.cluster.chain.payload import Payload, write
+from quorumbook.cluster.chain.vault_chain import Entry, Header, VaultSettings
 from quorumbook.cluster.settlement.ledger.ledger import Ledger
-from quorumbook.cluster.settlement.ledger.payload import Payload, write
 from quorumbook.cluster.settlement.settler.settler import PollIntervals, Settler
 from quorumbook.cluster.settlement.settler.venue_client import VenueBooks
 from quorumbook.cluster.settlement.signers.key_signers import KeySigner

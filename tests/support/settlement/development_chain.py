@@ -16,9 +16,9 @@ import pytest
 from eth_account.signers.local import LocalAccount
 from web3 import HTTPProvider, Web3
 
+from quorumbook.cluster.chain.vault_chain import Header
+from quorumbook.cluster.chain.web3_chain import Settings, Web3Chain
 from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.settlement.chain.vault_chain import Header
-from quorumbook.cluster.settlement.chain.web3_chain import Settings, Web3Chain
 from quorumbook.cluster.settlement.signers.key_signers import KeySigner
 from quorumbook.cluster.settlement.signers.signers import Vault
 from quorumbook.contracts import anvil, artefacts, deploy, toolchain

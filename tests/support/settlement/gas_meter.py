@@ -9,9 +9,9 @@ from coincurve import PrivateKey
 from eth_abi.abi import encode
 from msgspec.structs import astuple
 
-from quorumbook.cluster.settlement.chain.typed_data import batch_digest, domain_separator
-from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION, Header
-from quorumbook.cluster.settlement.chain.vault_interface import Interface, vault_interface
+from quorumbook.cluster.chain.typed_data import batch_digest, domain_separator
+from quorumbook.cluster.chain.vault_chain import ROOT_VERSION, Header
+from quorumbook.cluster.chain.vault_interface import Interface, vault_interface
 from quorumbook.cluster.settlement.signers.signatures import address, sign
 from quorumbook.cluster.settlement.state_tree import root_payload
 from quorumbook.contracts import artefacts, deploy

@@ -1,7 +1,7 @@
 """A ledger that publishes its batches as chunks."""
 
-from quorumbook.cluster.settlement.chain.typed_data import entry_hash
-from quorumbook.cluster.settlement.chain.vault_chain import DEPOSITED, Entry
+from quorumbook.cluster.chain.typed_data import entry_hash
+from quorumbook.cluster.chain.vault_chain import DEPOSITED, Entry
 from quorumbook.cluster.settlement.ledger.ledger import Ledger
 from quorumbook.cluster.settlement.state_tree.encoding import encode
 from quorumbook.cluster.settlement.state_tree.netting import Netting

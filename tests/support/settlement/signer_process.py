@@ -12,8 +12,8 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.settlement.chain.typed_data import batch_digest, domain_separator
-from quorumbook.cluster.settlement.chain.vault_chain import Header
+from quorumbook.cluster.chain.typed_data import batch_digest, domain_separator
+from quorumbook.cluster.chain.vault_chain import Header
 from quorumbook.cluster.settlement.signers.key_signers import open_signer
 from quorumbook.cluster.settlement.signers.signers import Signer, Vault
 

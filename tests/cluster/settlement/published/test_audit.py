@@ -14,8 +14,8 @@ from typing import Any
 import pytest
 from structlog.testing import capture_logs
 
-from quorumbook.cluster.settlement.chain.web3_chain import Web3Chain
-from quorumbook.cluster.settlement.ledger.payload import Payload
+from quorumbook.cluster.chain.payload import Payload
+from quorumbook.cluster.chain.web3_chain import Web3Chain
 from quorumbook.cluster.settlement.published.audit import Audit
 from quorumbook.cluster.settlement.published.following import Follower
 from quorumbook.cluster.settlement.state_tree import root_ledger

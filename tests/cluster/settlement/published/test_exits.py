@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
-from quorumbook.cluster.settlement.chain import wallet
-from quorumbook.cluster.settlement.ledger.payload import MarketMoved, Payload, PoolBegun, PoolMoved
+from quorumbook.cluster.chain import wallet
+from quorumbook.cluster.chain.payload import MarketMoved, Payload, PoolBegun, PoolMoved
 from quorumbook.cluster.settlement.state_tree.leaves import PAIRS_MAX
 from tests.cluster.settlement.published.vaults import (
     ALICE,

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from quorumbook.cluster.settlement.chain.web3_chain import Web3Chain
+from quorumbook.cluster.chain.web3_chain import Web3Chain
 from quorumbook.cluster.settlement.reconciling import reconcile_vault, reconcile_venue
 from tests.support.settlement.root_settlers import RootSettlers, quiet_chain, until
 

@@ -11,13 +11,13 @@ from click.testing import CliRunner
 from msgspec.structs import astuple, replace
 
 from quorumbook.cluster.app import app
+from quorumbook.cluster.chain import wallet
+from quorumbook.cluster.chain.vault_wallet import opened
 from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.processes import stop_all, stop_nodes
 from quorumbook.cluster.local.side_processes import stop_side_processes
 from quorumbook.cluster.settlement.account_check import compare_accounts
 from quorumbook.cluster.settlement.bound_vault import await_settled, settler_file
-from quorumbook.cluster.settlement.chain import wallet
-from quorumbook.cluster.settlement.chain.vault_wallet import opened
 from quorumbook.cluster.settlement.state_tree.root_payload import Payment, RootPayload, write
 from quorumbook.node.wallet.keccak import keccak
 from tests.cluster.settlement.test_exits import DAY, USDC

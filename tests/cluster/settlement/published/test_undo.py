@@ -6,9 +6,9 @@ from typing import Any
 
 import pytest
 
-from quorumbook.cluster.settlement.chain import wallet
-from quorumbook.cluster.settlement.chain.web3_chain import Web3Chain
-from quorumbook.cluster.settlement.ledger.payload import Payload
+from quorumbook.cluster.chain import wallet
+from quorumbook.cluster.chain.payload import Payload
+from quorumbook.cluster.chain.web3_chain import Web3Chain
 from quorumbook.cluster.settlement.published.audit import Audit
 from quorumbook.cluster.settlement.published.rebuilding import rebuilt
 from tests.cluster.settlement.published.vaults import (

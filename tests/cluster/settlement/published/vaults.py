@@ -8,10 +8,10 @@ from typing import Any, Final
 
 from msgspec.structs import astuple, replace
 
-from quorumbook.cluster.settlement.chain import wallet
-from quorumbook.cluster.settlement.chain.vault_chain import Header
-from quorumbook.cluster.settlement.chain.vault_wallet import opened
-from quorumbook.cluster.settlement.ledger.payload import MarketMoved, Payload, PoolBegun, PoolMoved
+from quorumbook.cluster.chain import wallet
+from quorumbook.cluster.chain.payload import MarketMoved, Payload, PoolBegun, PoolMoved
+from quorumbook.cluster.chain.vault_chain import Header
+from quorumbook.cluster.chain.vault_wallet import opened
 from quorumbook.cluster.settlement.state_tree.difference import Difference
 from quorumbook.cluster.settlement.state_tree.encoding import encode
 from quorumbook.cluster.settlement.state_tree.root_payload import Payment, RootPayload, write

@@ -6,8 +6,7 @@ from typing import Any
 
 import pytest
 
-from quorumbook.cluster.settlement.chain.vault_chain import DEPOSITED, RETURNED, RefusedError
-from quorumbook.cluster.settlement.ledger.payload import (
+from quorumbook.cluster.chain.payload import (
     MarketMoved,
     Payload,
     Payout,
@@ -15,6 +14,7 @@ from quorumbook.cluster.settlement.ledger.payload import (
     PoolMoved,
     read,
 )
+from quorumbook.cluster.chain.vault_chain import DEPOSITED, RETURNED, RefusedError
 from quorumbook.cluster.settlement.state_tree.encoding import decode, encode
 from quorumbook.cluster.settlement.state_tree.netting import Netting
 from quorumbook.cluster.settlement.state_tree.solvency import check_solvency

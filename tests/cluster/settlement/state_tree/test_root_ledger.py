@@ -6,15 +6,15 @@ from typing import Any
 import pytest
 from msgspec.structs import replace
 
-from quorumbook.cluster.settlement.chain.typed_data import entry_hash
-from quorumbook.cluster.settlement.chain.vault_chain import (
+from quorumbook.cluster.chain.payload import Payload, read
+from quorumbook.cluster.chain.typed_data import entry_hash
+from quorumbook.cluster.chain.vault_chain import (
     DEPOSITED,
     Entry,
     Header,
     RefusedError,
     VaultSettings,
 )
-from quorumbook.cluster.settlement.ledger.payload import Payload, read
 from quorumbook.cluster.settlement.state_tree import root_payload
 from quorumbook.cluster.settlement.state_tree.difference import DataError, Difference
 from quorumbook.cluster.settlement.state_tree.root_ledger import (

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from quorumbook.cluster.settlement.ledger.payload import MarketMoved, Payload, PoolBegun, PoolMoved
+from quorumbook.cluster.chain.payload import MarketMoved, Payload, PoolBegun, PoolMoved
 from quorumbook.cluster.settlement.state_tree.difference import DataError, Difference
 from quorumbook.cluster.settlement.state_tree.encoding import encode
 from quorumbook.cluster.settlement.state_tree.leaves import AccountLeaf, PoolLeaf

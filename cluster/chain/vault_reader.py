@@ -10,9 +10,9 @@ from eth_abi.exceptions import DecodingError
 from web3.exceptions import ContractLogicError
 
 from quorumbook.client.commands.depositing import Call
-from quorumbook.cluster.settlement.chain.vault_interface import vault_interface
-from quorumbook.cluster.settlement.chain.wallet import call_vault
-from quorumbook.cluster.settlement.chain.web3_chain import Settings, Web3Chain
+from quorumbook.cluster.chain.vault_interface import vault_interface
+from quorumbook.cluster.chain.wallet import call_vault
+from quorumbook.cluster.chain.web3_chain import Settings, Web3Chain
 from quorumbook.contracts import deploy
 
 if TYPE_CHECKING:

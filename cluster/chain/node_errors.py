@@ -4,9 +4,9 @@ from typing import Any, Final
 
 from web3.exceptions import ContractLogicError, Web3RPCError
 
+from quorumbook.cluster.chain.rpc_nodes import BadNodeError
+from quorumbook.cluster.chain.vault_chain import RefusedError
 from quorumbook.cluster.output.visible_text import visible
-from quorumbook.cluster.settlement.chain.rpc_nodes import BadNodeError
-from quorumbook.cluster.settlement.chain.vault_chain import RefusedError
 from quorumbook.contracts import reverts
 
 _TEXT_MAX: Final = 200

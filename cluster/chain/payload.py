@@ -6,7 +6,7 @@ from typing import TypeVar
 
 import msgspec
 
-from quorumbook.cluster.settlement.chain.vault_chain import RefusedError
+from quorumbook.cluster.chain.vault_chain import RefusedError
 
 Item = TypeVar("Item")
 Amounts = tuple[tuple[int, int], ...]

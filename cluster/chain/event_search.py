@@ -5,8 +5,8 @@ from typing import Any, Final, NamedTuple
 
 from eth_typing import ChecksumAddress
 
-from quorumbook.cluster.settlement.chain.rpc_nodes import BadNodeError, View, call
-from quorumbook.cluster.settlement.chain.vault_interface import vault_interface
+from quorumbook.cluster.chain.rpc_nodes import BadNodeError, View, call
+from quorumbook.cluster.chain.vault_interface import vault_interface
 from quorumbook.contracts.json_rpc import Answer
 
 EVENTS_AT_ONCE: Final = 500

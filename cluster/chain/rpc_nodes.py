@@ -11,9 +11,9 @@ from web3 import AsyncWeb3
 from web3.exceptions import Web3Exception, Web3RPCError
 from web3.types import BlockData
 
-from quorumbook.cluster.settlement.chain.http_provider import HttpProvider
-from quorumbook.cluster.settlement.chain.vault_chain import ChainError, Depth, RefusedError
-from quorumbook.cluster.settlement.chain.vault_interface import vault_interface
+from quorumbook.cluster.chain.http_provider import HttpProvider
+from quorumbook.cluster.chain.vault_chain import ChainError, Depth, RefusedError
+from quorumbook.cluster.chain.vault_interface import vault_interface
 from quorumbook.contracts.json_rpc import Answer, NodeError
 
 Result = TypeVar("Result")

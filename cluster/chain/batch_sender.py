@@ -9,14 +9,14 @@ from hexbytes import HexBytes
 from web3.exceptions import ContractLogicError, TransactionNotFound, Web3RPCError
 from web3.types import TxParams
 
-from quorumbook.cluster.settlement.chain.node_errors import (
+from quorumbook.cluster.chain.node_errors import (
     TooLargeError,
     explain,
     is_too_large,
     refusal,
 )
-from quorumbook.cluster.settlement.chain.rpc_nodes import RpcNodes, View
-from quorumbook.cluster.settlement.chain.vault_chain import ChainError, RefusedError
+from quorumbook.cluster.chain.rpc_nodes import RpcNodes, View
+from quorumbook.cluster.chain.vault_chain import ChainError, RefusedError
 
 _FEE_STEP_PERCENT: Final = 125
 _GAS_SPARE: Final = 5

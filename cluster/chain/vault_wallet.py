@@ -10,12 +10,12 @@ from web3.exceptions import ContractLogicError, Web3RPCError
 
 from quorumbook.client.commands.depositing import Call, deposit_calls
 from quorumbook.client.record_types.vault_records import VaultRecord
-from quorumbook.cluster.settlement.chain.batch_sender import InsufficientGasFundsError, with_spare
-from quorumbook.cluster.settlement.chain.node_errors import is_too_large, refusal
-from quorumbook.cluster.settlement.chain.vault_chain import RefusedError
-from quorumbook.cluster.settlement.chain.vault_interface import Interface
-from quorumbook.cluster.settlement.chain.vault_reader import VaultReader, open_vault
-from quorumbook.cluster.settlement.chain.wallet import send
+from quorumbook.cluster.chain.batch_sender import InsufficientGasFundsError, with_spare
+from quorumbook.cluster.chain.node_errors import is_too_large, refusal
+from quorumbook.cluster.chain.vault_chain import RefusedError
+from quorumbook.cluster.chain.vault_interface import Interface
+from quorumbook.cluster.chain.vault_reader import VaultReader, open_vault
+from quorumbook.cluster.chain.wallet import send
 from quorumbook.contracts import deploy
 from quorumbook.contracts.devchain.accounts import development_keys
 

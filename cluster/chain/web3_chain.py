@@ -8,18 +8,18 @@ import msgspec
 from eth_typing import ChecksumAddress
 from eth_utils.address import to_checksum_address
 
-from quorumbook.cluster.settlement.chain import event_search, typed_data
-from quorumbook.cluster.settlement.chain.batch_sender import BatchSender
-from quorumbook.cluster.settlement.chain.funds import Funds, read_funds
-from quorumbook.cluster.settlement.chain.root_history import CHUNKS_AT_ONCE, RootHistory
-from quorumbook.cluster.settlement.chain.rpc_nodes import (
+from quorumbook.cluster.chain import event_search, typed_data
+from quorumbook.cluster.chain.batch_sender import BatchSender
+from quorumbook.cluster.chain.funds import Funds, read_funds
+from quorumbook.cluster.chain.root_history import CHUNKS_AT_ONCE, RootHistory
+from quorumbook.cluster.chain.rpc_nodes import (
     BEHIND_MAX,
     BadNodeError,
     RpcNodes,
     View,
     output_of,
 )
-from quorumbook.cluster.settlement.chain.vault_chain import (
+from quorumbook.cluster.chain.vault_chain import (
     ROOT_VERSION,
     Batch,
     ChainError,
@@ -31,8 +31,8 @@ from quorumbook.cluster.settlement.chain.vault_chain import (
     SettledPart,
     VaultSettings,
 )
-from quorumbook.cluster.settlement.chain.vault_history import VaultHistory
-from quorumbook.cluster.settlement.chain.vault_interface import vault_interface
+from quorumbook.cluster.chain.vault_history import VaultHistory
+from quorumbook.cluster.chain.vault_interface import vault_interface
 from quorumbook.config.settler import FEE_MAX, LOGS_RANGE, TIMEOUT_MS
 from quorumbook.node.wallet.keccak import keccak
 

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
-from quorumbook.cluster.settlement.chain.vault_interface import Interface, vault_interface
+from quorumbook.cluster.chain.vault_interface import Interface, vault_interface
 
 if TYPE_CHECKING:
     from eth_account.signers.local import LocalAccount

@@ -2,8 +2,8 @@
 
 from typing import NamedTuple
 
-from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION
-from quorumbook.cluster.settlement.chain.vault_reader import ASKED_AT_ONCE, VaultReader
+from quorumbook.cluster.chain.vault_chain import ROOT_VERSION
+from quorumbook.cluster.chain.vault_reader import ASKED_AT_ONCE, VaultReader
 
 
 class Queued(NamedTuple):
