@@ -55,19 +55,19 @@ def test_damage_is_raised_at_once(error: Exception) -> None:
         wait_out(lambda: fail(error), pytest.fail)
 
 
-def test_each_new_reason_is_told_once_until_the_attempt_succeeds(
+def test_each_new_reason_is_reported_once_until_the_attempt_succeeds(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(passing_errors, "_PAUSE_SECONDS", 0)
-    errors, told = [UNKNOWN, UNKNOWN, NOT_HERE, NOT_HERE], list[str]()
+    errors, reasons = [UNKNOWN, UNKNOWN, NOT_HERE, NOT_HERE], list[str]()
 
     def attempt() -> str:
         if errors:
             raise errors.pop(0)
         return "listening"
 
-    assert wait_out(attempt, told.append) == "listening"
-    assert told == [str(UNKNOWN), str(NOT_HERE)]
+    assert wait_out(attempt, reasons.append) == "listening"
+    assert reasons == [str(UNKNOWN), str(NOT_HERE)]
 
 
 @pytest.mark.parametrize("text", ["soon", "-1", "nan"])
@@ -99,9 +99,9 @@ def first_node(ours: Deployment, **variables: str) -> Iterator[tuple["subprocess
 @pytest.mark.integration
 def test_node_serves_once_its_port_is_free(ours: Deployment) -> None:
     end = ours.member(1).client
-    with socket.create_server(end) as taken, first_node(ours) as (node, said):
-        assert said == f"waiting: cannot listen for clients at {end}: Address already in use"
-        assert ours.starting(1) == said
+    with socket.create_server(end) as taken, first_node(ours) as (node, line):
+        assert line == f"waiting: cannot listen for clients at {end}: Address already in use"
+        assert ours.starting(1) == line
         assert fetch_status(ours, ours.member(1)) is None
         taken.close()
         while fetch_status(ours, ours.member(1)) is None:
@@ -111,7 +111,7 @@ def test_node_serves_once_its_port_is_free(ours: Deployment) -> None:
 
 @pytest.mark.integration
 def test_waiting_node_stops_on_ctrl_c(ours: Deployment) -> None:
-    with socket.create_server(ours.member(1).peer), first_node(ours) as (node, _said):
+    with socket.create_server(ours.member(1).peer), first_node(ours) as (node, _line):
         node.send_signal(signal.SIGINT)
         assert node.wait() == 0
 
@@ -119,8 +119,8 @@ def test_waiting_node_stops_on_ctrl_c(ours: Deployment) -> None:
 @pytest.mark.integration
 def test_limited_wait_ends_with_the_code_for_another_start(ours: Deployment) -> None:
     end = ours.member(1).http
-    with socket.create_server(end), first_node(ours, **{WAIT_VARIABLE: "0"}) as (node, said):
-        assert said == f"OSError: cannot listen for HTTP at {end}: Address already in use"
+    with socket.create_server(end), first_node(ours, **{WAIT_VARIABLE: "0"}) as (node, line):
+        assert line == f"OSError: cannot listen for HTTP at {end}: Address already in use"
         assert node.wait() == EXIT_TRY_AGAIN
 
 
@@ -128,6 +128,6 @@ def test_limited_wait_ends_with_the_code_for_another_start(ours: Deployment) -> 
 def test_folder_that_the_last_process_still_holds_gives_the_code_for_another_start(
     ours: Deployment,
 ) -> None:
-    with DataDirectory(ours.folder(1)).locked(), first_node(ours) as (node, said):
-        assert said.startswith("DirectoryLockedError")
+    with DataDirectory(ours.folder(1)).locked(), first_node(ours) as (node, line):
+        assert line.startswith("DirectoryLockedError")
         assert node.wait() == EXIT_TRY_AGAIN
