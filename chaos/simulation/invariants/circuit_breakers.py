@@ -4,6 +4,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from quorumbook.chaos.checkers.log_event import LogEvent
 from quorumbook.chaos.simulation.invariants.invariant import Invariant, on_event
+from quorumbook.chaos.simulation.invariants.rules import RulesInForce
 from quorumbook.node.domain import events as layout
 from quorumbook.node.domain.terms import CALLED, MAKER, OPEN
 
@@ -36,7 +37,7 @@ class CircuitBreakersHold(Invariant):
         self._guards: dict[int, CircuitBreaker] = {}
         self._fills: dict[int, list[tuple[int, int]]] = {}
         """For each guarded market: the time and price of its fills."""
-        self._rules = cluster.setting.genesis.rules_version
+        self._rules = RulesInForce(cluster.setting.genesis.rules_version)
         self._owners: dict[int, int] = {}
         """The owner of each subaccount."""
         self._fill = (0, 0)
@@ -46,7 +47,7 @@ class CircuitBreakersHold(Invariant):
     @on_event(layout.RULES_CHANGED)
     def switched(self, event: LogEvent) -> None:
         """Store the version of the rules."""
-        self._rules = event.i32(layout.RULES_CHANGED_VERSION)
+        self._rules.switch(event)
 
     @on_event(layout.SUBACCOUNT_OPENED)
     def opened(self, event: LogEvent) -> None:
@@ -81,19 +82,19 @@ class CircuitBreakersHold(Invariant):
         owner = self._owners.get(event.stream, event.stream)
         if liquidity == MAKER:
             self._maker = owner
-        elif liquidity != CALLED and (self._rules < 2 or owner != self._maker):
-            self._compare(*self._fill, event.stamp_ns)
+        elif liquidity != CALLED and (self._rules.at(event) < 2 or owner != self._maker):
+            self._compare(*self._fill, event)
 
-    def _compare(self, market: int, price: int, now_ns: int) -> None:
+    def _compare(self, market: int, price: int, event: LogEvent) -> None:
         """Compare a fill with those that are not too old."""
-        guard = self._guards.get(market)
+        guard, now_ns = self._guards.get(market), event.stamp_ns
         if guard is None or guard.move == 0:
             return
         fills = [fill for fill in self._fills[market] if fill[0] > now_ns - guard.span_ns]
         fills.append((now_ns, price))
         self._fills[market] = fills
         prices = [one for _, one in fills]
-        most = guard.move if self._rules < 2 else 3 * guard.move
+        most = guard.move if self._rules.at(event) < 2 else 3 * guard.move
         self.require(
             max(prices) - min(prices) <= most,
             f"market {market} fills from {min(prices)} to {max(prices)} in {guard.span_ns} ns, "

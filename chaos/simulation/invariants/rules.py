@@ -2,7 +2,9 @@
 
 from typing import TYPE_CHECKING
 
+from quorumbook.chaos.checkers.log_event import LogEvent
 from quorumbook.chaos.simulation.invariants.invariant import Invariant
+from quorumbook.node.domain.events import RULES_CHANGED_VERSION
 from quorumbook.node.domain.groups import GROUP_RULES_VERSION
 from quorumbook.node.membership.member_list import MEMBER_RULES
 
@@ -11,6 +13,24 @@ if TYPE_CHECKING:
     from quorumbook.chaos.simulation.committed_log import Applied
     from quorumbook.chaos.simulation.host import Host
     from quorumbook.node.membership.member_list import Membership
+
+
+class RulesInForce:
+    """Follows the version of the rules. A switch applies from the next log entry on."""
+
+    def __init__(self, first: int) -> None:
+        """Start with the rules of the genesis."""
+        self._before = self._after = first
+        self._log_index = 0
+
+    def switch(self, event: LogEvent) -> None:
+        """Take a RULES_CHANGED event."""
+        self._before, self._log_index = self.at(event), event.log_index
+        self._after = event.i32(RULES_CHANGED_VERSION)
+
+    def at(self, event: LogEvent) -> int:
+        """Return the rules under which the newest event has happened."""
+        return self._after if event.log_index > self._log_index else self._before
 
 
 class RulesAreSupported(Invariant):
