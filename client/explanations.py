@@ -153,7 +153,7 @@ EXPLANATIONS: Final[dict[Code, str]] = {
     Code.TOO_MANY_ATTESTATIONS: "this round has reached its limit of attestations",
     Code.RESOLUTION_NOT_PROPOSED: "no resolution is proposed for the market",
     Code.RESOLUTION_DISPUTED: (
-        "the resolution is disputed; an operator or a quorum of resolvers decides"
+        "the resolution is or was disputed; an operator decides, or resolvers if only they disputed"
     ),
     Code.RESOLUTION_NOT_DISPUTED: "only a disputed proposal can be decided",
     Code.RESOLUTION_PENDING: "a resolution must be proposed and become final first",
@@ -217,7 +217,9 @@ EXPLANATIONS: Final[dict[Code, str]] = {
     Code.AGENT_ORDER_TOO_LARGE: "the order is above the agent's order limit",
     Code.AGENT_SPEND_EXCEEDED: "with its open orders, the agent could exceed its budget",
     Code.AGENT_EXPOSURE_EXCEEDED: "the agent's open orders would lock more than its limit",
-    Code.AGENT_NOT_ITS_ORDER: "an agent can only change orders that it placed or changed last",
+    Code.AGENT_NOT_ITS_ORDER: (
+        "an agent can only cancel or change its own orders, and order groups that have no others"
+    ),
     Code.WOULD_CROSS: "the post-only order would have traded at once; use a price further away",
     Code.CANNOT_FILL: "the complete order could not fill at once, so nothing was traded",
     Code.VALUE_BELOW_MINIMUM: (

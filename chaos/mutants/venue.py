@@ -164,8 +164,7 @@ VENUE: Final = (
         "fill-or-kill-sees-itself",
         "a fill-or-kill order counts on what lies behind its account's own order, which stops it",
         "node/engine/matching/matching.py",
-        "                elif cancels_taker(request.self_trade):\n"
-        "                    return False\n",
+        "                elif stops_at(state, request, maker):\n                    return False\n",
         "",
         breaks=("no node contradicts itself",),
     ),

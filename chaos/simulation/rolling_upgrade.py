@@ -10,10 +10,10 @@ from quorumbook.chaos.simulation.host import Host, ask_to_stop, restart_host
 from quorumbook.chaos.simulation.world import World
 from quorumbook.client.client import Client
 from quorumbook.client.errors import ClientError
-from quorumbook.node.domain.groups import NEWEST_RULES, RULES_VERSION
+from quorumbook.node.domain.groups import NEWEST_RULES
 
 FAULTS: Final = {"upgrade": "Replace a node's program by one that supports newer trading rules."}
-"""What happens in every fourth seed, beside what is planned."""
+"""What happens in about every third seed, beside what is planned."""
 _WITHIN_NS: Final = (200_000_000, 800_000_000)
 """Time for all upgrades: rules are switched while clients trade, or when faults have ended."""
 _INSTALLING_NS: Final = 50_000_000
@@ -23,7 +23,7 @@ _WINDOW: Final = 16
 
 
 class RollingUpgrade:
-    """Some nodes support the first rules only, until each gets a newer program at a random moment.
+    """Some nodes support no newer rules, until each gets a newer program at a random moment.
 
     Meanwhile an operator asks for the newest rules again and again. The leader must refuse until
     every node supports them, and not for ever: the run ends when the rules are switched.
@@ -40,7 +40,7 @@ class RollingUpgrade:
         hosts = list(world.hosts.values())
         within_ns = random.choice(_WITHIN_NS)
         for host in random.sample(hosts, random.randint(1, len(hosts))):
-            host.newest_rules = RULES_VERSION
+            host.newest_rules = world.setting.genesis.rules_version
             world.scheduler.after(random.randrange(within_ns), partial(self._replace, host))
         self.loop = world.begin_process(f"10.0.1.{number}", f"client {number}")
 

@@ -57,7 +57,7 @@ class Setting:
     has_vault: bool = False
     """Whether the venue's money is a vault's."""
     is_upgraded: bool = False
-    """Whether some nodes begin with a program that supports the first trading rules only."""
+    """Whether some nodes begin with a program that supports no newer rules than the genesis."""
     epoch_ns: int = EPOCH_NS
     _configs: dict[int, NodeConfig] = field(default_factory=dict)
     changes_members: bool = False
@@ -148,7 +148,9 @@ def draw_setting(random: Random, nodes: int, *, has_vault: bool) -> Setting:
     limits[Limit.CONVERSION_FEE_BPS] = (0, 30)[cluster_id[1] % 2]
     # With a challenge window nothing is settled at once, without one nothing can be disputed.
     limits[Limit.CHALLENGE_SECONDS] = (0, 0, 1)[cluster_id[3] % 3]
-    rules = NEWEST_RULES if cluster_id[4] % 4 == 1 else RULES_VERSION
+    rules, is_upgraded = RULES_VERSION, cluster_id[4] % 4 == 0
+    if cluster_id[4] % 4 == 1:  # Most exchanges have the newest rules, or those before them.
+        rules, is_upgraded = NEWEST_RULES - (cluster_id[5] % 4 < 2), cluster_id[5] % 4 == 0
     genesis = Genesis(cluster_id, 0, bytes(_OPERATOR.verify_key), tuple(limits), rules)
     small = random.random() < 0.7
     return Setting(
@@ -162,5 +164,5 @@ def draw_setting(random: Random, nodes: int, *, has_vault: bool) -> Setting:
         ),
         random.choice((4_000, 20_000)) if small else 1 << 20,
         has_vault,
-        is_upgraded=cluster_id[4] % 4 == 0,
+        is_upgraded=is_upgraded,
     )

@@ -210,7 +210,7 @@ class Administration:
     async def propose_resolution(self, market: MarketId, price: Price, evidence: bytes) -> Reply:
         """Propose the resolution of a closed market. It is final if nobody disputes it in time.
 
-        In an exclusive event, a price of "1" means that the market has won the event. Under
+        In an exclusive event, a price of "1" means that the market has won the event. Since
         rules 3, that replaces an undisputed proposal of another winner. `evidence` is a hash of 32
         bytes.
         """
@@ -219,7 +219,10 @@ class Administration:
         return await self._sender.execute(lambda f: f.propose(market, units, evidence))
 
     async def decide_resolution(self, market: MarketId, price: Price, evidence: bytes) -> Reply:
-        """Decide a disputed resolution. It is final after the rest of the challenge window."""
+        """Decide a disputed resolution. It is final after the rest of the challenge window.
+
+        Since rules 4, another price than the proposed one starts a new window.
+        """
         market = await self._sender.names.market(market)
         units = price_units(price)
         return await self._sender.execute(lambda f: f.decide(market, units, evidence))

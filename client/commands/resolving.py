@@ -41,7 +41,10 @@ class Resolving:
         return await self._sender.execute(lambda f: f.attest(*attestation.fields))
 
     async def dispute(self, market: MarketId, evidence: bytes) -> Reply:
-        """Dispute a proposed resolution. It is then decided in a new round of attestations."""
+        """Dispute a proposed resolution. It is then decided in a new round of attestations.
+
+        Since rules 4, only an operator decides the dispute of an operator or a stopper.
+        """
         market = await self._sender.names.market(market)
         return await self._sender.execute(lambda f: f.dispute(market, evidence))
 

@@ -83,7 +83,12 @@ class ResolutionRecord(NamedTuple):
     evidence: bytes
     """Hash of the evidence."""
     attestations: tuple[AttestationRecord, ...]
-    """16 slots: key i32, price i32, evidence 32 bytes."""
+    """16 slots: key i32, price i32, evidence 32 bytes.
+
+    If `count` is 0, the first key is `held_by`: see DISPUTE.
+    """
+    held_by: int = 0
+    """Key of the operator or stopper after whose command only operators decide, else 0."""
 
 
 @prints(scope=PauseScope, level=PauseLevel)
@@ -181,4 +186,5 @@ def parse_resolution(record: bytes) -> ResolutionRecord:
     """Read the pending resolution of a market."""
     *fields, count, slots = formats.RESOLUTION.unpack_from(record)
     used = formats.ATTESTATION.iter_unpack(slots[: count * formats.ATTESTATION.size])
-    return ResolutionRecord._make((*fields, tuple(map(AttestationRecord._make, used))))
+    held_by = 0 if count else formats.ATTESTATION.unpack_from(slots)[0]
+    return ResolutionRecord._make((*fields, tuple(map(AttestationRecord._make, used)), held_by))

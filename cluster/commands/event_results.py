@@ -116,8 +116,8 @@ def correct(
 ) -> Result:
     """Replace the proposed result of EVENT: WINNER resolves to YES, the others to NO.
 
-    The challenge window starts again. If the result is disputed or comes from resolvers, this is a
-    decision, and the first window still counts: once it has passed, the decision is final at once.
+    The challenge window starts again. Before rules 4, it does not if the result is disputed or
+    comes from resolvers: once the first window has passed, the correction is final at once.
 
     Example: quorumbook event correct 1 "Crisp"
     """

@@ -136,6 +136,8 @@ def attest(
 def dispute(market: int, *, name: str | None, evidence: bytes, data: Path) -> Result:
     """Dispute the proposed resolution of MARKET. It must then be decided.
 
+    After an operator's dispute, resolvers cannot decide it (since rules 4).
+
     Example: quorumbook resolution dispute 1 --by oracle
     """
     if name is not None:
@@ -159,7 +161,8 @@ def dispute(market: int, *, name: str | None, evidence: bytes, data: Path) -> Re
 def decide(market: int, outcome: int, *, evidence: bytes, yes: bool, data: Path) -> Result:
     """Decide the dispute about MARKET: it resolves to the price OUTCOME of YES.
 
-    The decision becomes final when the original dispute period ends.
+    Another price than the proposed one starts a new challenge window (since rules 4). Otherwise
+    the decision is final when the running window ends.
 
     Example: quorumbook resolution decide 1 0
     """
@@ -192,6 +195,8 @@ def show(market: int, *, data: Path) -> Result:
         text.append(f"proposed: {price(found.price)}, evidence {evidence}")
     if found.stage == ResolutionStage.PROPOSED:
         text.append(f"final at {at_text(found.final_at_ns)} unless it is disputed")
+    if found.held_by:
+        text.append(f"only an operator can change it: key {found.held_by} has disputed or decided")
     signed = [(one.key, one.price, one.evidence.hex()) for one in found.attestations]
     rows = [(key, price(units), proof) for key, units, proof in signed]
     return Result(

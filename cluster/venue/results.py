@@ -13,6 +13,8 @@ from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 
 _MARGIN_NS: Final = 60 * NANOSECONDS_PER_SECOND
 """A window that ends this soon may be over when the command arrives."""
+_NEW_WINDOW_RULES: Final = 4
+"""The first rules under which a decision for another price starts a new window."""
 
 
 class Action(Enum):
@@ -48,11 +50,15 @@ async def step_for(client: Client, market: int, price: int) -> Step | None:
     is_attested = (
         found is not None and found.stage == ResolutionStage.PROPOSED and found.attestations
     )
+    terms = await client.queries.market_terms(market)
+    has_window = terms is not None and terms.challenge_seconds > 0
     if found is None or (found.round == 0 and not is_attested):
-        terms = await client.queries.market_terms(market)
-        return Step(market, price, Action.PROPOSE, terms is None or not terms.challenge_seconds)
+        return Step(market, price, Action.PROPOSE, not has_window)
     action = Action.DECIDE if found.stage == ResolutionStage.DISPUTED else Action.OVERRULE
-    return Step(market, price, action, found.final_at_ns < time.time_ns() + _MARGIN_NS)
+    rules = (await client.queries.status(linearizable=True)).rules_version
+    starts_window = has_window and price != found.price and rules >= _NEW_WINDOW_RULES
+    is_over = found.final_at_ns < time.time_ns() + _MARGIN_NS
+    return Step(market, price, action, is_over and not starts_window)
 
 
 async def steps_for(client: Client, prices: Mapping[int, int], *, exclusive: bool) -> list[Step]:
@@ -65,7 +71,7 @@ async def steps_for(client: Client, prices: Mapping[int, int], *, exclusive: boo
     if not exclusive:
         return steps
     winning = [one for one in steps if one.price == PRICE_SCALE]
-    # Under rules 3, a proposed winner replaces undisputed proposals in the same command.
+    # Since rules 3, a proposed winner replaces undisputed proposals in the same command.
     replaces = await has_rules(client) and any(one.action is Action.PROPOSE for one in winning)
     losing = [
         one

@@ -486,7 +486,7 @@ FILLS_PER_PREVIEW: Final = 4_000
 """The most fills that one answer lists. The sums count the others, too."""
 
 MOST_ATTESTATIONS: Final = 16
-"""The slots of a RESOLUTION record. Those after `count` are 0."""
+"""The slots of a RESOLUTION record. Unused ones are 0."""
 
 VOTE_BODY_MOST: Final = 128
 """The longest body of a command that needs votes."""

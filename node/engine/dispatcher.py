@@ -36,6 +36,7 @@ from quorumbook.node.engine.orders.replace import replace
 from quorumbook.node.engine.records.order_request import OrderRequest
 from quorumbook.node.engine.records.session import Key, Session
 from quorumbook.node.engine.risk import kill_switch, trading_limits, trading_pauses, work_quotas
+from quorumbook.node.engine.risk.command_kinds import only_takes_out
 from quorumbook.node.engine.risk.permissions import check_permission, needs_admission
 from quorumbook.node.engine.settlement import batch_confirmations, withdrawals
 from quorumbook.node.engine.settlement.exits import check_vault_permission
@@ -95,7 +96,8 @@ class Dispatcher:
         if key.role != terms.BROKER:
             return Code.NOT_PERMITTED
         cell: i64 = role_table.PROTECTED_CELLS[kind << role_table.ROLE_BITS | terms.BROKER]
-        if cell != role_table.APPROVED or key.revoked != 0:
+        is_limited = self.state.rules_version >= 4 and only_takes_out(kind)
+        if (cell != role_table.APPROVED and not is_limited) or key.revoked != 0:
             return self.execute(session, kind, frame, offset)
         return self.act_as_approved(kind, session, slot, frame, offset)
 
@@ -192,17 +194,17 @@ class Dispatcher:
             request.read_terms(frame, offset)
             return place(state, request, result)
         if kind == layout.CANCEL:
-            return cancel.cancel(state, frame, offset, result)
+            return cancel.cancel(state, key, frame, offset, result)
         if kind == layout.AMEND:
             return amend(state, request, frame, offset, result)
         if kind == layout.REPLACE:
             return replace(state, request, frame, offset, result)
         if kind == layout.REDUCE:
-            return cancel.reduce(state, frame, offset, result)
+            return cancel.reduce(state, key, frame, offset, result)
         if kind == layout.QUOTE:
             return quote.quote(state, key, frame, offset, result)
         if kind == layout.CANCEL_ALL:
-            return cancel_all(state, frame, offset, result)
+            return cancel_all(state, key, frame, offset, result)
         if kind == layout.AMEND_WITH_EXPIRY:
             expiry_ns = read_i64_le(frame, offset + layout.AMEND_WITH_EXPIRY_EXPIRY)
             return amend(state, request, frame, offset, result, expiry_ns)
@@ -219,7 +221,7 @@ class Dispatcher:
         if kind == layout.ORDER_GROUP_RESET:
             return order_groups.reset_group(state, frame, offset, result)
         if kind == layout.ORDER_GROUP_TRIGGER:
-            return order_groups.trigger_group(state, frame, offset, result)
+            return order_groups.trigger_group(state, key, frame, offset, result)
         if kind == layout.SPLIT:
             return complete_sets.split(state, frame, offset)
         if kind == layout.MERGE_SETS:
@@ -349,4 +351,4 @@ class Dispatcher:
         if kind == layout.PROPOSE:
             return resolution.propose(state, frame, offset)
         require(kind == layout.DECIDE, "an operator's command without a handler")
-        return resolution.decide(state, frame, offset)
+        return resolution.decide(state, key, frame, offset)

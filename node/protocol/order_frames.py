@@ -76,7 +76,8 @@ class OrderFrames(AdminFrames):
         - `accept_by_ns`: the order is rejected if the log's time is later; 0 for no limit
         - `self_trade`: what to cancel when the order meets one of its own account, or since rules 2
           of any account of its owner: 0 CANCEL_RESTING, 1 CANCEL_TAKER (the rest of this order), 2
-          CANCEL_BOTH. Since rules 2, 4, 5 and 6 do the same only within the account
+          CANCEL_BOTH. Since rules 2, 4, 5 and 6 do the same only within the account. Since rules 4,
+          an agent cancels only its own orders: see AGENT_SET
         - `flags`: 1 REDUCE_ONLY; 2 CANCEL_ON_PAUSE: cancel the order when a pause that covers it
           begins or becomes stricter
         - `spend`: the most micro-USDC that an IOC or FOK buy may cost, fees included; 0 for no

@@ -32,6 +32,7 @@ from quorumbook.chaos.simulation.invariants.members import (
 )
 from quorumbook.chaos.simulation.invariants.promises import PromisesAreKept
 from quorumbook.chaos.simulation.invariants.reads import FeedsAreExact, ReadsAreLinearizable
+from quorumbook.chaos.simulation.invariants.results import ResultsCanBeChallenged
 from quorumbook.chaos.simulation.invariants.rules import RulesAreSupported
 from quorumbook.chaos.simulation.invariants.settlement import BatchesSettle
 from quorumbook.chaos.simulation.invariants.slow_links import EntriesAreSentOnce
@@ -67,6 +68,7 @@ INVARIANTS: Final[tuple[type[Invariant], ...]] = (
     GroupsKeepTheirLimits,
     PromisesAreKept,
     AuctionsClear,
+    ResultsCanBeChallenged,
     StreamsAreGapless,
     ReadsAreLinearizable,
     FeedsAreExact,

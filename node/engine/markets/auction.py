@@ -52,6 +52,7 @@ from quorumbook.node.engine.records.order import Order
 from quorumbook.node.engine.records.order_request import OrderRequest
 from quorumbook.node.engine.records.position import Position
 from quorumbook.node.engine.records.timer import AUCTION_START, OPENING
+from quorumbook.node.engine.risk.own_orders import self_trade_mode
 from quorumbook.node.engine.risk.trading_pauses import code_of_level, level_of_market
 from quorumbook.node.engine.settlement.position_changes import is_far_behind
 from quorumbook.node.engine.state.invariants import require
@@ -344,9 +345,10 @@ def prevent_self_trade_in_auction(state: State, order: Order) -> None:
         if own.is_inactive(state.stamp_ns):
             close(state, own, own.close_reason(state.stamp_ns))
             continue
-        if cancels_resting(i64(order.self_trade)):
+        mode = self_trade_mode(state, order.entered_by, i64(order.self_trade), own)
+        if cancels_resting(mode):
             close(state, own, CLOSE_BY_SELF_TRADE)
-        if cancels_taker(i64(order.self_trade)):
+        if cancels_taker(mode):
             order.match_end_reason = CLOSE_BY_SELF_TRADE
     if order.match_end_reason == 0 and not are_all:
         order.match_end_reason = CLOSE_BY_FILL_LIMIT

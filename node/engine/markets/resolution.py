@@ -3,6 +3,9 @@
 Nothing is paid before a resolution is final. In an exclusive event a price of 1 USDC names the
 winner: when it is final, all markets of the event are settled. The signatures of attestations are
 not verified here, but before they are proposed, and again by everybody who verifies the log.
+
+Since rules 4, a changed price starts a new window, and once an operator or a stopper has disputed
+or decided, only operators decide.
 """
 
 from __future__ import annotations
@@ -80,7 +83,11 @@ def resolve_market(state: State, frame: bytes, offset: i64) -> Code:
 
 
 def dispute(state: State, key: Key, frame: bytes, offset: i64) -> Code:
-    """Dispute a proposal, so that it does not become final automatically."""
+    """Dispute a proposal, so that it does not become final automatically.
+
+    Since rules 4, an operator or a stopper can also take over a dispute. Otherwise resolvers could
+    dispute their own result first, and decide it themselves.
+    """
     number = read_i64_le(frame, offset + layout.DISPUTE_MARKET) & 0xFFFFFFFF
     market = state.market(number)
     start = offset + layout.DISPUTE_EVIDENCE
@@ -89,15 +96,21 @@ def dispute(state: State, key: Key, frame: bytes, offset: i64) -> Code:
     resolution = market.resolution
     if resolution is None or resolution.stage == terms.ATTESTING:
         return Code.RESOLUTION_NOT_PROPOSED
-    if resolution.stage == terms.DISPUTED:
+    holds = state.rules_version >= 4 and key.role != terms.RESOLVER
+    is_held = resolution.held_by != 0
+    if resolution.stage == terms.DISPUTED and (is_held or not holds):
+        return Code.RESOLUTION_DISPUTED
+    if is_held and not holds:
         return Code.RESOLUTION_DISPUTED
     if resolution.is_over(state.stamp_ns):
         return Code.RESOLUTION_NOT_PROPOSED
+    if holds:
+        resolution_record.hold(state, market, key.number)
     resolution_record.set_disputed(state, market, key.number, frame[start : start + EVIDENCE_SIZE])
     return Code.OK
 
 
-def decide(state: State, frame: bytes, offset: i64) -> Code:
+def decide(state: State, key: Key, frame: bytes, offset: i64) -> Code:
     """Decide a dispute, by a price and the hash of its evidence."""
     word = read_i64_le(frame, offset + layout.PROPOSE_MARKET)
     price = (word >> 32) & 0xFFFFFFFF
@@ -112,6 +125,8 @@ def decide(state: State, frame: bytes, offset: i64) -> Code:
     resolution = market.resolution
     if resolution is None or resolution.stage != terms.DISPUTED:
         return Code.RESOLUTION_NOT_DISPUTED
+    if state.rules_version >= 4:
+        resolution_record.hold(state, market, key.number)
     settle_dispute(state, market, price, frame[start : start + EVIDENCE_SIZE])
     return Code.OK
 
@@ -119,10 +134,13 @@ def decide(state: State, frame: bytes, offset: i64) -> Code:
 def settle_dispute(state: State, market: Market, price: i64, evidence: bytes) -> None:
     """Make a decision final, or propose it if the interrupted challenge window is still open.
 
-    Otherwise a dispute would shorten the time that everybody has to object.
+    Otherwise a dispute would shorten the time that everybody has to object. Since rules 4, a
+    decision for another price starts a new window, because nobody had a reason to object to it.
     """
     resolution = market.resolution
     assert resolution is not None
+    if state.rules_version >= 4 and price != resolution.price:
+        resolution_record.restart_window(state, market)
     if resolution.may_be_decided(state.stamp_ns):
         make_final(state, market, price)
     else:
@@ -177,6 +195,8 @@ def check_attestation(state: State, market: Market, key: i64, turn: i64) -> Code
     Its signature stays valid for the whole round. If a second attestation could replace the first,
     anybody could send the first one again.
     """
+    if resolution_record.is_held(market):
+        return Code.RESOLUTION_DISPUTED
     resolution = market.resolution
     if resolution is None:
         return Code.OK if turn == 0 else Code.ROUND_INVALID

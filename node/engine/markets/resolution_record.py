@@ -37,11 +37,31 @@ def begin_window(state: State, market: Market, price: i64, evidence: bytes) -> N
 
     A running window is never shortened, not even by a change of the limit.
     """
+    restart_window(state, market)
+    set_proposal(state, market, price, evidence)
+
+
+def restart_window(state: State, market: Market) -> None:
+    """Let the market's window end no earlier than a full window from now."""
     resolution = resolution_of(state, market)
     window = challenge_seconds(state, market.pool())
     ends_at = state.stamp_ns + window * NANOSECONDS_PER_SECOND
     resolution.final_at = max(resolution.final_at, ends_at)
-    set_proposal(state, market, price, evidence)
+
+
+def hold(state: State, market: Market, key: i64) -> None:
+    """Take a market's decision from the resolvers, in the name of an operator or a stopper."""
+    resolution = resolution_of(state, market)
+    resolution.held_by = key
+    resolution.attestations = []
+
+
+def is_held(market: Market) -> bool:
+    """Return whether resolvers have no say about a market.
+
+    One outcome of an exclusive event can settle all of them, so a hold on one counts for each.
+    """
+    return any(one.resolution is not None and one.resolution.held_by != 0 for one in market.pool())
 
 
 def overrule_rivals(state: State, winner: Market) -> None:

@@ -43,6 +43,7 @@ from quorumbook.node.engine.records.order import Order
 from quorumbook.node.engine.records.order_book import BookSide, PriceLevel
 from quorumbook.node.engine.records.order_request import OrderRequest
 from quorumbook.node.engine.records.price_window import PriceSpan
+from quorumbook.node.engine.risk.own_orders import self_trade_mode
 from quorumbook.node.engine.settlement.batch_builder import seal_batch
 from quorumbook.node.engine.settlement.position_changes import record_fill
 from quorumbook.node.engine.state.fees import OrderBudget, affordable, sale_cost
@@ -130,10 +131,11 @@ def cancels_taker(self_trade: i64) -> bool:
 
 
 def prevent_self_trade(state: State, maker: Order, taker: Order) -> None:
-    """Prevent a trade of an owner with itself, in the way that the taker asks for."""
-    if cancels_resting(i64(taker.self_trade)):
+    """Prevent a trade of an owner with itself, in the way that the taker asks for and may."""
+    mode = self_trade_mode(state, taker.entered_by, i64(taker.self_trade), maker)
+    if cancels_resting(mode):
         close_quietly(state, maker, CLOSE_BY_SELF_TRADE)
-    if cancels_taker(i64(taker.self_trade)):
+    if cancels_taker(mode):
         taker.match_end_reason = CLOSE_BY_SELF_TRADE
 
 
@@ -335,11 +337,16 @@ def can_fill(
                     needed -= lots
                     if needed <= 0:
                         return True
-                elif cancels_taker(request.self_trade):
+                elif stops_at(state, request, maker):
                     return False
             maker = maker.behind
         level = next_crossing(makers, price, level.price)
     return False
+
+
+def stops_at(state: State, request: OrderRequest, own: Order) -> bool:
+    """Return whether an order would be cancelled when it meets this order of its owner."""
+    return cancels_taker(self_trade_mode(state, request.entered_by, request.self_trade, own))
 
 
 def is_own(maker: Account, taker: Account, spares_owner: bool) -> bool:
@@ -393,7 +400,7 @@ def can_spend(state: State, request: OrderRequest, account: Account, market: Mar
             if maker.is_inactive(state.stamp_ns):
                 pass
             elif is_own(maker.account, account, spares_owner):
-                if cancels_taker(request.self_trade):
+                if stops_at(state, request, maker):
                     return False
             else:
                 wanted = min(needed, own)

@@ -19,6 +19,7 @@ from quorumbook.node.engine.records.order import Order
 from quorumbook.node.engine.records.order_group import Membership, OrderGroup, record_number
 from quorumbook.node.engine.records.order_request import OrderRequest
 from quorumbook.node.engine.records.session import Key
+from quorumbook.node.engine.risk.own_orders import may_use_group
 from quorumbook.node.engine.risk.trading_pauses import check_halt
 from quorumbook.node.engine.state.command_result import CommandResult
 from quorumbook.node.engine.state.order_removal import close, close_quietly
@@ -73,7 +74,7 @@ def set_group(state: State, sender: Key, frame: bytes, offset: i64, result: Comm
         return code
     known = state.registers.order_groups.get(account.number, number)
     is_new = known is None or known.state == terms.GROUP_DELETED
-    code = check_new(state, number, lots) if is_new else check_known(sender, known, lots)
+    code = check_new(state, number, lots) if is_new else check_known(state, sender, known, lots)
     if code is not Code.OK:
         return code
     if known is None:
@@ -106,14 +107,14 @@ def check_new(state: State, number: i64, lots: i64) -> Code:
     return Code.UNKNOWN_ORDER_GROUP if lots == 0 else Code.OK
 
 
-def check_known(sender: Key, group: OrderGroup | None, lots: i64) -> Code:
+def check_known(state: State, sender: Key, group: OrderGroup | None, lots: i64) -> Code:
     """Check that the sender may set this limit for an existing group."""
     assert group is not None
     if lots < 0 or lots > MAX_LOTS:
         return Code.ORDER_GROUP_LIMIT_OUT_OF_RANGE
     if sender.agent is not None and (lots == 0 or lots > group.limit):
         return Code.AGENT_MAY_ONLY_TIGHTEN
-    return Code.OK
+    return Code.OK if may_use_group(state, sender, group) else Code.AGENT_NOT_ITS_ORDER
 
 
 def reset_group(state: State, frame: bytes, offset: i64, result: CommandResult) -> Code:
@@ -132,7 +133,9 @@ def reset_group(state: State, frame: bytes, offset: i64, result: CommandResult) 
     return Code.OK
 
 
-def trigger_group(state: State, frame: bytes, offset: i64, result: CommandResult) -> Code:
+def trigger_group(
+    state: State, sender: Key, frame: bytes, offset: i64, result: CommandResult
+) -> Code:
     """Trigger a group by command, as if it had reached its limit.
 
     A triggered group stays triggered.
@@ -143,6 +146,8 @@ def trigger_group(state: State, frame: bytes, offset: i64, result: CommandResult
     code = check_halt(state, group.account, None)
     if code is not Code.OK:
         return code
+    if not may_use_group(state, sender, group):
+        return Code.AGENT_NOT_ITS_ORDER
     if group.state == terms.GROUP_ACTIVE:
         state.touch(group.page)
         end_group(state, group, terms.GROUP_TRIGGERED)
@@ -173,7 +178,7 @@ def check_group(state: State, request: OrderRequest) -> Code:
         return Code.UNKNOWN_ORDER_GROUP
     if group.state == terms.GROUP_TRIGGERED:
         return Code.ORDER_GROUP_TRIGGERED
-    return Code.OK
+    return Code.OK if may_use_group(state, request.entered_by, group) else Code.AGENT_NOT_ITS_ORDER
 
 
 def join_group(state: State, order: Order, account: i64, number: i64) -> None:

@@ -24,6 +24,7 @@ from quorumbook.node.engine.orders.place import (
 from quorumbook.node.engine.records.order import Order
 from quorumbook.node.engine.records.order_request import OrderRequest
 from quorumbook.node.engine.records.session import Key
+from quorumbook.node.engine.risk.own_orders import may_change
 from quorumbook.node.engine.risk.pre_trade_checks import check_change
 from quorumbook.node.engine.state import ledger
 from quorumbook.node.engine.state.command_result import CommandResult
@@ -55,6 +56,8 @@ def amend(
     order = find_active_order(state, frame, offset)
     if order is None:
         return Code.UNKNOWN_ORDER
+    if not may_change(state, request.entered_by, order):
+        return Code.AGENT_NOT_ITS_ORDER
     price = read_i64_le(frame, offset + layout.AMEND_PRICE) & 0xFFFFFFFF
     request.follow(order)
     request.change(price, read_i64_le(frame, offset + layout.AMEND_LOTS))
@@ -129,7 +132,12 @@ def hand_over(order: Order, entered_by: Key | None) -> None:
     assert entered_by is not None
     assert order.entered_by is not None
     order.entered_by.unlink(order)
+    member = order.membership
+    if member is not None:
+        member.group.key_changes -= member.key_changes()
     order.entered_by = entered_by
+    if member is not None:
+        member.group.key_changes += member.key_changes()
     entered_by.append(order)
 
 

@@ -11,7 +11,7 @@ from quorumbook.node.engine.orders.cancel import find_order
 from quorumbook.node.engine.records.agent import Approval
 from quorumbook.node.engine.records.fields import i32_at
 from quorumbook.node.engine.records.session import Key
-from quorumbook.node.engine.risk.command_kinds import is_forbidden_for_agents
+from quorumbook.node.engine.risk.command_kinds import is_forbidden_for_agents, only_takes_out
 from quorumbook.node.engine.risk.pre_trade_checks import allows_market
 from quorumbook.node.engine.state.state import State
 
@@ -43,6 +43,8 @@ def check_in_force(state: State, approval: Approval) -> Code:
 
 def check_approved(state: State, approval: Approval, kind: i64, frame: bytes, offset: i64) -> Code:
     """Check that an approval is in force and covers a command. The handler checks the budget."""
+    if only_takes_out(kind):
+        return Code.OK  # Also after its end, it can cancel what it has placed.
     code = check_in_force(state, approval)
     if code is not Code.OK:
         return code

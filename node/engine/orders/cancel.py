@@ -12,6 +12,8 @@ from quorumbook.node.domain import commands as layout
 from quorumbook.node.domain import terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.engine.records.order import Order
+from quorumbook.node.engine.records.session import Key
+from quorumbook.node.engine.risk.own_orders import may_change
 from quorumbook.node.engine.risk.trading_pauses import check_pause
 from quorumbook.node.engine.state.command_result import CommandResult
 from quorumbook.node.engine.state.order_removal import (
@@ -45,20 +47,22 @@ def find_order(state: State, frame: bytes, offset: i64) -> Order | None:
     return order if market == 0 or market == order.position.market.number else None
 
 
-def check_removal(state: State, order: Order) -> Code:
-    """Check that an order may now leave its book, completely or in part."""
+def check_removal(state: State, key: Key | None, order: Order) -> Code:
+    """Check that a key may now take an order from its book, completely or in part."""
+    if not may_change(state, key, order):
+        return Code.AGENT_NOT_ITS_ORDER
     market = order.position.market
     if is_uncrossing(state, market):
         return Code.MARKET_UNCROSSING
     return check_pause(state, order.account, market, terms.PAUSE_HALTED)
 
 
-def cancel(state: State, frame: bytes, offset: i64, result: CommandResult) -> Code:
+def cancel(state: State, key: Key, frame: bytes, offset: i64, result: CommandResult) -> Code:
     """Close one resting order."""
     order = find_order(state, frame, offset)
     if order is None:
         return Code.UNKNOWN_ORDER
-    code = check_removal(state, order)
+    code = check_removal(state, key, order)
     if code is not Code.OK:
         return code
     result.value = order.id
@@ -66,7 +70,7 @@ def cancel(state: State, frame: bytes, offset: i64, result: CommandResult) -> Co
     return Code.OK
 
 
-def reduce(state: State, frame: bytes, offset: i64, result: CommandResult) -> Code:
+def reduce(state: State, key: Key, frame: bytes, offset: i64, result: CommandResult) -> Code:
     """Reduce an open order, which keeps its time priority; close it when nothing is left.
 
     Only fills may leave an order below its market's minimum size.
@@ -75,7 +79,7 @@ def reduce(state: State, frame: bytes, offset: i64, result: CommandResult) -> Co
     order = find_order(state, frame, offset)
     if order is None:
         return Code.UNKNOWN_ORDER
-    code = check_removal(state, order)
+    code = check_removal(state, key, order)
     if code is not Code.OK:
         return code
     if lots < 1:

@@ -6,33 +6,33 @@ trade no more, and a background job removes them. All checks come before the fir
 
 from __future__ import annotations
 
-from typing import Final
-
 from librt.strings import read_i64_le
 from mypy_extensions import i64
 
 from quorumbook.node.domain import commands as layout
 from quorumbook.node.domain import limits, terms
 from quorumbook.node.domain.codes import Code
+from quorumbook.node.engine.orders.cancel_of_agent import PASSED_PER_ORDER, cancel_own_orders
 from quorumbook.node.engine.records.account import Account
 from quorumbook.node.engine.records.background_job import CANCEL_ACCOUNT, CANCEL_POSITION
+from quorumbook.node.engine.records.market import Event, Market
 from quorumbook.node.engine.records.order import Order
 from quorumbook.node.engine.records.position import Position
+from quorumbook.node.engine.records.session import Key
+from quorumbook.node.engine.risk.own_orders import is_limited_to_own
 from quorumbook.node.engine.risk.trading_pauses import check_halt, check_pause
 from quorumbook.node.engine.risk.work_quotas import has_used_work_quota
 from quorumbook.node.engine.state.command_result import CommandResult
 from quorumbook.node.engine.state.order_removal import close, is_uncrossing
 from quorumbook.node.engine.state.state import State
 
-_PASSED_PER_ORDER: Final = 4
-"""Positions that may be skipped for the work of closing one order."""
 
-
-def cancel_all(state: State, frame: bytes, offset: i64, result: CommandResult) -> Code:
+def cancel_all(state: State, key: Key, frame: bytes, offset: i64, result: CommandResult) -> Code:
     """Cancel the account's orders in a scope; `filled` is the number of orders closed at once.
 
     Pauses within the scope do not block it: a cancel of everything is blocked only by a halt of the
-    venue or the account, a cancel in an event also by a halt of the event.
+    venue or the account, a cancel in an event also by a halt of the event. Since rules 4, an
+    agent cancels only its own orders.
     """
     ids = read_i64_le(frame, offset + layout.ACCOUNT)
     scope = read_i64_le(frame, offset + layout.CANCEL_ALL_EVENT)
@@ -46,45 +46,53 @@ def cancel_all(state: State, frame: bytes, offset: i64, result: CommandResult) -
         return Code.SIDE_INVALID
     if market != 0 and event != 0:
         return Code.SCOPE_INVALID
+    code = check_scope(state, account, market, event)
+    if code is not Code.OK:
+        return code
+    if key.order_count < account.order_count and is_limited_to_own(state, key):
+        return cancel_own_orders(state, key, account, market, event, side, result)
     if market != 0:
-        return cancel_in_market(state, account, market, side, result)
+        return cancel_in_market(state, account, state.market(market), side, result)
     if event != 0:
-        return cancel_in_event(state, account, event, side, result)
+        return cancel_in_event(state, account, state.event(event), side, result)
     return cancel_everywhere(state, account, side, result)
 
 
+def check_scope(state: State, account: Account, market_number: i64, event_number: i64) -> Code:
+    """Check that the scope exists or is archived, and that no halt covers it."""
+    if market_number != 0:
+        market = state.market(market_number)
+        if market is None:
+            return state.no_market(market_number, Code.OK)
+        return check_pause(state, account, market, terms.PAUSE_HALTED)
+    if event_number == 0:
+        return check_halt(state, account, None)
+    event = state.event(event_number)
+    if event is None:
+        return state.no_event(event_number, Code.OK)
+    return check_halt(state, account, event)
+
+
 def cancel_in_market(
-    state: State, account: Account, number: i64, side: i64, result: CommandResult
+    state: State, account: Account, market: Market | None, side: i64, result: CommandResult
 ) -> Code:
-    """Close the account's orders in one market."""
-    market = state.market(number)
-    if market is None:
-        return state.no_market(number, Code.OK)
-    code = check_pause(state, account, market, terms.PAUSE_HALTED)
-    if code is not Code.OK:
-        return code
-    position = account.positions.get(number)
+    """Close the account's orders in one market. An archived one is None."""
+    position = None if market is None else account.positions.get(market.number)
     if position is not None:
         cancel_or_queue(state, position, side, result)
     return Code.OK
 
 
 def cancel_in_event(
-    state: State, account: Account, number: i64, side: i64, result: CommandResult
+    state: State, account: Account, event: Event | None, side: i64, result: CommandResult
 ) -> Code:
-    """Close the account's orders in every market of an event."""
-    event = state.event(number)
-    if event is None:
-        return state.no_event(number, Code.OK)
-    code = check_halt(state, account, event)
-    if code is not Code.OK:
-        return code
-    if count_on(account, side) == 0:
+    """Close the account's orders in every market of an event. An archived one is None."""
+    if event is None or count_on(account, side) == 0:
         return Code.OK
     if has_used_work_quota(state, account):
         result.value = 1  # It may succeed in the next group.
         return Code.RATE_EXCEEDED
-    state.work_done += len(event.markets) // _PASSED_PER_ORDER
+    state.work_done += len(event.markets) // PASSED_PER_ORDER
     for market in event.markets:
         position = account.positions.get(market.number)
         if position is not None:
@@ -115,12 +123,9 @@ def cancel_or_queue(state: State, position: Position, side: i64, result: Command
 
 def cancel_everywhere(state: State, account: Account, side: i64, result: CommandResult) -> Code:
     """Close orders in all markets of the account; the remainder become pending cancels."""
-    code = check_halt(state, account, None)
-    if code is not Code.OK:
-        return code
     if not has_used_work_quota(state, account):
         budget: i64 = state.limits[limits.CANCELS_PER_COMMAND]
-        state.work_done += min(len(account.position_list), budget) // _PASSED_PER_ORDER
+        state.work_done += min(len(account.position_list), budget) // PASSED_PER_ORDER
         for position in account.position_list[:budget]:
             if result.filled >= budget or count_on(account, side) == 0:
                 break

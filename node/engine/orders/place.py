@@ -27,6 +27,7 @@ from quorumbook.node.engine.records.market import Market
 from quorumbook.node.engine.records.order import Order
 from quorumbook.node.engine.records.order_request import KNOWN_FLAGS, OrderRequest
 from quorumbook.node.engine.risk.kill_switch import kill_switch_of
+from quorumbook.node.engine.risk.own_orders import is_limited_to_own
 from quorumbook.node.engine.risk.pre_trade_checks import (
     cash_needed,
     check_risk,
@@ -79,6 +80,8 @@ def check(state: State, request: OrderRequest, account: Account, market: Market)
         allowed: i64 = state.limits[limits.LOTS_PER_ORDER]
         request.lots = room_in_limits(request, account, market, min(most, allowed))
         request.is_cut = request.lots < most
+    if not request.is_buy and sells_all_at_once(state, request, account, market):
+        request.flags |= terms.REDUCE_ONLY  # So the market's minimum does not apply.
     code = check_terms(state, request, account, market)
     if code is not Code.OK:
         return code
@@ -92,6 +95,15 @@ def check(state: State, request: OrderRequest, account: Account, market: Market)
     if code is not Code.OK:
         return code
     return check_funds(request, account, market)
+
+
+def sells_all_at_once(
+    state: State, request: OrderRequest, account: Account, market: Market
+) -> bool:
+    """Return whether, since rules 4, a sale is for all free shares and does not rest."""
+    if can_rest(request.time_in_force) or market.state != terms.OPEN or state.rules_version < 4:
+        return False
+    return request.lots == most_to_reduce(request, account, market)
 
 
 def size_of(request: OrderRequest, market: Market) -> i64:
@@ -218,6 +230,8 @@ def check_conditions(state: State, request: OrderRequest) -> Code:
         mode -= terms.SAME_ACCOUNT
     if mode < terms.CANCEL_RESTING or mode > terms.CANCEL_BOTH:
         return Code.SELF_TRADE_INVALID
+    if is_limited_to_own(state, request.entered_by):
+        request.self_trade = mode  # It cannot allow a trade with its owner's other accounts.
     return Code.OK
 
 

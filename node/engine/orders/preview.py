@@ -46,6 +46,7 @@ from quorumbook.node.engine.records.price_window import PriceSpan
 from quorumbook.node.engine.records.session import Key
 from quorumbook.node.engine.records.treasury import Treasury
 from quorumbook.node.engine.risk.kill_switch import kill_switch_of
+from quorumbook.node.engine.risk.own_orders import self_trade_mode
 from quorumbook.node.engine.risk.permissions import preview_permission
 from quorumbook.node.engine.settlement.exits import check_vault_permission
 from quorumbook.node.engine.state import ledger
@@ -180,6 +181,7 @@ def copy_for_preview(
         request.price,
         request.lots,
     )
+    order.entered_by = request.entered_by
     order.self_trade = i16(request.self_trade)
     order.spares_owner = covers_owner(state, account, request.self_trade)
     if request.spend != 0:
@@ -231,16 +233,17 @@ def look_in_call(state: State, account: Account, market: Market, taker: Order) -
     )
     for own in met:
         if taker.match_end_reason == 0 and not own.is_inactive(state.stamp_ns):
-            meet_own(own, taker, Treasury())
+            meet_own(state, own, taker, Treasury())
     if taker.match_end_reason == 0 and not are_all:
         taker.match_end_reason = CLOSE_BY_FILL_LIMIT
 
 
-def meet_own(own: Order, taker: Order, treasury: Treasury) -> None:
+def meet_own(state: State, own: Order, taker: Order, treasury: Treasury) -> None:
     """Note the end of one of the owner's other orders, of the taker, or of both."""
-    if cancels_resting(i64(taker.self_trade)) and own.account.number == taker.account.number:
+    mode = self_trade_mode(state, taker.entered_by, i64(taker.self_trade), own)
+    if cancels_resting(mode) and own.account.number == taker.account.number:
         give_back(own, taker, treasury)
-    if cancels_taker(i64(taker.self_trade)):
+    if cancels_taker(mode):
         taker.match_end_reason = CLOSE_BY_SELF_TRADE
 
 
@@ -264,7 +267,7 @@ def meet(
     # The taker's account is a copy.
     same = maker.account.number == taker.account.number
     if same or is_own(maker.account, taker.account, taker.spares_owner):
-        meet_own(maker, taker, treasury)
+        meet_own(state, maker, taker, treasury)
         return
     most = min(maker.leaves, taker.leaves)
     most = min(most, rooms.of_order(taker))

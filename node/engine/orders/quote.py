@@ -216,7 +216,7 @@ def find_replaced_orders(
             and order.entered_by is not entered_by
         ):
             return Code.AGENT_NOT_ITS_ORDER
-        code = check_removal(state, order)
+        code = check_removal(state, entered_by, order)
         if code is not Code.OK:
             return code
         totals.leaving.append(order)

@@ -18,6 +18,7 @@ from quorumbook.node.engine.orders.amend import check_entry, find_active_order
 from quorumbook.node.engine.orders.place import check_fit, check_form, enter, make_order
 from quorumbook.node.engine.records.order import Order
 from quorumbook.node.engine.records.order_request import OrderRequest
+from quorumbook.node.engine.risk.own_orders import may_change
 from quorumbook.node.engine.risk.pre_trade_checks import check_change
 from quorumbook.node.engine.state import ledger
 from quorumbook.node.engine.state.command_result import CommandResult
@@ -38,6 +39,8 @@ def replace(
     old = find_active_order(state, frame, offset)
     if old is None:
         return Code.UNKNOWN_ORDER
+    if not may_change(state, request.entered_by, old):
+        return Code.AGENT_NOT_ITS_ORDER
     price = read_i64_le(frame, offset + layout.REPLACE_PRICE) & 0xFFFFFFFF
     request.follow(old)
     request.change(price, read_i64_le(frame, offset + layout.REPLACE_LOTS))

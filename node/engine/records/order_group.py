@@ -33,6 +33,20 @@ class Membership:
         self.above: Membership | None = None
         self.below: Membership | None = None
 
+    def key_changes(self) -> i64:
+        """Return how much the order adds to its group's `key_changes`."""
+        around = key_change(self.older, self) + key_change(self, self.newer)
+        return around - key_change(self.older, self.newer)
+
+
+def key_change(older: Membership | None, newer: Membership | None) -> i64:
+    """Return 1 if both orders exist and different keys have entered them, else 0."""
+    if older is None or newer is None:
+        return 0
+    assert older.order is not None
+    assert newer.order is not None
+    return 0 if older.order.entered_by is newer.order.entered_by else 1
+
 
 class OrderGroup(Record):
     """A limit in lots, the lots that its orders have filled in the window, and its open orders.
@@ -51,6 +65,8 @@ class OrderGroup(Record):
         self.fills: RollingSum = RollingSum(ORDER_GROUP_WINDOW)
         self.first: Membership | None = None
         self.last: Membership | None = None
+        # How many neighbours in that list have different keys: 0 if one key has all; derived.
+        self.key_changes: i64 = 0
         self.page: Page | None = None
 
     def encode(self, out: BytesWriter) -> None:
@@ -80,6 +96,7 @@ class OrderGroup(Record):
         else:
             last.newer = member
         self.last = member
+        self.key_changes += member.key_changes()
         market = order.position.market
         below = market.grouped
         member.below = below
@@ -91,6 +108,7 @@ class OrderGroup(Record):
         """Remove an open order from both lists, without leaving a reference cycle."""
         order = member.order
         assert order is not None
+        self.key_changes -= member.key_changes()
         above = member.above
         below = member.below
         if above is None:

@@ -43,6 +43,8 @@ class Resolution(Record):
         self.final_at: i64 = 0
         self.evidence: bytes = bytes(EVIDENCE_SIZE)
         self.attestations: list[Attestation] = []
+        # The operator's or stopper's key that has taken the decision from resolvers; 0 for none.
+        self.held_by: i64 = 0
         self.page: Page | None = None
 
     def encode(self, out: BytesWriter) -> None:
@@ -52,9 +54,13 @@ class Resolution(Record):
         write_i64_le(out, self.final_at)
         out.write(self.evidence)
         write_i64_le(out, len(self.attestations))
-        for attestation in self.attestations:
+        slots = self.attestations
+        if self.held_by != 0:
+            # It has no attestations. Released clients read no slot beyond the count.
+            slots = [Attestation(self.held_by, 0, bytes(EVIDENCE_SIZE))]
+        for attestation in slots:
             attestation.encode(out)
-        out.write(bytes((MOST_ATTESTATIONS - len(self.attestations)) * ATTESTATION_SIZE))
+        out.write(bytes((MOST_ATTESTATIONS - len(slots)) * ATTESTATION_SIZE))
 
     def has_attestation_of(self, key: i64) -> bool:
         """Return whether a key has attested anything in this round."""

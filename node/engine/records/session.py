@@ -35,6 +35,7 @@ class Key(Record):
         # The orders that it has placed and that rest, oldest first, and the cash they have locked.
         self.first_order: Order | None = None
         self.last_order: Order | None = None
+        self.order_count: i64 = 0
         self.exposure: i64 = 0
         # Each is None unless it applies: the budget, the approval, restrictions, the kill switch.
         self.agent: Agent | None = None
@@ -76,6 +77,7 @@ class Key(Record):
         else:
             last.newer_of_key = order
         self.last_order = order
+        self.order_count += 1
 
     def unlink(self, order: Order) -> None:
         """Remove an open order from the key's list, without leaving a reference cycle."""
@@ -91,6 +93,7 @@ class Key(Record):
             newer.older_of_key = older
         order.older_of_key = None
         order.newer_of_key = None
+        self.order_count -= 1
 
 
 class Session(Record):

@@ -28,6 +28,11 @@ def is_cancel(kind: i64) -> bool:
     return kind == layout.CANCEL or kind == layout.CANCEL_ALL or kind == layout.ORDER_GROUP_TRIGGER
 
 
+def only_takes_out(kind: i64) -> bool:
+    """Return whether a command cancels or reduces orders, which a broker may without approval."""
+    return kind == layout.CANCEL or kind == layout.CANCEL_ALL or kind == layout.REDUCE
+
+
 def is_rate_limit_exempt(kind: i64) -> bool:
     """Return whether a command is accepted above the rate limit.
 
@@ -61,9 +66,7 @@ def may_add_risk(kind: i64) -> bool:
     """Return whether a command may add to an account's risk. Other commands are never blocked."""
     if layout.SUBACCOUNT_OPEN <= kind <= layout.ON_DISCONNECT:
         return kind == layout.CONVERT
-    if kind == layout.CANCEL or kind == layout.CANCEL_ALL or kind == layout.REDUCE:
-        return False
-    if kind == layout.ORDER_GROUP_TRIGGER or limits_approval(kind):
+    if only_takes_out(kind) or kind == layout.ORDER_GROUP_TRIGGER or limits_approval(kind):
         return False
     return kind != layout.MERGE_SETS and kind != layout.REDEEM
 

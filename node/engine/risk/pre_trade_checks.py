@@ -20,6 +20,7 @@ from quorumbook.node.engine.records.order_request import OrderRequest
 from quorumbook.node.engine.records.position import Position
 from quorumbook.node.engine.records.restrictions import TradingLimits
 from quorumbook.node.engine.records.session import Key
+from quorumbook.node.engine.risk.own_orders import may_use_group
 from quorumbook.node.engine.state.fees import largest_cost, sale_cost
 from quorumbook.node.engine.state.state import State
 
@@ -66,6 +67,8 @@ def check_change(state: State, request: OrderRequest, old: Order, lots: i64) -> 
         return Code.MARKET_STOPPED
     entered_by = request.entered_by
     if entered_by is not None and entered_by.agent is not None and old.entered_by is not entered_by:
+        return Code.AGENT_NOT_ITS_ORDER
+    if old.membership is not None and not may_use_group(state, entered_by, old.membership.group):
         return Code.AGENT_NOT_ITS_ORDER
     offered = 0 if old.is_buy else sale_cost(entered_by, old.schedule, old.price, old.leaves)
     cash = old.cash_locked

@@ -103,6 +103,8 @@ def load_resolution(state: State, value: bytes, offset: i64) -> None:
     count = read_i64_le(value, offset + records.RESOLUTION_COUNT)
     if count < 0 or count > records.MOST_ATTESTATIONS:
         raise SnapshotError("a resolution has more attestations than there is room for")
+    if count == 0:
+        resolution.held_by = i32_at(value, offset + records.RESOLUTION_ATTESTATIONS)
     while len(resolution.attestations) < count:
         place: i64 = len(resolution.attestations)
         start = offset + records.RESOLUTION_ATTESTATIONS + place * records.ATTESTATION_SIZE

@@ -133,6 +133,8 @@ def _attributes(schema: Schema, layout: Layout) -> list[Attribute]:
                 Attribute(field.python, annotation, doc, value, definition.enum, definition.default)
             )
         index += field.count if field.count and field.item in WIDTHS else 1
+    for name, doc in layout.definition.derived.items():
+        attributes.append(Attribute(name, "int", sentence(doc), "0", default=0))
     return sorted(attributes, key=lambda one: one.default is not None)
 
 

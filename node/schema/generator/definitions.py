@@ -51,6 +51,7 @@ class LayoutDefinition(Definition, frozen=True):
     encoder: str | bool = True
     class_name: str = msgspec.field(default="", name="class")
     members: tuple[str, ...] = ()
+    derived: dict[str, str] = msgspec.field(default_factory=dict)
     parse_one: str = ""
     parse_list: str = ""
 

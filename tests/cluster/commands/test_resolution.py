@@ -37,9 +37,11 @@ def test_resolver_quorum_proposes_a_result_and_decides_a_dispute(
     qb(*attest, "0", "--by", "cyn", "--round", "1")
     qb(*attest, "0", "--by", "ada", "--round", "1")
     decided = qb("resolution", "show", market)
+    qb("resolution", "dispute", market)
+    held = qb(*attest, "0", "--by", "ada", "--round", "2", code=1)
 
     assert (decided["stage"], decided["price"], decided["round"]) == ("proposed", 0, 1)
-    assert decided["final_at_ns"] == proposed["final_at_ns"]
+    assert decided["final_at_ns"] > proposed["final_at_ns"]
     assert qb("market", "show", market)["state"] == "closed"
     assert (limits["resolver_quorum"], limits["challenge_seconds"]) == (2, 3_600)
     assert (attesting["stage"], len(attesting["attestations"])) == ("attesting", 1)
@@ -48,6 +50,8 @@ def test_resolver_quorum_proposes_a_result_and_decides_a_dispute(
     assert "ALREADY_ATTESTED" in again
     assert "RESOLUTION_NOT_PROPOSED" in early
     assert "ROUND_INVALID" in late
+    assert "RESOLUTION_DISPUTED" in held
+    assert (decided["held_by"], qb("resolution", "show", market)["held_by"]) == (0, 1)
     assert "RESOLVER_UNKNOWN" in revoked
     assert "no key" in qb(*attest, "0", "--by", "dan", code=1)
 

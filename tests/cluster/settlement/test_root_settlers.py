@@ -9,7 +9,7 @@ import pytest
 from msgspec.structs import astuple
 from structlog.testing import capture_logs
 
-from quorumbook.cluster.settlement.chain.wallet import pass_time
+from quorumbook.cluster.chain.wallet import pass_time
 from quorumbook.cluster.settlement.procedures import rotation
 from quorumbook.cluster.settlement.signers.key_signers import KeySigner, make_key
 from quorumbook.cluster.settlement.signers.signers import Signer
@@ -172,7 +172,7 @@ def test_proof_that_the_vault_rejects_raises_an_alarm(
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("rules", [1, 2])
+@pytest.mark.parametrize("rules", [1, 2, 3])
 def test_vault_of_version_3_settles_under_older_rules(url: str, tmp_path: Path, rules: int) -> None:
     world = RootSettlers(url, tmp_path, rules=rules)
 

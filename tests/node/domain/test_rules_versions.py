@@ -81,7 +81,9 @@ def test_genesis_stores_the_initial_rules_version() -> None:
     assert first.encode().startswith(b"QBGENES1")
     assert decode_genesis(first.encode()).rules_version == RULES_VERSION
     assert decode_genesis(newest.encode()).rules_version == NEWEST_RULES
-    with pytest.raises(ValueError, match=r"rules 4 are not in 1\.\.3"):
+    with pytest.raises(
+        ValueError, match=rf"rules {NEWEST_RULES + 1} are not in 1\.\.{NEWEST_RULES}"
+    ):
         Genesis(bytes(16), 0, bytes(32), limits, NEWEST_RULES + 1)
     newer = newest.encode()[:-8] + (NEWEST_RULES + 1).to_bytes(8, "little")
     for content in (newer, MARK[:-1] + b"3" + newer[8:]):

@@ -1,7 +1,7 @@
 """Sends every command to the engine and the reference model, and checks that they agree."""
 
 from dataclasses import astuple
-from itertools import compress
+from itertools import compress, pairwise
 from typing import Any, NamedTuple
 
 from quorumbook.node.domain.codes import Code
@@ -273,6 +273,7 @@ def check_keys(engine: VenueDriver) -> None:
             orders.append(order)
             order = order.newer_of_key
         assert orders == sorted(of_key[key.number], key=lambda one: one.priority)
+        assert key.order_count == len(orders)
         assert key.exposure == sum(order.cash_locked for order in orders)
         if key.agent is not None:
             dearer = [max(one.price, WHOLE - one.price) * one.leaves for one in orders]
@@ -300,6 +301,9 @@ def check_groups(engine: VenueDriver, model: ModelKeys) -> None:
         mine = [one for one in model.accounts[named[0]].orders.values() if one.group == named[1]]
         assert [one.id for one in orders] == sorted(one.order_id for one in mine)
         assert all(one.membership.group is group for one in orders)
+        assert group.key_changes == sum(
+            a.entered_by is not b.entered_by for a, b in pairwise(orders)
+        )
     for market in filter(None, state.markets):
         ids, member = [], market.grouped
         while member is not None:

@@ -1,6 +1,7 @@
 """A venue with a vault, three operators, a key of every role, and owners who have wallets."""
 
 from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.domain.terms import Role
 from tests.support.commands import basic as c
 from tests.support.commands import rules as r
@@ -22,14 +23,14 @@ KEYS = {
 
 
 class ProtectedVenue(BoundVenue):
-    """Under rules 3, with the open market 1. Account 1 gets the fees; each account has CASH.
+    """A venue with the open market 1. Account 1 gets the fees; each account has CASH.
 
     It is protected once `protect` was called.
     """
 
-    def __init__(self, accounts: int = 3, **limits: int) -> None:
+    def __init__(self, accounts: int = 3, rules: int = NEWEST_RULES, **limits: int) -> None:
         """Bind the vault, let the owners deposit and bind their keys, and grant the roles."""
-        super().__init__(genesis(rules_version=3, **limits), step_ns=10**6)
+        super().__init__(genesis(rules_version=rules, **limits), step_ns=10**6)
         self.bind(address_of(1), version=2)
         assert self.vault is not None
         for number in range(1, accounts + 1):

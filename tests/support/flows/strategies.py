@@ -10,6 +10,7 @@ from typing import NamedTuple
 from hypothesis import strategies as st
 
 from quorumbook.node.domain.genesis import Genesis
+from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import AccountMode, EventKind, Intent, Role, TimeInForce
 from tests.support.commands import basic as c
@@ -237,7 +238,7 @@ settings_of_flows = st.builds(
     conversion_fee_bps=st.sampled_from((0, 7, 1_000)),
     group_lots=st.sampled_from((0, 5, 12, 40)),
     called=st.sampled_from((0, 0, 1, 2)),
-    rules_version=st.sampled_from((1, 2, 3)),
+    rules_version=st.sampled_from(range(NEWEST_RULES, 0, -1)),
     has_subaccount=st.booleans(),
 )
 

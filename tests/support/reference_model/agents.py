@@ -62,6 +62,15 @@ class ModelAgents(ModelVenue):
     def _may_loosen(self) -> bool:
         return self.sender_key not in self.agents
 
+    def _is_operator(self) -> bool:
+        return self.sender_key == 1
+
+    def _is_limited(self) -> bool:
+        return self.rules >= 4 and self.sender_key in self.agents
+
+    def _may_change(self, order: ModelOrder) -> bool:
+        return not self._is_limited() or order.key == self.sender_key
+
     def _is_over(self, number: int) -> bool:
         """Return whether an agent is revoked or expired, and nothing refers to its key."""
         agent = self.agents[number]

@@ -48,6 +48,7 @@ class ModelGroups(ModelCircuitBreaker):
         require(command.lots > 0 or named in self.groups, Code.UNKNOWN_ORDER_GROUP)
         looser = named in self.groups and not 0 < command.lots <= self.groups[named].limit
         require(not looser or self._may_loosen(), Code.AGENT_MAY_ONLY_TIGHTEN)
+        self._require_own_group(named)
         group = self.groups.setdefault(named, ModelGroup())
         group.limit = command.lots
         if command.lots == 0:
@@ -71,6 +72,7 @@ class ModelGroups(ModelCircuitBreaker):
         named = (command.account, command.group)
         require(named in self.groups, Code.UNKNOWN_ORDER_GROUP)
         self._require_no_halt(command.account)
+        self._require_own_group(named)
         if not self.groups[named].triggered:
             self._end_group_of_orders(named, OrderGroupState.TRIGGERED)
         return Outcome(Code.OK, command.group)
@@ -83,11 +85,24 @@ class ModelGroups(ModelCircuitBreaker):
         """Return whether the sender may raise or reset a group's limit."""
         return True
 
+    def _is_limited(self) -> bool:
+        """Return whether the sender must leave the orders of other keys alone."""
+        raise NotImplementedError
+
+    def _may_change(self, order: ModelOrder) -> bool:
+        """Return whether the sender may cancel or change an order."""
+        raise NotImplementedError
+
+    def _require_own_group(self, named: tuple[int, int]) -> None:
+        orders = [one for one in self.orders.values() if (one.account, one.group) == named]
+        require(all(map(self._may_change, orders)), Code.AGENT_NOT_ITS_ORDER)
+
     def _check_group(self, order: ModelOrder) -> None:
         if order.group:
             named = (order.account, order.group)
             require(named in self.groups, Code.UNKNOWN_ORDER_GROUP)
             require(not self.groups[named].triggered, Code.ORDER_GROUP_TRIGGERED)
+            self._require_own_group(named)
 
     def _room(self, order: ModelOrder) -> int:
         """Return how many lots its group lets an order fill now."""

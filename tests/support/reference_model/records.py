@@ -219,6 +219,8 @@ class ModelResolution:
     due_ns: int = 0
     """When it is tried to make it final."""
     words: dict[bytes, tuple[int, bytes]] = field(default_factory=dict)
+    is_held: bool = False
+    """An operator has disputed or decided it, under rules 4."""
 
 
 def require(holds: bool, code: Code) -> None:

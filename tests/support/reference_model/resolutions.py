@@ -41,6 +41,10 @@ class ModelResolutions(ModelOutcomes):
                     self._set_proposal(other, 0, command.evidence)
         return Outcome(Code.OK)
 
+    def _is_operator(self) -> bool:
+        """Return whether an operator has sent the command."""
+        raise NotImplementedError
+
     def _proposable(self, number: int, price: int) -> ModelMarket:
         require(number in self.markets, Code.UNKNOWN_MARKET)
         market = self.markets[number]
@@ -73,8 +77,14 @@ class ModelResolutions(ModelOutcomes):
         require(command.market in self.markets, Code.UNKNOWN_MARKET)
         known = self.resolutions.get(command.market, ModelResolution())
         require(known.stage != ResolutionStage.ATTESTING, Code.RESOLUTION_NOT_PROPOSED)
-        require(known.stage != ResolutionStage.DISPUTED, Code.RESOLUTION_DISPUTED)
+        holds, is_disputed = (
+            self.rules >= 4 and self._is_operator(),
+            known.stage == ResolutionStage.DISPUTED,
+        )
+        in_the_way = (is_disputed, known.is_held)
+        require(not (all(in_the_way) if holds else any(in_the_way)), Code.RESOLUTION_DISPUTED)
         require(not self._has_ended(known), Code.RESOLUTION_NOT_PROPOSED)
+        known.is_held = holds
         self._set_disputed(known)
         return Outcome(Code.OK)
 
@@ -84,7 +94,10 @@ class ModelResolutions(ModelOutcomes):
 
     def _settle_dispute(self, market: ModelMarket, price: int, evidence: bytes) -> None:
         """Decide a dispute. The price is final once the challenge window has passed."""
-        if self.resolutions[market.number].final_at_ns <= self.now_ns:
+        known = self.resolutions[market.number]
+        if self.rules >= 4 and price != known.price:
+            self._begin_window(market, price, evidence)
+        if known.final_at_ns <= self.now_ns:
             self._make_final(market, price)
         else:
             self._set_proposal(market, price, evidence)
@@ -95,6 +108,8 @@ class ModelResolutions(ModelOutcomes):
         self._require_final(market, command.price)
         known = self.resolutions.get(command.market, ModelResolution())
         require(known.stage == ResolutionStage.DISPUTED, Code.RESOLUTION_NOT_DISPUTED)
+        if self.rules >= 4:
+            known.is_held, known.words = True, {}
         self._settle_dispute(market, command.price, command.evidence)
         return Outcome(Code.OK)
 
@@ -102,6 +117,9 @@ class ModelResolutions(ModelOutcomes):
         market = self._proposable(command.market, command.price)
         require(command.public_key in self.resolvers, Code.RESOLVER_UNKNOWN)
         known = self.resolutions.get(command.market, ModelResolution())
+        for other in market.event.markets if market.event.exclusive else [market]:
+            is_held = self.resolutions.get(other.number, ModelResolution()).is_held
+            require(not is_held, Code.RESOLUTION_DISPUTED)
         require(command.turn == known.turn, Code.ROUND_INVALID)
         word = (command.price, command.evidence)
         require(command.public_key not in known.words, Code.ALREADY_ATTESTED)

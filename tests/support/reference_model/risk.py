@@ -217,6 +217,8 @@ class ModelRisk(ModelKillSwitch):
         stopped = (Scope.MARKET, new.market) in self.stops
         require(not stopped, Code.MARKET_STOPPED)
         require(mine, Code.AGENT_NOT_ITS_ORDER)
+        if old.group:
+            self._require_own_group((old.account, old.group))
         self._check_risk(new, old)
         new.key = self.sender_key
         super()._check_change(old, new)

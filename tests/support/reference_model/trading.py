@@ -1,6 +1,7 @@
 """Model of trading: placing, cancelling and matching orders."""
 
 from dataclasses import replace
+from itertools import takewhile
 
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit
@@ -44,6 +45,8 @@ class ModelTrading(ModelGroups, ModelLifecycle):
     def _place(self, command: c.Place) -> Outcome:
         account, market = self._account(command.account), self._market(command.market)
         taker = self._order_of(command)
+        if self._sells_all_at_once(taker, account, market):
+            taker.reduces = True
         self._check_terms(taker, market)
         if isinstance(command, c.PlaceWithTerms):
             self._check_conditions(command)
@@ -65,6 +68,14 @@ class ModelTrading(ModelGroups, ModelLifecycle):
         return Outcome(Code.OK, taker.order_id, sum(fill.lots for fill in self.fills))
 
     _placewithterms = _place
+
+    def _sells_all_at_once(
+        self, order: ModelOrder, account: ModelAccount, market: ModelMarket
+    ) -> bool:
+        """Return whether a sale counts as reduce-only without the flag."""
+        at_once = order.time_in_force in AT_ONCE and market.state == MarketState.OPEN
+        free = account.positions.get(order.market, ModelPosition()).free_of(order)
+        return self.rules >= 4 and at_once and not order.buys and order.lots == free
 
     def _cancel(self, command: c.Cancel) -> Outcome:
         order = self._find(command)
@@ -96,7 +107,10 @@ class ModelTrading(ModelGroups, ModelLifecycle):
             level = self.pauses.get((int(PauseScope.EVENT), command.event))
             require(level != PauseLevel.HALTED, Code.PAUSED_HALTED)
         self._require_level(account, market, PauseLevel.CANCEL_ONLY)
-        closed = [order for order in account.orders.values() if self._is_meant(order, command)]
+        own = list(filter(self._may_change, account.orders.values()))
+        closed = [order for order in own if self._is_meant(order, command)]
+        if len(own) < len(account.orders) and len(closed) > self.limits[Limit.CANCELS_PER_COMMAND]:
+            closed = own  # An agent that shares its account cannot leave a part for later.
         for order in closed:
             self._close(order, CloseReason.CANCEL_ALL)
         return Outcome(Code.OK, 0, len(closed))
@@ -129,6 +143,7 @@ class ModelTrading(ModelGroups, ModelLifecycle):
         if order is None or order.account != command.account:
             raise RejectedError(Code.UNKNOWN_ORDER)
         require(command.market in (0, order.market), Code.UNKNOWN_ORDER)
+        require(self._may_change(order), Code.AGENT_NOT_ITS_ORDER)
         return order
 
     def _order_of(self, command: c.Place) -> ModelOrder:
@@ -245,9 +260,7 @@ class ModelTrading(ModelGroups, ModelLifecycle):
             self._check_spending(replace(taker), market)
         elif taker.time_in_force == TimeInForce.FOK:
             makers = list(market.book.makers_for(taker))[: self.limits[Limit.FILLS_PER_ORDER]]
-            own = [self._is_own(maker, taker) for maker in makers]
-            if taker.self_trade % 4 != SelfTrade.CANCEL_RESTING and any(own):
-                makers = makers[: own.index(True)]
+            makers = list(takewhile(lambda maker: not self._stops_at(maker, taker), makers))
             others = [maker for maker in makers if not self._is_own(maker, taker)]
             able = list(zip(others, self._lots_in_turn(others), strict=True))
             can = self._room(taker) >= taker.lots and self._fill_in_peace(taker, able, market)
@@ -308,12 +321,19 @@ class ModelTrading(ModelGroups, ModelLifecycle):
 
     def _is_own(self, maker: ModelOrder, taker: ModelOrder) -> bool:
         """Whether two orders must not trade: of one account, or since rules 2 of one owner."""
-        by_owner = self.rules >= 2 and taker.self_trade < SAME_ACCOUNT
+        by_owner = self.rules >= 2 and (taker.self_trade < SAME_ACCOUNT or self._is_limited())
         return maker.account == taker.account or (by_owner and self._have_one_owner(maker, taker))
+
+    def _way(self, maker: ModelOrder, taker: ModelOrder) -> int:
+        """Return what is cancelled when two orders of one owner meet."""
+        return taker.self_trade % 4 if self._may_change(maker) else SelfTrade.CANCEL_TAKER
+
+    def _stops_at(self, maker: ModelOrder, taker: ModelOrder) -> bool:
+        return self._is_own(maker, taker) and self._way(maker, taker) != SelfTrade.CANCEL_RESTING
 
     def _meet_own(self, maker: ModelOrder, taker: ModelOrder) -> CloseReason | None:
         """Prevent a self-trade. Return the reason if the taker stops matching."""
-        way = taker.self_trade % 4
+        way = self._way(maker, taker)
         if way != SelfTrade.CANCEL_TAKER:
             self._close(maker, CloseReason.SELF_TRADE)
         return None if way == SelfTrade.CANCEL_RESTING else CloseReason.SELF_TRADE
@@ -364,7 +384,7 @@ class ModelTrading(ModelGroups, ModelLifecycle):
                 stands_at = maker.yes_price
                 break
             if self._is_own(maker, taker):
-                require(taker.self_trade % 4 == SelfTrade.CANCEL_RESTING, Code.CANNOT_FILL)
+                require(not self._stops_at(maker, taker), Code.CANNOT_FILL)
                 continue
             others = [one for one in makers[: number + 1] if not self._is_own(one, taker)]
             can = self._lots_in_turn(others)[-1]

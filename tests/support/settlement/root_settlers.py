@@ -10,13 +10,14 @@ from typing import Any, Final
 from web3 import HTTPProvider
 from web3.types import RPCEndpoint
 
-from quorumbook.cluster.settlement.chain.web3_chain import Web3Chain
+from quorumbook.cluster.chain.web3_chain import Web3Chain
 from quorumbook.cluster.settlement.reconciling import compare_venue
 from quorumbook.cluster.settlement.settler.batch_files import BatchFiles
 from quorumbook.cluster.settlement.settler.root_verifier import Resources
 from quorumbook.cluster.settlement.settler.settler import PollIntervals, Settler
 from quorumbook.cluster.settlement.signers.signers import Signer
 from quorumbook.contracts.devchain.accounts import development_keys
+from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.domain.terms import Intent
 from tests.support.commands import basic as c
 from tests.support.commands.vault import VaultBind
@@ -49,7 +50,7 @@ async def until(holds: Callable[[], object]) -> None:
 class RootSettlers:
     """Two funded owners and three markets. Every fill is a piece."""
 
-    def __init__(self, url: str, folder: Path, rules: int = 3) -> None:
+    def __init__(self, url: str, folder: Path, rules: int = NEWEST_RULES) -> None:
         """Deploy and bind a vault. No settler runs yet."""
         self.chain = Development(url, version=3)
         for owner in OWNERS:

@@ -64,7 +64,7 @@ def test_no_collateral_remains_after_all_markets_are_settled(
 def test_engine_agrees_with_the_reference_model_about_archived_markets(
     setting: Setting, before: list[Step], after: list[Step], data: st.DataObject
 ) -> None:
-    flow = replace(setting, rules_version=3).start()
+    flow = replace(setting, rules_version=max(3, setting.rules_version)).start()
     for _ in flow.run(before):
         pass
     settle_all(flow.pair, data)

@@ -7,9 +7,11 @@ from typing import NamedTuple
 import pytest
 
 from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.groups import NEWEST_RULES
 from tests.support.scenarios.transcript import Transcript
 
 FOLDER = Path(__file__).parent
+RULES_3 = "operator switches to rules 3"
 
 
 class Scenario(NamedTuple):
@@ -38,6 +40,23 @@ def scenarios() -> list[Scenario]:
     "scenario", scenarios(), ids=lambda scenario: f"{scenario[0]}:{scenario[1]}"
 )
 def test_scenario_produces_the_results_in_its_transcript(scenario: Scenario) -> None:
+    play(scenario)
+
+
+@pytest.mark.parametrize(
+    "scenario",
+    [one for one in scenarios() if any(line == RULES_3 for _, line in one.lines)],
+    ids=lambda scenario: f"{scenario[0]}:{scenario[1]}",
+)
+def test_scenario_of_rules_3_holds_under_the_newest_rules(scenario: Scenario) -> None:
+    """A scenario for what has changed since begins with `venue: rules_version 3` instead."""
+    newest = f"operator switches to rules {NEWEST_RULES}"
+    lines = [(number, newest if line == RULES_3 else line) for number, line in scenario.lines]
+    play(scenario._replace(lines=lines))
+
+
+def play(scenario: Scenario) -> None:
+    """Run a scenario, and compare each result."""
     transcript = Transcript()
     for number, line in scenario.lines:
         statement, arrow, expected = (part.strip() for part in line.partition("->"))
