@@ -11,7 +11,7 @@ from quorumbook.chaos.simulation.chain.root_vault import new_vault
 from quorumbook.chaos.simulation.settler_host import SettlerHost
 from quorumbook.chaos.simulation.world import World
 from quorumbook.chaos.workloads.vaults import CHAIN, FEE_OWNER, VAULT, address_of
-from quorumbook.cluster.settlement.chain.vault_chain import ROOT_VERSION, VaultSettings
+from quorumbook.cluster.chain.vault_chain import ROOT_VERSION, VaultSettings
 from quorumbook.node.domain.groups import RULES_VERSION
 
 FAULTS: Final = {
