@@ -43,6 +43,8 @@ class Case:
     """Whether the value at the start is shown, or will never exist."""
     window_ns: int | None = None
     """The challenge window, once the market is closed."""
+    shows_holds: bool = False
+    """Whether the exchange would say so if a person had disputed, as it does from rules 4 on."""
     read_ns: int = 0
     """When the source last gave `finding`."""
     found: set[bytes] = field(default_factory=set)

@@ -49,6 +49,7 @@ _PAUSE_MAX_SECONDS: Final = 10.0
 _READ_PAUSE_MAX_SECONDS: Final = 60.0
 _TRIAL_SECONDS: Final = 15.0
 """A source that is read sooner than this is not tried before."""
+_RULES_WITH_HOLDS: Final = 4
 _OVERTAKEN: Final = frozenset(
     {
         Code.MARKET_STATE_INVALID,
@@ -243,11 +244,8 @@ class Resolver:
 
     async def _resolve(self, case: Case) -> float:
         """Take the next step for a closed market. Only a new reading leads to a command."""
-        number = case.listed.number
         if case.window_ns is None:
-            terms = await self._client.queries.market_terms(number)
-            case.window_ns = (terms.challenge_seconds if terms else 0) * NANOSECONDS_PER_SECOND
-            case.tries = 0
+            await self._note_close(case)
         resolution = await self._resolution(case)
         is_due = (
             resolution is not None
@@ -271,6 +269,16 @@ class Resolver:
             return min(pause, max(_PAUSE_MIN_SECONDS, left / 4))
         # A proposal must be noticed before its last reading is due.
         return min(pause, case.margin_ns / 2 / NANOSECONDS_PER_SECOND) if case.window_ns else pause
+
+    async def _note_close(self, case: Case) -> None:
+        queries, number = self._client.queries, case.listed.number
+        terms, status = await queries.market_terms(number), await queries.status()
+        found = await queries.resolution(number)
+        # A dispute that exists already may be from before the switch to these rules.
+        is_disputed = found is not None and found.stage == ResolutionStage.DISPUTED
+        case.shows_holds = status.rules_version >= _RULES_WITH_HOLDS and not is_disputed
+        case.window_ns = (terms.challenge_seconds if terms else 0) * NANOSECONDS_PER_SECOND
+        case.tries = 0
 
     async def _resolution(self, case: Case) -> ResolutionRecord | None:
         found = await self._client.queries.resolution(case.listed.number)
@@ -379,11 +387,12 @@ class Resolver:
 
 def _verdict(case: Case, resolution: ResolutionRecord | None) -> Verdict:
     assert case.finding is not None
+    is_own_dispute = resolution is not None and resolution.round == case.disputed_round
     step = verdict(
         resolution,
         case.finding.price,
         has_disputed=case.has_disputed,
-        is_among_resolvers=resolution is not None and resolution.round == case.disputed_round,
+        is_among_resolvers=is_own_dispute or case.shows_holds,
         was_own_result=resolution is not None and resolution.evidence in case.found,
     )
     # Who has no value does not contradict those who have one.

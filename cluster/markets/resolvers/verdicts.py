@@ -34,9 +34,11 @@ def verdict(
     """
     if resolution is None or resolution.stage == ResolutionStage.ATTESTING:
         return Verdict.ATTEST
+    if resolution.stage == ResolutionStage.PROPOSED and resolution.price == price:
+        return Verdict.AGREE
+    if resolution.held_by:
+        return Verdict.LEAVE_TO_OPERATOR
     if resolution.stage == ResolutionStage.PROPOSED:
-        if resolution.price == price:
-            return Verdict.AGREE
         is_open = resolution.round == 0 or (is_attested(resolution) and not has_disputed)
         return Verdict.DISPUTE if is_open else Verdict.LEAVE_TO_OPERATOR
     # A resolver that disputes attests next. Without an attestation, a person may have disputed.

@@ -135,6 +135,24 @@ async def test_result_that_the_source_does_not_confirm_waits_for_it(
 
 
 @with_world
+async def test_resolver_that_loses_its_own_access_does_not_keep_a_market_from_paying(
+    world: World,
+) -> None:
+    text = world.row(f'{MATCH}, headers = {{ Key = "QUORUMBOOK_FEED_A" }}')
+    world.answer = lambda request: (
+        web.Response(status=403) if "Key" in request.headers and now() > 40 else finished(3)
+    )
+    file = world.file(world.row(MATCH))
+    await world.sell(file)
+    await world.resolvers(file)
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("QUORUMBOOK_FEED_A", "expires")
+        losing = await world.resolver(world.file(text))
+        assert await world.paid(until=120) == YES
+    assert losing.status.disputes
+
+
+@with_world
 async def test_value_of_another_time_decides_nothing_and_the_market_ends_by_its_terms(
     world: World,
 ) -> None:
