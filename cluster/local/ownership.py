@@ -105,20 +105,21 @@ def program_owner(lock_file: Path) -> Iterator[FolderOwner | None]:
 def hand_over() -> None:
     """Give each new entry of root the owner of the one that it replaces, or else of its folder."""
     for folder, before in _watched.items():
+        roots = {(one.st_dev, one.st_ino) for one in before.values() if one.st_uid == 0}
         for path, facts, parent in _entries(folder):
             old = before.get(path)
             if facts.st_uid == 0 and (old is None or old.st_uid != 0):
                 with suppress(OSError):  # It is gone, or the disk has no owners.
-                    _give(path.name, parent, old or os.fstat(parent), before.values())
+                    _give(path.name, parent, old or os.fstat(parent), roots)
 
 
-def _give(name: str, parent: int, model: os.stat_result, old: Iterable[os.stat_result]) -> None:
+def _give(name: str, parent: int, model: os.stat_result, roots: set[tuple[int, int]]) -> None:
     """Change an entry's owner, unless it is a link to an older file, or such a file renamed."""
     descriptor = os.open(name, os.O_RDONLY | os.O_NOFOLLOW | os.O_NONBLOCK, dir_fd=parent)
     try:
         facts = os.fstat(descriptor)
         is_linked = facts.st_nlink > 1 and not stat.S_ISDIR(facts.st_mode)
-        was_roots = any(one.st_uid == 0 and os.path.samestat(one, facts) for one in old)
+        was_roots = (facts.st_dev, facts.st_ino) in roots
         if model.st_uid != 0 and not is_linked and not was_roots:
             os.fchown(descriptor, model.st_uid, model.st_gid)
     finally:

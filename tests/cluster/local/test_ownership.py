@@ -116,14 +116,34 @@ def test_secrets_of_root_and_a_node_that_ran_as_root_are_not_handed_over(data: P
     for name in ("moved", "linked", "target"):
         (data.parent / name).touch()
     os.utime(data.parent / "moved", (1, 1))
-    (data.parent / "moved").rename(data / "node-1" / "moved")
-    (data / "node-1" / "linked").hardlink_to(data.parent / "linked")
-    (data / "node-1" / "soft").symlink_to(data.parent / "target")
+    (data.parent / "moved").rename(data / "node-1" / "broker.key")
+    (data / "node-1" / "gas.key").hardlink_to(data.parent / "linked")
+    (data / "node-1" / "server.key").symlink_to(data.parent / "target")
     (data / "node-2" / "node.lock").unlink(missing_ok=True)
     (data / "node-2" / "node.lock").touch()
     with owners_kept([data]):
-        assert files_of_root(data) == ["linked", "moved", "node.lock", "soft"]
+        assert files_of_root(data) == ["broker.key", "gas.key", "node.lock", "server.key"]
     assert (data.parent / "target").stat().st_uid == 0
+
+
+def test_what_no_program_reads_stays_roots(data: Path) -> None:
+    shutil.rmtree(data / "node-2")
+    shutil.copytree(data / "node-1", data / "node-2", ignore=shutil.ignore_patterns("*.lock"))
+    for name in ("node-1/operator.key", "node-1/backup.env", "node-2/signer.key"):
+        (data / name).touch(0o600)
+    with owners_kept([data]):
+        assert files_of_root(data) == ["backup.env", "operator.key", "signer.key"]
+
+
+@pytest.mark.parametrize("name", ["node-9", "web", "node-1/tls"])
+def test_folder_of_root_that_was_given_a_programs_name_stays_roots(data: Path, name: str) -> None:
+    shutil.rmtree(data / "node-1" / "tls")
+    (data / "safe").mkdir(mode=0o700)
+    for file in ("authority.pem", "authorities.pem"):
+        (data / "safe" / file).touch(0o600)
+    (data / "safe").rename(data / name)
+    with owners_kept([data]):
+        assert files_of_root(data) == ["authorities.pem", "authority.pem", Path(name).name]
 
 
 def test_cluster_of_root_in_another_users_folder_stays_roots(data: Path) -> None:
@@ -150,7 +170,7 @@ def test_root_leaves_no_files_in_the_store_of_a_service(data: Path) -> None:
     store.mkdir()
     os.chown(store, SERVICE, SERVICE)
     (data / "node-1" / "fresh").unlink()
-    with closing(Journal(data / "node-1" / "journal")) as journal:
+    with owners_kept([data]), closing(Journal(data / "node-1" / "journal")) as journal:
         journal.save_vote(1, 1)
     assert not quorumbook("backup", "run", "1", store, "--once", "--no-database", "--data", data)
     assert not quorumbook("backup", "try", store)
