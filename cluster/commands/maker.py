@@ -89,7 +89,8 @@ def run(
 
     log_to_output(as_json=as_json)
     with failures_explained(ClientError):
-        markets, owner = read_markets_file(file), Wallet.load(wallet or wallet_file(data))
+        markets = read_markets_file(file, is_in_use=True)
+        owner = Wallet.load(wallet or wallet_file(data))
         exchange = Exchange(nodes, authorities, vault or (0, NO_VAULT))
         if not nodes:
             cluster = find_cluster(data)

@@ -60,7 +60,8 @@ def run(
 
     log_to_output(as_json=as_json)
     with failures_explained(ClientError):
-        markets, exchange = read_markets_file(file), find_source(data, nodes, key, authorities)
+        markets = read_markets_file(file, is_in_use=True)
+        exchange = find_source(data, nodes, key, authorities)
         database = os.environ.get(VARIABLE)
         if not nodes:
             # Markets must resolve also on a machine that cannot save their evidence.

@@ -221,13 +221,16 @@ def run(
     Example: quorumbook series run markets.toml --metrics 127.0.0.1:7406
     """
     from quorumbook.cluster.markets.file import read_markets_file
+    from quorumbook.cluster.markets.programs import is_remembered, record_of
     from quorumbook.cluster.markets.scheduler import Scheduler
     from quorumbook.cluster.service.logs import log_to_output
     from quorumbook.cluster.service.running import until_stopped
 
     log_to_output(as_json=as_json)
     with failures_explained(ClientError), catalogue_of(data) as catalogue:
-        content = read_markets_file(file)
+        # It sells new markets, so only a file that `up` has accepted before may be ambiguous.
+        is_in_use = is_remembered(data, record_of(file.absolute()))
+        content = read_markets_file(file, is_in_use=is_in_use)
         if not content.series:
             raise DeploymentError(f"{file} has no [[series]]")
         scheduler = Scheduler(content, _connector(data, nodes, key, authorities), catalogue)

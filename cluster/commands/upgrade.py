@@ -7,7 +7,7 @@ import click
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.deploy.markets import require_unedited_file
+from quorumbook.cluster.deploy.markets import require_readable_file, require_unedited_file
 from quorumbook.cluster.deploy.upgrade_record import FOLDER
 from quorumbook.cluster.deploy.upgrading import Upgrade
 from quorumbook.cluster.local.deployment import Deployment, open_deployment
@@ -56,6 +56,7 @@ def command(*, back: bool, every: bool, check: bool, data: Path) -> Result:
         deployment.require_a_node_here()
         if not back:
             require_unedited_file(deployment.root)
+            require_readable_file(deployment.root)
         with locked(data / FOLDER):
             upgrade = Upgrade(
                 deployment, lambda line: print_lines(line, err=True), require_unedited_file

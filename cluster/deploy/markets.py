@@ -65,11 +65,11 @@ def run_markets(deployment: Deployment, file: MarketsFile | None) -> list[str]:
     lines = []
     if path := remembered_file(deployment.root):
         with _warning("not all programs of the markets file run"):
-            file = read_markets_file(path)
+            file = read_markets_file(path, is_in_use=True)
             if not is_remembered(deployment.root, file.record):
-                _refuse_edited_rules(deployment.root, file)
+                _refuse_edited_rules(deployment.root, read_markets_file(path))
             with _warning("the file is not imported"):
-                lines += _import(deployment, file)
+                lines += _import(deployment, read_markets_file(path))
             lines += _start(deployment, file)
     return lines
 
@@ -147,6 +147,13 @@ def require_unedited_file(root: Path) -> None:
             f"{path} has changed since its programs were started: run `quorumbook up` first, which "
             "checks the edits, or restore the file"
         )
+
+
+def require_readable_file(root: Path) -> None:
+    """Raise DeploymentError if this version cannot read the file of the running programs."""
+    path = remembered_file(root)
+    if path and any(found(root, MARKETS_FOLDERS).values()):
+        read_markets_file(path, is_in_use=True)
 
 
 def find_programs(root: Path, patterns: Iterable[str] = MARKETS_FOLDERS) -> list[ProgramState]:

@@ -7,6 +7,7 @@ import re
 from decimal import Decimal
 from typing import Final
 
+from quorumbook.cluster.parsing.ambiguity import AmbiguousError
 from quorumbook.cluster.parsing.written_durations import written_duration
 from quorumbook.cluster.parsing.written_numbers import written_number
 from quorumbook.node.domain.records import MOST_ATTESTATIONS
@@ -88,9 +89,11 @@ def read_fees(text: str, unit: str = "") -> tuple[int, int]:
     """Return the taker's fee, and after a slash the maker's, in basis points."""
     taker, _, maker = text.partition("/")
     fees = [_quantity(one.strip(), ("%", "bps"), unit) for one in (taker, maker or "0")]
+    found = _fee(*fees[0], text), _fee(*fees[1], text)
     if {named for number, named in fees if number} == {"", "%"}:
-        raise ValueError(f"{text!r} can be read in two ways; give each fee its unit: 2% / 0.5%")
-    return _fee(*fees[0], text), _fee(*fees[1], text)
+        reason = f"{text!r} can be read in two ways; give each fee its unit: 2% / 0.5%"
+        raise AmbiguousError(reason, found)
+    return found
 
 
 def read_span(text: str, unit: str = "", most_days: int | None = None) -> int:

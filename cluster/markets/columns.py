@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import UTC, date, datetime, timedelta, tzinfo
 from decimal import Decimal
 from pathlib import Path
-from typing import Final, NamedTuple, TypeVar
+from typing import Final, NamedTuple, TypeVar, cast
 from unicodedata import normalize
 from zoneinfo import ZoneInfo
 
@@ -15,6 +15,7 @@ from quorumbook.cluster.markets import cells
 from quorumbook.cluster.markets.model import HOUR_NS, Place, Terms, Texts
 from quorumbook.cluster.markets.secret_addresses import without_keys
 from quorumbook.cluster.markets.source import check_source, parse_source
+from quorumbook.cluster.parsing.ambiguity import AmbiguousError
 from quorumbook.cluster.parsing.titles import check_title, name_key
 from quorumbook.cluster.parsing.written_times import (
     in_zone,
@@ -61,6 +62,14 @@ class Customs(NamedTuple):
     """By column, from headings such as `closes (ET)`."""
     units: Mapping[str, str] = {}
     """By column, from headings such as `fees (%)`."""
+    is_in_use: bool = False
+    """Whether markets of this file may have been sold already; see `read_markets_file`."""
+
+    def doubt(self, place: Place, column: str, reason: str) -> None:
+        """Refuse what earlier releases have accepted. In a file that is in use, only note it."""
+        if not self.is_in_use:
+            raise place.error(column, reason)
+        self.notes.append(f"{place.of(column)} is read as before, and no import takes it: {reason}")
 
 
 @dataclass(frozen=True, slots=True)
@@ -90,6 +99,9 @@ class Row:
         text = self.text(column)
         try:
             return reader(text) if text else default
+        except AmbiguousError as error:
+            self.customs.doubt(self.place, column, f"{error}{_sold_with(error.earlier)}")
+            return cast("_T", error.earlier)
         except ValueError as error:
             raise self.place.error(column, str(error)) from error
 
@@ -197,9 +209,10 @@ class Row:
             notes.append(
                 "times without a zone are read as UTC; `timezone` in the file names another"
             )
-        moment, *others = (in_zone(written, zone) for zone in zones or [UTC])
-        if any(one.utcoffset() != moment.utcoffset() for one in others):
-            raise ValueError(f"its heading says {zones[1]}, and `timezone` says {zones[0]}")
+        moment = in_zone(written, zones[0] if zones else UTC)
+        if any(written.replace(tzinfo=written.tzinfo or one) != moment for one in zones[1:]):
+            reason = f"its heading says {zones[1]}, and `timezone` says {zones[0]}"
+            raise AmbiguousError(reason, moment)
         says_gmt = _GMT.search(text if written.tzinfo else self.text("timezone"))
         if says_gmt and moment.astimezone(ZoneInfo("Europe/London")).dst() != timedelta():
             notes.append("GMT is read as UTC, also in summer; British time is Europe/London")
@@ -209,7 +222,7 @@ class Row:
         """Return the time a span from now. Spans of an hour or more end at a full hour."""
         if "period" in self.values or self._source_table() is not None:
             raise ValueError("all programs must read the same time here; write a date")
-        span_ns = cells.read_span(span)
+        span_ns = cells.read_span(span.lower() if self.customs.is_in_use else span)
         step = HOUR_NS if span_ns >= HOUR_NS else NANOSECONDS_PER_SECOND
         return -(-(self.customs.now_ns + span_ns) // step) * step
 
@@ -231,3 +244,10 @@ def _inline_table(text: str) -> Mapping[str, object] | None:
         return None
     table: Mapping[str, object] = tomllib.loads(f"source = {text}", parse_float=Decimal)["source"]
     return table
+
+
+def _sold_with(earlier: object) -> str:
+    """Return the end of a message, with the time that keeps the terms of a sold market."""
+    if not isinstance(earlier, datetime):
+        return ""
+    return f". A market that is sold already must keep {earlier.isoformat(' ')}"

@@ -6,6 +6,7 @@ with, and for a market with safeguards the log has a digest of it.
 
 import asyncio
 from collections.abc import Collection
+from dataclasses import replace
 from typing import Final
 
 import orjson
@@ -96,4 +97,6 @@ async def _rule_and_key(client: Client, listed: Listed) -> tuple[Rule, int]:
     key = terms.key if terms else 0
     if is_sold_with(key, event.name, listed.record.name):
         rule = safeguarded(rule, is_exclusive=bool(event.exclusive))
+    elif rule.earlier_end_ns:
+        rule = replace(rule, end_ns=rule.earlier_end_ns)
     return rule, key

@@ -54,9 +54,13 @@ class MarketsFile:
     """Its path and hash, from just before it was read."""
 
 
-def read_markets_file(path: Path) -> MarketsFile:
-    """Return the content of a file. Raises MarketsFileError, which names the first bad rows."""
-    record, tables = record_of(path.absolute()), read_tables(path)
+def read_markets_file(path: Path, *, is_in_use: bool = False) -> MarketsFile:
+    """Return the content of a file. Raises MarketsFileError, which names the first bad rows.
+
+    Programs that serve sold markets give `is_in_use`. An ambiguous value then has the meaning that
+    earlier releases gave it, with a note, so that an upgrade leaves no market without resolvers.
+    """
+    record, tables = record_of(path.absolute()), read_tables(path, is_in_use=is_in_use)
     if not tables.rows and not tables.series:
         raise MarketsFileError(f"{path} has no markets")
     errors: list[str] = []
@@ -219,11 +223,14 @@ def _zone_of_series(row: Row, period_ns: int) -> tzinfo:
         return UTC
     region = region_of(zone)
     if region and is_whole_days:
-        raise row.place.error(
+        row.customs.doubt(
+            row.place,
             "timezone",
             f"{zone} holds for only a part of the year; write {region} to follow the clocks "
-            f"there, or {offset_text(zone)} to keep the same hour in UTC",
+            f"there, or {offset_text(zone)} to keep the same hour in UTC, as periods have that "
+            "are sold already",
         )
+        return zone
     return region or zone  # For shorter periods, it only decides how texts show a time.
 
 

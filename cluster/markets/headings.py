@@ -8,7 +8,7 @@ from difflib import get_close_matches
 from typing import Final, NamedTuple
 
 from quorumbook.cluster.markets.cells import UNITS
-from quorumbook.cluster.markets.columns import FIRST_TITLES, OF_ROWS, TIMES
+from quorumbook.cluster.markets.columns import FIRST_TITLES, OF_ROWS, TIMES, Customs
 from quorumbook.cluster.markets.model import Place
 from quorumbook.cluster.parsing.written_durations import UNIT_SECONDS
 from quorumbook.cluster.parsing.written_times import written_zone
@@ -60,13 +60,13 @@ class Headings(NamedTuple):
 
 
 def read_headings(
-    names: Sequence[str], rows: Sequence[Sequence[str]], place: Place, notes: list[str]
+    names: Sequence[str], rows: Sequence[Sequence[str]], place: Place, customs: Customs
 ) -> Headings:
     """Return what the headings mean, with a note for each column that is not used.
 
     Raises MarketsFileError for a misspelled column, and for a unit that cannot be obeyed.
     """
-    found = Headings({}, {}, {})
+    found, notes = Headings({}, {}, {}), customs.notes
     parts = [_name_and_remark(one) for one in names]
     named = {name for name, _ in parts}
     for index, (name, remark) in enumerate(parts):
@@ -79,14 +79,16 @@ def read_headings(
         try:
             _take_remark(found, column, said.removeprefix("in_"), notes)
         except ValueError as error:
-            raise place.error(column, str(error)) from error
+            if column in TIMES:  # No release has read times in an unknown zone.
+                raise place.error(column, str(error)) from error
+            customs.doubt(place, column, str(error))
     missing = set(OF_ROWS) - {*found.columns.values(), *FIRST_TITLES}
     for index, written in enumerate(names):
         if index not in found.columns:
             values = [row[index] for row in rows if row[index]]
             if similar := _misspelled(parts[index][0], missing, values):
-                raise place.error(written, f"there is no such column; is it {similar}?")
-            if values:
+                customs.doubt(place, written, f"there is no such column; is it {similar}?")
+            elif values:
                 notes.append(f"the column {written or index + 1} is not used")
     return found
 

@@ -83,6 +83,8 @@ class Rule:
     """Whether the market was sold with the terms of `safeguards.py`."""
     give_up_ns: int = 0
     """So long after its end, a market without a value pays half. With 0, an operator decides."""
+    earlier_end_ns: int = field(default=0, compare=False)
+    """The end with which a period was sold without safeguards; see `Series.end`."""
 
 
 @dataclass(frozen=True, slots=True)

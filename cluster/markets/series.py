@@ -77,6 +77,7 @@ class Series:
     def end(self, start_ns: int) -> int:
         """Return when the period ends that starts then."""
         # If the clocks skip its hour, a period starts late. It still ends when the next begins.
+        # Earlier releases have sold it with an end that is late, too.
         count = (start_ns - self._origin() + self.period_ns // 2) // self.period_ns
         if self._start(count) == start_ns:
             return self._start(count + 1)
@@ -144,6 +145,7 @@ class Series:
         if self.source is not None and compares:
             is_tie_given = self.tie_price is not None
             rule = Rule(self.source, above, tie, period.start_ns, period.end_ns, is_tie_given)
+            rule = replace(rule, earlier_end_ns=self._later(period.start_ns, self.period_ns))
         return MarketPlan(
             event + end,
             title,

@@ -52,11 +52,11 @@ class Tables(NamedTuple):
     maker: Mapping[str, object] = {}
 
 
-def read_tables(file: Path) -> Tables:
+def read_tables(file: Path, *, is_in_use: bool = False) -> Tables:
     """Return the rows of a file. Raises MarketsFileError."""
     notes: list[str] = []
     text = _text(file, notes)
-    customs = Customs(file.absolute().parent, notes, time.time_ns())
+    customs = Customs(file.absolute().parent, notes, time.time_ns(), is_in_use=is_in_use)
     if file.suffix.lower() == ".toml" or _TOML_TABLE.search(text):
         return _toml_tables(text, str(file), customs)
     try:
@@ -88,7 +88,7 @@ def _csv_rows(text: str, file: str, customs: Customs) -> list[Row]:
     lines = list(table.whole_rows())
     customs.notes.extend(table.notes)
     columns, units, zones = read_headings(
-        names, [fields for _, fields in lines], Place(file, heading), customs.notes
+        names, [fields for _, fields in lines], Place(file, heading), customs
     )
     found = [
         (line, {name: fields[index] for index, name in columns.items() if fields[index]})

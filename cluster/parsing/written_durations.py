@@ -4,6 +4,7 @@ import re
 from decimal import Decimal
 from typing import Final
 
+from quorumbook.cluster.parsing.ambiguity import AmbiguousError
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 _SPELLINGS: Final = {
@@ -44,9 +45,10 @@ def written_duration(text: str, *, most_days: int | None = None) -> int:
             raise ValueError(unknown)
         may_be_months = most_days is None or count * _MONTH_DAYS <= most_days
         if unit == "M" and may_be_months and not is_clock_like:
-            raise ValueError(
+            raise AmbiguousError(
                 f"{text!r} can mean minutes or months; write {count}m for minutes, or days like "
-                f"{count * _MONTH_DAYS}d"
+                f"{count * _MONTH_DAYS}d",
+                written_duration(words.lower()),
             )
     total = sum(count * UNIT_SECONDS[unit.lower()] for count, unit in parts)
     return int(total * NANOSECONDS_PER_SECOND)

@@ -10,6 +10,8 @@ from zoneinfo import ZoneInfo, available_timezones
 
 from dateutil import parser
 
+from quorumbook.cluster.parsing.ambiguity import AmbiguousError
+
 _EPOCH: Final = datetime(1970, 1, 1, tzinfo=UTC)
 _SHEET_EPOCH: Final = datetime(1899, 12, 30)  # noqa: DTZ001 - spreadsheets have no zones
 _YEARS: Final = range(2000, 2200)
@@ -168,9 +170,10 @@ def in_zone(moment: datetime, zone: tzinfo) -> datetime:
         )
     region = region_of(zone)
     if region and placed.astimezone(region).utcoffset() != placed.utcoffset():
-        raise ValueError(
+        raise AmbiguousError(
             f"on {moment:%Y-%m-%d}, the clocks of {region} do not show {zone}; write {region} for "
-            f"the time on those clocks, or {offset_text(zone)} for {zone}"
+            f"the time on those clocks, or {offset_text(zone)} for {zone}",
+            placed,
         )
     return placed
 
