@@ -93,7 +93,7 @@ def test_no_command_of_an_agent_changes_an_order_of_another_key(kind: str, is_ca
     if is_called:
         venue.execute(c.MarketHalt(1))
         assert venue.agree(life.AuctionCall(1)) == Code.OK
-    others = []
+    others: list[int] = []
     for owned, session in ((account, venue.victim), (VICTIM, venue.rival), (VICTIM, venue.broker)):
         venue.execute(o.OrderGroupSet(owned, 1, 20), venue.victim)
         for intent in (Intent.BUY_YES, Intent.BUY_NO):
