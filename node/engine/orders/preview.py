@@ -148,7 +148,7 @@ def preview(state: State, request: OrderRequest, key: Key) -> Preview:
     if code is Code.OK:
         ghost = copy_for_preview(state, request, account, market)
         if market.state == AUCTION:
-            look_in_call(state, account, market, ghost)
+            look_in_call(state, request.entered_by, account, market, ghost)
         look(state, request, ghost, seen)
     return seen
 
@@ -181,7 +181,7 @@ def copy_for_preview(
         request.price,
         request.lots,
     )
-    order.entered_by = request.entered_by
+    # It gets no `entered_by`: the ledger would change the exposure of that key, which is no copy.
     order.self_trade = i16(request.self_trade)
     order.spares_owner = covers_owner(state, account, request.self_trade)
     if request.spend != 0:
@@ -212,7 +212,7 @@ def look(state: State, request: OrderRequest, taker: Order, seen: Preview) -> No
                 taker.match_end_reason = CLOSE_BY_FILL_LIMIT
                 break
             touches -= 1
-            meet(state, maker, taker, span, rooms, treasury, seen)
+            meet(state, request.entered_by, maker, taker, span, rooms, treasury, seen)
             maker = maker.behind
         level = next_crossing(makers, taker.book_price, level.price)
     if taker.leaves > 0:
@@ -225,7 +225,9 @@ def look(state: State, request: OrderRequest, taker: Order, seen: Preview) -> No
     seen.cash_free = taker.account.cash_free
 
 
-def look_in_call(state: State, account: Account, market: Market, taker: Order) -> None:
+def look_in_call(
+    state: State, key: Key | None, account: Account, market: Market, taker: Order
+) -> None:
     """Record the result for an order that can only meet orders of its own account or owner."""
     met: list[Order] = []
     are_all = find_met(
@@ -233,14 +235,14 @@ def look_in_call(state: State, account: Account, market: Market, taker: Order) -
     )
     for own in met:
         if taker.match_end_reason == 0 and not own.is_inactive(state.stamp_ns):
-            meet_own(state, own, taker, Treasury())
+            meet_own(state, key, own, taker, Treasury())
     if taker.match_end_reason == 0 and not are_all:
         taker.match_end_reason = CLOSE_BY_FILL_LIMIT
 
 
-def meet_own(state: State, own: Order, taker: Order, treasury: Treasury) -> None:
+def meet_own(state: State, key: Key | None, own: Order, taker: Order, treasury: Treasury) -> None:
     """Note the end of one of the owner's other orders, of the taker, or of both."""
-    mode = self_trade_mode(state, taker.entered_by, i64(taker.self_trade), own)
+    mode = self_trade_mode(state, key, i64(taker.self_trade), own)
     if cancels_resting(mode) and own.account.number == taker.account.number:
         give_back(own, taker, treasury)
     if cancels_taker(mode):
@@ -249,6 +251,7 @@ def meet_own(state: State, own: Order, taker: Order, treasury: Treasury) -> None
 
 def meet(
     state: State,
+    key: Key | None,
     maker: Order,
     taker: Order,
     span: PriceSpan | None,
@@ -267,7 +270,7 @@ def meet(
     # The taker's account is a copy.
     same = maker.account.number == taker.account.number
     if same or is_own(maker.account, taker.account, taker.spares_owner):
-        meet_own(state, maker, taker, treasury)
+        meet_own(state, key, maker, taker, treasury)
         return
     most = min(maker.leaves, taker.leaves)
     most = min(most, rooms.of_order(taker))
