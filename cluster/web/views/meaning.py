@@ -1,8 +1,8 @@
 """What an order or a change means, whichever API it came through.
 
-An API only translates its format into these functions. They refuse what the exchange would
-misread: in its commands, 0 stands for a value that is not given. The exchange itself judges all
-other terms, so their codes are the same everywhere.
+An API only translates its format into these functions. Beside another value, 0 stands for one that
+is not given, as in the exchange's commands: released programs rely on that. The exchange itself
+judges all other terms, so their codes are the same everywhere.
 """
 
 import time
@@ -12,7 +12,7 @@ import msgspec
 
 from quorumbook.client import NewOrder
 from quorumbook.client.record_types.records import MarketRecord, RulesRecord
-from quorumbook.cluster.web.http.problems import Problem, code_name, explain, invalid
+from quorumbook.cluster.web.http.problems import Problem, invalid
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import Intent, MarketState, OrderFlag, SelfTrade, TimeInForce
 from quorumbook.node.domain.units import MAX_LOTS, MAX_SUPPLY, NANOSECONDS_PER_SECOND, PRICE_SCALE
@@ -78,13 +78,8 @@ def order_terms(
     flags: int = 0,
 ) -> OrderTerms:
     """Return an order; None stands for a size or an amount that is not given. Raises Problem."""
-    if lots is None:
-        if spend is None:
-            raise invalid("shares", "give the number of shares, or the amount to spend")
-    elif spend is not None and not (lots and spend):
-        # The exchange would go by the other limit alone.
-        code = Code.SPEND_INVALID if lots else Code.SIZE_OUT_OF_RANGE
-        raise Problem(422, code_name(code), explain(code), field="spend" if lots else "shares")
+    if lots is None and spend is None:
+        raise invalid("shares", "give the number of shares, or the amount to spend")
     return OrderTerms(
         market,
         intent,
@@ -115,9 +110,9 @@ def signed_terms(
     """
     if expiration.is_needed and not expiration.seconds:
         raise invalid(expiration.field, "invalid expiration: a GTD order needs one")
-    if expiration.seconds >= _SECONDS_MAX:
-        raise invalid(expiration.field, "invalid expiration: it is a time in seconds")
     rests = time_in_force not in _AT_ONCE
+    if rests and expiration.seconds >= _SECONDS_MAX:
+        raise invalid(expiration.field, "invalid expiration: it is a time in seconds")
     expiry_ns = expiration.seconds * NANOSECONDS_PER_SECOND if rests else 0
     force = TimeInForce.GTD if expiry_ns and time_in_force is TimeInForce.GTC else time_in_force
     terms = order_terms(market, intent, price, lots, spend, force, client_order_id, expiry_ns)
@@ -126,15 +121,13 @@ def signed_terms(
     return terms
 
 
-def change_terms(price: int | None, lots: int | None) -> tuple[int, int]:
+def change_terms(price: int, lots: int) -> tuple[int, int]:
     """Return the new price and total size of an order, 0 for the old one. Raises Problem."""
     if not price and not lots:
         raise Problem(422, "field_invalid", "give a new price, a new number of shares, or both")
-    if price is not None and not 0 < price < PRICE_SCALE:
+    if price >= PRICE_SCALE:
         raise invalid("price", "a price lies between 0 and 1 USDC")
-    if lots == 0:
-        raise invalid("shares", "an order has more than 0 shares: cancel it to end it")
-    return price or 0, lots or 0
+    return price, lots
 
 
 def rejection_of(order: Order, market: MarketRecord, state: int, rules: RulesRecord | None) -> Code:

@@ -351,6 +351,6 @@ def liquidity_name(code: int) -> str:
 def require_change(change: OrderChange) -> tuple[int, int]:
     """Return the new price and size of an order, 0 for the old one. Raises Problem."""
     return change_terms(
-        read_units("price", change.price, PRICE_PLACES) if change.price else None,
-        read_units("shares", change.shares, SHARES_PLACES) if change.shares else None,
+        read_units("price", change.price, PRICE_PLACES) if change.price else 0,
+        read_units("shares", change.shares, SHARES_PLACES) if change.shares else 0,
     )

@@ -114,7 +114,6 @@ def test_maker_and_taker_amounts_convert_to_price_and_size() -> None:
         ({}, "GTD", "needs one"),
         ({"expiration": "9" * 20}, "GTD", "in seconds"),
         ({"side": "buy"}, "GTC", "BUY or SELL"),
-        ({"expiration": "1797928592"}, "FOK", "has expired"),
         ({"timestamp": "1797828592358"}, "GTC", "sign it again"),
     ],
 )
@@ -125,6 +124,14 @@ def test_invalid_amounts_are_rejected_with_a_reason(
     order = read({**FIRST, **changes})
     with pytest.raises(Problem, match=why):
         read_terms(order, bytes(32), Token(7, is_yes=True), 100, kind, post_only=False)
+
+
+def test_expired_order_is_read_so_that_a_retry_is_found_but_is_too_late_to_send() -> None:
+    order = read({**FIRST, "expiration": "1000000000"})
+    terms = read_terms(order, bytes(32), Token(7, is_yes=True), 100, "FOK", post_only=False)
+    problem = terms.lateness()
+    assert problem is not None
+    assert "has expired" in problem.message
 
 
 @pytest.mark.parametrize("number", ["", "x", "1e3", "9" * 78, -1, 1 << 300])

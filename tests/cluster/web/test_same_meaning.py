@@ -122,7 +122,7 @@ BAD_ORDERS = [
     Bad(GTD | PAST, "expiry_invalid", "expiry_invalid", FIELD, fits_mcp=False),
     Bad(IOC | PAST, "expiry_invalid", FIELD, FIELD, fits_mcp=False),
     Bad(GTD | IN_MS, FIELD, FIELD, FIELD, fits_mcp=False),
-    Bad(IOC | IN_MS, FIELD, FIELD, FIELD, fits_mcp=False),
+    Bad(IOC | IN_MS, FIELD, fits_mcp=False),
     Bad(GTD, "expiry_invalid", fits_mcp=False),
     Bad({"reduce_only": True}, "flags_invalid", fits_mcp=False),
     Bad({"shares": None}, FIELD),
@@ -130,9 +130,7 @@ BAD_ORDERS = [
     Bad({"shares": True}, FIELD),
     Bad(IOC | {"shares": None, "spend": "5", "side": "sell"}, "spend_invalid"),
     Bad(IOC | {"shares": None, "spend": "0.0000001"}, FIELD),
-    # In the tools, 0 is the documented way to leave a number out.
-    Bad(IOC | {"spend": "0"}, "spend_invalid", fits_mcp=False),
-    Bad(IOC | {"shares": "0", "spend": "5"}, "size_out_of_range", fits_mcp=False),
+    Bad(IOC | {"shares": "0", "spend": "0"}, "size_out_of_range"),
 ]
 
 
@@ -165,8 +163,7 @@ def resting(ways: Ways) -> Iterator[dict[str, Any]]:
     [
         ({}, FIELD),
         ({"price": "1"}, FIELD),
-        ({"price": "0", "shares": "5"}, FIELD),
-        ({"price": "0.5", "shares": "0"}, FIELD),
+        ({"price": "0", "shares": "0"}, FIELD),
         ({"price": "0.405"}, "price_off_tick"),
     ],
 )
@@ -191,6 +188,30 @@ def test_cancel_in_no_market_is_refused_and_never_means_all(ways: Ways, market: 
     }
     codes = {FIELD, "unknown_market", "market_invalid", "not_found"}
     assert {way: one for way, one in answers.items() if one.get("code") not in codes} == {}
+
+
+@pytest.mark.parametrize("terms", [{"spend": "0"}, IOC | {"shares": "0", "spend": "5"}], ids=str)
+def test_zero_beside_another_size_counts_as_left_out(ways: Ways, terms: dict[str, str]) -> None:
+    order = ways.order(terms)
+    codes = ways.own_codes(order)
+    ways.bot("DELETE", "/v1/orders")
+    assert codes == dict.fromkeys(codes, "ok")
+    assert ways.stranger("POST", "/v1/orders/preview", order).json["code"] == "ok"
+    assert ways.mcp_accepts(order)
+
+
+def test_zero_in_a_change_keeps_the_old_value(ways: Ways) -> None:
+    name = ways.bot("POST", "/v1/orders", ways.order({})).json["order_id"]
+    ways.bot("PATCH", f"/v1/orders/{name}", {"price": "0", "shares": "5"})
+    ways.socket("amend", order_id=name, price="0.3", shares="0")
+    [order] = ways.bot("GET", "/v1/orders").json["data"]
+    ways.bot("DELETE", "/v1/orders")
+    assert (order["price"], order["shares"]) == ("0.3", "5")
+
+
+def test_signed_order_that_never_rests_may_expire_at_any_later_time(ways: Ways) -> None:
+    order = ways.order(IOC | IN_MS)
+    assert (ways.by_polymarket(order), ways.by_forkast(order)) == ("no_match", "ok")
 
 
 def test_good_order_is_accepted_on_every_way(ways: Ways) -> None:
