@@ -99,6 +99,8 @@ async def _answer(earlier: EarlierOrders, order: Order, outcome: Reply | ClientE
         if before is None:
             raise outcome
         return before
+    if earlier.feed is not None:
+        earlier.feed.note_placed(outcome.result, order)
     if not outcome.filled:
         return placed_with(outcome.log_index, outcome.result, order.client_order_id, 0, ())
     return await placed(earlier.feed, outcome, order.client_order_id)

@@ -2,7 +2,7 @@
 
 import asyncio
 import time
-from collections import deque
+from collections import OrderedDict, deque
 from collections.abc import Callable, Sequence
 from typing import Final
 
@@ -13,9 +13,12 @@ from quorumbook.client.event_types.events import Event, iterate_events
 from quorumbook.client.event_types.private_events import OrderFilled
 from quorumbook.client.streams.subscription import Subscription
 from quorumbook.cluster.web.venue.exchange import Exchange
+from quorumbook.cluster.web.views.meaning import Order
 
 KEPT_MAX: Final = 512
 """Events, for readers that are slow or come back. What is older is asked of the cluster."""
+PLACED_MAX: Final = 2_048
+"""Orders. A stream that is further behind asks the cluster for their terms."""
 FRESH_SECONDS: Final = 2.5
 """Nodes confirm every second that no event is missing."""
 _log = structlog.get_logger()
@@ -35,6 +38,8 @@ class AccountFeed:
         self.events: deque[Event] = deque(maxlen=KEPT_MAX)
         self.listeners: dict[object, Callable[[], None]] = {}
         """Called after events have come, and when the feed has ended."""
+        self.placed: OrderedDict[int, Order] = OrderedDict()
+        """The newest orders that this process has placed while somebody listened, by order ID."""
         self.ended = False
         self._fresh_until = 0.0
         self._news = asyncio.Event()
@@ -63,6 +68,13 @@ class AccountFeed:
             found.append(event)
         found.reverse()
         return found
+
+    def note_placed(self, order_id: int, order: Order) -> None:
+        """Keep the terms of an order that the exchange has accepted. Its events lack some."""
+        if self.listeners:
+            self.placed[order_id] = order
+            if len(self.placed) > PLACED_MAX:
+                self.placed.popitem(last=False)
 
     async def catch_up(self) -> None:
         """Return when all events from before this call are here. Raises ClientError.

@@ -2,7 +2,8 @@
 
 Events do not have all of that. They lack the time in force and the expiry, and what an order has
 filled before it rests: in an earlier message, before an amendment, or as the order that it
-replaces. So the exchange is asked for the order, and the later events are counted back.
+replaces. So the exchange is asked for the order, and the later events are counted back. A new order
+that this process has placed needs no query.
 """
 
 import asyncio
@@ -23,11 +24,13 @@ from quorumbook.client.queries import Queries
 from quorumbook.client.record_types.records import OrderRecord
 from quorumbook.cluster.web.venue.account_feed import AccountFeed
 from quorumbook.cluster.web.views.account_events import OrderState
+from quorumbook.cluster.web.views.meaning import Order
 
 SECONDS: Final = 1.0
 """If the exchange takes longer, events are sent with what they say themselves."""
 _QUERIES_MAX: Final = 100
 """For more orders than this, all open ones are read at once."""
+_NO_RECORD: Final = OrderRecord._make([0] * len(OrderRecord._fields))
 _Change = OrderRested | OrderAmended | OrderReduced
 _OrderEvent = _Change | OrderFilled
 
@@ -39,30 +42,32 @@ async def read_states(
     changed = {one.order_id for one in events if isinstance(one, _Change)}
     if not changed:
         return {}
-    records: dict[int, OrderRecord] = {}
-    with suppress(ClientError, TimeoutError):
-        async with asyncio.timeout(SECONDS):
-            records = await _records(queries, feed.account, changed)
-            if any(one.leaves < one.lots for one in records.values()):
-                await feed.catch_up()  # The records may have fills whose events are still to come.
     first, last = events[0].header, events[-1].header
-    known = list(events)
-    if feed.oldest_sequence <= last.stream_sequence + 1:
-        known += feed.after(last.stream_sequence)
     # A message may begin in the middle of a log entry.
-    known[:0] = [
+    known = [
         one
         for one in feed.events
         if one.header.log_index == first.log_index
         and one.header.stream_sequence < first.stream_sequence
     ]
+    known += events
+    altered = {one.order_id for one in known if isinstance(one, OrderAmended | OrderReduced)}
+    records = {one: _as_placed(feed.placed[one]) for one in changed - altered if one in feed.placed}
+    if missing := changed - records.keys():
+        with suppress(ClientError, TimeoutError):
+            async with asyncio.timeout(SECONDS):
+                records |= await _records(queries, feed.account, missing)
+                if any(one.leaves < one.lots for one in records.values()):
+                    await feed.catch_up()  # Events of the records' fills may be still to come.
+    if feed.oldest_sequence <= last.stream_sequence + 1:
+        known += feed.after(last.stream_sequence)
     return states_of([one for one in known if getattr(one, "order_id", 0) in changed], records)
 
 
 def states_of(events: Sequence[Event], records: Mapping[int, OrderRecord]) -> dict[int, OrderState]:
     """Return the state of its order after each event that opens or changes one, by sequence.
 
-    `records` are the orders that are still open, as of any moment after the first event.
+    `records` are the orders as they were placed, or as of any moment after the first event.
     """
     of_order: dict[int, list[_OrderEvent]] = defaultdict(list)
     for event in events:
@@ -105,6 +110,18 @@ def _filled_before(events: Sequence[_OrderEvent], record: OrderRecord | None) ->
         included = sum(one.lots for one in fills if one.leaves >= record.leaves)
         return max(0, record.lots - record.leaves - included)
     return 0 if any(isinstance(one, OrderRested) for one in events) else None
+
+
+def _as_placed(order: Order) -> OrderRecord:
+    """Return an order before its first fill, with the fields that streams read."""
+    return _NO_RECORD._replace(
+        intent=order.intent,
+        time_in_force=order.time_in_force,
+        lots=order.lots,
+        leaves=order.lots,
+        expiry_ns=order.expiry_ns,
+        flags=order.flags,
+    )
 
 
 async def _records(queries: Queries, account: int, ids: Collection[int]) -> dict[int, OrderRecord]:

@@ -113,3 +113,21 @@ def test_both_streams_agree_with_rest_after_each_change(venue: Venue) -> None:
         check(later.log_index, "order_changed", "9", "4")
         replaced = orders.replace(market, price="0.42", shares="12", **which)
         check(replaced.log_index, "order_opened", "12", "4")
+
+
+@pytest.mark.integration
+def test_new_order_has_all_fields_although_it_has_closed_before_its_message(venue: Venue) -> None:
+    market, alice = venue.open_market("Brief"), venue.trader()
+    venue.trader()("POST", "/v1/orders", order(market, "buy", "no", "0.6", "4"))
+    terms = {"time_in_force": "gtd", "expires_at": (int(time.time()) + 3_600) * 1_000}
+    with stream(alice) as own, stream(alice) as late:
+        own.send(op="subscribe", channel="account")
+        before = own.next()["sequence"]
+        placed = alice("POST", "/v1/orders", order(market, "buy", "yes", "0.4", "10") | terms).json
+        [rest] = alice("GET", "/v1/orders").json["data"]
+        alice("DELETE", "/v1/orders")
+        own.until("order_closed")
+        late.send(op="subscribe", channel="account", after=before)
+        event, _ = last_change(late, placed["log_index"])
+    assert rest["filled"] == "4"
+    assert {name: event.get(name) for name in rest} == rest
