@@ -1,6 +1,7 @@
 """Operations on the caller's account."""
 
 import asyncio
+from functools import partial
 from typing import Final, NamedTuple
 
 import msgspec
@@ -11,7 +12,7 @@ from quorumbook.client.record_types.records import AccountRecord, PositionRecord
 from quorumbook.client.streams.tickers import Ticker
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.serving.operations import Access, Call, Operations
-from quorumbook.cluster.web.venue.agent_worth import worth_of
+from quorumbook.cluster.web.venue.agent_worth import KeptPrices, worth_of
 from quorumbook.cluster.web.views.amounts import money_text, share_price, shares_text
 from quorumbook.cluster.web.views.order_views import average_text
 from quorumbook.node.domain.units import PRICE_SCALE
@@ -101,11 +102,12 @@ async def read_positions(services: Services, account: int, *, linearizable: bool
 
 
 async def read_agent_positions(
-    services: Services, account: int, *, linearizable: bool
+    services: Services, account: int, *, linearizable: bool, kept: KeptPrices | None = None
 ) -> list[Position]:
     """Return the same at prices that the account cannot move."""
+    queries = services.exchange.client.queries
     worth, past = await asyncio.gather(
-        worth_of(services.exchange.client.queries, [account], linearizable=linearizable),
+        worth_of(queries, [account], linearizable=linearizable, kept=kept),
         services.past.positions(account),
     )
     return [
@@ -116,9 +118,11 @@ async def read_agent_positions(
     ]
 
 
-async def read_holdings(services: Services, account: int, *, is_agent: bool = False) -> Holdings:
-    """Return cash and shares as any node has them now."""
-    read = read_agent_positions if is_agent else read_positions
+async def read_holdings(
+    services: Services, account: int, agent_prices: KeptPrices | None = None
+) -> Holdings:
+    """Return cash and shares as any node has them now; with `agent_prices`, as an agent's."""
+    read = partial(read_agent_positions, kept=agent_prices) if agent_prices else read_positions
     return Holdings(
         *await asyncio.gather(
             read_balances(services, account, linearizable=False),

@@ -10,6 +10,7 @@ from quorumbook.cluster.web.routes.account import read_holdings
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.stream.messages import AccountSnapshot, AccountUpdate, encode
 from quorumbook.cluster.web.venue.account_feed import AccountFeed
+from quorumbook.cluster.web.venue.agent_worth import KeptPrices
 from quorumbook.cluster.web.venue.order_states import read_states
 from quorumbook.cluster.web.venue.past_events import past_executions
 from quorumbook.cluster.web.views.account_events import describe
@@ -39,7 +40,8 @@ class AccountChannel:
         self._services = services
         self._account = account
         self._reader = reader
-        self._read_holdings = partial(read_holdings, services, account, is_agent=is_agent)
+        prices = KeptPrices() if is_agent else None
+        self._read_holdings = partial(read_holdings, services, account, prices)
         self._news = asyncio.Event()
 
     async def run(self, after: int | None) -> None:

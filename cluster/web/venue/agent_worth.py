@@ -5,8 +5,9 @@ shares count as what other owners bid for them, level by level.
 """
 
 import asyncio
+import time
 from collections import Counter
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from typing import Final, NamedTuple
 
 from quorumbook.client import ClientError
@@ -15,6 +16,7 @@ from quorumbook.client.record_types.records import OrderRecord, PositionRecord
 from quorumbook.node.domain.terms import Intent, MarketState, ResolutionStage
 from quorumbook.node.domain.units import PRICE_SCALE
 
+KEPT_SECONDS: Final = 1.0
 _BIDS_FOR_YES: Final = frozenset({Intent.BUY_YES, Intent.SELL_NO})
 _PRICED_IN_YES: Final = frozenset({Intent.BUY_YES, Intent.SELL_YES})
 
@@ -53,8 +55,40 @@ class _Prices(NamedTuple):
     no_bids: Counter[int]
 
 
+class KeptPrices:
+    """The prices of one account's positions, for a stream that values them after each event.
+
+    A market is read again after a second, and when the account has traded in it.
+    """
+
+    def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
+        """Start with none."""
+        self._clock = clock
+        self._kept: dict[tuple[int, int, int], tuple[float, _Prices]] = {}
+
+    async def of(
+        self, reading: "_Reading", account: int, held: list[PositionRecord]
+    ) -> dict[int, _Prices]:
+        """Return the prices of these positions, by market. Raises ClientError."""
+        now, names = self._clock(), {(one.market, *_lots(one)) for one in held}
+        kept = {
+            name: one
+            for name, one in self._kept.items()
+            if name in names and now - one[0] < KEPT_SECONDS
+        }
+        if missing := names - kept.keys():
+            read = await reading.prices_of_others({name[0] for name in missing}, account)
+            kept |= {name: (now, read[name[0]]) for name in missing}
+        self._kept = kept
+        return {name[0]: prices for name, (_, prices) in kept.items()}
+
+
 async def worth_of(
-    queries: Queries, accounts: Iterable[int], *, linearizable: bool = True
+    queries: Queries,
+    accounts: Iterable[int],
+    *,
+    linearizable: bool = True,
+    kept: KeptPrices | None = None,
 ) -> dict[int, Worth]:
     """Return what these accounts of one owner have. Raises ClientError.
 
@@ -64,8 +98,8 @@ async def worth_of(
     numbers, reading = list(accounts), _Reading(queries, linearizable=linearizable)
     cash_before = await reading.cash(numbers)
     held = await asyncio.gather(*map(reading.positions, numbers))
-    markets = {one.market for positions in held for one in positions}
-    prices = await reading.prices_of_others(markets, numbers[0]) if markets else {}
+    every = [one for positions in held for one in positions]
+    prices = await (kept or KeptPrices()).of(reading, numbers[0], every) if every else {}
     cash = map(min, cash_before, await reading.cash(numbers))
     return {
         number: Worth(amount, [_valued(one, prices[one.market]) for one in positions])

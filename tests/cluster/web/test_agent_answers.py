@@ -13,6 +13,7 @@ from mcp_types import ElicitResult
 from quorumbook.client import Client, SyncClient
 from quorumbook.client.agent.answers import utc
 from quorumbook.client.agent.start import KEY_VARIABLE, URL_VARIABLE
+from quorumbook.cluster.web.venue.agent_worth import KEPT_SECONDS, KeptPrices, worth_of
 from tests.cluster.web.conftest import Venue
 from tests.support.agents.conversation import Conversation, in_process
 from tests.support.terminal import settle
@@ -317,3 +318,23 @@ def test_order_is_found_by_its_idempotency_key_only_if_it_was_placed(desk: Desk)
     found = desk.program("GET", "/v1/placed-order?idempotency_key=first&from=1")
     assert found.json == {**placed, "repeated": True}
     assert desk.program("GET", "/v1/placed-order?idempotency_key=second&from=1").status == 404
+
+
+def test_stream_reads_bids_again_after_a_second_or_an_own_trade(desk: Desk) -> None:
+    desk.bid("no", "0.5", "10")
+    desk.order("buy", 0.5, 10)
+    account, now = desk.program("GET", "/v1/budget").json["account"], [0.0]
+    kept = KeptPrices(lambda: now[0])
+
+    async def read() -> int:
+        async with Client.local(desk.venue.terminal.data) as client:
+            return (await worth_of(client.queries, [account], kept=kept))[account].value
+
+    assert asyncio.run(read()) == 0
+    desk.bid("yes", "0.4", "10")
+    assert asyncio.run(read()) == 0
+    now[0] += KEPT_SECONDS
+    assert asyncio.run(read()) == 4_000_000
+    desk.bid("yes", "0.45", "10")
+    desk.order("sell", 0.45, 8)
+    assert asyncio.run(read()) == 900_000
