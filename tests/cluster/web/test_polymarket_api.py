@@ -20,7 +20,8 @@ from quorumbook.node.domain.terms import PauseLevel, PauseScope
 from tests.cluster.web.conftest import Venue
 from tests.cluster.web.test_api import another_process
 from tests.support.terminal import settle
-from tests.support.web.browser import Answer, Browser, Wallet
+from tests.support.web.browser import Answer, Browser, Wallet, approve
+from tests.support.web.web_process import new_program
 
 pytestmark = pytest.mark.integration
 
@@ -259,3 +260,16 @@ def test_invalid_request_gets_its_reason_in_the_error_field(
     answer = Browser(venue.url)("GET", f"/polymarket{path}")
     assert answer.status == status
     assert answer.json["error"]
+
+
+def test_cancel_all_of_a_key_with_a_budget_names_only_its_own_orders(venue: Venue) -> None:
+    wallet, owner, market = venue.wallet(), Browser(venue.url), venue.open_market("Shared")
+    owner.log_in(wallet)
+    slot = approve(owner, wallet, slot="new", budget="10").json["slot"]
+    # A login finds its key by this label.
+    agent = new_program(owner, slot=slot, label="Polymarket client, nonce 0")
+    order = {"market": market, "side": "buy", "outcome": "yes", "price": "0.4", "shares": "5"}
+    kept, own = (one("POST", "/v1/orders", order).json["order_id"] for one in (owner, agent))
+    answer = Program(venue, wallet)("DELETE", "/cancel-all").json
+    assert answer["canceled"] == [order_text(int(own))]
+    assert [one["order_id"] for one in owner("GET", "/v1/orders").json["data"]] == [kept]
