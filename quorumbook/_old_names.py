@@ -115,6 +115,7 @@ MOVED_NAMES = {
         "service.source": "SILENCE_SECONDS find_source",
     },
     "parsing.written_times": {"parsing.written_durations": "duration_text written_duration"},
+    "settlement.procedures.exits": {"chain.vault_versions": "LEFT"},
     "settlement.settler.metrics": {"service.health": "serve"},
     "web.trading.placing": {
         "web.retries.earlier_orders": "EVENTS_MAX",

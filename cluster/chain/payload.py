@@ -7,6 +7,7 @@ from typing import TypeVar
 import msgspec
 
 from quorumbook.cluster.chain.vault_chain import RefusedError
+from quorumbook.cluster.chain.vault_versions import contract_of
 
 Item = TypeVar("Item")
 Amounts = tuple[tuple[int, int], ...]
@@ -111,7 +112,7 @@ def read(content: bytes, version: int = 2) -> Payload:
 
     Raises RefusedError if it has too few or too many.
     """
-    reader = _Reader(content)
+    reader, has_dates = _Reader(content), contract_of(version).changes_dates
     payload = Payload(
         reader.several(reader.begun),
         reader.several(reader.pool_moved),
@@ -119,7 +120,7 @@ def read(content: bytes, version: int = 2) -> Payload:
         reader.several(reader.payout),
         reader.rows(_CHANGE),
         reader.rows(_AMOUNT),
-        reader.several(reader.date) if version > 1 and reader.offset < len(content) else (),
+        reader.several(reader.date) if has_dates and reader.offset < len(content) else (),
     )
     if reader.offset != len(content):
         raise RefusedError("Trailing")

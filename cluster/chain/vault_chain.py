@@ -5,6 +5,8 @@ from typing import Final, Literal, Protocol
 
 import msgspec
 
+from quorumbook.cluster.chain.vault_versions import Contract, VaultV3, contract_of
+
 Depth = Literal["latest", "safe", "finalized"]
 
 DEPOSITED: Final = 1
@@ -12,7 +14,7 @@ KEY_BOUND: Final = 2
 EXIT_REQUESTED: Final = 3
 RETURNED: Final = 4
 
-ROOT_VERSION: Final = 3
+ROOT_VERSION: Final = VaultV3.number
 """The first version of the vault that stores a root instead of positions."""
 
 
@@ -84,6 +86,11 @@ class VaultSettings(msgspec.Struct, frozen=True):
     key_set: int
     version: int = 1
     """Of the contract."""
+
+    @property
+    def contract(self) -> Contract:
+        """Return what this version can do."""
+        return contract_of(self.version)
 
 
 class ProposedKeys(msgspec.Struct, frozen=True):

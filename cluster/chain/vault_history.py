@@ -16,8 +16,9 @@ from quorumbook.cluster.chain.event_search import (
 from quorumbook.cluster.chain.rpc_nodes import BadNodeError, View
 from quorumbook.cluster.chain.settle_calldata import find_batch, possible_batches
 from quorumbook.cluster.chain.typed_data import domain_separator, entry_hash
-from quorumbook.cluster.chain.vault_chain import ROOT_VERSION, Batch, Entry, SettledPart
+from quorumbook.cluster.chain.vault_chain import Batch, Entry, SettledPart
 from quorumbook.cluster.chain.vault_interface import vault_interface
+from quorumbook.cluster.chain.vault_versions import contract_of
 from quorumbook.contracts.json_rpc import NodeError
 
 _TRANSACTIONS_AT_ONCE: Final = 10  # each of up to 95,000 bytes
@@ -175,7 +176,7 @@ class VaultHistory:
 
     async def _block_of(self, view: View, batch: int, version: int) -> int | None:
         """Return the block of a batch, if it has settled."""
-        if version < ROOT_VERSION:
+        if not contract_of(version).has_root:
             events = await self._settled.find(view, batch, batch)
             return events[0].block if events else None
         # After an undo that went back, older events have the same numbers.

@@ -11,6 +11,7 @@ from web3.exceptions import ContractLogicError
 
 from quorumbook.client.commands.depositing import Call
 from quorumbook.cluster.chain.vault_interface import vault_interface
+from quorumbook.cluster.chain.vault_versions import Contract, contract_of
 from quorumbook.cluster.chain.wallet import call_vault
 from quorumbook.cluster.chain.web3_chain import Settings, Web3Chain
 from quorumbook.contracts import deploy
@@ -43,6 +44,11 @@ class VaultReader:
         except (ContractLogicError, DecodingError):
             return 1
         return int(found)
+
+    @property
+    def contract(self) -> Contract:
+        """Return what this version can do."""
+        return contract_of(self.version)
 
     def call(self, function: str, *arguments: object, block: int | None = None) -> Any:  # noqa: ANN401 - as the contract has it
         """Return what a function of the vault's with one result returns, now or as of a block."""

@@ -33,6 +33,7 @@ from quorumbook.cluster.chain.vault_chain import (
 )
 from quorumbook.cluster.chain.vault_history import VaultHistory
 from quorumbook.cluster.chain.vault_interface import vault_interface
+from quorumbook.cluster.chain.vault_versions import Contract, contract_of
 from quorumbook.config.settler import FEE_MAX, LOGS_RANGE, TIMEOUT_MS
 from quorumbook.node.wallet.keccak import keccak
 
@@ -44,7 +45,6 @@ A test compares the artefact.
 _LANES_A_WORD: Final = 4
 _LANE_SIZE: Final = 8
 _WORD_SIZE: Final = 32
-_PARTS_VERSION: Final = 2
 Event = TypeVar("Event", Batch, Entry, SettledPart)
 
 
@@ -142,8 +142,8 @@ class Web3Chain:
             self._version = version
         return self._version
 
-    async def _known_version(self) -> int:
-        return self._version or await self._nodes.ask("latest", self._version_of)
+    async def _contract(self) -> Contract:
+        return contract_of(self._version or await self._nodes.ask("latest", self._version_of))
 
     async def proposed_keys(self) -> ProposedKeys | None:
         """Return the proposal of signers that waits in the newest block, if there is one."""
@@ -203,7 +203,7 @@ class Web3Chain:
 
     async def batches(self, first: int, last: int) -> list[Batch]:
         """Return settled batches from the chain's history, in the same way as entries."""
-        if await self._known_version() < ROOT_VERSION:
+        if not (await self._contract()).has_root:
             return await self._read(self._history.batches, first, last)
         # Not at a final block: an undo may have replaced batches since.
         return await self._nodes.ask("latest", lambda view: self._roots.batches(view, first, last))
@@ -239,7 +239,7 @@ class Web3Chain:
 
     async def _parts_of(self, sequence: int) -> tuple[int, ...]:
         """Return a batch's first and last part, and the withdrawals before them; or zeros."""
-        if await self._known_version() != _PARTS_VERSION:
+        if not (await self._contract()).settles_parts:
             return 0, 0, 0
         (found,) = await self._nodes.ask(
             "latest", lambda view: view.read(self._vault, ("partsOf", sequence))

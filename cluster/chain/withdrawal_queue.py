@@ -2,7 +2,6 @@
 
 from typing import NamedTuple
 
-from quorumbook.cluster.chain.vault_chain import ROOT_VERSION
 from quorumbook.cluster.chain.vault_reader import ASKED_AT_ONCE, VaultReader
 
 
@@ -31,9 +30,8 @@ def queued(vault: VaultReader) -> list[Queued]:
         # Version 2 of the vault also has a block from which on it is payable.
         waiting = [Queued(number, *fields[:3]) for number, fields in told]
         waiting = [one for one in waiting if one.amount]
-        if vault.version >= ROOT_VERSION:  # An undo leaves the amounts of void ones in place.
-            void = vault.call_each("isVoid", (one.number for one in waiting))
-            waiting = [one for one, (is_void,) in zip(waiting, void, strict=True) if not is_void]
+        void = vault.contract.void(vault, [one.number for one in waiting])
+        waiting = [one for one in waiting if one.number not in void]
         found = waiting + found
         pending -= sum(one.amount for one in waiting)
         last = numbers.start - 1
@@ -42,9 +40,7 @@ def queued(vault: VaultReader) -> list[Queued]:
 
 def cancelled(vault: VaultReader) -> range:
     """Return the numbers of withdrawals that are cancelled: anybody may return them."""
-    if vault.version == 1:
-        return range(0)
-    return range(vault.call("cancelledAfter") + 1, vault.call("cancelledUpTo") + 1)
+    return vault.contract.cancelled(vault)
 
 
 def queued_after(vault: VaultReader, batch: int, first_block: int) -> list[Queued]:

@@ -4,7 +4,6 @@ import asyncio
 from dataclasses import dataclass
 from typing import Any
 
-from quorumbook.cluster.chain.vault_chain import ROOT_VERSION
 from quorumbook.cluster.local.deployment import Deployment
 from quorumbook.cluster.settlement.bound_vault import settler_file
 from quorumbook.cluster.settlement.ledger.history import settled_ledger
@@ -48,7 +47,7 @@ async def _compare(deployment: Deployment) -> Settlement:
     from quorumbook.cluster.settlement.settler.running import opened
 
     async with opened(load_settler(settler_file(deployment.root))) as (chain, exchange):
-        if (await chain.terms()).version >= ROOT_VERSION:
+        if (await chain.terms()).contract.has_root:
             audit = await audited(chain)
             state, funds = audit.state, audit.funds
             assert state is not None

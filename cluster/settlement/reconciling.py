@@ -5,7 +5,8 @@ from typing import TYPE_CHECKING, Final, NamedTuple, cast
 
 from quorumbook.client.record_types.vault_records import VaultRecord
 from quorumbook.cluster.chain.payload import read
-from quorumbook.cluster.chain.vault_chain import ROOT_VERSION, Chain, Progress
+from quorumbook.cluster.chain.vault_chain import Chain, Progress
+from quorumbook.cluster.chain.vault_versions import contract_of
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.alarms import ForeignBatchAlarm
 from quorumbook.cluster.settlement.ledger.history import (
@@ -71,9 +72,7 @@ async def reconcile_venue(chain: Chain, exchange: VenueClient) -> list[Differenc
     judge = AnyVerifier(chain, exchange)
     await _follow_to(judge, state, exchange)
     assert judge.ledger is not None
-    if (
-        await chain.terms()
-    ).version >= ROOT_VERSION:  # Only its digest ties such a vault to the venue.
+    if (await chain.terms()).contract.has_root:  # Only its digest ties such a vault to the venue.
         judge.compare(progress)
         if progress.sequence > state.sequence:
             raise ForeignBatchAlarm(progress.sequence, state.sequence)
@@ -98,7 +97,7 @@ async def _follow_to(judge: AnyVerifier, state: VaultRecord, exchange: VenueClie
 async def _state_and_pieces(exchange: VenueClient) -> tuple[VaultRecord | None, list[bytes]]:
     """Return the venue's state, and the pieces of its open batch, which its books include."""
     state = await exchange.state()
-    if state is None or state.version < ROOT_VERSION:
+    if state is None or not contract_of(state.version).has_root:
         return state, []
     return state, await exchange.pieces(state.sequence + 1) or []
 
@@ -125,7 +124,7 @@ async def reconcile_vault(chain: Chain) -> list[Difference]:
     block, differences are checked again. A vault of version 3 has no balances to compare: it is
     audited instead.
     """
-    if (await chain.terms()).version >= ROOT_VERSION:
+    if (await chain.terms()).contract.has_root:
         await audited(chain)
         return []
     ledger = await new_ledger(chain)

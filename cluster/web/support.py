@@ -6,6 +6,7 @@ from quorumbook.client import Client
 from quorumbook.client.record_types.records import AccountRecord
 from quorumbook.client.record_types.vault_records import VaultRecord
 from quorumbook.cluster.chain.vault_interface import vault_interface
+from quorumbook.cluster.chain.vault_versions import contract_of
 from quorumbook.cluster.venue.holdings import accounts_of_owner
 from quorumbook.cluster.web.venue.chain import Chain, ChainError
 from quorumbook.cluster.web.venue.vault_events import VaultEvent, find_events
@@ -172,7 +173,7 @@ def _waiting(one: QueuedWithdrawal, transaction: str | None, cancelled: range) -
 
 
 async def _cancelled(chain: Chain, vault: VaultRecord) -> range:
-    if vault.version <= 1:
+    if not contract_of(vault.version).cancels_withdrawals:
         return range(0)
     questions = [vault_interface().call(name) for name in ("cancelledAfter", "cancelledUpTo")]
     after, last = (int.from_bytes(one, "big") for one in await chain.call(vault.address, questions))

@@ -42,7 +42,6 @@ def audit(
 
     Example: quorumbook settlement audit --vault 0x... --follow --metrics 127.0.0.1:9102
     """
-    from quorumbook.cluster.chain.vault_chain import ROOT_VERSION
     from quorumbook.cluster.service.logs import log_to_output
     from quorumbook.cluster.settlement.published import following
     from quorumbook.cluster.settlement.published.audit import Audit
@@ -50,7 +49,7 @@ def audit(
     if metrics and not follow:
         raise click.UsageError("--metrics works only with --follow")
     with access.open_reader() as vault:
-        if vault.version < ROOT_VERSION:
+        if not vault.contract.has_root:
             text = f"not needed: a vault of version {vault.version} checks every batch itself"
             if follow:  # Nothing would be watched.
                 raise click.ClickException(text)

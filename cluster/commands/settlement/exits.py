@@ -133,12 +133,11 @@ def redeem(*, markets: tuple[int, ...], block: int, owner: str | None, access: A
     Example: quorumbook settlement redeem --wallet wallet.key
     """
     with access.opened() as own, rebuilding() as show:
-        from quorumbook.cluster.chain.vault_chain import ROOT_VERSION
         from quorumbook.cluster.settlement.procedures import exits, proven_exits
         from quorumbook.cluster.settlement.procedures.loading import Loader
 
         whose = address(owner) if owner else own.address
-        if own.version < ROOT_VERSION:
+        if not own.contract.has_root:
             found = exits.redeem(own, whose, markets or exits.markets_of(own, whose, block))
         elif own.call("frozenAt") == 0:
             return Result([], "not needed until a freeze: batches pay settled positions out")
@@ -171,12 +170,11 @@ def escape(*, owner: str | None, access: Access) -> Result:
     Example: quorumbook settlement escape --wallet wallet.key
     """
     with access.opened() as own, rebuilding() as show:
-        from quorumbook.cluster.chain.vault_chain import ROOT_VERSION
         from quorumbook.cluster.settlement.procedures import exits, proven_exits
         from quorumbook.cluster.settlement.procedures.loading import Loader
 
         whose = address(owner) if owner else own.address
-        if own.version < ROOT_VERSION:
+        if not own.contract.has_root:
             paid = exits.escape(own, whose)
             return Result({"paid": paid}, f"{usdc(paid)} USDC paid to 0x{whose.hex()}")
         found = proven_exits.escape(own, whose, Loader(own, show), show)

@@ -161,7 +161,7 @@ def veto_prices(*, vault: "VaultReader") -> list[Call]:
 
     Example: quorumbook settlement guardian veto-prices --wallet guardian.key
     """
-    _need_version_2(vault)
+    _require(is_possible=vault.contract.delays_prices)
     return [vault.build_transaction("vetoPrices")]
 
 
@@ -190,7 +190,7 @@ def propose(*, vault: "VaultReader", proposal: Path, signatures: tuple[str, ...]
     )
     from quorumbook.cluster.settlement.procedures.rotation import Proposal, proposal_call
 
-    _need_version_2(vault)
+    _require(is_possible=vault.contract.names_proposers)
     with failures_explained(MessageFileError):
         return [proposal_call(vault, read_message(proposal, Proposal), signatures)]
 
@@ -206,22 +206,21 @@ def approve(*, vault: "VaultReader", proposal: Path) -> list[Call]:
 
     Example: quorumbook settlement guardian approve keys.json --wallet guardian.key
     """
-    from quorumbook.cluster.chain.vault_chain import ROOT_VERSION
     from quorumbook.cluster.settlement.procedures.multisig_message import (
         MessageFileError,
         read_message,
     )
     from quorumbook.cluster.settlement.procedures.rotation import Proposal, approval_call
 
-    if vault.version < ROOT_VERSION:
+    if not vault.contract.needs_consent:
         print_lines(f"version {vault.version} of the vault needs no consent to new keys", err=True)
         return []
     with failures_explained(MessageFileError):
         return [approval_call(vault, read_message(proposal, Proposal))]
 
 
-def _need_version_2(vault: "VaultReader") -> None:
-    if vault.version == 1:
+def _require(*, is_possible: bool) -> None:
+    if not is_possible:
         raise DeploymentError("version 1 of the vault cannot do this")
 
 

@@ -9,6 +9,7 @@ import click
 import msgspec
 
 from quorumbook.client.commands.depositing import Call
+from quorumbook.cluster.chain.vault_versions import contract_of
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.commands.settlement.guardian import sends_calls
@@ -192,7 +193,7 @@ def _next_step(found: "MoveStatus", now: int) -> str:
     if found.frozen:
         left = found.cash + found.pending
         return "next: `quorumbook settlement move finish`" if left else "nothing is left to move"
-    if found.version == 1:
+    if not contract_of(found.version).moves_balances:
         return (
             "version 1 of the vault pays owners only. Settle all markets, and stop all settlers "
             "once the last batch is posted. Then ask for an exit with an account of your own, "

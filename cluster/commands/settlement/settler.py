@@ -8,7 +8,7 @@ import click
 
 from quorumbook.client import Client, ClientError
 from quorumbook.client.record_types.vault_records import BatchRecord, ReplicaRecord, VaultRecord
-from quorumbook.cluster.chain.vault_chain import ROOT_VERSION
+from quorumbook.cluster.chain.vault_versions import contract_of
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
@@ -99,7 +99,7 @@ def status(*, data: Path) -> Result:
         "address": "0x" + state.address.hex(),
         "inbox_hash": state.inbox_hash.hex(),
     }
-    unit = "bytes" if state.version >= ROOT_VERSION else "gas"
+    unit = contract_of(state.version).batch_unit
     rows = [
         ("inbox entries processed", state.inbox_cursor),
         ("last batch", state.sequence),
@@ -199,7 +199,6 @@ def proof(*, account: str, block: int, access: Access) -> Result:
 
     Example: quorumbook settlement proof 17 --vault 0x...
     """
-    from quorumbook.cluster.chain.vault_chain import ROOT_VERSION
     from quorumbook.cluster.settlement.alarms import Alarm
     from quorumbook.cluster.settlement.ledger.history import settled_ledger
 
@@ -220,7 +219,7 @@ def proof(*, account: str, block: int, access: Access) -> Result:
         }
 
     with failures_explained(Alarm), access.open_reader() as vault:
-        if vault.version >= ROOT_VERSION:
+        if vault.contract.has_root:
             told = root_proof(vault, account, block)
         else:
             told = vault.read_history(work, block)

@@ -35,7 +35,7 @@ _parts = click.argument("parts", type=click.Path(dir_okay=False, path_type=Path)
 
 def _root_vault(file: Path) -> "VaultSettings | None":
     """Return a settler's vault if it stores a root, and so has no parts. The node is not asked."""
-    from quorumbook.cluster.chain.vault_chain import ROOT_VERSION, ChainError
+    from quorumbook.cluster.chain.vault_chain import ChainError
     from quorumbook.cluster.settlement.settler.running import open_chain
     from quorumbook.cluster.settlement.signers.signers import SignerError
 
@@ -48,7 +48,7 @@ def _root_vault(file: Path) -> "VaultSettings | None":
 
     with failures_explained(ChainError, SignerError):
         terms = asyncio.run(ask())
-    return terms if terms.version >= ROOT_VERSION else None
+    return terms if terms.contract.has_root else None
 
 
 @click.command("payouts", short_help="make a batch smaller by its payouts")

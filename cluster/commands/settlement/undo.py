@@ -65,11 +65,10 @@ def give_back(*, access: Access) -> Result:
 
     Example: quorumbook settlement undo return --wallet wallet.key
     """
-    from quorumbook.cluster.chain.vault_chain import ROOT_VERSION
     from quorumbook.cluster.settlement.procedures import undoing
 
     with access.opened() as own:
-        if own.version >= ROOT_VERSION and own.call("recovering") and not own.call("frozenAt"):
+        if own.contract.is_recovering(own) and not own.call("frozenAt"):
             return Result({"returned": 0}, "not needed: the undo takes cancelled withdrawals back")
         count = undoing.give_back(own)
     return Result({"returned": count}, f"withdrawals that are cash in the vault again: {count}")
@@ -134,7 +133,6 @@ def prepare(
 
     Example: quorumbook settlement undo prepare undo.json --after 1207 --vault 0x...
     """
-    from quorumbook.cluster.chain.vault_chain import ROOT_VERSION
     from quorumbook.cluster.settlement.alarms import Alarm
     from quorumbook.cluster.settlement.old_vaults import undoing as old_undoing
     from quorumbook.cluster.settlement.procedures import undoing, whole_state_undo
@@ -143,7 +141,7 @@ def prepare(
     named, calls = prices_by_market(prices), _read_calls(calls_file) if calls_file else ()
     choices = undoing.Choices(after, named, frozenset(excluded), inbox, without_queued)
     with file_errors_explained(), failures_explained(Alarm), access.open_reader() as vault:
-        if vault.version < ROOT_VERSION:
+        if not vault.contract.has_root:
             made, deposits = old_undoing.prepare(vault, choices, block, calls)
         else:
             with rebuilding() as show:

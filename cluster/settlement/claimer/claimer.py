@@ -8,7 +8,7 @@ from typing import Final
 
 import structlog
 
-from quorumbook.cluster.chain.vault_chain import ROOT_VERSION, RefusedError
+from quorumbook.cluster.chain.vault_chain import RefusedError
 from quorumbook.cluster.chain.vault_reader import VaultReader
 from quorumbook.cluster.chain.withdrawal_queue import Queued, queued
 from quorumbook.cluster.settlement.claimer.budget import Budget
@@ -164,11 +164,7 @@ class Claimer:
         return False
 
     def _note_refusal(self, vault: VaultReader, one: Queued, name: str) -> bool:
-        is_void = (
-            name == "Cancelled"
-            and vault.version >= ROOT_VERSION
-            and vault.call("isVoid", one.number)
-        )
+        is_void = name == "Cancelled" and vault.contract.void(vault, [one.number])
         if name == "NothingQueued" or is_void:
             self._keep(one._replace(amount=0))
         else:

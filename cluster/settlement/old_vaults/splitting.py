@@ -102,7 +102,7 @@ async def prepare(chain: Chain, exchange: VenueClient, gas_max: int) -> Split:
     Raises MessageFileError, Alarm, ChainError, ClientError.
     """
     terms, state = await chain.terms(), await exchange.state()
-    if terms.version == 1:
+    if not (terms.contract.settles_parts or terms.contract.has_root):
         raise MessageFileError("version 1 of the vault settles batches only whole")
     if state is None:
         raise MessageFileError("the venue has no vault")

@@ -14,6 +14,7 @@ from quorumbook.cluster.chain.vault_chain import (
     RefusedError,
 )
 from quorumbook.cluster.chain.vault_reader import VaultReader
+from quorumbook.cluster.chain.vault_versions import LEFT
 from quorumbook.cluster.chain.withdrawal_queue import queued_after
 from quorumbook.cluster.settlement.ledger.history import (
     applied_payloads,
@@ -30,7 +31,6 @@ from quorumbook.cluster.settlement.old_vaults.restoring import (
     Restoration,
     listed,
 )
-from quorumbook.cluster.settlement.procedures.exits import LEFT
 from quorumbook.cluster.settlement.procedures.multisig_message import (
     MessageFileError,
 )

@@ -1,17 +1,15 @@
 """Withdrawals and exits at the vault. They need a chain node, and not the venue."""
 
 from collections.abc import Sequence
-from typing import Final, NamedTuple
+from typing import NamedTuple
 
-from quorumbook.cluster.chain.vault_chain import ROOT_VERSION, Chain, RefusedError
+from quorumbook.cluster.chain.vault_chain import Chain, RefusedError
+from quorumbook.cluster.chain.vault_versions import exit_requested_at
 from quorumbook.cluster.chain.vault_wallet import VaultWallet
 from quorumbook.cluster.chain.wallet import pass_time
 from quorumbook.cluster.chain.withdrawal_queue import Queued, cancelled, queued
 from quorumbook.cluster.settlement.ledger.history import applied_since
 from quorumbook.contracts.deploy import DeploymentRefusedError
-
-LEFT: Final = (1 << 40) - 1
-"""In place of the time of a request: the owner has left a vault of version 2 or 3."""
 
 
 class Claimed(NamedTuple):
@@ -48,7 +46,8 @@ def claim(own: VaultWallet, owner: bytes, *, wait: bool) -> Claimed:
     Without `wait`, the clock of a development chain is moved forward.
     """
     is_frozen = own.call("frozenAt") != 0
-    returned = _return_cancelled(own, owner) if _may_return(own, is_frozen=is_frozen) else 0
+    may_return = own.contract.may_return(own, is_frozen=is_frozen)
+    returned = _return_cancelled(own, owner) if may_return else 0
     waiting, now = _queued(own, owner), own.now()
     ahead = max((one.payable_at for one in waiting), default=now) - now
     if ahead > 0 and not wait:
@@ -79,16 +78,6 @@ def _pay(own: VaultWallet, withdrawal: int) -> str:
     return "CapReached" if left else ""
 
 
-def _may_return(own: VaultWallet, *, is_frozen: bool) -> bool:
-    """Return whether cancelled withdrawals go back into cash now.
-
-    Frozen vaults before version 3 pay them. In version 3, they wait while a theft is undone.
-    """
-    if own.version < ROOT_VERSION:
-        return not is_frozen
-    return is_frozen or not own.call("recovering")
-
-
 def _return_cancelled(own: VaultWallet, owner: bytes) -> int:
     """Have what the guardian has cancelled put back into an owner's cash; return how much it is."""
     numbers = cancelled(own)
@@ -113,11 +102,9 @@ def request_exit(own: VaultWallet) -> Exit:
     account = account_of(own, own.address)
     if own.call("frozenAt") != 0:
         raise RefusedError("IsFrozen")
-    if _exit_at(own, account) == 0:
+    if exit_requested_at(own, account) == 0:
         own.transact("requestExit")
-    if own.version >= ROOT_VERSION:
-        return Exit(account, own.call("freezableAt", account))
-    return Exit(account, _exit_at(own, account) + own.call("EXIT_DELAY"))
+    return Exit(account, own.contract.freezable_at(own, account))
 
 
 def freeze(own: VaultWallet, owner: bytes) -> None:
@@ -192,7 +179,7 @@ def _settle_evenly(own: VaultWallet, market: int) -> int | None:
 
 def even_split_at(own: VaultWallet, resolve_by: int) -> int:
     """Return from when a frozen vault splits a pool with this date evenly, in seconds."""
-    vetoed_at = own.call("pricesVetoedAt") if own.version > 1 else 0
+    vetoed_at = own.contract.prices_vetoed_at(own)
     due: int = max(resolve_by, own.call("frozenAt"), vetoed_at) + own.call("EVEN_DELAY")
     return due
 
@@ -220,8 +207,3 @@ def account_of(own: VaultWallet, owner: bytes) -> int:
     if account == 0:
         raise RefusedError("UnknownAccount")
     return account
-
-
-def _exit_at(own: VaultWallet, account: int) -> int:
-    _, exit_at = own.call("accounts", account)
-    return 0 if exit_at == LEFT else int(exit_at)

@@ -6,7 +6,7 @@ from typing import Final, NamedTuple
 
 from quorumbook.cluster.chain.payload import read_prices, write_prices
 from quorumbook.cluster.chain.typed_data import prices_digest, prices_digest_v2
-from quorumbook.cluster.chain.vault_chain import ROOT_VERSION, RefusedError
+from quorumbook.cluster.chain.vault_chain import RefusedError
 from quorumbook.cluster.chain.vault_interface import vault_interface
 from quorumbook.cluster.chain.vault_reader import VaultReader
 from quorumbook.cluster.chain.vault_wallet import VaultWallet
@@ -60,7 +60,7 @@ def prepare(vault: VaultReader, known: Mapping[int, int], show: Show = show_noth
     prices = sorted(known.items())
     told = vault.call_each("markets", (market for market, _ in prices))
     in_tree: set[int] = set()  # The vault does not know these markets until they are loaded.
-    if vault.version >= ROOT_VERSION:
+    if vault.contract.has_root:
         state = last_tree(vault, show).tree.state
         in_tree = state.pool_of.keys() - state.prices.keys()
     lacking = [
@@ -72,7 +72,7 @@ def prepare(vault: VaultReader, known: Mapping[int, int], show: Show = show_noth
         raise MessageFileError(
             f"none of the {len(known)} markets with a price is open in the vault"
         )
-    deadline = vault.now() + _DAYS * _SECONDS_PER_DAY if vault.version > 1 else 0
+    deadline = vault.now() + _DAYS * _SECONDS_PER_DAY if vault.contract.delays_prices else 0
     return Prices(vault.chain_id, vault.vault, tuple(lacking), deadline)
 
 
@@ -89,7 +89,7 @@ def settle(
         raise MessageFileError(f"these prices are for {prices.vault} on chain {prices.chain_id}")
     if own.call("frozenAt") == 0:
         raise MessageFileError("the vault is not frozen: it gets prices from batches")
-    if own.version == 1:
+    if not own.contract.delays_prices:
         together = quorum(own.web3, own.vault, prices.signed(signatures))
         own.transact("settlePrices", prices.payload, together)
         return 0
@@ -106,7 +106,7 @@ def settle(
     ready_at: int = proposed_at + own.call("PRICES_DELAY")
     if own.now() < ready_at:
         return ready_at
-    if own.version >= ROOT_VERSION:
+    if own.contract.has_root:
         Loader(own, show).load_pools(market for market, _ in prices.prices)
     own.transact("settlePrices", prices.payload, prices.deadline)
     return 0
@@ -115,7 +115,7 @@ def settle(
 def waiting_prices(vault: VaultReader) -> list[ProposedPrice]:
     """Return the proposed prices of open markets that can still become final. Raises ChainError."""
     frozen_at = vault.call("frozenAt")
-    if vault.version == 1 or not frozen_at:
+    if not vault.contract.delays_prices or not frozen_at:
         return []
     found = []
     events = vault.read_history(lambda chain: chain.events_since("PricesProposed", frozen_at), 0)

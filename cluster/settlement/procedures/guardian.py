@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import Any, NamedTuple
 
 from quorumbook.client.commands.depositing import Call
-from quorumbook.cluster.chain.vault_chain import ROOT_VERSION, RefusedError
+from quorumbook.cluster.chain.vault_chain import RefusedError
 from quorumbook.cluster.chain.vault_reader import VaultReader
 from quorumbook.cluster.chain.withdrawal_queue import (
     Queued,
@@ -67,7 +67,7 @@ def read_status(vault: VaultReader) -> GuardianStatus:
         rotation=standing_of(vault),
         cancelled=sum(one.number in returnable for one in unpaid),
         prices=tuple(waiting_prices(vault)),
-        recovering=vault.version >= ROOT_VERSION and vault.call("recovering"),
+        recovering=vault.contract.is_recovering(vault),
     )
 
 
@@ -87,7 +87,7 @@ def returns_after(vault: VaultReader, batch: int, first_block: int) -> list[Call
     From version 2 on, the vault cancels them in one call, however many there are. `claim` then
     credits each back to its owner. Raises RefusedError if there are none.
     """
-    if vault.version == 1:
+    if not vault.contract.cancels_withdrawals:
         return returns(vault, queued_after(vault, batch, first_block))
     older = queued_until(vault, batch, first_block)
     if older == vault.call("withdrawalCount"):

@@ -5,11 +5,11 @@ from typing import Final, NamedTuple
 
 from quorumbook.client.commands.depositing import Call
 from quorumbook.cluster.chain.typed_data import move_digest, move_digest_v3
-from quorumbook.cluster.chain.vault_chain import ROOT_VERSION, RefusedError
+from quorumbook.cluster.chain.vault_chain import RefusedError
 from quorumbook.cluster.chain.vault_reader import VaultReader
 from quorumbook.cluster.chain.vault_wallet import VaultWallet
 from quorumbook.cluster.chain.wallet import call_vault, pass_time
-from quorumbook.cluster.chain.withdrawal_queue import cancelled, queued
+from quorumbook.cluster.chain.withdrawal_queue import queued
 from quorumbook.cluster.settlement.ledger.vault_balances import CASH
 from quorumbook.cluster.settlement.procedures.loading import Loader, last_tree
 from quorumbook.cluster.settlement.procedures.multisig_message import (
@@ -82,7 +82,7 @@ class Carried(NamedTuple):
 
 def prepare(vault: VaultReader, successor: str, days: int) -> Move:
     """Return the announcement of a move, to be signed. Raises MessageFileError."""
-    if vault.version == 1:
+    if not vault.contract.moves_balances:
         raise MessageFileError(_VERSION_1)
     to = deploy.address(successor)
     if not vault.web3.eth.get_code(to):
@@ -96,18 +96,14 @@ def prepare(vault: VaultReader, successor: str, days: int) -> Move:
             f"{vault.call('usdc')}"
         )
     deadline = vault.now() + days * _SECONDS_PER_DAY
-    return Move(vault.chain_id, vault.vault, to, deadline, _next_number(vault))
-
-
-def _next_number(vault: VaultReader) -> int:
-    return int(vault.call("moves")) + 1 if vault.version >= ROOT_VERSION else 0
+    return Move(vault.chain_id, vault.vault, to, deadline, vault.contract.next_move(vault))
 
 
 def announce(vault: VaultReader, move: Move, signatures: Sequence[str]) -> Call:
     """Return the guardian's call that announces a move. Raises MessageFileError."""
     if (move.chain_id, move.vault) != (vault.chain_id, vault.vault):
         raise MessageFileError(f"this move is of {move.vault} on chain {move.chain_id}")
-    if move.number != _next_number(vault):
+    if move.number != vault.contract.next_move(vault):
         raise MessageFileError("a move was announced since this file was made: run `prepare` again")
     together = quorum(vault.web3, vault.vault, move.signed(signatures))
     return vault.build_transaction("announceMove", move.successor, move.deadline, together)
@@ -126,7 +122,7 @@ def begin(
     Without `wait`, the clock of a development chain is moved forward. `last_batch` is the number of
     the exchange's last batch. Raises MessageFileError, DataError.
     """
-    if vault.version == 1:
+    if not vault.contract.moves_balances:
         raise MessageFileError(_VERSION_1)
     if not wait and vault.chain_id not in deploy.DEVELOPMENT_CHAINS:
         raise MessageFileError("--now works only on a development chain")
@@ -141,14 +137,14 @@ def begin(
     if ahead > 0 and not wait:
         pass_time(vault.web3, ahead)
     return vault.build_transaction(
-        "beginMove", *([expected] if vault.version >= ROOT_VERSION else [])
+        "beginMove", *([expected] if vault.contract.names_last_batch else [])
     )
 
 
 def _expected_batch(vault: VaultReader, number: int | None) -> bytes:
     """Return the digest of the vault's last batch, if that is the one that the guardian names."""
     is_development = vault.chain_id in deploy.DEVELOPMENT_CHAINS
-    if number is None and vault.version >= ROOT_VERSION and not is_development:
+    if number is None and vault.contract.names_last_batch and not is_development:
         raise MessageFileError(
             "name the exchange's last batch with --last-batch, so that no other can become final: "
             "it is the first number of `posted, safe, final` in `quorumbook settlement status`"
@@ -176,11 +172,11 @@ def _collateral_in_root(vault: VaultReader, show: Show) -> int:
 def read_status(vault: VaultReader, show: Show = show_nothing) -> MoveStatus:
     """Return how far a move is. Raises DataError."""
     cash, locked, pending, _ = vault.call("totals")
-    if vault.version >= ROOT_VERSION:
+    if vault.contract.has_root:
         collateral = _collateral_in_root(vault, show)
         cash, locked = cash - collateral, locked + collateral
     successor, ready_at, deadline = _NOBODY, 0, 0
-    if vault.version > 1:
+    if vault.contract.moves_balances:
         successor = vault.call("moveTo")
         if successor != _NOBODY:
             ready_at, deadline = vault.call("moveAt"), vault.call("moveDeadline")
@@ -204,10 +200,10 @@ def carry(own: VaultWallet, show: Show = show_nothing) -> Carried:
     """
     if own.call("frozenAt") == 0:
         raise RefusedError("NotFrozen")
-    moves = own.version > 1 and own.call("successor") != _NOBODY
+    moves = own.contract.moves_balances and own.call("successor") != _NOBODY
     paid, failed = _pay_withdrawals(own)
     moved = 0
-    accounts = _load(own, show) if own.version >= ROOT_VERSION else _all_accounts(own)
+    accounts = _load(own, show) if own.contract.has_root else _all_accounts(own)
     held = [amount for (amount,) in own.call_each("cashOf", accounts)]
     for done, (account, amount) in enumerate(zip(accounts, held, strict=True), 1):
         if not amount:
@@ -228,8 +224,7 @@ def carry(own: VaultWallet, show: Show = show_nothing) -> Carried:
 
 def _pay_withdrawals(own: VaultWallet) -> tuple[int, list[str]]:
     """Return what was paid, and what was refused."""
-    # Version 3 never pays a cancelled withdrawal. It becomes its owner's cash, and moves with that.
-    returnable = cancelled(own) if own.version >= ROOT_VERSION else range(0)
+    returnable = own.contract.never_paid(own)  # They become cash, and move with that.
     paid, failed = 0, []
     for one in queued(own):
         is_returned = one.number in returnable

@@ -11,7 +11,6 @@ from typing import Final, NamedTuple
 from quorumbook.client.commands.depositing import Call
 from quorumbook.cluster.chain import wallet
 from quorumbook.cluster.chain.typed_data import rotation_digest, rotation_digest_v2
-from quorumbook.cluster.chain.vault_chain import ROOT_VERSION
 from quorumbook.cluster.chain.vault_reader import VaultReader, open_vault
 from quorumbook.cluster.chain.vault_wallet import VaultWallet, opened
 from quorumbook.cluster.settlement.procedures.multisig_message import (
@@ -93,7 +92,7 @@ def prepare(
     if len(set(ascending)) < len(signers) or not len(signers) < 2 * enough <= 2 * len(signers):
         raise RotationError("signers must differ, and more than half of them must sign a batch")
     with open_vault(url, vault) as found:
-        if found.version == 1:
+        if not found.contract.names_proposers:
             if by_guardian:
                 raise RotationError("version 1 of the vault accepts every proposal from anybody")
             number = found.call("rotations") + 1
@@ -121,11 +120,11 @@ def read_status(url: str, vault: str) -> RotationStatus:
 def standing_of(vault: VaultReader) -> RotationStatus:
     """Return the state of the key rotation of an opened vault."""
     ready_at, threshold, signers = vault.call("rotationProposed")
-    if vault.version == 1:
+    if not vault.contract.names_proposers:
         proposed = vault.call("rotations")
         return RotationStatus(proposed, ready_at, threshold, tuple(signers), vault.now())
     proposer = vault.call("rotationProposer")
-    asks_guardian = vault.version >= ROOT_VERSION and ready_at != 0
+    asks_guardian = vault.contract.needs_consent and ready_at != 0
     stops_batches = asks_guardian and proposer != _ANYBODY
     return RotationStatus(
         vault.call("rotations", proposer),
@@ -166,7 +165,7 @@ def proposal_call(vault: VaultReader, proposal: Proposal, signatures: Sequence[s
     signed = proposal.signed(signatures)
     if vault.chain_id != proposal.chain_id:
         raise RotationError(f"this is chain {vault.chain_id}, not {proposal.chain_id}")
-    proposer = [proposal.proposer or _ANYBODY] if vault.version > 1 else []
+    proposer = [proposal.proposer or _ANYBODY] if vault.contract.names_proposers else []
     following = vault.call("rotations", *proposer) + 1
     if following != proposal.number:
         raise RotationError(f"the next proposal has number {following}: run `prepare` again")
@@ -175,7 +174,7 @@ def proposal_call(vault: VaultReader, proposal: Proposal, signatures: Sequence[s
     if silent:
         raise RotationError(f"new keys that have not signed: {_named(silent)}")
     together = quorum(vault.web3, vault.vault, signed)
-    deadline = [proposal.deadline] if vault.version > 1 else []
+    deadline = [proposal.deadline] if vault.contract.names_proposers else []
     return vault.build_transaction(
         "proposeRotation", proposal.threshold, proposal.signers, *deadline, together
     )

@@ -4,7 +4,7 @@ from pathlib import Path
 from typing import Final, cast
 
 from quorumbook.client.record_types.vault_records import VaultRecord
-from quorumbook.cluster.chain.vault_chain import ROOT_VERSION, Chain, Progress, RootChain
+from quorumbook.cluster.chain.vault_chain import Chain, Progress, RootChain
 from quorumbook.cluster.settlement.ledger.ledger import Ledger
 from quorumbook.cluster.settlement.settler.batch_verifier import BatchVerifier
 from quorumbook.cluster.settlement.settler.root_verifier import Resources, RootVerifier
@@ -51,7 +51,7 @@ class AnyVerifier:
     async def follow(self, state: VaultRecord) -> None:
         """Verify the batches that the node has sealed. Raises Alarm, ChainError, ClientError."""
         if not self._is_chosen:
-            if (await self._chain.terms()).version >= ROOT_VERSION:
+            if (await self._chain.terms()).contract.has_root:
                 self._chosen = self._roots
             self._is_chosen = True
         await self._chosen.follow(state)

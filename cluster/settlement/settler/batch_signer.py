@@ -6,11 +6,11 @@ from typing import Final
 
 from quorumbook.client.record_types.vault_records import SignatureRecord, VaultRecord, WholeBatch
 from quorumbook.cluster.chain.vault_chain import (
-    ROOT_VERSION,
     Chain,
     ChainError,
     VaultSettings,
 )
+from quorumbook.cluster.chain.vault_versions import contract_of
 from quorumbook.cluster.settlement.alarms import NoSignerAlarm
 from quorumbook.cluster.settlement.settler.lateness import Lateness
 from quorumbook.cluster.settlement.settler.venue_client import VenueClient
@@ -55,7 +55,7 @@ class BatchSigner:
         waiting = state.posted + 1 if state.posted < state.sequence else 0
         clock = asyncio.get_running_loop().time
         self.unposted.update(waiting, clock(), "a majority of settlers has not seen it there")
-        self.open_bytes = state.gas if state.version >= ROOT_VERSION else 0
+        self.open_bytes = state.gas if contract_of(state.version).has_root else 0
         await self._verifier.follow(state)
         if withheld or self._verifier.sequence <= state.posted:
             return

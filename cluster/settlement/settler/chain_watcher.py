@@ -9,12 +9,12 @@ from quorumbook.client.record_types.vault_records import VaultRecord
 from quorumbook.cluster.chain.payload import Payload
 from quorumbook.cluster.chain.typed_data import entry_hash
 from quorumbook.cluster.chain.vault_chain import (
-    ROOT_VERSION,
     Chain,
     Depth,
     Entry,
     Progress,
 )
+from quorumbook.cluster.chain.vault_versions import Contract
 from quorumbook.cluster.settlement.alarms import (
     BatchInPartsAlarm,
     ForeignBatchAlarm,
@@ -49,7 +49,7 @@ class ChainWatcher:
         self._verifier: Final = verifier
         self._parts: Final = PartVerifier(chain, exchange, verifier)
         self._depth: Final = depth
-        self._version = 0  # of the vault, once it is known to be the right one
+        self._contract: Contract | None = None  # once the vault is known to be the right one
         self._foreign = 0  # the first batch that was settled before the venue had sealed it
         self._told: dict[int, bytes] = {}  # entries by index: the hash that was reported
         self._told_progress: tuple[int, int, int] | None = None
@@ -62,11 +62,11 @@ class ChainWatcher:
         state = await self._exchange.state()
         if state is None:
             return
-        if not self._version:  # Entries do not name their vault.
-            self._version = await self._check_vault(state)
+        if self._contract is None:  # Entries do not name their vault.
+            self._contract = await self._check_vault(state)
         # Nodes delete the pieces of posted batches. So a majority must have saved them by then.
         saved = max(self._verifier.sequence, state.posted)
-        last = min(state.sequence, saved) if self._version >= ROOT_VERSION else state.sequence
+        last = min(state.sequence, saved) if self._contract.has_root else state.sequence
         seen = await self._look()
         left: dict[Progress, Payload | None] = {}
         for progress in dict.fromkeys(seen.values()):
@@ -99,7 +99,7 @@ class ChainWatcher:
         self._final = seen["finalized"]
         return seen
 
-    async def _check_vault(self, state: VaultRecord) -> int:
+    async def _check_vault(self, state: VaultRecord) -> Contract:
         """Check that the venue was bound to this vault and fee owner; return the version."""
         terms = await self._chain.terms()
         check_vault(state, terms)
@@ -107,7 +107,7 @@ class ChainWatcher:
             house = (await self._exchange.books()).holders[0]
             if house.owner != terms.fee_owner:
                 raise WrongOwnerAlarm(house.owner, terms.fee_owner)
-        return terms.version
+        return terms.contract
 
     def _compare(self, progress: Progress) -> None:
         """Compare with the batches of this node.
@@ -139,7 +139,7 @@ class ChainWatcher:
     ) -> None:
         # A chain node may be behind another one, and this replica's node behind the chain.
         posted, safe, final = (seen[depth].sequence for depth in ("latest", "safe", "finalized"))
-        if self._version >= ROOT_VERSION:
+        if self._contract and self._contract.has_root:
             # After an undo, older blocks still show the thief's batches under higher numbers.
             safe = state.safe if safe > posted else safe
             final = state.final if final > posted else final

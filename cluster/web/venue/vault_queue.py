@@ -8,6 +8,7 @@ from eth_abi.exceptions import DecodingError
 
 from quorumbook.cluster.chain.vault_chain import ROOT_VERSION
 from quorumbook.cluster.chain.vault_interface import vault_interface
+from quorumbook.cluster.chain.vault_versions import contract_of
 from quorumbook.cluster.web.venue.chain import Chain
 from quorumbook.cluster.web.venue.vault_events import find_events
 
@@ -61,7 +62,8 @@ async def read_queue(
     Raises ChainError.
     """
     block: str = await chain.ask("eth_blockNumber")
-    interface = vault_interface(ROOT_VERSION if version >= ROOT_VERSION else 1)
+    has_root = contract_of(version).has_root
+    interface = vault_interface(ROOT_VERSION if has_root else 1)
 
     async def ask(questions: list[tuple[Any, ...]]) -> list[tuple[Any, ...]]:
         outputs = await chain.call(vault, [interface.call(*one) for one in questions], block)
@@ -79,7 +81,7 @@ async def read_queue(
     found = [QueuedWithdrawal(at, *one[:3]) for at, one in zip(numbers, records, strict=True)]
     ended = [one for one in found if not one.amount]
     found = [one for one in found if one.amount]
-    if version >= ROOT_VERSION and found:  # An undo leaves the amounts of void ones in place.
+    if has_root and found:  # An undo leaves the amounts of void ones in place.
         void = await ask([("isVoid", one.number) for one in found])
         found = [one for one, (is_void,) in zip(found, void, strict=True) if not is_void]
     return Queue(progress[0], found, ended)
