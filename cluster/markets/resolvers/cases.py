@@ -10,8 +10,11 @@ from quorumbook.cluster.markets.resolvers.findings import Finding
 from quorumbook.cluster.markets.resolvers.reading import (
     BrokenSourceError,
     NoAccessError,
+    NoAnswerError,
+    NotYetError,
     Reading,
 )
+from quorumbook.cluster.markets.safeguards import HALF
 from quorumbook.cluster.markets.source import JsonAddress, source_in_use
 from quorumbook.node.domain.terms import ResolutionStage
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
@@ -19,6 +22,8 @@ from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 _LEAST_NS: Final = 2 * NANOSECONDS_PER_SECOND
 _MARGIN_MAX_NS: Final = 30 * NANOSECONDS_PER_SECOND
 _RECHECK_MAX_NS: Final = 300 * NANOSECONDS_PER_SECOND
+_GAP_NS: Final = 120 * NANOSECONDS_PER_SECOND
+"""So long may pass between two tries of a resolver that runs."""
 
 
 @dataclass(slots=True)
@@ -49,7 +54,10 @@ class Case:
     """When the source last gave `finding`."""
     found: set[bytes] = field(default_factory=set)
     """The evidence of all findings so far."""
-    failing_since_ns: int | None = None
+    failed_ns: int | None = None
+    """When the last reading was, if the source gave no value."""
+    tried_ns: int = 0
+    """For how long the source has been asked in vain."""
     has_given_up: bool = False
     """Whether `finding` only says that no value has come in time."""
     disputed_round: int = -1
@@ -85,7 +93,17 @@ class Case:
         self.finding, self.read_ns, self.has_given_up = finding, now_ns, has_given_up
         self.found.add(finding.evidence)
         if not has_given_up:
-            self.failing_since_ns = None
+            self.failed_ns, self.tried_ns = None, 0
+
+    def had_value(self, error: Exception, resolution: ResolutionRecord | None) -> bool:
+        """Return whether the source has named a winner, and only fails to repeat that.
+
+        Many sources forget old results. The proposal shows the winner also after a restart.
+        """
+        prices = [self.finding.price] if self.finding else []
+        if resolution is not None and resolution.stage != ResolutionStage.ATTESTING:
+            prices.append(resolution.price)
+        return not isinstance(error, NotYetError) and any(one != HALF for one in prices)
 
     def gives_up(self, error: Exception, now_ns: int) -> bool:
         """Count a reading without a value; return whether the terms now end the market.
@@ -97,9 +115,12 @@ class Case:
         if isinstance(error, NoAccessError) or not (
             is_json or isinstance(error, BrokenSourceError)
         ):
-            self.failing_since_ns = None
+            self.failed_ns, self.tried_ns = None, 0
             return False
-        self.failing_since_ns = self.failing_since_ns or now_ns
         wait_ns = self.rule.give_up_ns
-        has_tried = now_ns - self.failing_since_ns >= min(HOUR_NS, wait_ns // 2)
-        return bool(wait_ns) and now_ns >= self.rule.end_ns + wait_ns and has_tried
+        # Without any answer, the fault may be in its own network, so operators get more time.
+        least_ns = wait_ns // 2 if isinstance(error, NoAnswerError) else min(HOUR_NS, wait_ns // 2)
+        if self.failed_ns is not None:  # A suspended machine or a clock that jumps has not asked.
+            self.tried_ns += max(0, min(now_ns - self.failed_ns, max(_GAP_NS, least_ns // 4)))
+        self.failed_ns = now_ns
+        return bool(wait_ns) and now_ns >= self.rule.end_ns + wait_ns and self.tried_ns >= least_ns

@@ -15,6 +15,7 @@ from quorumbook.cluster.markets.resolvers.reading import (
     BrokenSourceError,
     MissingSecretError,
     NoAccessError,
+    NoAnswerError,
     NotYetError,
     Reading,
     SourceFailedError,
@@ -147,7 +148,7 @@ async def _send(request: Request) -> Answer:
     except RequestError as error:
         if error.failure is Failure.TOO_LONG:
             raise BrokenSourceError(f"answers with more than {BYTES_MAX >> 20} MiB") from error
-        kind = NoAccessError if error.failure in _OWN_FAILURES else SourceFailedError
+        kind = NoAccessError if error.failure in _OWN_FAILURES else NoAnswerError
         raise kind(str(error)) from error
 
 

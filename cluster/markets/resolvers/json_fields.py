@@ -42,6 +42,7 @@ _TIME_NAMES: Final = frozenset(
         *("publishtime", "timeperiodstart", "timeperiodend"),
     }
 )
+_UPDATE_NAME: Final = re.compile(r"(last)?updated?(at|time)?")
 _NUMBER: Final = re.compile(r"-?\d+(\.\d+)?([eE][+-]?\d{1,3})?", re.ASCII)
 _INDEX: Final = re.compile(r"0|[1-9]\d{0,8}", re.ASCII)
 _SINCE_1970: Final = re.compile(r"([1-4]\d{9})(?:\d{3}){0,3}(?:\.\d+)?", re.ASCII)
@@ -144,6 +145,10 @@ def _plain(word: str) -> str:
 
 def _checked_time(document: object, parents: list[object], source: JsonAddress, at_ns: int) -> str:
     asked = datetime.fromtimestamp(at_ns // 10**9, UTC)
+    # `{date}` alone asks for a day.
+    is_day = source.has_time and not re.search(
+        r"\{(time|(milli)?seconds)\}", source.url + source.value
+    )
     if isinstance(source.time, str):
         pointer = with_time(source.time, at_ns)
         times = list(_times([_path(document, pointer)[-1]]))
@@ -153,10 +158,9 @@ def _checked_time(document: object, parents: list[object], source: JsonAddress, 
         # A pointer with the time in it names the right value by itself.
         is_open = source.time and source.has_time and "{" not in source.value
         times = _times_beside(parents, source.value, asked) if is_open else []
-    # `{date}` alone asks for a day.
-    is_day = source.has_time and not re.search(
-        r"\{(time|(milli)?seconds)\}", source.url + source.value
-    )
+        if is_open and not is_day:  # The right day does not excuse the wrong hour.
+            exact: list[date] = [one for one in times if isinstance(one, datetime)]
+            times = exact or (source.final is None and _earlier_updates(parents, asked)) or times
     tolerance = timedelta(seconds=source.tolerance_s)
     for time in times:
         if isinstance(time, datetime) and abs(time - asked) <= tolerance:
@@ -191,6 +195,16 @@ def _times_beside(parents: list[object], pointer: str, asked: datetime) -> list[
             times = [one for one in times if not (isinstance(one, datetime) and one > asked)]
         if times:
             return times
+    return []
+
+
+def _earlier_updates(parents: list[object], asked: datetime) -> list[date]:
+    """Return the nearest times of a last update, unless one is later: that proves nothing."""
+    for parent in reversed(parents):
+        named = parent.items() if isinstance(parent, dict) else ()
+        fields = [one for name, one in named if _UPDATE_NAME.fullmatch(_plain(name))]
+        if times := [one for one in _times(fields) if isinstance(one, datetime)]:
+            return [*times] if max(times) <= asked else []
     return []
 
 

@@ -31,6 +31,10 @@ class BrokenSourceError(SourceFailedError):
     """The source cannot work as the file describes it."""
 
 
+class NoAnswerError(SourceFailedError):
+    """Nothing came back. The cause may be the source, or this resolver's own network."""
+
+
 class NoAccessError(SourceFailedError):
     """The source may have the value, but this resolver cannot get or understand it."""
 

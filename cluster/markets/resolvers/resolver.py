@@ -274,9 +274,11 @@ class Resolver:
         queries, number = self._client.queries, case.listed.number
         terms, status = await queries.market_terms(number), await queries.status()
         found = await queries.resolution(number)
-        # A dispute that exists already may be from before the switch to these rules.
+        # A dispute that exists already may be an operator's from before the switch to these
+        # rules. But who repairs a source wants it to decide.
         is_disputed = found is not None and found.stage == ResolutionStage.DISPUTED
-        case.shows_holds = status.rules_version >= _RULES_WITH_HOLDS and not is_disputed
+        is_unclear = is_disputed and not repair_text(case.rule.source)
+        case.shows_holds = status.rules_version >= _RULES_WITH_HOLDS and not is_unclear
         case.window_ns = (terms.challenge_seconds if terms else 0) * NANOSECONDS_PER_SECOND
         case.tries = 0
 
@@ -297,7 +299,7 @@ class Resolver:
                 seconds = max(left_ns - case.margin_ns // 2, left_ns // 2) / NANOSECONDS_PER_SECOND
         try:
             async with asyncio.timeout(seconds):
-                finding, has_given_up = await self._find(case)
+                finding, has_given_up = await self._find(case, resolution)
         except TimeoutError as error:
             raise NoAccessError("the source does not answer before the window ends") from error
         if finding != case.finding:
@@ -306,7 +308,7 @@ class Resolver:
                 self._publisher.evidence(self._client.cluster_id, case.listed, finding)
         case.note(finding, self._clock(), has_given_up=has_given_up)
 
-    async def _find(self, case: Case) -> tuple[Finding, bool]:
+    async def _find(self, case: Case, resolution: ResolutionRecord | None) -> tuple[Finding, bool]:
         """Return the result by the market's terms, and whether no value has come in time."""
         rule = case.rule
         try:
@@ -316,7 +318,7 @@ class Resolver:
         except (NotYetError, SourceFailedError) as error:
             if isinstance(error, UnresolvableError) and rule.give_up_ns:
                 return no_result(rule, str(error)), False
-            if not case.gives_up(error, self._clock()):
+            if not case.gives_up(error, self._clock()) or case.had_value(error, resolution):
                 raise
         reason = f"the source had no valid value {span_words(rule.give_up_ns)} after the close"
         return no_result(rule, reason), True

@@ -1,12 +1,24 @@
 """What markets pay when their source stands still, corrects itself, or fails."""
 
 import json
+from typing import cast
 
 import pytest
 from aiohttp import web
 
 from quorumbook.client.market_rules import rules_hash
+from quorumbook.cluster.markets.directory import Listed
+from quorumbook.cluster.markets.model import Rule
+from quorumbook.cluster.markets.resolvers.cases import Case
+from quorumbook.cluster.markets.resolvers.json_address import JsonReader
 from quorumbook.cluster.markets.resolvers.metrics import ResolverMetrics
+from quorumbook.cluster.markets.resolvers.reading import (
+    NoAnswerError,
+    NotYetError,
+    SourceFailedError,
+)
+from quorumbook.cluster.markets.safeguards import safeguarded
+from quorumbook.cluster.markets.source import JsonAddress
 from tests.cluster.markets.resolvers.fast_time import BEGINS
 from tests.cluster.markets.resolvers.world import (
     CHAINLINK,
@@ -208,3 +220,70 @@ async def test_retry_after_holds_for_all_markets_of_a_server(world: World) -> No
     await world.until(129)
     assert len(world.asked) == 2
     assert await world.paid(until=300, market=3) == YES
+
+
+@pytest.mark.parametrize("is_restarted", [False, True])
+@with_world
+async def test_source_that_forgets_its_final_value_does_not_pay_half(
+    world: World, *, is_restarted: bool
+) -> None:
+    world.answer = lambda _: web.Response(status=404) if now() > 40 else finished(3)
+    file = world.file(world.row(f'{MATCH}, give_up = "80s"'))
+    await world.sell(file)
+    await world.resolvers(file)
+    await world.until(100)
+    if is_restarted:
+        await world.restart_resolvers(file)
+    assert await world.paid(until=260) is None
+    found = await world.queries.resolution(1)
+    assert found is not None
+    assert (found.price, found.attestations) == (YES, ())
+
+
+@with_world
+async def test_result_that_the_source_withdraws_for_good_pays_half(world: World) -> None:
+    world.answer = lambda _: {"status": "CANCELLED"} if now() > 40 else finished(3)
+    file = world.file(world.row(f'{MATCH}, give_up = "80s"'))
+    await world.sell(file)
+    await world.resolvers(file)
+    assert await world.paid(until=260) == HALF
+
+
+@with_world
+async def test_repair_of_a_disputed_market_pays_without_an_operator(world: World) -> None:
+    world.answer = lambda request: (
+        web.Response(status=404) if now() > 40 and request.path == "/match" else finished(3)
+    )
+    file = world.file(world.row(MATCH))
+    await world.sell(file)
+    await world.resolvers(file)
+    assert await world.paid(until=110) is None
+    await world.restart_resolvers(world.file(world.row(f'{MATCH}, repair = {{ json = "URL/v2" }}')))
+    assert await world.paid(until=200) == YES
+
+
+@pytest.mark.parametrize(
+    ("error", "pause_s", "hours"),
+    [
+        (NotYetError(), 60, 1),
+        (SourceFailedError(), 60, 1),
+        (NoAnswerError(), 60, 84),
+        (SourceFailedError(), 7_200, 8),
+    ],
+    ids=["no value", "server fails", "maybe its own network", "suspended between the tries"],
+)
+def test_how_long_a_late_resolver_asks_before_it_gives_up(
+    error: Exception, pause_s: int, hours: int
+) -> None:
+    rule = safeguarded(Rule({"json": "https://a.example/{time}", "value": "/p"}, None, 0, 0, 1))
+    case, late_ns = Case(cast("Listed", None), rule), 2 * rule.give_up_ns
+    seconds = range(0, 100 * 3_600, pause_s)
+    first = next((one for one in seconds if case.gives_up(error, late_ns + one * 10**9)), None)
+    assert first == hours * 3_600
+
+
+@with_world
+async def test_server_that_says_nothing_is_told_from_one_that_fails(world: World) -> None:
+    world.is_mute = lambda: True
+    with pytest.raises(NoAnswerError):
+        await JsonReader().read(JsonAddress(f"{world.url}/match", "/total", "/status"), 0)

@@ -48,6 +48,8 @@ def test_unknown_status_counts_only_if_the_file_names_it() -> None:
     ("document", "keys"),
     [
         ({"p": 1, "time": AT}, {}),
+        ({"p": 1, "updated_at": AT + 900}, {}),
+        ({"p": 1, "date": "2027-01-01", "updated_at": AT + 900}, {}),
         ({"p": 1, "t": AT * 1_000 - 1}, {}),
         ({"p": 1, "datetime": "2027-01-01T15:00:00+01:00"}, {}),
         ([[(AT - 3_600) * 1_000, "1", AT * 1_000 - 1]], {"value": "/0/1"}),
@@ -67,6 +69,9 @@ def test_value_of_the_time_asked_for_counts(document: object, keys: dict[str, ob
     ("document", "keys"),
     [
         ({"p": 1, "time": AT - 60}, {}),
+        ({"p": 1, "date": "2027-01-01", "timestamp": AT - 5 * 3_600}, {}),
+        ({"p": 1, "updated_at": AT - 5 * 3_600}, {}),
+        ({"data": {"p": 1}, "lastUpdated": "2027-01-01T09:00:00Z"}, {"value": "/data/p"}),
         ({"p": 1, "openTime": (AT + 60) * 1_000}, {}),
         ([[(AT - 7_200) * 1_000, "1"]], {"value": "/0/1"}),
         ({"c": [1], "t": [AT - 3_600]}, {"value": "/c/0", "time": "/t/0"}),

@@ -7,6 +7,7 @@ must be paid is worked out here from the drawn source alone.
 from typing import NamedTuple
 
 import pytest
+import web3  # noqa: F401 - it raises the recursion limit, which Hypothesis forbids during a test
 from aiohttp import web
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
@@ -110,6 +111,7 @@ def by_terms(source: Source, above: int | None, ties: str, second: float) -> int
 @given(sources(), st.sampled_from([None, 2]), st.sampled_from(["", "", "yes", "no", "half"]))
 @example(Source(False, 2, ((30, 1), (45, 3)), False, False, ("rate-limited", 44, 90)), 2, "")
 @example(Source(True, 2, ((30, 3), (45, 1)), False, False, ("mute", 44, 90)), None, "")
+@example(Source(False, 2, ((30, 3),), False, False, ("error", 44, 250)), 2, "")
 def test_market_pays_what_its_terms_and_the_final_answer_give(
     source: Source, above: int | None, ties: str
 ) -> None:
