@@ -110,6 +110,27 @@ def test_no_command_of_an_agent_changes_an_order_of_another_key(kind: str, is_ca
     assert accepted > 20
 
 
+@pytest.mark.parametrize("kind", ["key", "approval", "subaccount"])
+def test_preview_of_an_agents_order_changes_nothing(kind: str) -> None:
+    """Only one node answers a preview, so any change would make the nodes differ."""
+    venue, random = Shared(), Random(kind)
+    account, send = venue.agent(kind)
+    key = venue.number_of(BOT if kind == "key" else BROKER)
+    slot = ("key", "approval", "subaccount").index(kind)
+    venue.execute(c.Place(THIEF, 1, Intent.BUY_NO, 5_000, 100, 1), venue.thief)
+    venue.execute(bid(1, 3_000), venue.victim)
+    filled = 0
+    for name in range(2, 60):
+        command = anything(random, account, name, venue.number_of(RIVAL))
+        if isinstance(command, c.PlaceWithTerms):
+            before = venue.checkpoint()
+            filled += venue.venue.preview(command.frame(1), 0, key, slot).filled
+            assert venue.checkpoint() == before
+            check_keys(venue)
+        send(command)
+    assert filled
+
+
 def test_page_acts_as_the_owner_in_a_protected_exchange() -> None:
     venue = Shared()
     for name, session in enumerate((venue.victim, venue.bot, venue.victim, venue.bot), 1):
