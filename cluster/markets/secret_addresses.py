@@ -11,7 +11,11 @@ SECRET_PREFIX: Final = "QUORUMBOOK_FEED_"  # noqa: S105 - the start of a variabl
 VARIABLE: Final = re.compile(rf"\{{({SECRET_PREFIX}\w+)\}}", re.ASCII)
 """Stands for a secret in an address."""
 _HIDDEN: Final = "***"
-_ADDRESS: Final = re.compile(r"(https?://)([^\s/?#]*@)?([^\s/?#]*)(\S*)")
+_ADDRESS: Final = re.compile(
+    r'(https?://)([^\s/?#]*@)?([^\s/?#]*)(\S*(?:(?: +[^\s"/?&=]+){0,8} +[^\s"/?&=]*[/?&=]\S*)*)',
+    re.IGNORECASE,
+)
+"""An address may have spaces, as in `?q=New York&appid=…`."""
 _NAMED: Final = re.compile(
     r"([?&;#](?:[\w.%-]*(?:key|token|secret|passw(?:or)?d|signature|credential|app_?id)"
     r"|auth|authorization|sig|pass|pwd|jwt)=)[^&;#]+",

@@ -108,3 +108,18 @@ def test_hidden_id_of_a_match_still_tells_two_sources_apart() -> None:
     first, second = (f"https://a.example/{one}fd3a9c1-77b2-4e0a-9f3c-0a1b2c3d4e5f" for one in "01")
     assert public(first) == public(second) == "https://a.example/***"
     assert comparable(second) != comparable(first) == comparable(comparable(first))
+
+
+@pytest.mark.parametrize(
+    "url",
+    [
+        "https://a.example/weather?q=New York&appid=s3cr3t",
+        "https://a.example/Rio de Janeiro/today?key=s3cr3t",
+        "https://a.example/New York/s3cr3t9f3c0a1b2c3d4e5f",
+        "HTTPS://a.example/weather?appid=s3cr3t",
+    ],
+)
+def test_secret_is_hidden_behind_a_space_and_with_capitals(url: str) -> None:
+    source = JsonAddress(url, "/p", "/is3Final9f3c0a1b2c3d")
+    assert "s3cr3t" not in public(url) + source.identity + source.link
+    assert comparable(f'"/p" of {url} once "{source.final}" is true') == source.identity
