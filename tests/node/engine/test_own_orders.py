@@ -1,6 +1,7 @@
 """An agent leaves the orders of other keys alone, where the scenarios cannot show it."""
 
 from collections.abc import Callable
+from itertools import product
 from random import Random
 from typing import Any
 
@@ -46,6 +47,11 @@ class Shared(Approving):
             return VICTIM, lambda one: self.code_of(one, self.bot)
         account, slot = (SUBACCOUNT, 2) if kind == "subaccount" else (VICTIM, 1)
         return account, lambda one: self.code_of(p.InSlot(slot, one), self.broker)
+
+    def exposures(self) -> list[tuple[int, int]]:
+        """Return what each agent's open orders may cost. A snapshot does not contain it."""
+        keys = [key for key in self.venue.state.keys if key is not None]
+        return [(key.exposure, key.agent.offered) for key in keys if key.agent is not None]
 
     def terms_of(self, orders: list[int]) -> list[tuple[int, ...]]:
         """Return what an agent might change about these orders, which must be open."""
@@ -113,22 +119,22 @@ def test_no_command_of_an_agent_changes_an_order_of_another_key(kind: str, is_ca
 @pytest.mark.parametrize("kind", ["key", "approval", "subaccount"])
 def test_preview_of_an_agents_order_changes_nothing(kind: str) -> None:
     """Only one node answers a preview, so any change would make the nodes differ."""
-    venue, random = Shared(), Random(kind)
+    venue = Shared()
     account, send = venue.agent(kind)
     key = venue.number_of(BOT if kind == "key" else BROKER)
     slot = ("key", "approval", "subaccount").index(kind)
     venue.execute(c.Place(THIEF, 1, Intent.BUY_NO, 5_000, 100, 1), venue.thief)
     venue.execute(bid(1, 3_000), venue.victim)
-    filled = 0
-    for name in range(2, 60):
-        command = anything(random, account, name, venue.number_of(RIVAL))
-        if isinstance(command, c.PlaceWithTerms):
-            before = venue.checkpoint()
-            filled += venue.venue.preview(command.frame(1), 0, key, slot).filled
-            assert venue.checkpoint() == before
-            check_keys(venue)
-        send(command)
-    assert filled
+    codes = set()
+    for name, (intent, price) in enumerate(product(Intent, (100, 3_000, 5_000, 9_900)), 2):
+        command = c.PlaceWithTerms(account, 1, intent, price, 5, name)
+        frame = (p.InSlot(slot, command) if slot else command).frame(1)
+        before = venue.checkpoint(), venue.exposures()
+        code = venue.venue.preview(frame, 0, key).code
+        assert (venue.checkpoint(), venue.exposures()) == before
+        assert send(command) == code
+        codes.add(code)
+    assert Code.OK in codes
 
 
 def test_page_acts_as_the_owner_in_a_protected_exchange() -> None:
