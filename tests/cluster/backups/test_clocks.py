@@ -34,6 +34,7 @@ def set_clock(monkeypatch: pytest.MonkeyPatch) -> SetClock:
 
 
 @both_ways
+@pytest.mark.integration
 def test_one_new_backup_follows_a_wrong_date_and_is_the_newest(
     node: GrowingNode, store: Store, set_clock: SetClock, seconds: int
 ) -> None:

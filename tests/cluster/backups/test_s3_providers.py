@@ -14,6 +14,8 @@ from tests.support.backups import ENTRIES, GrowingNode, backup_command, round_of
 from tests.support.bucket import ADDRESS, Bucket, Refusal, error, object_lock, running_bucket
 from tests.support.web_server import name_proxy
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.fixture
 def bucket() -> Iterator[Bucket]:

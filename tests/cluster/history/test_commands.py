@@ -81,7 +81,8 @@ def test_profit_command_supports_average_cost_and_fifo(run: Run) -> None:
 def test_history_commands_show_candles_positions_books_and_leaders(run: Run) -> None:
     candles = run_json(run, "candles", "1", "--width", "1m", "--since", "0000000001")
     assert sum(one["trades"] for one in candles) == 3
-    assert "'5 parsecs' is not like 30s" in run("candles", "1", "--width", "5 parsecs", code=2)
+    refusal = run("candles", "1", "--width", "5 parsecs", code=2)
+    assert "'5 parsecs' is not a duration like 30s" in refusal
     assert run_json(run, "positions", "1")["positions"][0]["yes"] == 15_000
     assert run_json(run, "positions", "1", "--log-index", "5")["positions"] == []
     book = run_json(run, "book", "1")

@@ -283,7 +283,7 @@ def test_how_long_a_late_resolver_asks_before_it_gives_up(
 
 
 @with_world
-async def test_server_that_says_nothing_is_told_from_one_that_fails(world: World) -> None:
+async def test_silent_server_is_distinguished_from_one_that_fails(world: World) -> None:
     world.is_mute = lambda: True
     with pytest.raises(NoAnswerError):
         await JsonReader().read(JsonAddress(f"{world.url}/match", "/total", "/status"), 0)
