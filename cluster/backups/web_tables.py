@@ -19,8 +19,9 @@ from quorumbook.client.history.database import (
 from quorumbook.cluster.catalogue.store import MIGRATIONS, SCHEMA, now_ms
 
 PICTURES: Final = "web_pictures"
-_NEVER_COPIED: Final = ("web_logins", "web_requests")
-"""People log in again, so no login that has ended can return. Requests expire in minutes."""
+_NEVER_COPIED: Final = ("web_logins", "web_requests", "web_changes")
+"""People log in again, so no login that has ended can return. Requests expire in minutes.
+The log of changes comes last, because deleting the others adds to it."""
 _LEADERBOARD: Final = "web_leaderboard"
 _ROWS: Final = 200
 """In memory at a time; a picture is a row."""
