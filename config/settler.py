@@ -18,6 +18,8 @@ LOGS_RANGE: Final = 10_000
 EVERY_MS: Final = 5_000
 ANNOUNCEMENTS: Final = "announced-keys.txt"
 BATCHES: Final = "batches"
+BACKUP_WAIT_MINUTES: Final = 360
+"""Of new deployments. An exit freezes the vault after three days."""
 
 
 class ChainConfig(Struct, frozen=True, forbid_unknown_fields=True):
@@ -65,6 +67,8 @@ class SettlerConfig(Struct, frozen=True, forbid_unknown_fields=True):
     """The file in which `rotate announce` lists the proposals of signers that raise no alarm."""
     batches: Name = BATCHES
     """With version 3 of the vault: the folder for batches, from which they are sent again."""
+    backup_wait_minutes: Annotated[int, Meta(ge=0, le=720)] = 0
+    """How long in a day batches may wait for the backups of this machine; 0 for no wait."""
 
 
 def load_settler(file: Path) -> SettlerConfig:

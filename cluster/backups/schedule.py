@@ -24,6 +24,7 @@ from quorumbook.cluster.backups.priority import lower_priority
 from quorumbook.cluster.backups.store import Backup, Store
 from quorumbook.cluster.backups.web_tables import copy_tables
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.service.backup_progress import BackupProgress, read_progress, write_progress
 from quorumbook.node.audit.archive import back_up_live
 
 LATE_SECONDS: Final = 120.0
@@ -34,6 +35,7 @@ _AGAIN_SECONDS: Final = 3_600.0
 """After which a backup that lacks the database is repeated."""
 _RETRY_SECONDS_MAX: Final = 300.0
 _STOP_SECONDS: Final = 10.0
+_REPORT_SECONDS: Final = 0.25
 _log = structlog.get_logger()
 
 
@@ -61,6 +63,9 @@ class Schedule:
     ) -> None:
         """Use the folder `work`. `check_node` raises unless the node follows its cluster."""
         self._node = node
+        self._work = work
+        self._reported = read_progress(work)
+        self._reported_copy_at = 0.0
         self._scratch = work / "scratch"
         self._store = store
         self._database = database
@@ -92,7 +97,8 @@ class Schedule:
             self.jobs.append(Job("database", self._copy_tables, periods.database, periods.database))
         self._backup_job = Job("backup", self._back_up_if_due, look_seconds, _RETRY_SECONDS_MAX)
         self._expiry_job = Job("expiry", self._expire, look_seconds, _RETRY_SECONDS_MAX)
-        self.jobs.extend([self._backup_job, self._expiry_job])
+        self._report_job = Job("report", self._report, _REPORT_SECONDS, 1)
+        self.jobs.extend([self._backup_job, self._expiry_job, self._report_job])
         shutil.rmtree(self._scratch, ignore_errors=True)
         self._scratch.mkdir(mode=0o700)
 
@@ -174,8 +180,9 @@ class Schedule:
         if job is self._backup_job:  # The others are short, and must keep up with a busy node.
             lower_priority()
         retry_seconds = 0.5
+        needs_store = job not in (self._log_job, self._hold_job, self._report_job)
         while True:
-            if job not in (self._log_job, self._hold_job) and not self.log.is_same_log:
+            if needs_store and not self.log.is_same_log:
                 pause = 0.1
             elif job.run():
                 pause, retry_seconds = job.seconds, 0.5
@@ -189,6 +196,20 @@ class Schedule:
     def _copy_log(self) -> None:
         self.log.copy()
         self._check_node()
+
+    def _report(self) -> None:
+        """Write down for the settlers how far a restore would reach."""
+        before, copy_at = self._reported, self._log_job.done_at
+        index = self.log.last_index  # First: a gap may come between this and the next lines.
+        has_backup = math.isfinite(self.backup_age_seconds) and self._reaches_log()
+        if not (has_backup and self.log.is_same_log):
+            index, copy_at = 0, self._reported_copy_at
+        is_newer = copy_at != self._reported_copy_at
+        copied_ns = time.time_ns() if before is None or is_newer else before.copied_ns
+        progress = BackupProgress(index, copied_ns, self.trouble())
+        if progress != before:
+            write_progress(self._work, progress)
+        self._reported, self._reported_copy_at = progress, copy_at
 
     def _copy_tables(self) -> None:
         assert self._database is not None

@@ -1,6 +1,7 @@
-"""`quorumbook backup run`, `list` and `try`: scheduled backups in a folder or in S3."""
+"""`quorumbook backup run`, `list`, `try` and `skip-wait`: scheduled backups in a store."""
 
 import asyncio
+import time
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
@@ -24,10 +25,11 @@ from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.local.deployment import Deployment, open_deployment
-from quorumbook.cluster.local.ownership import keep_owner_of_store
+from quorumbook.cluster.local.ownership import keep_owner, keep_owner_of_store
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.progress import Progress
 from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.service import backup_progress
 
 if TYPE_CHECKING:
     from quorumbook.cluster.backups.schedule import Schedule
@@ -88,7 +90,7 @@ def run(  # noqa: PLR0913 - one argument for each option
         periods = Periods(every, keep, log_every, database_every)
         opened = open_store(store)
         keep_owner_of_store(Path(store), node)
-        with work_folder(node / "backup") as work:
+        with work_folder(node / backup_progress.FOLDER) as work:
             check = partial(require_current, deployment, number)
             schedule = Schedule(node, work, opened, database, periods, check)
             if once:
@@ -202,4 +204,34 @@ def try_backup(store: str, *, scratch: Path | None) -> Result:
     )
 
 
-COMMANDS: Final = (run, list_backups, try_backup)
+@click.command("skip-wait", short_help="let settlement go on while backups fail")
+@click.option("--for", "seconds", type=Period(), help="For how long. By default an hour.")
+@click.option("--end", is_flag=True, help="Wait for the backups again.")
+@data_option
+@prints_result
+def skip_wait(*, seconds: float | None, end: bool, data: Path) -> Result:
+    """Let the settlers of this machine sign batches that the backups lack, for some time.
+
+    Run it on each machine with `backup run`. If all nodes are lost before the backups work again,
+    the exchange cannot go on with its vault.
+
+    Example: quorumbook backup skip-wait --for 2h
+    """
+    if end and seconds is not None:
+        raise click.UsageError("--end contradicts --for")
+    until_ns = 0 if end else int(time.time() + (seconds or 3_600)) * 10**9
+    with backup_failures_explained():
+        folders = backup_progress.backup_folders(data)
+        if not folders:
+            raise DeploymentError(
+                f"`backup run` has never run in {data}, so no settler waits here: run this on the "
+                "machines that make backups"
+            )
+        for folder in folders:
+            keep_owner(folder.parent)
+            backup_progress.skip_wait(folder, until_ns)
+    effect = "wait for backups again" if end else f"skip the wait until {at_text(until_ns)}"
+    return Result({"until_ns": until_ns}, f"the settlers of this machine {effect}")
+
+
+COMMANDS: Final = (run, list_backups, try_backup, skip_wait)

@@ -50,7 +50,7 @@ from quorumbook.cluster.settlement.bound_vault import (
 )
 from quorumbook.cluster.venue.clients import read, trade
 from quorumbook.config import Endpoint
-from quorumbook.config.settler import EVERY_MS
+from quorumbook.config.settler import BACKUP_WAIT_MINUTES, EVERY_MS
 from quorumbook.contracts.artefacts import DEFAULT_VERSION
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit
@@ -75,6 +75,7 @@ sender = "file:gas.key"
 ledger = "ledger"
 every_ms = {}
 http_port = {}
+backup_wait_minutes = {}
 [chain]
 depth = "{}"
 urls = ["{}"]
@@ -311,7 +312,8 @@ def _prepare_settler(deployment: Deployment, number: int, vault: BoundVault) -> 
         every_ms, depth = (_DEVELOPMENT_MS, "safe") if vault.usdc else (EVERY_MS, "finalized")
         place = (vault.url, vault.chain_id, vault.vault)
         port = _metrics_port(deployment, number)
-        replace(file, _SETTLER.format(number, every_ms, port, depth, *place).encode())
+        text = _SETTLER.format(number, every_ms, port, BACKUP_WAIT_MINUTES, depth, *place)
+        replace(file, text.encode())
     return ensure_key(folder / "settler.key")
 
 

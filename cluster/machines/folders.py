@@ -190,7 +190,9 @@ class Folders:
         nodes: dict[str, int] = {}
         for member in self.deployment.members:
             nodes.setdefault(member.host, member.number)
-        for host, number in list(nodes.items())[:_BACKUP_MACHINES]:
+        # Each quorum of signers must have a settler that waits for the backups of its machine.
+        majority = len(nodes) // 2 + 1 if placement.vault else 0
+        for host, number in list(nodes.items())[: max(_BACKUP_MACHINES, majority)]:
             self._add(BACKUP, host, number)
             if host != placement.recorder:
                 self._backup_settings(host)

@@ -11,6 +11,7 @@ from quorumbook.cluster.local.deployment import Deployment
 from quorumbook.cluster.machines.placement import PROMETHEUS_PORT, Placement, Vault
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.config import Endpoint
+from quorumbook.config.settler import BACKUP_WAIT_MINUTES
 
 
 def web_settings(
@@ -44,6 +45,7 @@ def settler_settings(number: int, metrics_port: int, vault: Vault) -> str:
         "sender": "file:gas.key",
         "ledger": "ledger",
         "http_port": metrics_port,
+        "backup_wait_minutes": BACKUP_WAIT_MINUTES,
     }
     chain = {"urls": vault.urls, "chain_id": vault.chain_id, "vault": vault.address}
     return _toml("vault-deployment.md", values, chain)

@@ -71,6 +71,32 @@ class BatchNotSavedAlarm(Alarm):
         )
 
 
+class BackupsBehindAlarm(Alarm):
+    """A batch is not signed, because the backups lack it."""
+
+    name = "backups_behind"
+    is_certain = True
+
+    def __init__(self, sequence: int, reason: str) -> None:
+        super().__init__(
+            f"batch {sequence} waits until the backups have it, and withdrawals wait with it: "
+            f"{reason}. Repair the backups, or run `quorumbook backup skip-wait` on this machine"
+        )
+
+
+class AheadOfBackupsAlarm(Alarm):
+    """A batch was signed although the backups lack it."""
+
+    name = "ahead_of_backups"
+    is_certain = True
+
+    def __init__(self, reason: str) -> None:
+        super().__init__(
+            f"this settler has stopped waiting for the backups: {reason}. Repair them now. If all "
+            "nodes are lost before that, the exchange cannot go on with this vault"
+        )
+
+
 class VaultRefusesAlarm(Alarm):
     """The vault would revert on a batch that enough replicas have signed."""
 

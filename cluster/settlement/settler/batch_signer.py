@@ -12,6 +12,7 @@ from quorumbook.cluster.chain.vault_chain import (
 )
 from quorumbook.cluster.chain.vault_versions import contract_of
 from quorumbook.cluster.settlement.alarms import NoSignerAlarm
+from quorumbook.cluster.settlement.settler.backup_wait import BackupWait
 from quorumbook.cluster.settlement.settler.lateness import Lateness
 from quorumbook.cluster.settlement.settler.venue_client import VenueClient
 from quorumbook.cluster.settlement.settler.verifier import VerifiedBatch, Verifier
@@ -23,9 +24,14 @@ class BatchSigner:
     """Adds this replica's signature to every batch that the vault has not settled."""
 
     def __init__(
-        self, chain: Chain, exchange: VenueClient, verifier: Verifier, keys: Sequence[Signer]
+        self,
+        chain: Chain,
+        exchange: VenueClient,
+        verifier: Verifier,
+        keys: Sequence[Signer],
+        backups: BackupWait | None = None,
     ) -> None:
-        """Sign the batches that `verifier` has verified.
+        """Sign the batches that `verifier` has verified, once `backups` allows it.
 
         The vault accepts one of `keys` now. There are two keys around a rotation.
         """
@@ -33,6 +39,7 @@ class BatchSigner:
         self._exchange: Final = exchange
         self._verifier: Final = verifier
         self._keys: Final = keys
+        self._backups: Final = backups
         self._key = keys[0]
         self._terms: VaultSettings | None = None
         self._key_set = 0
@@ -56,6 +63,8 @@ class BatchSigner:
         clock = asyncio.get_running_loop().time
         self.unposted.update(waiting, clock(), "a majority of settlers has not seen it there")
         self.open_bytes = state.gas if contract_of(state.version).has_root else 0
+        if self._backups is not None:
+            self._backups.pass_to(state.posted)
         await self._verifier.follow(state)
         if withheld or self._verifier.sequence <= state.posted:
             return
@@ -67,6 +76,8 @@ class BatchSigner:
             batch = await self._exchange.batch(sequence)
             judged = self._verifier.verified.get(sequence)
             if batch is not None and judged is not None:
+                if self._backups is not None and not self._backups.allows(batch.record):
+                    return
                 await self._sign(state, batch, judged)
             self.signed = sequence
 

@@ -12,6 +12,7 @@ from quorumbook.client.transport.known_nodes import KnownNodes
 from quorumbook.cluster.chain.web3_chain import Settings, Web3Chain
 from quorumbook.cluster.local.deployment import GENESIS_CLUSTER_ID
 from quorumbook.cluster.service.running import until_stopped
+from quorumbook.cluster.settlement.settler.backup_wait import BackupWait
 from quorumbook.cluster.settlement.settler.batch_files import BatchFiles
 from quorumbook.cluster.settlement.settler.metrics import GasPrice, SettlerMetrics
 from quorumbook.cluster.settlement.settler.root_verifier import Resources
@@ -37,6 +38,7 @@ async def run(config: SettlerConfig) -> None:
         announcements = Path(config.announcements)
         # In a thread, so that sessions and health checks go on during a large batch.
         resources = Resources(BatchFiles(Path(config.batches)), asyncio.to_thread)
+        wait_s = 60 * config.backup_wait_minutes
         settler = Settler(
             chain,
             exchange,
@@ -46,6 +48,7 @@ async def run(config: SettlerConfig) -> None:
             ledger,
             announcements,
             resources=resources,
+            backups=BackupWait(Path(node.data).parent, wait_s) if wait_s else None,
         )
         price = GasPrice(lambda: chain.gas_price, config.chain.fee_max)
         metrics = SettlerMetrics(settler, _cluster_id(Path(node.data)), price)

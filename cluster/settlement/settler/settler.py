@@ -13,6 +13,7 @@ from quorumbook.cluster.chain.recent_chain import RecentChain
 from quorumbook.cluster.chain.vault_chain import Chain, ChainError, Depth
 from quorumbook.cluster.settlement.alarms import Alarm
 from quorumbook.cluster.settlement.settler.any_verifier import AnyVerifier
+from quorumbook.cluster.settlement.settler.backup_wait import BackupWait
 from quorumbook.cluster.settlement.settler.batch_signer import BatchSigner
 from quorumbook.cluster.settlement.settler.batch_submitter import BatchSubmitter
 from quorumbook.cluster.settlement.settler.chain_watcher import ChainWatcher
@@ -43,7 +44,7 @@ class PollIntervals(msgspec.Struct, frozen=True):
 
 
 class Settler:
-    """Runs five tasks beside one node, each at its own interval.
+    """Runs its tasks beside one node, each at its own interval.
 
     So a dead chain node delays no signature. Each task checks the current state and does what is
     missing. It saves a batch before it signs it, so it may be killed at any time.
@@ -60,17 +61,20 @@ class Settler:
         announcements: Path | None = None,
         *,
         resources: Resources | None = None,
+        backups: BackupWait | None = None,
     ) -> None:
         """Sign with the one of `keys` that the vault accepts now.
 
         Report entries once they are `depth`. `ledger` is a file that may be lost: it makes the next
         start faster. `announcements` is the file with the proposals of signers that are expected.
-        Version 3 of the vault uses `resources` in place of `ledger`.
+        Version 3 of the vault uses `resources` in place of `ledger`. With `backups`, a batch is
+        signed once they have it.
         """
         self._pace: Final = pace or PollIntervals()
         chain = self._chain = RecentChain(chain)
         self.verifier: Final = AnyVerifier(chain, exchange, ledger, resources)
-        self.signer: Final = BatchSigner(chain, exchange, self.verifier, keys)
+        self.signer: Final = BatchSigner(chain, exchange, self.verifier, keys, backups)
+        self._backups: Final = backups
         self.watcher: Final = ChainWatcher(chain, exchange, self.verifier, depth)
         addresses = [key.address for key in keys]
         self.submitter: Final = BatchSubmitter(
@@ -99,6 +103,8 @@ class Settler:
             group.create_task(self._repeat("prove", self._prove, self._pace.every_s))
             # A task of its own: neither another alarm nor a node that is down may hide this one.
             group.create_task(self._repeat("keys", self._rotations.step, self._pace.every_s_max))
+            if self._backups is not None:  # An alarm of "sign" would slow the signatures.
+                group.create_task(self._repeat("backups", self._backups.step, node_s))
 
     async def _watch(self) -> None:
         self._chain.clear()  # The other tasks use what is read now.
