@@ -86,12 +86,14 @@ def program_series(folder: Path) -> list[Series]:
     """Return what the other long-running programs expose as they start."""
     unused: Any = None
     markets = read_markets_file(ROOT / "config" / "examples" / "markets.toml")
+    schedule = Schedule(folder, folder, unused, None, Periods())
+    schedule._backup_age.look([("first", 0)])  # Without a backup, there is no age to expose.
     collectors: list[Any] = [
         Scheduler(markets, unused, unused),
         ResolverMetrics(ResolverStatus()),
         MakerMetrics(MakerStatus()),
         ClaimerMetrics(ClaimerStatus(), Budget(folder / "budget.json", 1)),
-        BackupMetrics(Schedule(folder, folder, unused, None, Periods())),
+        BackupMetrics(schedule),
         Readings(AgentServer(Exchange(unused, None)), is_ready=False),
     ]
     return [one for found in collectors for one in parse(generate_latest(found).decode())]
