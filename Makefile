@@ -9,7 +9,7 @@ COMPILED := $(shell find node/domain node/engine node/protocol node/consensus no
 # Processes start often here, and sooner with the bytecode of those before.
 export PYTHONDONTWRITEBYTECODE :=
 
-.PHONY: build run quick test test-slow test-pure coverage mutation lint types imports docs bench chaos soak format clean
+.PHONY: build run quick test test-slow test-long test-pure coverage mutation lint types imports docs bench chaos soak format clean
 build: $(VENV)/.installed $(VENV)/.test
 
 # The example exchange. ONCE=1 ends after the report, with code 0 only if every claim in it held; FLOW=file replays a recorded flow.
@@ -17,19 +17,24 @@ run: $(VENV)/.installed
 	$(BIN)/quorumbook demo $(if $(FLOW),--flow '$(FLOW)') $(if $(ONCE),--once)
 
 # The `ci` profile draws the same examples each time; run pytest itself, or HYPOTHESIS_PROFILE=soak, to look further.
-test test-slow test-pure coverage: export HYPOTHESIS_PROFILE ?= ci
+test test-slow test-long test-pure coverage: export HYPOTHESIS_PROFILE ?= ci
 # A worker for each core, and two more, as many tests wait; tests/conftest.py says what stays together.
 WORKERS ?= $(shell echo $$(($$(nproc) + 2)))
 PYTEST := $(BIN)/python -m pytest -n $(WORKERS) --dist loadgroup --no-loadscope-reorder
 test: build
 	$(PYTEST) -m 'not slow and not soak' --durations 15 $(TESTS)
 
-# Long fault runs, installations and the contracts' own tests. `.ci/run` calls it.
+# Long fault runs, installations and the contracts' own tests.
 # It names their files, because collecting all tests takes 20 seconds. The contracts' tests are first: they take longest.
 SLOW_FILES = grep -rl --include 'test_*.py' 'mark\.slow'
 test-slow: build
 	$(PYTEST) -m 'slow and not soak' --durations 15 \
 	  $(or $(TESTS),$(shell $(SLOW_FILES) tests/contracts | sort; $(SLOW_FILES) --exclude-dir contracts tests | sort))
+
+# The `slow` and `soak` tests. With LIMIT=SECONDS, those that tests/selection.py chooses for this time.
+test-long: build
+	files=$$($(BIN)/python -m tests.selection --workers $(WORKERS) $(LIMIT)) && \
+	  $(PYTEST) -m 'slow or soak' --durations 15 $$files
 
 # The tests that need no process, socket or chain. The engine's properties alone would take a minute.
 quick: build
