@@ -82,6 +82,25 @@ async def reconcile_venue(chain: Chain, exchange: VenueClient) -> list[Differenc
     return compare_venue(judge.ledger, books)
 
 
+async def compare_with_published(chain: Chain, exchange: VenueClient) -> list[Difference]:
+    """Compare the venue's accounts with the vault's batches, of which the venue lacks some."""
+    last = (await chain.progress("latest")).sequence
+    state, books = await exchange.state(), await exchange.books()
+    if state is None:
+        return []
+    judge = AnyVerifier(chain, exchange)
+    # Batches that the node has deleted are read from the chain, and checked against their roots.
+    await judge.follow(state._replace(sequence=last, posted=last, final=last, oldest=last + 1))
+    ledger = judge.ledger
+    assert ledger is not None
+    if state.inbox_cursor > ledger.inbox_count:
+        await take_entries(chain, ledger, state.inbox_cursor, state.inbox_hash)
+    unknown = range(len(books.holders) + 1, len(ledger.owners) + 1)
+    lost = [Difference("venue", one, CASH, ledger.balances.get(CASH, one), 0) for one in unknown]
+    found = [*compare_venue(ledger, books), *lost]
+    return sorted(one for one in found if one.account and one.by_batches != one.found)
+
+
 async def _follow_to(judge: AnyVerifier, state: VaultRecord, exchange: VenueClient) -> None:
     """Verify up to the last batch of `state`, though the node deletes final ones meanwhile."""
     await judge.follow(state)

@@ -30,6 +30,12 @@ if TYPE_CHECKING:
     from quorumbook.cluster.chain.vault_chain import Chain
     from quorumbook.cluster.settlement.settler.venue_client import VenueClient
 
+_VAULT_IS_AHEAD: Final = (
+    "`by_batches` is the vault's balance; asset 0 is cash in micro-USDC, others are lots of a "
+    "market. After a restore, follow docs/on-call/restore.md. Otherwise a quorum's keys are "
+    "stolen: have the vault's guardian run `quorumbook settlement guardian pause` at once"
+)
+
 
 @click.command("run", short_help="run a settler")
 @config_option
@@ -237,22 +243,28 @@ def proof(*, account: str, block: int, access: Access) -> Result:
 def reconcile(*, file: Path) -> Result:
     """Compare the balances of all accounts in the vault, in its batches and at the venue.
 
-    Exits with code 1 if anything differs.
+    Exits with code 1 if anything differs. If the vault has batches that the venue lacks, as after a
+    restore, it shows the balances that differ from the vault's.
 
     Example: quorumbook settlement reconcile --config settler.toml
     """
 
-    async def work(chain: "Chain", exchange: "VenueClient") -> list[dict[str, object]]:
-        from quorumbook.cluster.settlement.reconciling import reconcile_vault, reconcile_venue
+    async def work(chain: "Chain", exchange: "VenueClient") -> Result:
+        from quorumbook.cluster.settlement import reconciling
+        from quorumbook.cluster.settlement.restored import unknown_batch
 
-        found = await reconcile_vault(chain) + await reconcile_venue(chain, exchange)
-        return [one._asdict() for one in found]
+        found, notes = await reconciling.reconcile_vault(chain), []
+        if unknown := await unknown_batch(chain, exchange):
+            found += await reconciling.compare_with_published(chain, exchange)
+            notes.append(f"{unknown}. {_VAULT_IS_AHEAD}")
+        else:
+            found += await reconciling.reconcile_venue(chain, exchange)
+        if not found and not notes:
+            return Result([], "the vault, its batches and the venue agree on every account")
+        table = Table(reconciling.Difference._fields, found, "differences")
+        return Result([one._asdict() for one in found], table, *notes, failed=True)
 
-    found = with_chain(file, work)
-    if not found:
-        return Result([], "the vault, its batches and the venue agree on every account")
-    rows = [tuple(one.values()) for one in found]
-    return Result(found, Table(tuple(found[0]), rows, "differences"), failed=True)
+    return with_chain(file, work)
 
 
 COMMANDS: Final = (run, bind, status, batches, resubmit, proof, reconcile)
