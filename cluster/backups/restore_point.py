@@ -26,6 +26,11 @@ class RestorePoint(msgspec.Struct, frozen=True):
     chain_digest: str
     state_digest: str
     ledger_digest: str
+    is_halted: bool = False
+    """The restore has halted the exchange, and nobody has resumed it from this folder yet.
+
+    The digests are those before the halt.
+    """
 
 
 def write_point(folder: Path, point: RestorePoint) -> None:

@@ -139,8 +139,13 @@ def give_state(
     reached: Reached,
     scratch: Path,
     secrets: dict[Path, bytes],
+    *,
+    halted: bool = False,
 ) -> RestorePoint:
-    """Turn the cluster in `root`, which never ran, into the restored one."""
+    """Turn the cluster in `root`, which never ran, into the restored one.
+
+    One with a vault is always halted: the vault may have paid what this state does not know.
+    """
     state, identity = reached.state, store.identity()
     genesis = state.genesis.encode()
     if any((node / _GENESIS).read_bytes() == genesis for node in nodes):
@@ -151,7 +156,10 @@ def give_state(
     last_stamp_ns = 0
     with suppress(*DAMAGE):
         last_stamp_ns = store.last_stamp_ns()
-    digests = state.write_nodes(nodes, scratch)
+    digests, halted = state.digests(), halted or state.has_vault
+    if halted:
+        state.halt()
+    state.write_nodes(nodes, scratch)
     copies = sorted(root.rglob(_GENESIS))
     for file in copies:
         replace(file, genesis)
@@ -172,6 +180,7 @@ def give_state(
         digests.chain.hex(),
         digests.state.hex(),
         digests.ledger.hex(),
+        halted,
     )
     # Into the folder of each machine too: `restore-database` may run on any of them.
     for folder in {*nodes, *(file.parents[1] for file in copies), root}:

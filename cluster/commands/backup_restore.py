@@ -2,7 +2,7 @@
 
 from contextlib import closing
 from pathlib import Path
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING, Final, NamedTuple
 
 import click
 import msgspec
@@ -20,7 +20,7 @@ from quorumbook.cluster.commands.options.backup_options import (
 )
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.local.deployment import DEFAULT_BASE_PORT, Plan
+from quorumbook.cluster.local.deployment import DEFAULT_BASE_PORT, Plan, holds_cluster
 from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.local.ownership import keep_owner
 from quorumbook.cluster.output.failure import DeploymentError
@@ -38,6 +38,16 @@ _NEVER_IN_BACKUPS: Final = {
 }
 
 
+class _NewCluster(NamedTuple):
+    """The options of a restore to a point."""
+
+    index: int | None
+    time_ns: int | None
+    secrets: Path | None
+    halted: bool
+    base_port: int | None
+
+
 @click.command("restore", short_help="restore one node, or a new cluster at a point in time")
 @click.argument("backup")
 @click.argument("target", type=click.Path(file_okay=False, path_type=Path))
@@ -53,6 +63,8 @@ _NEVER_IN_BACKUPS: Final = {
     type=click.Path(exists=True, file_okay=False, path_type=Path),
     help="A copy of the old cluster's folder, whose keys the new cluster gets.",
 )
+@click.option("--halted", is_flag=True, help="Start halted. With a vault, the cluster always does.")
+@click.option("--base-port", type=int, help="For an empty TARGET: as with `quorumbook up`.")
 @scratch_option
 @prints_result
 def restore(
@@ -63,6 +75,8 @@ def restore(
     to_index: int | None,
     to_time: int | None,
     secrets: Path | None,
+    halted: bool,
+    base_port: int | None,
     scratch: Path | None,
 ) -> Result:
     """Verify BACKUP and restore it to the data directory TARGET, which must be empty or missing.
@@ -82,13 +96,18 @@ def restore(
     points = [latest, to_index is not None, to_time is not None].count(True)
     if points > 1:
         raise click.UsageError("choose one of --latest, --to-index and --to-time")
-    if secrets is not None and not points:
-        raise click.UsageError("--secrets needs --latest, --to-index or --to-time")
+    given = {"--secrets": secrets, "--halted": halted or None, "--base-port": base_port}
+    for name, value in given.items():
+        if value is not None and not points:
+            raise click.UsageError(f"{name} needs --latest, --to-index or --to-time")
+    if base_port is not None and holds_cluster(target):
+        raise click.UsageError(f"{target} has its ports already: leave --base-port out")
     if not is_address(backup) and not Path(backup).is_dir():
         raise click.BadParameter(f"there is no directory {backup!r}", param_hint="'BACKUP'")
     with backup_failures_explained():
         if points:
-            return _restore_cluster(backup, target, to_index, to_time, secrets, scratch)
+            options = _NewCluster(to_index, to_time, secrets, halted, base_port)
+            return _restore_cluster(backup, target, options, scratch)
         return _restore_node(backup, target, scratch)
 
 
@@ -137,31 +156,31 @@ def backup_result(
 def _restore_cluster(
     address: str,
     target: Path,
-    index: int | None,
-    time_ns: int | None,
-    secrets: Path | None,
+    options: _NewCluster,
     scratch: Path | None,
 ) -> Result:
     from quorumbook.cluster.backups import restoring
 
+    index, time_ns, secrets, halted, base_port = options
+    plan = Plan(3, DEFAULT_BASE_PORT if base_port is None else base_port, "default")
     store = open_store(address)
     keys = restoring.read_secrets(secrets) if secrets is not None else {}
     restoring.require_same_server_key(target, keys)
     with (
         locked(target),
         scratch_folder(scratch) as folder,
-        restoring.new_cluster(target, Plan(3, DEFAULT_BASE_PORT, "default")) as nodes,
+        restoring.new_cluster(target, plan) as nodes,
         Progress() as progress,
     ):
         reached = restoring.replay_to(store, folder, progress, warn, index=index, time_ns=time_ns)
         progress("writing the nodes' folders")
-        point = restoring.give_state(target, nodes, store, reached, folder, keys)
+        point = restoring.give_state(target, nodes, store, reached, folder, keys, halted=halted)
     steps = [
         "make sure that no node, settler or web process of the old cluster runs",
         *([] if keys else [f"copy operator.key and the other keys into {target}"]),
         f"quorumbook backup restore-database {store.address} --data {target}",
-        "start the nodes; with a vault, run `quorumbook pause halted` before anybody can connect",
-        "give `backup run` a new folder or prefix",
+        "start all programs, and give `backup run` a new folder or prefix",
+        *(["the exchange is halted: `quorumbook pause none` resumes it"] * point.is_halted),
     ]
     return Result(
         {"directory": str(target), "nodes": len(nodes), **msgspec.to_builtins(point)},

@@ -10,6 +10,7 @@ from quorumbook.cluster.commands.options.market_names import MARKET
 from quorumbook.cluster.commands.options.subjects import account_number
 from quorumbook.cluster.commands.options.values import NUMBER
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.commands.resuming import note_resumed, require_agreement
 from quorumbook.cluster.commands.venue_access import trade
 from quorumbook.node.domain.terms import PauseLevel, PauseScope
 
@@ -21,6 +22,11 @@ LEVELS = {level.name.lower().replace("_", "-"): level for level in PauseLevel}
 @click.option("--event", type=NUMBER, help="Pause the markets of this event.")
 @click.option("--market", type=MARKET, help="Pause this market.")
 @click.option("--account", help="Pause commands from this account, by name or number.")
+@click.option(
+    "--rpc",
+    envvar="QUORUMBOOK_RPC",
+    help="After a restore: URL of a chain node. Default: the one that the folder has on record.",
+)
 @data_option
 @prints_result
 def command(
@@ -29,12 +35,15 @@ def command(
     event: int | None,
     market: int | None,
     account: str | None,
+    rpc: str | None,
     data: Path,
 ) -> Result:
     """Pause trading in the venue, or in one event, market or account. LEVEL `none` ends the pause.
 
     post-only accepts only orders that rest in the book, cancel-only accepts only cancels, halted
     accepts nothing. If several pauses cover an order, the strictest one applies.
+
+    A restored exchange is compared with its vault first, and stays halted if they differ.
 
     Example: quorumbook pause cancel-only --market 1
     """
@@ -53,8 +62,16 @@ def command(
     async def work(client: Client) -> Reply:
         return await client.admin.pause(scope, LEVELS[level], subject)
 
+    resumes = scope is PauseScope.VENUE and LEVELS[level] is not PauseLevel.HALTED
+    agrees = resumes and require_agreement(data, rpc)
     index = trade(data, work).log_index
+    if resumes:
+        note_resumed(data)
     what = scope.name.lower() + (f" {subject}" if subject else "")
     effect = "the pause has ended" if level == "none" else f"paused, {level}"
     words = {"scope": scope.name.lower(), "subject": subject, "level": level}
-    return Result({**words, "log_index": index}, f"{what}: {effect} as of log index {index}")
+    return Result(
+        {**words, "log_index": index},
+        *(["the restored exchange has every batch of the vault"] * agrees),
+        f"{what}: {effect} as of log index {index}",
+    )

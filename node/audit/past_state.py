@@ -9,7 +9,15 @@ from quorumbook.node.audit.directory import AuditError
 from quorumbook.node.audit.replay import GROUP_KIND, StateDigests, whole_checkpoint
 from quorumbook.node.consensus.journal.journal import Journal
 from quorumbook.node.consensus.journal.journal_recovery import JournalEntry
+from quorumbook.node.domain import terms
 from quorumbook.node.domain.groups import GROUP_COUNT, GROUP_STAMP
+from quorumbook.node.engine.records.timer import FAILOVER_PAUSE_END
+from quorumbook.node.engine.risk.trading_pauses import (
+    VENUE,
+    cancel_on_pause,
+    change_level,
+    pause_of,
+)
 from quorumbook.node.engine.snapshot.format import NewerRulesError
 from quorumbook.node.engine.venue import Venue, restore
 from quorumbook.node.storage import durable
@@ -75,6 +83,26 @@ class PastState:
     def stamp_ns(self) -> int:
         """Return the log's time in the last entry with commands."""
         return self._venue.stamp_ns
+
+    @property
+    def has_vault(self) -> bool:
+        """Return whether the venue is bound to a vault."""
+        return self._venue.state.vault is not None
+
+    def halt(self) -> None:
+        """Halt the venue for a new cluster; no entry of the old log may follow.
+
+        Unlike an operator's pause, this publishes no event. No log entry would have it, so every
+        reader of the streams would find a gap.
+        """
+        state = self._venue.state
+        state.touch(state.venue_page)
+        state.timers.set(FAILOVER_PAUSE_END, VENUE, 0)  # It would end the halt.
+        pause = pause_of(state, terms.PAUSE_VENUE, VENUE)
+        if pause.level != terms.PAUSE_HALTED:
+            state.touch(pause.page)
+            change_level(state, pause, terms.PAUSE_HALTED)
+            cancel_on_pause(state, terms.PAUSE_VENUE, VENUE)
 
     def apply(self, entry: JournalEntry) -> bytes | None:
         """Apply the next entry. Return its events, or None for an entry without commands."""

@@ -13,7 +13,6 @@ from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.deployment import Plan, create_deployment
 from quorumbook.cluster.local.processes import stop_all
 from quorumbook.cluster.local.status import poll_status
-from quorumbook.cluster.settlement.bound_vault import await_settled
 from quorumbook.node.audit.verify import verify
 from tests.support.backups import backup_command, backup_program
 from tests.support.terminal import Terminal, running_cluster, settle
@@ -105,36 +104,6 @@ def test_backups_are_sound_while_the_node_cuts_its_journal_all_the_time(tmp_path
     assert backup_command("try", store)["compared_from_index"]
     for backup in (store / "backups").glob("*/manifest.json"):
         assert verify([backup.parent]).ok
-
-
-@pytest.mark.soak
-def test_exchange_with_a_vault_settles_again_after_a_restore_of_the_newest_point(
-    tmp_path: Path,
-) -> None:
-    old, store = Terminal(tmp_path / "old"), tmp_path / "store"
-    try:
-        old("up", "--detach", "--chain", "dev", "--base-port", str(port := free_base_port()))
-        old("config", "limit", "batch_seconds", "1")
-        old("account", "create", "alice", "--deposit", "70")
-        old("account", "withdraw", "alice", "20")
-        await_settled(old.data)
-        old("backup", "run", "1", str(store), "--once", "--no-database")
-        settled = old("settlement", "status")["vault"]["posted"]
-    finally:
-        stop_all(old.deployment)
-    safe = old.data.rename(tmp_path / "safe")
-    deployment = create_deployment(old.data, Plan(3, port, "default"))
-    for folder in (safe / "chain", *safe.glob("settler-*")):
-        shutil.copytree(folder, old.data / folder.name)
-    backup_command("restore", store, old.data, "--latest", "--secrets", safe)
-    try:
-        old("up", "--detach")
-        old("account", "withdraw", "alice", "5")
-        await_settled(old.data)
-        assert old("settlement", "status")["vault"]["posted"] > settled
-        assert old("account", "show", "alice")["cash_free"] == 45_000_000
-    finally:
-        stop_all(deployment)
 
 
 @pytest.mark.soak

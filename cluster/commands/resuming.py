@@ -1,0 +1,81 @@
+"""The check with which `quorumbook pause` ends the halt of a restored exchange."""
+
+from contextlib import suppress
+from pathlib import Path
+
+import msgspec
+
+from quorumbook.client import Client
+from quorumbook.client.record_types.vault_records import VaultRecord
+from quorumbook.cluster.backups.restore_point import read_point, write_point
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.venue_access import read
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.settlement.bound_vault import bound_vault
+from quorumbook.config.settler import is_http_address
+from quorumbook.node.domain.terms import PauseLevel, PauseScope
+
+_TRIES = 3
+
+
+def require_agreement(data: Path, rpc: str | None) -> bool:
+    """End the program unless a restored exchange that is still halted agrees with its vault.
+
+    Return whether there was one to compare.
+    """
+
+    async def work(client: Client) -> bool:
+        state = await client.vault.state(linearizable=True)
+        halt = (PauseScope.VENUE, 0, PauseLevel.HALTED)
+        if state is None or halt not in await client.queries.pauses():
+            return False
+        await _compare(client, state, _chain_nodes(data, rpc))
+        return True
+
+    with failures_explained():
+        point = read_point(data)
+    return point is not None and point.is_halted and read(data, work)
+
+
+def note_resumed(data: Path) -> None:
+    """Let later halts end without the chain. If the folder is read-only, they are checked too."""
+    point = read_point(data)
+    if point is not None and point.is_halted:
+        with suppress(OSError):
+            write_point(data, msgspec.structs.replace(point, is_halted=False))
+
+
+def _chain_nodes(data: Path, rpc: str | None) -> tuple[str, ...]:
+    bound = bound_vault(data)
+    urls = tuple((rpc or (bound.url if bound else "")).split())
+    if not urls or not all(map(is_http_address, urls)):
+        raise DeploymentError(
+            "a restored exchange is compared with its vault before it resumes: give the http:// "
+            "or https:// URL of a chain node with --rpc or in QUORUMBOOK_RPC"
+        )
+    return urls
+
+
+async def _compare(client: Client, state: VaultRecord, urls: tuple[str, ...]) -> None:
+    from quorumbook.cluster.chain.vault_chain import ChainError
+    from quorumbook.cluster.chain.web3_chain import Settings, Web3Chain
+    from quorumbook.cluster.settlement.alarms import Alarm
+    from quorumbook.cluster.settlement.restored import compare_with_vault
+
+    chain = Web3Chain(
+        Settings(
+            urls=urls, chain_id=state.chain_id, vault=state.address, tries=_TRIES, may_scan=True
+        )
+    )
+    try:
+        unknown = await compare_with_vault(chain, client.vault)
+    except (Alarm, ChainError) as error:
+        raise DeploymentError(f"the exchange stays halted: {error}") from error
+    finally:
+        await chain.close()
+    if unknown is not None:
+        raise DeploymentError(
+            f"the exchange stays halted: {unknown}, so no trade or withdrawal could settle. "
+            "Restore a later point. `quorumbook settlement reconcile` shows the differences, and "
+            'docs/on-call/restore.md says what to do "If the vault is ahead"'
+        )
