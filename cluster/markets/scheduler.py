@@ -198,7 +198,9 @@ class Scheduler(Collector):
         if broken and start_ns - series.lead_ns > time.time_ns() + _WITHDRAW_NS:
             return True  # The source may work again before this period opens.
         obstacle = broken or await self._trials.obstacle(rule)
-        if obstacle and start_ns not in schedule.unsold:
+        if not obstacle:
+            schedule.unsold.discard(start_ns)  # The next obstacle must withdraw it again.
+        elif start_ns not in schedule.unsold:
             one = await steps.survey(client, series.event(start_ns))
             kept = [await steps.withdraw(client, found.number) for found in one.markets.values()]
             if any(kept) or not kept:

@@ -112,6 +112,21 @@ async def test_created_period_is_withdrawn_and_the_running_one_pays_half(world: 
 
 
 @with_world
+async def test_period_that_was_held_back_once_is_withdrawn_in_the_next_outage(world: World) -> None:
+    world.chain.sequencer_since = lambda _: -100
+    world.scheduler(world.file(series(CHAINLINK).replace(at(10), at(130))))
+    await world.until(10)
+    assert await world.queries.markets() == []
+    # A stale price may be renewed before the period starts.
+    world.chain.sequencer_since, world.chain.price = lambda _: -10_000, lambda _: (100, -10_000)
+    await world.until(50)
+    assert len(await world.queries.markets()) == 1
+    world.chain.sequencer_since = lambda _: 50
+    await world.until(140)
+    assert [one.state for one in await world.queries.markets()] == [MarketState.CREATED]
+
+
+@with_world
 async def test_scheduler_sells_nothing_with_a_broken_source_and_says_why(world: World) -> None:
     file = world.file(series(CHAINLINK.replace("42161", "10")))
     with pytest.raises(MarketsFileError, match="no node is of chain 10"):
