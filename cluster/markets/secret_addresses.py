@@ -11,16 +11,22 @@ SECRET_PREFIX: Final = "QUORUMBOOK_FEED_"  # noqa: S105 - the start of a variabl
 VARIABLE: Final = re.compile(rf"\{{({SECRET_PREFIX}\w+)\}}", re.ASCII)
 """Stands for a secret in an address."""
 _HIDDEN: Final = "***"
+_LOGIN: Final = re.compile(r"(https?://)[^\s/?#]*@", re.IGNORECASE)
 _ADDRESS: Final = re.compile(
-    r'(https?://)([^\s/?#]*@)?([^\s/?#]*)(\S*(?:(?: +[^\s"/?&=]+){0,8} +[^\s"/?&=]*[/?&=]\S*)*)',
+    r"(https?://[^\s/?#]*)((?:.*&[\w.%$-]+=)?"
+    r'\S*(?:(?: +[^\s"/?&=]+){0,8} +[^\s"/?&=]*[/?&=]\S*)*)',
     re.IGNORECASE,
 )
-"""An address may have spaces, as in `?q=New York&appid=…`."""
+"""An address may have spaces and quotes, as in `?q=New York&appid=…`."""
 _NAMED: Final = re.compile(
-    r"([?&;#](?:[\w.%-]*(?:key|token|secret|passw(?:or)?d|signature|credential|app_?id)"
+    r"([?&;#](?:[\w.%$-]*(?:key|token|secret|passw(?:or)?d|signature|credential|app_?id)"
     r"|auth|authorization|sig|pass|pwd|jwt)=)[^&;#]+",
     re.IGNORECASE,
 )
+_ASSET: Final = re.compile(
+    r".(?:(?:base|quote|from|to|buy|sell)_?)?token=(?:[a-z]{2,5}|0x[0-9a-f]{40})", re.IGNORECASE
+)
+"""Such a token says which price is read, so traders must see it, and an edit must be noticed."""
 _PART: Final = re.compile(r"(?<=[/=?])[\w+%~.-]{16,}", re.ASCII)
 _RUN: Final = re.compile(r"[A-Za-z0-9]{12,}")
 _READABLE: Final = re.compile(r"0x[0-9a-fA-F]{40}|(?:[A-Z]{1,15}|[a-z]*(?:[A-Z][a-z]{2,})*)\d*")
@@ -50,11 +56,13 @@ def _hidden(text: str, instead: Callable[[str], str]) -> str:
     def part(found: re.Match[str]) -> str:
         return instead(found[0]) if _looks_random(found[0]) else found[0]
 
-    def address(found: re.Match[str]) -> str:
-        rest = _NAMED.sub(rf"\1{_HIDDEN}", VARIABLE.sub(_HIDDEN, found[4]))
-        return found[1] + found[3] + _PART.sub(part, rest)
+    def named(found: re.Match[str]) -> str:
+        return found[0] if _ASSET.fullmatch(found[0]) else found[1] + _HIDDEN
 
-    return _ADDRESS.sub(address, text)
+    def address(found: re.Match[str]) -> str:
+        return found[1] + _PART.sub(part, _NAMED.sub(named, VARIABLE.sub(_HIDDEN, found[2])))
+
+    return _ADDRESS.sub(address, _LOGIN.sub(r"\1", text))
 
 
 def _looks_random(part: str) -> bool:

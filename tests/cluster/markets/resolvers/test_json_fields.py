@@ -11,7 +11,7 @@ from quorumbook.cluster.markets.resolvers.reading import (
     NotYetError,
     SourceFailedError,
 )
-from quorumbook.cluster.markets.secret_addresses import comparable, public
+from quorumbook.cluster.markets.secret_addresses import comparable, public, without_keys
 from quorumbook.cluster.markets.source import JsonAddress, parse_source
 
 AT = 1_798_812_000
@@ -98,6 +98,8 @@ def test_field_that_may_still_come_does_not_mean_a_broken_source(document: objec
         "/matches/manchester-united-v-liverpool-2030",
         "/v1/historicalPriceSeries/1798812000000000",
         "/tokens/0x6ce185860a4963106506C203335A2910413708e9",
+        "/price?token=BTC&quote_token=usdc",
+        "/price?token=0x6ce185860a4963106506C203335A2910413708e9",
     ],
 )
 def test_address_without_a_secret_stays_as_it_is(rest: str) -> None:
@@ -117,9 +119,27 @@ def test_hidden_id_of_a_match_still_tells_two_sources_apart() -> None:
         "https://a.example/Rio de Janeiro/today?key=s3cr3t",
         "https://a.example/New York/s3cr3t9f3c0a1b2c3d4e5f",
         "HTTPS://a.example/weather?appid=s3cr3t",
+        'https://a.example/rows?where=city = "New York"&key=s3cr3t',
+        "https://a.example/rows?q=a b c d e f g h i j k&$$app_token=s3cr3t",
     ],
 )
 def test_secret_is_hidden_behind_a_space_and_with_capitals(url: str) -> None:
     source = JsonAddress(url, "/p", "/is3Final9f3c0a1b2c3d")
     assert "s3cr3t" not in public(url) + source.identity + source.link
     assert comparable(f'"/p" of {url} once "{source.final}" is true') == source.identity
+
+
+@pytest.mark.parametrize("query", ["token=s3cr3t", "token=mysecret", "api_token=BTC", "key=BTC"])
+def test_only_a_ticker_or_a_contract_is_a_public_token(query: str) -> None:
+    assert public(f"https://a.example/?{query}").endswith("=***")
+
+
+def test_another_ticker_is_another_source() -> None:
+    first, second = (JsonAddress(f"{DAY}?token={one}", "/p") for one in ("BTC", "ETH"))
+    assert first.identity != second.identity
+    assert comparable(first.identity) == first.identity
+
+
+def test_password_of_a_second_address_in_a_text_is_removed() -> None:
+    text = "https://a.example/p or https://me:s3cr3t@b.example/p"
+    assert without_keys(text) == text.replace("me:s3cr3t@", "")
