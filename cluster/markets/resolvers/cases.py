@@ -46,6 +46,12 @@ class Case:
     """Whether `rule` is the one that the market was sold with."""
     has_start: bool = False
     """Whether the value at the start is shown, or will never exist."""
+    awaits_start: bool = False
+    """Whether this process ran before the start, so that it cannot have missed that value."""
+    lacks_start: bool = False
+    """Whether the source was asked from the start on, and has never had that value."""
+    had_end: bool = False
+    """Whether the source has given the value at the end while it failed for the start."""
     window_ns: int | None = None
     """The challenge window, once the market is closed."""
     shows_holds: bool = False
@@ -98,12 +104,21 @@ class Case:
     def had_value(self, error: Exception, resolution: ResolutionRecord | None) -> bool:
         """Return whether the source has named a winner, and only fails to repeat that.
 
-        Many sources forget old results. The proposal shows the winner also after a restart.
+        Many sources forget old results, and the start of a period before its end. A proposal or
+        an attestation shows the winner also after a restart, and to resolvers that came too late.
         """
         prices = [self.finding.price] if self.finding else []
-        if resolution is not None and resolution.stage != ResolutionStage.ATTESTING:
-            prices.append(resolution.price)
-        return not isinstance(error, NotYetError) and any(one != HALF for one in prices)
+        if resolution is not None:
+            prices += [one.price for one in resolution.attestations]
+            if resolution.stage != ResolutionStage.ATTESTING:
+                prices.append(resolution.price)
+        has_winner = self.had_end or any(one != HALF for one in prices)
+        return has_winner and not isinstance(error, NotYetError)
+
+    def may_have_lost_start(self, error: Exception) -> bool:
+        """Return whether a failure may mean that an address has dropped the value at the start."""
+        is_json = isinstance(source_in_use(self.rule.source), JsonAddress)
+        return is_json and not self.lacks_start and not isinstance(error, NoAccessError)
 
     def gives_up(self, error: Exception, now_ns: int) -> bool:
         """Count a reading without a value; return whether the terms now end the market.

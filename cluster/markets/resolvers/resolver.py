@@ -22,6 +22,7 @@ from quorumbook.cluster.markets.resolvers.cases import Case as Case  # noqa: PLC
 from quorumbook.cluster.markets.resolvers.findings import Finding, find_result, no_result
 from quorumbook.cluster.markets.resolvers.reading import (
     NoAccessError,
+    NoAnswerError,
     NotYetError,
     Reading,
     SourceFailedError,
@@ -197,6 +198,7 @@ class Resolver:
         early = ((rule.start_ns if needs_start else rule.end_ns) - self._clock()) / 1e9
         if early > 0:
             case.wake_ns = rule.start_ns if needs_start else rule.end_ns
+            case.awaits_start = needs_start
             if early > _TRIAL_SECONDS and (case.failure or not case.tries):
                 self._fail(case, (await self._trials.of(rule)).fault)
                 case.tries = 1
@@ -234,13 +236,17 @@ class Resolver:
         except UnresolvableError:
             if not case.rule.give_up_ns:
                 raise
+        except (NotYetError, SourceFailedError) as error:
+            is_own_trouble = isinstance(error, NoAccessError | NoAnswerError)
+            case.lacks_start = case.awaits_start and not is_own_trouble
+            raise
         case.has_start, case.failure, case.tries = True, "", 0
 
     def _show_start(self, case: Case, start: Reading) -> None:
         if self._publisher is not None and case.start is None:
             value = number_text(start.value)
             self._publisher.price_to_beat(self._client.cluster_id, case.listed, value)
-        case.start, case.has_start = start, True
+        case.start, case.has_start, case.lacks_start = start, True, False
 
     async def _resolve(self, case: Case) -> float:
         """Take the next step for a closed market. Only a new reading leads to a command."""
@@ -278,6 +284,8 @@ class Resolver:
         # rules. But who repairs a source wants it to decide.
         is_disputed = found is not None and found.stage == ResolutionStage.DISPUTED
         is_unclear = is_disputed and not repair_text(case.rule.source)
+        # The exchange itself disputes outcomes that contradict each other, and sets no hold.
+        is_unclear = is_unclear or bool(case.listed.event_record.exclusive)
         case.shows_holds = status.rules_version >= _RULES_WITH_HOLDS and not is_unclear
         case.window_ns = (terms.challenge_seconds if terms else 0) * NANOSECONDS_PER_SECOND
         case.tries = 0
@@ -313,7 +321,7 @@ class Resolver:
         rule = case.rule
         try:
             if rule.above is None:
-                self._show_start(case, await self._read(case, rule.start_ns))
+                await self._read_start_again(case)
             return find_result(rule, await self._read(case, rule.end_ns), case.start), False
         except (NotYetError, SourceFailedError) as error:
             if isinstance(error, UnresolvableError) and rule.give_up_ns:
@@ -322,6 +330,17 @@ class Resolver:
                 raise
         reason = f"the source had no valid value {span_words(rule.give_up_ns)} after the close"
         return no_result(rule, reason), True
+
+    async def _read_start_again(self, case: Case) -> None:
+        """Read the start, which the source may have corrected. If it is lost, the market waits."""
+        try:
+            self._show_start(case, await self._read(case, case.rule.start_ns))
+        except (NotYetError, SourceFailedError) as error:
+            if not case.may_have_lost_start(error):
+                raise
+            await self._read(case, case.rule.end_ns)
+            case.had_end = True
+            raise SourceFailedError(f"only the value at the start is missing: {error}") from error
 
     async def _read(self, case: Case, at_ns: int) -> Reading:
         if is_simulated(case.rule.source):

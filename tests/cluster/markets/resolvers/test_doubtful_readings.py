@@ -1,6 +1,7 @@
 """What markets pay when their source stands still, corrects itself, or fails."""
 
 import json
+from collections.abc import Callable
 from typing import cast
 
 import pytest
@@ -238,6 +239,84 @@ async def test_source_that_forgets_its_final_value_does_not_pay_half(
     found = await world.queries.resolution(1)
     assert found is not None
     assert (found.price, found.attestations) == (YES, ())
+
+
+@with_world
+async def test_winner_that_only_one_resolver_has_read_does_not_pay_half(world: World) -> None:
+    world.answer = lambda _: web.Response(status=404) if now() > 40 else finished(3)
+    file = world.file(world.row(f'{MATCH}, give_up = "40s"'))
+    await world.sell(file)
+    await world.resolver(file)
+    await world.until(45)
+    await world.resolvers(file)
+    assert await world.paid(until=200) is None
+    found = await world.queries.resolution(1)
+    assert found is not None
+    assert [one.price for one in found.attestations] == [YES]
+
+
+def candles(kept_s: int, gap: int | None = None) -> Callable[[web.Request], object]:
+    """Return a source with a rising price that keeps each value for a while."""
+
+    def answer(request: web.Request) -> object:
+        second = int(request.query["until"]) - BEGINS
+        is_there = second != gap and now() < second + kept_s
+        return {"candles": [{"time": BEGINS + second, "open": second}] * is_there}
+
+    return answer
+
+
+@pytest.mark.parametrize("restart", [None, 29, 42])
+@with_world
+async def test_source_that_has_dropped_the_starting_value_does_not_pay_half(
+    world: World, restart: int | None
+) -> None:
+    world.answer = candles(19)
+    file = world.file(world.row(f'{CANDLE}, give_up = "40s"', UP_OR_DOWN))
+    await world.sell(file)
+    await world.resolvers(file)
+    if restart is not None:
+        await world.until(restart)
+        await world.restart_resolvers(file)
+    assert await world.paid(until=200) is None
+    assert await world.queries.resolution(1) is None
+    world.answer = candles(1_000)
+    assert await world.paid(until=400) == YES
+
+
+@with_world
+async def test_starting_value_that_never_comes_pays_half(world: World) -> None:
+    world.answer = candles(1_000, gap=10)
+    file = world.file(world.row(f'{CANDLE}, give_up = "40s"', UP_OR_DOWN))
+    await world.sell(file)
+    await world.resolvers(file)
+    assert await world.paid(until=200) == HALF
+
+
+@pytest.mark.parametrize(("total", "price"), [(3, None), (1, NO)])
+@with_world
+async def test_resolvers_that_all_restart_during_a_dispute_pay_only_a_correction(
+    world: World, total: int, price: int | None
+) -> None:
+    world.answer = lambda _: web.Response(status=500) if now() > 40 else finished(3)
+    file = world.file(world.row(f'{MATCH}, give_up = "80s"'))
+    await world.sell(file)
+    await world.resolvers(file)
+    await world.until(100)
+    await world.restart_resolvers(file)
+    world.answer = lambda _: finished(total)
+    assert await world.paid(until=220) == price
+
+
+@with_world
+async def test_outcomes_that_contradict_each_other_wait_for_an_operator(world: World) -> None:
+    world.answer = lambda _: finished(1)
+    row = world.row(MATCH, "above = 2\nexclusive = true")
+    rows = (row.replace('market = "Goals"', f'market = "{name}"') for name in ("Home", "Away"))
+    file = world.file("".join(rows))
+    await world.sell(file)
+    await world.resolvers(file)
+    assert [await world.paid(160, market) for market in (1, 2)] == [None, None]
 
 
 @with_world
