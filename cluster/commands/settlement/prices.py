@@ -50,6 +50,7 @@ def prepare(*, file: Path, named: tuple[tuple[int, int], ...], access: Access) -
     """Write the prices that the vault lacks to FILE, for every operator to check and sign.
 
     The prices of all resolved markets come from the venue, unless you give them with --price.
+    More than 500 go into further files, such as prices-2.json. Sign and settle each of them.
 
     Example: quorumbook settlement prices prepare prices.json --price 17 1 --price 23 0
     """
@@ -61,9 +62,16 @@ def prepare(*, file: Path, named: tuple[tuple[int, int], ...], access: Access) -
 
     known = prices_by_market(named) or read(access.data, _resolved)
     with failures_explained(MessageFileError), access.open_reader() as vault, rebuilding() as show:
-        made = final_prices.prepare(vault, known, show)
-        write_message(file, made)
-    return Result(msgspec.structs.asdict(made), f"{file}: prices of {len(made.prices)} markets")
+        parts = final_prices.split(final_prices.prepare(vault, known, show))
+        further = [file.with_stem(f"{file.stem}-{number + 1}") for number in range(1, len(parts))]
+        lines = []
+        for path, part in zip([file, *further], parts, strict=True):
+            write_message(path, part)
+            lines.append(f"{path}: prices of {len(part.prices)} markets")
+    record = msgspec.structs.asdict(parts[0])
+    if further:
+        record["further_files"] = [str(path) for path in further]
+    return Result(record, *lines)
 
 
 @prices.command("sign", short_help="sign prices")
@@ -123,15 +131,18 @@ def settle(*, file: Path, signatures: tuple[str, ...], access: Access) -> Result
     with failures_explained(MessageFileError), access.opened() as own, rebuilding() as show:
         found = read_message(file, final_prices.Prices)
         ready_at = final_prices.settle(own, found, signatures, show)
+        kept = {} if ready_at else final_prices.overruled(own, found)
     if ready_at:
         when = chain_time(ready_at)
         record = {"settled": [], "ready_at": ready_at}
         return Result(
             record, f"proposed; run this command again from {when} on, to make them final"
         )
+    settled = [market for market, _ in found.prices if market not in kept]
     return Result(
-        {"settled": [market for market, _ in found.prices]},
-        f"{len(found.prices)} markets are settled",
+        {"settled": settled} | ({"settled_before": list(kept)} if kept else {}),
+        f"{len(settled)} markets are settled",
+        *(f"market {one} was settled before, and keeps {price(kept[one])}" for one in kept),
     )
 
 

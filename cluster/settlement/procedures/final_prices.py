@@ -4,6 +4,8 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from typing import Final, NamedTuple
 
+from msgspec.structs import replace
+
 from quorumbook.cluster.chain.payload import read_prices, write_prices
 from quorumbook.cluster.chain.typed_data import prices_digest, prices_digest_v2
 from quorumbook.cluster.chain.vault_chain import RefusedError
@@ -21,6 +23,8 @@ from quorumbook.cluster.settlement.published.batches import Show, show_nothing
 
 _DAYS: Final = 14
 _SECONDS_PER_DAY: Final = 86_400
+PRICES_MAX: Final = 500
+"""In one message. Proposing them, or making them final, needs under half of a transaction's gas."""
 
 
 class Prices(MultisigMessage, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
@@ -74,6 +78,24 @@ def prepare(vault: VaultReader, known: Mapping[int, int], show: Show = show_noth
         )
     deadline = vault.now() + _DAYS * _SECONDS_PER_DAY if vault.contract.delays_prices else 0
     return Prices(vault.chain_id, vault.vault, tuple(lacking), deadline)
+
+
+def split(prices: Prices) -> list[Prices]:
+    """Return the same prices as messages that each fit into a transaction."""
+    return [
+        replace(prices, prices=prices.prices[first : first + PRICES_MAX])
+        for first in range(0, len(prices.prices), PRICES_MAX)
+    ]
+
+
+def overruled(vault: VaultReader, prices: Prices) -> dict[int, int]:
+    """Return the markets that the vault has settled at another price, each with that price."""
+    stored = vault.call_each("markets", (market for market, _ in prices.prices))
+    return {
+        market: final
+        for (market, price), ((_, _, final, settled),) in zip(prices.prices, stored, strict=True)
+        if settled and final != price
+    }
 
 
 def settle(
