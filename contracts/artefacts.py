@@ -18,11 +18,24 @@ CONTRACTS: Final = (
     "Vault",
     "VaultV2",
     "VaultV2Extension",
-    "VaultV3",
-    "VaultV3Extension",
+    "VaultV3Revision2",
+    "VaultV3Revision2Extension",
     "MockUsdc",
 )
-EXTENSIONS: Final = {"VaultV2": "VaultV2Extension", "VaultV3": "VaultV3Extension"}
+"""The artefacts that the sources give.
+
+`VaultV3` and `VaultV3Extension` are revision 1 of version 3. Vaults with that code are deployed, so
+these files never change. Commit 4a616d81 has their sources.
+"""
+_SOURCE_NAMES: Final = {
+    "VaultV3Revision2": "VaultV3",
+    "VaultV3Revision2Extension": "VaultV3Extension",
+}
+EXTENSIONS: Final = {
+    "VaultV2": "VaultV2Extension",
+    "VaultV3": "VaultV3Extension",
+    "VaultV3Revision2": "VaultV3Revision2Extension",
+}
 """A contract that runs another one's code on its own storage has that one's functions, too."""
 ARTEFACTS: Final = FOLDER / "artifacts"
 RUNTIME_SIZE_MAX: Final = 24_576
@@ -35,7 +48,7 @@ def compiled(name: str) -> str:
     """Return a contract's artefact as the compiler's last output has it."""
     output = _output(name)
     artefact = {
-        "contract": name,
+        "contract": _SOURCE_NAMES.get(name, name),
         "abi": _interface(name),
         "bytecode": output["bytecode"]["object"],
         "runtime": output["deployedBytecode"]["object"],
@@ -46,8 +59,9 @@ def compiled(name: str) -> str:
 
 
 def _output(name: str) -> dict[str, Any]:
+    source = _SOURCE_NAMES.get(name, name)
     output: dict[str, Any] = json.loads(
-        (FOLDER / "out" / f"{name}.sol" / f"{name}.json").read_text()
+        (FOLDER / "out" / f"{source}.sol" / f"{source}.json").read_text()
     )
     return output
 
@@ -58,7 +72,14 @@ def _interface(name: str) -> list[dict[str, Any]]:
     if name not in EXTENSIONS:
         return own
     rest = _output(EXTENSIONS[name])["abi"]
-    return own + [one for one in rest if one not in own and one["type"] != "constructor"]
+    taken = [_signature(one) for one in own]
+    return own + [
+        one for one in rest if _signature(one) not in taken and one["type"] != "constructor"
+    ]
+
+
+def _signature(entry: dict[str, Any]) -> tuple[object, ...]:
+    return entry["type"], entry.get("name"), entry.get("inputs")
 
 
 def _immutables(code: dict[str, Any]) -> list[int]:

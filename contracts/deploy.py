@@ -36,8 +36,8 @@ WITHDRAWAL_DELAY_S: Final = 600
 """The delay of versions 1 and 2. Version 3 takes a shorter one only on a development chain."""
 _WITHDRAWAL_DELAY_MAX_S: Final = 3 * 86_400
 _SETS_DELAY_SINCE: Final = 3
-_CODE: Final = {1: "Vault", 2: "VaultV2", 3: "VaultV3"}
-"""Artefacts by the vault's version."""
+_CODES: Final = {1: ("Vault",), 2: ("VaultV2",), 3: ("VaultV3", "VaultV3Revision2")}
+"""Artefacts by the vault's version, one for each revision. New vaults get the last."""
 _ARBITRUM_BLOCKS_PER_S: Final = 4
 _ARB_SYS: Final = to_checksum_address(f"0x{100:040x}")
 """Every Arbitrum chain has code there, and no other."""
@@ -78,6 +78,23 @@ class Deployed(NamedTuple):
 
     address: ChecksumAddress
     block: int
+
+
+class Code(NamedTuple):
+    """Which committed code a vault has. Revisions of a version have the same interface."""
+
+    version: int
+    revision: int
+
+    @property
+    def artefact(self) -> str:
+        """Return the name of its artefact."""
+        return _CODES[self.version][self.revision - 1]
+
+    @property
+    def is_outdated(self) -> bool:
+        """Return whether its version has a later revision."""
+        return self.revision < len(_CODES[self.version])
 
 
 class Finding(NamedTuple):
@@ -156,7 +173,7 @@ def deploy_vault(web3: Web3, payer: LocalAccount, terms: Terms) -> Deployed:
     *arguments, version, delay = terms
     if version >= _SETS_DELAY_SINCE:
         arguments.append(delay)
-    return _deploy(web3, payer, _contract(web3, _CODE[version]).constructor(*arguments))
+    return _deploy(web3, payer, _contract(web3, _CODES[version][-1]).constructor(*arguments))
 
 
 def _check_delay(web3: Web3, terms: Terms) -> None:
@@ -224,25 +241,33 @@ def _outcome_unknown(transaction: HexBytes, *kinds: type[Exception]) -> Iterator
         ) from error
 
 
+def code_at(web3: Web3, vault: str) -> Code | None:
+    """Return which committed code is at an address; None for any other code."""
+    found = bytes(web3.eth.get_code(address(vault)))
+    for version, names in _CODES.items():
+        for revision, name in enumerate(names, 1):
+            if is_committed(name, found):
+                return Code(version, revision)
+    return None
+
+
 def version_at(web3: Web3, vault: str | None) -> int:
     """Return the version whose code a vault has; the default for other code, or for no vault."""
-    code = bytes(web3.eth.get_code(address(vault))) if vault else b""
-    return next(
-        (one for one, name in _CODE.items() if is_committed(name, code)), artefacts.DEFAULT_VERSION
-    )
+    code = code_at(web3, vault) if vault else None
+    return code.version if code else artefacts.DEFAULT_VERSION
 
 
 def compare(web3: Web3, vault: Deployed, terms: Terms) -> Iterator[Finding]:
     """Compare a vault's code with the artefact, and what it was made with with `terms`."""
-    code = bytes(web3.eth.get_code(vault.address))
-    name = _CODE[terms.version]
-    is_right = is_committed(name, code)
-    told = f"version {terms.version} in contracts/artifacts"
-    yield Finding("code", f"that of {told}" if is_right else f"not that of {told}", is_right)
-    if not is_right:
+    code = code_at(web3, vault.address)
+    wanted = f"that of version {terms.version} in contracts/artifacts"
+    if code is None or code.version != terms.version:
+        yield Finding("code", f"not {wanted}", holds=False)
         return
-    if name in artefacts.EXTENSIONS:
-        yield from _compare_extension(web3, vault, terms)
+    note = f", in revision {code.revision}, which has known limits" if code.is_outdated else ""
+    yield Finding("code", wanted + note, holds=True)
+    if code.artefact in artefacts.EXTENSIONS:
+        yield from _compare_extension(web3, vault, terms, code.artefact)
     contract = _contract(web3, "Vault", vault.address)
     call = contract.functions
     yield Finding("USDC", found := call.usdc().call(), found == terms.usdc)
@@ -269,8 +294,7 @@ def compare(web3: Web3, vault: Deployed, terms: Terms) -> Iterator[Finding]:
     yield Finding("signers", " ".join(signers), tuple(signers) == terms.signers)
 
 
-def _compare_extension(web3: Web3, vault: Deployed, terms: Terms) -> Iterator[Finding]:
-    name = _CODE[terms.version]
+def _compare_extension(web3: Web3, vault: Deployed, terms: Terms, name: str) -> Iterator[Finding]:
     call = _contract(web3, name, vault.address).functions
     extension = call.extension().call()
     is_right = is_committed(artefacts.EXTENSIONS[name], bytes(web3.eth.get_code(extension)))

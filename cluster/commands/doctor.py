@@ -25,6 +25,7 @@ from quorumbook.cluster.output.console import FAILED, print_json, print_table
 from quorumbook.cluster.output.version import installed_version
 from quorumbook.cluster.settlement.bound_vault import bound_vault
 from quorumbook.config import ConfigError, load_profile
+from quorumbook.config.settler import load_settler
 
 
 @click.command("doctor", short_help="check this machine, and say what to change")
@@ -32,7 +33,7 @@ from quorumbook.config import ConfigError, load_profile
 @data_option
 @json_option
 def command(*, data: Path, as_json: bool) -> None:
-    """Check the clock, the disk, limits, versions, keys, protection and programs; change nothing.
+    """Check clock, disk, limits, versions, keys, protection, vault and programs; change nothing.
 
     Run it on each machine, before the first start and whenever something is slow; without a
     cluster in the folder, it checks the machine alone. Where a node is, it writes to the disk for
@@ -55,6 +56,7 @@ def _findings(root: Path) -> Iterator[Finding]:
     """Yield the result of each check."""
     yield machine_checks.check_program()
     yield machine_checks.check_clock()
+    yield from _vault(root)
     deployment = open_deployment(root) if holds_cluster(root) else None
     if deployment is None or deployment.numbers_here():
         yield from _fitness_for_nodes(root, deployment)
@@ -81,6 +83,21 @@ def _findings(root: Path) -> Iterator[Finding]:
     if any(one.role == "leader" and one.ready for one in statuses):
         vault = bound_vault(root)
         yield from check_protection(deployment, is_development=bool(vault and vault.usdc))
+
+
+def _vault(root: Path) -> list[Finding]:
+    """Return the findings about the vault that the folder's record or one of its settlers names."""
+    bound = bound_vault(root)
+    places: list[tuple[tuple[str, ...], str]] = [((bound.url,), bound.vault)] if bound else []
+    for file in sorted(root.glob("settler-*/settler.toml")):
+        with suppress(ConfigError):  # The settler reports it, and does not start.
+            chain = load_settler(file).chain
+            places.append((chain.urls, chain.vault))
+    if not places:
+        return []
+    from quorumbook.cluster.monitoring.vault_checks import check_vault  # web3 is slow to import
+
+    return check_vault(*places[-1])
 
 
 def _programs(root: Path) -> Iterator[Finding]:

@@ -123,7 +123,7 @@ VERSION_3: Final = (
     ),
     Mutant(
         "v3-no-time-to-undo", "a thief's exit freezes right after a change", "v3/KeyRotationV3.sol",
-        "if (keysChanging()) _keysChangedAt = uint40(block.timestamp);", "", "v3/KeysV3",
+        "_keysChangedAt = uint40(block.timestamp);", "", "v3/KeysV3",
     ),
     Mutant(
         "v3-thief-freezes", "a thief's exit freezes while keys wait", "v3/ExitsV3.sol",
@@ -164,5 +164,57 @@ VERSION_3: Final = (
     Mutant(
         "v3-move-any-batch", "a move begins after a thief's batch", "v3/MigrationV3.sol",
         "if (lastBatch != expectedLastBatch) revert OtherBatch();", "", "v3/PromisesV3",
+    ),
+    Mutant(
+        "v3-fresh-root-final", "a freeze makes a fresh root final", "v3/ExitsV3.sol",
+        "block.timestamp < lastBatchAt + EXIT_DELAY", "block.timestamp + 1 < lastBatchAt + EXIT_DELAY", "v3/FreezeV3",
+    ),
+    Mutant(
+        "v3-never-frozen", "batches keep a vault from being frozen", "v3/BatchesV3.sol",
+        "if (isLeaving(_overdue)) revert ExitPending();", "", "v3/FreezeV3",
+    ),
+    Mutant(
+        "v3-overdue-kept", "a served exit stops batches when its owner asks again", "v3/BatchesV3.sol",
+        "_overdue = 0;", "", "v3/FreezeV3",
+    ),
+    Mutant(
+        "v3-overdue-replaced", "another exit takes the place of the overdue one", "v3/ExitsV3.sol",
+        "_overdue == 0 ? due", "_overdue != account ? due", "v3/FreezeV3",
+    ),
+    Mutant(
+        "v3-overdue-stops-undo", "a thief's exit stops the undo", "v3/KeyRotationV3.sol",
+        "_overdue = 0;", "", "v3/FreezeV3",
+    ),
+    Mutant(
+        "v3-any-return-resumes", "any return lets batches settle again", "v3/WithdrawalsV3.sol",
+        "if (_overdue == account) _overdue", "_overdue", "v3/FreezeV3",
+    ),
+    Mutant(
+        "v3-old-average", "money that has left raises the limit", "v3/DailyLimitV3.sol",
+        "if (average > held + used) average = held + used;", "", "v3/DailyLimitV3",
+    ),
+    Mutant(
+        "v3-counted-twice", "a payment also lowers the limit that it uses", "v3/DailyLimitV3.sol",
+        "if (average > held + used) average = held + used;", "if (average > held) average = held;", "v3/DailyLimitV3",
+    ),
+    Mutant(
+        "v3-split-first", "a market is split while its price waits", "v3/LatePricesV3.sol",
+        "if (block.timestamp <= _priceWaitsUntil[marketIds[i]]) revert TooEarly();", "", "v3/LatePricesV3",
+    ),
+    Mutant(
+        "v3-wait-shortened", "a second proposal shortens the wait of the first", "v3/LatePricesV3.sol",
+        "if (_priceWaitsUntil[market] < until) ", "", "v3/LatePricesV3",
+    ),
+    Mutant(
+        "v3-wait-for-ever", "a proposal stops a split for ever", "v3/LatePricesV3.sol",
+        "if (deadline < until) until", "until", "v3/LatePricesV3",
+    ),
+    Mutant(
+        "v3-list-spoiled", "one settled market spoils a list of prices", "v3/LatePricesV3.sol",
+        "if (!_markets[market].settled) _settle", "_settle", "v3/LatePricesV3",
+    ),
+    Mutant(
+        "v3-veto-ignored", "vetoed prices become final", "v3/LatePricesV3.sol",
+        "proposal.proposedAt <= pricesVetoedAt", "proposal.proposedAt == 0", "v3/LatePricesV3",
     ),
 )  # fmt: skip

@@ -13,7 +13,7 @@ ADDRESS_BYTES = 20
 WORD_BYTES = 32
 
 
-PARTS = ("Vault", "VaultV2", "VaultV2Extension", "VaultV3", "VaultV3Extension")
+PARTS = ("Vault", *artefacts.EXTENSIONS, *artefacts.EXTENSIONS.values())
 
 
 def vault(name: str = "Vault") -> dict[str, Any]:
@@ -42,8 +42,28 @@ def test_vault_code_is_within_the_evm_size_limits(name: str) -> None:
 def test_version_3_can_be_deployed_with_32_signers() -> None:
     """The constructor's arguments count towards the limit, too."""
     arguments = (8 + 1 + 32) * WORD_BYTES
+    size = len(vault("VaultV3Revision2")["bytecode"]) // 2 - 1
 
-    assert len(vault("VaultV3")["bytecode"]) // 2 - 1 + arguments <= artefacts.INIT_CODE_SIZE_MAX
+    assert size + arguments <= artefacts.INIT_CODE_SIZE_MAX
+
+
+def test_both_revisions_of_version_3_have_the_same_interface() -> None:
+    """Programs read the interface from the artefact of revision 1."""
+    first, second = (
+        sorted(json.dumps(entry, sort_keys=True) for entry in vault(name)["abi"])
+        for name in ("VaultV3", "VaultV3Revision2")
+    )
+
+    assert first == second
+
+
+def test_revision_2_keeps_every_variable_of_revision_1_in_its_place() -> None:
+    first, second = (
+        {(one["name"].lstrip("_"), one["slot"], one["offset"]) for one in vault(name)["storage"]}
+        for name in ("VaultV3", "VaultV3Revision2")
+    )
+
+    assert first - second == set()
 
 
 def test_bytecode_has_no_compiler_metadata() -> None:

@@ -102,13 +102,23 @@ def freeze(*, owner: str | None, access: Access) -> Result:
     """Freeze the vault for good, because an exit was not served within three days.
 
     No more batches settle, and all owners can withdraw everything. Anybody may do this.
+    Within three days of a batch, version 3 first stops the batches: run the command again then.
 
     Example: quorumbook settlement freeze --wallet wallet.key
     """
     with access.opened() as own:
         from quorumbook.cluster.settlement.procedures import exits
 
-        exits.freeze(own, address(owner) if owner else own.address)
+        leaving = address(owner) if owner else own.address
+        exits.freeze(own, leaving)
+        if not own.call("frozenAt"):
+            freeze_at = own.contract.freezable_at(own, exits.account_of(own, leaving))
+            return Result(
+                {"frozen": False, "freeze_at": freeze_at},
+                "the vault is not frozen yet, because its last batch is less than three days old. "
+                "It now takes no batch that does not serve this exit. Run this command again "
+                f"{_when(freeze_at)}",
+            )
     return Result(
         {"frozen": True},
         "the vault is frozen: `quorumbook settlement redeem` turns positions into cash, and "

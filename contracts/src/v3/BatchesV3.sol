@@ -8,7 +8,8 @@ import {MerkleProof} from "@openzeppelin/contracts/utils/cryptography/MerkleProo
 /// @title BatchesV3: a new root and withdrawals, which a quorum of replicas signed
 /// @notice The changes behind a root are published first, in chunks. The vault does not read them: settlers check them
 /// before they sign, and anybody can afterwards. Nothing that lands on the chain between the cut of a batch and its
-/// settlement may block it, but a freeze or a change of keys after a theft. Anybody may send a batch; it settles once.
+/// settlement may block it, but a call of `freeze` or a change of keys after a theft. Anybody may send a batch; it settles
+/// once.
 abstract contract BatchesV3 is WithdrawalsV3 {
     /// @notice What is signed beside the hash of the payload.
     struct Header {
@@ -101,6 +102,10 @@ abstract contract BatchesV3 is WithdrawalsV3 {
         lastBatch = digest;
         root = header.liabilitiesRoot;
         _apply(payload, mayUndo, goesBack);
+        if (_overdue != 0) {
+            if (isLeaving(_overdue)) revert ExitPending();
+            _overdue = 0;
+        }
         settledIn[header.sequence] = _block();
         lastBatchAt = uint40(block.timestamp);
         recovering = false;

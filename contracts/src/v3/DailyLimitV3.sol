@@ -4,9 +4,9 @@ pragma solidity 0.8.37;
 import {VaultStateV3} from "./VaultStateV3.sol";
 
 /// @title DailyLimitV3: how much may leave in a day
-/// @notice A fifth of what the vault has held on average, so that stolen keys cannot empty it before somebody looks. What
-/// was used becomes available again evenly, one limit a day, and in no other way. A large deposit raises the limit over
-/// days. A freeze does not lift the limit, because a thief can cause one.
+/// @notice A fifth of what the vault has held on average, and of no more than it holds now, so that stolen keys cannot
+/// empty it before somebody looks. What was used becomes available again evenly, one limit a day, and in no other way. A
+/// large deposit raises the limit over days. A freeze does not lift the limit, because a thief can cause one.
 abstract contract DailyLimitV3 is VaultStateV3 {
     uint256 public constant CAP_DIVISOR = 5;
 
@@ -21,13 +21,6 @@ abstract contract DailyLimitV3 is VaultStateV3 {
     uint256 private constant _RESERVE_DIVISOR = 10;
 
     error CapReached();
-
-    /// @notice Return how much could be paid now.
-    function available() external view returns (uint256) {
-        if (_hasLimitEnded()) return HELD_MAX;
-        (uint256 cap, uint256 used,) = _limit();
-        return cap > used ? cap - used : 0;
-    }
 
     /// @notice Return from when a frozen vault pays without a limit; 0: it is not frozen.
     function limitEndsAt() public view returns (uint256) {
@@ -59,19 +52,26 @@ abstract contract DailyLimitV3 is VaultStateV3 {
         _limitAt = uint40(block.timestamp);
     }
 
-    function _hasLimitEnded() private view returns (bool) {
+    function _hasLimitEnded() internal view returns (bool) {
         return frozenAt != 0 && block.timestamp >= limitEndsAt();
     }
 
-    function _limit() private view returns (uint256 cap, uint256 used, uint256 average) {
+    function _limit() internal view returns (uint256 cap, uint256 used, uint256 average) {
         Totals memory sums = _totals;
         uint256 held = uint256(sums.cash) + sums.locked + sums.pending;
         uint256 elapsed = block.timestamp - _limitAt;
         uint256 weight = elapsed < AVERAGE_TIME ? elapsed : AVERAGE_TIME;
         average = (_average * (AVERAGE_TIME - weight) + held * weight) / AVERAGE_TIME; // rounds down
+        uint256 refilled = _capOf(average) * elapsed / 1 days; // rounds down
+        used = _used > refilled ? _used - refilled : 0;
+        // Money that has left counts only while it uses the limit, or a payment would count against the limit twice.
+        // The lower average is stored, so a deposit cannot bring the old limit back.
+        if (average > held + used) average = held + used;
+        cap = _capOf(average);
+    }
+
+    function _capOf(uint256 average) private view returns (uint256 cap) {
         cap = average / CAP_DIVISOR; // rounds down
         if (cap < leastCap) cap = leastCap;
-        uint256 refilled = cap * elapsed / 1 days; // rounds down
-        used = _used > refilled ? _used - refilled : 0;
     }
 }

@@ -23,7 +23,6 @@ abstract contract ExitsV3 is Loading {
     event Frozen(uint32 indexed account);
     event Escaped(uint32 indexed account, address owner, uint64 amount);
 
-    error ExitPending();
     error NoExit();
     error NotOwner();
 
@@ -39,10 +38,17 @@ abstract contract ExitsV3 is Loading {
 
     /// @notice Freeze the vault because an exit was not served in time. No pause stops this. A change of keys after a
     /// theft does, but anybody can complete that with `rotate` after a day.
+    /// Within three days of a batch, this does not freeze yet: the root may be a thief's, and only a vault that is not
+    /// frozen can undo it. It stops all batches that do not serve the exit, so that the root gets three days old. Call
+    /// it again at `freezableAt`.
     function freeze(uint32 account) external whenNotFrozen {
         if (!isLeaving(account)) revert NoExit();
         _checkKeysNotChanging();
         if (block.timestamp < freezableAt(account)) revert TooEarly();
+        if (block.timestamp < lastBatchAt + EXIT_DELAY) {
+            _overdue = account;
+            return;
+        }
         _freeze();
         emit Frozen(account);
     }
@@ -57,11 +63,13 @@ abstract contract ExitsV3 is Loading {
         usdc.safeTransfer(whose.owner, amount);
     }
 
-    /// @notice Return from when an account's exit lets anybody freeze the vault, as things stand; 0: it has no open exit.
+    /// @notice Return from when an account's exit lets anybody call `freeze`, as things stand; 0: it has no open exit.
     function freezableAt(uint32 account) public view returns (uint256) {
         if (!isLeaving(account)) return 0;
         uint256 since = Math.max(_accounts[account].exitAt, _keysChangedAt);
-        return Math.max(since + EXIT_DELAY, Math.min(_fullBatchAt + _BACKLOG_DELAY, since + _EXIT_DELAY_MAX));
+        uint256 due =
+            Math.max(since + EXIT_DELAY, Math.min(_fullBatchAt + _BACKLOG_DELAY, since + _EXIT_DELAY_MAX));
+        return _overdue == 0 ? due : Math.max(due, lastBatchAt + EXIT_DELAY);
     }
 
     /// @dev Take an account's cash off the ledger as far as the limit allows, for the caller to send where it belongs.

@@ -122,7 +122,10 @@ abstract contract KeyRotationV3 is VaultStateV3 {
 
     /// @dev The exchange could serve no exit while the guardian's proposal waited, so their time starts again.
     function _endWaiting() private {
-        if (keysChanging()) _keysChangedAt = uint40(block.timestamp);
+        if (keysChanging()) {
+            _keysChangedAt = uint40(block.timestamp);
+            _overdue = 0;
+        }
         delete _waiting;
     }
 

@@ -76,6 +76,9 @@ abstract contract VaultStateV3 is Quorum, Guardian, Ledger, Inbox, ReentrancyGua
     /// @notice How many withdrawals there were; each has a number from 1.
     uint64 public withdrawalCount;
 
+    /// @dev The account whose overdue exit stops all batches that do not serve it; 0: none. See `freeze`.
+    uint32 internal _overdue;
+
     /// @dev What is used of the daily limit, and the average of what the vault held, both as of `_limitAt`.
     uint64 internal _used;
     uint64 internal _average;
@@ -91,7 +94,8 @@ abstract contract VaultStateV3 is Quorum, Guardian, Ledger, Inbox, ReentrancyGua
     /// @notice The vault to which balances move after a planned end; zero: none was planned.
     address public successor;
 
-    mapping(uint64 id => Withdrawal) public withdrawals;
+    /// @dev Only the vault has its getter: a copy in the extension would make the deployment too large.
+    mapping(uint64 id => Withdrawal) internal _withdrawals;
 
     /// @dev One range for each undo.
     Range[] internal _voided;
@@ -120,6 +124,7 @@ abstract contract VaultStateV3 is Quorum, Guardian, Ledger, Inbox, ReentrancyGua
     error BadCap();
     error Expired();
     error KeysChanging();
+    error ExitPending();
     error NotLoaded(uint32 account);
 
     constructor(IUsdc usdc_, uint64 leastAmount_, uint64 leastCap_) {

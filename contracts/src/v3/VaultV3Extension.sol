@@ -20,4 +20,15 @@ contract VaultV3Extension is LatePricesV3, MigrationV3 {
         uint8 threshold_,
         address[] memory signers
     ) Quorum(threshold_, signers) Guardian(guardian_) VaultStateV3(usdc_, leastAmount_, leastCap_) {}
+
+    /// @notice The vault answers this itself. A second copy would make its deployment larger than a chain accepts.
+    function eip712Domain()
+        public
+        view
+        virtual
+        override
+        returns (bytes1, string memory, string memory, uint256, address, bytes32, uint256[] memory)
+    {
+        revert();
+    }
 }

@@ -24,8 +24,8 @@ abstract contract WithdrawalsV3 is DepositsV3 {
     /// @notice How long a withdrawal waits, in seconds.
     uint40 public immutable WITHDRAWAL_DELAY;
 
-    /// @notice How many blocks the chain must make before a withdrawal is payable. Arbitrum makes at most four a second,
-    /// so a stopped or wrong clock does not shorten the delay. 0 on other chains.
+    /// @notice How many blocks the chain must make before a withdrawal is payable. Arbitrum usually makes four a second,
+    /// and eight at most. So a stopped or wrong clock leaves at least half of the delay. 0 on other chains.
     uint64 public immutable withdrawalBlocks;
 
     event WithdrawalQueued(uint64 indexed id, uint32 indexed account, uint64 amount, uint40 payableAt);
@@ -46,7 +46,7 @@ abstract contract WithdrawalsV3 is DepositsV3 {
 
     /// @notice Pay what was queued to its owner, as far as the limit allows. Once frozen, there is no delay.
     function claim(uint64 id) external nonReentrant returns (uint64 amount) {
-        Withdrawal storage withdrawal = withdrawals[id];
+        Withdrawal storage withdrawal = _withdrawals[id];
         uint32 account = withdrawal.account;
         amount = withdrawal.amount;
         if (amount == 0) revert NothingQueued();
@@ -82,7 +82,7 @@ abstract contract WithdrawalsV3 is DepositsV3 {
             if (msg.sender != guardian) revert NotGuardian();
             if (!paused()) revert NotPaused();
         }
-        Withdrawal storage withdrawal = withdrawals[id];
+        Withdrawal storage withdrawal = _withdrawals[id];
         uint64 amount = withdrawal.amount;
         uint32 account = withdrawal.account;
         if (amount == 0 || isVoid(id)) revert NothingQueued();
@@ -95,6 +95,24 @@ abstract contract WithdrawalsV3 is DepositsV3 {
         // The replicas have yet to hear of it: otherwise returns before each answer would keep an exit open until anybody
         // can freeze the vault.
         if (isLeaving(account)) _startExit(account);
+        if (_overdue == account) _overdue = 0;
+    }
+
+    /// @notice Return a withdrawal. Its amount is what is not paid or returned yet.
+    function withdrawals(uint64 id)
+        external
+        view
+        returns (uint32 account, uint64 amount, uint40 payableAt, uint64 payableFrom)
+    {
+        Withdrawal storage withdrawal = _withdrawals[id];
+        return (withdrawal.account, withdrawal.amount, withdrawal.payableAt, withdrawal.payableFrom);
+    }
+
+    /// @notice Return how much could be paid now.
+    function available() external view returns (uint256) {
+        if (_hasLimitEnded()) return HELD_MAX;
+        (uint256 cap, uint256 used,) = _limit();
+        return cap > used ? cap - used : 0;
     }
 
     /// @notice Return whether a withdrawal is cancelled or void: it is never paid, not after a freeze either.
@@ -116,7 +134,7 @@ abstract contract WithdrawalsV3 is DepositsV3 {
     function _queue(uint32 account, uint64 amount, uint64 payableFrom) internal {
         uint40 payableAt = uint40(block.timestamp) + WITHDRAWAL_DELAY;
         uint64 id = ++withdrawalCount;
-        withdrawals[id] = Withdrawal(account, amount, payableAt, payableFrom);
+        _withdrawals[id] = Withdrawal(account, amount, payableAt, payableFrom);
         emit WithdrawalQueued(id, account, amount, payableAt);
     }
 

@@ -108,6 +108,10 @@ abstract contract AdversaryV3 is FixtureV3 {
         correct.sequence -= 1;
         send(header(), payloadOf(0, row(T, loot, false)));
         correct.previous = main.lastBatch();
+        for (uint32 account = A; account <= T; ++account) {
+            attempt(THIEF, abi.encodeCall(more.freeze, (account)));
+        }
+        same("frozen with the thief's root", main.frozenAt(), 0);
         pause();
         uint256[] memory fresh = propose(GUARDIAN, main.keySet());
         cancel(before);

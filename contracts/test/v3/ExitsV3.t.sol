@@ -17,7 +17,7 @@ contract ExitsV3Test is FixtureV3 {
         exit(ALICE);
         exit(FEES);
         vm.prank(ALICE);
-        refused(ExitsV3.ExitPending.selector);
+        refused(VaultStateV3.ExitPending.selector);
         more.requestExit();
         refused(Ledger.UnknownAccount.selector);
         more.requestExit();
@@ -84,6 +84,9 @@ contract ExitsV3Test is FixtureV3 {
         wait(27 days);
         batch(rows);
         more.freeze(A);
+        wait(3 days);
+        more.freeze(A);
+        same("frozen", main.frozenAt(), START + 33 days);
     }
 
     function test_nothing_is_loaded_or_paid_before_a_freeze() external {

@@ -81,6 +81,23 @@ contract GasV3Test is FixtureV3 {
         so("fits", _note("loadPool: 1,024 markets") * 6 / 5 <= 32_000_000);
     }
 
+    /// `prices prepare` puts so many into one file.
+    function test_500_prices_fit_into_half_a_transaction() external {
+        PoolLeaf memory pool = add(poolOf(100, 500, 1e6));
+        bytes memory prices = abi.encodePacked(uint16(500));
+        for (uint32 i = 0; i < 500; ++i) {
+            prices = abi.encodePacked(prices, 100 + i, uint16(20));
+        }
+        batch("");
+        freeze();
+        load(pool);
+        more.proposePrices(prices, RESOLVE_BY, quorum(more.pricesDigest(prices, RESOLVE_BY)));
+        so("proposed", _note("proposePrices: 500 markets") <= 16_000_000);
+        wait(3 days);
+        more.settlePrices(prices, RESOLVE_BY);
+        so("settled", _note("settlePrices: 500 markets of an event") <= 16_000_000);
+    }
+
     function _deep(bytes32 leaf) private view returns (bytes32[] memory proof) {
         bytes32[] memory start = proofOf(leaf);
         proof = new bytes32[](start.length + 17);

@@ -45,6 +45,8 @@ contract InvariantsV3Test is AdversaryV3 {
         }
         same("cash and collateral", sums.cash, owed);
         same("pending", sums.pending, waiting);
+        uint256 available = main.available();
+        so("a fifth at most", available <= LEAST_CAP || available <= usdc.balanceOf(address(main)) / 5);
     }
 
     /// The exchange is gone. The market comes to 0.25.

@@ -75,6 +75,19 @@ contract WithdrawalsV3Test is FixtureV3 {
         main.claim(1);
     }
 
+    /// Arbitrum makes up to eight blocks a second under load.
+    function test_fast_blocks_and_a_wrong_clock_leave_half_of_the_delay() external {
+        Sequencer sequencer = Sequencer(address(100));
+        vm.etch(address(sequencer), type(Sequencer).runtimeCode);
+        sequencer.produce(400_000_000);
+        setUp();
+        batch(row(T, LEAST, false));
+        wait(1 days);
+        sequencer.produce(5 minutes * 8 - 1);
+        refused(VaultStateV3.TooEarly.selector);
+        main.claim(1);
+    }
+
     function test_a_pause_stops_payments() external {
         batch(row(A, 50e6, false));
         pause();

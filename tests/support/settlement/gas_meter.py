@@ -48,7 +48,8 @@ class GasMeter:
             terms = encode((*kinds, "uint40"), (*values, deploy.WITHDRAWAL_DELAY_S))
         else:
             terms = encode(kinds, values)
-        self.vault = self._do(b"", _code(f"VaultV{version}") + terms).created
+        name = "VaultV3Revision2" if version >= ROOT_VERSION else f"VaultV{version}"
+        self.vault = self._do(b"", _code(name) + terms).created
         self._domain = domain_separator(CHAIN, self.vault)
         most = 2**63 - 1
         self._do(token, usdc.call("mint", self._sender, most))
