@@ -6,16 +6,15 @@ from pathlib import Path
 import click
 from click.core import ParameterSource
 
+from quorumbook.client.history.location import FOLDER, history_address
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.durations import Seconds
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result
 from quorumbook.cluster.deploy.beside import Beside
-from quorumbook.cluster.deploy.history import (
-    history_process,
-)
-from quorumbook.cluster.deploy.programs import CLAIMER, MARKETS_FOLDERS, RECORDER, WEB
+from quorumbook.cluster.deploy.history import history_process
+from quorumbook.cluster.deploy.programs import BACKUP, CLAIMER, MARKETS_FOLDERS, RECORDER, WEB
 from quorumbook.cluster.deploy.settlement import (
     NONE,
     SettlementOptions,
@@ -239,21 +238,27 @@ def _up(
     try:
         _require_free_ports(deployment)
         outcome = _start(deployment, deployment.numbers_here(), wish, beside)
-        _require_all(data, beside)
+        if beside.failures and not _bound_to(data):
+            raise DeploymentError("; ".join(beside.failures))  # noqa: TRY301 - the same cleanup
     except BaseException:
-        # Otherwise the next attempt would find a cluster and ignore its options.
         with undisturbed():
             stop_all(deployment)  # Also if the interruption came at the last moment.
-            remove_deployment(data)
+            if other := _bound_to(data):
+                print_lines(f"the new cluster stays in {data}: {other} belongs to it", err=True)
+            else:  # Otherwise the next attempt would find a cluster and ignore its options.
+                remove_deployment(data)
         raise
     return deployment, *outcome
 
 
-def _require_all(data: Path, beside: Beside) -> None:
-    """Give up a new cluster that lacks a program, unless a real vault may have its first batch."""
+def _bound_to(data: Path) -> str:
+    """Return what outside a new cluster's folder may no longer work with any other cluster."""
     vault = bound_vault(data)
-    if beside.failures and (vault is None or vault.usdc):
-        raise DeploymentError("; ".join(beside.failures))
+    if vault is not None and not vault.usdc and found(data):  # A settler has been started.
+        return f"the vault {vault.vault}"
+    if (data / FOLDER).exists() and not Path(history_address(data)).is_relative_to(data):
+        return "the history's database"
+    return "the store of backups" if found(data, [BACKUP.folder]) else ""
 
 
 def _require_free_ports(deployment: Deployment) -> None:
@@ -304,11 +309,11 @@ def _start(
 ) -> tuple[NodeStatus, list[int], list[str]]:
     """Start nodes and the rest; return the leader, the started nodes, and lines about markets.
 
-    All nodes but `spare` must start. On any other failure or signal, stop the nodes that were
-    started, and all settlers, and delete the files of a chain without a vault.
+    All nodes but `spare` must start. On any other failure or signal, stop the processes that were
+    started, and delete the files of a chain without a vault.
     """
     beside.check(deployment)
-    folders = settlement_folders(deployment.root)
+    folders, before = settlement_folders(deployment.root), found(deployment.root, ["*"])
     try:
         begin(deployment, wish)
         started = start_nodes(deployment, numbers, spare)
@@ -317,7 +322,10 @@ def _start(
         beside.start(deployment)
     except BaseException:
         with undisturbed():
-            stop_side_processes(deployment.root)
+            now = found(deployment.root, ["*"]).items()
+            stop_side_processes(
+                deployment.root, [one for one, id_ in now if id_ != before.get(one)]
+            )
             discard_unbound(deployment.root, folders)
             stop_nodes(deployment, numbers)
         raise

@@ -327,6 +327,9 @@ def _create(
         shutil.rmtree(draft)  # A crash interrupted it.
     elif draft.exists():
         _publish(draft, root)
+        if not all((folder / "fresh").exists() for folder in node_folders(root)):
+            # The caller would take it for new, and remove it after a failure.
+            raise DeploymentError(f"there is a cluster in {root} already; run the command again")
         return open_deployment(root)
     if any(entry.name not in _FOREIGN for entry in root.iterdir()):
         raise DeploymentError(f"{root} is not empty and holds no cluster; choose another --data")

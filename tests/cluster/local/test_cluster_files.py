@@ -91,6 +91,16 @@ def test_complete_cluster_draft_is_finished_after_a_crash(tmp_path: Path) -> Non
     assert not (made.root / ".draft").exists()
 
 
+def test_cluster_that_has_run_beside_a_draft_is_not_returned_as_new(tmp_path: Path) -> None:
+    made = create_deployment(tmp_path, PLAN)
+    (tmp_path / ".draft").mkdir()
+    (made.folder(2) / "fresh").unlink()
+
+    with pytest.raises(DeploymentError, match="already"):
+        create_deployment(tmp_path, PLAN)
+    assert holds_cluster(tmp_path)
+
+
 def test_cluster_is_created_and_removed_in_a_mount_point(tmp_path: Path) -> None:
     """The folder itself must stay, and `lost+found` is ignored."""
     (tmp_path / "lost+found").mkdir()
