@@ -1,5 +1,6 @@
 """`quorumbook create`: write the files of a new exchange that runs on several machines."""
 
+from operator import attrgetter
 from pathlib import Path
 from typing import Any, Final
 
@@ -14,7 +15,7 @@ from quorumbook.cluster.commands.options.placement_options import (
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result
-from quorumbook.cluster.deploy.programs import CLAIMER, MAKER
+from quorumbook.cluster.deploy.programs import MAKER
 from quorumbook.cluster.local.deployment import (
     DEFAULT_BASE_PORT,
     Deployment,
@@ -26,7 +27,6 @@ from quorumbook.cluster.machines.folders import Folders, create_exchange
 from quorumbook.cluster.machines.kept_keys import KeptKeys, read_kept_keys
 from quorumbook.cluster.machines.placement import MarketsPlacement, Placement, checked_host
 from quorumbook.cluster.markets.maker.funding import cash_needed
-from quorumbook.cluster.markets.maker.wallet import wallet_file
 from quorumbook.cluster.output.console import print_lines, usdc
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.config import profile_names
@@ -84,7 +84,7 @@ def command(
 
     Example: quorumbook create --host 10.0.0.1 --host 10.0.0.2 --host 10.0.0.3 --data new
     """
-    given = PlacementOptions(**options)
+    given = PlacementOptions.typed(options)
     if bool(hosts) == given.compose:
         raise click.UsageError("give --host for each node, or --compose")
     hosts = hosts or COMPOSE_NODES
@@ -124,10 +124,15 @@ def _about_machines(folders: Folders, placement: Placement) -> Result:
     root, gas = folders.deployment.root, folders.gas_addresses
     lines = [f"{folders.folder(host)}: {', '.join(parts)}" for host, parts in folders.parts.items()]
     lines += [f"send ETH for the gas of settler {number} to {one}" for number, one in gas.items()]
-    if claimer := folders.wallets.get(CLAIMER.name):
-        lines.append(f"send ETH for the gas of the claimer to {claimer}")
+    for kind in filter(attrgetter("wallet"), placement.others):
+        lines.append(f"send ETH for the gas of the {kind.name} to {folders.wallets[kind.name]}")
     if markets := placement.markets:
         lines += _about_markets(markets, folders, has_vault=placement.vault is not None)
+        if shared := sorted({*placement.web} & {markets.maker, *markets.resolvers}):
+            lines.append(
+                f"warning: a web process shares {shared[0]} with the keys of the market maker or "
+                "a resolver; move them with --maker and --resolver"
+            )
     lines.append(f"keep a copy of all of {root} in a safe place: a restore needs its keys")
     if not placement.backups:
         lines.append("warning: without --backups, nothing is backed up")
@@ -141,7 +146,7 @@ def _about_markets(markets: MarketsPlacement, folders: Folders, *, has_vault: bo
         lines.append(f"once the nodes run: quorumbook market import {markets.file.path}")
     if markets.maker:
         cash, owner = usdc(cash_needed(markets.file)), folders.wallets[MAKER.name]
-        wallet = wallet_file(folders.folder(markets.maker) / "data")
+        wallet = folders.folder(markets.maker) / MAKER.wallet
         how = (
             "" if has_vault else ", with `quorumbook account create maker --wallet FILE --deposit`"
         )

@@ -10,7 +10,7 @@ import click
 
 from quorumbook.client import Client, ClientError, RejectedError
 from quorumbook.client.transport.connection import Address
-from quorumbook.cluster.commands.history.recorder import Place, metrics_option
+from quorumbook.cluster.commands.history.recorder import metrics_option, node_options
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.key_options import role_key_option
 from quorumbook.cluster.commands.options.titles import catalogue_of
@@ -38,22 +38,10 @@ _COLUMNS = (
 
 def creator_options(command: Callable[..., None]) -> Callable[..., None]:
     """Add the options that name the exchange, and the key that creates markets."""
-    nodes = click.option(
-        "--node",
-        "nodes",
-        type=Place(),
-        multiple=True,
-        help="A node's address for clients; may be repeated. By default those in --data.",
-    )
     key = role_key_option(
         help="A creator's key. By default keys/creator.key in --data, or else the operator's.",
     )
-    authorities = click.option(
-        "--authorities",
-        type=_FILE,
-        help="With --node, if clients must speak TLS: the cluster's authorities.pem.",
-    )
-    return nodes(key(authorities(command)))
+    return node_options(key(command))
 
 
 def _connector(

@@ -32,6 +32,19 @@ class ProgramKind:
     """The files by which versions without `programs.json` remembered it."""
     role: str = ""
     """Of its key."""
+    key: str = ""
+    """The name of that key in the cluster's keys/, which `create` writes."""
+    wallet: str = ""
+    """Where `create` writes a key for money or gas, in the machine's folder."""
+    has_database: bool = False
+    """Whether its machine gets the database's address and password."""
+    variables: str = ""
+    """What `create` sets for its unit if there is a vault, as NAME=VALUE.
+
+    A value may have {vault}, {chain_id}, {first_rpc} and {last_rpc}.
+    """
+    option: str = ""
+    """The option of `create` that names its host, unless the program is placed with others."""
     port: int | None = None
     """Of the first process's health check and metrics, from the base port."""
     port_step: int = 0
@@ -159,6 +172,9 @@ CLAIMER: Final = ProgramKind(
     sign="claimer/gas.key",
     port=8,
     job="quorumbook-claimer",
+    wallet="claimer/gas.key",
+    variables="VAULT={vault} QUORUMBOOK_RPC={first_rpc}",
+    option="claimer",
     unit_data="/var/lib/quorumbook-claimer",
     unit_options="--vault ${VAULT} --wallet /var/lib/quorumbook-claimer/gas.key $LIMITS",
     unit="""
@@ -178,6 +194,8 @@ RECORDER: Final = ProgramKind(
     starter="history.start_history",
     sign="history/output.log history/process.lock",
     role="reader",
+    key="history",
+    has_database=True,
     port=4,
     unit_port="9100",
     job="quorumbook-history",
@@ -188,6 +206,7 @@ PUBLISHER: Final = ProgramKind(
     title="publisher of events",
     page="exchange/publishing-events.md",
     command=f"history publish {_SERVING}",
+    has_database=True,
     port=5,
     unit_port="9101",
     job="quorumbook-history",
@@ -202,6 +221,7 @@ WEB: Final = ProgramKind(
     starter="web.start_web",
     sign="web-*/web.toml",
     role="broker",
+    has_database=True,
     port=100,
     port_step=1,
     job="quorumbook-web",
@@ -228,7 +248,7 @@ EnvironmentFile=/etc/quorumbook/backup.env{_LOW_PRIORITY}
 # A reader of the snapshot writes to its lock file, and so does one of SQLite.
 ReadWritePaths=/var/lib/quorumbook/node-%i -/var/lib/quorumbook/history -/var/backups/quorumbook
 InaccessiblePaths=-/var/lib/quorumbook/node-%i/cluster.key -/var/lib/quorumbook/node-%i/tls \
--/var/lib/quorumbook/keys -/var/lib/quorumbook/settler-%i -/var/lib/quorumbook/maker""",
+-/var/lib/quorumbook/keys -/var/lib/quorumbook/settler-%i""",
 )
 SCHEDULER: Final = ProgramKind(
     name="scheduler",
@@ -238,6 +258,8 @@ SCHEDULER: Final = ProgramKind(
     folder="scheduler",
     sign="scheduler/process.lock",
     role="creator",
+    key="creator",
+    has_database=True,
     port=6,
     job="quorumbook-scheduler",
     unit=_DATABASE,
@@ -250,6 +272,8 @@ RESOLVER: Final = ProgramKind(
     folder="resolver-{n}",
     sign="resolver-*/process.lock",
     role="resolver",
+    key="resolver-{n}",
+    has_database=True,
     port=14,
     port_step=PORTS_PER_NODE,
     unit_port="74%i4",
@@ -265,6 +289,8 @@ MAKER: Final = ProgramKind(
     command=f"maker run {{markets}} {_SERVING}",
     folder="maker",
     sign="maker/process.lock",
+    wallet="data/maker/wallet.key",
+    variables="QUORUMBOOK_MAKER_VAULT={chain_id}:{vault}",
     port=7,
     job="quorumbook-maker",
     unit="""
@@ -276,6 +302,8 @@ AUDIT: Final = ProgramKind(
     title="audit of the vault",
     page="auditors/audit.md",
     command="settlement audit --follow --recent --metrics {metrics} --json",
+    variables="VAULT={vault} QUORUMBOOK_RPC={last_rpc}",
+    option="audit",
     port=2,
     unit_port="9102",
     job="quorumbook-vault-audit",

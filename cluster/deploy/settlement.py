@@ -15,6 +15,7 @@ from nacl.signing import SigningKey
 from quorumbook.client import Client, RejectedError
 from quorumbook.cluster.chain.vault_chain import ROOT_VERSION
 from quorumbook.cluster.deploy.programs import CHAIN, SETTLER
+from quorumbook.cluster.deploy.settings_text import settings_text, settler_values
 from quorumbook.cluster.deploy.settler_nodes import follow_nodes, settler_numbers
 from quorumbook.cluster.deploy.starter import (
     NotStartedError,
@@ -50,7 +51,7 @@ from quorumbook.cluster.settlement.bound_vault import (
 )
 from quorumbook.cluster.venue.clients import read, trade
 from quorumbook.config import Endpoint
-from quorumbook.config.settler import BACKUP_WAIT_MINUTES, EVERY_MS
+from quorumbook.config.settler import EVERY_MS
 from quorumbook.contracts.artefacts import DEFAULT_VERSION
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit
@@ -66,22 +67,6 @@ CHAIN_PORT: Final = CHAIN.port_of(0) - PORTS_PER_NODE
 _DEVELOPMENT_MS: Final = 300
 """Time between two requests to a local chain, where requests are free."""
 _FILE: Final = "file:"
-_SETTLER: Final = """\
-# Written by `quorumbook up`; docs/exchange/vault-deployment.md says what can be here.
-node = "../node-{}/node.toml"
-key = "settler.key"
-signer = "file:signer.key"
-sender = "file:gas.key"
-ledger = "ledger"
-every_ms = {}
-http_port = {}
-backup_wait_minutes = {}
-[chain]
-depth = "{}"
-urls = ["{}"]
-chain_id = {}
-vault = "{}"
-"""
 
 
 class SettlementOptions(NamedTuple):
@@ -112,9 +97,8 @@ def begin(deployment: Deployment, wish: SettlementOptions) -> None:
     if kind and running(deployment.root / "chain") is None:
         if kind == ANVIL:
             _require_anvil()
-        stop_side_processes(
-            deployment.root
-        )  # Settlers have saved a longer chain than there will be.
+        if known is not None:  # Settlers have saved a longer chain than there will be.
+            stop_side_processes(deployment.root)
         taken = in_use(_chain_end(deployment))
         if taken:
             raise DeploymentError(f"the chain cannot start: its address, {taken}")
@@ -310,9 +294,10 @@ def _prepare_settler(deployment: Deployment, number: int, vault: BoundVault) -> 
     file = folder / "settler.toml"
     if not file.exists():
         every_ms, depth = (_DEVELOPMENT_MS, "safe") if vault.usdc else (EVERY_MS, "finalized")
-        place = (vault.url, vault.chain_id, vault.vault)
-        port = _metrics_port(deployment, number)
-        text = _SETTLER.format(number, every_ms, port, BACKUP_WAIT_MINUTES, depth, *place)
+        values = settler_values(number, "file:signer.key", _metrics_port(deployment, number))
+        values["every_ms"] = every_ms
+        place = {"urls": [vault.url], "chain_id": vault.chain_id, "vault": vault.vault}
+        text = settings_text("up", "vault-deployment.md", values, {"depth": depth, **place})
         replace(file, text.encode())
     return ensure_key(folder / "settler.key")
 

@@ -8,11 +8,10 @@ from importlib.util import find_spec
 from pathlib import Path
 from typing import Final
 
-import orjson
-
 from quorumbook.client.history.location import history_address
 from quorumbook.cluster.deploy.claimer import claimed_from
 from quorumbook.cluster.deploy.programs import WEB
+from quorumbook.cluster.deploy.settings_text import settings_text
 from quorumbook.cluster.deploy.starter import await_programs, side_process, start_program
 from quorumbook.cluster.local.addresses import in_use
 from quorumbook.cluster.local.deployment import (
@@ -28,7 +27,7 @@ from quorumbook.cluster.local.side_processes import (
     stop_side_processes,
 )
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.bound_vault import BoundVault, bound_vault
+from quorumbook.cluster.settlement.bound_vault import bound_vault
 from quorumbook.cluster.venue.clients import read
 from quorumbook.cluster.venue.roles import grant_role
 from quorumbook.cluster.web.installation import find_settings
@@ -103,7 +102,7 @@ def _written(deployment: Deployment) -> str:
     authorities = deployment.client_authorities()
     address = history_address(deployment.root)
     database = address if "://" in address else str(Path(address).resolve())
-    said: dict[str, object] = {
+    values: dict[str, object] = {
         "nodes": [str(member.client) for member in deployment.members],
         "status": [f"{member.host}:{member.http_port}" for member in deployment.members],
         "key": "broker.key",
@@ -112,24 +111,8 @@ def _written(deployment: Deployment) -> str:
         "listen": f"{LOCAL_HOST}:{WEB.port_of(deployment.base_port)}",
     }
     if authorities is not None:
-        said["authorities"] = str(authorities.resolve())
-    lines = [
-        "# Written by `quorumbook up --web`; docs/exchange/web-process.md says what can be here."
-    ]
-    lines += [f"{name} = {_toml(value)}" for name, value in said.items()]
-    vault = bound_vault(deployment.root)
-    return "\n".join([*lines, *(_chain(vault) if vault else []), ""])
-
-
-def _chain(vault: BoundVault) -> list[str]:
-    return [
-        "[chain]",
-        f"url = {_toml(vault.url)}",
-        f"usdc = {_toml(vault.usdc)}",
-        f"is_development = {_toml(bool(vault.usdc))}",
-    ]
-
-
-def _toml(value: object) -> str:
-    """Return a text, a list or a boolean, which JSON writes in the same way."""
-    return orjson.dumps(value).decode()
+        values["authorities"] = str(authorities.resolve())
+    vault, chain = bound_vault(deployment.root), {}
+    if vault is not None:
+        chain = {"url": vault.url, "usdc": vault.usdc, "is_development": bool(vault.usdc)}
+    return settings_text("up --web", "web-process.md", values, chain)

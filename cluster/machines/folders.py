@@ -24,9 +24,7 @@ from nacl.signing import SigningKey
 
 from quorumbook.client.history import location
 from quorumbook.cluster.deploy.programs import (
-    AUDIT,
     BACKUP,
-    CLAIMER,
     MAKER,
     NODE,
     PUBLISHER,
@@ -54,8 +52,6 @@ from quorumbook.cluster.machines.kept_keys import KeptKeys
 from quorumbook.cluster.machines.markets import name_on_machines, pictures_of_series
 from quorumbook.cluster.machines.placement import MarketsPlacement, Placement, Vault
 from quorumbook.cluster.machines.roles import Grant, RoleName, write_grants
-from quorumbook.cluster.markets.maker.wallet import wallet_file
-from quorumbook.cluster.markets.programs import CREATOR
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.signers.signatures import address
 from quorumbook.contracts.addresses import checksummed
@@ -112,19 +108,21 @@ class Folders:
         if self._placement.vault is not None:
             self._settlers(self._placement.vault)
         self._web(has_tls=has_tls)
-        self._history()
+        self._add(RECORDER, self._placement.recorder)
+        if self._placement.nats:
+            self._add(PUBLISHER, self._placement.publisher, QUORUMBOOK_NATS=self._placement.nats)
         if self._placement.backups:
             self._backups()
         if self._placement.markets is not None:
             self._markets(self._placement.markets)
-        if self._placement.vault is not None:
-            self._vault_programs(self._placement.vault)
+        for kind, host in self._placement.others.items():
+            self._add(kind, host)
         self._servers()
         for host in self.parts:
             if self._units[host]:
                 self._name_cluster(self.folder(host) / "data")
             self._write(self.folder(host) / "units", "".join(f"{u}\n" for u in self._units[host]))
-        self._write(self._root / location.FOLDER / location.ADDRESS_FILE, f"{self._database}\n")
+        self._name_database(self._root)
         write_grants(self._root, self._grants)
         if self._placement.in_containers:
             self._compose()
@@ -167,20 +165,10 @@ class Folders:
                 self.deployment, self._placement, end, self._database, has_tls=has_tls
             )
             self._write(data / f"web-{number}" / "broker.key", broker_key)
-            self._name_database(data)
             # The operator creates API keys and logins with the settings of the first process.
             for root in (data, self._root) if number == 1 else (data,):
                 self._write(root / f"web-{number}" / "web.toml", settings)
                 self._write(root / "web" / "server.key", server_key)
-
-    def _history(self) -> None:
-        placement = self._placement
-        data = self._add(RECORDER, placement.recorder)
-        self._write(data / "keys" / "history.key", self._key("history", RECORDER.role))
-        self._name_database(data)
-        if placement.nats:
-            data = self._add(PUBLISHER, placement.publisher, QUORUMBOOK_NATS=placement.nats)
-            self._name_database(data)
 
     def _backups(self) -> None:
         placement = self._placement
@@ -206,35 +194,17 @@ class Folders:
             self._write(folder / name, placement.backup_authorities)
 
     def _markets(self, markets: MarketsPlacement) -> None:
-        file, vault = markets.file, self._placement.vault
-        content, name = file.path.read_bytes(), name_on_machines(file)
-        path = {"MARKETS": f"{MARKETS_FOLDER}/{name}"}
-        for host in filter(None, {markets.scheduler, markets.maker, *markets.resolvers}):
-            self._write(self.folder(host) / "markets" / name, content)
         if markets.scheduler:
-            data = self._add(SCHEDULER, markets.scheduler, 1, **path)
-            self._write(data / "keys" / f"{CREATOR}.key", self._key(CREATOR, SCHEDULER.role))
-            self._name_database(data)
-            for place, picture in pictures_of_series(file).items():
+            self._add(SCHEDULER, markets.scheduler)
+            for place, picture in pictures_of_series(markets.file).items():
                 self._write(self.folder(markets.scheduler) / "markets" / place, picture)
         for number, host in enumerate(markets.resolvers, 1):
-            data = self._add(RESOLVER, host, number, **path, **markets.variables)
-            key = RESOLVER.folder.format(n=number)
-            self._write(data / "keys" / f"{key}.key", self._key(key, RESOLVER.role))
-            self._name_database(data)
+            self._add(RESOLVER, host, number, **markets.variables)
         if markets.maker:
-            bound = {"QUORUMBOOK_MAKER_VAULT": f"{vault.chain_id}:{vault.address}"} if vault else {}
-            data = self._add(MAKER, markets.maker, 1, **path, **bound)
-            owner = self.wallets[MAKER.name] = self._wallet(wallet_file(data))
+            self._add(MAKER, markets.maker)
+            owner = self.wallets[MAKER.name].lower()
             for host in self._placement.web:  # For their revenue page.
-                self._write(self.folder(host) / "data/web/maker.address", f"{owner.lower()}\n")
-
-    def _vault_programs(self, vault: Vault) -> None:
-        if host := self._placement.claimer:
-            self._add(CLAIMER, host, VAULT=vault.address, QUORUMBOOK_RPC=vault.urls[0])
-            self.wallets[CLAIMER.name] = self._wallet(self.folder(host) / "claimer" / "gas.key")
-        if host := self._placement.audit:
-            self._add(AUDIT, host, VAULT=vault.address, QUORUMBOOK_RPC=vault.urls[-1])
+                self._write(self.folder(host) / "data/web/maker.address", f"{owner}\n")
 
     def _servers(self) -> None:
         placement = self._placement
@@ -265,17 +235,29 @@ class Folders:
             self._make_folder(self._root / "volumes" / name)
 
     def _add(self, kind: ProgramKind, host: str, number: int = 1, **variables: object) -> Path:
-        """Add a process to a machine and to Prometheus, and return the machine's data folder."""
-        unit = unit_name(kind, number)
+        """Add a process, with all that its row asks for; return the machine's data folder."""
+        unit, data = unit_name(kind, number), self.folder(host) / "data"
         self.parts[host].append(unit.removeprefix("quorumbook-"))
         self._units[host].append(unit)
+        if key := kind.key.format(n=number):
+            self._write(data / "keys" / f"{key}.key", self._key(key, kind.role))
+        if kind.wallet:
+            self.wallets[kind.name] = self._wallet(self.folder(host) / kind.wallet)
+        if kind.has_database:
+            self._name_database(data)
+        if "{markets}" in kind.command and (markets := self._placement.markets):
+            name = name_on_machines(markets.file)
+            self._write(self.folder(host) / "markets" / name, markets.file.path.read_bytes())
+            variables["MARKETS"] = f"{MARKETS_FOLDER}/{name}"
+        if vault := self._placement.vault:
+            variables |= program_settings.vault_variables(kind, vault)
         if kind.port is not None:
             end = self._placement.address(kind, host, number)
             self._processes.append(Process(kind, number, end))
             if "{metrics}" in kind.command:
                 name = kind.folder.format(n=number) if kind.port_step else kind.name
                 self._variables(host, name, {"METRICS": end, **variables})
-        return self.folder(host) / "data"
+        return data
 
     def _wallet(self, file: Path) -> str:
         """Write a key that will hold money or gas, and return its address."""

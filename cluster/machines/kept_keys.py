@@ -7,6 +7,7 @@ from pathlib import Path
 
 from nacl.signing import SigningKey
 
+from quorumbook.cluster.deploy.programs import PROGRAMS
 from quorumbook.cluster.local.deployment import read_key
 from quorumbook.cluster.machines.roles import read_grants
 from quorumbook.cluster.output.failure import DeploymentError
@@ -40,7 +41,7 @@ def read_kept_keys(folder: Path) -> KeptKeys:
             f"{folder}/machines lacks these keys: {', '.join(missing)}. Use a complete copy. To "
             f"get new keys instead, delete their tables from {folder}/roles.toml"
         )
-    names = ("data/settler-*/gas.key", "data/maker/wallet.key", "claimer/gas.key")
+    names = ("data/settler-*/gas.key", *(one.wallet for one in PROGRAMS if one.wallet))
     wallets = [file for name in names for file in folder.glob(f"machines/*/{name}")]
     return KeptKeys(
         {name: found[one.public_key.lower()] for name, one in grants.items()},

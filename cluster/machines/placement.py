@@ -66,9 +66,8 @@ class Placement:
     backup_authorities: bytes = b""
     """The certificates by which backups verify the server of S3, if not the system's."""
     markets: MarketsPlacement | None = None
-    claimer: str = ""
-    audit: str = ""
-    """Hosts. Without one, that program does not run."""
+    others: Mapping[ProgramKind, str] = field(default_factory=dict)
+    """The hosts of programs that have an option of their own in the table."""
 
     @property
     def backup_authorities_file(self) -> str:

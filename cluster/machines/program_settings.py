@@ -4,14 +4,13 @@ import ipaddress
 import re
 from collections.abc import Mapping
 
-import orjson
-
 from quorumbook.cluster.deploy.claimer import LEAST
+from quorumbook.cluster.deploy.programs import CLAIMER, ProgramKind
+from quorumbook.cluster.deploy.settings_text import settings_text, settler_values
 from quorumbook.cluster.local.deployment import Deployment
 from quorumbook.cluster.machines.placement import PROMETHEUS_PORT, Placement, Vault
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.config import Endpoint
-from quorumbook.config.settler import BACKUP_WAIT_MINUTES
 
 
 def web_settings(
@@ -31,24 +30,25 @@ def web_settings(
         "prometheus": f"http://{Endpoint(placement.prometheus, PROMETHEUS_PORT)}",
     }
     chain: dict[str, object] = {"url": placement.vault.urls[0]} if placement.vault else {}
-    if placement.claimer:
+    if CLAIMER in placement.others:
         chain["claimed_from"] = float(LEAST)
-    return _toml("web-process.md", values, chain)
+    return settings_text("create", "web-process.md", values, chain)
 
 
 def settler_settings(number: int, metrics_port: int, vault: Vault) -> str:
     """Return settler.toml, for a signer that runs as `quorumbook-signer`."""
-    values = {
-        "node": f"../node-{number}/node.toml",
-        "key": "settler.key",
-        "signer": "unix:/run/quorumbook-signer/socket",
-        "sender": "file:gas.key",
-        "ledger": "ledger",
-        "http_port": metrics_port,
-        "backup_wait_minutes": BACKUP_WAIT_MINUTES,
-    }
+    values = settler_values(number, "unix:/run/quorumbook-signer/socket", metrics_port)
     chain = {"urls": vault.urls, "chain_id": vault.chain_id, "vault": vault.address}
-    return _toml("vault-deployment.md", values, chain)
+    return settings_text("create", "vault-deployment.md", values, chain)
+
+
+def vault_variables(kind: ProgramKind, vault: Vault) -> dict[str, str]:
+    """Return the variables by which a program finds the vault."""
+    nodes = {"first_rpc": vault.urls[0], "last_rpc": vault.urls[-1]}
+    return {
+        name: value.format(vault=vault.address, chain_id=vault.chain_id, **nodes)
+        for name, value in (one.split("=") for one in kind.variables.split())
+    }
 
 
 def environment(variables: Mapping[str, object]) -> str:
@@ -63,12 +63,3 @@ def environment(variables: Mapping[str, object]) -> str:
                 "In an address, write them as %22, %24 and so on"
             )
     return "".join(f"{name}={value}\n" for name, value in variables.items())
-
-
-def _toml(page: str, values: Mapping[str, object], chain: Mapping[str, object]) -> str:
-    def lines(table: Mapping[str, object]) -> list[str]:
-        # JSON writes texts, numbers and lists as TOML does.
-        return [f"{name} = {orjson.dumps(value).decode()}" for name, value in table.items()]
-
-    head = f"# Written by `quorumbook create`; docs/exchange/{page} says what can be here."
-    return "\n".join([head, *lines(values), *(["", "[chain]", *lines(chain)] if chain else []), ""])

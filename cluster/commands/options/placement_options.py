@@ -2,14 +2,15 @@
 
 import os
 import ssl
-from collections.abc import Callable
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any, Final, TypeVar
 
 import click
 
 from quorumbook.cluster.backups.s3_settings import S3Settings
+from quorumbook.cluster.deploy.programs import PROGRAMS, ProgramKind
 from quorumbook.cluster.machines.markets import place_markets
 from quorumbook.cluster.machines.placement import (
     MarketsPlacement,
@@ -46,8 +47,11 @@ _OPTIONS: Final = (
     click.option("--publish", is_flag=True, help="Publish events to NATS at QUORUMBOOK_NATS."),
     click.option("--vault", help="Address of the vault, for settlers. Set QUORUMBOOK_RPC, too."),
     click.option("--chain-id", type=click.IntRange(1, 2**63 - 1), help="ID of the vault's chain."),
-    click.option("--claimer", help="With --vault: host of a claimer of withdrawals."),
-    click.option("--audit", help="With --vault: host of an audit that follows the vault."),
+    *(
+        click.option(f"--{one.option}", help=f"Host of the {one.title}. Default: none runs.")
+        for one in PROGRAMS
+        if one.option
+    ),
     click.option(
         "--markets",
         type=click.Path(dir_okay=False, path_type=Path),
@@ -87,15 +91,26 @@ class PlacementOptions:
     vault: str | None
     chain_id: int | None
     compose: bool
-    claimer: str | None = None
-    audit: str | None = None
     markets: Path | None = None
     scheduler: str | None = None
     maker: str | None = None
     resolver: tuple[str, ...] = ()
+    others: Mapping[ProgramKind, str] = field(default_factory=dict)
+
+    @classmethod
+    def typed(cls, options: dict[str, Any]) -> "PlacementOptions":
+        """Return the values of the options that `placement_options` has added."""
+        hosts = {one: options.pop(one.option) for one in PROGRAMS if one.option}
+        return cls(**options, others={one: host for one, host in hosts.items() if host is not None})
 
     def placement(self, base_port: int) -> Placement | None:
         """Return where the parts run; None for only nodes. Raises DeploymentError, AddressError."""
+        for kind in self.others:
+            if self.compose or self.url is None:
+                reason = "does not go with --compose" if self.compose else "needs --url"
+                raise DeploymentError(f"--{kind.option} {reason}")
+            if "{vault}" in kind.variables and self.vault is None:
+                raise DeploymentError(f"--{kind.option} needs --vault")
         if self.compose:
             return self._with_backups(self._in_containers(base_port))
         if self.url is None:
@@ -111,8 +126,6 @@ class PlacementOptions:
             )
         recorder = checked_host(self.recorder or database)
         vault = self._vault()
-        if vault is None:
-            self._refuse(("claimer", "audit"), "needs --vault")
         placement = Placement(
             url=checked_url(self.url),
             web=web,
@@ -127,14 +140,13 @@ class PlacementOptions:
             certificate=self._certificate(),
             vault=vault,
             markets=self._markets(lambda _: recorder, vault),
-            claimer=_optional_host(self.claimer),
-            audit=_optional_host(self.audit),
+            others={kind: checked_host(host) for kind, host in self.others.items()},
         )
         return self._with_backups(placement)
 
     def _in_containers(self, base_port: int) -> Placement:
         hosts = ("web", "proxy", "database", "recorder", "prometheus", "scheduler", "maker")
-        others = ("resolver", "claimer", "audit", "publish", "vault", "chain_id")
+        others = ("resolver", "publish", "vault", "chain_id")
         self._refuse((*hosts, *others), "does not go with --compose")
         return Placement(
             url=checked_url(self.url or "https://localhost:8443"),

@@ -5,15 +5,21 @@ import stat
 import subprocess
 from pathlib import Path
 from typing import Final
+from urllib.parse import urlsplit
 
 import pytest
 import yaml  # type: ignore[import-untyped]
+from click.testing import CliRunner
 from coincurve import PrivateKey
 
 from quorumbook.client.local_cluster import find_cluster
+from quorumbook.cluster.app import app
+from quorumbook.cluster.deploy.programs import ProgramKind
 from quorumbook.cluster.local.certificates import make_authority, make_client_port
-from quorumbook.cluster.local.deployment import open_deployment, read_key
-from quorumbook.cluster.machines.placement import checked_url
+from quorumbook.cluster.local.deployment import Plan, open_deployment, read_key
+from quorumbook.cluster.machines.folders import create_exchange
+from quorumbook.cluster.machines.kept_keys import KeptKeys
+from quorumbook.cluster.machines.placement import Placement, Vault, checked_url
 from quorumbook.cluster.machines.roles import read_grants
 from quorumbook.cluster.settlement.signers.key_signers import read_key as read_wallet_key
 from quorumbook.cluster.web.settings import load_settings
@@ -191,6 +197,62 @@ def test_markets_file_claimer_and_audit_get_units_keys_and_jobs(
     web = load_settings(machines / "10.0.0.5/data/web-2/web.toml")
     assert web.chain is not None
     assert web.chain.claimed_from == 1
+
+
+def test_new_row_is_deployed_with_its_key_wallet_database_variables_and_job(tmp_path: Path) -> None:
+    kind = ProgramKind(
+        name="new",
+        title="",
+        page="",
+        command="new run --metrics {metrics}",
+        role="reader",
+        key="new",
+        wallet="data/new/gas.key",
+        has_database=True,
+        variables="VAULT={chain_id}:{vault}",
+        port=9,
+        job="quorumbook-new",
+    )
+    placement = Placement(
+        *("https://trade.example", ("web",), "proxy", "10.0.0.6", "db", "db", "db", "db", 7400),
+        vault=Vault(VAULT, 1, ("http://chain",)),
+        others={kind: "own"},
+    )
+    plan = Plan(3, 7400, "dev", hosts=("a", "b", "c"))
+    folders = create_exchange(tmp_path, plan, placement, KeptKeys())
+    machine = folders.folder("own")
+
+    assert secrets_in(machine) == {"data/keys/new.key", "data/new/gas.key"}
+    assert read_grants(tmp_path)["new"].role == "reader"
+    assert (machine / "units").read_text() == "quorumbook-new\n"
+    assert (machine / "env/new.env").read_text() == f"METRICS=own:7409\nVAULT=1:{VAULT}\n"
+    assert (machine / "data/history/address").read_text().startswith("postgresql://")
+    assert "own:7409" in (folders.folder("db") / "prometheus/prometheus.yml").read_text()
+
+
+def test_only_programs_with_a_database_get_its_password_and_only_resolvers_their_feeds(
+    tmp_path: Path, markets: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("QUORUMBOOK_FEED_KEY", "feed-secret")
+    root = create(tmp_path / "new", f"{markets} --resolver 10.0.1.4 --resolver 10.0.1.5")
+    password = urlsplit((root / "history/address").read_text()).password or ""
+
+    def holders(secret: str) -> set[str]:
+        files = (one for one in root.glob("machines/**/*") if one.is_file())
+        having = (one for one in files if secret.encode() in one.read_bytes())
+        return {one.relative_to(root).parts[1] for one in having}
+
+    assert holders("feed-secret") == {"10.0.1.4", "10.0.1.5"}
+    assert holders(password) & {f"10.0.1.{n}" for n in range(1, 6)} == {"10.0.1.4", "10.0.1.5"}
+    assert "10.0.0.6" not in holders(password)
+    assert {stat.S_IMODE(path.stat().st_mode) for path in root.rglob("*")} == {0o600, 0o700}
+
+
+def test_keys_of_maker_and_resolvers_beside_a_web_process_are_warned_of(tmp_path: Path) -> None:
+    (tmp_path / "m.toml").write_text(SERIES)
+    words = f"create {SMALLEST} --markets {tmp_path / 'm.toml'} --data {tmp_path / 'new'}"
+
+    assert "warning: a web process shares" in CliRunner().invoke(app, words.split()).output
 
 
 def test_restored_exchange_keeps_the_wallets_of_maker_and_claimer(
