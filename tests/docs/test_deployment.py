@@ -57,7 +57,14 @@ def _postgresql() -> None:
 class Site:
     """The page's machines, as they are after its step 1. Each has a user ID of its own."""
 
-    def __init__(self, network: Network, outside: Path, variables: Mapping[str, str]) -> None:
+    def __init__(
+        self,
+        network: Network,
+        outside: Path,
+        variables: Mapping[str, str],
+        *,
+        has_systemd: bool = False,
+    ) -> None:
         """Start them. `outside` has what outlives them: the safe, and the proxy's certificate."""
         self.variables = {**variables, "CURL_CA_BUNDLE": "/media/authority.pem"}
         self.machines: dict[int, Machine] = {}
@@ -65,7 +72,9 @@ class Site:
             users = {"quorumbook": 7_400 + number}
             users |= {"caddy": 7_420} if number == PROXY else {}
             users |= {"postgres": 7_421, "prometheus": 7_422} if number == DATABASE else {}
-            self.machines[number] = network.start(f"10.0.0.{number}", users)
+            self.machines[number] = network.start(
+                f"10.0.0.{number}", users, has_systemd=has_systemd
+            )
         media = [(str(outside), "/media", True)]
         self.machines[OPERATOR] = network.start(f"10.0.0.{OPERATOR}", {"operator": 7_409}, media)
         self.machines[PROXY].run("mkdir /etc/caddy")
@@ -175,15 +184,21 @@ def test_exchange_trades_loses_all_machines_and_trades_again_with_the_same_api_k
         await_targets(site.machines[DATABASE], JOBS)
 
 
+@pytest.mark.timeout(1_800)
+@pytest.mark.parametrize("has_systemd", [False, True], ids=["traced", "systemd"])
 def test_exchange_with_a_vault_and_a_series_credits_deposits_and_all_programs_are_ready(
-    tmp_path: Path,
+    tmp_path: Path, *, has_systemd: bool
 ) -> None:
     outside, trader = tmp_path / "outside", "0x" + "33" * 20
     chain = f"http://10.0.0.{OPERATOR}:8546"
-    with isolated_network(tmp_path / "machines", S3, PROGRAMS) as network:
+    with (
+        isolated_network(tmp_path / "machines", S3, PROGRAMS) as network,
+        running_s3(tmp_path / "s3", host=S3) as s3,
+    ):
         prepare_outside(outside)
         network.names["trade.example"] = f"10.0.0.{PROXY}"
-        site = Site(network, outside, {"QUORUMBOOK_RPC": chain})
+        variables = {**s3.environment, "QUORUMBOOK_RPC": chain}
+        site = Site(network, outside, variables, has_systemd=has_systemd)
         site.type(
             "quorumbook settlement devchain &>chain.log &\n"
             "caddy reverse-proxy --from :8546 --to 127.0.0.1:8545 &>relay.log &\n"
@@ -195,9 +210,7 @@ def test_exchange_with_a_vault_and_a_series_credits_deposits_and_all_programs_ar
         vault = f"--vault {deployed.vault} --chain-id {CHAIN_ID}"
         (outside / "markets.toml").write_text(SERIES.replace("1h", "1d"))
         more = "--markets /media/markets.toml --claimer 10.0.0.5 --audit 10.0.0.4 --json"
-        created = json.loads(
-            site.type(CREATE.replace("--backups s3://backups/first", f"{vault} {more}"))
-        )
+        created = json.loads(site.type(CREATE.replace("--backups", f"{vault} {more} --backups")))
         for block in (INSTALL, START):
             site.type(block)
         site.type(f"quorumbook settlement bind {vault} --fee-owner {deployed.fee_owner}")
@@ -216,10 +229,30 @@ def test_exchange_with_a_vault_and_a_series_credits_deposits_and_all_programs_ar
             lambda: bool(first_book(URL, proxy, outside / "authority.pem")["asks"]), WAIT_SECONDS
         )
         settle(lambda: site.order().get("status") == "accepted", WAIT_SECONDS)
-        jobs = {**JOBS, "quorumbook-settler": 3, "quorumbook-backup": 0, "quorumbook-resolver": 3}
+        jobs = {**JOBS, "quorumbook-settler": 3, "quorumbook-resolver": 3}
         jobs |= {f"quorumbook-{one}": 1 for one in ("scheduler", "maker", "claimer", "vault-audit")}
         await_targets(site.machines[DATABASE], jobs)
         assert {machine.run(FORBIDDEN_CALLS) for machine in site.machines.values()} == {""}
+        if has_systemd:
+            check_units(site)
+
+
+def check_units(site: Site) -> None:
+    """The maker's wallet is hidden, the trial runs, a killed program restarts, and all stop."""
+    machine = site.machines[DATABASE]
+    files = "/proc/$(systemctl show -P MainPID quorumbook-{})/root/var/lib/quorumbook/maker"
+    assert machine.run(f"ls {files.format('maker')}").split() == ["wallet.key"]
+    assert machine.run(f"ls {files.format('resolver@1')}") == ""
+    site.type("until ssh root@10.0.0.7 systemctl start quorumbook-backup-trial; do sleep 5; done")
+    machine.run("systemctl kill -s KILL quorumbook-scheduler")
+    site.type(
+        "until [ $(ssh root@10.0.0.7 systemctl show -P NRestarts quorumbook-scheduler) != 0 ] && "
+        "curl -fsS http://10.0.0.7:7406/readyz; do sleep 2; done"
+    )
+    for number in (DATABASE, 5, 4, 3, 2, 1):
+        site.machines[number].run("xargs -a /etc/quorumbook/units systemctl stop")
+        failed = site.machines[number].run("systemctl --failed --no-legend")
+        assert failed == "", failed
 
 
 def await_backup(site: Site, log_index: object) -> None:

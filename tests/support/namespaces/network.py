@@ -15,10 +15,11 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from tempfile import TemporaryFile
-from typing import Final
+from typing import Any, Final
 
 import pytest
 
+from tests.support.namespaces import systemd
 from tests.support.namespaces.sandbox import confined
 from tests.support.namespaces.ssh import SOCKETS, run_as_root
 from tests.support.paths import ROOT
@@ -29,6 +30,7 @@ Mount = tuple[str, str, bool]
 _HERE: Final = Path(__file__).parent
 _NEW_NETWORK: Final = 0x4000_0000
 _PATH: Final = f"/run/bin:{Path(sys.executable).parent}:/usr/sbin:/usr/bin:/sbin:/bin"
+_ALONE: Final = "setpriv --pdeathsig KILL unshare --net --mount --ipc --uts --pid --kill-child"
 _SYSTEM: Final = ("bin", "sbin", "lib", "lib64", "usr")
 _SETTINGS: Final = (
     "alternatives",
@@ -106,20 +108,33 @@ class Network:
         ending.callback(os.close, self._sockets)
 
     def start(
-        self, address: str, users: Mapping[str, int], mounts: Sequence[Mount] = ()
+        self,
+        address: str,
+        users: Mapping[str, int],
+        mounts: Sequence[Mount] = (),
+        *,
+        has_systemd: bool = False,
     ) -> Machine:
-        """Start a machine with empty disks. Each user has the home folder /var/lib/NAME."""
+        """Start a machine with empty disks. Each user has the home folder /var/lib/NAME.
+
+        Without systemd, a script stands in for `systemctl`.
+        """
         self._count += 1
         root = self._folder / f"{address}-{self._count}"
-        settings = {
+        settings: dict[str, Any] = {
             "root": str(root),
             "mounts": [*self._install(root, users), *mounts],
             "socket": f"{SOCKETS}/{address}",
             "path": _PATH,
+            "cgroup": "",
         }
+        if has_systemd:
+            settings["mounts"] = [*settings["mounts"], *systemd.install(root)]
+            settings["path"] = _PATH.removeprefix("/run/bin:")
+            settings["cgroup"] = str(self._ending.enter_context(systemd.own_cgroup()))
         first = [sys.executable, "-IS", str(_HERE / "first_process.py"), json.dumps(settings)]
         process = subprocess.Popen(
-            ["unshare", "--net", "--mount", "--ipc", "--pid", "--kill-child", *first],
+            [*_ALONE.split(), *first],
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
         )
@@ -135,6 +150,10 @@ class Network:
             f"link set port{self._count} master switch up",
         )
         machine.run(f"ip address add {address}/24 dev eth0; ip link set eth0 up; ip link set lo up")
+        if has_systemd:
+            self._ending.callback(Path(settings["cgroup"], "cgroup.kill").write_text, "1")
+            machine.run(systemd.AWAIT_BOOT)
+            self._ending.callback(machine.run, systemd.SAVE_JOURNAL)
         return machine
 
     def _install(self, root: Path, users: Mapping[str, int]) -> list[Mount]:
@@ -177,7 +196,6 @@ class Network:
                 shared.add(Path("/", name))
         return [
             *((str(path), str(path), False) for path in sorted(shared) if path.exists()),
-            ("/dev", "/dev", True),
             (str(self._folder / "bin"), "/run/bin", False),
             (str(self._folder / "sockets"), SOCKETS, True),
         ]
