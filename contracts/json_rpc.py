@@ -112,13 +112,14 @@ class JsonRpc:
         while len(answers) < len(calls):
             asked = calls[len(answers) : len(answers) + at_once]
             numbers = [next(self._numbers) for _ in asked]
+            busy = self._busy  # Concurrent requests that are all refused count as one.
             reply = yield Post(self._request(asked, numbers), self._pause())
             try:
                 answers += self._answers(reply, numbers)
                 tries = self._busy = 0
                 continue
             except BusyError as error:
-                self._note_pause(error)
+                self._note_pause(error, busy)
                 tries += 1
                 if tries == _TRIES_MAX:
                     raise
@@ -146,9 +147,9 @@ class JsonRpc:
             raise BusyError(f"{self._reason}; it is asked again in {left:.0f} s", left)
         return left
 
-    def _note_pause(self, error: BusyError) -> None:
-        wait_s = min(2.0**self._busy, _BUSY_S_MAX) if error.wait_s is None else error.wait_s
-        self._busy += 1
+    def _note_pause(self, error: BusyError, busy: int) -> None:
+        wait_s = min(2.0**busy, _BUSY_S_MAX) if error.wait_s is None else error.wait_s
+        self._busy = busy + 1
         self._free_at = max(self._free_at, time.monotonic() + wait_s)
         self._reason = str(error)
 

@@ -90,10 +90,12 @@ MOVED_IN_CLUSTER = {
     "web.venue.placing": "web.trading.placing",
     "web.venue.recent_orders": "web.retries.recent_orders",
     "web.venue.shared_requests": "web.retries.shared_requests",
+    "web.venue.vault_events": "chain.vault_events",
 }
 """Modules that moved after they were released as `quorumbook.cluster.NAME`."""
 
 MOVED_NAMES = {
+    "chain.batch_sender": {"chain.sender": "GasPrice InsufficientGasFundsError with_spare"},
     "deploy.claimer": {"deploy.old_constants": "METRICS_PORT=CLAIMER_PORT"},
     "deploy.maker": {"deploy.old_constants": "METRICS_PORT=MAKER_PORT"},
     "deploy.resolvers": {"deploy.old_constants": "METRICS_PORT=RESOLVER_PORT"},

@@ -1,5 +1,6 @@
 """What a node's error means for a transaction: the vault reverts, or no block can hold it."""
 
+import re
 from typing import Any, Final
 
 from web3.exceptions import ContractLogicError, Web3RPCError
@@ -11,6 +12,8 @@ from quorumbook.contracts import reverts
 
 _TEXT_MAX: Final = 200
 """Longest part of a node's message that is shown."""
+_REVERTED: Final = 3
+_REVERT_DATA: Final = re.compile("revert|0x[0-9a-f]{8}", re.IGNORECASE)
 _TOO_LARGE: Final = (
     "gas required exceeds",
     "out of gas",
@@ -38,6 +41,18 @@ def explain(error: Web3RPCError) -> None:
         ) from error
     if "reverted" in _message(error).lower():
         raise refusal(error) from error
+
+
+def explain_answer(answer: Any) -> None:  # noqa: ANN401 - web3's type is no more than a dict
+    """Do the same for a node's answer, if it is an error."""
+    if "error" not in answer:
+        return
+    fields = answer["error"]
+    error = Web3RPCError(str(fields["message"]), rpc_response=answer)
+    # Some nodes name a revert only by its code, or in its data.
+    if fields.get("code") == _REVERTED or _REVERT_DATA.match(str(fields.get("data"))):
+        raise refusal(error)
+    explain(error)
 
 
 def refusal(error: ContractLogicError | Web3RPCError) -> RefusedError:

@@ -5,13 +5,12 @@ from contextlib import contextmanager
 from typing import TYPE_CHECKING, Final
 
 from eth_utils.address import to_checksum_address
-from hexbytes import HexBytes
-from web3.exceptions import ContractLogicError, Web3RPCError
 
 from quorumbook.client.commands.depositing import Call, deposit_calls
 from quorumbook.client.record_types.vault_records import VaultRecord
-from quorumbook.cluster.chain.batch_sender import InsufficientGasFundsError, with_spare
-from quorumbook.cluster.chain.node_errors import is_too_large, refusal
+from quorumbook.cluster.chain.node_errors import TooLargeError
+from quorumbook.cluster.chain.sender import Sender, Transaction
+from quorumbook.cluster.chain.steps import run
 from quorumbook.cluster.chain.vault_chain import RefusedError
 from quorumbook.cluster.chain.vault_interface import Interface
 from quorumbook.cluster.chain.vault_reader import VaultReader, open_vault
@@ -21,7 +20,6 @@ from quorumbook.contracts.devchain.accounts import development_keys
 
 if TYPE_CHECKING:
     from eth_account.signers.local import LocalAccount
-    from web3.types import TxParams
 
 _DEVELOPMENT_GIFT: Final = 10**18
 """ETH for the gas on a development chain, in wei."""
@@ -41,13 +39,13 @@ class VaultWallet(VaultReader):
         return bytes.fromhex(self._account.address[2:])
 
     def transact(self, function: str, *arguments: object, gas: int | None = None) -> None:
-        """Have the vault do something. Raises RefusedError, SenderBrokeError."""
+        """Have the vault do something. Raises RefusedError, ChainError."""
         self.send(self.build_transaction(function, *arguments), gas)
 
     def deposit(self, vault: VaultRecord, owner: bytes, amount: int) -> None:
         """Deposit this account's USDC for an owner, in the vault that the venue knows.
 
-        Raises DeploymentRefusedError if there is not enough USDC, RefusedError, SenderBrokeError.
+        Raises DeploymentRefusedError if there is not enough USDC, RefusedError, ChainError.
         """
         if vault.chain_id != self.chain_id:
             raise deploy.DeploymentRefusedError(
@@ -68,25 +66,17 @@ class VaultWallet(VaultReader):
     def send(self, call: Call, gas: int | None = None) -> None:
         """Try a call, which costs nothing if it is rejected, then send it and wait.
 
-        Without `gas` the node estimates it. Raises RefusedError, SenderBrokeError.
+        Without `gas` the node estimates it. Raises RefusedError, ChainError.
         """
-        eth, to, data = self.web3.eth, to_checksum_address(call.to), call.data
-        tried: TxParams = {"from": self._account.address, "to": to, "data": HexBytes(data)}
+        to = to_checksum_address(call.to)
         try:
-            if gas is None:
-                gas = with_spare(eth.estimate_gas(tried))
-            else:
-                eth.call({**tried, "gas": gas})
-        except ContractLogicError as error:
-            raise refusal(error) from error
-        except Web3RPCError as error:
-            if is_too_large(error):
-                raise RefusedError("it needs more gas than it may have") from error
-            raise
-        balance, cost = eth.get_balance(self._account.address), gas * 2 * eth.gas_price
-        if balance < cost:
-            raise InsufficientGasFundsError(self._account.address, balance, cost)
-        send(self.web3, self._account, to, [data], gas)
+            if gas is not None:
+                trying = Sender(self._account).try_calls([Transaction(to, call.data, gas)])
+                if isinstance(outcome := run(trying, self.web3)[0], RefusedError):
+                    raise outcome
+            send(self.web3, self._account, to, [call.data], gas)
+        except TooLargeError as error:
+            raise RefusedError("it needs more gas than it may have") from error
 
 
 @contextmanager

@@ -10,8 +10,11 @@ if TYPE_CHECKING:
     from eth_typing import ChecksumAddress
     from web3 import Web3
 
+    from quorumbook.cluster.chain.sender import Sender
+
 PAYER: Final = 6
 """The development account that deposits for others; the first one deploys."""
+RECEIPT_SECONDS: Final = 120
 _GUARDIAN: Final = 8
 _FEE_OWNER: Final = 9
 _CALL_GAS: Final = 250_000
@@ -126,26 +129,49 @@ def send(
     sender: "LocalAccount",
     to: "ChecksumAddress",
     calls: Sequence[bytes],
-    gas: int = _CALL_GAS,
+    gas: int | None = _CALL_GAS,
     value: int = 0,
 ) -> None:
-    """Send calls in order, each with `value` in wei, and wait until all have been executed."""
-    from quorumbook.contracts.deploy import DeploymentRefusedError, await_receipt, send_signed
+    """Send calls in order, each with `value` in wei, and wait until all have been executed.
 
-    nonce = web3.eth.get_transaction_count(sender.address)
-    terms: Any = {
-        "chainId": web3.eth.chain_id,
-        "to": to,
-        "gas": gas,
-        "value": value,
-        "maxFeePerGas": 2 * web3.eth.gas_price,
-        "maxPriorityFeePerGas": 0,
-    }
-    sent = []
-    for place, data in enumerate(calls, nonce):
-        signed = sender.sign_transaction({**terms, "nonce": place, "data": data})
-        sent.append(send_signed(web3, signed))
-    for one in sent:
-        receipt = await_receipt(web3, one)
-        if receipt["status"] != 1:
-            raise DeploymentRefusedError(f"{to} refused transaction {one.to_0x_hex()}")
+    Without `gas` the node estimates it. Raises DeploymentRefusedError, RefusedError, ChainError,
+    NodeError.
+    """
+    from quorumbook.cluster.chain.sender import (
+        IN_FLIGHT_MAX,
+        Sender,
+        Transaction,
+        UnknownOutcomeError,
+    )
+    from quorumbook.cluster.chain.steps import run
+    from quorumbook.contracts.deploy import DeploymentRefusedError
+
+    # A person's key may have pending transactions of other programs.
+    own, chain_id = Sender(sender, replaces=False), web3.eth.chain_id
+    left = [Transaction(to, data, gas, value) for data in calls]
+    try:
+        while left:
+            sent = run(own.send(chain_id, left[:IN_FLIGHT_MAX]), web3)
+            if reverted := _await_all(web3, own, sent):
+                raise DeploymentRefusedError(f"{to} refused transaction {reverted[0]}")
+            del left[: len(sent)]
+    except UnknownOutcomeError as error:
+        raise DeploymentRefusedError(
+            f"the node {error}. Look it up before you repeat the command"
+        ) from error
+
+
+def _await_all(web3: "Web3", sender: "Sender", sent: dict[int, str]) -> list[str]:
+    """Wait for transactions; return those that have reverted. Raises UnknownOutcomeError."""
+    from quorumbook.cluster.chain.sender import UnknownOutcomeError
+    from quorumbook.cluster.chain.steps import run
+    from quorumbook.contracts.json_rpc import NodeError
+
+    try:
+        receipts = run(sender.receipts(list(sent), RECEIPT_SECONDS), web3)
+    except NodeError as error:
+        raise UnknownOutcomeError(str(error), sent[min(sent)]) from error
+    if missing := sent.keys() - {one.nonce for one in receipts}:
+        reason = f"has no receipt after {RECEIPT_SECONDS} s"
+        raise UnknownOutcomeError(reason, sent[min(missing)])
+    return [one.transaction for one in receipts if not one.succeeded]

@@ -5,12 +5,12 @@ from typing import Final, NamedTuple
 from quorumbook.client import Client
 from quorumbook.client.record_types.records import AccountRecord
 from quorumbook.client.record_types.vault_records import VaultRecord
+from quorumbook.cluster.chain.vault_events import VaultEvent, find_events
 from quorumbook.cluster.chain.vault_interface import vault_interface
 from quorumbook.cluster.chain.vault_versions import contract_of
+from quorumbook.cluster.chain.withdrawal_queue import Queued, WithdrawalReader
 from quorumbook.cluster.venue.holdings import accounts_of_owner
 from quorumbook.cluster.web.venue.chain import Chain, ChainError
-from quorumbook.cluster.web.venue.vault_events import VaultEvent, find_events
-from quorumbook.cluster.web.venue.vault_queue import QueuedWithdrawal, read_queue
 from quorumbook.cluster.web.venue.withdrawals import unsettled_withdrawals
 from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import PRICE_SCALE
@@ -143,10 +143,13 @@ async def _read_vault(
     )
     if not holder:
         return _AtVault()
-    entries, first = await find_events(chain, vault.address, ["Entered"], [None, None, holder])
+    block, place = await chain.ask("eth_blockNumber"), "0x" + vault.address.hex()
+    blocks, reader = range(int(block, 16) + 1), WithdrawalReader(place, vault.version, block)
+    entries, first = await chain.run(find_events(place, ["Entered"], [None, None, holder], blocks))
     names = ["WithdrawalQueued", "WithdrawalPaid"]
-    events, _ = await find_events(chain, vault.address, names, [None, holder])
-    queue = await read_queue(chain, vault.address, vault.version, {one.number for one in events})
+    events, _ = await chain.run(find_events(place, names, [None, holder], blocks))
+    batch, _, _ = await chain.run(reader.totals())
+    queue = await chain.run(reader.waiting(holder))
     if first:
         warnings.append(f"the chain's node has searched only from block {first} on")
     if is_paused:
@@ -158,16 +161,12 @@ async def _read_vault(
         if one.name == "WithdrawalPaid"
     ]
     queued_in = {one.number: one.transaction for one in events if one.name == "WithdrawalQueued"}
-    waiting = [
-        _waiting(one, queued_in.get(one.number), cancelled)
-        for one in queue.waiting
-        if one.account == holder
-    ]
+    waiting = [_waiting(one, queued_in.get(one.number), cancelled) for one in queue]
     with_cash = tuple(one for one in entries if one.topics[0] in _ENTRY_KINDS)
-    return _AtVault(holder, queue.batch, with_cash, (*paid, *waiting))
+    return _AtVault(holder, batch, with_cash, (*paid, *waiting))
 
 
-def _waiting(one: QueuedWithdrawal, transaction: str | None, cancelled: range) -> Transfer:
+def _waiting(one: Queued, transaction: str | None, cancelled: range) -> Transfer:
     stage = "cancelled" if one.number in cancelled else "payable" if one.is_payable else "queued"
     return Transfer("withdrawal", one.amount, stage, True, transaction, one.payable_at)  # noqa: FBT003
 

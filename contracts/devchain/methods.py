@@ -213,7 +213,8 @@ class Methods:
             return None
         block, place = found
         one = block.mined[place]
-        outcome = one.outcome
+        outcome, sent = one.outcome, one.transaction
+        price = min(sent.max_fee_per_gas, block.base_fee + sent.max_priority_fee_per_gas)
         return {
             "transactionHash": digest,
             "transactionIndex": hex(place),
@@ -225,7 +226,7 @@ class Methods:
             "status": hex(outcome.succeeded),
             "gasUsed": hex(outcome.gas_used),
             "cumulativeGasUsed": hex(sum(o.outcome.gas_used for o in block.mined[: place + 1])),
-            "effectiveGasPrice": hex(block.base_fee),
+            "effectiveGasPrice": hex(price),
             "logs": _logs_of(block, place),
         }
 

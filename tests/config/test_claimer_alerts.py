@@ -56,8 +56,8 @@ def test_claimer_that_is_down_or_has_no_budget_raises_its_alerts(
 
         with open_budget(budget_file, ETH) as budget:
             # Spent tomorrow, so that no new budget begins if the test runs at midnight.
-            assert budget.reserve(0, ETH, time.time() + DAY_SECONDS)
-            budget.settle(ETH)
+            assert budget.reserve({0: ETH}, time.time() + DAY_SECONDS)
+            budget.settle({0: ETH})
         cluster("up", "--detach")
         alerts.await_silence(DOWN)
         alice("POST", "/v1/withdrawals", {"amount": "70"})

@@ -1,7 +1,7 @@
 """What the claimer has spent on gas today, in a file that survives a crash."""
 
 import fcntl
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Final
@@ -17,11 +17,10 @@ DAY_SECONDS: Final = 86_400
 class _Saved(msgspec.Struct, forbid_unknown_fields=True):
     day: int = 0
     spent: int = 0
-    """In wei, with `reserved`."""
+    """In wei, with the highest costs of transactions whose outcome is not known."""
     nonce: int = -1
-    """Of the last transaction whose outcome is not known."""
     reserved: int = 0
-    """The most that it may cost."""
+    """This and `nonce` are not used. Older versions have written them."""
     begun: set[int] = set()
     """Withdrawals of which a part is paid. Their rest is claimed, however small it is."""
 
@@ -43,37 +42,40 @@ class Budget:
                 f"{file} is damaged ({error}). Delete it to begin today's budget again"
             ) from error
         self.begun: Final = self._saved.begun
+        self._reserved: dict[int, int] = {}
+        """What `spent` has for each nonce in flight. After a restart, that stays counted."""
 
     def spent(self, now: float) -> int:
         """Return today's cost in wei. A clock that is set back begins no new day."""
         return 0 if now // DAY_SECONDS > self._saved.day else self._saved.spent
 
-    def reserve(self, nonce: int, cost: int, now: float) -> bool:
-        """Count a transaction; return False if it does not fit.
+    def reserve(self, costs: Mapping[int, int], now: float) -> int:
+        """Count the first transactions that fit, given by nonce; return how many they are.
 
         Of several with one nonce only one is executed, so the most expensive one counts.
         """
         saved, day = self._saved, int(now // DAY_SECONDS)
-        counted = saved.reserved if nonce == saved.nonce and day <= saved.day else 0
-        cost = max(cost, counted)
-        spent = self.spent(now) - counted + cost
-        if spent > self.daily:
-            return False
-        saved.day, saved.spent, saved.nonce, saved.reserved = (
-            max(day, saved.day),
-            spent,
-            nonce,
-            cost,
-        )
-        self._save()
-        return True
+        if day > saved.day:
+            saved.day, saved.spent, self._reserved = day, 0, {}
+        fitting = 0
+        for nonce, cost in costs.items():
+            counted = self._reserved.get(nonce, 0)
+            more = max(0, cost - counted)
+            if saved.spent + more > self.daily:
+                break
+            saved.spent += more
+            self._reserved[nonce] = counted + more
+            fitting += 1
+        if fitting:
+            self._save()
+        return fitting
 
-    def settle(self, cost: int) -> None:
-        """Count the last transaction at what it has cost."""
-        saved = self._saved
-        saved.spent += cost - saved.reserved
-        saved.nonce, saved.reserved = -1, 0
-        self._save()
+    def settle(self, costs: Mapping[int, int]) -> None:
+        """Count transactions, given by nonce, at what they have cost."""
+        for nonce, cost in costs.items():
+            self._saved.spent += cost - self._reserved.pop(nonce, 0)
+        if costs:
+            self._save()
 
     def _save(self) -> None:
         replace(self._file, msgspec.json.encode(self._saved))

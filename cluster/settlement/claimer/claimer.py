@@ -2,17 +2,21 @@
 
 import time
 from collections import Counter
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
+from itertools import accumulate
 from typing import Final
 
 import structlog
 
-from quorumbook.cluster.chain.vault_chain import RefusedError
+from quorumbook.cluster.chain.sender import IN_FLIGHT_MAX
+from quorumbook.cluster.chain.steps import run
+from quorumbook.cluster.chain.vault_chain import ChainError, RefusedError
 from quorumbook.cluster.chain.vault_reader import VaultReader
-from quorumbook.cluster.chain.withdrawal_queue import Queued, queued
+from quorumbook.cluster.chain.withdrawal_index import WithdrawalIndex
+from quorumbook.cluster.chain.withdrawal_queue import Queued, still_queued
 from quorumbook.cluster.settlement.claimer.budget import Budget
-from quorumbook.cluster.settlement.claimer.sender import ClaimSender
+from quorumbook.cluster.settlement.claimer.sender import ClaimSender, Sent
 
 RETRY_SECONDS: Final = {
     "too_early": 0,
@@ -27,11 +31,8 @@ PART_SECONDS: Final = 3_600
 YIELD_SECONDS: Final = 15
 YIELDING_SECONDS: Final = 600
 """For so long after a lost race, others get YIELD_SECONDS to claim first."""
-ROUND_MAX: Final = 50
+ROUND_MAX: Final = 500
 """Withdrawals that are tried before the vault is read again."""
-_REREAD_SECONDS: Final = 600
-_REREAD: Final = 500
-"""The newest withdrawals are read again, as a reorganisation may have changed them."""
 _REASONS: Final = {
     "TooEarly": "too_early",
     "IsPaused": "paused",
@@ -66,17 +67,20 @@ class Claimer:
         self.sender: Final = ClaimSender(key, budget)
         self.status: Final = ClaimerStatus()
         self._budget, self._least, self._clock = budget, least, clock
+        self._index: Final = WithdrawalIndex(clock=clock)
         self._queue: dict[int, Queued] = {}
-        self._last: int | None = None
+        self._at_once = 1
+        """Claims in flight. It doubles while they succeed, so that a lost race costs little."""
         self._delayed: dict[int, tuple[str, float]] = {}
         """By withdrawal: why it waits, and when to try again."""
-        self._reread_at = self._part_at = self._yields_until = float("-inf")
+        self._part_at = self._yields_until = float("-inf")
 
     def claim_due(self, vault: VaultReader, is_stopped: Callable[[], bool] = bool) -> bool:
         """Claim some of what is due; return whether more is.
 
         Raises ChainError, and the errors of a chain node.
         """
+        self._note(self.sender.outcomes(vault))  # Of a round that a failure has ended.
         self._read(vault)
         self.status.balance = vault.web3.eth.get_balance(self.sender.address)
         # A chain without transactions may make no blocks, and a development chain may be ahead.
@@ -91,35 +95,27 @@ class Claimer:
         ]
         # The other claimer begins with the oldest.
         due.sort(reverse=is_yielding)
-        has_tried_all = True
+        left, goes_on = due[:ROUND_MAX], True
+        # The next round begins with one claim, unless this one goes well and leaves some.
+        has_more = False
         try:
-            for one in due[:ROUND_MAX]:
-                if is_stopped() or not self._claim(vault, one):
-                    has_tried_all = False
-                    break
+            while left and goes_on and not is_stopped():
+                goes_on = self._claim_first(vault, left)
+            has_more = goes_on and len(due) > ROUND_MAX
         finally:
+            self._at_once = self._at_once if has_more else 1
             self._count(now)
-        return has_tried_all and len(due) > ROUND_MAX
+        return has_more or self._index.has_unread
 
     def _is_wanted(self, one: Queued) -> bool:
         return one.amount >= self._least or one.number in self._budget.begun
 
     def _read(self, vault: VaultReader) -> None:
-        last = vault.call("withdrawalCount")
-        if self._last is None:
-            self._queue = {one.number: one for one in queued(vault)}
+        run(self._index.update(vault.vault, vault.version), vault.web3)
+        self._queue = dict(self._index.waiting)
+        self._delayed = {key: one for key, one in self._delayed.items() if key in self._queue}
+        if self._index.is_complete:
             self._budget.begun.intersection_update(self._queue)
-            self._reread_at = self._clock() + _REREAD_SECONDS
-        elif last < self._last or self._clock() >= self._reread_at:
-            self._refresh(vault, range(max(1, min(last, self._last) - _REREAD), last + 1))
-            self._reread_at = self._clock() + _REREAD_SECONDS
-        else:
-            self._refresh(vault, range(self._last + 1, last + 1))
-        self._last = last
-
-    def _refresh(self, vault: VaultReader, numbers: range) -> None:
-        for number, fields in zip(numbers, vault.call_each("withdrawals", numbers), strict=True):
-            self._keep(Queued(number, *fields[:3]))
 
     def _keep(self, one: Queued) -> None:
         if one.amount:
@@ -129,47 +125,79 @@ class Claimer:
             self._delayed.pop(one.number, None)
             self._budget.begun.discard(one.number)
 
-    def _claim(self, vault: VaultReader, one: Queued) -> bool:
-        """Try one withdrawal; return whether to go on with the next."""
+    def _claim_first(self, vault: VaultReader, left: list[Queued]) -> bool:
+        """Claim the first withdrawals of `left`, and remove them; return whether to go on."""
+        group = self._within_limit(vault, left[: self._at_once])
+        del left[: len(group)]
+        outcomes = self.sender.would_pay(vault, [one.number for one in group])
+        payable, is_early = [], False
+        for one, outcome in zip(group, outcomes, strict=True):
+            if isinstance(outcome, RefusedError):
+                self._note_refusal(one, outcome.name)
+                is_early |= outcome.name == "TooEarly"  # Later ones are too early as well.
+            elif outcome >= one.amount or self._may_pay_part(vault, one, outcome):
+                payable.append(one)
+        return (not payable or self._send(vault, payable, left)) and not is_early
+
+    def _within_limit(self, vault: VaultReader, group: list[Queued]) -> list[Queued]:
+        """Return the first withdrawals that the daily limit pays together, at least one.
+
+        Each is tried without the others. Half of the limit is left to owners and other claimers.
+        """
+        room = vault.call("available") // 2 if len(group) > 1 else 0
+        fitting = sum(total <= room for total in accumulate(one.amount for one in group))
+        return group[: max(1, fitting)]
+
+    def _send(self, vault: VaultReader, group: Sequence[Queued], left: list[Queued]) -> bool:
+        """Send claims and wait for them; return whether all were paid. Others go back to `left`."""
         try:
-            amount = self.sender.would_pay(vault, one.number)
-            if amount < one.amount and not self._may_pay_part(vault, one, amount):
-                return True
-            sent = self.sender.send(vault, one.number)
-        except RefusedError as error:
-            return self._note_refusal(vault, one, error.name)
-        self.status.claims["paid" if sent.paid else "reverted"] += 1
-        self.status.paid += sent.paid
-        event = "withdrawal_claimed" if sent.paid else "claim_reverted"
-        _log.info(event, withdrawal=one.number, **sent._asdict())
-        if not sent.paid:
-            self._yields_until = self._clock() + YIELDING_SECONDS
-            self._delayed[one.number] = "", self._clock() + YIELD_SECONDS
+            sent = self.sender.send(vault, [one.number for one in group])
+        except RefusedError as error:  # The vault has changed since they were tried.
+            if len(group) == 1:
+                self._note_refusal(group[0], error.name)
             return False
-        self._keep(one._replace(amount=max(0, one.amount - sent.paid)))
-        if sent.paid < one.amount:
-            self._part_at = self._clock() + PART_SECONDS
-            self._delay(one, "daily_limit")
-        return True
+        left[:0] = group[len(sent) :]
+        outcomes = self.sender.outcomes(vault, list(sent))
+        self._note(outcomes)
+        if len(outcomes) < len(sent):
+            name = min(set(sent.values()) - {one.transaction for one in outcomes})
+            raise ChainError(f"no block has taken transaction {name} yet")
+        if all(one.paid for one in outcomes):
+            self._at_once = min(2 * self._at_once, IN_FLIGHT_MAX)
+            return True
+        for one in group:
+            if self._queue.get(one.number) == one:
+                self._delayed[one.number] = "", self._clock() + YIELD_SECONDS
+        return False
+
+    def _note(self, outcomes: Sequence[Sent]) -> None:
+        for sent in outcomes:
+            self.status.claims["paid" if sent.paid else "reverted"] += 1
+            self.status.paid += sent.paid
+            _log.info("withdrawal_claimed" if sent.paid else "claim_reverted", **sent._asdict())
+            if not sent.paid:
+                self._yields_until = self._clock() + YIELDING_SECONDS
+            elif one := self._queue.get(sent.withdrawal):
+                self._keep(one._replace(amount=max(0, one.amount - sent.paid)))
+                if sent.paid < one.amount:
+                    self._part_at = self._clock() + PART_SECONDS
+                    self._delay(one, "daily_limit")
 
     def _may_pay_part(self, vault: VaultReader, one: Queued, amount: int) -> bool:
         """Return whether to claim although that pays less than is known to be left."""
         self._budget.begun.add(one.number)
-        self._refresh(vault, range(one.number, one.number + 1))  # Its owner may have claimed.
-        if self._queue.get(one.number) != one:
+        if still_queued(vault, [one]) != [one]:  # Its owner has claimed.
             return False
         if amount >= self._least and self._clock() >= self._part_at:
             return True
         self._delay(one, "daily_limit")
         return False
 
-    def _note_refusal(self, vault: VaultReader, one: Queued, name: str) -> bool:
-        is_void = name == "Cancelled" and vault.contract.void(vault, [one.number])
-        if name == "NothingQueued" or is_void:
+    def _note_refusal(self, one: Queued, name: str) -> None:
+        if name == "NothingQueued":
             self._keep(one._replace(amount=0))
         else:
             self._delay(one, _REASONS.get(name, "refused"), name)
-        return name != "TooEarly"  # Later ones are too early as well.
 
     def _delay(self, one: Queued, reason: str, error: str = "") -> None:
         if reason not in {"too_early", self._delayed.get(one.number, ("",))[0]}:

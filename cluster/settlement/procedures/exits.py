@@ -7,7 +7,7 @@ from quorumbook.cluster.chain.vault_chain import Chain, RefusedError
 from quorumbook.cluster.chain.vault_versions import exit_requested_at
 from quorumbook.cluster.chain.vault_wallet import VaultWallet
 from quorumbook.cluster.chain.wallet import pass_time
-from quorumbook.cluster.chain.withdrawal_queue import Queued, cancelled, queued
+from quorumbook.cluster.chain.withdrawal_queue import Queued, cancelled, queued, still_queued
 from quorumbook.cluster.settlement.ledger.history import applied_since
 from quorumbook.contracts.deploy import DeploymentRefusedError
 
@@ -47,8 +47,13 @@ def claim(own: VaultWallet, owner: bytes, *, wait: bool) -> Claimed:
     """
     is_frozen = own.call("frozenAt") != 0
     may_return = own.contract.may_return(own, is_frozen=is_frozen)
-    returned = _return_cancelled(own, owner) if may_return else 0
-    waiting, now = _queued(own, owner), own.now()
+    account = own.call("accountOf", owner)
+    waiting = queued(own, account) if account else []
+    numbers = cancelled(own) if may_return and waiting else range(0)
+    returned = [one for one in waiting if one.number in numbers]
+    for one in returned:
+        return_withdrawal(own, one.number)
+    waiting, now = [one for one in waiting if one.number not in numbers], own.now()
     ahead = max((one.payable_at for one in waiting), default=now) - now
     if ahead > 0 and not wait:
         pass_time(own.web3, ahead + 1)
@@ -57,9 +62,10 @@ def claim(own: VaultWallet, owner: bytes, *, wait: bool) -> Claimed:
     for one in waiting:
         if (one.payable_at <= now or is_frozen) and (refusal := _pay(own, one.number)):
             break
-    left = _queued(own, owner)
+    left = still_queued(own, waiting)
     paid = sum(one.amount for one in waiting) - sum(one.amount for one in left)
-    return Claimed(paid, left, returned, lacks_blocks=refusal == "TooEarly")
+    into_cash = sum(one.amount for one in returned)
+    return Claimed(paid, left, into_cash, lacks_blocks=refusal == "TooEarly")
 
 
 def _pay(own: VaultWallet, withdrawal: int) -> str:
@@ -76,15 +82,6 @@ def _pay(own: VaultWallet, withdrawal: int) -> str:
         return error.name
     ((_, left, *_),) = own.call_each("withdrawals", [withdrawal])
     return "CapReached" if left else ""
-
-
-def _return_cancelled(own: VaultWallet, owner: bytes) -> int:
-    """Have what the guardian has cancelled put back into an owner's cash; return how much it is."""
-    numbers = cancelled(own)
-    found = [one for one in _queued(own, owner) if one.number in numbers] if numbers else []
-    for one in found:
-        return_withdrawal(own, one.number)
-    return sum(one.amount for one in found)
 
 
 def return_withdrawal(own: VaultWallet, number: int) -> None:
@@ -193,12 +190,6 @@ def _members(own: VaultWallet, pool: int, count: int) -> list[int]:
             found.append(market)
         market += 1
     return found
-
-
-def _queued(own: VaultWallet, owner: bytes) -> list[Queued]:
-    """Return an owner's withdrawals that are not paid yet."""
-    account = own.call("accountOf", owner)
-    return [one for one in queued(own) if one.account == account]
 
 
 def account_of(own: VaultWallet, owner: bytes) -> int:

@@ -5,7 +5,6 @@ A wallet sends the transactions. A withdrawal needs its approval, or a key that 
 
 import secrets
 import time
-from contextlib import suppress
 from typing import Annotated, Any, Final
 
 import msgspec
@@ -16,6 +15,7 @@ from quorumbook.client.commands.depositing import Call as ChainCall
 from quorumbook.client.commands.depositing import deposit_calls
 from quorumbook.client.record_types.vault_records import VaultRecord
 from quorumbook.client.wallet import KeyRegistry
+from quorumbook.cluster.chain.vault_interface import vault_interface
 from quorumbook.cluster.web.http.json_input import JsonDecoder
 from quorumbook.cluster.web.http.problems import Problem, invalid, not_found
 from quorumbook.cluster.web.login.exchange_orders import signer_of
@@ -28,14 +28,8 @@ from quorumbook.cluster.web.serving.operations import (
 )
 from quorumbook.cluster.web.trading.acting import act_once, require_admission
 from quorumbook.cluster.web.trading.approvals import require_approvals
-from quorumbook.cluster.web.venue.chain import ChainError
 from quorumbook.cluster.web.venue.forwarded_login import ForwardedLogin
-from quorumbook.cluster.web.venue.vault_queue import (
-    Queue,
-    QueuedWithdrawal,
-    read_payments,
-    read_queue,
-)
+from quorumbook.cluster.web.venue.vault_queue import OwnWithdrawals
 from quorumbook.cluster.web.venue.withdrawals import unsettled_withdrawals
 from quorumbook.cluster.web.views.amounts import MONEY_PLACES, Amount, money_text
 from quorumbook.cluster.web.views.order_views import read_units
@@ -47,7 +41,6 @@ operations: Final = Operations("Deposits and withdrawals")
 KEY_DAYS: Final = 365
 LATE_SECONDS: Final = 120
 """A withdrawal that has been payable for so long is no longer promised to arrive by itself."""
-PAID_SECONDS: Final = 86_400
 _MS: Final = 1_000_000
 PublicKey = Annotated[str, Meta(pattern="^[0-9a-f]{64}$", description="An Ed25519 key in hex")]
 HexSignature = Annotated[str, Meta(pattern="^(0x)?([0-9a-fA-F]{2})*$")]
@@ -295,7 +288,7 @@ async def withdraw(call: Call, body: SignedWithdrawal) -> Withdrawn:
 @operations.get("/v1/withdrawals", Access.READ)
 async def list_withdrawals(call: Call) -> Withdrawals:
     """List withdrawals that are not paid yet, and those that were paid lately."""
-    owners, queue = await _vault_accounts(call), await _queue(call)
+    queue = await _at_vault(call)
     client, chain = call.services.exchange.client, call.services.chain
     least = chain.settings.least_claimed if chain else None
     now = time.time()
@@ -306,6 +299,7 @@ async def list_withdrawals(call: Call) -> Withdrawals:
         at_ms = None if payable_at is None else payable_at * 1_000
         return Withdrawal(name, money_text(amount), state, at_ms, is_automatic)
 
+    owners = {queue.account}
     requested, batched = await unsettled_withdrawals(client, [call.account], owners, queue.batch)
     found = [view(f"r{one.number}", one.amount, "requested") for one in requested]
     found += [view(f"b{batch}", amount, "batched") for batch, amount in batched]
@@ -314,28 +308,24 @@ async def list_withdrawals(call: Call) -> Withdrawals:
             f"v{one.number}", one.amount, "payable" if one.is_payable else "queued", one.payable_at
         )
         for one in queue.waiting
-        if one.account in owners
     ]
-    ended = [
-        one
-        for one in reversed(queue.ended)
-        if one.account in owners and one.payable_at + PAID_SECONDS > now
+    paid = [
+        PaidWithdrawal(f"v{one.number}", money_text(one.amount), one.transaction)
+        for one in queue.paid
     ]
-    return Withdrawals(found, await _paid(call, ended))
+    return Withdrawals(found, paid)
 
 
 @operations.post("/v1/withdrawals/{withdrawal}/claim", Access.READ, Weight.READ)
 async def claim_withdrawal(call: Call) -> Transactions:
     """Prepare the transaction with which the vault pays a withdrawal."""
-    owners = await _vault_accounts(call)
-    for one in (await _queue(call)).waiting:
-        if one.account in owners and f"v{one.number}" == call.path["withdrawal"]:
+    for one in (await _at_vault(call, is_claiming=True)).waiting:
+        if f"v{one.number}" == call.path["withdrawal"]:
             if not one.is_payable:
                 raise Problem(409, "not_payable_yet", "the vault pays it after `payable_at`")
-            vault = await _vault(call)
-            return Transactions(
-                vault.chain_id, [Transaction("0x" + vault.address.hex(), one.claim, "claim")]
-            )
+            vault, data = await _vault(call), vault_interface().call("claim", one.number)
+            claim = Transaction("0x" + vault.address.hex(), "0x" + data.hex(), "claim")
+            return Transactions(vault.chain_id, [claim])
     raise not_found("withdrawal at the vault")
 
 
@@ -363,32 +353,16 @@ async def _wrong_signature(call: Call, owner: bytes, digest: bytes, signature: b
     return Problem(401, "signature_invalid", "the wallet has not signed this")
 
 
-async def _vault_accounts(call: Call) -> set[int]:
-    """Return the vault's number of the owner; nothing without a vault."""
-    if await call.services.vault() is None:
-        return set()
-    holders = await call.services.exchange.client.vault.accounts()
-    return {one.number for one in holders if one.account == call.account}
-
-
-async def _paid(call: Call, ended: list[QueuedWithdrawal]) -> list[PaidWithdrawal]:
-    """Return nothing if the chain's node does not search for events: the rest matters more."""
-    chain = call.services.chain
-    if chain is not None and ended:
-        with suppress(ChainError):
-            return [
-                PaidWithdrawal(f"v{one.number}", money_text(one.amount), one.transaction)
-                for one in await read_payments(chain, (await _vault(call)).address, ended)
-            ]
-    return []
-
-
-async def _queue(call: Call) -> Queue:
-    """Return what the vault has yet to pay; nothing if nobody can ask it."""
+async def _at_vault(call: Call, *, is_claiming: bool = False) -> OwnWithdrawals:
+    """Return the owner's withdrawals at the vault; none if nobody can ask it."""
     vault, chain = await call.services.vault(), call.services.chain
-    if vault is None or chain is None:
-        return Queue(0, [])
-    return await read_queue(chain, vault.address, vault.version)
+    if vault is None:
+        return OwnWithdrawals()
+    holders = await call.services.exchange.client.vault.accounts()
+    account = next((one.number for one in holders if one.account == call.account), 0)
+    if chain is None:
+        return OwnWithdrawals(account)
+    return await chain.queue.of_account(vault, account, is_claiming=is_claiming)
 
 
 async def _vault(call: Call) -> VaultRecord:

@@ -7,9 +7,11 @@ from typing import Any, Final
 
 import structlog
 
+from quorumbook.cluster.chain.steps import Result, Steps, run_async
 from quorumbook.cluster.web.http.problems import REFUSED, Problem
 from quorumbook.cluster.web.settings import ChainSettings
 from quorumbook.cluster.web.venue import contract_wallets
+from quorumbook.cluster.web.venue.vault_queue import FollowedQueue
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.node.wallet.keccak import keccak
 
@@ -46,19 +48,23 @@ class Chain:
         self._threads = ThreadPoolExecutor(_THREADS_MAX, "chain")
         self._provider = NodeProvider(settings.url, ANSWER_SECONDS)
         self._is_failing = False
-        self.payments: Final[dict[object, tuple[int, str]]] = {}
-        """Amount and last transaction of withdrawals that have ended, which never change."""
+        self.queue: Final = FollowedQueue(self.run)
 
     async def ask(self, method: str, *parameters: object) -> Any:  # noqa: ANN401 - whatever a node answers
         """Return the result of one call. Raises ChainError."""
         (result,) = await self._ask_all([(method, parameters)])
         return result
 
-    async def logs(self, question: dict[str, Any]) -> list[dict[str, Any]] | None:
-        """Return events; None if the node refuses, as for too many blocks. Raises ChainError."""
-        (answer,) = await self._send([("eth_getLogs", (question,))])
-        found: list[dict[str, Any]] | None = answer.get("result")
-        return found
+    async def run(self, steps: Steps[Result]) -> Result:
+        """Return the result of some work with the node. Raises ChainError."""
+        from quorumbook.contracts.json_rpc import NodeError
+
+        try:
+            result = await run_async(steps, self._send)
+        except NodeError as error:
+            raise self.failure(str(error)) from error
+        self._is_failing = False
+        return result
 
     async def usdc(self, vault: bytes) -> str:
         """Return the address of the USDC that a vault takes. Raises ChainError."""

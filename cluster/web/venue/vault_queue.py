@@ -1,104 +1,80 @@
-"""Withdrawals that the vault has yet to pay."""
+"""The vault's withdrawals for all requests of a web process. No request asks the chain."""
 
+import asyncio
 import time
-from collections.abc import Iterable, Sequence
-from typing import Any, Final, NamedTuple
+from collections.abc import Awaitable, Callable, Sequence
+from typing import Final, NamedTuple
 
-from eth_abi.exceptions import DecodingError
+from quorumbook.client.record_types.vault_records import VaultRecord
+from quorumbook.cluster.chain.steps import Steps
+from quorumbook.cluster.chain.withdrawal_index import Payment, WithdrawalIndex
+from quorumbook.cluster.chain.withdrawal_queue import Queued
 
-from quorumbook.cluster.chain.vault_chain import ROOT_VERSION
-from quorumbook.cluster.chain.vault_interface import vault_interface
-from quorumbook.cluster.chain.vault_versions import contract_of
-from quorumbook.cluster.web.venue.chain import Chain
-from quorumbook.cluster.web.venue.vault_events import find_events
-
-LOOKED_AT_MAX: Final = 500
-"""The newest withdrawals; who has an older one claims it with `quorumbook settlement claim`."""
-_PAYMENTS_KEPT: Final = 10_000
-
-
-class QueuedWithdrawal(NamedTuple):
-    """What is left of a withdrawal, in micro-USDC; `payable_at` is in seconds."""
-
-    number: int
-    account: int
-    """Of the vault."""
-    amount: int
-    payable_at: int
-
-    @property
-    def is_payable(self) -> bool:
-        """Return whether its delay is over."""
-        return self.payable_at <= time.time()
-
-    @property
-    def claim(self) -> str:
-        """Return the data of the transaction that has it paid."""
-        return "0x" + vault_interface().call("claim", self.number).hex()
+EVERY_SECONDS: Final = 1.0
+_OLD_SECONDS: Final = 5.0
+"""An older copy is not shown: the request waits for the next update, and fails with it."""
+_IDLE_SECONDS: Final = 30.0
+"""After so long without a request, the chain is no longer asked. Providers count calls."""
+_CLAIM_SECONDS: Final = 120.0
+"""For so long after an owner has prepared a claim, the owner's requests wait for an update."""
+_DAY_BLOCKS: Final = 700_000
 
 
-class Queue(NamedTuple):
-    """What the vault has yet to pay, the oldest first, and the last batch that it has taken."""
+class OwnWithdrawals(NamedTuple):
+    """An owner's number at the vault, the vault's last batch, and the owner's withdrawals."""
 
-    batch: int
-    waiting: list[QueuedWithdrawal]
-    ended: Sequence[QueuedWithdrawal] = ()
-    """Those of which nothing is left: they were paid, or returned."""
-
-
-class Payment(NamedTuple):
-    """A withdrawal that the vault has paid, and the transaction that paid its last part."""
-
-    number: int
-    amount: int
-    transaction: str
+    account: int = 0
+    batch: int = 0
+    waiting: Sequence[Queued] = ()
+    paid: Sequence[Payment] = ()
 
 
-async def read_queue(
-    chain: Chain, vault: bytes, version: int = 1, older: Iterable[int] = ()
-) -> Queue:
-    """Return what waits of the newest withdrawals and of `older`, all as of one block.
+class FollowedQueue:
+    """Updates one index each second while anybody asks."""
 
-    Raises ChainError.
-    """
-    block: str = await chain.ask("eth_blockNumber")
-    has_root = contract_of(version).has_root
-    interface = vault_interface(ROOT_VERSION if has_root else 1)
+    def __init__(self, run: Callable[[Steps[None]], Awaitable[None]]) -> None:
+        """Reach the chain's node with `run`."""
+        self._run: Final = run
+        self._index = WithdrawalIndex(_DAY_BLOCKS)
+        self._vault = "", 0
+        self._task: asyncio.Task[None] | None = None
+        self._waiters: list[asyncio.Future[None]] = []
+        self._asked_at = self._updated_at = float("-inf")
+        self._claims_until: dict[int, float] = {}
 
-    async def ask(questions: list[tuple[Any, ...]]) -> list[tuple[Any, ...]]:
-        outputs = await chain.call(vault, [interface.call(*one) for one in questions], block)
-        try:
-            return [
-                interface.result(function, output)
-                for (function, *_), output in zip(questions, outputs, strict=True)
-            ]
-        except DecodingError as error:
-            raise chain.failure("has no vault at the vault's address") from error
+    async def of_account(
+        self, vault: VaultRecord, account: int, *, is_claiming: bool = False
+    ) -> OwnWithdrawals:
+        """Return an account's withdrawals. Raises the chain's error if none are recent enough."""
+        self._asked_at = now = time.monotonic()
+        if (place := ("0x" + vault.address.hex(), vault.version)) != self._vault:
+            self._vault, self._index = place, WithdrawalIndex(_DAY_BLOCKS)
+            self._updated_at = float("-inf")
+        if is_claiming:
+            self._claims_until[account] = now + _CLAIM_SECONDS
+        if self._task is None or self._task.done():
+            self._task = asyncio.create_task(self._follow())
+        if now > self._updated_at + _OLD_SECONDS or now < self._claims_until.get(account, now):
+            self._waiters.append(waiter := asyncio.get_running_loop().create_future())
+            await waiter
+        return OwnWithdrawals(account, self._index.batch, *self._index.of_account(account))
 
-    (progress,), (last,) = await ask([("progress",), ("withdrawalCount",)])
-    numbers = sorted({*older, *range(max(1, last - LOOKED_AT_MAX + 1), last + 1)})
-    records = await ask([("withdrawals", one) for one in numbers])
-    found = [QueuedWithdrawal(at, *one[:3]) for at, one in zip(numbers, records, strict=True)]
-    ended = [one for one in found if not one.amount]
-    found = [one for one in found if one.amount]
-    if has_root and found:  # An undo leaves the amounts of void ones in place.
-        void = await ask([("isVoid", one.number) for one in found])
-        found = [one for one, (is_void,) in zip(found, void, strict=True) if not is_void]
-    return Queue(progress[0], found, ended)
-
-
-async def read_payments(
-    chain: Chain, vault: bytes, ended: Sequence[QueuedWithdrawal]
-) -> list[Payment]:
-    """Return those of an account's withdrawals that were paid. Raises ChainError."""
-    known = chain.payments
-    if len(known) > _PAYMENTS_KEPT:
-        known.clear()
-    if new := [one for one in ended if one not in known]:
-        events, _ = await find_events(chain, vault, ["WithdrawalPaid"], [None, new[0].account])
-        for one in new:
-            parts = [event for event in events if event.number == one.number]
-            amount = sum(event.fields[1] for event in parts)
-            known[one] = amount, parts[-1].transaction if parts else ""
-    found = [Payment(one.number, *known.get(one, (0, ""))) for one in ended]
-    return [one for one in found if one.amount]
+    async def _follow(self) -> None:
+        while self._waiters or time.monotonic() < self._asked_at + _IDLE_SECONDS:
+            # Those who come during an update wait for the next, which begins after their request.
+            waiters, self._waiters, index = self._waiters, [], self._index
+            try:
+                await self._run(index.update(*self._vault))
+            except Exception as error:  # noqa: BLE001 - the requests raise it
+                waiters, self._waiters = waiters + self._waiters, []
+                for one in waiters:
+                    if not one.done():
+                        one.set_exception(error)
+            else:
+                self._updated_at = time.monotonic() if index is self._index else self._updated_at
+                for one in waiters:
+                    if not one.done():
+                        one.set_result(None)
+            now = time.monotonic()
+            self._claims_until = {key: end for key, end in self._claims_until.items() if end > now}
+            await asyncio.sleep(EVERY_SECONDS)

@@ -8,8 +8,8 @@ import pytest
 from msgspec.structs import astuple
 
 from quorumbook.cluster.chain import wallet
-from quorumbook.cluster.chain.batch_sender import InsufficientGasFundsError
 from quorumbook.cluster.chain.payload import Payload, write
+from quorumbook.cluster.chain.sender import InsufficientGasFundsError
 from quorumbook.cluster.chain.vault_reader import VaultReader
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.claimer import running
@@ -129,15 +129,17 @@ def test_claims_stop_without_budget_or_ether_and_a_lost_race_costs_one_transacti
         poor.claim_due(queue.vault)
     assert poor.status.waiting == {"due": 2}
 
-    loser, send = queue.claimer(), eth.send_raw_transaction
+    loser, provider = queue.claimer(), queue.chain.web3.provider
+    ask: Any = provider.make_batch_request
     before = eth.get_balance(loser.sender.address)
 
-    def send_after_the_other_claimer(transaction: bytes) -> Any:
-        monkeypatch.undo()
-        queue.claimer(6).claim_due(queue.vault)
-        return send(transaction)
+    def send_after_the_other_claimer(calls: list[tuple[str, Any]]) -> Any:
+        if calls[0][0] == "eth_sendRawTransaction":
+            monkeypatch.undo()
+            queue.claimer(6).claim_due(queue.vault)
+        return ask(calls)
 
-    monkeypatch.setattr(eth, "send_raw_transaction", send_after_the_other_claimer)
+    monkeypatch.setattr(provider, "make_batch_request", send_after_the_other_claimer)
     for _ in range(3):
         loser.claim_due(queue.vault)
         queue.wait(20)
@@ -146,6 +148,26 @@ def test_claims_stop_without_budget_or_ether_and_a_lost_race_costs_one_transacti
     assert not loser.status.waiting
     spent = Budget(tmp_path / "7.json", ETH).spent(0)
     assert spent == before - eth.get_balance(loser.sender.address) > 0
+
+
+@pytest.mark.slow
+def test_claims_in_flight_double_while_they_succeed(
+    chain_url: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    queue = QueuedVault(chain_url, tmp_path, 2, 5_000, 6_000, 7_000)
+    queue.wait(601)
+    claimer, groups = queue.claimer(), []
+    send = claimer.sender.send
+
+    def counted(vault: VaultReader, numbers: list[int]) -> dict[int, str]:
+        groups.append(numbers)
+        return send(vault, numbers)
+
+    monkeypatch.setattr(claimer.sender, "send", counted)
+    claimer.claim_due(queue.vault)
+
+    assert groups == [[1], [2, 3]]
+    assert queue.received() == [5_000, 6_000, 7_000]
 
 
 def test_claimer_is_unhealthy_while_the_node_is_down(tmp_path: Path) -> None:

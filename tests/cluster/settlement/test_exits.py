@@ -11,7 +11,6 @@ from msgspec.structs import astuple
 from quorumbook.client.record_types.vault_records import VaultRecord
 from quorumbook.cluster.app import app
 from quorumbook.cluster.chain import wallet
-from quorumbook.cluster.chain.batch_sender import InsufficientGasFundsError
 from quorumbook.cluster.chain.payload import (
     MarketMoved,
     Payload,
@@ -19,6 +18,7 @@ from quorumbook.cluster.chain.payload import (
     PoolMoved,
     write,
 )
+from quorumbook.cluster.chain.sender import InsufficientGasFundsError
 from quorumbook.cluster.chain.vault_wallet import opened
 from quorumbook.cluster.settlement.procedures import exits
 from quorumbook.contracts.deploy import DeploymentRefusedError, local_account

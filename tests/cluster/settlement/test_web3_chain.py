@@ -11,10 +11,10 @@ from hexbytes import HexBytes
 from web3 import Web3
 
 from quorumbook.cluster.chain import event_search
-from quorumbook.cluster.chain.batch_sender import InsufficientGasFundsError
 from quorumbook.cluster.chain.http_provider import HttpProvider
 from quorumbook.cluster.chain.payload import Payload, write
 from quorumbook.cluster.chain.rpc_nodes import BadNodeError
+from quorumbook.cluster.chain.sender import InsufficientGasFundsError
 from quorumbook.cluster.chain.typed_data import batch_digest, domain_separator
 from quorumbook.cluster.chain.vault_chain import (
     DEPOSITED,

@@ -1,10 +1,10 @@
-"""The transactions in which a vault took deposits and paid withdrawals."""
+"""A vault's events by account, as far back as a node searches."""
 
 from collections.abc import Sequence
 from typing import Any, Final, NamedTuple
 
+from quorumbook.cluster.chain.steps import Steps
 from quorumbook.cluster.chain.vault_interface import vault_interface
-from quorumbook.cluster.web.venue.chain import Chain
 
 _WIDTHS: Final = (1 << 62, 10_000, 2_000, 500, 10)
 """Numbers of blocks to ask for. Providers allow all, or one of the others."""
@@ -29,30 +29,26 @@ class Found(NamedTuple):
     first_block: int
 
 
-async def find_events(
-    chain: Chain, vault: bytes, names: Sequence[str], indexed: Sequence[int | None]
-) -> Found:
-    """Return events with these indexed fields (None: any), as far back as the node searches.
+def find_events(
+    vault: str, names: Sequence[str], indexed: Sequence[int | None], blocks: range
+) -> Steps[Found]:
+    """Return events with these indexed fields (None: any), in a few requests from the end back.
 
-    Raises ChainError.
+    A node that does not search for events has searched no block.
     """
     interface = vault_interface()
     by_topic = {"0x" + interface.topic(name).hex(): name for name in names}
     topics = [list(by_topic), *(None if one is None else f"0x{one:064x}" for one in indexed)]
-    end = int(await chain.ask("eth_blockNumber"), 16) + 1
     logs: list[dict[str, Any]] = []
-    widths, requests = list(_WIDTHS), 0
-    while end and requests < _REQUESTS_MAX:
-        first = max(0, end - widths[0])
-        blocks = {"fromBlock": hex(first), "toBlock": hex(end - 1)}
-        question = {"address": "0x" + vault.hex(), "topics": topics, **blocks}
-        found = await chain.logs(question)
-        if found is not None:
-            logs, end, requests = found + logs, first, requests + 1
-        elif len(widths) > 1:
-            del widths[0]
+    end, widths, requests = blocks.stop, list(_WIDTHS), 0
+    while end > blocks.start and widths and requests < _REQUESTS_MAX:
+        first = max(blocks.start, end - widths[0])
+        where = {"fromBlock": hex(first), "toBlock": hex(end - 1)}
+        (answer,) = yield [("eth_getLogs", [{"address": vault, "topics": topics, **where}])]
+        if answer.get("result") is None:
+            widths = [one for one in widths if one < end - first]
         else:
-            raise chain.failure("does not search for events")
+            logs, end, requests = answer["result"] + logs, first, requests + 1
     events = []
     for log in logs:
         name = by_topic[log["topics"][0]]

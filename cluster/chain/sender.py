@@ -1,0 +1,367 @@
+"""Signs and sends the transactions of one account, for settlers, the claimer and commands.
+
+Nonces come from the newest block each time, so a restart, a reorganisation or a dropped transaction
+leaves no gap. A transaction never moves to another nonce here, because then it could run twice.
+"""
+
+import time
+from collections.abc import Callable, Mapping, Sequence
+from typing import Any, Final, NamedTuple
+
+from eth_account.signers.local import LocalAccount
+from eth_typing import ChecksumAddress
+
+from quorumbook.cluster.chain.node_errors import TooLargeError, explain_answer
+from quorumbook.cluster.chain.steps import (
+    Answer,
+    Call,
+    Concurrent,
+    Pause,
+    Steps,
+    number_of,
+    result_of,
+)
+from quorumbook.cluster.chain.vault_chain import ChainError, RefusedError
+from quorumbook.contracts.json_rpc import NodeError
+
+IN_FLIGHT_MAX: Final = 50
+"""Callers send at most so many at once. Ethereum's nodes keep 64 that arrive out of order."""
+_FEE_STEP_PERCENT: Final = 125
+_RAISED_MAX: Final = 10
+"""Without a limit on fees, a replacement offers at most this many times the usual offer."""
+_GAS_SPARE: Final = 5
+"""A fifth more than the estimate: other transactions in between may change the cost."""
+_HASHES_KEPT: Final = 10
+_FIRST_PAUSE_S: Final = 0.05
+_PAUSE_MAX_S: Final = 1.0
+_KNOWN: Final = ("already known", "already imported", "alreadyknown", "already exists")
+_NONCE_USED: Final = ("nonce too low", "nonce is too low", "oldnonce")
+_TOO_CHEAP: Final = ("underpriced", "less than block base fee", "feetoolow", "fee too low")
+
+Reserve = Callable[[Mapping[int, int]], int]
+"""Gets the highest costs in wei by nonce; returns how many may be sent, or raises for none."""
+
+
+class Transaction(NamedTuple):
+    """A call of a contract, or a payment."""
+
+    to: ChecksumAddress
+    data: bytes
+    gas: int | None = None
+    """None: the node estimates it. That runs the call, so one that would revert is not sent."""
+    value: int = 0
+
+
+class Receipt(NamedTuple):
+    """A transaction that is in a block."""
+
+    nonce: int
+    transaction: str
+    succeeded: bool
+    cost: int
+    """Wei."""
+    logs: list[dict[str, Any]]
+
+
+class GasPrice(NamedTuple):
+    """The highest price of a unit of gas, in wei, and the part of it that is a tip."""
+
+    fee: int
+    tip: int
+
+    def raised(self) -> "GasPrice":
+        """Return the price for a replacement transaction: nodes require a tenth more of both."""
+        percent = _FEE_STEP_PERCENT
+        return GasPrice(self.fee * percent // 100 + 1, self.tip * percent // 100 + 1)
+
+
+class InsufficientGasFundsError(ChainError):
+    """An account cannot pay for the gas of its transaction."""
+
+    def __init__(self, address: str, balance: int, cost: int) -> None:
+        """Store the account, its balance and the cost; both amounts are in wei."""
+        super().__init__(
+            f"{address} has {_ether(balance)} ETH and the gas may cost {_ether(cost)}: send it some"
+        )
+
+
+class UnknownOutcomeError(NodeError):
+    """A node has not confirmed a transaction, which may be executed all the same."""
+
+    def __init__(self, reason: str, transaction: str) -> None:
+        """Continue a sentence that begins with the node's name."""
+        super().__init__(f"{reason}; it is not known whether transaction {transaction} is executed")
+
+
+class _Attempt(NamedTuple):
+    nonce: int
+    transaction: Transaction
+    gas: int
+    least_gas: int
+    offer: GasPrice
+
+    @property
+    def cost(self) -> int:
+        return self.gas * self.offer.fee
+
+
+class _Terms(NamedTuple):
+    """What limits the transactions of one call of `send`."""
+
+    balance: int
+    fee_max: int
+    reserve: Reserve
+
+
+class _InFlight(NamedTuple):
+    offer: GasPrice
+    hashes: tuple[str, ...]
+    """Of the last transactions with one nonce. Any of them may be the one that a block takes."""
+
+
+class Sender:
+    """One account that pays for gas. Its methods are work for `steps.run` or `steps.run_async`."""
+
+    def __init__(
+        self, account: LocalAccount, fee_max: int | None = None, *, replaces: bool = True
+    ) -> None:
+        """Offer at most `fee_max` wei for a unit of gas.
+
+        With `replaces`, it outbids pending transactions of other processes that have this key.
+        """
+        self.address: Final = account.address
+        self._account: Final = account
+        self._fee_max: Final = fee_max
+        self._replaces: Final = replaces
+        self._chain_id = 0
+        self._in_flight: dict[int, _InFlight] = {}
+
+    def try_calls(self, transactions: Sequence[Transaction]) -> Steps[list[bytes | RefusedError]]:
+        """Return what each call would return now, or why it would revert. This costs no gas."""
+        found: list[bytes | RefusedError] = []
+        for answer in (yield [("eth_call", [self._call(one), "latest"]) for one in transactions]):
+            try:
+                explain_answer(answer)
+                found.append(bytes.fromhex(result_of(answer)[2:]))
+            except RefusedError as error:
+                found.append(error)
+        return found
+
+    def send(
+        self, chain_id: int, transactions: Sequence[Transaction], reserve: Reserve = len
+    ) -> Steps[dict[int, str]]:
+        """Send as many as the ETH and `reserve` allow, in order; return their hashes by nonce.
+
+        They replace this sender's pending transactions. Each is estimated without the others.
+        Raises RefusedError, ChainError and NodeError; `receipts` then finds what was sent.
+        """
+        self._chain_id = chain_id
+        # The nonce is read before the estimates. If an earlier copy of a call is executed after
+        # them, the node refuses the nonce, and no second copy is paid for.
+        count, balance, tip, block = yield [
+            ("eth_getTransactionCount", [self.address, "latest"]),
+            ("eth_getBalance", [self.address, "latest"]),
+            ("eth_maxPriorityFeePerGas", []),
+            ("eth_getBlockByNumber", ["latest", False]),
+        ]
+        first = number_of(count)
+        self._in_flight = {nonce: one for nonce, one in self._in_flight.items() if nonce >= first}
+        gas = yield from self._gas(transactions)
+        usual, fee_max = self._usual_offer(result_of(block), number_of(tip))
+        terms = _Terms(number_of(balance), fee_max, reserve)
+        attempts = [
+            _Attempt(nonce, one, *limits, self._offer(nonce, usual, fee_max))
+            for nonce, (one, limits) in enumerate(zip(transactions, gas, strict=True), first)
+        ]
+        attempts = self._allowed(attempts, terms)
+        sent = yield from self._send_together(attempts)
+        for attempt in attempts:
+            if attempt.nonce not in sent:
+                sent[attempt.nonce] = yield from self._send_alone(attempt, terms)
+        return dict(sorted(sent.items()))
+
+    def receipts(self, nonces: Sequence[int] = (), seconds: float = 0) -> Steps[list[Receipt]]:
+        """Return each receipt of this sender's transactions once. Wait `seconds` for `nonces`."""
+        found: list[Receipt] = []
+        end, pause = time.monotonic() + seconds, _FIRST_PAUSE_S
+        while self._in_flight:
+            found += yield from self._new_receipts({one.nonce for one in found})
+            if {one.nonce for one in found}.issuperset(nonces) or time.monotonic() >= end:
+                break
+            yield Pause(pause)
+            pause = min(1.5 * pause, _PAUSE_MAX_S)
+        for one in found:  # Only now, so that a failed request loses none.
+            del self._in_flight[one.nonce]
+        return found
+
+    def _new_receipts(self, known: set[int]) -> Steps[list[Receipt]]:
+        (count,) = yield [("eth_getTransactionCount", [self.address, "latest"])]
+        wanted = [
+            (nonce, name)
+            for nonce, one in self._in_flight.items()
+            if nonce < number_of(count) and nonce not in known
+            for name in one.hashes
+        ]
+        answers = yield [("eth_getTransactionReceipt", [name]) for _, name in wanted]
+        found: dict[int, Receipt] = {}
+        for (nonce, name), answer in zip(wanted, answers, strict=True):
+            if receipt := result_of(answer):
+                gas, succeeded = int(receipt["gasUsed"], 16), int(receipt["status"], 16) == 1
+                cost = gas * int(receipt["effectiveGasPrice"], 16)
+                found[nonce] = Receipt(nonce, name, succeeded, cost, receipt["logs"])
+        return list(found.values())
+
+    def _gas(self, transactions: Sequence[Transaction]) -> Steps[list[tuple[int, int]]]:
+        """Return the gas limit of each transaction, and the least that it needs."""
+        asked = [("eth_estimateGas", [self._call(one)]) for one in transactions if one.gas is None]
+        answers = iter((yield asked))
+        found = []
+        for one in transactions:
+            if one.gas is None:
+                explain_answer(answer := next(answers))
+                found.append((with_spare(number_of(answer)), number_of(answer)))
+            else:
+                found.append((one.gas, one.gas))
+        return found
+
+    def _usual_offer(self, block: Mapping[str, str], tip: int) -> tuple[GasPrice, int]:
+        """Return twice the current gas price if the limit allows that, and the limit."""
+        base_fee = int(block["baseFeePerGas"], 16)
+        doubled = 2 * base_fee + tip
+        fee_max = _RAISED_MAX * doubled if self._fee_max is None else self._fee_max
+        fee = max(base_fee + tip, min(doubled, fee_max))
+        return GasPrice(fee, max(tip, fee // 100)), fee_max
+
+    def _offer(self, nonce: int, usual: GasPrice, fee_max: int) -> GasPrice:
+        """Return more than the last offer for the same nonce.
+
+        An offer at its upper limit is repeated, because nodes may have dropped it.
+        """
+        last = self._in_flight.get(nonce)
+        for offer in (last.offer.raised(), last.offer) if last else ():
+            if offer.fee <= fee_max:
+                return GasPrice(*map(max, usual, offer))
+        return usual
+
+    def _allowed(self, attempts: Sequence[_Attempt], terms: _Terms) -> list[_Attempt]:
+        """Return the first attempts that can be paid for. Raises ChainError if none can."""
+        allowed: list[_Attempt] = []
+        cost = 0
+        for one in attempts:
+            if one.offer.fee > terms.fee_max:
+                raise ChainError(
+                    f"a unit of gas costs {one.offer.fee} wei, and {terms.fee_max} is the most to "
+                    "be offered"
+                )
+            cost += one.cost + one.transaction.value
+            if cost > terms.balance and not allowed:
+                raise InsufficientGasFundsError(self.address, terms.balance, cost)
+            if cost <= terms.balance:
+                allowed.append(one)
+        return allowed[: terms.reserve({one.nonce: one.cost for one in allowed})]
+
+    def _send_together(self, attempts: Sequence[_Attempt]) -> Steps[dict[int, str]]:
+        """Return the hashes of those that a node accepts at once.
+
+        Arbitrum has no pool: it answers when a block has the transaction, so one after the other
+        would be four a second. It keeps a nonce that comes too early for about a second.
+        """
+        if len(attempts) == 1:
+            return {}
+        signed = [self._sign(one) for one in attempts]
+        answers = yield Concurrent([call for _, call in signed])
+        return {
+            one.nonce: name
+            for one, (name, _), answer in zip(attempts, signed, answers, strict=True)
+            if _is_accepted(answer)
+        }
+
+    def _send_alone(self, attempt: _Attempt, terms: _Terms) -> Steps[str]:
+        """Send one transaction, with a higher offer or less gas if the node wants that."""
+        while True:
+            name, call = self._sign(attempt)
+            answer = yield from _ask_twice(call, name)
+            if _is_accepted(answer):
+                return name
+            if _mentions(answer, _NONCE_USED):  # Perhaps by this one, whose answer was lost.
+                (receipt,) = yield from _ask(("eth_getTransactionReceipt", [name]), name)
+                if receipt.get("result"):
+                    return name
+            if _mentions(answer, _TOO_CHEAP) and self._replaces:
+                attempt = attempt._replace(offer=attempt.offer.raised())
+                self._allowed([attempt], terms)
+                continue
+            try:
+                explain_answer(answer)
+            except TooLargeError:
+                if attempt.gas == attempt.least_gas:
+                    raise
+                attempt = attempt._replace(gas=attempt.least_gas)  # It may fit without the spare.
+                continue
+            reason = f"answers: {answer['error']['message']}"
+            if _mentions(answer, _TOO_CHEAP):
+                raise NodeError(
+                    f"{reason}. The gas price has risen, or another transaction of {self.address} "
+                    "is pending: try again later"
+                )
+            raise UnknownOutcomeError(reason, name)
+
+    def _sign(self, attempt: _Attempt) -> tuple[str, Call]:
+        """Return a transaction's hash and the call that sends it. It is in flight from now on."""
+        nonce, transaction, gas, _, offer = attempt
+        signed = self._account.sign_transaction(
+            {
+                "type": 2,
+                "chainId": self._chain_id,
+                "nonce": nonce,
+                "to": transaction.to,
+                "value": transaction.value,
+                "data": transaction.data,
+                "gas": gas,
+                "maxFeePerGas": offer.fee,
+                "maxPriorityFeePerGas": offer.tip,
+            }
+        )
+        name, last = signed.hash.to_0x_hex(), self._in_flight.get(nonce)
+        others = [one for one in last.hashes if one != name] if last else []
+        self._in_flight[nonce] = _InFlight(offer, (*others, name)[-_HASHES_KEPT:])
+        return name, ("eth_sendRawTransaction", [signed.raw_transaction.to_0x_hex()])
+
+    def _call(self, transaction: Transaction) -> dict[str, str]:
+        to, data, gas, value = transaction
+        numbers = {name: hex(one) for name, one in (("gas", gas), ("value", value)) if one}
+        return {"from": self.address, "to": to, "data": "0x" + data.hex(), **numbers}
+
+
+def with_spare(gas: int) -> int:
+    """Return the gas limit for a call with this estimate."""
+    return gas + gas // _GAS_SPARE
+
+
+def _ask_twice(call: Call, transaction: str) -> Steps[Answer]:
+    """Send the same bytes again if the answer is lost. They can be executed only once."""
+    try:
+        (answer,) = yield [call]
+    except NodeError:
+        (answer,) = yield from _ask(call, transaction)
+    return answer
+
+
+def _ask(call: Call, transaction: str) -> Steps[list[Answer]]:
+    """Ask about a transaction that may have reached the node."""
+    try:
+        return (yield [call])
+    except NodeError as error:
+        raise UnknownOutcomeError(str(error), transaction) from error
+
+
+def _is_accepted(answer: Answer) -> bool:
+    return "error" not in answer or _mentions(answer, _KNOWN)
+
+
+def _mentions(answer: Answer, phrases: Sequence[str]) -> bool:
+    return any(one in answer["error"]["message"].lower() for one in phrases)
+
+
+def _ether(wei: int) -> str:
+    return f"{wei // 10**18}.{wei % 10**18:018d}"
