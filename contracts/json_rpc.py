@@ -115,7 +115,16 @@ class JsonRpc:
             busy = self._busy  # Concurrent requests that are all refused count as one.
             reply = yield Post(self._request(asked, numbers), self._pause())
             try:
-                answers += self._answers(reply, numbers)
+                found = self._answers(reply, numbers)
+                if refusal := _common_refusal(found):
+                    # The first call alone shows whether the cause was their number.
+                    number = next(self._numbers)
+                    reply = yield Post(self._request(asked[:1], [number]), self._pause())
+                    (alone,) = self._answers(reply, [number])
+                    if alone.get("error", {}).get("message") != refusal:
+                        self._at_once = at_once = len(asked) // 2
+                        found = [alone]
+                answers += found
                 tries = self._busy = 0
                 continue
             except BusyError as error:
@@ -211,6 +220,12 @@ class JsonRpc:
 
 def _is_answer(told: Any) -> bool:  # noqa: ANN401 - whatever a node says
     return isinstance(told, dict) and ("result" in told or told.get("error") is not None)
+
+
+def _common_refusal(answers: Sequence[Answer]) -> str:
+    """Return the message if several calls all have the same error, which is not a revert."""
+    first, *others = (one.get("error", {}).get("message", "") for one in answers)
+    return first if set(others) == {first} and "revert" not in first.lower() else ""
 
 
 def _is_busy(error: Answer) -> bool:

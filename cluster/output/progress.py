@@ -51,6 +51,11 @@ class Progress:
             self._next = now + _LINE_SECONDS
             print_lines(step, err=True)
 
+    def note(self, text: str) -> None:
+        """Print a line that stays."""
+        self._replace_line("")
+        print_lines(text, err=True)
+
     def _replace_line(self, text: str) -> None:
         """Overwrite the terminal's line with spaces first: not every terminal can clear a line."""
         if not self._in_terminal or not (text or self._shown):

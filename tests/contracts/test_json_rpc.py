@@ -134,6 +134,21 @@ def test_refused_batch_request_is_split_into_smaller_ones(
     assert [answer["result"] for answer in answers] == [[number] for number in range(20)]
 
 
+@pytest.mark.parametrize(("most", "sizes"), [(3, [7, 1, 3, 3]), (0, [7, 1])])
+def test_request_is_halved_if_each_call_is_refused_and_one_alone_is_not(
+    ask: Ask, most: int, sizes: list[int]
+) -> None:
+    def answer(_method: str, parameters: Any) -> Any:
+        return refused(31, "no") if len(provider.requests[-1]) > most else parameters[0]
+
+    provider = Provider(answer)
+    with provider.running():
+        answers = ask(provider.url, [("echo", [number]) for number in range(7)])
+
+    assert [one.get("result") for one in answers] == (list(range(7)) if most else [None] * 7)
+    assert [len(one) for one in provider.requests] == sizes
+
+
 def test_batch_responses_are_matched_to_calls_by_id(ask: Ask) -> None:
     """JSON-RPC allows any order, and some nodes return IDs as strings."""
 

@@ -4,6 +4,7 @@ Only `claim` with an account's name or number asks the venue. All others work wi
 """
 
 from collections.abc import Callable
+from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final, TypeVar
 
 import click
@@ -22,7 +23,10 @@ from quorumbook.cluster.output.console import usdc
 from quorumbook.cluster.output.times import chain_time
 
 if TYPE_CHECKING:
+    from quorumbook.cluster.chain.vault_wallet import VaultWallet
+    from quorumbook.cluster.output.progress import Progress
     from quorumbook.cluster.settlement.procedures.exits import Redeemed
+    from quorumbook.cluster.settlement.procedures.loading import Loader
 
 _Command = TypeVar("_Command", bound=Callable[..., Any])
 
@@ -30,6 +34,24 @@ _Command = TypeVar("_Command", bound=Callable[..., Any])
 def _owner_option(command: _Command) -> _Command:
     option = click.option("--owner", help="Address of the owner. Default: the address of --wallet.")
     return option(command)
+
+
+def _proofs_option(command: _Command) -> _Command:
+    option = click.option(
+        "--proofs",
+        type=click.Path(file_okay=False, path_type=Path),
+        help="Folder that keeps the owner's proofs for later. Default: that of --wallet.",
+    )
+    return option(command)
+
+
+def _loader(
+    own: "VaultWallet", access: Access, proofs: Path | None, show: "Progress", block: int = 0
+) -> "Loader":
+    from quorumbook.cluster.settlement.procedures.loading import Loader
+
+    folder = proofs or (access.key.parent if access.key else access.data)
+    return Loader(own, show, block, folder=folder, note=show.note)
 
 
 @click.command("claim", short_help="pay withdrawals from the vault")
@@ -130,9 +152,12 @@ def freeze(*, owner: str | None, access: Access) -> Result:
 @click.argument("markets", type=NUMBER, nargs=-1)
 @block_option
 @_owner_option
+@_proofs_option
 @access_options
 @prints_result
-def redeem(*, markets: tuple[int, ...], block: int, owner: str | None, access: Access) -> Result:
+def redeem(
+    *, markets: tuple[int, ...], block: int, owner: str | None, proofs: Path | None, access: Access
+) -> Result:
     """Turn positions in the settled MARKETS into cash in the vault.
 
     Without MARKETS, the command finds your positions in the chain's history. For a vault of version
@@ -144,7 +169,6 @@ def redeem(*, markets: tuple[int, ...], block: int, owner: str | None, access: A
     """
     with access.opened() as own, rebuilding() as show:
         from quorumbook.cluster.settlement.procedures import exits, proven_exits
-        from quorumbook.cluster.settlement.procedures.loading import Loader
 
         whose = address(owner) if owner else own.address
         if not own.contract.has_root:
@@ -152,7 +176,8 @@ def redeem(*, markets: tuple[int, ...], block: int, owner: str | None, access: A
         elif own.call("frozenAt") == 0:
             return Result([], "not needed until a freeze: batches pay settled positions out")
         else:
-            found = proven_exits.redeem(own, whose, markets, Loader(own, show, block), show)
+            loader = _loader(own, access, proofs, show, block)
+            found = proven_exits.redeem(own, whose, markets, loader, show)
     text = [_position_text(one) for one in found]
     return Result([one._asdict() for one in found], *(text or ["there are no positions"]))
 
@@ -169,9 +194,10 @@ def _position_text(position: "Redeemed") -> str:
 
 @click.command("escape", short_help="withdraw everything from a frozen vault")
 @_owner_option
+@_proofs_option
 @access_options
 @prints_result
-def escape(*, owner: str | None, access: Access) -> Result:
+def escape(*, owner: str | None, proofs: Path | None, access: Access) -> Result:
     """Withdraw all cash and pending withdrawals from a frozen vault to the owner's address.
 
     For a vault of version 3, this also proves the account and redeems its settled positions. That
@@ -181,13 +207,12 @@ def escape(*, owner: str | None, access: Access) -> Result:
     """
     with access.opened() as own, rebuilding() as show:
         from quorumbook.cluster.settlement.procedures import exits, proven_exits
-        from quorumbook.cluster.settlement.procedures.loading import Loader
 
         whose = address(owner) if owner else own.address
         if not own.contract.has_root:
             paid = exits.escape(own, whose)
             return Result({"paid": paid}, f"{usdc(paid)} USDC paid to 0x{whose.hex()}")
-        found = proven_exits.escape(own, whose, Loader(own, show), show)
+        found = proven_exits.escape(own, whose, _loader(own, access, proofs, show), show)
     record: dict[str, object] = {"paid": found.paid}
     text = [f"{usdc(found.paid)} USDC paid to 0x{whose.hex()}"]
     if found.left:

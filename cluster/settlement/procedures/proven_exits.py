@@ -1,16 +1,21 @@
 """Leaving a frozen vault of version 3: rebuild the tree, prove, redeem and take the cash."""
 
 from collections.abc import Sequence
-from typing import NamedTuple
+from contextlib import suppress
+from typing import Final, NamedTuple
 
 from quorumbook.cluster.chain.vault_chain import ChainError, RefusedError
 from quorumbook.cluster.chain.vault_wallet import VaultWallet
-from quorumbook.cluster.settlement.ledger.vault_balances import CASH
 from quorumbook.cluster.settlement.procedures import exits
 from quorumbook.cluster.settlement.procedures.exits import Redeemed
 from quorumbook.cluster.settlement.procedures.loading import Loader
 from quorumbook.cluster.settlement.published.batches import Show, progress_bar
 from quorumbook.cluster.settlement.state_tree.difference import DataError
+from quorumbook.cluster.settlement.state_tree.leaves import OPEN, PoolLeaf
+from quorumbook.contracts.deploy import FAILURES
+from quorumbook.contracts.json_rpc import NodeError
+
+_FAILURES: Final = (ChainError, DataError, RefusedError, NodeError, *FAILURES)
 
 
 class Escaped(NamedTuple):
@@ -41,58 +46,91 @@ def redeem(
     account = exits.account_of(own, owner)
     if account > own.call("accountsInRoot"):
         return []  # It has only deposits, which need no proof.
-    loader.load_account(account)
-    held = sorted(loader.state.accounts.get(account, {}).keys() - {CASH})
-    wanted = [market for market in held if not markets or market in markets]
-    priced = {
-        market
-        for market, ((*_, is_settled),) in zip(
-            wanted, own.call_each("markets", wanted), strict=True
-        )
-        if is_settled or market in loader.state.prices
-    }
+    proofs = loader.proofs(account)
+    loader.load_leaves(account, proofs.leaves)
+    wanted = [market for market in proofs.markets if not markets or market in markets]
+    pools = {market: proof for proof in proofs.pools for market in proof[0].markets}
+    priced = _priced(own, wanted, [pool for pool, _ in proofs.pools])
     now, delay, earliest = own.now(), own.call("EVEN_DELAY"), exits.even_split_at(own, 0)
     latest = own.call("frozenAt") + own.call("RESOLVE_WITHIN_MAX")  # The vault shortens dates.
     found: list[Redeemed] = []
     for done, market in enumerate(wanted):
         show(progress_bar("redeeming position", done + 1, len(wanted)))
-        pool = loader.state.pools[loader.state.pool_of[market]]
+        pool, _ = pools[market]
         if market not in priced:
             due = max(earliest, min(pool.resolve_by, latest) + delay)
             if not split or now < due:
                 found.append(Redeemed(market, 0, due))
                 continue
-            loader.load_pools([market])
-            own.transact("settleEvenly", pool.markets[0], pool.markets)
+            loader.load_pool(market, pools[market])
+            if not _split_evenly(own, pool):
+                found.append(Redeemed(market, 0, now + delay))
+                continue
             priced.update(pool.markets)
         if own.call("positionOf", account, market):
-            loader.load_pools([market])
+            loader.load_pool(market, pools[market])
             before = own.call("cashOf", account)
             own.transact("redeem", account, market)
             found.append(Redeemed(market, own.call("cashOf", account) - before, None))
     return found
 
 
+def _priced(own: VaultWallet, wanted: Sequence[int], pools: Sequence[PoolLeaf]) -> set[int]:
+    """Return the markets that have a price, from the last batch or from after the freeze."""
+    found = zip(wanted, own.call_each("markets", wanted), strict=True)
+    return {market for market, ((*_, is_settled),) in found if is_settled} | {
+        market
+        for pool in pools
+        for market, price in zip(pool.markets, pool.prices, strict=True)
+        if price != OPEN
+    }
+
+
+def _split_evenly(own: VaultWallet, pool: PoolLeaf) -> bool:
+    """Return False if the vault does not split a pool yet, because signed prices wait for it."""
+    try:
+        own.transact("settleEvenly", pool.markets[0], pool.markets)
+    except RefusedError as error:
+        if error.name != "TooEarly":
+            raise
+        return False
+    return True
+
+
 def escape(own: VaultWallet, owner: bytes, loader: Loader, show: Show) -> Escaped:
-    """Pay an owner's cash, withdrawals and settled positions, as far as the daily limit allows."""
+    """Pay an owner's cash, settled positions and withdrawals, as far as the daily limit allows.
+
+    Cash is first, because it takes the fewest requests to the chain's node.
+    """
     account = exits.account_of(own, owner)
     if own.call("frozenAt") == 0:
         raise RefusedError("NotFrozen")
+    paid = 0
     try:
-        positions = redeem(own, owner, (), loader, show, split=False)
-    except (ChainError, DataError, RefusedError) as error:
-        # Withdrawals, and cash that is loaded already, need no proof.
-        if paid := _pay(own, owner, account)[0]:
-            error.args = (f"{error}. {paid} micro-USDC that need no proof were paid",)
+        try:
+            if not own.call("isCashLoaded", account):
+                loader.load_leaves(account, loader.proofs(account).leaves[:1])
+            paid += _pay_cash(own, account)[0]
+            positions = redeem(own, owner, (), loader, show, split=False)
+        except _FAILURES:
+            with suppress(*_FAILURES):  # Withdrawals, and cash that is loaded, need no proof.
+                paid += exits.claim(own, owner, wait=True).paid
+                paid += _pay_cash(own, account)[0]
+            raise
+        claimed = exits.claim(own, owner, wait=True)
+        paid += claimed.paid
+        cash, left = _pay_cash(own, account)  # Of positions, and of cancelled withdrawals.
+    except _FAILURES as error:
+        if paid:
+            error.args = (f"{error}. {paid} micro-USDC were paid before that",)
         raise
-    paid, left = _pay(own, owner, account)
+    left += sum(one.amount for one in claimed.left)
     still_open = [one for one in positions if one.open_until is not None]
-    return Escaped(paid, left, own.call("limitEndsAt"), still_open)
+    return Escaped(paid + cash, left, own.call("limitEndsAt"), still_open)
 
 
-def _pay(own: VaultWallet, owner: bytes, account: int) -> tuple[int, int]:
-    """Pay withdrawals and loaded cash; return how much of them was paid, and how much is left."""
-    claimed = exits.claim(own, owner, wait=True)  # First, because it returns cancelled ones.
+def _pay_cash(own: VaultWallet, account: int) -> tuple[int, int]:
+    """Pay loaded cash; return how much of it was paid, and how much is left."""
     left = cash = own.call("cashOf", account) if own.call("isCashLoaded", account) else 0
     if cash and own.call("available"):
         try:
@@ -101,4 +139,4 @@ def _pay(own: VaultWallet, owner: bytes, account: int) -> tuple[int, int]:
             if error.name != "CapReached":  # Somebody else was faster.
                 raise
         left = own.call("cashOf", account)
-    return claimed.paid + max(0, cash - left), left + sum(one.amount for one in claimed.left)
+    return max(0, cash - left), left
