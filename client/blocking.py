@@ -145,6 +145,7 @@ class BlockingAdministration(Blocking[Administration]):
     set_rules = blocking(Administration.set_rules)
     protect = blocking(Administration.protect)
     join_vote = blocking(Administration.join_vote)
+    set_withdrawal_terms = blocking(Administration.set_withdrawal_terms)
     withdraw_votes = blocking(Administration.withdraw_votes)
     checkpoint = blocking(Administration.checkpoint)
 
@@ -192,6 +193,7 @@ class BlockingQueries(Blocking[Queries]):
     kill_switches = blocking(Queries.kill_switches)
     keys = blocking(Queries.keys)
     withdrawals = blocking(Queries.withdrawals)
+    withdrawal_terms = blocking(Queries.withdrawal_terms)
     trading_limits = blocking(Queries.trading_limits)
     agents = blocking(Queries.agents)
     approvals = blocking(Queries.approvals)

@@ -9,6 +9,7 @@ from __future__ import annotations
 import reprlib
 from typing import Any
 
+from quorumbook.client.display import money_in_usdc
 from quorumbook.client.explanations import EXPLANATIONS, WHY_REFUSED
 from quorumbook.client.gap import StreamGap
 from quorumbook.client.names import visible
@@ -16,7 +17,7 @@ from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.commands import QUOTE_LEGS
 from quorumbook.node.protocol.refusals import Refusal
 
-_TOO_FAST = frozenset({Code.RATE_EXCEEDED, Code.AGENT_RATE_EXCEEDED})
+_TOO_FAST = frozenset({Code.RATE_EXCEEDED, Code.AGENT_RATE_EXCEEDED, Code.WITHDRAWAL_RATE_EXCEEDED})
 _TOO_EARLY = frozenset({Code.PAUSED_POST_ONLY, Code.MARKET_NOT_OPEN})
 
 
@@ -96,16 +97,24 @@ class RejectedError(ClientError):
     def __init__(self, code: Code, sequence: int, log_index: int, result: int = 0) -> None:
         """Store the code and the log index.
 
-        `result` is the reply's: the ns to wait, or the position of a quote's invalid leg, from 1.
+        `result` is the reply's: the ns to wait, the position of a quote's invalid leg, from 1, or
+        the smallest withdrawal in micro-USDC.
         """
         self.code = code
         self.sequence = sequence
         self.log_index = log_index
         self.result = result
-        why = f"{code.name}: {EXPLANATIONS[code]}"
+        why = f"{code.name}: {self.explanation}"
         if self.wait_ns:
             why += f"; wait {-(-self.wait_ns // 10**6) / 1_000:.3f} s"  # Rounds up.
         super().__init__(f"rejected: {why} (sequence {sequence}, log index {log_index})")
+
+    @property
+    def explanation(self) -> str:
+        """What the code means; for a withdrawal that is too small, also which amount would do."""
+        if self.code == Code.WITHDRAWAL_TOO_SMALL:
+            return f"{EXPLANATIONS[self.code]}: {money_in_usdc(self.result)} USDC or more"
+        return EXPLANATIONS[self.code]
 
     @property
     def wait_ns(self) -> int:

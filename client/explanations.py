@@ -112,6 +112,12 @@ EXPLANATIONS: Final[dict[Code, str]] = {
         "too many withdrawals are pending; wait until one is paid or rejected"
     ),
     Code.UNKNOWN_WITHDRAWAL: "no withdrawal with this number is pending; it may be paid already",
+    Code.WITHDRAWAL_TOO_SMALL: (
+        "a withdrawal must be above the fee, and at least the minimum or all cash of the owner"
+    ),
+    Code.WITHDRAWAL_RATE_EXCEEDED: (
+        "the owner has reached its daily limit of withdrawals; the next day begins at 00:00 UTC"
+    ),
     Code.ACCOUNT_STOPPED: "the account's kill switch is active: only cancels work",
     Code.UNKNOWN_EVENT: "there is no event with this number",
     Code.UNKNOWN_MARKET: "there is no market with this number",

@@ -24,6 +24,7 @@ from quorumbook.client.units import (
     price_units,
 )
 from quorumbook.node.domain.terms import Intent, PauseScope, Scope, SelfTrade, TimeInForce
+from quorumbook.node.domain.withdrawal_terms import FIRST_RULES
 from quorumbook.node.protocol import messages, refusals
 from quorumbook.node.protocol.command_frames import CommandFrames
 from quorumbook.node.protocol.encoding import encode_preview
@@ -353,6 +354,15 @@ class Queries:
         owner = await self._own(0) if account is None else account
         answer = await self._reader.ask_all(messages.WITHDRAWALS, owner, linearizable=linearizable)
         return owner_records.parse_withdrawals(answer.records)
+
+    async def withdrawal_terms(
+        self, *, linearizable: bool = True
+    ) -> owner_records.WithdrawalTermsRecord:
+        """Return the minimum, the fee and the daily limit of withdrawals; 0 before rules 4."""
+        if (await self.status(linearizable=linearizable)).rules_version < FIRST_RULES:
+            return owner_records.WithdrawalTermsRecord(0, 0, 0)  # Older nodes lack the query.
+        answer = await self._reader.ask(messages.WITHDRAWAL_TERMS, linearizable=linearizable)
+        return owner_records.parse_withdrawal_terms(answer.records)
 
     async def trading_limits(
         self, account: int | None = None, *, market: MarketId = 0, linearizable: bool = True

@@ -15,7 +15,11 @@ from quorumbook.chaos.simulation.reader_host import ReaderHost
 from quorumbook.chaos.simulation.rolling_upgrade import RollingUpgrade
 from quorumbook.chaos.simulation.setting import trader_key
 from quorumbook.chaos.simulation.settlement import Settlement
-from quorumbook.chaos.simulation.venue_setup import write_accounts, write_markets
+from quorumbook.chaos.simulation.venue_setup import (
+    write_accounts,
+    write_markets,
+    write_withdrawal_terms,
+)
 from quorumbook.chaos.simulation.wallet_host import WalletHost
 from quorumbook.chaos.simulation.world import World
 from quorumbook.chaos.workloads import orders
@@ -166,6 +170,7 @@ class Cluster(World):
             frames = operator.session.frames
             write_accounts(frames, self.random, TRADERS, vault_keys)
             write_markets(frames, self.random, MARKETS)
+            write_withdrawal_terms(frames, self.setting.genesis.rules_version)
             operator.knowledge.deposits = TRADERS
             return operator.session.frames.count
 

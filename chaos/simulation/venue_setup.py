@@ -8,7 +8,7 @@ from nacl.signing import SigningKey
 from quorumbook.chaos.simulation.setting import trader_key
 from quorumbook.chaos.workloads.lifecycle import write_side_stage
 from quorumbook.chaos.workloads.vaults import address_of, bind_vault
-from quorumbook.node.domain import commands, terms
+from quorumbook.node.domain import commands, terms, withdrawal_terms
 from quorumbook.node.protocol.command_frames import CommandFrames
 
 CALLED = 0.3
@@ -47,3 +47,9 @@ def write_markets(frames: CommandFrames, random: Random, markets: int) -> None:
     write_side_stage(frames, markets)
     # A circuit breaker that allows most trades, in every run.
     frames.guards_set(markets, 0, 0, 500, 200_000_000, 50_000_000)
+
+
+def write_withdrawal_terms(frames: CommandFrames, rules: int) -> None:
+    """Charge a fee, and refuse the smallest of the traders' withdrawals, if the rules can."""
+    if rules >= withdrawal_terms.FIRST_RULES:
+        frames.withdrawal_terms_set(20_000, 3_000, 8)

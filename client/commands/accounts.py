@@ -63,7 +63,11 @@ class Accounts:
         )
 
     async def request_withdrawal(self, micro_usdc: int, *, account: int | None = None) -> Reply:
-        """Request a withdrawal. The cash is locked until it is paid; `result` is its number."""
+        """Request a withdrawal. The cash is locked until it is paid; `result` is its number.
+
+        The amount includes the fee. `queries.withdrawal_terms` has it, the minimum and the daily
+        limit.
+        """
         owner = self._sender.owner(account)
         return await self._sender.execute(lambda frames: frames.withdraw_request(owner, micro_usdc))
 

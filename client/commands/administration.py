@@ -247,6 +247,14 @@ class Administration:
         """Set one of the exchange's replicated limits."""
         return await self._sender.execute(lambda f: f.configure(limit, value))
 
+    async def set_withdrawal_terms(self, *, minimum: Money, fee: Money, per_day: int) -> Reply:
+        """Set the minimum and the fee of withdrawals, and an owner's requests a day (0: no limit).
+
+        It needs rules 4. Open requests keep their fee, and exits are exempt.
+        """
+        terms = (money_units(minimum, "minimum"), money_units(fee, "fee"), per_day)
+        return await self._sender.execute(lambda f: f.withdrawal_terms_set(*terms))
+
     async def create_fee_schedule(
         self,
         *,

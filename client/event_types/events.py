@@ -83,6 +83,7 @@ Event = (
     | vault_events.BatchCut
     | vault_events.BatchDisputed
     | vault_events.BatchesSettled
+    | venue_events.WithdrawalTermsChanged
     | venue_events.ProtectionSet
     | OtherEvent
 )
@@ -148,6 +149,10 @@ _BODIES: dict[int, tuple[type[Event], Struct]] = {
     vault_layout.BATCH_CUT: (vault_events.BatchCut, formats.BATCH_CUT),
     vault_layout.BATCH_DISPUTED: (vault_events.BatchDisputed, formats.BATCH_DISPUTED),
     vault_layout.BATCHES_SETTLED: (vault_events.BatchesSettled, formats.BATCHES_SETTLED),
+    layout.WITHDRAWAL_TERMS_CHANGED: (
+        venue_events.WithdrawalTermsChanged,
+        formats.WITHDRAWAL_TERMS_CHANGED,
+    ),
     layout.PROTECTION_SET: (venue_events.ProtectionSet, formats.PROTECTION_SET),
 }
 

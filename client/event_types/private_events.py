@@ -299,8 +299,10 @@ class WithdrawalChanged(NamedTuple):
     id: int
     """Number of the withdrawal."""
     amount: int
-    """Amount in micro-USDC."""
+    """Micro-USDC that the owner receives."""
     cash_free: int
     """Free cash afterwards."""
     state: int
     """A value of `WithdrawalState`."""
+    fee: int = 0
+    """Micro-USDC that are locked, paid or returned together with the amount; 0 before rules 4."""

@@ -340,3 +340,15 @@ class ApprovalAnswered(NamedTuple):
     """As in REGISTER."""
     rights: int
     """As in REGISTER."""
+
+
+class WithdrawalTermsChanged(NamedTuple):
+    """Withdrawals have new terms."""
+
+    header: Header
+    minimum: int
+    """As in WITHDRAWAL_TERMS_SET."""
+    fee: int
+    """As in WITHDRAWAL_TERMS_SET."""
+    per_day: int
+    """As in WITHDRAWAL_TERMS_SET."""

@@ -114,5 +114,8 @@ FIELDS: Final[list[tuple[int, str, int, int, str]]] = [
     (74, "quorum", 24, 4, "number"),
     (74, "rules_hash", 32, 32, "bytes"),
     (84, "operators", 16, 4, "number"),
+    (105, "minimum", 16, 8, "number"),
+    (105, "fee", 24, 8, "number"),
+    (105, "per_day", 32, 8, "number"),
 ]
 """Command, field, offset, size, and the name of its form or its enum."""

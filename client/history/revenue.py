@@ -26,7 +26,7 @@ class Figures(NamedTuple):
     """What has happened in a day or a market. Money is in micro-USDC."""
 
     fees: int = 0
-    """Paid for fills and conversions."""
+    """Paid for fills, conversions and withdrawals."""
     rebates: int = 0
     net: int = 0
     """Fees less rebates: what the exchange keeps."""
@@ -119,7 +119,7 @@ def _days(transaction: Transaction) -> list[list[int]]:
     """Return day, fees, rebates, lots, fills and what was credited, for all days.
 
     The first fee account also receives what the treasury has kept. The fees of fills in that sum
-    count on their own days, and the rest was paid for conversions.
+    count on their own days, and the rest was paid for conversions and withdrawals.
     """
     days, kept = [], 0
     for day, fees, rebates, credited, other, lots, fills in transaction.rows(

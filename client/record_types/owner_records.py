@@ -22,6 +22,17 @@ class WithdrawalRecord(NamedTuple):
     """Amount in micro-USDC."""
 
 
+class WithdrawalTermsRecord(NamedTuple):
+    """The terms of withdrawals, in micro-USDC. All are 0 before rules 4."""
+
+    minimum: int
+    """Smallest request, unless it is for all cash of the owner."""
+    fee: int
+    """What is taken off each request."""
+    per_day: int
+    """Requests of one owner in a day (UTC); 0 for no limit."""
+
+
 @prints(scope=Scope)
 class TradingLimitsRecord(NamedTuple):
     """The trading limits of an account, or of everybody in a market; 0 means no limit."""
@@ -140,6 +151,11 @@ class ApprovalRecord(NamedTuple):
 def parse_withdrawals(records: bytes) -> list[WithdrawalRecord]:
     """Read WITHDRAWAL records."""
     return list(map(WithdrawalRecord._make, formats.WITHDRAWAL.iter_unpack(records)))
+
+
+def parse_withdrawal_terms(record: bytes) -> WithdrawalTermsRecord:
+    """Read one WITHDRAWAL_TERMS record."""
+    return WithdrawalTermsRecord._make(formats.WITHDRAWAL_TERMS.unpack(record))
 
 
 def _bounds(fields: tuple[Any, ...]) -> TradingLimitsRecord:

@@ -6,12 +6,20 @@ from typing import Final
 import click
 
 from quorumbook.client import Client
+from quorumbook.client.record_types.owner_records import WithdrawalTermsRecord
 from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.values import USDC, Owner, owner_of
+from quorumbook.cluster.commands.options.values import USDC, Amount, Owner, WholeNumber, owner_of
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.commands.venue_access import read, trade
 from quorumbook.cluster.output.console import usdc
 from quorumbook.cluster.venue.clients import OPERATOR
+from quorumbook.node.domain.units import MICRO_USDC_PER_USDC
+from quorumbook.node.domain.withdrawal_terms import (
+    FIRST_RULES,
+    MOST_FEE,
+    MOST_MINIMUM,
+    MOST_PER_DAY,
+)
 
 
 @click.command("withdraw", short_help="request a withdrawal")
@@ -26,18 +34,70 @@ def withdraw(account: str, amount: int, *, data: Path) -> Result:
     If the venue has a vault, the next batch sends it there, and `quorumbook settlement claim` pays
     it ten minutes later.
 
+    AMOUNT includes the fee. `quorumbook account withdrawal-terms` shows it, and the minimum.
+
     Example: quorumbook account withdraw alice 100
     """
     owner = owner_of(account)
-    reply = trade(
-        data,
-        lambda client: client.accounts.request_withdrawal(amount, account=owner.account),
-        owner.key,
-    )
-    return Result(
-        {"withdrawal": reply.result, "amount": amount},
-        f"withdrawal {reply.result}: {usdc(amount)} USDC locked",
-    )
+
+    async def work(client: Client) -> tuple[int, int]:
+        terms = await client.queries.withdrawal_terms()
+        reply = await client.accounts.request_withdrawal(amount, account=owner.account)
+        return reply.result, terms.fee
+
+    number, fee = trade(data, work, owner.key)
+    text = f"withdrawal {number}: {usdc(amount)} USDC locked"
+    if fee:
+        text += f"; {usdc(amount - fee)} USDC will be paid, after a fee of {usdc(fee)} USDC"
+    return Result({"withdrawal": number, "amount": amount, "fee": fee}, text)
+
+
+@click.command("withdrawal-terms", short_help="show or set the minimum and fee of withdrawals")
+@click.option(
+    "--minimum",
+    type=Amount("usdc", MICRO_USDC_PER_USDC, MOST_MINIMUM),
+    help="Smallest request in USDC, unless it is for all cash of the owner. At most 100.",
+)
+@click.option(
+    "--fee",
+    type=Amount("usdc", MICRO_USDC_PER_USDC, MOST_FEE),
+    help="USDC that the fee account gets of each paid request. At most 10.",
+)
+@click.option(
+    "--per-day",
+    type=WholeNumber(0, MOST_PER_DAY),
+    help="Requests of one owner in a day (UTC); 0 for no limit.",
+)
+@data_option
+@prints_result
+def withdrawal_terms(*, data: Path, **options: int | None) -> Result:
+    """Show the minimum, the fee and the daily limit of withdrawals, or change those that you give.
+
+    They limit the gas that owners can make you pay, and need rules 4. Exits are exempt.
+
+    Example: quorumbook account withdrawal-terms --minimum 5 --fee 0.05
+    """
+    changes = {name: value for name, value in options.items() if value is not None}
+
+    async def change(client: Client) -> WithdrawalTermsRecord:
+        if (await client.queries.status(linearizable=True)).rules_version < FIRST_RULES:
+            raise click.ClickException(
+                f"these terms need rules {FIRST_RULES}: `quorumbook config rules {FIRST_RULES}`"
+            )
+        terms = (await client.queries.withdrawal_terms())._replace(**changes)
+        await client.admin.set_withdrawal_terms(**terms._asdict())
+        return terms
+
+    if changes:
+        terms = trade(data, change)
+    else:
+        terms = read(data, lambda client: client.queries.withdrawal_terms())
+    rows = [
+        ("minimum", f"{usdc(terms.minimum)} USDC, or all cash" if terms.minimum else "none"),
+        ("fee", f"{usdc(terms.fee)} USDC" if terms.fee else "none"),
+        ("requests of an owner a day", str(terms.per_day or "no limit")),
+    ]
+    return Result(terms._asdict(), Table(("withdrawals", "value"), rows))
 
 
 @click.command("answer-withdrawal", short_help="confirm or reject a withdrawal")
@@ -81,4 +141,4 @@ def list_withdrawals(account: str | None, *, data: Path) -> Result:
     return Result([one._asdict() for one in found], Table(("withdrawal", "account", "USDC"), rows))
 
 
-COMMANDS: Final = (withdraw, answer_withdrawal, list_withdrawals)
+COMMANDS: Final = (withdraw, withdrawal_terms, answer_withdrawal, list_withdrawals)

@@ -233,7 +233,8 @@ class EventRows:
         self.accounting.move_cash(event, account, EntryType.TRANSFER, amount)
 
     def _withdrawal(self, event: Event, account: int, frames: bytes, start: int) -> None:
-        _, amount, _, state = formats.WITHDRAWAL.unpack_from(frames, start)
+        _, amount, _, state, fee = formats.WITHDRAWAL.unpack_from(frames, start)
+        amount += fee
         if state == REQUESTED:
             self.accounting.move_cash(event, account, EntryType.WITHDRAWAL, -amount)
         elif state == REJECTED:

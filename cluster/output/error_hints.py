@@ -13,6 +13,7 @@ _MONEY: Final = (
 _PAUSES: Final = "`quorumbook risk show` lists pauses, `quorumbook pause none` ends one"
 _STATE: Final = "`quorumbook market show` shows its state"
 _STOPS: Final = "`quorumbook risk show` lists kill switches, `quorumbook risk lift` lifts one"
+_TERMS: Final = "`quorumbook account withdrawal-terms` shows the minimum, the fee and the limit"
 
 ADVICE: Final = {
     Code.AGENT_EXPIRED: "`quorumbook risk agent --expires` gives it more time",
@@ -39,6 +40,8 @@ ADVICE: Final = {
     Code.UNKNOWN_SCHEDULE: "`quorumbook fees list` shows the fee schedules",
     Code.TRANSFER_ALREADY_DONE: "`quorumbook account show` shows the last transfer number",
     Code.UNKNOWN_WITHDRAWAL: "`quorumbook account withdrawals` lists the pending ones",
+    Code.WITHDRAWAL_TOO_SMALL: _TERMS,
+    Code.WITHDRAWAL_RATE_EXCEEDED: _TERMS,
     Code.MARKET_NOT_OPEN: _STATE,
     Code.MARKET_STATE_INVALID: _STATE,
     Code.RESOLUTION_PENDING: "`quorumbook resolution propose` proposes a result "

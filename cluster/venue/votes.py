@@ -90,7 +90,8 @@ def _value(command: str, field: str, form: str, raw: bytes, keys: Mapping[bytes,
         return price(number)
     if field.endswith("_lots"):
         return f"{shares(number)} shares"
-    return f"{usdc(number)} USDC" if field.endswith("_value") else str(number)
+    is_money = field.endswith("_value") or field in {"minimum", "fee"}
+    return f"{usdc(number)} USDC" if is_money else str(number)
 
 
 def _name(names: type[IntEnum], number: int) -> str:

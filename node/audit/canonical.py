@@ -54,6 +54,8 @@ from quorumbook.node.domain.records import (
     TREASURY_SIZE,
     VENUE,
     WITHDRAWAL,
+    WITHDRAWAL_FEE,
+    WITHDRAWAL_FEE_SIZE,
     WITHDRAWAL_SIZE,
 )
 from quorumbook.node.domain.vault_records import (
@@ -76,6 +78,7 @@ _ORDER: Final = Struct("<2q3i2h3q2iq4iq")
 _SCHEDULE: Final = Struct("<5i4xq")
 _RULES: Final = Struct("<4i2q2i2q")
 _WITHDRAWAL: Final = Struct("<qi4xq")
+_WITHDRAWAL_FEE: Final = Struct("<2q")
 _GROUP: Final = Struct("<2i4q16q")
 _KINSHIP: Final = Struct("<4iq")
 _VAULT: Final = Struct("<q20s4xq32s11q")
@@ -91,6 +94,7 @@ assert _ORDER.size == ORDER_SIZE
 assert _SCHEDULE.size == SCHEDULE_SIZE
 assert _RULES.size == RULES_SIZE
 assert _WITHDRAWAL.size == WITHDRAWAL_SIZE
+assert _WITHDRAWAL_FEE.size == WITHDRAWAL_FEE_SIZE
 assert _GROUP.size == GROUP_SIZE
 assert _KINSHIP.size == KINSHIP_SIZE
 assert _VAULT.size == VAULT_SIZE
@@ -150,7 +154,7 @@ def read_state(pages: Iterable[tuple[bytes, bytes]]) -> CanonicalState:
         _records(by_kind, ORDER, _ORDER, OrderRecord, lambda order: order.id),
         _records(by_kind, SCHEDULE, _SCHEDULE, ScheduleRecord, lambda schedule: schedule.number),
         _records(by_kind, RULES, _RULES, RulesRecord, lambda rules: rules.market),
-        _records(by_kind, WITHDRAWAL, _WITHDRAWAL, WithdrawalRecord, lambda request: request.id),
+        _withdrawals(by_kind),
         _records(
             by_kind,
             GROUP,
@@ -165,6 +169,17 @@ def read_state(pages: Iterable[tuple[bytes, bytes]]) -> CanonicalState:
         archived_events=_count(by_kind, ARCHIVED_EVENT, ARCHIVED_EVENT_SIZE),
         archived_markets=_count(by_kind, ARCHIVED_MARKET, ARCHIVED_MARKET_SIZE),
     )
+
+
+def _withdrawals(by_kind: dict[int, list[tuple[int, bytes]]]) -> list[WithdrawalRecord]:
+    requests = _records(by_kind, WITHDRAWAL, _WITHDRAWAL, WithdrawalRecord, lambda one: one.id)
+    pairs = _records(
+        by_kind, WITHDRAWAL_FEE, _WITHDRAWAL_FEE, lambda *pair: pair, lambda pair: pair[0]
+    )
+    fees: dict[int, int] = dict(pairs)
+    if alone := fees.keys() - {request.id for request in requests}:
+        raise CanonicalStateError(f"withdrawal {min(alone)} has a fee, but is not open")
+    return [request._replace(fee=fees.get(request.id, 0)) for request in requests]
 
 
 def _count(by_kind: dict[int, list[tuple[int, bytes]]], kind: int, size: int) -> int:

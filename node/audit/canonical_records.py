@@ -174,6 +174,8 @@ class WithdrawalRecord(NamedTuple):
     id: int
     account: int
     amount: int
+    fee: int = 0
+    """From a record of its own. It is locked besides the amount."""
 
 
 class GroupRecord(NamedTuple):

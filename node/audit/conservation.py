@@ -96,7 +96,7 @@ def _totals(state: CanonicalState) -> Totals:
     return Totals(
         deposits=state.treasury.deposits,
         withdrawn=state.treasury.withdrawn,
-        pending=sum(request.amount for request in state.withdrawals),
+        pending=sum(request.amount + request.fee for request in state.withdrawals),
         cash_free=sum(account.cash_free for account in state.accounts),
         cash_locked=sum(account.cash_locked for account in state.accounts),
         collateral=held_for_shares(state),
@@ -153,7 +153,7 @@ def _check_treasury(state: CanonicalState) -> Iterable[str]:
 
 def _check_withdrawals(state: CanonicalState) -> Iterable[str]:
     treasury = state.treasury
-    asked = sum(request.amount for request in state.withdrawals)
+    asked = sum(request.amount + request.fee for request in state.withdrawals)
     if treasury.pending != asked:
         yield (
             f"the treasury counts {treasury.pending} to be withdrawn, requests come to "

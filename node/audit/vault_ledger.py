@@ -60,7 +60,7 @@ def _of_accounts(state: CanonicalState, markets: dict[int, MarketRecord]) -> _Le
     for account in state.accounts:
         ledger.cash[holder_of[account.number]] += account.cash_free + account.cash_locked
     for request in state.withdrawals:
-        ledger.cash[holder_of[request.account]] += request.amount
+        ledger.cash[holder_of[request.account]] += request.amount + request.fee
     for position in state.positions:
         yes = position.yes_free + position.yes_locked
         no = position.no_free + position.no_locked

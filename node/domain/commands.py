@@ -513,6 +513,16 @@ VOTES_WITHDRAW: Final = 85
 """Withdraws all votes of the sender that wait for other operators."""
 VOTES_WITHDRAW_SIZE: Final = 16
 
+WITHDRAWAL_TERMS_SET: Final = 105
+"""Sets the minimum, the fee and the daily limit of withdrawals.
+
+Open requests keep their fee, and exits are exempt.
+"""
+WITHDRAWAL_TERMS_SET_MINIMUM: Final = 16  # i64
+WITHDRAWAL_TERMS_SET_FEE: Final = 24  # i64
+WITHDRAWAL_TERMS_SET_PER_DAY: Final = 32  # i64
+WITHDRAWAL_TERMS_SET_SIZE: Final = 40
+
 SESSION_OPEN: Final = 64
 """Opens a session."""
 SESSION_OPEN_PUBLIC_KEY: Final = 16  # bytes 32

@@ -142,6 +142,7 @@ WITHDRAWAL_ID: Final = 40  # i64
 WITHDRAWAL_AMOUNT: Final = 48  # i64
 WITHDRAWAL_CASH_FREE: Final = 56  # i64
 WITHDRAWAL_STATE: Final = 64  # i32
+WITHDRAWAL_FEE: Final = 68  # i32
 WITHDRAWAL_SIZE: Final = 72
 
 FILL: Final = 192
@@ -422,6 +423,13 @@ APPROVAL_ANSWERED: Final = 243
 """A wallet's approval was accepted, or rejected for the reason `code`."""
 # As in KEY_REGISTERED: key, code, owner, account, public_key, expiry, nonce, rights.
 
+WITHDRAWAL_TERMS_CHANGED: Final = 251
+"""Withdrawals have new terms."""
+WITHDRAWAL_TERMS_CHANGED_MINIMUM: Final = 40  # i64
+WITHDRAWAL_TERMS_CHANGED_FEE: Final = 48  # i64
+WITHDRAWAL_TERMS_CHANGED_PER_DAY: Final = 56  # i64
+WITHDRAWAL_TERMS_CHANGED_SIZE: Final = 64
+
 EVENT_HEADER_SIZE: Final = 40
 """The body of an event begins here."""
 FIRST_PRIVATE_EVENT: Final = 160
@@ -495,4 +503,5 @@ class EventType(IntEnum):
     BATCH_CUT = vault_events.BATCH_CUT
     BATCH_DISPUTED = vault_events.BATCH_DISPUTED
     BATCHES_SETTLED = vault_events.BATCHES_SETTLED
+    WITHDRAWAL_TERMS_CHANGED = WITHDRAWAL_TERMS_CHANGED
     PROTECTION_SET = PROTECTION_SET

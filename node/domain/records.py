@@ -273,6 +273,13 @@ WITHDRAWAL_ACCOUNT: Final = 8  # i64
 WITHDRAWAL_AMOUNT: Final = 16  # i64
 WITHDRAWAL_SIZE: Final = 24
 
+WITHDRAWAL_TERMS: Final = 52
+"""The terms of withdrawals, in micro-USDC. All are 0 before rules 4."""
+WITHDRAWAL_TERMS_MINIMUM: Final = 0  # i64
+WITHDRAWAL_TERMS_FEE: Final = 8  # i64
+WITHDRAWAL_TERMS_PER_DAY: Final = 16  # i64
+WITHDRAWAL_TERMS_SIZE: Final = 24
+
 BOUNDS: Final = 24
 """The trading limits of an account, or of everybody in a market; 0 means no limit."""
 BOUNDS_NUMBER: Final = 0  # i64
@@ -481,6 +488,19 @@ APPROVAL_NONCE: Final = 24  # i64
 APPROVAL_DEPOSITED: Final = 32  # i64
 APPROVAL_RETURNED: Final = 40  # i64
 APPROVAL_SIZE: Final = 48
+
+WITHDRAWAL_FEE: Final = 53
+"""The fee of a pending withdrawal that has one. It is locked besides the amount."""
+WITHDRAWAL_FEE_WITHDRAWAL: Final = 0  # i64
+WITHDRAWAL_FEE_AMOUNT: Final = 8  # i64
+WITHDRAWAL_FEE_SIZE: Final = 16
+
+WITHDRAWAL_COUNT: Final = 54
+"""How many withdrawals an owner has requested on the last day with any."""
+WITHDRAWAL_COUNT_ACCOUNT: Final = 0  # i64
+WITHDRAWAL_COUNT_DAY: Final = 8  # i32
+WITHDRAWAL_COUNT_REQUESTS: Final = 12  # i32
+WITHDRAWAL_COUNT_SIZE: Final = 16
 
 FILLS_PER_PREVIEW: Final = 4_000
 """The most fills that one answer lists. The sums count the others, too."""

@@ -113,6 +113,7 @@ ROWS: Final[dict[int, Row]] = {
     commands.BOUNDS_SET: _GOVERN,
     commands.RULES_SET: _GOVERN,
     commands.WITHDRAW_REJECT: _GOVERN,
+    commands.WITHDRAWAL_TERMS_SET: _GOVERN,
     commands.PROTECT: Row({OPERATOR: VOTE}, {}),
     commands.VOTES_WITHDRAW: Row({OPERATOR: YES}, {}),
     commands.CHECKPOINT: Row({OPERATOR: YES}, {}),

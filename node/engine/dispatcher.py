@@ -38,7 +38,7 @@ from quorumbook.node.engine.records.session import Key, Session
 from quorumbook.node.engine.risk import kill_switch, trading_limits, trading_pauses, work_quotas
 from quorumbook.node.engine.risk.command_kinds import only_takes_out
 from quorumbook.node.engine.risk.permissions import check_permission, needs_admission
-from quorumbook.node.engine.settlement import batch_confirmations, withdrawals
+from quorumbook.node.engine.settlement import batch_confirmations, withdrawal_limits, withdrawals
 from quorumbook.node.engine.settlement.exits import check_vault_permission
 from quorumbook.node.engine.state.command_result import CommandResult
 from quorumbook.node.engine.state.invariants import require
@@ -285,6 +285,8 @@ class Dispatcher:
             return withdrawals.confirm_withdrawal(state, frame, offset, result)
         if kind == layout.WITHDRAW_REJECT:
             return withdrawals.reject_withdrawal(state, frame, offset, result)
+        if kind == layout.WITHDRAWAL_TERMS_SET:
+            return withdrawal_limits.set_withdrawal_terms(state, frame, offset)
         if kind == layout.BOUNDS_SET:
             return trading_limits.set_trading_limits(state, frame, offset, result)
         if kind == layout.FEE_ACCOUNT_NAME:

@@ -320,3 +320,19 @@ class AdminFrames(OwnerFrames):
         Withdraws all votes of the sender that wait for other operators.
         """
         self._begin(commands.VOTES_WITHDRAW_SIZE, commands.VOTES_WITHDRAW)
+
+    def withdrawal_terms_set(self, minimum: i64, fee: i64, per_day: i64) -> None:
+        """Write the command WITHDRAWAL_TERMS_SET.
+
+        Sets the minimum, the fee and the daily limit of withdrawals. Open requests keep their fee,
+        and exits are exempt.
+
+        - `minimum`: smallest request in micro-USDC, unless it is for all cash of the owner; at most
+          100 USDC
+        - `fee`: micro-USDC that are taken off each request; at most 10 USDC
+        - `per_day`: requests of one owner in a day (UTC), at most 100,000; 0 for no limit
+        """
+        out = self._begin(commands.WITHDRAWAL_TERMS_SET_SIZE, commands.WITHDRAWAL_TERMS_SET)
+        write_i64_le(out, minimum)
+        write_i64_le(out, fee)
+        write_i64_le(out, per_day)

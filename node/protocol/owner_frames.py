@@ -51,7 +51,7 @@ class OwnerFrames(LifecycleFrames):
         Locks free cash until an operator confirms that it was paid out, or rejects the request.
 
         - `account`: account that the command is for
-        - `amount`: amount in micro-USDC
+        - `amount`: amount in micro-USDC, including the fee
         """
         out = self._begin(commands.WITHDRAW_REQUEST_SIZE, commands.WITHDRAW_REQUEST)
         write_i32_le(out, as_i32(account))

@@ -10,11 +10,11 @@ from quorumbook.node.protocol.command_frames import CommandFrames
 
 
 def test_every_command_has_a_workload() -> None:
-    """The exception is RULES_SET, which simulated upgrades send."""
+    """Simulated upgrades send RULES_SET, and the operator's setup the terms of withdrawals."""
     known = {workload.kind for workload in (*TRADER, *OPERATOR, *REPLICA)}
     sent_by_clients = {kind for kind, size in enumerate(CLIENT_COMMAND_SIZES) if size}
 
-    assert known == sent_by_clients - {commands.RULES_SET}
+    assert known == sent_by_clients - {commands.RULES_SET, commands.WITHDRAWAL_TERMS_SET}
 
 
 def test_workload_writes_whole_frames_of_its_command_type() -> None:

@@ -126,7 +126,7 @@ def problem_of(error: ClientError) -> Problem:
 
 
 def _of_rejection(error: RejectedError) -> Problem:
-    name, why = code_name(error.code), explain(error.code)
+    name, why = code_name(error.code), error.explanation
     if error.wait_ns:
         wait_ms = -(-error.wait_ns // 10**6)  # Rounds up.
         status = 429 if "RATE" in error.code.name else 503

@@ -7,7 +7,7 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.web.serving.operations import Call, Operations
+from quorumbook.cluster.web.serving.operations import Access, Call, Operations
 from quorumbook.cluster.web.venue.chain import Chain, ChainError
 from quorumbook.cluster.web.views.amounts import money_text
 from quorumbook.contracts.addresses import checksummed
@@ -49,6 +49,18 @@ class Status(msgspec.Struct, frozen=True):
     vault: VaultView | None
 
 
+class WithdrawalTerms(msgspec.Struct, frozen=True):
+    """A withdrawal is for the `minimum` or more, or for all cash of the owner.
+
+    The `fee` is taken off its amount. An owner has `per_day` requests in a day (UTC); null if there
+    is no limit.
+    """
+
+    minimum: str
+    fee: str
+    per_day: int | None
+
+
 @operations.get("/v1/time")
 async def get_time(call: Call) -> Time:
     """Get the time, for signed requests."""
@@ -77,6 +89,13 @@ async def get_status(call: Call) -> Status:
         test_wallet=bool(chain and chain.settings.is_development),
         vault=view,
     )
+
+
+@operations.get("/v1/withdrawal-terms", Access.READ)
+async def get_withdrawal_terms(call: Call) -> WithdrawalTerms:
+    """Get the minimum, the fee and the daily limit of withdrawals."""
+    terms = await call.services.exchange.client.queries.withdrawal_terms()
+    return WithdrawalTerms(money_text(terms.minimum), money_text(terms.fee), terms.per_day or None)
 
 
 async def _terms(chain: Chain, vault: bytes) -> tuple[str | None, int | None]:

@@ -106,6 +106,7 @@ def _describe_money(event: Event) -> dict[str, Any]:
             "kind": "withdrawal",
             "withdrawal": str(event.id),
             "amount": money_text(event.amount),
+            "fee": money_text(event.fee),
             "state": _WITHDRAWALS.get(event.state, "other"),
         }
     if isinstance(event, private_events.Redeemed):

@@ -21,7 +21,7 @@ from quorumbook.node.engine.records.resolution import Resolution
 from quorumbook.node.engine.records.restrictions import TradingLimits
 from quorumbook.node.engine.records.session import Key
 from quorumbook.node.engine.records.treasury import Treasury
-from quorumbook.node.engine.records.withdrawal import Withdrawal
+from quorumbook.node.engine.records.withdrawal import Withdrawal, WithdrawalTerms
 
 
 class EventWriter(VaultWriter):
@@ -144,7 +144,7 @@ class EventWriter(VaultWriter):
         write_i64_le(out, withdrawal.id)
         write_i64_le(out, withdrawal.amount)
         write_i64_le(out, account.cash_free)
-        write_i64_le(out, state)
+        write_pair(out, state, withdrawal.fee)
 
     def converted(
         self, account: Account, event: Event, lots: i64, cash: i64, outcomes: bytes
@@ -387,6 +387,12 @@ class EventWriter(VaultWriter):
         out = self._venue(layout.CONFIGURED_SIZE, layout.CONFIGURED)
         write_i64_le(out, limit)
         write_i64_le(out, value)
+
+    def withdrawal_terms_changed(self, terms: WithdrawalTerms) -> None:
+        """Announce the terms of withdrawals."""
+        terms.encode(
+            self._venue(layout.WITHDRAWAL_TERMS_CHANGED_SIZE, layout.WITHDRAWAL_TERMS_CHANGED)
+        )
 
     def rules_changed(self, version: i64) -> None:
         """Announce the rules that apply from the next log entry on."""

@@ -39,6 +39,7 @@ from quorumbook.node.engine.settlement.position_changes import (
     note_conversion,
     record_position_change,
 )
+from quorumbook.node.engine.settlement.withdrawal_limits import count_request, is_day_used_up
 from quorumbook.node.engine.state import ledger
 from quorumbook.node.engine.state.command_result import CommandResult
 from quorumbook.node.engine.state.state import State
@@ -246,8 +247,13 @@ def merge_outcomes(
         code = check_position_decrease(key, account, market, lots)
         if code is not Code.OK:
             return code
+    # An exit withdraws the cash of each merge, so merges of one lot could fill every batch.
+    if account.is_exiting and is_day_used_up(state, account, result):
+        return Code.WITHDRAWAL_RATE_EXCEEDED
     if pay_or_wait(state, account, event, result):
         return Code.RATE_EXCEEDED
+    if account.is_exiting:
+        count_request(state, account)
     for market in event.markets:
         position = state.position(account, market)
         state.touch_all(position)

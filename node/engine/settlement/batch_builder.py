@@ -56,13 +56,18 @@ from quorumbook.node.engine.settlement.gas_budget import (
     POOL_GAS,
     most_payments,
 )
-from quorumbook.node.engine.settlement.pieces import PAYMENTS_A_BATCH, add_piece, has_pieces
+from quorumbook.node.engine.settlement.pieces import (
+    BYTES_OF_ENTRY,
+    PAYMENTS_A_BATCH,
+    add_piece,
+    has_pieces,
+)
 from quorumbook.node.engine.settlement.position_changes import (
     remove_position_change,
     schedule_batch,
     update_backlog,
 )
-from quorumbook.node.engine.settlement.withdrawals import give_back, open_withdrawal
+from quorumbook.node.engine.settlement.withdrawals import collect_fee, give_back, open_withdrawal
 from quorumbook.node.engine.state import ledger
 from quorumbook.node.engine.state.invariants import require
 from quorumbook.node.engine.state.state import State
@@ -195,6 +200,11 @@ def build_payload(state: State, vault: Vault, *, pays: bool) -> bytes:
     locked = write_positions(out, changes)
     write_prices(out, vault.priced)
     write_payouts(out, changes)
+    most_paid: i64 = 0
+    has_fees = pays and state.registers.withdrawals.with_fee > 0
+    if has_fees:
+        most_paid = room_with_fees(state, vault, len(out), len(holders))
+        holders = charge_withdrawal_fees(state, vault, holders, most_paid)
     write_cash(out, holders, locked)
     for vault_account in holders:
         state.touch(vault_account.page)
@@ -207,7 +217,9 @@ def build_payload(state: State, vault: Vault, *, pays: bool) -> bytes:
     size: i64 = len(out) + BYTES_OF_DATE * len(postponed) + 2 * BYTES_OF_COUNT
     amounts: dict[int, int] = {}
     if pays:
-        amounts = pay_withdrawals(state, room_for_payments(state, vault, gas, size))
+        if not has_fees:
+            most_paid = room_for_payments(state, vault, gas, size)
+        amounts = pay_withdrawals(state, most_paid)
     write_withdrawals(out, amounts)
     write_new_dates(out, postponed, state.stamp_ns)
     return out.getvalue()
@@ -220,6 +232,41 @@ def room_for_payments(state: State, vault: Vault, gas: i64, size: i64) -> i64:
     if state.rules_version >= 2:
         return most_payments(gas, size)
     return MOST_WITHDRAWALS
+
+
+def room_with_fees(state: State, vault: Vault, written: i64, holders: i64) -> i64:
+    """Return how many vault accounts a batch can pay if each payment also changes their cash.
+
+    `written` bytes come before the cash changes of `holders` accounts and of the fee account. A fee
+    needs hardly any gas, because the payment changes the same storage slot.
+    """
+    dates: i64 = len(vault.postponed)
+    size = written + BYTES_OF_ENTRY * (holders + 1) + BYTES_OF_DATE * dates + 3 * BYTES_OF_COUNT
+    of_bytes = (MOST_BYTES - size) // (BYTES_OF_PAYMENT + BYTES_OF_ENTRY)  # Rounds down.
+    return min(of_bytes, room_for_payments(state, vault, vault.gas, size))
+
+
+def charge_withdrawal_fees(
+    state: State, vault: Vault, holders: list[VaultAccount], most: i64
+) -> list[VaultAccount]:
+    """Move the fees of the requests that this batch will pay; return `holders` with their payers.
+
+    Fee and payment are in one batch, so that a withdrawal of everything leaves no cash behind.
+    """
+    house = vault.accounts[FEE_HOLDER]
+    assert house is not None
+    changed: dict[int, VaultAccount] = {one.number: one for one in holders}
+    changed[house.number] = house
+    for request in first_in_line(state, most):
+        vault_account = vault_account_of(request.account)
+        assert vault_account is not None
+        if request.fee > 0 and may_be_paid(state, vault_account, request):
+            collect_fee(state, request)
+            vault_account.cash_change -= request.fee
+            house.cash_change += request.fee
+            changed[vault_account.number] = vault_account
+    withdraw_fees(state, house)
+    return [changed[number] for number in sorted(changed)]
 
 
 def collect_cash_changes(state: State, vault: Vault) -> list[VaultAccount]:
@@ -313,11 +360,16 @@ def first_in_line(state: State, most: i64) -> list[Withdrawal]:
     return answered
 
 
+def may_be_paid(state: State, vault_account: VaultAccount, request: Withdrawal) -> bool:
+    """Return whether no operator's kill switch or halt blocks a request. None blocks an exit."""
+    is_exiting = vault_account.exit_state != NOT_EXITING
+    return is_exiting or check_withdrawal_allowed(state, request.account) is Code.OK
+
+
 def pay_withdrawals(state: State, most: i64) -> dict[int, int]:
     """Pay withdrawals of `most` vault accounts; return the amount for each.
 
-    If an operator has activated the account's kill switch since, or halted it, the money is
-    returned to the account, unless its owner is exiting the vault: nobody can stop that.
+    The money of a request that may not be paid any more is returned to its account.
     """
     amounts: dict[int, int] = {}
     requests = first_in_line(state, most)
@@ -328,10 +380,7 @@ def pay_withdrawals(state: State, most: i64) -> dict[int, int]:
             # Cash that became free after the request. Otherwise, some might always stay in the
             # vault.
             requests.append(open_withdrawal(state, request.account, request.account.cash_free))
-        if (
-            vault_account.exit_state == NOT_EXITING
-            and check_withdrawal_allowed(state, request.account) is not Code.OK
-        ):
+        if not may_be_paid(state, vault_account, request):
             give_back(state, request)
             continue
         state.touch(vault_account.page)

@@ -1,4 +1,7 @@
-"""Withdrawals: the money is locked with the request, and leaves or returns with the answer."""
+"""Withdrawals: the money is locked with the request, and leaves or returns with the answer.
+
+So does the fee: a request that is not paid costs nothing.
+"""
 
 from __future__ import annotations
 
@@ -9,11 +12,18 @@ from quorumbook.node.domain import commands as layout
 from quorumbook.node.domain import limits, terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.units import MAX_SUPPLY
+from quorumbook.node.engine.matching.fee_distribution import credit_fees
 from quorumbook.node.engine.records.account import Account
 from quorumbook.node.engine.records.vault_account import NOT_EXITING, accounts_of, vault_account_of
 from quorumbook.node.engine.records.withdrawal import Withdrawal
 from quorumbook.node.engine.risk.kill_switch import check_withdrawal_allowed
 from quorumbook.node.engine.settlement.position_changes import schedule_batch
+from quorumbook.node.engine.settlement.withdrawal_limits import (
+    count_request,
+    is_day_used_up,
+    is_too_small,
+    terms_in_force,
+)
 from quorumbook.node.engine.state import ledger
 from quorumbook.node.engine.state.command_result import CommandResult
 from quorumbook.node.engine.state.state import State
@@ -33,9 +43,15 @@ def request_withdrawal(state: State, frame: bytes, offset: i64, result: CommandR
     most: i64 = state.limits[limits.WITHDRAWALS_PER_ACCOUNT]
     if count_requests(account) >= most:
         return Code.TOO_MANY_WITHDRAWALS
+    if is_too_small(state, account, amount, result):
+        return Code.WITHDRAWAL_TOO_SMALL
+    if is_day_used_up(state, account, result):
+        return Code.WITHDRAWAL_RATE_EXCEEDED
     if account.cash_free < amount:
         return Code.INSUFFICIENT_FUNDS
-    result.value = open_withdrawal(state, account, amount).id
+    count_request(state, account)
+    fee = terms_in_force(state).fee
+    result.value = open_withdrawal(state, account, amount - fee, fee).id
     return Code.OK
 
 
@@ -53,14 +69,16 @@ def count_requests(account: Account) -> i64:
     return count
 
 
-def open_withdrawal(state: State, account: Account, amount: i64) -> Withdrawal:
+def open_withdrawal(state: State, account: Account, amount: i64, fee: i64 = 0) -> Withdrawal:
     """Lock free cash until it is paid or returned; with a vault, the next batches pay it."""
     state.touch(account.page)
     state.touch(state.treasury_page)
     state.treasury.withdrawals += 1
-    ledger.lock_withdrawal(account, amount, state.treasury)
+    ledger.lock_withdrawal(account, amount + fee, state.treasury)
     withdrawal = Withdrawal(state.treasury.withdrawals, account, amount)
     state.registers.withdrawals.add(withdrawal)
+    if fee > 0:
+        state.registers.withdrawals.add_fee(withdrawal, fee)
     state.writer.withdrawal(withdrawal, terms.REQUESTED)
     if state.vault is not None:
         schedule_batch(state)
@@ -74,10 +92,18 @@ def confirm_withdrawal(state: State, frame: bytes, offset: i64, result: CommandR
         return Code.UNKNOWN_WITHDRAWAL
     state.touch(withdrawal.account.page)
     state.touch(state.treasury_page)
+    collect_fee(state, withdrawal)
     ledger.pay_withdrawal(withdrawal.amount, state.treasury)
     close_withdrawal(state, withdrawal, terms.CONFIRMED)
     result.value = withdrawal.id
     return Code.OK
+
+
+def collect_fee(state: State, withdrawal: Withdrawal) -> None:
+    """Credit the fee of a request that is about to be paid."""
+    state.touch(state.treasury_page)
+    ledger.take_withdrawal_fee(withdrawal.fee, state.treasury)
+    credit_fees(state, 0, 0, withdrawal.fee)
 
 
 def reject_withdrawal(state: State, frame: bytes, offset: i64, result: CommandResult) -> Code:
@@ -97,7 +123,7 @@ def give_back(state: State, withdrawal: Withdrawal) -> None:
     """Return the money of a request to its account."""
     state.touch(withdrawal.account.page)
     state.touch(state.treasury_page)
-    ledger.unlock_withdrawal(withdrawal.account, withdrawal.amount, state.treasury)
+    ledger.unlock_withdrawal(withdrawal.account, withdrawal.amount + withdrawal.fee, state.treasury)
     close_withdrawal(state, withdrawal, terms.REJECTED)
 
 

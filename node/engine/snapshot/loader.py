@@ -44,6 +44,7 @@ from quorumbook.node.engine.snapshot.load_vault import (
     load_piece,
     load_vault_record,
 )
+from quorumbook.node.engine.snapshot.load_withdrawals import load_withdrawal_record
 from quorumbook.node.engine.state.ledger import count_held
 from quorumbook.node.engine.state.state import State
 
@@ -103,6 +104,8 @@ class Loader:
             load_protection(self.state, kind, value, offset)
         elif kind == records.TERMS or kind == records.EVENT_KEY:
             load_life(self.state, kind, value, offset)
+        elif records.WITHDRAWAL_TERMS <= kind <= records.WITHDRAWAL_COUNT:
+            load_withdrawal_record(self.state, kind, value, offset)
         elif kind >= vault_records.VAULT:
             load_vault_record(self.state, kind, value, offset)
         elif kind >= records.KINSHIP:

@@ -288,3 +288,8 @@ def pay_withdrawal(amount: i64, treasury: Treasury) -> None:
     """Remove the cash of a paid withdrawal from the venue."""
     treasury.pending -= amount
     treasury.withdrawn += amount
+
+
+def take_withdrawal_fee(amount: i64, treasury: Treasury) -> None:
+    """Take the locked fee of a withdrawal that is paid. The caller credits it."""
+    treasury.pending -= amount

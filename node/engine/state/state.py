@@ -80,8 +80,8 @@ class Registers:
     For example subaccounts, agents, wallets, trading limits and kill switches.
     """
 
-    def __init__(self, pages: Pages) -> None:
-        """Start empty."""
+    def __init__(self, pages: Pages, first_rules: i64) -> None:
+        """Start empty, in an exchange that has begun under these rules."""
         self.kinships: PageTable = PageTable(pages, records.KINSHIP)
         self.conducts: PageTable = PageTable(pages, records.CONDUCT)
         self.agents: PageTable = PageTable(pages, records.AGENT)
@@ -93,7 +93,7 @@ class Registers:
         self.watch_pages: PageTable = PageTable(pages, records.WATCH)
         self.stop_pages: PageTable = PageTable(pages, records.STOP)
         self.stops: dict[int, KillSwitch] = {}
-        self.withdrawals: Withdrawals = Withdrawals(pages)
+        self.withdrawals: Withdrawals = Withdrawals(pages, first_rules)
         self.order_groups: OrderGroups = OrderGroups(pages)
         # Derived: the keys of replicas that are not revoked, the most markets that an event has.
         self.replica_count: i64 = 0
@@ -158,7 +158,7 @@ class State(Record):
         # Derived from it, for the path of an order.
         self.is_protected: bool = False
         self.role_cells: bytes = role_table.CELLS
-        self.registers: Registers = Registers(self.pages)
+        self.registers: Registers = Registers(self.pages, genesis.rules_version)
         self.life_pages: LifePages = LifePages(self.pages)
         self.archive: Archive = Archive(self.pages)
         # The extra work that this group's commands have caused; not saved, see `work_quotas`.

@@ -25,6 +25,7 @@ from quorumbook.node.engine.records.market import Market
 from quorumbook.node.engine.records.order import Order
 from quorumbook.node.engine.records.pages import Record
 from quorumbook.node.engine.records.position import OrderList
+from quorumbook.node.engine.settlement import withdrawal_limits
 from quorumbook.node.engine.venue import Venue
 from quorumbook.node.gateway.interfaces import Depth, KeyView, QueryResult, SessionView
 from quorumbook.node.gateway.queries.approval_reads import find_approvals
@@ -269,6 +270,8 @@ class VenueReads:
             return venue.state.treasury
         if subject == messages.STATUS:
             return venue.state
+        if subject == messages.WITHDRAWAL_TERMS:
+            return withdrawal_limits.terms_in_force(venue.state)
         if subject == messages.ORDER:
             order = venue.state.orders.get(identifier)
             return order if order is None or number in {0, order.account.number} else None
@@ -426,6 +429,7 @@ _SIZES: Final = {
     messages.MARKET_BY_KEY: records.MARKET_SIZE,
     messages.EVENT_BY_KEY: records.EVENT_SIZE,
     messages.TREASURY: records.TREASURY_SIZE,
+    messages.WITHDRAWAL_TERMS: records.WITHDRAWAL_TERMS_SIZE,
     messages.STATUS: _VENUE_SIZE,
     messages.ORDER: records.ORDER_SIZE,
     messages.ORDER_BY_CLIENT_ID: records.ORDER_SIZE,

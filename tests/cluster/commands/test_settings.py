@@ -132,6 +132,16 @@ def test_pending_withdrawals_are_listed_until_they_are_paid(
     assert own["withdrawals"] == waiting
     assert qb("account", "withdrawals", "alice") == []
 
+    terms = {"minimum": 1_000_000, "fee": 0, "per_day": 24}
+    assert qb("account", "withdrawal-terms") == terms
+    assert "1 USDC or more" in str(qb("account", "withdraw", "alice", "0.5", code=1))
+    qb("account", "withdrawal-terms", "--fee", "10.01", code=2)
+    qb("account", "withdrawal-terms", "--fee", "0.25", "--per-day", "2")
+    assert qb("account", "withdrawal-terms") == terms | {"fee": 250_000, "per_day": 2}
+    assert qb("account", "withdraw", "alice", "10")["fee"] == 250_000
+    assert [one["amount"] for one in qb("account", "withdrawals")] == [9_750_000]
+    assert "daily limit" in str(qb("account", "withdraw", "alice", "10", code=1))
+
 
 def test_halted_market_shows_its_reopening_or_auction_time(
     make_cluster: Callable[[str], Terminal],

@@ -11,8 +11,8 @@ from quorumbook.client.history.revenue import DAY_NS, TABLES
 from quorumbook.cluster.history import writer
 from quorumbook.cluster.history.retention import remove_before
 from quorumbook.node.domain.terms import Intent
+from tests.support.commands import accounts, lifecycle, rules
 from tests.support.commands import basic as c
-from tests.support.commands import lifecycle, rules
 from tests.support.engine.venue_driver import address_of, key_of
 from tests.support.history.exchange import MAKER, ME, Exchange
 
@@ -105,3 +105,17 @@ def test_revenue_stays_when_old_events_are_removed(address: str, tmp_path: Path)
     remove_before(database, 31 * DAY_NS)
     with History(database) as history:
         assert history.revenue(maker=WALLET) == before
+
+
+def test_fee_of_a_withdrawal_leaves_the_owner_and_is_revenue(address: str, tmp_path: Path) -> None:
+    exchange = with_fees(tmp_path)
+    exchange.execute(rules.FeeAccountName(FEES))
+    exchange.execute(rules.RulesSet(4))
+    exchange.execute(accounts.WithdrawalTermsSet(fee=7))
+    for answer in (accounts.WithdrawConfirm(1), accounts.WithdrawReject(2)):
+        exchange.execute(accounts.WithdrawRequest(ME, 100))
+        exchange.execute(answer)
+
+    with exchange.history(address) as history:
+        assert history.balance(ME).cash == exchange.driver.cash(ME)[0]
+        assert history.revenue().total.net == history.balance(FEES).cash == 7

@@ -63,6 +63,10 @@ def test_new_wallet_deposits_and_withdraws_with_a_registered_key(venue: Venue) -
     assert alice("POST", "/v1/withdrawal-keys", body).json["status"] == "accepted"
     assert alice("GET", "/v1/withdrawal-keys").json["data"][0]["public_key"] == public
     assert sign_withdrawal(alice, SigningKey.generate(), wanted).status == 401
+    assert alice("GET", "/v1/withdrawal-terms").json == {"minimum": "1", "fee": "0", "per_day": 24}
+    small = sign_withdrawal(alice, key, wanted | {"amount": "0.5"}).json
+    assert small["code"] == "withdrawal_too_small"
+    assert small["message"].endswith("1 USDC or more")
     assert sign_withdrawal(alice, key, wanted).json["status"] == "accepted"
     assert alice("GET", "/v1/balances").json["cash"] == "450"
 

@@ -2,12 +2,13 @@
 
 import pytest
 
-from quorumbook.node.audit.canonical import CanonicalState, read_state
+from quorumbook.node.audit.canonical import CanonicalState, CanonicalStateError, read_state
 from quorumbook.node.audit.canonical_records import WithdrawalRecord
 from quorumbook.node.audit.conservation import check_conservation
+from quorumbook.node.domain.records import WITHDRAWAL
 from tests.support.commands import accounts as a
 from tests.support.commands import basic as c
-from tests.support.engine.venue_driver import VenueDriver, address_of, key_of
+from tests.support.engine.venue_driver import VenueDriver, address_of, genesis, key_of
 
 
 @pytest.fixture
@@ -55,3 +56,17 @@ def test_audit_reports_an_invalid_withdrawal_request(
     withdrawals = [*state.withdrawals, request_]
     findings = check_conservation(state._replace(withdrawals=withdrawals)).findings
     assert any(finding in found for found in findings), findings
+
+
+def test_audit_counts_a_locked_fee_and_refuses_one_without_its_withdrawal() -> None:
+    driver = VenueDriver(genesis(rules_version=4))
+    driver.execute(c.AccountOpen(address_of(1), key_of(1)))
+    driver.execute(c.Deposit(1, 100, 1))
+    driver.execute(a.WithdrawalTermsSet(fee=3))
+    driver.execute(a.WithdrawRequest(1, 10))
+    pages = driver.checkpoint().values.items()
+
+    totals, findings = check_conservation(read_state(pages))
+    assert (totals.pending, findings) == (10, [])
+    with pytest.raises(CanonicalStateError, match="withdrawal 1 has a fee"):
+        read_state(page for page in pages if int.from_bytes(page[0][:2]) != WITHDRAWAL)

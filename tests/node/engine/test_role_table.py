@@ -77,6 +77,7 @@ CONFIGURE            operator                   | votes
 BOUNDS_SET           operator                   | votes
 RULES_SET            operator                   | votes
 WITHDRAW_REJECT      operator                   | votes
+WITHDRAWAL_TERMS_SET operator                   | votes
 PROTECT              votes                      | votes
 VOTES_WITHDRAW       operator                   | operator
 CHECKPOINT           operator                   | operator

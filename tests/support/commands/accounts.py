@@ -68,6 +68,20 @@ class WithdrawReject(WithdrawConfirm):
 
 
 @dataclass(frozen=True)
+class WithdrawalTermsSet(Command):
+    """Set the minimum, the fee and the daily limit of withdrawals."""
+
+    kind = 105
+    minimum: int = 0
+    fee: int = 0
+    per_day: int = 0
+
+    def body(self) -> bytes:
+        """Return the frame's bytes after the sequence number."""
+        return struct.pack("<qqq", self.minimum, self.fee, self.per_day)
+
+
+@dataclass(frozen=True)
 class AgentSet(Command):
     """Grant a key to an agent, or change its budget."""
 

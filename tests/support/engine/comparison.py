@@ -9,6 +9,7 @@ from quorumbook.node.domain.genesis import Genesis
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import AccountMode, CloseReason, MarketState, Role, Side
 from tests.support.commands import basic as c
+from tests.support.commands.accounts import WithdrawalTermsSet
 from tests.support.engine.venue_driver import (
     OPERATOR_KEY,
     Applied,
@@ -58,6 +59,8 @@ class VenuePair:
         self.engine = self.driver(self.start)
         self.model = ModelKeys(self.start.limits, self.start.shard, OPERATOR_KEY)
         self.model.rules = self.model.next_rules = self.start.rules_version
+        if self.start.rules_version >= 4:
+            self.model.withdrawal_terms = WithdrawalTermsSet(1_000_000, 0, 24)
         self.operator = Sender(self.engine.operator, Role.OPERATOR)
         self.last = Applied([], [])
 
@@ -167,7 +170,7 @@ class VenuePair:
         assert archive.current_markets == sorted(self.model.markets)
         assert archive.current_events == sorted(self.model.events)
         assert (treasury.deposits, treasury.fees) == (self.model.deposits, self.model.fees)
-        pending = sum(amount for _, amount in self.model.withdrawals.values())
+        pending = sum(amount + fee for _, amount, fee in self.model.withdrawals.values())
         assert (treasury.withdrawn, treasury.pending) == (self.model.withdrawn, pending)
         counters = (treasury.orders, treasury.fills, treasury.deposit_cursor)
         model = self.model

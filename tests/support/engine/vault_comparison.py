@@ -103,10 +103,11 @@ class BoundPair(VenuePair):
         Accounts that an operator has stopped are not paid.
         """
         for number in sorted(self.model.withdrawals)[:MOST_WITHDRAWALS]:
-            account, amount = self.model.withdrawals[number]
+            account, amount, fee = self.model.withdrawals[number]
             if self.model.keeps_money(account):
                 self.model.give_back(number)
                 continue
             assert paid.pop(0) == number
             del self.model.withdrawals[number]
             self.model.withdrawn += amount
+            self.model.keep_withdrawal_fee(fee)

@@ -138,7 +138,8 @@ def check_ledgers(state: Any, vault: VaultModel) -> None:
     subaccounts = subaccounts_by_owner(state)
     requested: dict[Any, int] = {}
     for request in state.registers.withdrawals.open.values():
-        requested[request.account] = requested.get(request.account, 0) + request.amount
+        locked = request.amount + request.fee
+        requested[request.account] = requested.get(request.account, 0) + locked
     ahead = [0] * (len(vault.owners) + 1)
     for (account, _), (_, paid) in vault.early.items():
         ahead[account] += paid

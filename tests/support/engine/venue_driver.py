@@ -139,8 +139,8 @@ def transfer_of(event: Event) -> Fact | None:
         number, to, limit, filled = struct.unpack("<iiqq", body)
         return Fact(account, "group", number, lots=limit, leaves=filled, detail=to)
     if event.kind == EventType.WITHDRAWAL:
-        number, amount, _, state, _ = struct.unpack("<qqqii", body)
-        return Fact(account, "withdrawal", number, lots=amount, detail=state)
+        number, amount, _, state, fee = struct.unpack("<qqqii", body)
+        return Fact(account, "withdrawal", number, lots=amount, fee=fee, detail=state)
     if event.kind == EventType.SHARES_MOVED:
         market, peer, yes, no = struct.unpack("<iiqq", body)
         return Fact(account, "moved", peer, lots=yes, leaves=no, detail=market)

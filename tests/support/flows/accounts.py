@@ -21,6 +21,12 @@ owners = st.one_of(
     ),
     st.builds(a.Transfer, account=accounts, to=accounts, amount=amounts, number=numbers),
     st.builds(a.WithdrawRequest, account=accounts, amount=amounts),
+    st.builds(
+        a.WithdrawalTermsSet,
+        minimum=st.sampled_from((0, 100_000, 10**8, 10**8 + 1)),
+        fee=st.sampled_from((0, 1, 5_000, -1)),
+        per_day=st.sampled_from((0, 1, 2)),
+    ),
     st.builds(a.WithdrawConfirm, withdrawal=st.integers(-1, 6)),
     st.builds(a.WithdrawReject, withdrawal=st.integers(-1, 6)),
 )

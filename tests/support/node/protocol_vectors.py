@@ -61,6 +61,7 @@ RECORDS = {
     Subject.STOPS: "STOP",
     Subject.KEYS: "KEY",
     Subject.WITHDRAWALS: "WITHDRAWAL",
+    Subject.WITHDRAWAL_TERMS: "WITHDRAWAL_TERMS",
     Subject.BOUNDS: "BOUNDS",
     Subject.AGENTS: "AGENT",
     Subject.APPROVALS: "APPROVED",

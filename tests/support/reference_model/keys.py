@@ -70,6 +70,7 @@ class ModelKeys(ModelRisk):
         is_known = self.rules >= 2 or not isinstance(command, o.AmendWithExpiry)
         require(is_known, Code.UNKNOWN_COMMAND)
         require(self.rules >= 3 or command.kind < 68, Code.UNKNOWN_COMMAND)
+        require(self.rules >= 4 or command.kind < 104, Code.UNKNOWN_COMMAND)
         require(self.sender_key not in self.revoked, Code.KEY_REVOKED)
         super()._permit(command, role, own_account)
 

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from quorumbook.node.domain.terms import AccountMode, CloseReason, Liquidity
+from tests.support.commands.accounts import WithdrawalTermsSet
 from tests.support.reference_model.book import WHOLE, ModelOrder, ModelSchedule
 from tests.support.reference_model.records import (
     Fact,
@@ -30,8 +31,11 @@ class ModelLedger:
         self.deposits = 0
         self.deposit_cursor = 0
         self.withdrawn = 0
-        self.withdrawals: dict[int, tuple[int, int]] = {}
-        """Account and amount of each request that waits."""
+        self.withdrawals: dict[int, tuple[int, int, int]] = {}
+        """Account, amount and fee of each request that waits."""
+        self.withdrawal_terms = WithdrawalTermsSet(0, 0, 24)
+        self.withdrawal_days: list[tuple[int, int]] = []
+        """Owner and day of each request that was made under a daily limit."""
         self.withdrawals_made = 0
         self.last_transfers: dict[int, int] = {}
         self.fees = 0

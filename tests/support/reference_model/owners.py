@@ -14,6 +14,7 @@ from tests.support.engine.venue_driver import SECOND_NS
 from tests.support.reference_model.ledger import ModelLedger
 from tests.support.reference_model.records import ModelAccount, Outcome, RejectedError, require
 
+DAY_NS = 86_400 * SECOND_NS
 OF_VAULTS = (c.Deposit, a.WithdrawConfirm, r.FeeAccountName)
 """Once a vault is bound, only it can do that."""
 
@@ -96,22 +97,48 @@ class ModelOwners(ModelLedger):
         account = self._holder(command.account)
         self._require_leaving(account)
         require(1 <= command.amount <= MAX_SUPPLY, Code.AMOUNT_OUT_OF_RANGE)
-        mine = [one for one, _ in self.withdrawals.values() if one == account.number]
+        mine = [one for one, _, _ in self.withdrawals.values() if one == account.number]
         room = len(mine) < self.limits[Limit.WITHDRAWALS_PER_ACCOUNT]
         require(room, Code.TOO_MANY_WITHDRAWALS)
+        terms = self.withdrawal_terms if self.rules >= 4 else a.WithdrawalTermsSet(0, 0, 0)
+        owner = account.owner or account.number
+        family = [one for one in self.accounts.values() if owner in (one.owner, one.number)]
+        cash = sum(one.cash_free + one.cash_locked for one in family)
+        if command.amount <= terms.fee or command.amount < min(terms.minimum, cash):
+            return Outcome(Code.WITHDRAWAL_TOO_SMALL, max(terms.fee + 1, min(terms.minimum, cash)))
+        day = self.now_ns // DAY_NS
+        if terms.per_day and self.withdrawal_days.count((owner, day)) >= terms.per_day:
+            return Outcome(Code.WITHDRAWAL_RATE_EXCEEDED, (day + 1) * DAY_NS - self.now_ns)
         require(account.cash_free >= command.amount, Code.INSUFFICIENT_FUNDS)
+        if terms.per_day:
+            self.withdrawal_days.append((owner, day))
         self.withdrawals_made += 1
         account.cash_free -= command.amount
-        self.withdrawals[self.withdrawals_made] = (account.number, command.amount)
-        return self._tell_withdrawal(
-            self.withdrawals_made, account.number, command.amount, WithdrawalState.REQUESTED
-        )
+        request = (account.number, command.amount - terms.fee, terms.fee)
+        self.withdrawals[self.withdrawals_made] = request
+        return self._tell_withdrawal(self.withdrawals_made, request, WithdrawalState.REQUESTED)
+
+    def _withdrawaltermsset(self, command: a.WithdrawalTermsSet) -> Outcome:
+        require(0 <= command.minimum <= 100 * 10**6, Code.LIMIT_OUT_OF_RANGE)
+        require(0 <= command.fee <= 10 * 10**6, Code.LIMIT_OUT_OF_RANGE)
+        require(0 <= command.per_day <= 100_000, Code.LIMIT_OUT_OF_RANGE)
+        self.withdrawal_terms = command
+        return Outcome(Code.OK, 0)
 
     def _withdrawconfirm(self, command: a.WithdrawConfirm) -> Outcome:
         require(command.withdrawal in self.withdrawals, Code.UNKNOWN_WITHDRAWAL)
-        account, amount = self.withdrawals.pop(command.withdrawal)
+        request = _, amount, fee = self.withdrawals.pop(command.withdrawal)
         self.withdrawn += amount
-        return self._tell_withdrawal(command.withdrawal, account, amount, WithdrawalState.CONFIRMED)
+        self.keep_withdrawal_fee(fee)
+        return self._tell_withdrawal(command.withdrawal, request, WithdrawalState.CONFIRMED)
+
+    def keep_withdrawal_fee(self, fee: int) -> None:
+        """Credit the fee of a withdrawal that is paid."""
+        if not self.fee_account:
+            self.fees += fee
+        elif fee:
+            self.accounts[self.fee_account].cash_free += fee
+            self._fact(self.fee_account, "received", fee=fee)
 
     def _withdrawreject(self, command: a.WithdrawReject) -> Outcome:
         require(command.withdrawal in self.withdrawals, Code.UNKNOWN_WITHDRAWAL)
@@ -119,12 +146,13 @@ class ModelOwners(ModelLedger):
 
     def give_back(self, number: int) -> Outcome:
         """Reject a withdrawal request."""
-        account, amount = self.withdrawals.pop(number)
-        self.accounts[account].cash_free += amount
-        return self._tell_withdrawal(number, account, amount, WithdrawalState.REJECTED)
+        request = account, amount, fee = self.withdrawals.pop(number)
+        self.accounts[account].cash_free += amount + fee
+        return self._tell_withdrawal(number, request, WithdrawalState.REJECTED)
 
     def _tell_withdrawal(
-        self, number: int, account: int, amount: int, state: WithdrawalState
+        self, number: int, request: tuple[int, int, int], state: WithdrawalState
     ) -> Outcome:
-        self._fact(account, "withdrawal", number, lots=amount, detail=state)
+        account, amount, fee = request
+        self._fact(account, "withdrawal", number, lots=amount, fee=fee, detail=state)
         return Outcome(Code.OK, number)

@@ -34,3 +34,9 @@ def _withdraw(names: Names, speaker: str, match: re.Match[str]) -> Meaning:
 def _answer(_: Names, __: str, match: re.Match[str]) -> Meaning:
     kind = a.WithdrawConfirm if match["verb"] == "confirms" else a.WithdrawReject
     return Meaning(kind(int(match["number"])))
+
+
+@sentence(r"sets withdrawals: minimum (?P<minimum>\S+) fee (?P<fee>\S+), (?P<per_day>-?\d+) a day")
+def _set_terms(_: Names, __: str, match: re.Match[str]) -> Meaning:
+    minimum, fee = (parse(match[name], MICRO_DIGITS) for name in ("minimum", "fee"))
+    return Meaning(a.WithdrawalTermsSet(minimum, fee, int(match["per_day"])))

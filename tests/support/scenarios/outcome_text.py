@@ -38,6 +38,8 @@ class OutcomeText:
             code = reply.code.name
             if reply.code == Code.VOTES_MISSING:
                 code += f", {reply.filled} more"
+            elif reply.code == Code.WITHDRAWAL_TOO_SMALL:
+                code += f" below {usdc(reply.result)}"
             elif reply.result > QUOTE_LEGS:
                 code += f" for {seconds(-(-reply.result // 10**6) * 10**6)}"
             elif reply.result:
@@ -139,7 +141,8 @@ class OutcomeText:
 
     def withdrawal(self, fact: Fact) -> str:
         """Describe the state of a withdrawal request."""
+        amount = usdc(fact.lots) + (f" and a fee of {usdc(fact.fee)}" if fact.fee else "")
         if fact.detail == WithdrawalState.REQUESTED:
-            return f"asked to withdraw {usdc(fact.lots)} as {fact.order_id}"
+            return f"asked to withdraw {amount} as {fact.order_id}"
         verb = "withdrew" if fact.detail == WithdrawalState.CONFIRMED else "did not withdraw"
-        return f"{verb} {usdc(fact.lots)}"
+        return f"{verb} {amount}"

@@ -126,6 +126,9 @@ class Tour:
         event = self.execute(life.EventCreateOnce(key=7), life.EventCreateOnce(key=7))
         market = self.execute(life.MarketCreateOnce(event), life.MarketCreateOnce(event))
         self.execute(life.MarketTerms(market, 60, 1))
+        if self.pair.model.rules < 4:
+            self.execute(r.RulesSet(4))
+        self.execute(a.WithdrawalTermsSet(minimum=2_000, fee=100, per_day=1))
 
 
 def test_engine_and_reference_model_accept_a_command_of_every_kind() -> None:
