@@ -206,7 +206,8 @@ def measure_run(run: Run, show: Callable[[str], None] = lambda _text: None) -> R
         exchange.charges.clear()
         exchange.settler_s = 0.0
         for step in range(1, run.seconds * _STEPS_A_SECOND + 1):
-            exchange.stage.make_fills(flow, run.rate // _STEPS_A_SECOND, _STEP_NS)
+            before, after = (run.rate * one // _STEPS_A_SECOND for one in (step - 1, step))
+            exchange.stage.make_fills(flow, after - before, _STEP_NS)
             exchange.pass_step()
             if step % (60 * _STEPS_A_SECOND) == 0:
                 show(f"{_name(run)}: {step // _STEPS_A_SECOND} s")
