@@ -60,7 +60,7 @@ async def _compare(client: Client, state: VaultRecord, urls: tuple[str, ...]) ->
     from quorumbook.cluster.chain.vault_chain import ChainError
     from quorumbook.cluster.chain.web3_chain import Settings, Web3Chain
     from quorumbook.cluster.settlement.alarms import Alarm
-    from quorumbook.cluster.settlement.restored import compare_with_vault
+    from quorumbook.cluster.settlement.procedures.restored import compare_with_vault
 
     chain = Web3Chain(
         Settings(

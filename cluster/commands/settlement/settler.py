@@ -251,7 +251,7 @@ def reconcile(*, file: Path) -> Result:
 
     async def work(chain: "Chain", exchange: "VenueClient") -> Result:
         from quorumbook.cluster.settlement import reconciling
-        from quorumbook.cluster.settlement.restored import unknown_batch
+        from quorumbook.cluster.settlement.procedures.restored import unknown_batch
 
         found, notes = await reconciling.reconcile_vault(chain), []
         if unknown := await unknown_batch(chain, exchange):

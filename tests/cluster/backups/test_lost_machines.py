@@ -159,6 +159,7 @@ def check_that_it_goes_on(site: Site, key: dict[str, str]) -> None:
     settle(lambda: cluster("history", "status")["recorded_index"] >= index, WAIT_SECONDS)
 
 
+@pytest.mark.timeout(900 + 300 * LOSSES)
 def test_exchange_goes_on_after_each_loss_of_all_machines(site: Site) -> None:
     moments = random.Random(SEED)
     site.open("--web", "--backups", site.store)

@@ -7,8 +7,8 @@ import pytest
 
 from quorumbook.cluster.chain.vault_chain import ChainError
 from quorumbook.cluster.chain.web3_chain import Web3Chain
+from quorumbook.cluster.settlement.procedures.restored import UnknownBatch, compare_with_vault
 from quorumbook.cluster.settlement.reconciling import Difference, compare_with_published
-from quorumbook.cluster.settlement.restored import UnknownBatch, compare_with_vault
 from quorumbook.cluster.settlement.settler.venue_client import VenueBooks
 from tests.support.settlement.root_settlers import RootSettlers, quiet_chain
 
