@@ -36,7 +36,7 @@ class ChainConfig(Struct, frozen=True, forbid_unknown_fields=True):
     depth: Literal["latest", "safe", "finalized"] = "finalized"
     """How deep an entry of the inbox must be before this replica speaks of it."""
     fee_max: Annotated[int, Meta(ge=1, le=(1 << 63) - 1)] = FEE_MAX
-    """The most that is offered for a unit of gas, in wei."""
+    """The most that is offered for a unit of gas, in wei, with its share of the fee for data."""
     timeout_ms: Milliseconds = TIMEOUT_MS
     """How long a node has for each answer."""
     logs_range: Annotated[int, Meta(ge=1)] = LOGS_RANGE

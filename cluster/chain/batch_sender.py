@@ -27,6 +27,11 @@ class BatchSender:
         """Return the sender's address, which needs ETH for gas."""
         return self._sender.address
 
+    @property
+    def data_price(self) -> int:
+        """Return what the fee for data added to each unit of gas at the last attempt, in wei."""
+        return self._sender.data_price
+
     async def send(self, calldata: bytes) -> bytes:
         """Try a call on the latest state, then send it; return the transaction's hash.
 

@@ -11,6 +11,7 @@ from typing import Any, Final, NamedTuple
 from eth_account.signers.local import LocalAccount
 from eth_typing import ChecksumAddress
 
+from quorumbook.cluster.chain.data_fee import data_gas
 from quorumbook.cluster.chain.node_errors import TooLargeError, explain_answer
 from quorumbook.cluster.chain.steps import (
     Answer,
@@ -31,6 +32,7 @@ _RAISED_MAX: Final = 10
 """Without a limit on fees, a replacement offers at most this many times the usual offer."""
 _GAS_SPARE: Final = 5
 """A fifth more than the estimate: other transactions in between may change the cost."""
+_LEAST_GAS: Final = 21_000
 _HASHES_KEPT: Final = 10
 _FIRST_PAUSE_S: Final = 0.05
 _PAUSE_MAX_S: Final = 1.0
@@ -125,7 +127,7 @@ class Sender:
     def __init__(
         self, account: LocalAccount, fee_max: int | None = None, *, replaces: bool = True
     ) -> None:
-        """Offer at most `fee_max` wei for a unit of gas.
+        """Offer at most `fee_max` wei for a unit of gas, including its share of the fee for data.
 
         With `replaces`, it outbids pending transactions of other processes that have this key.
         """
@@ -133,6 +135,8 @@ class Sender:
         self._account: Final = account
         self._fee_max: Final = fee_max
         self._replaces: Final = replaces
+        self.data_price = 0
+        """What the fee for data added to each unit of gas at the last attempt, in wei."""
         self._chain_id = 0
         self._in_flight: dict[int, _InFlight] = {}
 
@@ -167,7 +171,9 @@ class Sender:
         first = number_of(count)
         self._in_flight = {nonce: one for nonce, one in self._in_flight.items() if nonce >= first}
         gas = yield from self._gas(transactions)
-        usual, fee_max = self._usual_offer(result_of(block), number_of(tip))
+        base_fee = int(result_of(block)["baseFeePerGas"], 16)
+        limit = yield from self._limit(transactions, sum(least for _, least in gas), base_fee)
+        usual, fee_max = _usual_offer(base_fee, number_of(tip), limit)
         terms = _Terms(number_of(balance), fee_max, reserve)
         attempts = [
             _Attempt(nonce, one, *limits, self._offer(nonce, usual, fee_max))
@@ -224,13 +230,24 @@ class Sender:
                 found.append((one.gas, one.gas))
         return found
 
-    def _usual_offer(self, block: Mapping[str, str], tip: int) -> tuple[GasPrice, int]:
-        """Return twice the current gas price if the limit allows that, and the limit."""
-        base_fee = int(block["baseFeePerGas"], 16)
-        doubled = 2 * base_fee + tip
-        fee_max = _RAISED_MAX * doubled if self._fee_max is None else self._fee_max
-        fee = max(base_fee + tip, min(doubled, fee_max))
-        return GasPrice(fee, max(tip, fee // 100)), fee_max
+    def _limit(
+        self, transactions: Sequence[Transaction], gas: int, base_fee: int
+    ) -> Steps[int | None]:
+        """Return the price at which `gas` costs what the execution alone would at `fee_max`.
+
+        Raises ChainError if only the fee for data puts the current price above that.
+        """
+        if self._fee_max is None:
+            return None
+        data = yield from data_gas(self._chain_id, [(one.to, one.data) for one in transactions])
+        execution = max(gas - data, _LEAST_GAS)  # The two estimates may be of different blocks.
+        self.data_price = base_fee * data // execution
+        if base_fee <= self._fee_max < base_fee + self.data_price:
+            raise ChainError(
+                f"a unit of gas costs {base_fee} wei and {self.data_price} more for data on "
+                f"Ethereum, and {self._fee_max} is the most to be offered"
+            )
+        return self._fee_max * execution // (execution + data)
 
     def _offer(self, nonce: int, usual: GasPrice, fee_max: int) -> GasPrice:
         """Return more than the last offer for the same nonce.
@@ -331,6 +348,14 @@ class Sender:
         to, data, gas, value = transaction
         numbers = {name: hex(one) for name, one in (("gas", gas), ("value", value)) if one}
         return {"from": self.address, "to": to, "data": "0x" + data.hex(), **numbers}
+
+
+def _usual_offer(base_fee: int, tip: int, limit: int | None) -> tuple[GasPrice, int]:
+    """Return twice the current gas price if the limit allows that, and the limit."""
+    doubled = 2 * base_fee + tip
+    fee_max = _RAISED_MAX * doubled if limit is None else limit
+    fee = max(base_fee + tip, min(doubled, fee_max))
+    return GasPrice(fee, max(tip, fee // 100)), fee_max
 
 
 def with_spare(gas: int) -> int:

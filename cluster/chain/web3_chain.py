@@ -99,9 +99,9 @@ class Web3Chain:
     def gas_price(self) -> int:
         """Return the price of a unit of gas in the newest block, in wei.
 
-        0 before the first request.
+        It includes the last transaction's fee for data. 0 before the first request.
         """
-        return self._nodes.base_fee
+        return self._nodes.base_fee + (self._sender.data_price if self._sender else 0)
 
     async def close(self) -> None:
         """Close all connections."""

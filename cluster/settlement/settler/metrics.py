@@ -120,7 +120,7 @@ class SettlerMetrics(Collector):
         )
         yield GaugeMetricFamily(
             f"{PREFIX}_gas_price_wei",
-            "What a unit of gas cost in the newest block",
+            "What a unit of gas cost in the newest block, with the last fee for data",
             value=self._gas_price.now(),
         )
         yield GaugeMetricFamily(
