@@ -112,6 +112,7 @@ MOVED_NAMES = {
         "settlement.bound_vault": "REACHED_SECONDS_MAX await_settled await_vault deposit "
         "owner_address settler_file",
     },
+    "backups.database_restore": {"deploy.restored_history": "align_history"},
     "history.running": {
         "service.health": "Figures",
         "service.source": "SILENCE_SECONDS find_source",

@@ -212,6 +212,7 @@ def restore_database(
     from quorumbook.client.history.database import MAINTENANCE_LIMITS, open_database
     from quorumbook.cluster.backups import database_restore
     from quorumbook.cluster.backups.restore_point import FILE, read_point
+    from quorumbook.cluster.deploy.restored_history import align_history
 
     with backup_failures_explained(), scratch_folder(scratch) as folder, Progress() as progress:
         opened, point = open_store(store), read_point(data)
@@ -227,9 +228,7 @@ def restore_database(
             tables = database_restore.restore_tables(opened, database, point, folder, warn)
             history = "was not compared with the log" + ("" if point else f": {data} has no {FILE}")
             if point is not None and not no_history:
-                history = database_restore.align_history(
-                    opened, database, point, folder, progress, warn
-                )
+                history = align_history(opened, database, point, folder, progress, warn)
     return Result(
         {
             "database": database.name,
