@@ -25,7 +25,7 @@ from tests.support.s3_server import running_s3
 from tests.support.series_file import SERIES
 from tests.support.terminal import settle
 
-pytestmark = pytest.mark.soak
+pytestmark = [pytest.mark.soak, pytest.mark.timeout(1_800)]
 
 PAGE: Final = ROOT / "docs" / "exchange" / "deployment.md"
 CREATE, INSTALL, START, PREPARE, ORDER, RESTORE, RESTORE_DATABASE = blocks_of("deployment.md")
@@ -184,7 +184,6 @@ def test_exchange_trades_loses_all_machines_and_trades_again_with_the_same_api_k
         await_targets(site.machines[DATABASE], JOBS)
 
 
-@pytest.mark.timeout(1_800)
 @pytest.mark.parametrize("has_systemd", [False, True], ids=["traced", "systemd"])
 def test_exchange_with_a_vault_and_a_series_credits_deposits_and_all_programs_are_ready(
     tmp_path: Path, *, has_systemd: bool

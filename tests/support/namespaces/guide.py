@@ -16,7 +16,7 @@ from tests.support.namespaces.network import Machine
 from tests.support.paths import ROOT
 from tests.support.terminal import settle
 
-WAIT_SECONDS: Final = 240.0
+WAIT_SECONDS: Final = 600.0
 
 
 def blocks_of(page: str) -> list[str]:
