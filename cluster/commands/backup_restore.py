@@ -41,7 +41,7 @@ _NEVER_IN_BACKUPS: Final = {
 class _NewCluster(NamedTuple):
     """The options of a restore to a point."""
 
-    index: int | None
+    log_index: int | None
     time_ns: int | None
     secrets: Path | None
     halted: bool

@@ -100,6 +100,10 @@ class Site:
     def posted(self) -> int:
         return int(self.terminal("settlement", "status")["vault"]["posted"])
 
+    def await_next_batch(self) -> None:
+        before = self.posted()
+        settle(lambda: self.posted() > before, WAIT_SECONDS)
+
     def reconcile(self, code: int = 0) -> Any:
         return settlement("reconcile", "--config", settler_file(self.terminal.data), code=code)
 
@@ -166,9 +170,9 @@ def test_exchange_goes_on_after_each_loss_of_all_machines(site: Site) -> None:
     key = site.terminal("web", "key", "alice")
     settle(lambda: open_keys(site) == 1, WAIT_SECONDS)
     for _ in range(LOSSES):
-        before, store = site.posted(), site.store
+        store = site.store
         with load(site.terminal.data):
-            settle(lambda known=before: site.posted() > known, WAIT_SECONDS)
+            site.await_next_batch()
             # Half of the losses come just after a batch, the others anywhere between two copies.
             time.sleep(moments.choice([0, 12]) * moments.random())
             safe = site.lose_all_machines()
