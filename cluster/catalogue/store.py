@@ -13,6 +13,7 @@ from quorumbook.client.history.database import (
     Transaction,
     WaitLimits,
 )
+from quorumbook.cluster.catalogue import change_log
 
 _Found = TypeVar("_Found")
 SCHEMA: Final = "web"
@@ -155,6 +156,7 @@ class Store:
         if version != len(MIGRATIONS):
             self.database.migrate(SCHEMA, MIGRATIONS)
         self._had_tables = True
+        self.database.migrate(change_log.SCHEMA, change_log.MIGRATIONS)
 
     async def read(self, work: Callable[[Transaction], _Found]) -> _Found:
         """Return what `work` reads. Raises DatabaseError."""

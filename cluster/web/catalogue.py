@@ -2,18 +2,17 @@
 
 import asyncio
 import re
-import time
 import unicodedata
 from collections.abc import Awaitable, Callable, Mapping
 from contextlib import suppress
-from functools import partial
-from typing import Final, TypeVar
+from typing import Final, NamedTuple, TypeVar
 
 import orjson
 
 from quorumbook.client import ClientError
-from quorumbook.client.history.database import Transaction
+from quorumbook.client.history.database import Row, Transaction
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
+from quorumbook.cluster.catalogue.change_log import read_changes
 from quorumbook.cluster.catalogue.store import WAIT_SECONDS as STORE_SECONDS
 from quorumbook.cluster.catalogue.store import Store, too_slow
 from quorumbook.cluster.catalogue.tables import (
@@ -35,11 +34,13 @@ __all__ = ["LOST", "Catalogue", "CatalogueError", "Kind", "Subjects", "slug_of"]
 
 NEWS_SECONDS: Final = 1.0
 """How often the entries that have just changed are read."""
-FRESH_SECONDS: Final = 5.0
-"""How often all entries are read: a restored database or a late clock announces no change."""
+FRESH_SECONDS: Final = 600.0
+"""How often all entries are read, for what was written with the database's triggers turned off."""
 WAIT_SECONDS: Final = 1.0
 """How long after its start a reading is waited for."""
 _Found = TypeVar("_Found")
+_Numbers = dict[str, set[int]]
+"""Of events and markets, by kind."""
 _PICTURE_NAME: Final = re.compile(r"[0-9a-f]{32}")
 
 
@@ -50,14 +51,28 @@ def slug_of(name: str, number: int) -> str:
     return "-".join([*words[:12], str(number)])
 
 
-def _read_news(transaction: Transaction, keys: set[Key], *, is_all: bool) -> dict[Key, Entry]:
-    """Return the entries of `keys`, and those that may be needed besides."""
-    if is_all:
-        others = read_entries(transaction, "slug > ''") | read_entries(transaction, "subject = ''")
-    else:
-        since_ns = time.time_ns() - int((FRESH_SECONDS + NEWS_SECONDS) * 1e9)
-        others = read_entries(transaction, "changed_at > ?", (since_ns,))
-    return others | entries_of(transaction, keys)
+class _News(NamedTuple):
+    """What one reading has found."""
+
+    position: Row | None
+    entries: dict[Key, Entry]
+    changed: set[Key] | None
+    """Of these, one that `entries` lacks was deleted. None if all entries were read."""
+
+
+def _read_news(transaction: Transaction, after: Row | None, held: _Numbers, new: _Numbers) -> _News:
+    """Return the changed and the `new` entries; or all that are `held` or have a slug."""
+    position, names = read_changes(transaction, after)
+    if names is None:
+        named = read_entries(transaction, "slug > ''")
+        return _News(position, named | entries_of(transaction, _keys(held)), None)
+    parts = (name.rpartition(" ") for name in names["web_catalogue"])
+    changed = {(kind, int(number)) for kind, _, number in parts}
+    return _News(position, entries_of(transaction, changed | _keys(new)), changed)
+
+
+def _keys(numbers: _Numbers) -> set[Key]:
+    return {(kind, number) for kind, some in numbers.items() for number in some}
 
 
 def _about(entry: Entry, number: int, name: str) -> About:
@@ -94,7 +109,7 @@ def _about(entry: Entry, number: int, name: str) -> About:
 class Catalogue:
     """The entries of the events and markets that the process holds.
 
-    They are read again every few seconds. While the database fails, the last ones stay.
+    Those that change are read again. While the database fails, the last ones stay.
     """
 
     def __init__(
@@ -115,7 +130,9 @@ class Catalogue:
         self._public_turn = asyncio.Lock()
         """Anybody may ask for pictures and periods. They get one of the threads of logins."""
         self._all_read_at = float("-inf")
-        self._asked: set[Key] = set()
+        self._reading_turn = asyncio.Lock()
+        self._position: Row | None = None
+        self._held: _Numbers = {kind.value: set() for kind in Kind}
         self._sizes = (0, 0, 0, 0)
         self._entries: dict[Key, Entry] = {}
         self._abouts: dict[Key, About] = {}
@@ -155,31 +172,45 @@ class Catalogue:
         return entry
 
     async def _read(self) -> None:
-        now, subjects = self._clock(), self._subjects()
-        is_all = now - self._all_read_at >= FRESH_SECONDS
-        held = {(Kind.EVENT.value, number) for number in subjects.events}
-        held.update((Kind.MARKET.value, number) for number in subjects.markets)
-        read = partial(_read_news, keys=held if is_all else held - self._asked, is_all=is_all)
         with suppress(ClientError):  # Database and cluster have their own alerts.
-            self._keep(found := await self._store.read(read), is_all=is_all)
-            self._asked = held
-            if is_all:
-                self._all_read_at = now
-            if orphans := [key for key, one in found.items() if not one["subject"]]:
+            if not await self._read_once():
                 await self._adopt()
-                self._keep(await self._store.read(partial(entries_of, keys=orphans)), is_all=False)
+                await self._read_once()
 
-    def _keep(self, found: dict[Key, Entry], *, is_all: bool) -> None:
-        before = self._entries
-        if is_all:
-            self._entries, self._slugs = {}, {}
-            self._abouts = {key: one for key, one in self._abouts.items() if key in found}
-        for key, entry in found.items():
-            if entry != before.get(key):
-                self._abouts.pop(key, None)
-            self._entries[key] = entry
-            if entry["slug"]:
-                self._slugs.setdefault((key[0], entry["slug"]), set()).add(key[1])
+    async def _read_once(self) -> bool:
+        """Return whether all entries that were read have a subject. Raises DatabaseError."""
+        async with self._reading_turn:
+            now, (_, events, markets) = self._clock(), self._subjects()
+            held = {Kind.EVENT.value: set(events), Kind.MARKET.value: set(markets)}
+            new = {kind: numbers - self._held[kind] for kind, numbers in held.items()}
+            after = self._position if now - self._all_read_at < FRESH_SECONDS else None
+            news = await self._store.read(lambda one: _read_news(one, after, held, new))
+            if news.changed is None:
+                self._all_read_at = now
+            self._keep(news, held)
+        return all(one["subject"] for one in news.entries.values())
+
+    def _keep(self, news: _News, held: _Numbers) -> None:
+        """Keep the entries that are held, and those with a slug, by which others are found."""
+        changed = set(self._entries) if news.changed is None else news.changed
+        for key in changed | news.entries.keys():
+            entry = news.entries.get(key)
+            if entry != self._entries.get(key):
+                self._forget(key)
+                if entry and entry["slug"]:
+                    self._slugs.setdefault((key[0], entry["slug"]), set()).add(key[1])
+                if entry and (entry["slug"] or key[1] in held.get(key[0], ())):
+                    self._entries[key] = entry
+        for key in _keys({kind: self._held[kind] - held[kind] for kind in held}):
+            if key in self._entries and not self._entries[key]["slug"]:
+                self._forget(key)
+        self._position, self._held = news.position, held
+
+    def _forget(self, key: Key) -> None:
+        self._abouts.pop(key, None)
+        entry = self._entries.pop(key, None)
+        if entry and entry["slug"]:
+            self._slugs[key[0], entry["slug"]].discard(key[1])
 
     def _entry(self, kind: Kind, number: int) -> Entry | None:
         """Return an entry, unless it is about an earlier holder of the number."""
@@ -210,9 +241,9 @@ class Catalogue:
         past = 0
         for number in self._slugs.get((kind.value, text), ()):
             entry = self._entries[kind.value, number]
-            if entry["slug"] == text and self._entry(kind, number):
+            if self._entry(kind, number):
                 return number
-            if entry["slug"] == text and entry["subject"] != LOST and not subjects.of(kind, number):
+            if entry["subject"] != LOST and not subjects.of(kind, number):
                 past = number  # The process does not hold it, but the caller can load it.
         if past:
             return past

@@ -21,14 +21,13 @@ _PREFERRED: Final = {"open": 0, "new": 1, "closed": 2, "over": 2}
 
 
 class Row(NamedTuple):
-    """What lists select and sort an event by. Texts are case-folded."""
+    """What lists select and sort an event by."""
 
     number: int
     volume: int
     stage: str
     category: str
     period: SeriesPeriod | None
-    text: str
 
 
 class EventIndex:
@@ -43,6 +42,7 @@ class EventIndex:
         self._rows: list[Row] = []
         self._series: dict[str, list[Row]] = {}
         self._categories: dict[str, int] = {}
+        self._texts: dict[int, str] = {}
 
     def rows(self) -> list[Row]:
         """Return all rows, the most traded first."""
@@ -90,18 +90,20 @@ class EventIndex:
 
     def row(self, event: EventRecord) -> Row:
         """Return the row of an event that the process holds, archived or not."""
-        number, catalogue, markets = event.number, self._catalogue, self._markets
-        about = catalogue.about(Kind.EVENT, number, event.name)
-        names = (catalogue.title(markets.markets[one]) for one in markets.of_event.get(number, ()))
-        texts = (about.title, about.category, about.description, *names)
-        return Row(
-            number,
-            self.volume(number),
-            self.stage(number),
-            about.category.casefold(),
-            about.series,
-            fold(" ".join(texts)),
-        )
+        number = event.number
+        about = self._catalogue.about(Kind.EVENT, number, event.name)
+        return Row(number, self.volume(number), self.stage(number), about.category, about.series)
+
+    def text(self, number: int) -> str:
+        """Return what a search looks in, case-folded. It is made at the first search."""
+        catalogue, markets = self._catalogue, self._markets
+        if number not in self._texts and (event := markets.events.get(number)):
+            about = catalogue.about(Kind.EVENT, number, event.name)
+            own = markets.of_event.get(number, ())
+            names = (catalogue.title(markets.markets[one]) for one in own)
+            texts = (about.title, about.category, about.description, *names)
+            self._texts[number] = fold(" ".join(texts))
+        return self._texts.get(number, "")
 
     def _refresh(self) -> None:
         now = self._clock()
@@ -109,10 +111,9 @@ class EventIndex:
             return
         events = self._markets.lists.current_events()
         self._rows = sorted(map(self.row, events), key=lambda one: (-one.volume, -one.number))
-        self._made_at, self._series, self._categories = now, {}, {}
+        self._made_at, self._series, self._categories, self._texts = now, {}, {}, {}
         for row in self._rows:
             if row.period:
                 self._series.setdefault(row.period.name, []).append(row)
-        for event in events:
-            if name := self._catalogue.about(Kind.EVENT, event.number, event.name).category:
-                self._categories[name] = self._categories.get(name, 0) + 1
+            if row.category:
+                self._categories[row.category] = self._categories.get(row.category, 0) + 1

@@ -124,6 +124,7 @@ class Services:
             self.admission,
         ):
             self.keep_running(part.run())
+        self.keep_running(self.permissions.keep_removing_old_rows())
 
     def keep_running(self, work: Coroutine[None, None, None]) -> None:
         """Run work that never ends. If it does, the process must end, too: see `interrupted`."""

@@ -10,7 +10,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Final
 
-from quorumbook.client.history.database import Transaction, WaitLimits, open_database
+from quorumbook.client.history.database import Row, Transaction, WaitLimits, open_database
 from quorumbook.cluster.catalogue.store import MIGRATIONS, SCHEMA, now_ms
 from quorumbook.cluster.web.login.tables import (
     LOGIN_SECONDS,
@@ -33,6 +33,10 @@ def _create(transaction: Transaction) -> None:
     transaction.execute("INSERT INTO compared VALUES (0)")
 
 
+def _index_ends(transaction: Transaction) -> None:
+    transaction.execute("CREATE INDEX ended_by_time ON ended (kind, at)")
+
+
 class LocalCopy:
     """The file. All methods block and raise DatabaseError; those that read wait for no lock."""
 
@@ -45,6 +49,8 @@ class LocalCopy:
         self._database = open_database(folder / FILE, limits=_LIMITS)
         self._database.migrate(SCHEMA, MIGRATIONS)
         self._database.migrate("copy", [_create])
+        # Under another name, so that older processes on this machine still open the file.
+        self._database.migrate("copy_indexes", [_index_ends])
 
     def close(self) -> None:
         """Close the file."""
@@ -83,19 +89,33 @@ class LocalCopy:
             transaction.execute(f"DELETE FROM {table.name} WHERE {condition}", buckets)  # noqa: S608 - names from the program
             _add(transaction, table, rows)
 
+    def update(
+        self, table: Table[Permission], names: Sequence[str], rows: Sequence[Permission]
+    ) -> None:
+        """Replace the rows with some names. A name without a row is deleted."""
+        with self._database.transaction() as transaction:
+            statement = f"DELETE FROM {table.name} WHERE {table.columns[0]} = ?"  # noqa: S608
+            transaction.execute_many(statement, [(name,) for name in names])
+            _add(transaction, table, rows)
+
+    def checksums(self, table: Table[Permission]) -> dict[str, Row]:
+        """Return the checksums of the buckets."""
+        with self._database.transaction(read_only=True) as transaction:
+            return table.checksums(transaction)
+
     def end(self, table: Table[Permission], names: Sequence[str]) -> None:
         """Put names on the list of ends."""
         with self._database.transaction() as transaction:
             _note_ends(transaction, table, names)
 
-    def unreported_ends(self, table: Table[Permission]) -> list[str]:
-        """Return the names on the list of ends that the database still takes for valid."""
+    def unreported_ends(self, table: Table[Permission], since: int) -> list[str]:
+        """Return the ends noted since a time, in ms, that the database does not have."""
         with self._database.transaction(read_only=True) as transaction:
             rows = transaction.rows(
-                f"SELECT ended.name FROM ended JOIN {table.name} AS copied "  # noqa: S608
+                f"SELECT ended.name FROM ended CROSS JOIN {table.name} AS copied "  # noqa: S608
                 f"ON copied.{table.columns[0]} = ended.name "
-                f"WHERE ended.kind = ? AND copied.{table.columns[-1]} = 0",
-                (table.name,),
+                f"WHERE ended.kind = ? AND ended.at >= ? AND copied.{table.columns[-1]} = 0",
+                (table.name, since),
             )
         return [row[0] for row in rows]
 

@@ -17,13 +17,13 @@ from quorumbook.client.history.database import (
     Row,
     Transaction,
 )
+from quorumbook.cluster.catalogue.change_log import read_changes, remove_old_changes
 from quorumbook.cluster.catalogue.store import Store, now_ms
 from quorumbook.cluster.web.login.local_copy import FILE, LocalCopy
 from quorumbook.cluster.web.login.tables import (
     KEYS,
     LOGINS,
     ApiKey,
-    Login,
     Permission,
     Table,
     remove_old_logins,
@@ -31,6 +31,13 @@ from quorumbook.cluster.web.login.tables import (
 from quorumbook.cluster.web.settings import WebSettings
 
 COMPARE_SECONDS: Final = 1.0
+_COMPARE_ALL_MS: Final = 600_000
+"""Between two comparisons of all rows. They find what was written with the triggers turned off."""
+_LATE_END_MS: Final = 60_000
+"""How long after its time an end may appear in the copy."""
+_REMOVE_SECONDS: Final = 60.0
+_REMOVE_PAUSE_SECONDS: Final = 0.2
+_REMOVED_AT_ONCE: Final = 1_000
 _SAVE_MS: Final = 30_000
 """Between two writes of the time of the last comparison."""
 _BUCKETS_MAX: Final = 32
@@ -56,11 +63,9 @@ class Permissions:
         self._outage_ms = outage_seconds * 1_000
         self._store = store
         self._copy = copy
-        self._checksums: dict[str, dict[str, Row]] = {
-            # An earlier process may have left rows in any bucket.
-            table.name: {f"{bucket:02x}": () for bucket in range(256)}
-            for table in (KEYS, LOGINS)
-        }
+        self._position: Row | None = None
+        """In the database's log of changes."""
+        self._all_compared_at = self._pushed_at = 0
         self._comparing = ThreadPoolExecutor(1, "comparing")
         self._copying = ThreadPoolExecutor(2, "copying")  # Never busy with a database that hangs.
         self._saved_at = 0
@@ -133,13 +138,7 @@ class Permissions:
 
     async def add(self, table: Table[Permission], row: Permission) -> None:
         """Save a new key or login. Raises DatabaseError, ConstraintError if its name is taken."""
-
-        def write(transaction: Transaction) -> None:
-            if isinstance(row, Login):
-                remove_old_logins(transaction, now_ms())
-            table.insert(transaction, row)
-
-        await self._store.write(write)
+        await self._store.write(lambda one: table.insert(one, row))
         await self._in_copy(lambda: self._copy.add(table, [row]))
 
     async def end(self, table: Table[Permission], names: Sequence[str]) -> None:
@@ -156,6 +155,18 @@ class Permissions:
         while True:
             await asyncio.sleep(COMPARE_SECONDS)
             await self.refresh()
+
+    async def keep_removing_old_rows(self) -> None:
+        """Do that every minute."""
+        while True:
+            await asyncio.sleep(_REMOVE_SECONDS)
+            with suppress(DatabaseError):  # `compare` reports a database that fails.
+                await self.remove_old_rows()
+
+    async def remove_old_rows(self) -> None:
+        """Delete expired logins and old changes, in short transactions. Raises DatabaseError."""
+        while await self._store.write(_remove_old) >= _REMOVED_AT_ONCE:  # noqa: ASYNC110 - leaves other writers their turn
+            await asyncio.sleep(_REMOVE_PAUSE_SECONDS)
 
     async def refresh(self) -> None:
         """Compare now. A failure is noted, not raised."""
@@ -190,38 +201,66 @@ class Permissions:
     def _compare(self) -> None:
         began = now_ms()
         self._store.migrate()  # A restored dump may be that of an older version.
-        self._pull(KEYS)
-        self._pull(LOGINS)
+        with self._store.database.transaction(read_only=True) as transaction:
+            position, names = read_changes(transaction, self._position)
+        is_full = names is None or abs(began - self._all_compared_at) > _COMPARE_ALL_MS
+        revived: dict[str, list[str]] = {}
+        tables: tuple[Table[Any], ...] = (KEYS, LOGINS)
+        for table in tables:
+            revived[table.name] = self._pull(table, list(names[table.name]) if names else [])
+            if is_full:
+                self._pull_buckets(table)
         self.compared_at = began
         if abs(began - self._saved_at) > _SAVE_MS:
             with _copy_errors():
                 self._copy.note_compared(began)
             self._saved_at = began
-        self._push(KEYS)
-        self._push(LOGINS)
+        since = 0 if is_full else min(began, self._pushed_at) - _LATE_END_MS
+        for table in tables:
+            self._push(table, revived[table.name], since)
+        # Only now, so that all of it is done again after a failure.
+        self._position, self._pushed_at = position, began
+        if is_full:
+            self._all_compared_at = began
 
-    def _pull(self, table: Table[Permission]) -> None:
-        database, known = self._store.database, self._checksums[table.name]
+    def _pull(self, table: Table[Permission], names: list[str]) -> list[str]:
+        """Copy some rows; return those that have ended here, but not in the database."""
+        with self._store.database.transaction(read_only=True) as transaction:
+            # Also without names: a table that cannot be read is a failure of the database.
+            rows: list[Permission] = table.find(transaction, names or [""])
+        if not names:
+            return []
+        with _copy_errors():
+            self._copy.update(table, names, rows)
+            valid = [row for row in rows if not row[-1]]
+            return [row[0] for row in self._copy.with_ends(table, valid) if row[-1]]
+
+    def _pull_buckets(self, table: Table[Permission]) -> None:
+        """Copy the buckets whose checksums differ; at the start, all."""
+        database = self._store.database
+        with _copy_errors():
+            known: dict[str, Row] = self._copy.checksums(table)
         with database.transaction(read_only=True) as transaction:
-            checksums = table.checksums(transaction)
-        changed = _changed_buckets(known, checksums)
+            checksums: dict[str, Row] = table.checksums(transaction)
+        is_first = not self._all_compared_at
+        changed = sorted(
+            one for one in {*known, *checksums} if is_first or known.get(one) != checksums.get(one)
+        )
         for begin in range(0, len(changed), _BUCKETS_MAX):
             buckets = changed[begin : begin + _BUCKETS_MAX]
             with database.transaction(read_only=True) as transaction:
                 rows = table.select(transaction, table.in_buckets(buckets), buckets)
             with _copy_errors():
                 self._copy.replace(table, buckets, rows)
-        self._checksums[table.name] = checksums
 
-    def _push(self, table: Table[Permission]) -> None:
+    def _push(self, table: Table[Permission], revived: list[str], since: int) -> None:
         with _copy_errors():
-            names = self._copy.unreported_ends(table)
+            names = sorted({*revived, *self._copy.unreported_ends(table, since)})
         if not names:
             return
         with self._store.database.transaction() as transaction:
             count = table.end(transaction, names, now_ms())
-        for name in names:  # Read them again, whatever the checksum says.
-            self._checksums[table.name][name[:2]] = ()
+        self._pull(table, names)
         if count:
             _log.info("ends_reported", table=table.name, count=count)
 
@@ -263,8 +302,10 @@ def open_permissions(store: Store, settings: WebSettings) -> Permissions:
     return permissions
 
 
-def _changed_buckets(old: dict[str, Row], new: dict[str, Row]) -> list[str]:
-    return sorted(one for one in {*old, *new} if old.get(one) != new.get(one))
+def _remove_old(transaction: Transaction) -> int:
+    transaction.lock("web_old_rows")  # Two processes would wait for each other's rows.
+    logins = remove_old_logins(transaction, now_ms(), _REMOVED_AT_ONCE)
+    return max(logins, remove_old_changes(transaction, 4 * _REMOVED_AT_ONCE) // 4)
 
 
 @contextmanager

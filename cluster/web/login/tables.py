@@ -10,6 +10,8 @@ LOGIN_SECONDS: Final = 7 * 86_400
 _SLOT_DIGITS: Final = 6
 _NAMES_MAX: Final = 500
 """In one statement."""
+_PRIME: Final = (1 << 40) - 87
+"""Keeps sums within SQLite's 64 bits."""
 
 
 class ApiKey(NamedTuple):
@@ -104,11 +106,8 @@ class Table(Generic[Permission]):
         return count
 
     def checksums(self, transaction: Transaction) -> dict[str, Row]:
-        """Return a checksum for each of the 256 buckets that has rows.
-
-        Unlike a counter of changes, these also notice a restored dump and a change made with SQL.
-        """
-        sums = ", ".join(f"sum({one})" for one in self.sums)
+        """Return a checksum for each of the 256 buckets that has rows. This reads all rows."""
+        sums = ", ".join(f"sum({one} % {_PRIME})" for one in self.sums)
         statement = f"SELECT {self._bucket}, count(*), {sums} FROM {self.name} GROUP BY 1"  # noqa: S608
         return {row[0]: row[1:] for row in transaction.rows(statement)}
 
@@ -128,12 +127,22 @@ def batches(names: Sequence[str]) -> Iterator[tuple[str, Sequence[str]]]:
         yield ", ".join("?" * len(some)), some
 
 
-def remove_old_logins(transaction: Transaction, now_ms: int) -> None:
-    """Delete expired logins. An ended one stays a week, so that every machine learns of its end."""
-    transaction.execute(
-        "DELETE FROM web_logins WHERE expires_at < ? AND ended_at < ?",
-        (now_ms, now_ms - LOGIN_SECONDS * 1_000),
-    )
+def remove_old_logins(transaction: Transaction, now_ms: int, most: int) -> int:
+    """Delete up to `most` expired logins, and as many ended ones; return how many.
+
+    An ended one stays a week, so that every machine learns of its end.
+    """
+    count = 0
+    for condition, values in (  # Apart, each is one range of the index.
+        ("expires_at > 0 AND expires_at < ?", (now_ms,)),
+        ("expires_at = 0", ()),
+    ):
+        count += transaction.execute(
+            "DELETE FROM web_logins WHERE name IN "  # noqa: S608
+            f"(SELECT name FROM web_logins WHERE {condition} AND ended_at < ? LIMIT ?)",
+            (*values, now_ms - LOGIN_SECONDS * 1_000, most),
+        )
+    return count
 
 
 KEYS: Final = Table(

@@ -130,7 +130,7 @@ async def list_events(call: Call, query: EventsQuery) -> Page[EventView]:
     await services.fresh()
     if query.cursor is not None and query.cursor >= IN_ARCHIVE:
         return await _archived_events(services, query, [], query.cursor - IN_ARCHIVE)
-    found = await _sorted(services, query, _matching(_listed(services, query), query))
+    found = await _sorted(services, query, _matching(services, _listed(services, query), query))
     begin = query.cursor or 0
     wanted = found[begin : begin + query.limit]
     end = begin + len(wanted)
@@ -149,15 +149,15 @@ def _listed(services: Services, query: EventsQuery) -> list[Row]:
     return [*series[:SERIES_FIRST], *sorted(others, key=lambda row: -row.volume)]
 
 
-def _matching(rows: Iterable[Row], query: EventsQuery) -> list[int]:
+def _matching(services: Services, rows: Iterable[Row], query: EventsQuery) -> list[int]:
     if query.state != "all":
         rows = [row for row in rows if row.stage == query.state]
     if category := query.category.casefold():
-        rows = [row for row in rows if row.category == category]
+        rows = [row for row in rows if row.category.casefold() == category]
     if query.series:
         rows = [row for row in rows if row.period and row.period.name == query.series]
     for word in words_of(query.search):
-        rows = [row for row in rows if word in row.text]
+        rows = [row for row in rows if word in services.index.text(row.number)]
     return [row.number for row in rows]
 
 
@@ -184,7 +184,7 @@ async def _archived_events(
     asked = ARCHIVE_SEARCHED if query.search or query.category or query.series else room
     archived, rest = await _archive(services, query, min(before, _NUMBER_MAX), asked)
     rows = [services.index.row(one) for one in archived if one.number not in page]
-    found = _matching(rows, query)
+    found = _matching(services, rows, query)
     if len(found) > room:
         rest = found[room] + 1
     views = await _show_events(services, [*page, *found[:room]])
