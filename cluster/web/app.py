@@ -46,6 +46,7 @@ from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.serving.endpoint import Endpoint
 from quorumbook.cluster.web.serving.operations import Operation
 from quorumbook.cluster.web.serving.routing import fixed_first, routes_of
+from quorumbook.cluster.web.serving.shared_endpoint import SharedEndpoint, is_shared
 from quorumbook.cluster.web.settings import origin_of
 
 _TOPICS: Final = (
@@ -64,7 +65,9 @@ _HOUR: Final = {**_SAFE, "Cache-Control": "max-age=3600"}
 def make_app(services: Services, pages: Path) -> Starlette:
     """Return the application; `pages` is the folder with the built pages."""
     document = make_document(OPERATIONS, installed_version())
-    routes = routes_of([Endpoint(one, services) for one in OPERATIONS])
+    routes = routes_of(
+        [(SharedEndpoint if is_shared(one) else Endpoint)(one, services) for one in OPERATIONS]
+    )
     routes += forkast_routes(services)
     routes += clob_routes(services)
     routes += health_routes(services)

@@ -73,6 +73,11 @@ class WebMetrics(Collector):
             "Answers to HTTP requests that took the fast path",
             value=services.counters.fast_requests,
         )
+        yield CounterMetricFamily(
+            f"{PREFIX}_shared_answers_computed",
+            "Public answers that were computed, and not taken from an equal request",
+            value=services.shared_answers.computed,
+        )
         used = GaugeMetricFamily(f"{PREFIX}_used", "What is open or followed", labels=["resource"])
         most = GaugeMetricFamily(f"{PREFIX}_limit", "The limit of that", labels=["resource"])
         for name, count, limit in (

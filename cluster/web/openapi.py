@@ -8,6 +8,7 @@ import msgspec
 
 from quorumbook.cluster.web.http.problems import ProblemAnswer
 from quorumbook.cluster.web.serving.operations import Access, Operation, Weight
+from quorumbook.cluster.web.serving.shared_endpoint import AgeQuery, is_shared
 from quorumbook.cluster.web.stream.order_messages import COMMANDS
 
 _PARAMETER: Final = re.compile(r"\{(\w+)(?::(\w+))?\}")
@@ -98,6 +99,8 @@ def _described(one: Operation, schemas: dict[str, Any]) -> dict[str, Any]:
     ]
     if one.query is not None:
         parameters += _query_parameters(one.query, schemas)
+    if is_shared(one):
+        parameters += _query_parameters(AgeQuery, schemas)
     if one.weight is not Weight.READ and one.access is not Access.PUBLIC:
         parameters.append(_KEY)
     found: dict[str, Any] = {

@@ -32,6 +32,7 @@ from quorumbook.cluster.web.login.permissions import open_permissions
 from quorumbook.cluster.web.login.refusals import Refusals
 from quorumbook.cluster.web.login.server_key import ServerKey, read_server_key
 from quorumbook.cluster.web.retries import Retries, follow_orders
+from quorumbook.cluster.web.serving.shared_answers import SharedAnswers
 from quorumbook.cluster.web.settings import WebSettings, endpoint_of
 from quorumbook.cluster.web.venue.account_feed import AccountFeed
 from quorumbook.cluster.web.venue.chain import Chain
@@ -107,6 +108,7 @@ class Services:
         )
         self.chain: Final = Chain(settings.chain) if settings.chain else None
         self.counters: Final = Counters()
+        self.shared_answers: Final = SharedAnswers(clock)
         self._vault: VaultRecord | None = None
         self._vault_read_at = float("-inf")
         self._tasks: list[asyncio.Task[None]] = []

@@ -190,8 +190,12 @@ class Endpoint:
 async def respond(
     send: Send, status: int, content: bytes, extra: list[tuple[bytes, bytes]] | None = None
 ) -> None:
-    """Send a whole answer of JSON."""
-    headers = [*HEADERS, (b"content-length", b"%d" % len(content)), *(extra or ())]
+    """Send a whole answer of JSON. `extra` replaces usual headers of the same name."""
+    own = dict(extra or ())
+    headers = [one for one in HEADERS if one[0] not in own]
+    if status != 304:  # It would be the length of the body that the client has.
+        headers.append((b"content-length", b"%d" % len(content)))
+    headers += extra or ()
     await send({"type": "http.response.start", "status": status, "headers": headers})
     await send({"type": "http.response.body", "body": content})
 

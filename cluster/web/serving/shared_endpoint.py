@@ -1,0 +1,80 @@
+"""Operations whose answers a cache may give to everybody."""
+
+import math
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Annotated, Any, Final
+
+import msgspec
+
+from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.serving.endpoint import Endpoint, Headers
+from quorumbook.cluster.web.serving.operations import Call, Caller, Operation
+from quorumbook.cluster.web.serving.request_input import RequestInput
+
+SHARED_PATHS: Final = frozenset(
+    {
+        *("/v1/events", "/v1/events/{event}", "/v1/categories", "/v1/series/{name}"),
+        *("/v1/markets", "/v1/markets/{market}", "/v1/markets/{market}/book"),
+        *("/v1/markets/{market}/trades", "/v1/markets/{market}/candles"),
+        *("/v1/candles", "/v1/sparklines", "/v1/fees", "/v1/leaderboard"),
+    }
+)
+"""Every other answer of the APIs is `no-store`."""
+_AGE: Final = "How old the answer may be, in seconds. Caches may keep it for as long"
+
+
+class AgeQuery(msgspec.Struct, frozen=True):
+    """What all these operations take. It is in the address, so that caches tell requests apart."""
+
+    max_age: Annotated[int, msgspec.Meta(ge=0, le=60, description=_AGE)] = 0
+
+
+def is_shared(operation: Operation) -> bool:
+    """Return whether an operation gives everybody the same answer."""
+    return operation.method == "GET" and operation.path in SHARED_PATHS
+
+
+class SharedEndpoint(Endpoint):
+    """Serves one such operation. Its function learns nothing of who asks."""
+
+    def __init__(self, operation: Operation, services: Services) -> None:
+        """Prepare to read `max_age` too."""
+        assert not operation.knows_caller
+        super().__init__(operation, services)
+        self._age = RequestInput(replace(operation, query=AgeQuery), frozenset(), is_strict=False)
+
+    async def answer(
+        self,
+        target: bytes,
+        parameters: Mapping[str, Any],
+        headers: Mapping[bytes, bytes],
+        body: bytes,
+        hop: str,
+        extra: Headers,
+    ) -> tuple[int, bytes]:
+        """Return the status and the body of an answer. Caches may keep only a success."""
+        services, path, query = self.services, self.operation.path, target.partition(b"?")[2]
+        try:
+            peer = services.peer_of(headers, hop)
+            self.admit(Caller(), headers, peer)
+            arguments = self._input.read(query, headers, body)
+            max_age = 0
+            if b"max_age" in query:
+                max_age = self._age.read(query, headers, body)["query"].max_age
+
+            async def compute() -> bytes:
+                return await self.run(Call(services, Caller(), parameters, "", "", {}), arguments)
+
+            key = repr((path, parameters, arguments)).encode()
+            content, began = await services.shared_answers.get(key, max_age, compute)
+        except Exception as error:  # noqa: BLE001 - every request gets an answer
+            return self._failure(self.problem_for(error), extra)
+        left = max(0, math.ceil(began + max_age - services.shared_answers.clock()))
+        lifetime = b"public, max-age=0, s-maxage=%d" % left if max_age else b"no-cache"
+        extra.append((b"cache-control", lifetime))
+        if services.settings.cors_origins:
+            extra.append((b"vary", b"Origin"))  # The middleware adds it only beside an Origin.
+        status, answer = content.for_request(headers, extra)
+        services.counters.requests[path, status] += 1
+        return status, answer

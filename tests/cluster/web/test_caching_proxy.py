@@ -1,0 +1,120 @@
+"""A caching proxy can carry the public, and keeps no private answer."""
+
+import gzip
+import json
+import re
+import shutil
+import subprocess
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from quorumbook.cluster.web.app import OPERATIONS
+from quorumbook.cluster.web.serving.shared_endpoint import SHARED_PATHS, is_shared
+from tests.cluster.web.conftest import Venue
+from tests.support.free_ports import free_ports
+from tests.support.terminal import settle
+from tests.support.web.browser import Browser
+from tests.support.web.web_process import at, is_ready, new_program
+
+pytestmark = pytest.mark.integration
+
+NGINX = """
+daemon off; master_process off; pid pid; error_log stderr;
+events {}
+http {
+    access_log off;
+    client_body_temp_path body; proxy_temp_path proxy; fastcgi_temp_path fastcgi;
+    uwsgi_temp_path uwsgi; scgi_temp_path scgi;
+    proxy_cache_path cache keys_zone=web:1m;
+    server {
+        listen 127.0.0.1:PORT;
+        location / {
+            proxy_pass UPSTREAM;
+            proxy_http_version 1.1;
+            proxy_cache web;
+            proxy_cache_lock on;
+            proxy_cache_valid any 10m;  # The worst case: it keeps all that does not forbid it.
+            add_header X-Cache $upstream_cache_status always;
+        }
+    }
+}
+"""
+
+
+@pytest.fixture
+def proxy(venue: Venue, tmp_path: Path) -> Iterator[str]:
+    """Return the address of nginx in front of the web process."""
+    nginx = shutil.which("nginx") or shutil.which("nginx", path="/usr/sbin")
+    if nginx is None:
+        pytest.skip("apt install nginx")
+    (port,) = free_ports(1)
+    file, url = tmp_path / "nginx.conf", f"http://127.0.0.1:{port}"
+    file.write_text(NGINX.replace("PORT", str(port)).replace("UPSTREAM", venue.url))
+    with subprocess.Popen([nginx, "-e", "stderr", "-p", tmp_path, "-c", file]) as process:
+        try:
+            settle(lambda: process.poll() is not None or is_ready(url), 60)
+            assert process.poll() is None
+            yield url
+        finally:
+            process.kill()
+
+
+def test_every_shared_path_is_an_operation_that_knows_no_caller() -> None:
+    assert {one.path for one in OPERATIONS if is_shared(one) and not one.knows_caller} == (
+        SHARED_PATHS
+    )
+
+
+def test_public_answer_is_compressed_and_validated(venue: Venue) -> None:
+    browser, path = Browser(venue.url), f"/v1/markets/{venue.open_market('Validated')}?max_age=60"
+    plain, compressed = browser("GET", path), browser("GET", path, Accept_Encoding="gzip")
+    unchanged = browser("GET", path, If_None_Match=plain.headers["etag"])
+
+    assert gzip.decompress(compressed.content) == plain.content
+    assert (unchanged.status, unchanged.content) == (304, b"")
+    assert browser("GET", path, If_None_Match='W/"other"').content == plain.content
+    assert browser("HEAD", path).headers["etag"] == plain.headers["etag"]
+    for wrong in ("61", "-1", "soon"):
+        assert browser("GET", f"/v1/fees?max_age={wrong}").json["field"] == "max_age"
+
+
+def test_proxy_keeps_a_public_answer_only_if_the_request_allows_it(
+    venue: Venue, proxy: str
+) -> None:
+    market, trader, visitor = venue.open_market("Cached"), venue.trader(), Browser(proxy)
+    book = f"/v1/markets/{market}/book"
+    first = at(proxy, trader)("GET", f"{book}?max_age=60")
+    assert visitor("GET", book).json["bids"] == []
+    order = {"market": market, "side": "buy", "outcome": "yes", "price": "0.4", "shares": "10"}
+    assert trader("POST", "/v1/orders", order).status == 200
+
+    settle(lambda: bool(visitor("GET", book).json["bids"]))
+    kept = visitor("GET", f"{book}?max_age=60")
+
+    assert (kept.headers["x-cache"], kept.content) == ("HIT", first.content)
+    assert "set-cookie" not in kept.headers
+    assert visitor("GET", book).headers["x-cache"] == "MISS"
+    path = f"/v1/markets/{market}?max_age=60"
+    compressed = visitor("GET", path, Accept_Encoding="gzip").content
+    assert json.loads(gzip.decompress(compressed)) == visitor("GET", path).json
+
+
+def test_proxy_keeps_no_private_answer_and_no_error(
+    venue: Venue, proxy: str, tmp_path: Path
+) -> None:
+    alice = venue.trader()
+    callers = [at(proxy, alice), at(proxy, new_program(alice)), Browser(proxy)]
+    reads = [one.path for one in OPERATIONS if one.method == "GET" and not is_shared(one)]
+    paths = [re.sub(r"\{.*?\}", "1", one) for one in reads]
+    paths += ["/v1/markets/999999", "/polymarket/data/orders", "/forkast/v1/user/profile"]
+    assert {"/v1/session", "/v1/balances", "/v1/access"} < set(paths)
+
+    for path in paths:
+        for caller in callers:
+            headers = caller("GET", f"{path}?max_age=60").headers
+            assert (headers["cache-control"], headers["x-cache"]) == ("no-store", "MISS"), path
+
+    assert [one("GET", "/v1/balances?max_age=60").status for one in callers] == [200, 200, 401]
+    assert [one for one in (tmp_path / "cache").rglob("*") if one.is_file()] == []
