@@ -102,12 +102,15 @@ class BoundPair(VenuePair):
 
         Accounts that an operator has stopped are not paid.
         """
-        for number in sorted(self.model.withdrawals)[:MOST_WITHDRAWALS]:
-            account, amount, fee = self.model.withdrawals[number]
+        oldest = sorted(self.model.withdrawals)[:MOST_WITHDRAWALS]
+        for account, _, fee in map(self.model.withdrawals.__getitem__, oldest):
+            if not self.model.keeps_money(account):
+                self.model.keep_withdrawal_fee(fee)
+        for number in oldest:
+            account, amount, _ = self.model.withdrawals[number]
             if self.model.keeps_money(account):
                 self.model.give_back(number)
                 continue
             assert paid.pop(0) == number
             del self.model.withdrawals[number]
             self.model.withdrawn += amount
-            self.model.keep_withdrawal_fee(fee)
