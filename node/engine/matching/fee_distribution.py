@@ -30,7 +30,7 @@ def distribute_fees(
 
 
 def credit_fees(state: State, market: i64, fill_id: i64, kept: i64) -> None:
-    """Credit fees to the fee account, or to the treasury. Only a fill's have a market and an id."""
+    """Credit fees to the fee account, or to the treasury. A conversion has no market or fill."""
     if kept == 0:
         return
     treasury = state.treasury

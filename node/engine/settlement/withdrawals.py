@@ -12,7 +12,6 @@ from quorumbook.node.domain import commands as layout
 from quorumbook.node.domain import limits, terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.units import MAX_SUPPLY
-from quorumbook.node.engine.matching.fee_distribution import credit_fees
 from quorumbook.node.engine.records.account import Account
 from quorumbook.node.engine.records.vault_account import NOT_EXITING, accounts_of, vault_account_of
 from quorumbook.node.engine.records.withdrawal import Withdrawal
@@ -92,7 +91,8 @@ def confirm_withdrawal(state: State, frame: bytes, offset: i64, result: CommandR
         return Code.UNKNOWN_WITHDRAWAL
     state.touch(withdrawal.account.page)
     state.touch(state.treasury_page)
-    collect_fee(state, withdrawal)
+    if withdrawal.fee > 0:
+        collect_fee(state, withdrawal)
     ledger.pay_withdrawal(withdrawal.amount, state.treasury)
     close_withdrawal(state, withdrawal, terms.CONFIRMED)
     result.value = withdrawal.id
@@ -100,10 +100,14 @@ def confirm_withdrawal(state: State, frame: bytes, offset: i64, result: CommandR
 
 
 def collect_fee(state: State, withdrawal: Withdrawal) -> None:
-    """Credit the fee of a request that is about to be paid."""
+    """Credit the fee of a request that is about to be paid. With a vault, its batch must know."""
+    account = state.treasury.fee_account
     state.touch(state.treasury_page)
-    ledger.take_withdrawal_fee(withdrawal.fee, state.treasury)
-    credit_fees(state, 0, 0, withdrawal.fee)
+    if account is not None:
+        state.touch(account.page)
+    ledger.pay_withdrawal_fee(withdrawal.fee, state.treasury)
+    if account is not None:
+        state.writer.fees_received(account, 0, 0, withdrawal.fee)
 
 
 def reject_withdrawal(state: State, frame: bytes, offset: i64, result: CommandResult) -> Code:

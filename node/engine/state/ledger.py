@@ -290,6 +290,7 @@ def pay_withdrawal(amount: i64, treasury: Treasury) -> None:
     treasury.withdrawn += amount
 
 
-def take_withdrawal_fee(amount: i64, treasury: Treasury) -> None:
-    """Take the locked fee of a withdrawal that is paid. The caller credits it."""
+def pay_withdrawal_fee(amount: i64, treasury: Treasury) -> None:
+    """Move the locked fee of a withdrawal to the fee account, or to the treasury."""
     treasury.pending -= amount
+    keep_fees(amount, treasury)
