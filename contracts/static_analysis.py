@@ -19,7 +19,8 @@ _FINDINGS: Final = FOLDER / "out" / "slither.json"
 ANSWERED: Final = {
     "assembly": 17,
     "constable-states": 21,
-    "divide-before-multiply": 3,
+    "cyclomatic-complexity": 1,
+    "divide-before-multiply": 2,
     "missing-zero-check": 1,
     "naming-convention": 1,
     "reentrancy-benign": 4,
@@ -27,8 +28,8 @@ ANSWERED: Final = {
     "timestamp": 35,
     "uninitialized-local": 1,
     "uninitialized-state": 16,
-    "unused-return": 4,
-    "unused-state": 6,
+    "unused-return": 5,
+    "unused-state": 7,
 }
 """How often each kind is found, and answered in docs/auditors/vault-tests.md."""
 
