@@ -111,7 +111,7 @@ def test_interrupted_escape_of_four_positions_needs_at_most_1_2_million_gas_and_
         assert balance(vault, ALICE) == 98_400_000
         assert vault.owner(ALICE)("escape") == {"paid": 4 * USDC}
 
-    assert vault.gas_since(start) <= 1_300_000
+    assert vault.gas_since(start) <= 1_200_000
     assert vault.owner(ALICE)("escape") == {"paid": 0}
 
 
