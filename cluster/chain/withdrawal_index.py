@@ -113,7 +113,7 @@ class WithdrawalIndex:
             if old := self.waiting.pop(one.number, None):
                 self._sum -= old.amount
                 del self._by_account[old.account][old.number]
-            elif one.amount and self._by_account.get(one.account, {}).pop(one.number, None):
+            elif one.amount and one.number in self._by_account.get(one.account, {}):
                 self._parts.pop(one.number, None)  # A reorganisation has undone its payment.
             if one.amount:
                 self.waiting[one.number] = one

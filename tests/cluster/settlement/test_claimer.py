@@ -129,8 +129,8 @@ def test_claims_stop_without_budget_or_ether_and_a_lost_race_costs_one_transacti
         poor.claim_due(queue.vault)
     assert poor.status.waiting == {"due": 2}
 
-    loser, provider = queue.claimer(), queue.chain.web3.provider
-    ask: Any = provider.make_batch_request
+    provider: Any = queue.chain.web3.provider
+    loser, ask = queue.claimer(), provider.make_batch_request
     before = eth.get_balance(loser.sender.address)
 
     def send_after_the_other_claimer(calls: list[tuple[str, Any]]) -> Any:

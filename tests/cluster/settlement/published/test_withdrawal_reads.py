@@ -18,7 +18,7 @@ from tests.support.settlement.rpc_provider import refused
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
 
-LOGS: Final = {"all": None, "refused": refused(-32000, "deleted"), "left out": []}
+LOGS: Final[dict[str, Any]] = {"all": None, "refused": refused(-32000, "deleted"), "left out": []}
 """What a node answers to a request for events."""
 
 
