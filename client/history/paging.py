@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
-from typing import Any, Generic, NamedTuple, TypeVar
+from typing import Any, Final, Generic, NamedTuple, TypeVar
 
 from quorumbook.client.errors import ArgumentError
 
 Item = TypeVar("Item")
+_LISTED_MOST: Final = 500
 
 
 class Page(NamedTuple, Generic[Item]):
@@ -63,3 +64,10 @@ def all_items(ask: Callable[..., Page[Item]], *arguments: Any, **options: Any) -
 def cursor_of(values: Sequence[int]) -> str:
     """Return the cursor behind a row with these values in the sorted columns."""
     return "-".join(map(str, values))
+
+
+def in_lists(values: Sequence[Item], place: str = "?") -> Iterator[tuple[str, Sequence[Item]]]:
+    """Yield as many values at a time as one statement may have, each time with their places."""
+    for start in range(0, len(values), _LISTED_MOST):
+        some = values[start : start + _LISTED_MOST]
+        yield ", ".join([place] * len(some)), some

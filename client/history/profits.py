@@ -6,10 +6,10 @@ from collections.abc import Sequence
 from typing import Final
 
 from quorumbook.client.history.database import Transaction
+from quorumbook.client.history.paging import in_lists
 from quorumbook.client.history.records import Standing
 
 POINTS: Final = 200
-_ACCOUNTS_AT_ONCE: Final = 500
 _GAINS: Final = """
     SELECT MAX(stamp_ns), SUM(gain) FROM (
         SELECT stamp_ns, (stamp_ns - ?) / ? AS step, profit - COALESCE(
@@ -51,12 +51,11 @@ def read_profits(transaction: Transaction, account: int, since_ns: int) -> list[
 def read_standings(transaction: Transaction, accounts: Sequence[int]) -> list[Standing]:
     """Return the answer of `History.standings`."""
     found: list[Standing] = []
-    for start in range(0, len(accounts), _ACCOUNTS_AT_ONCE):
-        some = tuple(accounts[start : start + _ACCOUNTS_AT_ONCE])
+    for places, some in in_lists(accounts):
         rows = transaction.rows(
             "SELECT account, SUM(profit), SUM(volume), SUM(fees) FROM history_positions "  # noqa: S608 - only placeholders
-            f"WHERE account IN ({', '.join('?' * len(some))}) GROUP BY account",
-            some,
+            f"WHERE account IN ({places}) GROUP BY account",
+            tuple(some),
         )
         found += [Standing(*map(int, row)) for row in rows]
     return found

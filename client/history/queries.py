@@ -9,17 +9,17 @@ from typing import Any, Final, NamedTuple, Self, TypeVar
 
 from quorumbook.client.errors import ArgumentError
 from quorumbook.client.history.books import levels_at
-from quorumbook.client.history.candles import last_price, read_candles
+from quorumbook.client.history.candles import read_candles
 from quorumbook.client.history.database import (
     Database,
     DatabaseError,
-    Row,
     Transaction,
     WaitLimits,
     open_database,
 )
 from quorumbook.client.history.location import history_address
 from quorumbook.client.history.paging import Order, Page, cursor_of
+from quorumbook.client.history.positions import read_costs, read_positions
 from quorumbook.client.history.profits import read_profits, read_standings
 from quorumbook.client.history.records import (
     BookRecord,
@@ -31,6 +31,7 @@ from quorumbook.client.history.records import (
     PastBalance,
     PastOrder,
     PastPosition,
+    PositionCost,
     Standing,
     StatementEntry,
     TradeRecord,
@@ -40,7 +41,7 @@ from quorumbook.client.history.schema import check_recorded
 from quorumbook.client.history.source import Source, read_source, require_readable
 from quorumbook.client.history.tax_lots import disposals_of
 from quorumbook.client.local_cluster import folder_of
-from quorumbook.node.domain.terms import ASK, BID, CLOSED, RESOLVED, VOIDED
+from quorumbook.node.domain.terms import ASK, BID, CLOSED
 
 Record = TypeVar("Record", bound=tuple[Any, ...])
 FOREVER_NS: Final = (1 << 63) - 1
@@ -311,12 +312,15 @@ class History:
         """Return an account's positions with their profit, also those that are closed."""
         with self._reading() as transaction:
             moment = _moment(transaction, log_index, at_ns)
-            one = "AND p.market = ? " if market else ""
-            rows = transaction.rows(
-                f"{_POSITIONS[transaction.kind]} {one}ORDER BY e.market",
-                (*moment, account, *([market] if market else [])),
-            )
-            return [_valued(transaction, moment, row) for row in rows]
+            return read_positions(transaction, account, market, moment)
+
+    def costs(self, account: int, markets: Sequence[int]) -> list[PositionCost]:
+        """Return an account's newest positions in some markets, without prices.
+
+        It reads one row for each of `markets`, however many others the account has traded in.
+        """
+        with self._reading() as transaction:
+            return read_costs(transaction, account, markets)
 
     def disposals(
         self, account: int, *, since_ns: int = 0, until_ns: int = FOREVER_NS
@@ -440,21 +444,6 @@ def _moment(transaction: Transaction, log_index: int, at_ns: int) -> Moment:
     return Moment(int(row[0]) if row else FOREVER_NS, index)
 
 
-def _valued(transaction: Transaction, moment: Moment, row: Row) -> PastPosition:
-    """Return a position with the price of the moment: the resolution's, or the last trade's."""
-    market = row[1]
-    upto = (
-        "AND stamp_ns <= ? AND log_index <= ? "
-        "ORDER BY stamp_ns DESC, log_index DESC, ordinal DESC LIMIT 1"
-    )
-    resolved = transaction.row(
-        f"SELECT price FROM history_market_states WHERE market = ? AND state IN (?, ?) {upto}",  # noqa: S608
-        (market, RESOLVED, VOIDED, *moment),
-    )
-    price = resolved[0] if resolved else last_price(transaction, market, *moment)
-    return PastPosition._make((*row, price))
-
-
 _FEEDS: Final = 3
 _EVENT_ORDER: Final = ("stamp_ns", "log_index", "ordinal")
 _SCANNED: Final[dict[type[Any], tuple[str, tuple[str, ...], str]]] = {
@@ -464,24 +453,6 @@ _SCANNED: Final[dict[type[Any], tuple[str, tuple[str, ...], str]]] = {
     PastOrder: ("history_orders", ("account", "order_id"), "opened_ns"),
 }
 """By record: the table, the columns of its key, and that of the time."""
-_LAST_ENTRY: Final = """
-    FROM history_entries WHERE account = p.account AND market = p.market
-    AND stamp_ns <= ? AND log_index <= ?
-    ORDER BY stamp_ns DESC, log_index DESC, ordinal DESC, part DESC LIMIT 1"""
-_POSITIONS: Final = {
-    "sqlite": f"""
-        SELECT e.account, e.market, e.yes, e.no, e.yes_cost, e.no_cost, e.profit
-        FROM history_positions p JOIN history_entries e ON e.account = p.account
-        AND e.market = p.market AND (e.stamp_ns, e.log_index, e.ordinal, e.part) = (
-            SELECT stamp_ns, log_index, ordinal, part {_LAST_ENTRY})
-        WHERE p.account = ?""",  # noqa: S608
-    # Written like the other one, it would look for the last entry once for each entry.
-    "postgresql": f"""
-        SELECT e.account, e.market, e.yes, e.no, e.yes_cost, e.no_cost, e.profit
-        FROM history_positions p, LATERAL (SELECT * {_LAST_ENTRY}) e
-        WHERE p.account = ?""",  # noqa: S608
-}
-"""An account's last entry in each market up to a moment."""
 _MARKETS: Final = """
     SELECT m.market, m.name, m.event,
     COALESCE((SELECT state FROM history_market_states s WHERE s.market = m.market

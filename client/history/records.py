@@ -189,6 +189,17 @@ class PastPosition(NamedTuple):
         return None if value is None else value - self.yes_cost - self.no_cost
 
 
+class PositionCost(NamedTuple):
+    """An account's shares in a market, what they have cost, and its realized profit there."""
+
+    market: int
+    yes: int
+    no: int
+    yes_cost: int
+    no_cost: int
+    profit: int
+
+
 class Standing(NamedTuple):
     """An account in a ranking."""
 

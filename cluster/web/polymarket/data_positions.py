@@ -3,7 +3,7 @@
 import asyncio
 from typing import Any, NamedTuple
 
-from quorumbook.client.history.records import PastPosition
+from quorumbook.client.history.records import PositionCost
 from quorumbook.cluster.web.catalogue import Kind
 from quorumbook.cluster.web.polymarket.fills import wait_for_account
 from quorumbook.cluster.web.polymarket.identifiers import Token, condition_text, token_text
@@ -69,7 +69,7 @@ async def read_holdings(services: Services, account: int) -> list[Holding]:
         services.exchange.client.queries.positions(account), services.fresh()
     )
     await wait_for_account(services, account)
-    past, found = await services.past.positions(account), []
+    past, found = await services.past.costs(account, [one.market for one in records]), []
     for record in records:
         lots = (record.yes_free + record.yes_locked, record.no_free + record.no_locked)
         before = past.get(record.market)
@@ -171,7 +171,7 @@ def _common(services: Services, wallet: str, one: Holding) -> Json:
     }
 
 
-def _cost(past: PastPosition | None, token: Token, lots: int) -> float | None:
+def _cost(past: PositionCost | None, token: Token, lots: int) -> float | None:
     """Return what shares have cost. The history may be some fills late."""
     if past is None:
         return None

@@ -7,7 +7,7 @@ from typing import Final, NamedTuple
 import msgspec
 
 from quorumbook.client import ClientError
-from quorumbook.client.history.records import PastPosition
+from quorumbook.client.history.records import PositionCost
 from quorumbook.client.record_types.records import AccountRecord, PositionRecord
 from quorumbook.client.streams.tickers import Ticker
 from quorumbook.cluster.web.services import Services
@@ -89,15 +89,13 @@ async def read_balances(services: Services, account: int, *, linearizable: bool)
 
 async def read_positions(services: Services, account: int, *, linearizable: bool) -> list[Position]:
     """Return the shares of an account."""
-    found, past = await asyncio.gather(
-        services.exchange.client.queries.positions(account, linearizable=linearizable),
-        services.past.positions(account),
-    )
+    found = await services.exchange.client.queries.positions(account, linearizable=linearizable)
+    held = [one for one in found if _holds(one)]
+    past = await services.past.costs(account, [one.market for one in held])
     tickers = services.markets.tickers
     return [
         _position(one, _market_value(one, tickers.get(one.market)), past.get(one.market))
-        for one in found
-        if _holds(one)
+        for one in held
     ]
 
 
@@ -106,15 +104,14 @@ async def read_agent_positions(
 ) -> list[Position]:
     """Return the same at prices that the account cannot move."""
     queries = services.exchange.client.queries
-    worth, past = await asyncio.gather(
-        worth_of(queries, [account], linearizable=linearizable, kept=kept),
-        services.past.positions(account),
-    )
+    worth = await worth_of(queries, [account], linearizable=linearizable, kept=kept)
+    held = worth[account].positions
+    past = await services.past.costs(account, [one.position.market for one in held])
     return [
         msgspec.structs.replace(
             _position(one, value, past.get(one.market)), without_bid=shares_text(without_bid)
         )
-        for one, value, without_bid in worth[account].positions
+        for one, value, without_bid in held
     ]
 
 
@@ -141,7 +138,7 @@ def _holds(one: PositionRecord) -> bool:
     return bool(one.yes_free or one.yes_locked or one.no_free or one.no_locked)
 
 
-def _position(one: PositionRecord, value: int | None, past: PastPosition | None) -> Position:
+def _position(one: PositionRecord, value: int | None, past: PositionCost | None) -> Position:
     yes, no = one.yes_free + one.yes_locked, one.no_free + one.no_locked
     cost = _cost(past, yes, no)
     return Position(
@@ -156,7 +153,7 @@ def _position(one: PositionRecord, value: int | None, past: PastPosition | None)
     )
 
 
-def _cost(past: PastPosition | None, yes: int, no: int) -> int | None:
+def _cost(past: PositionCost | None, yes: int, no: int) -> int | None:
     """Return what the shares have cost; the history may be some fills behind."""
     if past is None:
         return None

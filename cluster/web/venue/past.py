@@ -20,7 +20,7 @@ from quorumbook.client.history.database import (
     WaitLimits,
 )
 from quorumbook.client.history.log_marks import check_mark, read_mark
-from quorumbook.client.history.records import PastPosition
+from quorumbook.client.history.records import PositionCost
 from quorumbook.client.history.source import HistoryMismatchError
 from quorumbook.client.streams.reader import Reader
 from quorumbook.cluster.catalogue.store import Store, too_slow
@@ -130,9 +130,11 @@ class Past:
             return not (self._store.failure or self.mismatch)
         return await self.try_ask(lambda _: True) is not None
 
-    async def positions(self, account: int) -> dict[int, PastPosition]:
-        """Return an account's positions with their cost, by market; nothing without a history."""
-        found = await self.try_ask(lambda history: history.positions(account))
+    async def costs(self, account: int, markets: Sequence[int]) -> dict[int, PositionCost]:
+        """Return what an account's shares in some markets have cost; nothing without a history."""
+        if not markets:
+            return {}
+        found = await self.try_ask(lambda history: history.costs(account, markets))
         return {one.market: one for one in found or ()}
 
     async def changes(self, markets: Sequence[int]) -> dict[int, int | None]:

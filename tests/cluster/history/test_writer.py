@@ -4,6 +4,7 @@ from random import Random
 
 import pytest
 
+from quorumbook.client.history import History
 from quorumbook.client.history.database import Database, open_database
 from quorumbook.cluster.history import writer as history_writer
 from quorumbook.cluster.history.writer import HistoryWriter
@@ -67,3 +68,18 @@ def test_recorded_holdings_match_the_engine(
 def with_money(holdings: dict[int, Holdings]) -> dict[int, Holdings]:
     """Return the accounts that have cash or shares."""
     return {account: one for account, one in holdings.items() if one.cash or one.shares}
+
+
+def test_costs_are_those_of_the_positions_in_the_markets_that_are_named(address: str) -> None:
+    database = open_database(address)
+    writer = HistoryWriter(database)
+    *_, (index, _, _) = log = [*VenueLog(2, 300).replay()]
+    frames = feeds_of(b"".join(events for _, events, _ in log))
+    writer.write(frames, dict.fromkeys(frames, index))
+    with History(database) as history:
+        for account in (1, 2, 3):
+            positions = [one[1:7] for one in history.positions(account) if one.market]
+            assert len(positions) > 1
+            assert history.costs(account, range(1_200, 0, -1)) == positions
+            assert history.costs(account, [positions[1][0]] * 2) == positions[1:2]
+        assert history.costs(1, []) == history.costs(99, [1]) == []
