@@ -8,6 +8,7 @@ from typing import Final
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.paging import in_lists
 from quorumbook.client.history.records import Standing
+from quorumbook.client.history.totals import results_table
 
 POINTS: Final = 200
 _GAINS: Final = """
@@ -51,11 +52,12 @@ def read_profits(transaction: Transaction, account: int, since_ns: int) -> list[
 def read_standings(transaction: Transaction, accounts: Sequence[int]) -> list[Standing]:
     """Return the answer of `History.standings`."""
     found: list[Standing] = []
+    table = results_table(transaction)
     for places, some in in_lists(accounts):
         rows = transaction.rows(
-            "SELECT account, SUM(profit), SUM(volume), SUM(fees) FROM history_positions "  # noqa: S608 - only placeholders
+            f"SELECT account, SUM(profit), SUM(volume), SUM(fees) FROM {table} "  # noqa: S608 - only placeholders
             f"WHERE account IN ({places}) GROUP BY account",
             tuple(some),
         )
-        found += [Standing(*map(int, row)) for row in rows]
+        found += map(Standing._make, rows)
     return found

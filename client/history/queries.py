@@ -40,6 +40,12 @@ from quorumbook.client.history.revenue import Revenue, read_revenue
 from quorumbook.client.history.schema import check_recorded
 from quorumbook.client.history.source import Source, read_source, require_readable
 from quorumbook.client.history.tax_lots import disposals_of
+from quorumbook.client.history.totals import (
+    ChangedStandings,
+    TotalsMark,
+    read_changed_standings,
+    results_table,
+)
 from quorumbook.client.local_cluster import folder_of
 from quorumbook.node.domain.terms import ASK, BID, CLOSED
 
@@ -343,11 +349,11 @@ class History:
         """Return the accounts with the highest realized `profit`, `volume` or `fees`."""
         if by not in Standing._fields[1:]:
             raise ArgumentError("by", by, f"one of {', '.join(Standing._fields[1:])}")
-        condition = "WHERE market = ? " if market else ""
         with self._reading() as transaction:
+            chosen = "history_positions WHERE market = ?" if market else results_table(transaction)
             rows = transaction.rows(
                 "SELECT account, SUM(profit) AS profit, SUM(volume) AS volume, SUM(fees) AS fees "  # noqa: S608
-                f"FROM history_positions {condition}GROUP BY account "
+                f"FROM {chosen} GROUP BY account "
                 f"ORDER BY {by} DESC, account LIMIT ?",
                 (*([market] if market else []), _limited(limit)),
             )
@@ -357,6 +363,11 @@ class History:
         """Return the realized profit, volume and fees of those accounts that have traded."""
         with self._reading() as transaction:
             return read_standings(transaction, accounts)
+
+    def changed_standings(self, since: TotalsMark | None) -> ChangedStandings:
+        """Return the results of the accounts that have changed since the `mark` of an answer."""
+        with self._reading() as transaction:
+            return read_changed_standings(transaction, since)
 
     def profits(self, account: int, *, since_ns: int = 0) -> list[tuple[int, int]]:
         """Return times with the account's realized profit up to then, the oldest first.

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from typing import Final, NamedTuple
 
+from quorumbook.client.history.active_users import ActiveUsers
 from quorumbook.client.history.database import DatabaseError, Transaction
 from quorumbook.node.protocol.messages import EXECUTIONS
 
@@ -101,17 +102,13 @@ def read_revenue(
         "SELECT MIN(account) FROM history_accounts WHERE address = ? AND owner = 0", (maker,)
     )
     account = (row[0] or 0) if row and maker else 0
-    people = {
-        day: (int(users), int(profit))
-        for day, users, profit in transaction.rows(
-            f"SELECT day_ns, {_PEOPLE} GROUP BY day_ns", (account, account, ALL, *period)
-        )
-    }
     sums = [one for one in _days(transaction) if period[0] <= one[0] < until_ns]
+    users = ActiveUsers(transaction, account, period, [one[0] for one in sums])
+    people = users.by_day(ALL)
     days = [(one[0], _figures(*one[1:5], *people.get(one[0], (0, 0)))) for one in sums]
     totals = [sum(one[place] for one in sums) for place in range(1, 6)]
-    total = _figures(*totals[:4], *_people(transaction, account, ALL, period))
-    markets = _markets(transaction, account, period, limit)
+    total = _figures(*totals[:4], *users.in_period(ALL))
+    markets = _markets(transaction, users, period, limit)
     return Revenue(total, days[::-1], markets, totals[4], account)
 
 
@@ -135,7 +132,7 @@ def _days(transaction: Transaction) -> list[list[int]]:
 
 
 def _markets(
-    transaction: Transaction, maker: int, period: tuple[int, int], limit: int
+    transaction: Transaction, users: ActiveUsers, period: tuple[int, int], limit: int
 ) -> list[tuple[int, str, str, Figures]]:
     rows = transaction.rows(
         "SELECT top.market, m.name, e.name, fees, rebates, lots, fills FROM ("
@@ -151,28 +148,12 @@ def _markets(
     return [
         (
             *(market, name or "", event or ""),
-            _figures(*map(int, sums), *_people(transaction, maker, market, period)),
+            _figures(*map(int, sums), *users.in_period(market)),
         )
         for market, name, event, *sums in rows
     ]
 
 
-def _people(
-    transaction: Transaction, maker: int, market: int, period: tuple[int, int]
-) -> list[int]:
-    """Return the number of users, and the maker's profit."""
-    (row,) = transaction.rows(f"SELECT {_PEOPLE}", (maker, maker, market, *period))
-    return [int(one) for one in row]
-
-
 def _figures(*sums: int) -> Figures:
     fees, rebates, lots, fills, users, maker = sums
     return Figures(fees, rebates, fees - rebates, maker, lots // 2, fills // 2, users)
-
-
-_OWNER: Final = "COALESCE(NULLIF(a.owner, 0), d.account)"
-_PEOPLE: Final = f"""
-    COUNT(DISTINCT CASE WHEN d.fills > 0 AND {_OWNER} <> ? THEN {_OWNER} END),
-    COALESCE(SUM(CASE WHEN {_OWNER} = ? THEN d.profit ELSE 0 END), 0)
-    FROM history_account_days d LEFT JOIN history_accounts a ON a.account = d.account
-    WHERE d.market = ? AND d.day_ns >= ? AND d.day_ns < ?"""

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from typing import TYPE_CHECKING
 
-from quorumbook.client.history import revenue, schema, source
+from quorumbook.client.history import revenue, schema, source, totals
 from quorumbook.client.history.database import Database
 from quorumbook.client.history.log_marks import Verified, check_mark, read_mark
 from quorumbook.client.history.source import HistoryMismatchError, OtherClusterError, update_source
@@ -19,6 +19,7 @@ def create_tables(database: Database) -> None:
     database.migrate(schema.SCHEMA, schema.MIGRATIONS)
     database.migrate(source.SCHEMA, source.MIGRATIONS)
     database.migrate(revenue.SCHEMA, revenue.MIGRATIONS)
+    database.migrate(totals.SCHEMA, totals.MIGRATIONS)
 
 
 def prepare(database: Database) -> None:

@@ -53,6 +53,8 @@ class EventRows:
         """Begin without accounts and markets."""
         self.accounting = accounting
         self.modes: dict[int, int] = {}
+        self.owners: dict[int, int] = {}
+        """Of the subaccounts."""
         self.markets: dict[int, Market] = {}
         self._of_event: dict[int, list[int]] = {}
         self.orders: dict[int, OrderRow] = {}
@@ -307,6 +309,7 @@ class EventRows:
                 self.new_accounts[account] = account, mode, 0, address, stamp_ns, log_index
             elif kind == layout.SUBACCOUNT_OPENED:
                 account, owner, _ = formats.SUBACCOUNT_OPENED.unpack_from(frames, start)
+                self.owners[account] = owner
                 opened = self.new_accounts[account]  # By the event before.
                 self.new_accounts[account] = *opened[:2], owner, *opened[3:]
             elif kind == layout.EVENT_CREATED:

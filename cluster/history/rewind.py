@@ -34,6 +34,7 @@ from quorumbook.client.history.revenue import TABLES as SUMS
 from quorumbook.client.history.schema import TABLES
 from quorumbook.client.history.source import read_source, update_source
 from quorumbook.client.history.sqlite import SqliteDatabase
+from quorumbook.client.history.totals import TABLES as TOTALS
 from quorumbook.cluster.history.binding import prepare
 from quorumbook.cluster.history.following import WRITE_BYTES
 from quorumbook.cluster.history.writer import FEEDS, HistoryWriter
@@ -46,7 +47,7 @@ if TYPE_CHECKING:
 
 CLAIM_WAIT_SECONDS: Final = 20.0
 """A recorder that finds a mismatch holds its claim for a moment each time it looks."""
-_TABLES: Final = (*TABLES, "history_removed", "history_removed_feeds", *SUMS)
+_TABLES: Final = (*TABLES, "history_removed", "history_removed_feeds", *SUMS, *TOTALS)
 
 
 class Rewound(NamedTuple):

@@ -18,6 +18,7 @@ from quorumbook.cluster.history.daily_sums import add_entries, catch_up, mark_su
 from quorumbook.cluster.history.event_rows import ORDER_COLUMNS, EventRows, Market
 from quorumbook.cluster.history.partitions import Month, Partitions, partition_of
 from quorumbook.cluster.history.saved_books import save_books
+from quorumbook.cluster.history.totals import add_to_totals, catch_up_totals, mark_totaled
 from quorumbook.node.domain.terms import NET, SELL_NO, SELL_YES
 from quorumbook.node.protocol.event_routes import event_count, last_frame_offset
 from quorumbook.node.protocol.messages import EXECUTIONS, MARKET_DATA, VENUE
@@ -72,6 +73,7 @@ class HistoryWriter:
         """Create the tables if they are missing, and read how far they are."""
         create_tables(database)
         catch_up(database)
+        catch_up_totals(database)
         self._database = database
         self._accounting = Accounting(self._load_balance, self._load_position)
         self._rows = EventRows(self._accounting)
@@ -87,8 +89,11 @@ class HistoryWriter:
     def _load(self, transaction: Transaction) -> int:
         """Read accounts, markets and resting sales; return at which event depths were saved."""
         rows = self._rows
-        for account, mode in transaction.rows("SELECT account, mode FROM history_accounts"):
+        found = transaction.rows("SELECT account, mode, owner FROM history_accounts")
+        for account, mode, owner in found:
             rows.modes[account] = mode
+            if owner:
+                rows.owners[account] = owner
         found = transaction.rows("SELECT market, event, stamp_ns, log_index FROM history_markets")
         for market, *created in found:
             rows.add_market(market, Market(*created))
@@ -136,7 +141,8 @@ class HistoryWriter:
                 if new:
                     self._take(transaction, feed, new)
                 positions[feed] = _moved(positions[feed], new, complete.get(feed, 0))
-            self._write_rows(transaction)
+            private = positions[EXECUTIONS]
+            self._write_rows(transaction, private.events)
             self._save_books(transaction, positions[MARKET_DATA])
             changed = [
                 (feed, *position)
@@ -145,8 +151,8 @@ class HistoryWriter:
             ]
             transaction.upsert("history_streams", _STREAM_COLUMNS, changed, key=("feed",))
             if frames.get(EXECUTIONS):
-                private = positions[EXECUTIONS]
                 mark_summed(transaction, private.events, private.stamp_ns)
+                mark_totaled(transaction, private.events, private.stamp_ns)
             if confirmed_ns:
                 update_source(transaction, confirmed_ns=confirmed_ns, mismatch="")
         self.positions = positions
@@ -195,7 +201,7 @@ class HistoryWriter:
             key=_LOG_COLUMNS[:4],
         )
 
-    def _write_rows(self, transaction: Transaction) -> None:
+    def _write_rows(self, transaction: Transaction, private_events: int) -> None:
         rows, accounting = self._rows, self._accounting
         if rows.new_accounts:
             transaction.insert("history_accounts", _ACCOUNT_COLUMNS, [*rows.new_accounts.values()])
@@ -214,6 +220,7 @@ class HistoryWriter:
             self._write_orders(transaction)
         if accounting.entries:
             transaction.insert("history_entries", ENTRY_COLUMNS, accounting.entries)
+            add_to_totals(transaction, accounting, rows.owners, private_events)
             add_entries(transaction, accounting)
             self._write_holdings(transaction)
         rows.new_accounts.clear()
