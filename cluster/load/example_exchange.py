@@ -103,7 +103,7 @@ def example_exchange(deployment: Deployment) -> Iterator[str]:
 
 def _name_traders(root: Path) -> None:
     """Put the simulated traders on the leaderboard."""
-    from quorumbook.cluster.web.leaderboard import write_name
+    from quorumbook.cluster.web.leader_names import write_name
 
     with closing(CatalogueAccess(history_address(root))) as database, database.writing() as writing:
         for number, owner in enumerate(_OWNERS, 1):

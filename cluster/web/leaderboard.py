@@ -1,53 +1,20 @@
-"""The traders who have chosen to appear on the leaderboard, with their names and results.
-
-A name belongs to a wallet's address: after a restore, account numbers may be given to others.
-"""
+"""The traders who have chosen to appear on the leaderboard, with their names and results."""
 
 import asyncio
-import unicodedata
 from collections.abc import Callable
-from typing import Final, NamedTuple
+from typing import Final
 
-from quorumbook.client.history.database import Transaction
 from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.web.http.problems import Problem, invalid
+from quorumbook.cluster.web.leader_names import remove_name, write_name
+from quorumbook.cluster.web.ranking import Ranking
 from quorumbook.cluster.web.venue.owners import Owners
 from quorumbook.cluster.web.venue.past import Past
 
 KEPT_SECONDS: Final = 5.0
-NAME_CHARACTERS_MAX: Final = 24
-_INVISIBLE: Final = frozenset("\u034f\u115f\u1160\u2800\u3164\uffa0")
-"""Unicode counts these as printable."""
-
-
-class Trader(NamedTuple):
-    """Somebody on the leaderboard. Amounts are in micro-USDC."""
-
-    name: str
-    profit: int
-    volume: int
-
-
-def _key(name: str) -> str:
-    """Return the same text for names that differ only in case, width or spaces."""
-    return "".join(unicodedata.normalize("NFKC", name).casefold().split())
-
-
-def write_name(transaction: Transaction, address: bytes, written: str) -> str:
-    """Put a wallet on the leaderboard, or rename it; return the name. Raises Problem."""
-    name = " ".join(unicodedata.normalize("NFC", written).split())
-    if not name.isprintable() or not _INVISIBLE.isdisjoint(name):
-        raise invalid("name", "the name has a character that cannot be seen")
-    if len(name) > NAME_CHARACTERS_MAX or not any(one.isalnum() for one in name):
-        message = f"a name has up to {NAME_CHARACTERS_MAX} characters, with a letter or a digit"
-        raise invalid("name", message)
-    transaction.lock("web_leaderboard")
-    query = "SELECT 1 FROM web_leaderboard WHERE name_key = ? AND address <> ?"
-    if transaction.row(query, (_key(name), address)):
-        raise Problem(409, "name_taken", "somebody else has this name", field="name")
-    transaction.execute("DELETE FROM web_leaderboard WHERE address = ?", (address,))
-    transaction.execute("INSERT INTO web_leaderboard VALUES (?, ?, ?)", (address, name, _key(name)))
-    return name
+SMALL_MOST: Final = 1_000
+"""So many traders are read whole each time: more accounts than these may have changed."""
+WHOLE_SECONDS: Final = 600.0
+"""A larger leaderboard is read whole so often, because older versions note no changes of names."""
 
 
 class Leaderboard:
@@ -59,18 +26,18 @@ class Leaderboard:
         """Read names from the store, and results from the history."""
         self._store = store
         self._owners = owners
-        self._past = past
         self._clock = clock
-        self._traders: list[Trader] = []
-        self._read_at = float("-inf")
+        self._ranking = Ranking(store, past.ask, owners.last_account_of)
+        self._read_at = self._whole_at = float("-inf")
         self._turn = asyncio.Lock()
 
-    async def traders(self) -> list[Trader]:
+    async def ranking(self) -> Ranking:
         """Return all who appear, as of a few seconds ago."""
         async with self._turn:
             if self._clock() - self._read_at >= KEPT_SECONDS:
-                self._traders, self._read_at = await self._read(), self._clock()
-        return self._traders
+                await self._read()
+                self._read_at = self._clock()
+        return self._ranking
 
     async def name_of(self, address: bytes) -> str | None:
         """Return the name under which a wallet appears."""
@@ -86,20 +53,16 @@ class Leaderboard:
 
     async def remove(self, *, address: bytes = b"", name: str = "") -> None:
         """Take off whoever has this address or this name."""
-        query = "DELETE FROM web_leaderboard WHERE address = ? OR name_key = ?"
-        await self._store.write(lambda one: one.execute(query, (address, _key(name))))
+        await self._store.write(lambda one: remove_name(one, address, name))
         await self._forget()
 
     async def _forget(self) -> None:
         async with self._turn:  # A reading that has begun may still have the old name.
             self._read_at = float("-inf")
 
-    async def _read(self) -> list[Trader]:
+    async def _read(self) -> None:
         await self._owners.current()
-        query = "SELECT address, name FROM web_leaderboard"
-        rows = await self._store.read(lambda one: one.rows(query))
-        names = {self._owners.last_account_of(bytes(address)): name for address, name in rows}
-        names.pop(0, None)
-        standings = await self._past.ask(lambda history: history.standings(list(names)))
-        results = {one.account: (one.profit, one.volume) for one in standings}
-        return [Trader(name, *results.get(account, (0, 0))) for account, name in names.items()]
+        is_due = len(self._ranking) <= SMALL_MOST or self._clock() - self._whole_at >= WHOLE_SECONDS
+        if is_due or not await self._ranking.read_changes():
+            await self._ranking.read_all()
+            self._whole_at = self._clock()

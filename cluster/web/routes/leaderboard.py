@@ -42,13 +42,12 @@ class Appearance(msgspec.Struct, frozen=True):
 @operations.get("/v1/leaderboard")
 async def list_leaders(call: Call, query: LeadersQuery) -> Page[Leader]:
     """List the traders who have chosen to appear, the best first."""
-    traders = await call.services.leaderboard.traders()
-    ranked = sorted(traders, key=lambda one: (-getattr(one, query.sort), one.name))
+    ranked = await call.services.leaderboard.ranking()
     begin = query.cursor or 0
     end = begin + query.limit
     leaders = [
         Leader(rank, one.name, money_text(one.profit), money_text(one.volume))
-        for rank, one in enumerate(ranked[begin:end], begin + 1)
+        for rank, one in enumerate(ranked.between(query.sort, begin, end), begin + 1)
     ]
     return Page(leaders, str(end) if end < len(ranked) else None)
 

@@ -1,0 +1,99 @@
+"""The names on the leaderboard, and a list of their last changes for the other web processes.
+
+A name belongs to a wallet's address: after a restore, account numbers may be given to others.
+"""
+
+import unicodedata
+from typing import Final, NamedTuple
+
+from quorumbook.client.history.database import Transaction
+from quorumbook.cluster.web.http.problems import Problem, invalid
+
+NAME_CHARACTERS_MAX: Final = 24
+CHANGES_KEPT: Final = 1_000
+_CHANGES: Final = "web_leaderboard_changes"
+_INVISIBLE: Final = frozenset("\u034f\u115f\u1160\u2800\u3164\uffa0")
+"""Unicode counts these as printable."""
+
+Change = tuple[int, bytes]
+"""A rising number, and the wallet whose name has changed."""
+NO_CHANGE: Final[Change] = (0, b"")
+
+
+class Names(NamedTuple):
+    """Names by address, "" for a wallet that has left, and the last change that they include."""
+
+    names: dict[bytes, str]
+    last: Change
+
+
+def _key(name: str) -> str:
+    """Return the same text for names that differ only in case, width or spaces."""
+    return "".join(unicodedata.normalize("NFKC", name).casefold().split())
+
+
+def write_name(transaction: Transaction, address: bytes, written: str) -> str:
+    """Put a wallet on the leaderboard, or rename it; return the name. Raises Problem."""
+    name = " ".join(unicodedata.normalize("NFC", written).split())
+    if not name.isprintable() or not _INVISIBLE.isdisjoint(name):
+        raise invalid("name", "the name has a character that cannot be seen")
+    if len(name) > NAME_CHARACTERS_MAX or not any(one.isalnum() for one in name):
+        message = f"a name has up to {NAME_CHARACTERS_MAX} characters, with a letter or a digit"
+        raise invalid("name", message)
+    transaction.lock("web_leaderboard")
+    query = "SELECT 1 FROM web_leaderboard WHERE name_key = ? AND address <> ?"
+    if transaction.row(query, (_key(name), address)):
+        raise Problem(409, "name_taken", "somebody else has this name", field="name")
+    transaction.execute("DELETE FROM web_leaderboard WHERE address = ?", (address,))
+    transaction.execute("INSERT INTO web_leaderboard VALUES (?, ?, ?)", (address, name, _key(name)))
+    _note_change(transaction, address)
+    return name
+
+
+def remove_name(transaction: Transaction, address: bytes, name: str) -> None:
+    """Take off whoever has this address or this name."""
+    transaction.lock("web_leaderboard")
+    query = "SELECT address FROM web_leaderboard WHERE address = ? OR name_key = ?"
+    for (found,) in transaction.rows(query, (address, _key(name))):
+        transaction.execute("DELETE FROM web_leaderboard WHERE address = ?", (found,))
+        _note_change(transaction, found)
+
+
+def _note_change(transaction: Transaction, address: bytes) -> None:
+    """Add a change. The caller has the lock, so changes are committed in the order of numbers."""
+    if not transaction.has_table(_CHANGES):
+        # Not in a migration: after one, a web process could not go back to an older version.
+        transaction.execute(
+            "CREATE TABLE web_leaderboard_changes "
+            "(number BIGINT PRIMARY KEY, address BYTEA NOT NULL)"
+        )
+    number = _last_change(transaction)[0] + 1
+    transaction.execute("INSERT INTO web_leaderboard_changes VALUES (?, ?)", (number, address))
+    query = "DELETE FROM web_leaderboard_changes WHERE number <= ?"
+    transaction.execute(query, (number - CHANGES_KEPT,))
+
+
+def _last_change(transaction: Transaction) -> Change:
+    query = "SELECT number, address FROM web_leaderboard_changes ORDER BY number DESC LIMIT 1"
+    row = transaction.row(query) if transaction.has_table(_CHANGES) else None
+    return (row[0], row[1]) if row else NO_CHANGE
+
+
+def all_names(transaction: Transaction) -> Names:
+    """Return everybody who appears."""
+    rows = transaction.rows("SELECT address, name FROM web_leaderboard")
+    return Names(dict(rows), _last_change(transaction))
+
+
+def changed_names(transaction: Transaction, seen: Change) -> Names | None:
+    """Return the names that have changed after `seen`; None if the database cannot tell."""
+    query = (
+        "SELECT number, address, (SELECT name FROM web_leaderboard l WHERE l.address = c.address) "
+        "FROM web_leaderboard_changes c WHERE number >= ? ORDER BY number"
+    )
+    rows = transaction.rows(query, (seen[0],)) if transaction.has_table(_CHANGES) else []
+    if seen == NO_CHANGE and (not rows or rows[0][0] == 1):
+        rows.insert(0, (*NO_CHANGE, None))
+    if not rows or rows[0][:2] != seen:
+        return None  # The change is too old, or the database was restored.
+    return Names({address: name or "" for _, address, name in rows[1:]}, (rows[-1][0], rows[-1][1]))

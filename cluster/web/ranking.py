@@ -1,0 +1,120 @@
+"""The leaderboard in memory, sorted by profit and by volume. It can follow changes one by one."""
+
+from bisect import bisect_left, insort
+from collections.abc import Awaitable, Callable, Iterable
+from typing import Any, Final, Literal, NamedTuple
+
+from quorumbook.client.history import History
+from quorumbook.client.history.records import Standing
+from quorumbook.client.history.totals import TotalsMark
+from quorumbook.cluster.catalogue.store import Store
+from quorumbook.cluster.web.leader_names import NO_CHANGE, all_names, changed_names
+
+Sort = Literal["profit", "volume"]
+Ask = Callable[[Callable[[History], Any]], Awaitable[Any]]
+MOVED_MOST: Final = 2_000
+"""With more changes, sorting everybody again is faster than moving each trader."""
+_SORTS: Final[tuple[Sort, ...]] = ("profit", "volume")
+_Place = tuple[int, str, int]
+"""What sorts a trader: the amount with the other sign, the name, and the account."""
+
+
+class Trader(NamedTuple):
+    """Somebody on the leaderboard. Amounts are in micro-USDC."""
+
+    name: str
+    profit: int
+    volume: int
+
+
+class Ranking:
+    """One reading may run at a time. A reading that raises changes nothing."""
+
+    def __init__(self, store: Store, ask: Ask, account_of: Callable[[bytes], int]) -> None:
+        """Read names from the store, and `ask` the history for results."""
+        self._store = store
+        self._ask = ask
+        self._account_of = account_of
+        self._traders: dict[int, Trader] = {}
+        self._places: dict[Sort, list[_Place]] = {sort: [] for sort in _SORTS}
+        self._waiting: dict[bytes, str] = {}
+        """The names of wallets that have no account yet, as after a restore."""
+        self._seen = NO_CHANGE
+        self._mark: TotalsMark | None = None
+
+    def __len__(self) -> int:
+        """Return how many traders appear."""
+        return len(self._traders)
+
+    def between(self, sort: Sort, begin: int, end: int) -> list[Trader]:
+        """Return a part of the ranking. The best trader has place 0."""
+        return [self._traders[account] for *_, account in self._places[sort][begin:end]]
+
+    async def read_all(self) -> None:
+        """Read all names and their results."""
+        found = await self._store.read(all_names)
+        names, waiting = self._by_account(found.names)
+        # The mark comes first: what changes between the two questions is read again.
+        changed, standings = await self._ask(
+            lambda history: (history.changed_standings(None), history.standings([*names]))
+        )
+        self._traders = _traders(names, standings)
+        self._sort()
+        self._waiting, self._seen, self._mark = waiting, found.last, changed.mark
+
+    async def read_changes(self) -> bool:
+        """Read what has changed since the last reading; return False if that is not known."""
+        found = await self._store.read(lambda one: changed_names(one, self._seen))
+        if found is None:
+            return False
+        named, waiting = self._by_account(self._waiting | found.names)
+        changed, standings = await self._ask(
+            lambda history: (history.changed_standings(self._mark), history.standings([*named]))
+        )
+        if changed.standings is None:
+            return False
+        listed = [one for one in changed.standings if one.account in self._traders]
+        names = {one.account: self._traders[one.account].name for one in listed} | named
+        self._change(_traders(names, [*listed, *standings]))
+        self._waiting, self._seen, self._mark = waiting, found.last, changed.mark
+        return True
+
+    def _by_account(self, names: dict[bytes, str]) -> tuple[dict[int, str], dict[bytes, str]]:
+        """Return the names by account, and those of wallets without one by address."""
+        known, waiting = {}, {}
+        for address, name in names.items():
+            if account := self._account_of(address):
+                known[account] = name
+            elif name:
+                waiting[address] = name
+        return known, waiting
+
+    def _change(self, changes: dict[int, Trader]) -> None:
+        """Add or replace traders, and take off those without a name."""
+        is_few = len(changes) <= MOVED_MOST
+        for account, new in changes.items():
+            old = self._traders.pop(account, None)
+            if new.name:
+                self._traders[account] = new
+            for sort in _SORTS if is_few else ():
+                places = self._places[sort]
+                if old is not None:
+                    del places[bisect_left(places, _place(sort, account, old))]
+                if new.name:
+                    insort(places, _place(sort, account, new))
+        if not is_few:
+            self._sort()
+
+    def _sort(self) -> None:
+        for sort in _SORTS:
+            self._places[sort] = sorted(_place(sort, *one) for one in self._traders.items())
+
+
+def _place(sort: Sort, account: int, trader: Trader) -> _Place:
+    return -(trader.profit if sort == "profit" else trader.volume), trader.name, account
+
+
+def _traders(names: dict[int, str], standings: Iterable[Standing]) -> dict[int, Trader]:
+    """Return a trader for each name. Of two results of an account, the later one counts."""
+    results = {one.account: (one.profit, one.volume) for one in standings}
+    return {one: Trader(name, *results.get(one, (0, 0))) for one, name in names.items()}
