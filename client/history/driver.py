@@ -121,6 +121,11 @@ class Transaction(ABC):
         SQLite has one writer at a time, so there it does nothing.
         """
 
+    def try_lock(self, name: str) -> bool:
+        """Take the same lock if it is free; return whether this transaction has it."""
+        self.lock(name)
+        return True
+
     @abstractmethod
     def has_table(self, name: str) -> bool:
         """Return whether a table exists."""

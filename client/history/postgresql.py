@@ -145,6 +145,11 @@ class PostgresqlTransaction(Transaction):
         """Wait until no other transaction holds the lock `name`; hold it until the end."""
         self._connection.execute("SELECT pg_advisory_xact_lock(%s::int, %s::int)", _lock_key(name))
 
+    def try_lock(self, name: str) -> bool:
+        """Take the same lock if it is free; return whether this transaction has it."""
+        statement = "SELECT pg_try_advisory_xact_lock(?::int, ?::int)"
+        return self.row(statement, _lock_key(name)) == (True,)
+
     def has_table(self, name: str) -> bool:
         """Return whether a table exists."""
         return self.row("SELECT to_regclass(?) IS NOT NULL", (name,)) == (True,)

@@ -9,6 +9,7 @@ from quorumbook.client.history import revenue, schema, source, totals
 from quorumbook.client.history.database import Database
 from quorumbook.client.history.log_marks import Verified, check_mark, read_mark
 from quorumbook.client.history.source import HistoryMismatchError, OtherClusterError, update_source
+from quorumbook.cluster.history import expiry
 
 if TYPE_CHECKING:
     from quorumbook.client.streams.reader import Reader
@@ -20,6 +21,7 @@ def create_tables(database: Database) -> None:
     database.migrate(source.SCHEMA, source.MIGRATIONS)
     database.migrate(revenue.SCHEMA, revenue.MIGRATIONS)
     database.migrate(totals.SCHEMA, totals.MIGRATIONS)
+    database.migrate(expiry.SCHEMA, expiry.MIGRATIONS)
 
 
 def prepare(database: Database) -> None:

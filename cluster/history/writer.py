@@ -16,6 +16,7 @@ from quorumbook.cluster.history.accounting import Accounting, Balance, Position
 from quorumbook.cluster.history.binding import create_tables
 from quorumbook.cluster.history.daily_sums import add_entries, catch_up, mark_summed
 from quorumbook.cluster.history.event_rows import ORDER_COLUMNS, EventRows, Market
+from quorumbook.cluster.history.expiry import expire_orders
 from quorumbook.cluster.history.partitions import Month, Partitions, partition_of
 from quorumbook.cluster.history.saved_books import save_books
 from quorumbook.cluster.history.totals import add_to_totals, catch_up_totals, mark_totaled
@@ -153,6 +154,8 @@ class HistoryWriter:
             if frames.get(EXECUTIONS):
                 mark_summed(transaction, private.events, private.stamp_ns)
                 mark_totaled(transaction, private.events, private.stamp_ns)
+            new_events = private.events - self.positions[EXECUTIONS].events
+            expire_orders(transaction, private.stamp_ns, new_events)
             if confirmed_ns:
                 update_source(transaction, confirmed_ns=confirmed_ns, mismatch="")
         self.positions = positions

@@ -1,4 +1,4 @@
-"""Commands of `quorumbook history` for months that are over: remove them, or move them."""
+"""Commands of `quorumbook history` that free the disk: remove, move, or let orders expire."""
 
 from contextlib import closing
 from pathlib import Path
@@ -9,11 +9,14 @@ import click
 from quorumbook.client import ClientError
 from quorumbook.client.history.location import history_address
 from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.durations import DURATION
 from quorumbook.cluster.commands.options.timestamps import TIME
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.output.console import print_json, print_lines
 from quorumbook.cluster.output.progress import Progress
+from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.parsing.written_durations import duration_text
 
 _before = click.option(
     "--before",
@@ -86,4 +89,40 @@ def move(*, servers: tuple[str, ...], before_ns: int, data: Path, as_json: bool)
         )
 
 
-COMMANDS: Final = (remove, move)
+@click.command("expire-orders")
+@click.option(
+    "--after", "keep_ns", type=DURATION, help="How long they stay after their end, such as 7d."
+)
+@click.option("--never", is_flag=True, help="Keep them for ever, which is the default.")
+@data_option
+@json_option
+def expire_orders(*, keep_ns: int | None, never: bool, data: Path, as_json: bool) -> None:
+    """Have the recorder delete orders that have ended without a fill, also past ones.
+
+    The setting is kept in the database. Without an option, this shows it.
+
+    Example: quorumbook history expire-orders --after 7d
+    """
+    from quorumbook.client.history.database import open_database
+    from quorumbook.cluster.history.expiry import read_expiry, set_expiry
+
+    if keep_ns and never:
+        raise click.UsageError("give --after or --never, not both")
+    with (
+        failures_explained(ClientError),
+        closing(open_database(history_address(data), create=False)) as database,
+    ):
+        if keep_ns or never:
+            set_expiry(database, keep_ns or 0)
+        keep_ns, expired_ns = read_expiry(database)
+    if as_json:
+        print_json({"keep_seconds": keep_ns // 10**9 or None, "expired_ns": expired_ns or None})
+        return
+    rule = f"expire {duration_text(keep_ns)} after their end" if keep_ns else "are kept for ever"
+    done = "none has expired yet"
+    if expired_ns:
+        done = f"those that ended before {at_text(expired_ns)} are gone"
+    print_lines(f"orders without a fill {rule}; {done}")
+
+
+COMMANDS: Final = (remove, move, expire_orders)
