@@ -71,3 +71,8 @@ def in_lists(values: Sequence[Item], place: str = "?") -> Iterator[tuple[str, Se
     for start in range(0, len(values), _LISTED_MOST):
         some = values[start : start + _LISTED_MOST]
         yield ", ".join([place] * len(some)), some
+
+
+def array_text(values: Sequence[int]) -> str:
+    """Return integers as an array for PostgreSQL. The driver is many times slower with a list."""
+    return "{" + ",".join(map(str, values)) + "}"

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import Final
 
 from quorumbook.client.history.database import Transaction
-from quorumbook.client.history.paging import in_lists
+from quorumbook.client.history.paging import array_text, in_lists
 from quorumbook.client.history.records import Standing
 from quorumbook.client.history.totals import results_table
 
@@ -51,13 +51,20 @@ def read_profits(transaction: Transaction, account: int, since_ns: int) -> list[
 
 def read_standings(transaction: Transaction, accounts: Sequence[int]) -> list[Standing]:
     """Return the answer of `History.standings`."""
-    found: list[Standing] = []
+    if not accounts:
+        return []
+    chosen: list[tuple[str, Sequence[object]]]
+    if transaction.kind == "postgresql":  # For each list, it could read the whole table.
+        chosen = [("= ANY(CAST(? AS BIGINT[]))", [array_text(accounts)])]
+    else:
+        chosen = [(f"IN ({places})", tuple(some)) for places, some in in_lists(accounts)]
     table = results_table(transaction)
-    for places, some in in_lists(accounts):
-        rows = transaction.rows(
+    return [
+        Standing(*row)
+        for condition, values in chosen
+        for row in transaction.rows(
             f"SELECT account, SUM(profit), SUM(volume), SUM(fees) FROM {table} "  # noqa: S608 - only placeholders
-            f"WHERE account IN ({places}) GROUP BY account",
-            tuple(some),
+            f"WHERE account {condition} GROUP BY account",
+            values,
         )
-        found += map(Standing._make, rows)
-    return found
+    ]

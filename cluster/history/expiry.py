@@ -13,6 +13,7 @@ from quorumbook.client.formats import events as formats
 from quorumbook.client.history.candles import MINUTE_NS
 from quorumbook.client.history.database import Database, Transaction
 from quorumbook.client.history.event_log import unpack_frames
+from quorumbook.client.history.paging import array_text
 from quorumbook.client.history.records import OrderState
 from quorumbook.client.history.revenue import DAY_NS
 from quorumbook.cluster.history.other_servers import MONTHS_LOCK
@@ -136,11 +137,10 @@ def _delete(transaction: Transaction, orders: list[tuple[int, int]]) -> None:
             orders,
         )
     elif orders:
-        # As text, the driver sends arrays many times faster. ONLY leaves out other servers.
-        arrays = ["{" + ",".join(map(str, column)) + "}" for column in zip(*orders, strict=True)]
+        # ONLY leaves out the orders on other servers.
         transaction.execute(
             "DELETE FROM ONLY history_orders o USING unnest(CAST(? AS BIGINT[]), "  # noqa: S608
             "CAST(? AS BIGINT[])) AS ended (account, order_id) "
             f"WHERE o.account = ended.account AND o.order_id = ended.order_id AND {_UNFILLED}",
-            arrays,
+            [array_text(column) for column in zip(*orders, strict=True)],
         )

@@ -68,11 +68,10 @@ class Ranking:
         if found is None:
             return False
         named, waiting = self._by_account(self._waiting | found.names)
-        changed, standings = await self._ask(
-            lambda history: (history.changed_standings(self._mark), history.standings([*named]))
-        )
+        changed = await self._ask(lambda history: history.changed_standings(self._mark))
         if changed.standings is None:
             return False
+        standings = await self._ask(lambda history: history.standings([*named])) if named else []
         listed = [one for one in changed.standings if one.account in self._traders]
         names = {one.account: self._traders[one.account].name for one in listed} | named
         self._change(_traders(names, [*listed, *standings]))
@@ -97,11 +96,8 @@ class Ranking:
             if new.name:
                 self._traders[account] = new
             for sort in _SORTS if is_few else ():
-                places = self._places[sort]
-                if old is not None:
-                    del places[bisect_left(places, _place(sort, account, old))]
-                if new.name:
-                    insort(places, _place(sort, account, new))
+                before = _place(sort, account, old) if old else None
+                _move(self._places[sort], before, _place(sort, account, new) if new.name else None)
         if not is_few:
             self._sort()
 
@@ -112,6 +108,15 @@ class Ranking:
 
 def _place(sort: Sort, account: int, trader: Trader) -> _Place:
     return -(trader.profit if sort == "profit" else trader.volume), trader.name, account
+
+
+def _move(places: list[_Place], old: _Place | None, new: _Place | None) -> None:
+    if old == new:
+        return  # A purchase changes no realized profit.
+    if old is not None:
+        del places[bisect_left(places, old)]
+    if new is not None:
+        insort(places, new)
 
 
 def _traders(names: dict[int, str], standings: Iterable[Standing]) -> dict[int, Trader]:

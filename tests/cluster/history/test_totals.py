@@ -1,5 +1,6 @@
 """The recorder's totals give the same answers as the rows that they summarize."""
 
+import tarfile
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from pathlib import Path
@@ -23,6 +24,7 @@ from tests.support.engine.venue_driver import address_of, key_of
 from tests.support.history.exchange import MAKER, ME, USDC, Exchange
 from tests.support.history.postgresql_server import PostgresqlServer
 from tests.support.history.venue_log import VenueLog, feeds_of
+from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.integration
 
@@ -181,3 +183,20 @@ def test_user_without_a_grant_on_the_totals_gets_the_same_answers(
         with History.open(postgresql.address("grants", "analyst")) as limited:
             assert not has_totals(limited)
             assert answers(limited) == answers(history)
+
+
+def test_history_of_the_last_release_gets_totals_and_keeps_the_versions_that_it_knows(
+    tmp_path: Path,
+) -> None:
+    with tarfile.open(ROOT / "tests/released/4a616d81/web-data.tar.xz") as archive:
+        stored = archive.extractfile("./history/history.db")
+        assert stored is not None
+        (tmp_path / "history.db").write_bytes(stored.read())
+    database = open_database(tmp_path / "history.db")
+    known = ("history", "history_source", "history_revenue")
+    with History(database) as history:
+        before, versions = answers(history), [*map(database.version, known)]
+        assert history.revenue().total.users > 1
+        HistoryWriter(database)
+        assert has_totals(history)
+        assert (answers(history), [*map(database.version, known)]) == (before, versions)

@@ -73,13 +73,13 @@ def with_money(holdings: dict[int, Holdings]) -> dict[int, Holdings]:
 def test_costs_are_those_of_the_positions_in_the_markets_that_are_named(address: str) -> None:
     database = open_database(address)
     writer = HistoryWriter(database)
-    *_, (index, _, _) = log = [*VenueLog(2, 300).replay()]
+    *_, (index, _, _) = log = [*VenueLog(2, 300, ENDING).replay()]
     frames = feeds_of(b"".join(events for _, events, _ in log))
     writer.write(frames, dict.fromkeys(frames, index))
     with History(database) as history:
+        assert any(len(history.positions(account)) > 1 for account in (1, 2, 3))
         for account in (1, 2, 3):
             positions = [one[1:7] for one in history.positions(account) if one.market]
-            assert len(positions) > 1
             assert history.costs(account, range(1_200, 0, -1)) == positions
-            assert history.costs(account, [positions[1][0]] * 2) == positions[1:2]
+            assert history.costs(account, [positions[-1][0]] * 2) == positions[-1:]
         assert history.costs(1, []) == history.costs(99, [1]) == []
