@@ -29,7 +29,7 @@ from tests.support.commands.frames import records_of
 from tests.support.history.venue_log import feeds_of
 
 REQUOTES: Final = 100_000
-"""So many have the public events between two saved depths of all markets."""
+"""The recorder saves all books once in so many. With fewer, a figure has all of that or none."""
 MARKETS: Final = 20_000
 MAKERS: Final = 20
 USERS: Final = 5_000
@@ -94,7 +94,7 @@ def _maker(market: int) -> int:
 
 
 @click.command()
-@click.option("--requotes", default=REQUOTES, show_default=True, type=click.IntRange(AT_ONCE))
+@click.option("--requotes", default=REQUOTES, show_default=True, type=click.IntRange(REQUOTES))
 @kinds_argument
 def main(*, requotes: int, kinds: tuple[str, ...]) -> None:
     """Measure and print."""
