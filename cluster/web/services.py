@@ -26,13 +26,13 @@ from quorumbook.cluster.web.http.callers import Caller, Weight
 from quorumbook.cluster.web.http.headers import Proxies
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.http.rates import Rate, RateLimits
+from quorumbook.cluster.web.http.shared_answers import SharedAnswers
 from quorumbook.cluster.web.leaderboard import Leaderboard
 from quorumbook.cluster.web.login.logins import Logins
 from quorumbook.cluster.web.login.permissions import open_permissions
 from quorumbook.cluster.web.login.refusals import Refusals
 from quorumbook.cluster.web.login.server_key import ServerKey, read_server_key
 from quorumbook.cluster.web.retries import Retries, follow_orders
-from quorumbook.cluster.web.serving.shared_answers import SharedAnswers
 from quorumbook.cluster.web.settings import WebSettings, endpoint_of
 from quorumbook.cluster.web.venue.account_feed import AccountFeed
 from quorumbook.cluster.web.venue.chain import Chain
