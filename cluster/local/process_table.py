@@ -209,8 +209,11 @@ def _processes() -> Iterator[int]:
 
 def _descriptors(process: int) -> Iterator[Path]:
     """Yield the open files of a process; none if it has ended or belongs to another user."""
+    folder = _PROCESSES / str(process)
     with suppress(OSError):
-        yield from (_PROCESSES / str(process) / "fd").iterdir()
+        found = list((folder / "fd").iterdir())
+        # The main thread of a dying process can end first. Then only the others show its files.
+        yield from found or (folder / "task").glob("*/fd/*")
 
 
 def _rows(table: Path) -> list[list[str]]:

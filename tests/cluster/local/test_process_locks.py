@@ -21,6 +21,7 @@ from quorumbook.cluster.local.process_table import (
 )
 from quorumbook.cluster.local.side_processes import found, stop_side_processes
 from quorumbook.config import Endpoint
+from tests.support.terminal import settle
 
 pytestmark = pytest.mark.integration
 
@@ -31,12 +32,18 @@ fcntl.flock(file, fcntl.LOCK_EX)
 print("locked", flush=True)
 sys.stdin.read()
 """
+_HOLDER_WITHOUT_MAIN_THREAD = _HOLDER.replace(
+    "sys.stdin.read()",
+    "import ctypes, threading\n"
+    "threading.Thread(target=sys.stdin.read).start()\n"
+    "ctypes.CDLL(None).pthread_exit(0)",
+)
 
 
 @contextmanager
-def holder_of(file: Path) -> "Iterator[subprocess.Popen[str]]":
+def holder_of(file: Path, program: str = _HOLDER) -> "Iterator[subprocess.Popen[str]]":
     """Run a process that has `file` locked."""
-    words = [sys.executable, "-c", _HOLDER, str(file)]
+    words = [sys.executable, "-c", program, str(file)]
     with subprocess.Popen(
         words, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
     ) as process:
@@ -66,6 +73,15 @@ def test_node_counts_as_running_only_while_its_lock_is_held(tmp_path: Path) -> N
 
     assert (before, during, lock_holder(file)) == (None, os.getpid(), None)
     assert lock_holder(tmp_path / "none") is None
+
+
+def test_process_whose_main_thread_has_ended_is_still_seen(tmp_path: Path) -> None:
+    file = tmp_path / "process.lock"
+    with holder_of(file, _HOLDER_WITHOUT_MAIN_THREAD) as process:
+        file.write_text(f"{process.pid}\n")
+        settle(lambda: "zombie" in Path(f"/proc/{process.pid}/status").read_text())
+
+        assert signal_lock_holder(file, signal.SIGKILL) == process.pid
 
 
 @pytest.mark.parametrize("portable", [False, True])
