@@ -27,7 +27,7 @@ def data_gas(chain_id: int, calls: Sequence[tuple[str, bytes]]) -> Steps[int]:
     if chain_id not in ARBITRUM_CHAINS:
         return 0
     answers = yield [_question(to, data) for to, data in calls]
-    return sum(decode(["uint64"], bytes.fromhex(result_of(one)[2:]))[0] for one in answers)
+    return sum(int(decode(["uint64"], bytes.fromhex(result_of(one)[2:]))[0]) for one in answers)
 
 
 def _question(to: str, data: bytes) -> Call:
