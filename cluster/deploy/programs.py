@@ -307,10 +307,12 @@ AUDIT: Final = ProgramKind(
     port=2,
     unit_port="9102",
     job="quorumbook-vault-audit",
-    unit_options="--vault ${VAULT}",
+    unit_options="--vault ${VAULT} --state-file /var/lib/quorumbook-vault-audit/audit.state",
     unit="""
 # VAULT is the vault's address, QUORUMBOOK_RPC the URL of a chain node.
-EnvironmentFile=/etc/quorumbook/vault-audit.env""",
+EnvironmentFile=/etc/quorumbook/vault-audit.env
+StateDirectory=quorumbook-vault-audit
+StateDirectoryMode=0700""",
 )
 AGENT: Final = ProgramKind(
     name="agent",

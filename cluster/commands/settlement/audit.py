@@ -1,5 +1,6 @@
 """`quorumbook settlement audit`: anybody checks a vault's batches, from the chain alone."""
 
+from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 import click
@@ -13,7 +14,7 @@ from quorumbook.cluster.output.progress import Progress
 
 if TYPE_CHECKING:
     from quorumbook.cluster.chain.web3_chain import Web3Chain
-    from quorumbook.cluster.settlement.published.audit import Audit
+    from quorumbook.cluster.settlement.published.audit import Audit, SavedAudit
 
 _EVERY_S: Final = 5.0
 
@@ -21,6 +22,11 @@ _EVERY_S: Final = 5.0
 @click.command("audit", short_help="check every root and what the vault owes")
 @click.option("--follow", is_flag=True, help="Go on checking new batches, and log alarms.")
 @click.option("--recent", is_flag=True, help="Begin at the last whole state instead of batch 1.")
+@click.option(
+    "--state-file",
+    type=click.Path(dir_okay=False, path_type=Path),
+    help="With --follow, save what is checked in this file, and go on from there next time.",
+)
 @metrics_option
 @block_option
 @place_options
@@ -29,6 +35,7 @@ def audit(
     *,
     follow: bool,
     recent: bool,
+    state_file: Path | None = None,
     metrics: tuple[str, int] | None,
     block: int,
     access: Access,
@@ -48,6 +55,9 @@ def audit(
 
     if metrics and not follow:
         raise click.UsageError("--metrics works only with --follow")
+    if state_file and not follow:
+        raise click.UsageError("--state-file works only with --follow")
+    saved = [_saved_in(state_file) if state_file else None]  # The audit takes it and frees it.
     with access.open_reader() as vault:
         if not vault.contract.has_root:
             text = f"not needed: a vault of version {vault.version} checks every batch itself"
@@ -57,10 +67,12 @@ def audit(
             return
         if follow:
             log_to_output(as_json=as_json)
-            vault.read_history(
-                lambda chain: following.follow(Audit(chain, recent=recent), _EVERY_S, metrics),
-                block,
-            )
+
+            async def follow_with(chain: "Web3Chain") -> None:
+                made = Audit(chain, recent=recent, saved=saved.pop())
+                await following.follow(made, _EVERY_S, metrics, state_file)
+
+            vault.read_history(follow_with, block)
             return
 
         async def once(chain: "Web3Chain") -> Audit:
@@ -70,6 +82,21 @@ def audit(
             return made
 
         _result(vault.read_history(once, block), vault.version).show(as_json=as_json)
+
+
+def _saved_in(file: Path) -> "SavedAudit | None":
+    """Return what a state file has. Any other file is refused, because it would be replaced."""
+    from quorumbook.cluster.settlement.published.audit import SavedAudit
+    from quorumbook.cluster.settlement.settler.checked_files import read_checked
+
+    if not file.parent.is_dir():
+        raise click.UsageError(f"--state-file: there is no folder {file.parent}")
+    saved = read_checked(file, SavedAudit)
+    if saved is None and file.exists():
+        raise click.ClickException(
+            f"{file} is not a saved audit, or cannot be read: name another file, or delete it"
+        )
+    return saved
 
 
 def _result(done: "Audit", version: int) -> Result:

@@ -101,8 +101,7 @@ class Ledger:
     def set_balances(self, balances: dict[int, dict[int, int]]) -> None:
         """Set some balances, by asset and account. Raises RefusedError for cash below 0."""
         for asset, lanes in balances.items():
-            for account, value in lanes.items():
-                self.balances.change(asset, account, value - self.balances.get(asset, account))
+            self.balances.set(asset, lanes)
         self._undo.commit()
 
     def account_of(self, owner: bytes) -> int:

@@ -64,6 +64,24 @@ class VaultBalances:
         """Delete all balances of a market. This cannot be undone."""
         self._lanes.pop(asset, None)
 
+    def set(self, asset: int, values: dict[int, int]) -> None:
+        """Set balances of an asset by account, or raise RefusedError. This cannot be undone."""
+        least, most = min(values.values(), default=0), max(values.values(), default=0)
+        if least < LANE_MIN or most > LANE_MAX:
+            raise RefusedError("LaneOverflow")
+        if asset == CASH:
+            if least < 0:
+                raise RefusedError("CashBelowZero")
+            self.touched.update(dict.fromkeys(values, True))
+        lanes = self._lanes.setdefault(asset, {})
+        lanes.update(values)
+        for account in [account for account, value in values.items() if value == 0]:
+            del lanes[account]
+
+    def total(self, asset: int) -> int:
+        """Return the sum of all balances of an asset."""
+        return sum(self._lanes.get(asset, {}).values())
+
     def change(self, asset: int, account: int, delta: int) -> int:
         """Change one balance, and return by how much its shortfall below 0 grew."""
         lanes = self._lanes.setdefault(asset, {})

@@ -2,6 +2,8 @@
 
 from typing import TYPE_CHECKING, Final, NamedTuple
 
+import msgspec
+
 from quorumbook.cluster.chain.vault_chain import ChainError
 from quorumbook.cluster.settlement.ledger.history import BATCHES_AT_ONCE
 from quorumbook.cluster.settlement.ledger.vault_balances import CASH
@@ -24,7 +26,7 @@ from quorumbook.cluster.settlement.published.rebuilding import (
     check_root,
 )
 from quorumbook.cluster.settlement.state_tree.difference import DataError
-from quorumbook.cluster.settlement.state_tree.solvency import SolvencyError, check_solvency
+from quorumbook.cluster.settlement.state_tree.solvency import Solvency, SolvencyError
 from quorumbook.cluster.settlement.state_tree.state import State
 from quorumbook.cluster.settlement.state_tree.tree import StateTree
 
@@ -48,13 +50,30 @@ class Finding(NamedTuple):
     reason: str
 
 
+class SavedAudit(msgspec.Struct, frozen=True):
+    """What an audit without findings knows after a batch, so that another can go on from there."""
+
+    first: int
+    sequence: int
+    digest: bytes
+    withdrawn: int
+    credited: dict[int, int]
+    state: bytes
+
+
 class Audit:
     """Checks a vault's batches in order. Each `update` goes on from the last checked one."""
 
     def __init__(
-        self, chain: "Web3Chain", *, recent: bool = False, show: Show = show_nothing
+        self,
+        chain: "Web3Chain",
+        *,
+        recent: bool = False,
+        show: Show = show_nothing,
+        saved: SavedAudit | None = None,
     ) -> None:
-        """Begin at batch 1, or at the last whole state if `recent`."""
+        """Begin at batch 1, or at the last whole state if `recent`. Skip what `saved` covers."""
+        self._saved = saved
         self._chain: Final = chain
         self._show: Final = show
         self._recent: Final = recent
@@ -71,6 +90,7 @@ class Audit:
         self._last: PublishedBatch | None = None
         self._tree: StateTree | None = StateTree()  # None from bad data to the next whole state
         self._credits = Credits()
+        self._solvency = Solvency()
         self._withdrawn: int | None = 0 if sequence == 1 else None  # None: not known
         self._is_torn = False
 
@@ -90,6 +110,16 @@ class Audit:
         found = [finding for finding, _ in [*self._failed.values()]]
         return [*found, self._uncovered] if self._uncovered else found
 
+    def saved(self) -> SavedAudit | None:
+        """Return what is checked; None with a finding, which the next start must find again."""
+        last, state, withdrawn = self._last, self.state, self._withdrawn
+        if last is None or state is None or withdrawn is None or self.findings:
+            return None
+        if self._is_torn or self._credits.cursor != last.header.inbox_cursor:
+            return None  # An update has failed on its way.
+        credited = dict(self._credits.by_account)
+        return SavedAudit(self.first, last.sequence, last.digest, withdrawn, credited, state.dump())
+
     async def update(self) -> None:
         """Check all batches up to the newest block, and the vault's USDC. Raises ChainError."""
         try:
@@ -103,10 +133,7 @@ class Audit:
         if self.funds is not None and funds.block < self.funds.block:
             return  # This node is behind the one before. It shows no reorganisation yet.
         if self.first == 0:
-            # A frozen vault's totals no longer show whether a whole state has created money.
-            if self._recent and not funds.frozen:
-                self._begin(await self._whole_state(funds.sequence))
-            self.first = self._next
+            await self._start(funds)
         elif self._is_torn:
             await self._go_back(funds.sequence)
         is_new = self._last is None or self.funds is None or not funds.is_same(self.funds)
@@ -122,6 +149,38 @@ class Audit:
             reason = await self._lack_of_cover(funds)
             self._uncovered = Finding(NOT_COVERED, funds.sequence, reason) if reason else None
         self.funds = funds
+
+    async def _start(self, funds: "Funds") -> None:
+        # A frozen vault's totals no longer show whether a whole state has created money.
+        is_recent = self._recent and not funds.frozen
+        saved = self._saved
+        if saved is not None and saved.sequence <= funds.sequence:
+            batch, *later = await batches_between(self._chain, saved.sequence, funds.sequence)
+            has_later_start = any(one.payload.is_whole for one in later)
+            is_useful = not has_later_start if is_recent else saved.first == 1
+            if is_useful and batch.digest == saved.digest:
+                self._resume(saved, batch)
+        self._saved = None
+        if self.first == 0:
+            if is_recent:
+                self._begin(await self._whole_state(funds.sequence))
+            self.first = self._next
+
+    def _resume(self, saved: SavedAudit, batch: PublishedBatch) -> None:
+        """Go on after a saved batch, unless the saved state has another root."""
+        try:
+            tree = StateTree.of(State.load(saved.state))
+            check_root(tree, batch)
+        except DataError:
+            return
+        self._begin(batch.sequence + 1)
+        self.first, self._withdrawn = saved.first, saved.withdrawn
+        self._last, self._tree = batch, tree
+        self._credits.cursor, self._credits.hash = (
+            batch.header.inbox_cursor,
+            batch.header.inbox_hash,
+        )
+        self._credits.by_account.update(saved.credited)
 
     async def _whole_state(self, last: int) -> int:
         batches = await since_whole_state(self._chain, last, self._show)
@@ -145,7 +204,7 @@ class Audit:
         if self._last is not None:
             check_order(self._last, batch)
         if batch.header.inbox_cursor < self._credits.cursor:  # only after an undo
-            self._credits = Credits()
+            self._credits, self._solvency = Credits(), Solvency()
         await self._credits.advance(self._chain, batch.header.inbox_cursor, self._show)
         if self._credits.hash != batch.header.inbox_hash:
             raise ChangedError(f"batch {batch.sequence} has another inbox than was read. Try again")
@@ -161,13 +220,13 @@ class Audit:
 
     def _check_state(self, tree: StateTree, batch: PublishedBatch, chunks: list[bytes]) -> None:
         try:
-            apply_chunks(tree, batch, chunks)
+            difference = apply_chunks(tree, batch, chunks)
             check_root(tree, batch)
             self._tree = tree
             self._check_exits(tree.state, batch)
             if self._withdrawn is None:  # `_lack_of_cover` compares it with the vault.
                 self._withdrawn = -_held_less_credits(tree.state)
-            check_solvency(tree.state, self._credits.by_account, self._withdrawn)
+            self._solvency.check(tree.state, self._credits.by_account, self._withdrawn, difference)
             if batch.payload.accounts != len(tree.state.accounts):
                 # After a freeze, the vault pays the deposits of all others without a proof.
                 counts = f"{batch.payload.accounts} accounts, its data {len(tree.state.accounts)}"

@@ -3,6 +3,7 @@
 import asyncio
 import time
 from collections.abc import Iterator
+from pathlib import Path
 from typing import Final
 
 import structlog
@@ -13,18 +14,23 @@ from prometheus_client.registry import Collector
 from quorumbook.cluster.chain.vault_chain import ChainError
 from quorumbook.cluster.service.running import until_stopped
 from quorumbook.cluster.settlement.published.audit import KINDS, Audit, Finding
+from quorumbook.cluster.settlement.settler.checked_files import write_checked
 
 PREFIX: Final = "quorumbook_vault_audit"
 _OLD_S: Final = 120
 """A block of this age is not the newest of a chain in use. The guardian has ten minutes to act."""
+_SAVE_EVERY: Final = 32
+"""Batches between two saved states."""
 _log = structlog.get_logger()
 
 
 class Follower(Collector):
     """Updates an audit again and again. Prometheus and health checks read it from other threads."""
 
-    def __init__(self, audit: Audit) -> None:
-        """Follow with `audit`, which has not begun."""
+    def __init__(self, audit: Audit, state_file: Path | None = None) -> None:
+        """Follow with `audit`, which has not begun. Save what is checked for the next start."""
+        self._state_file: Final = state_file
+        self._next_save = 1  # the batch from which a state is due
         self._audit: Final = audit
         self._failure = ""
         self._logged: list[Finding] = []
@@ -51,6 +57,17 @@ class Follower(Collector):
         self._logged = findings
         if self._audit.checked != checked:
             _log.info("checked", batch=self._audit.checked)
+        if self._state_file is not None and not failure and self._audit.checked >= self._next_save:
+            self._save(self._state_file)
+
+    def _save(self, file: Path) -> None:
+        saved = self._audit.saved()
+        if saved is not None:
+            self._next_save = saved.sequence + _SAVE_EVERY
+            try:
+                write_checked(file, saved)
+            except OSError as error:  # Only the next start is slower.
+                _log.warning("state_not_saved", file=str(file), reason=str(error))
 
     def blindness(self) -> str:
         """Return why the audit does not know the vault's present state; "" if it does."""
@@ -89,9 +106,11 @@ class Follower(Collector):
         yield from self._process.collect()
 
 
-async def follow(audit: Audit, every_s: float, metrics: tuple[str, int] | None) -> None:
+async def follow(
+    audit: Audit, every_s: float, metrics: tuple[str, int] | None, state_file: Path | None = None
+) -> None:
     """Follow the chain until SIGTERM or SIGINT. Raises OSError if `metrics` cannot be served."""
-    follower = Follower(audit)
+    follower = Follower(audit, state_file)
 
     async def work() -> None:
         _log.info("audit_started")

@@ -11,7 +11,7 @@ from quorumbook.cluster.settlement.published.batches import (
 )
 from quorumbook.cluster.settlement.published.downloads import with_chunks
 from quorumbook.cluster.settlement.state_tree.chunks import is_whole_state
-from quorumbook.cluster.settlement.state_tree.difference import DataError
+from quorumbook.cluster.settlement.state_tree.difference import DataError, Difference
 from quorumbook.cluster.settlement.state_tree.tree import StateTree
 
 
@@ -45,19 +45,20 @@ async def rebuilt(
     return Rebuilt(tree, batches[-1])
 
 
-def apply_chunks(tree: StateTree, batch: PublishedBatch, chunks: list[bytes]) -> None:
-    """Apply a batch's data. Raises DataError; then the tree must not be used any more."""
+def apply_chunks(tree: StateTree, batch: PublishedBatch, chunks: list[bytes]) -> Difference:
+    """Apply a batch's data, and return it. After a DataError the tree must not be used."""
     if not chunks:
         raise DataError(f"batch {batch.sequence} names a chunk twice")
     if is_whole_state(chunks) != batch.payload.is_whole:
         raise DataError(f"batch {batch.sequence}: payload and chunks differ in their kind")
     try:
-        tree.apply(chunks)
+        difference = tree.apply(chunks)
     except DataError as error:
         is_named = str(error).startswith(f"batch {batch.sequence}")
         raise DataError(error if is_named else f"batch {batch.sequence}: {error}") from None
     if tree.state.sequence != batch.sequence:
         raise DataError(f"batch {batch.sequence} has the data of batch {tree.state.sequence}")
+    return difference
 
 
 def check_root(tree: StateTree, batch: PublishedBatch) -> None:

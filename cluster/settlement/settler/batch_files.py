@@ -8,24 +8,25 @@ from pathlib import Path
 from typing import Final
 
 import msgspec
-from blake3 import blake3
 
-from quorumbook.cluster.local.secret_files import make_folder, replace
+from quorumbook.cluster.local.secret_files import make_folder
+from quorumbook.cluster.settlement.settler.checked_files import read_checked, write_checked
 from quorumbook.cluster.settlement.state_tree.root_ledger import Inbox, SealedBatch
 
-_CHECKSUM_SIZE: Final = 32
 _SUFFIX: Final = ".batch"
 
 
 class SavedBatch(msgspec.Struct, frozen=True):
-    """A batch. A whole state comes with its inbox, so that a start need not read every entry."""
+    """A batch. A start can begin with a whole state or a saved `state`; both have their inbox."""
 
     batch: SealedBatch
     inbox: Inbox | None = None
+    state: bytes | None = None
+    """A dump of the state after the batch."""
 
 
 class BatchFiles:
-    """The folder with the batches since the last final whole state."""
+    """The folder with the batches since the last final one that a start can begin with."""
 
     def __init__(self, folder: Path) -> None:
         """Use a folder, which is created with the first file."""
@@ -33,20 +34,12 @@ class BatchFiles:
 
     def save(self, saved: SavedBatch) -> None:
         """Write a batch so that it survives a power loss. Raises OSError."""
-        content = msgspec.msgpack.encode(saved)
         make_folder(self.folder)
-        replace(self._file(saved.batch.header.sequence), blake3(content).digest() + content)
+        write_checked(self._file(saved.batch.header.sequence), saved)
 
     def load(self, sequence: int) -> SavedBatch | None:
         """Return a batch; None if its file is missing, damaged or unreadable."""
-        try:
-            whole = self._file(sequence).read_bytes()
-            checksum, content = whole[:_CHECKSUM_SIZE], whole[_CHECKSUM_SIZE:]
-            if blake3(content).digest() == checksum:
-                return msgspec.msgpack.decode(content, type=SavedBatch)
-        except (OSError, msgspec.DecodeError):
-            pass
-        return None
+        return read_checked(self._file(sequence), SavedBatch)
 
     def delete_before(self, sequence: int) -> None:
         """Delete older batches, and drafts of them that a killed settler has left."""

@@ -38,6 +38,8 @@ from quorumbook.cluster.settlement.state_tree.tree import Proof, StateTree
 
 _LOOK_BACK: Final = 50
 """Batches in one step of the search for the last whole state."""
+STATE_EVERY: Final = 32
+"""Batches between two saved states. Whole states are days apart in a large exchange."""
 _log = structlog.get_logger()
 
 
@@ -70,7 +72,9 @@ class RootVerifier:
         self._books: RootLedger | None = None
         self._first = 1  # the batch with which the ledger begins
         self._source: WholeBatch | None = None  # the node's record of the last verified batch
-        self._whole_states: list[int] = []  # those that may have files before them
+        self._starts: list[int] = []  # whole and saved states that may have files before them
+        self._wrong_dump = 0  # the batch whose file must be written again
+        self._final = 0  # the last batch that a start could begin with
         self.verified: Final[dict[int, VerifiedBatch]] = {}
         """Batches by sequence, from the last that is final."""
         self.sequence = 0
@@ -87,9 +91,10 @@ class RootVerifier:
         """Verify the batches that the node has sealed. Raises Alarm, ChainError, ClientError."""
         if await self._is_restored():
             self._forget()
+        self._final = min(state.oldest, state.final)
         books = self._books or await self._begin(state)
         first = max(self._first, books.ledger.sequence + 1)
-        # The first one is a whole state that is final, or batch 1.
+        # The first one is a whole or saved state that is final, or batch 1.
         last = max(state.oldest - 1, min(self._first, state.final))
         async for settled in settled_batches(self._chain, first, last):
             await self._take(books, await self._with_chunks(settled))
@@ -98,7 +103,7 @@ class RootVerifier:
         # The last final one stays, so that the vault's last batch can always be compared.
         for sequence in [known for known in self.verified if known < state.final]:
             del self.verified[sequence]
-        self._delete_files(state.final)
+        self._delete_files(self._final)
 
     def compare(self, progress: Progress) -> None:
         """Raise OtherBatchAlarm if the vault's last batch differs from this node's."""
@@ -120,26 +125,39 @@ class RootVerifier:
         record = batch.record._replace(signatures=source.record.signatures)
         return (record, batch.payload) != (source.record, source.payload)
 
-    async def _begin(self, state: VaultRecord) -> RootLedger:
-        """Start a ledger that continues with the last final whole state, or with batch 1."""
+    async def _begin(self, state: VaultRecord, *, uses_dumps: bool = True) -> RootLedger:
+        """Start a ledger with the last final state that is whole or saved, or with batch 1."""
         terms = await self._chain.terms()
         check_vault(state, terms)
-        whole = await self._last_whole_state(min(state.oldest, state.final))
-        self._first = whole.header.sequence if whole else 1
-        saved = self._load(self._first) if whole else None
-        is_same = whole is not None and saved is not None and saved.batch.digest == whole.digest
-        self._books = RootLedger(terms, saved.inbox if saved and is_same else None)
+        self._first, saved = await self._last_start(self._final, uses_dumps=uses_dumps)
+        self._books = books = RootLedger(terms, saved.inbox if saved else None)
         if self._files is not None:  # Commands have no files, and print only their result.
             _log.info("state_rebuild_started", first_batch=self._first, last_batch=state.sequence)
-        return self._books
+        if uses_dumps and saved is not None and saved.state is not None:
+            try:
+                await self._advance(partial(_take, books, saved.batch, saved.state), books)
+            except OtherBatchAlarm as alarm:
+                _log.warning("saved_state_wrong", batch=self._first, reason=str(alarm.__cause__))
+                self._wrong_dump = self._first
+                return await self._begin(state, uses_dumps=False)
+        return books
 
-    async def _last_whole_state(self, last: int) -> Batch | None:
+    async def _last_start(self, last: int, *, uses_dumps: bool) -> tuple[int, SavedBatch | None]:
+        """Return the last batch that a ledger can begin with, and its file if that is right."""
         for end in range(last, 0, -_LOOK_BACK):
             batches = settled_batches(self._chain, max(1, end - _LOOK_BACK + 1), end)
-            found = [one async for one in batches if root_payload.read(one.payload).is_whole]
-            if found:
-                return found[-1]
-        return None
+            for batch in reversed([one async for one in batches]):
+                sequence, is_whole = (
+                    batch.header.sequence,
+                    root_payload.read(batch.payload).is_whole,
+                )
+                may_start = is_whole or (uses_dumps and sequence % STATE_EVERY == 0)
+                saved = self._load(sequence) if may_start else None
+                if saved is not None and saved.batch.digest != batch.digest:
+                    saved = None
+                if is_whole or (saved is not None and saved.state is not None):
+                    return sequence, saved
+        return 1, None
 
     async def _verify_next(self, books: RootLedger) -> bool:
         """Verify one batch; return whether the node still had it."""
@@ -213,13 +231,12 @@ class RootVerifier:
     async def _advance(self, step: Callable[[], SealedBatch], books: RootLedger) -> None:
         """Run a step that moves the ledger to the next batch, and save that batch."""
 
-        def work() -> tuple[SealedBatch, tuple[Proof, ...]]:
+        def work() -> tuple[SealedBatch, bool, tuple[Proof, ...]]:
             batch = step()
-            self._save(batch, books)
-            return batch, _samples(books.tree, batch.digest)
+            return batch, self._save(batch, books), _samples(books.tree, batch.digest)
 
         try:
-            batch, proofs = await self._compute(work)
+            batch, is_start, proofs = await self._compute(work)
         except Alarm:
             self._books = None
             raise
@@ -228,26 +245,33 @@ class RootVerifier:
             header, batch.last_batch, batch.payload, batch.chunks, proofs
         )
         self.sequence, self.owed = header.sequence, books.ledger.totals.cash
-        if root_payload.read(batch.payload).is_whole:
-            self._whole_states.append(header.sequence)
+        if is_start:
+            self._starts.append(header.sequence)
 
     def _load(self, sequence: int) -> SavedBatch | None:
         return self._files.load(sequence) if self._files else None
 
-    def _save(self, batch: SealedBatch, books: RootLedger) -> None:
-        saved = self._load(batch.header.sequence)
-        if self._files is None or (saved is not None and saved.batch == batch):
-            return
-        is_whole = root_payload.read(batch.payload).is_whole
-        try:
-            self._files.save(SavedBatch(batch, books.inbox() if is_whole else None))
-        except OSError as error:
-            raise BatchNotSavedAlarm(batch.header.sequence, self._files.folder, error) from error
+    def _save(self, batch: SealedBatch, books: RootLedger) -> bool:
+        """Save a batch; return whether a later start can begin with its file."""
+        if self._files is None:
+            return False
+        sequence, is_whole = batch.header.sequence, root_payload.read(batch.payload).is_whole
+        saved = self._load(sequence)
+        if saved is None or saved.batch != batch or sequence == self._wrong_dump:
+            # While a settler catches up, only the last of the final states is worth its time.
+            is_due = sequence % STATE_EVERY == 0 and sequence + STATE_EVERY > self._final
+            inbox = books.inbox() if is_whole or is_due else None
+            saved = SavedBatch(batch, inbox, books.tree.state.dump() if is_due else None)
+            try:
+                self._files.save(saved)
+            except OSError as error:
+                raise BatchNotSavedAlarm(sequence, self._files.folder, error) from error
+        return is_whole or saved.state is not None
 
     def _delete_files(self, final: int) -> None:
-        """Delete the files before the last final whole state."""
-        last = max((one for one in self._whole_states if one <= final), default=0)
-        self._whole_states = [one for one in self._whole_states if one > final]
+        """Delete the files before the last final batch that a start can begin with."""
+        last = max((one for one in self._starts if one <= final), default=0)
+        self._starts = [one for one in self._starts if one > final]
         if last and self._files is not None:
             try:
                 self._files.delete_before(last)
@@ -264,9 +288,12 @@ def _seal(books: RootLedger, header: Header, payloads: list[bytes]) -> SealedBat
         raise BadDataAlarm(header.sequence, str(error)) from error
 
 
-def _take(books: RootLedger, batch: SealedBatch) -> SealedBatch:
+def _take(books: RootLedger, batch: SealedBatch, dumped: bytes | None = None) -> SealedBatch:
     try:
-        books.take(batch)
+        if dumped is None:
+            books.take(batch)
+        else:
+            books.resume(batch, dumped)
     except (DataError, RefusedError) as error:
         raise OtherBatchAlarm(batch.header.sequence, None, batch.digest) from error
     return batch

@@ -57,7 +57,7 @@ class RootLedger:
     """The ledger and the tree after some batches. After an error, neither may be used again."""
 
     def __init__(self, terms: VaultSettings, inbox: Inbox | None = None) -> None:
-        """Start with a new vault. With an `inbox`, the first batch must be a whole state."""
+        """Start with a new vault. With an `inbox`, `resume` or take a whole state first."""
         self.ledger: Final = Ledger.of(terms)
         self.tree = StateTree()
         self._netting: Final = Netting(self.ledger, inbox.credited if inbox else None)
@@ -145,7 +145,22 @@ class RootLedger:
         difference = self.tree.apply(batch.chunks)
         if (difference.sequence, difference.is_whole) != (header.sequence, payload.is_whole):
             raise DataError("its chunks are those of another batch")
-        if self.tree.root() != header.liabilities_root:
+        self._accept(batch, difference)
+
+    def resume(self, batch: SealedBatch, dumped: bytes) -> None:
+        """Begin after a batch, with a dump of the state after it. Raises DataError, RefusedError.
+
+        The inbox must be exactly at the header's cursor.
+        """
+        assert batch.header.inbox_cursor == self.ledger.inbox_count
+        self.tree = StateTree.of(State.load(dumped))
+        if self.tree.state.sequence != batch.header.sequence:
+            raise DataError("the saved state is that of another batch")
+        self._accept(batch, self.tree.state.whole())
+
+    def _accept(self, batch: SealedBatch, difference: Difference) -> None:
+        """Check the tree against a batch that was sealed elsewhere, and update the ledger."""
+        if self.tree.root() != batch.header.liabilities_root:
             raise DataError("its chunks give another root")
         if len(self.tree.state.accounts) != len(self.ledger.owners):
             raise DataError("it has other accounts than the inbox")
@@ -158,7 +173,9 @@ class RootLedger:
         for number in list(ledger.pools.pools) if difference.is_whole else difference.removed_pools:
             ledger.pools.forget(number)
         lanes = {
-            market: {account: state.amount(account, market) for account in changes}
+            market: changes
+            if difference.is_whole
+            else {account: state.amount(account, market) for account in changes}
             for market, changes in difference.amounts.items()
             if market in state.pool_of
         }
@@ -167,10 +184,12 @@ class RootLedger:
             account: state.amount(account, CASH) + self.credited[account]
             for account in (*difference.amounts.get(CASH, ()), *new)
         }
+        # Only what changes is added up: a sum of all accounts would take longer than the rest.
+        before = sum(ledger.balances.get(CASH, account) for account in lanes[CASH])
+        cash = ledger.totals.cash - before + sum(lanes[CASH].values())
         ledger.set_balances(lanes)
         for number in state.changed_pools(difference) - difference.removed_pools:
             self._copy_pool(number)
-        cash = sum(holdings[CASH] for holdings in state.accounts.values()) + self.credited.total()
         ledger.totals = Totals(cash, sum(pool.locked for pool in state.pools.values()))
 
     def _copy_pool(self, number: int) -> None:
@@ -179,7 +198,7 @@ class RootLedger:
         prices = [state.prices[market] for market in markets if market in state.prices]
         # Each open market has as many more longs than shorts as the pool has sets.
         first_open = [market for market in markets if market not in state.prices][:1]
-        sets = sum(lots for market in first_open for _, lots in self.ledger.balances.items(market))
+        sets = sum(map(self.ledger.balances.total, first_open))
         pools.pools[number] = Pool(resolve_by, markets, locked, sets, len(prices), sum(prices))
         for market in markets:
             pools.markets[market] = Market(number, state.prices.get(market))

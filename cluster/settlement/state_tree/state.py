@@ -1,7 +1,10 @@
 """All that the tree covers: accounts' cash and positions, and pools."""
 
 from collections import Counter
-from typing import Final, NamedTuple
+from itertools import chain
+from typing import Final, NamedTuple, Self
+
+import msgspec
 
 from quorumbook.cluster.settlement.ledger.pools import HELD_MAX, PRICE_SCALE
 from quorumbook.cluster.settlement.ledger.vault_balances import CASH, LANE_MAX, LANE_MIN
@@ -16,6 +19,9 @@ class PoolState(NamedTuple):
     markets: tuple[int, ...]
     resolve_by: int = 0  # seconds
     locked: int = 0  # micro-USDC
+
+
+_Dumped = tuple[int, dict[int, dict[int, int]], dict[int, PoolState], dict[int, int]]
 
 
 class State:
@@ -35,6 +41,25 @@ class State:
         """Of the markets that are settled."""
         self.holders: Counter[int] = Counter()
         """How many accounts have a position, by market."""
+
+    def dump(self) -> bytes:
+        """Return bytes for a local file, which are much faster to write and read than chunks."""
+        return msgspec.msgpack.encode((self.sequence, self.accounts, self.pools, self.prices))
+
+    @classmethod
+    def load(cls, dumped: bytes) -> Self:
+        """Return what `dump` has written, or raise DataError. Only its root proves it right."""
+        state = cls()
+        try:
+            fields = msgspec.msgpack.decode(dumped, type=_Dumped)
+        except msgspec.DecodeError as error:
+            raise DataError(f"the saved state cannot be read: {error}") from None
+        state.sequence, state.accounts, state.pools, state.prices = fields
+        for number, pool in state.pools.items():
+            state.pool_of.update(dict.fromkeys(pool.markets, number))
+        state.holders.update(chain.from_iterable(state.accounts.values()))
+        del state.holders[CASH]
+        return state
 
     def whole(self) -> Difference:
         """Return this state as a difference from the empty state."""

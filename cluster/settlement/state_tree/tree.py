@@ -1,7 +1,7 @@
 """The state with its Merkle tree, built from published chunks and nothing else."""
 
 from collections.abc import Sequence
-from typing import Final, NamedTuple
+from typing import Final, NamedTuple, Self
 
 from quorumbook.cluster.settlement.state_tree.chunks import is_whole_state
 from quorumbook.cluster.settlement.state_tree.difference import NUMBER_MAX, DataError, Difference
@@ -38,6 +38,15 @@ class StateTree:
 
     def __init__(self) -> None:
         self._start(State())
+
+    @classmethod
+    def of(cls, state: State) -> Self:
+        """Return the tree of a saved state. Compare `root` with its batch's before you use it."""
+        tree = cls()
+        tree._start(state)
+        tree._stale_accounts.update(state.accounts)
+        tree._stale_pools.update(state.pools)
+        return tree
 
     def _start(self, state: State) -> None:
         self.state = state

@@ -6,11 +6,13 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from msgspec.structs import astuple
+from msgspec.structs import astuple, replace
 from structlog.testing import capture_logs
 
 from quorumbook.cluster.chain.wallet import pass_time
 from quorumbook.cluster.settlement.procedures import rotation
+from quorumbook.cluster.settlement.settler import root_verifier
+from quorumbook.cluster.settlement.settler.batch_files import BatchFiles
 from quorumbook.cluster.settlement.signers.key_signers import KeySigner, make_key
 from quorumbook.cluster.settlement.signers.signers import Signer
 from quorumbook.cluster.settlement.state_tree import chunks, root_ledger, root_payload
@@ -110,6 +112,37 @@ def test_settler_with_an_empty_folder_continues_from_the_last_whole_state(
 
 
 @pytest.mark.slow
+def test_settler_starts_with_its_saved_state_unless_that_is_wrong(
+    world: RootSettlers, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(root_verifier, "STATE_EVERY", 2)
+
+    async def main() -> None:
+        async with world.running(0, 1):
+            for market in (1, 2, 3):
+                await world.settle(market)
+            world.finalize()
+            for folder in (world.files(0), world.files(1)):
+                await until(lambda one=folder: not (one / "0000000001.batch").exists())  # type: ignore[misc]
+            await world.kill(0, 1)
+            files = BatchFiles(world.files(1))
+            saved = files.load(2)
+            assert saved is not None
+            files.save(replace(saved, state=b"wrong"))
+            log.clear()
+            world.start(0, 1)
+            await world.settle(2)
+            await world.check()
+            assert files.load(2) != replace(saved, state=b"wrong")
+
+    with capture_logs() as log:
+        asyncio.run(main())
+    starts = [one["first_batch"] for one in log if one["event"] == "state_rebuild_started"]
+    assert sorted(starts) == [1, 2, 2]
+    assert [one["batch"] for one in log if one["event"] == "saved_state_wrong"] == [2]
+
+
+@pytest.mark.slow
 def test_another_settler_publishes_the_chunks_that_the_chain_has_lost(
     world: RootSettlers, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -181,7 +214,8 @@ def test_vault_of_version_3_settles_under_older_rules(url: str, tmp_path: Path, 
             await world.settle(1, 2)
             await world.check()
             known = 3 if rules >= 2 else 0  # Rules 1 do not record the vault's version.
-            assert (world.vault.sequence, world.vault.version) == (2, known)
+            batches = 1 if rules >= 3 else 2  # Rules 3 keep both pieces in one batch.
+            assert (world.vault.sequence, world.vault.version) == (batches, known)
 
     asyncio.run(main())
 

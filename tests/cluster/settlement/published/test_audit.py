@@ -12,12 +12,14 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from msgspec.structs import replace
 from structlog.testing import capture_logs
 
 from quorumbook.cluster.chain.payload import Payload
 from quorumbook.cluster.chain.web3_chain import Web3Chain
-from quorumbook.cluster.settlement.published.audit import Audit
+from quorumbook.cluster.settlement.published.audit import Audit, SavedAudit
 from quorumbook.cluster.settlement.published.following import Follower
+from quorumbook.cluster.settlement.settler.checked_files import read_checked
 from quorumbook.cluster.settlement.state_tree import root_ledger
 from tests.cluster.settlement.published.vaults import ALICE, BOB, A, B, Exchange, T, trade
 from tests.cluster.settlement.test_exits import USDC
@@ -142,6 +144,44 @@ def test_follower_is_unhealthy_during_an_alarm_and_while_its_node_fails(vault: E
     assert [one["event"] for one in log if one["event"] != "checked"] == [
         *("chain_unanswered", "chain_answers", "alarm", "alarm_ended")
     ]
+
+
+def test_audit_goes_on_from_its_saved_state_if_the_chain_confirms_it(
+    vault: Exchange, tmp_path: Path
+) -> None:
+    file = tmp_path / "state"
+
+    async def checked_with(chain: Web3Chain, saved: SavedAudit) -> int:
+        """Return how many batches a new audit checks, which must find the created money."""
+        steps: list[str] = []
+        audit = Audit(chain, show=steps.append, saved=saved)
+        await Follower(audit, file).step()
+        assert {one[:2] for one in audit.findings} == {("not_conserved", 4), ("not_covered", 4)}
+        return sum("checking batch" in step for step in steps)
+
+    async def work(chain: Web3Chain) -> None:
+        await Follower(Audit(chain), tmp_path / "no folder" / "state").step()
+        await Follower(Audit(chain), file).step()
+        saved = read_checked(file, SavedAudit)
+        assert saved is not None
+        await asyncio.to_thread(vault.steal, {T: 1})
+        assert await checked_with(chain, saved) == 1
+        wrong = {"digest": bytes(32), "state": b"wrong", "first": 2, "sequence": 5}
+        for field, value in wrong.items():
+            assert await checked_with(chain, replace(saved, **{field: value})) == 4
+        assert read_checked(file, SavedAudit) == saved  # Nothing after a finding is saved.
+
+    with capture_logs() as log:
+        vault.run(work)
+    assert [one["event"] for one in log].count("state_not_saved") == 1
+
+
+def test_other_file_is_refused_as_the_state_file(vault: Exchange, tmp_path: Path) -> None:
+    key = tmp_path / "wallet.key"
+    key.write_text("secret")
+    refusal = vault.owner(ALICE).look("audit", "--follow", "--state-file", str(key), code=1)
+    assert "is not a saved audit" in refusal
+    assert key.read_text() == "secret"
 
 
 def test_follower_is_unhealthy_if_its_node_shows_only_old_blocks(vault: Exchange) -> None:

@@ -17,12 +17,14 @@ from quorumbook.cluster.chain.vault_chain import (
 )
 from quorumbook.cluster.settlement.state_tree import root_payload
 from quorumbook.cluster.settlement.state_tree.difference import DataError, Difference
+from quorumbook.cluster.settlement.state_tree.encoding import decode
 from quorumbook.cluster.settlement.state_tree.root_ledger import (
     RootLedger,
     SealedBatch,
     is_whole_state_due,
 )
 from quorumbook.cluster.settlement.state_tree.root_payload import Payment, RootPayload, Undo
+from quorumbook.cluster.settlement.state_tree.solvency import Solvency, check_solvency
 from quorumbook.cluster.settlement.state_tree.state import State
 from quorumbook.node.domain.limits import Limit
 from tests.cluster.settlement.state_tree.test_against_ledger import Exchange
@@ -56,7 +58,8 @@ class Settled(Exchange):
 
     def __init__(self, seed: int) -> None:
         self.first, self.second = RootLedger(TERMS), RootLedger(TERMS)
-        self.whole_states = 0
+        self.whole_states = self.withdrawn = 0
+        self.solvency = Solvency()
         super().__init__(seed)
         self.execute(c.Configure(Limit.BATCH_GAS, 20_000))
 
@@ -73,10 +76,17 @@ class Settled(Exchange):
                 enter(books, entry.account, entry.value, entry.kind)
         pieces = [read(one) for one in (*self.pieces(sequence), record.payload.payload)]
         batch = seal(self.first, *pieces)
+        self.withdrawn += sum(amount for _, amount in pieces[-1].withdrawals)
+        after = (self.first.tree.state, self.first.credited, self.withdrawn)
+        assert self.solvency.check(*after, decode(batch.chunks)) == check_solvency(*after)
         if root_payload.read(batch.payload).is_whole:
             self.whole_states += 1
             self.second = RootLedger(TERMS, self.first.inbox())
             self.second.take(batch)
+        elif sequence % 5 == 0:
+            self.second = RootLedger(TERMS, self.first.inbox())
+            self.second.resume(batch, self.first.tree.state.dump())
+            assert +self.second.tree.state.holders == +self.first.tree.state.holders
         elif sequence % 3:
             self.second.take(batch)
         else:
@@ -100,6 +110,17 @@ def test_ledger_that_takes_batches_seals_the_same_as_one_that_sealed_all(seed: i
     exchange.flush()
     assert exchange.whole_states > 0
     assert not {1, 2, 3, 4} & exchange.second.ledger.pools.markets.keys()
+
+
+def test_dump_of_another_state_is_refused() -> None:
+    books, other = funded(), funded()
+    batch = seal(books, Payload(cash=((2, 1), (3, -1))))
+    seal(other, Payload())
+    dumps = {"another root": other.tree.state.dump(), "cannot be read": b"nonsense"}
+    seal(books, Payload())
+    for problem, dumped in (dumps | {"another batch": books.tree.state.dump()}).items():
+        with pytest.raises(DataError, match=problem):
+            RootLedger(TERMS, books.inbox()).resume(batch, dumped)
 
 
 def test_only_a_withdrawal_that_leaves_no_cash_ends_an_exit() -> None:

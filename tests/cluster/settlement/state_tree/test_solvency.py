@@ -3,9 +3,22 @@
 from typing import Any
 
 import pytest
+from msgspec.structs import replace
 
-from quorumbook.cluster.settlement.state_tree.solvency import Owed, SolvencyError, check_solvency
-from tests.cluster.settlement.state_tree.examples import CREDITED, FIRST, WITHDRAWN, first_tree
+from quorumbook.cluster.settlement.state_tree.encoding import encode
+from quorumbook.cluster.settlement.state_tree.solvency import (
+    Owed,
+    Solvency,
+    SolvencyError,
+    check_solvency,
+)
+from tests.cluster.settlement.state_tree.examples import (
+    CREDITED,
+    FIRST,
+    WITHDRAWN,
+    first_tree,
+    second,
+)
 
 
 def test_solvent_state_owes_its_cash_and_collateral() -> None:
@@ -45,3 +58,26 @@ def test_solvency_check_refuses_a_state_whose_liabilities_differ_from_the_expect
 ) -> None:
     with pytest.raises(SolvencyError, match=problem):
         check_solvency(first_tree(**changes).state, CREDITED, WITHDRAWN)
+
+
+@pytest.mark.parametrize(
+    ("changes", "problem"),
+    [
+        ({"amounts": {0: {2: 1}}}, "owes 1999501 micro-USDC"),
+        ({"new_accounts": (1,)}, "owes 1999501 micro-USDC"),
+        ({"new_accounts": (-1, 1)}, "account 4 has -1"),
+        ({"amounts": {0: {1: -1, 2: 1}}}, "account 1 has -1"),
+        ({"amounts": {7: {2: 1}}}, "pool 7 do not balance"),
+        ({"amounts": {7: {2: -20, 3: 20}, 11: {3: -6}}}, "pool 10 do not balance"),
+        ({"collateral": {7: 1, 10: -1}}, "pool 7 owes 100000"),
+        ({"prices": {10: 10_000, 11: 1}}, "add up to 10001"),
+    ],
+)
+def test_check_of_a_difference_finds_what_it_breaks(changes: dict[str, Any], problem: str) -> None:
+    tree, solvency = first_tree(), Solvency()
+    solvency.check(tree.state, CREDITED, WITHDRAWN)
+    for difference in (second(**changes), second(sequence=3)):
+        before = len(tree.state.accounts)
+        applied = tree.apply(encode(replace(difference, accounts_before=before)))
+        with pytest.raises(SolvencyError, match=problem):
+            solvency.check(tree.state, CREDITED, WITHDRAWN, applied)
