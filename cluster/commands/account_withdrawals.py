@@ -7,8 +7,9 @@ import click
 
 from quorumbook.client import Client
 from quorumbook.client.record_types.owner_records import WithdrawalTermsRecord
+from quorumbook.cluster.commands.options.amounts import Amount
 from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.values import USDC, Amount, Owner, WholeNumber, owner_of
+from quorumbook.cluster.commands.options.values import USDC, Owner, WholeNumber, owner_of
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.commands.venue_access import read, trade
 from quorumbook.cluster.output.console import usdc
