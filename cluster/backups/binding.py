@@ -13,7 +13,7 @@ from blake3 import blake3
 
 from quorumbook.cluster.backups.files import StoreError, is_address
 from quorumbook.cluster.backups.restore_point import read_point
-from quorumbook.cluster.backups.store import Identity, Store
+from quorumbook.cluster.backups.store import Identity, Store, new_store_id
 from quorumbook.cluster.local.secret_files import make_folder, replace
 from quorumbook.node.audit.archive import key_fingerprint
 
@@ -33,6 +33,8 @@ class StoreBinding:
         self._records = node / _RECORDS
         self._id = ""
         self._created_id = ""
+        self._next_id = new_store_id()
+        """The same in each try to create the store: a write that has timed out may arrive later."""
         self._noted_key = ""
         if not self._records.exists():
             make_folder(self._records.parent)
@@ -57,8 +59,9 @@ class StoreBinding:
         identity = store.identity()
         self._require_known(identity)
         if identity is None:
-            identity = store.create(genesis)
-            self._created_id = identity.id
+            self._created_id = self._next_id
+            identity = store.create(genesis, self._next_id)
+        self._next_id = new_store_id()
         if identity.genesis != genesis:
             raise StoreError(f"{store.address} has the backups of another cluster")
         for point in map(read_point, (self._node, self._node.parent)):

@@ -123,13 +123,13 @@ class Store:
             raise StoreError(f"a newer version of Quorumbook wrote {self.address}: install that")
         return found
 
-    def create(self, genesis: bytes) -> Identity:
-        """Make this the store of a cluster."""
+    def create(self, genesis: bytes, store_id: str = "") -> Identity:
+        """Make this the store of a cluster, with a new id unless one is given."""
         self.files.create()
         for backup in self.backups()[-1:]:  # The store has lost its identity.
             if self.manifest(backup).genesis_hash != blake3(genesis).hexdigest():
                 raise StoreError(f"{self.address} has the backups of another cluster")
-        identity = Identity(_FORMAT, os.urandom(16).hex(), genesis)
+        identity = Identity(_FORMAT, store_id or new_store_id(), genesis)
         self.files.write(IDENTITY, msgspec.json.encode(identity))
         return identity
 
@@ -295,6 +295,11 @@ class Store:
         """Add one of them."""
         if fingerprint not in self.writers():
             self.files.write(f"{_WRITERS}/{fingerprint}", b"")
+
+
+def new_store_id() -> str:
+    """Return an id that no other store has."""
+    return os.urandom(16).hex()
 
 
 def open_store(address: str) -> Store:

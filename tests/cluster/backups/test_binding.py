@@ -134,6 +134,27 @@ def test_program_goes_on_when_another_has_created_the_store_at_the_same_time(
     assert [round_of(schedule), round_of(node.schedule(store))] == ["", ""]
 
 
+def test_program_goes_on_when_its_own_tries_to_create_the_store_arrive_late(
+    node: GrowingNode, store: Store, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def time_out(name: str, content: bytes) -> None:
+        late.append((name, content))
+        raise StoreError("the server does not answer in time")
+
+    schedule, late = node.schedule(store), list[tuple[str, bytes]]()
+    node.grow(10)
+    with monkeypatch.context() as patch:
+        patch.setattr(store.files, "write", time_out)
+        for _ in range(2):
+            with pytest.raises(StoreError, match="in time"):
+                schedule.log.copy()
+    for name, content in late:
+        store.files.write(name, content)
+        assert round_of(schedule) == ""
+
+    assert stored_entries(store) == ENTRIES[:10]
+
+
 @pytest.mark.parametrize("is_of_earlier_version", [False, True])
 @pytest.mark.parametrize(("first", "last"), [(11, 20), (31, 40), (31, 30)])
 def test_new_node_of_a_restored_cluster_is_refused_also_without_entries_to_compare(
