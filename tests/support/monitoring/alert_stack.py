@@ -24,7 +24,7 @@ from tests.support.monitoring.rule_file import FOLDER
 
 _PROGRAMS: Final = ("prometheus", "prometheus-alertmanager")
 _NODES: Final = "quorumbook"
-_WAIT: Final = re.compile(r"((?:lag|late|waiting)_seconds\)?) > (\d+)")
+_WAIT: Final = re.compile(r"((?:lag|late|unposted|waiting)_seconds\)?) > (\d+)")
 """A threshold in seconds for something that waits."""
 
 

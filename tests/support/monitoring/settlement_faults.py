@@ -36,12 +36,14 @@ def settlers_that_pay_too_little(cluster: Terminal) -> Iterator[None]:
     before = [file.read_text() for file in files]
     for file, text in zip(files, before, strict=True):
         file.write_text(f"{text}fee_max = 1\n")
-    restart(cluster, SETTLERS)
-    with trading(cluster, pause_seconds=0.5):
-        yield
-    for file, text in zip(files, before, strict=True):
-        file.write_text(text)
-    restart(cluster, SETTLERS)
+    try:
+        restart(cluster, SETTLERS)
+        with trading(cluster, pause_seconds=0.5):
+            yield
+    finally:  # The later tests need batches.
+        for file, text in zip(files, before, strict=True):
+            file.write_text(text)
+        restart(cluster, SETTLERS)
 
 
 @contextmanager
