@@ -24,9 +24,10 @@ from quorumbook.chaos.real import wrong_clock
 from quorumbook.chaos.real.clients import misbehaving_client
 from quorumbook.chaos.real.volume import Volume
 from quorumbook.client import Client, SyncClient
+from quorumbook.cluster.local.addresses import addresses_in_use
 from quorumbook.cluster.local.certificates import AUTHORITY_FOLDER, Signer, make_peer
 from quorumbook.cluster.local.deployment import LOCAL_HOST
-from quorumbook.cluster.local.processes import await_leader, start_node
+from quorumbook.cluster.local.processes import await_leader, signal_node, start_node
 from quorumbook.cluster.local.programs import Program
 from quorumbook.cluster.local.status import fetch_status
 from quorumbook.cluster.members.changing import MemberChanges
@@ -51,6 +52,8 @@ _LEFT_BYTES: Final = 1_900_000_000
 _LATE: Final = "fdatasync,io_submit:delay_exit=300000"
 """Every sync of a journal takes 0.3 s longer."""
 _STOPPED_SECONDS: Final = 0.003
+_SCRAPED_SECONDS: Final = 1.5
+"""A process that serves for so long is seen by Prometheus."""
 _WRONG_DEPOSITS: Final = Mutant(
     "deposit-too-high",
     "a deposit credits too much",
@@ -91,14 +94,15 @@ class Watched(NamedTuple):
 @contextmanager
 def restarts(watched: Watched) -> Iterator[None]:
     """A supervisor starts a node each time it ends, until somebody stops that."""
-    command = [sys.executable, "-m", "quorumbook.cluster", "node"]
-    place = ["1", "--data", str(watched.cluster.data)]
+    deployment = watched.cluster.deployment
 
     def end_and_start() -> None:
-        for word in ("kill", "start"):
-            subprocess.run([*command, word, *place], check=True, capture_output=True)
+        # Not by commands: on a busy machine, three rounds of them outlast the alert's window.
+        signal_node(deployment, 1, signal.SIGKILL)
+        settle(lambda: deployment.running(1) is None and not addresses_in_use(deployment, 1))
+        start_node(deployment, 1)
 
-    with repeating(end_and_start):
+    with repeating(end_and_start, _SCRAPED_SECONDS):
         yield
 
 
