@@ -89,7 +89,7 @@ def test_same_seed_gives_the_same_trace() -> None:
 
 
 def test_run_without_faults_has_no_failover() -> None:
-    result = run_case(Case(3, kinds=()))
+    result = run_case(Case(4, kinds=()))  # This seed draws no rolling upgrade.
 
     assert result.held
     assert result.faults == {}
