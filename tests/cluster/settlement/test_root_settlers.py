@@ -51,7 +51,7 @@ def test_fills_payouts_withdrawals_and_exits_settle(world: RootSettlers) -> None
 
     async def main() -> None:
         async with world.running(0, 1):
-            world.driver.execute(WithdrawRequest(3, 1_000))
+            world.driver.execute(WithdrawRequest(3, 1_000_000))
             await world.settle(1, 1, 2)
             assert world.vault.piece_bytes == 0
             world.resolve(1, 10_000)
@@ -61,7 +61,7 @@ def test_fills_payouts_withdrawals_and_exits_settle(world: RootSettlers) -> None
             await world.check()
 
     asyncio.run(main())
-    assert vault.withdrawals(1).call()[:2] == [3, 1_000]
+    assert vault.withdrawals(1).call()[:2] == [3, 1_000_000]
     assert vault.withdrawals(2).call()[:2] == [2, 10**7 - 15 * 6_000 + 10 * 10_000]
     assert not vault.isLeaving(2).call()
 
