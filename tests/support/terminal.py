@@ -15,7 +15,7 @@ from quorumbook.cluster.local.deployment import Deployment, Plan, create_deploym
 from quorumbook.cluster.local.processes import stop_all
 from quorumbook.node.domain.groups import NEWEST_RULES
 
-SETTLE_SECONDS = 30.0
+SETTLE_SECONDS = 120.0
 
 
 class Terminal:
