@@ -18,8 +18,8 @@ from tests.support.file_times import read_times
 from tests.support.paths import ROOT
 
 DAY: Final = 86_400
-UNRECORDED_SECONDS: Final = 60
-"""The time assumed for a file that `tests/times.json` lacks."""
+UNRECORDED_SECONDS: Final = {"slow": 60, "soak": 900}
+"""The time assumed for a file's tests of one suite, if `tests/times.json` lacks it."""
 _LONG: Final = re.compile(r"mark\.(slow|soak)\b")
 _IMPORT: Final = re.compile(
     r"^\s*(?:from|import) (?:quorumbook\.|(?=tests\.))([\w.]+)", re.MULTILINE
@@ -49,11 +49,11 @@ def long_files(root: Path = ROOT) -> list[LongFile]:
     found = []
     for file in sorted(root.glob("tests/**/test_*.py")):
         text = file.read_text("utf-8")
-        if _LONG.search(text):
+        if suites := set(_LONG.findall(text)):
             path = file.relative_to(root).as_posix()
-            seconds = sum(times.get(suite, {}).get(path, 0) for suite in ("slow", "soak"))
+            seconds = sum(times[suite].get(path, UNRECORDED_SECONDS[suite]) for suite in suites)
             folders = {str(PurePosixPath(path).parent), *_imported_folders(text, root)}
-            found.append(LongFile(path, seconds or UNRECORDED_SECONDS, frozenset(folders)))
+            found.append(LongFile(path, seconds, frozenset(folders)))
     return found
 
 

@@ -12,7 +12,7 @@ from quorumbook.chaos.report.run_report import from_json
 from quorumbook.chaos.simulation.seed_run import Case
 from tests.support.paths import ROOT
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 SOURCES = ROOT
 BARE = {"PATH": "/usr/bin:/bin"}

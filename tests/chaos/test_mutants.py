@@ -25,7 +25,7 @@ from quorumbook.chaos.simulation.invariants.registry import INVARIANTS
 from quorumbook.chaos.simulation.scripts.registry import SCRIPTS
 from tests.support.chaos.processes import await_true
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 
 def test_every_component_has_planted_bugs() -> None:
@@ -80,7 +80,6 @@ def test_mutant_patches_are_deterministic(mutant: Mutant) -> None:
     assert len(_CHANCE.findall(mutant.new)) <= len(_CHANCE.findall(mutant.old))
 
 
-@pytest.mark.slow
 def test_planted_bug_is_caught_the_same_way_with_any_hash_seed(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
@@ -107,7 +106,6 @@ def test_mutant_copy_has_only_sources_and_is_removed_afterwards() -> None:
     assert not root.exists()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "name",
     [
@@ -127,7 +125,6 @@ def test_simulation_catches_planted_bugs_within_a_few_seeds(name: str) -> None:
     assert "--seeds" in verdict.reproduce
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("mutant", MEMBERS, ids=[mutant.name for mutant in MEMBERS])
 def test_simulation_catches_planted_bugs_of_member_changes(mutant: Mutant) -> None:
     verdict = Trials(range(20), 120).run(mutant)
@@ -135,7 +132,6 @@ def test_simulation_catches_planted_bugs_of_member_changes(mutant: Mutant) -> No
     assert verdict.caught, verdict
 
 
-@pytest.mark.slow
 def test_same_seeds_pass_without_a_planted_bug() -> None:
     verdict = Trials(range(1), 120).run(None)
 
@@ -143,7 +139,6 @@ def test_same_seeds_pass_without_a_planted_bug() -> None:
     assert verdict.seeds == 1
 
 
-@pytest.mark.slow
 def test_timed_out_trial_reports_how_many_seeds_ran() -> None:
     verdict = Trials(range(1_000), 1).run(None)
 
@@ -152,7 +147,6 @@ def test_timed_out_trial_reports_how_many_seeds_ran() -> None:
     assert verdict.what == "of 1000: 1 s were over"
 
 
-@pytest.mark.slow
 def test_printed_command_reproduces_a_caught_bug(tmp_path: Path) -> None:
     folder, json_file, html_file = tmp_path / "a copy", tmp_path / "r.json", tmp_path / "r.html"
     words = ["--only", "read-without-quorum", "--seeds", "0:10", "--processes", "1"]

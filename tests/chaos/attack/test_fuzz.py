@@ -21,7 +21,7 @@ from quorumbook.chaos.report.run_report import from_json
 from quorumbook.node._pure import build_form
 from quorumbook.node.protocol.stream import NodeStream
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 TARGETS = all_targets()
 CORPUS = (b"first message", b"second", bytes(range(64)))
@@ -142,7 +142,6 @@ def planted(name: str) -> Target:
     return Target(name, "planted", (), [b"abcdef"], judge)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "how"),
     [

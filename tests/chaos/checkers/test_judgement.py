@@ -23,7 +23,7 @@ from quorumbook.node.storage.data_directory import DataDirectory
 from tests.support.chaos.checked_history import history_of, read_at
 from tests.support.node.data_directories import GENESIS, Log, build_log, write_node
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 LOG = build_log(60, checkpoint_every=20)
 GROUPS = [(index, payload[1:]) for payload, index, _ in LOG.entries if payload[:1] == b"\0"]

@@ -23,7 +23,7 @@ from quorumbook.chaos.simulation.settlement import FAULTS as FAULTS_OF_CHAINS
 from tests.support.chaos.processes import await_true
 from tests.support.paths import ROOT
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture(autouse=True)
@@ -62,7 +62,6 @@ def planted(monkeypatch: pytest.MonkeyPatch) -> None:
         monkeypatch.setattr(f"quorumbook.chaos.simulation.{module}.run_case", broken)
 
 
-@pytest.mark.slow
 def test_killed_worker_ends_the_simulation_with_an_error(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -83,7 +82,6 @@ def test_killed_worker_ends_the_simulation_with_an_error(
     assert report.seeds <= 20
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("planted")
 @pytest.mark.parametrize("processes", ["1", "2"])
 def test_first_option_stops_at_the_first_violation_and_reports_its_timeline(
@@ -122,7 +120,6 @@ def test_report_reproduces_the_shrunk_case(tmp_path: Path, more: list[str]) -> N
     assert from_json(json_file.read_bytes()).violations[0].timeline == violation.timeline
 
 
-@pytest.mark.slow
 def test_same_seeds_give_the_same_trace_in_table_and_json(tmp_path: Path) -> None:
     reports = []
     json_file, html_file = tmp_path / "r.json", tmp_path / "r.html"
@@ -227,7 +224,6 @@ def lives(process: int) -> bool:
         return False
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("number", "code"),
     [(signal.SIGINT, 130), (signal.SIGTERM, 143), (signal.SIGHUP, 129), (signal.SIGKILL, -9)],

@@ -21,7 +21,7 @@ from quorumbook.chaos.simulation.scheduler import Scheduler
 from quorumbook.chaos.simulation.seed_run import Case, run_case
 from quorumbook.chaos.simulation.settlement import FAULTS as FAULTS_OF_CHAINS
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 SLOW_NS = 50_000_000
 KINDS = {*PLANNED, *LEADER_FAULTS, *UPGRADES, *FAULTS_OF_CHAINS}

@@ -15,7 +15,7 @@ from quorumbook.chaos.simulation.scripts.registry import SCRIPTS
 from quorumbook.chaos.simulation.scripts.script import PATIENT
 from quorumbook.chaos.simulation.seed_run import Case, run_case
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture(autouse=True)

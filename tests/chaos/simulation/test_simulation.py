@@ -19,7 +19,7 @@ from quorumbook.chaos.simulation.shrink import Shrinker
 from quorumbook.chaos.simulation.timeline import lines, run_recorded
 from tests.support.paths import ROOT
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 SEEDS = range(int(os.environ.get("CHAOS_SEEDS", "15")))
 VIOLATED_ONCE = (2436, 2488, 4547, 7105)
@@ -35,7 +35,6 @@ def silent() -> Iterator[None]:
     structlog.reset_defaults()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("nodes", [3, 5])
 def test_every_invariant_holds_under_random_faults(nodes: int) -> None:
     acknowledged = 0
@@ -76,7 +75,6 @@ def trace_in_process(seed: int, **environment: str) -> str:
     return done.stdout.strip()
 
 
-@pytest.mark.slow
 @pytest.mark.integration
 def test_same_seed_gives_the_same_trace() -> None:
     """The trace depends neither on Python's hash seed nor on whether the code is compiled."""

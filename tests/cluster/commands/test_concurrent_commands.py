@@ -23,7 +23,7 @@ from quorumbook.cluster.local.processes import stop_all
 from quorumbook.config import Endpoint
 from tests.support.terminal import SETTLE_SECONDS, Terminal, running_cluster, settle
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 _PROGRAM = (
     "import signal; signal.signal(signal.SIGINT, signal.default_int_handler);"

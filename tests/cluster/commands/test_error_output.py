@@ -12,7 +12,7 @@ from quorumbook.cluster import __main__ as program
 from quorumbook.cluster.app import app
 from quorumbook.cluster.output.failure import reason_of
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 PROGRAM = (sys.executable, "-m", "quorumbook.cluster")
 

@@ -21,7 +21,7 @@ from tests.support.machines import HOSTS, Machines, files_in
 from tests.support.terminal import Terminal, settle
 from tests.support.web.web_process import program
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 LONG_TITLE = "Will the title of this event be far too long to be its name in the replicated log?"
 

@@ -49,7 +49,7 @@ from tests.support.example_counts import FEWER
 from tests.support.reference_model.settlement import ModelExchange, ModelVenue
 from tests.support.settlement.development_chain import Development
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 
 class DividingVault:

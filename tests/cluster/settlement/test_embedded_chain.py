@@ -29,7 +29,7 @@ from tests.support.paths import ROOT
 from tests.support.settlement.development_chain import CHAINS, need_anvil
 from tests.support.terminal import Terminal, settle
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 SIDE_PROCESSES = ["chain", "settler-1", "settler-2", "settler-3"]
 
@@ -102,7 +102,6 @@ def test_new_cluster_settles_automatically_before_and_after_a_restart(qb: Termin
     assert reconcile(qb) == []
 
 
-@pytest.mark.slow
 @pytest.mark.timeout(600)
 @pytest.mark.parametrize("qb", [DEVELOPMENT], indirect=True)
 def test_winner_is_paid_after_a_freeze_at_the_prices_that_operators_sign(qb: Terminal) -> None:
@@ -146,7 +145,6 @@ def test_winner_is_paid_after_a_freeze_at_the_prices_that_operators_sign(qb: Ter
     assert qb("settlement", "escape", *wallet)["paid"] == 54_000_000
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("qb", [DEVELOPMENT], indirect=True)
 def test_up_fails_but_leaves_the_rest_running_for_a_settler_that_cannot_start(qb: Terminal) -> None:
     stop_side_processes(qb.data, ["settler-2"])

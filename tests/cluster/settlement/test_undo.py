@@ -22,7 +22,7 @@ from tests.cluster.settlement.test_guardian import rob
 from tests.cluster.settlement.test_vault_version_2 import balance, signed
 from tests.support.settlement.development_chain import Development
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 ALICE, BOB, THIEF, GUARDIAN = 4, 5, 6, 8
 SECOND_WALLET = 7
@@ -281,7 +281,6 @@ def deposit_stolen_money(development: Development, folder: Path) -> int:
     return limit
 
 
-@pytest.mark.slow
 @pytest.mark.xfail(
     raises=AssertionError,
     reason="in version 2, a deposit refills the daily limit; published/test_undo.py has version 3",

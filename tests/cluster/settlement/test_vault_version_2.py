@@ -21,7 +21,7 @@ from tests.cluster.settlement.test_exits import DAY, USDC, Owner, account_of, se
 from tests.cluster.settlement.test_key_rotation import Operators
 from tests.support.settlement.development_chain import Development
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 ALICE, BOB, GUARDIAN = 4, 5, 8
 MARKET = 12

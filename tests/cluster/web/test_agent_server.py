@@ -29,7 +29,7 @@ from tests.support.terminal import settle
 from tests.support.web.browser import Browser
 from tests.support.web.web_process import program
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 
 class Agent(NamedTuple):
@@ -265,7 +265,6 @@ def test_stopped_agent_starts_again_with_its_shares_and_without_its_old_key(
     assert (shown["state"], shown["cash"], shown["result"]) == ("active", 5_000_000, -1_000_000)
 
 
-@pytest.mark.slow
 def test_example_agents_quote_and_trade_on_news(agent: Agent, tmp_path: Path) -> None:
     def run(example: str, *words: object) -> list[str]:
         command = [sys.executable, f"{ROOT}/docs/examples/{example}", *map(str, words)]

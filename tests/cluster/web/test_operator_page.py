@@ -13,7 +13,7 @@ from tests.cluster.web.test_page import WIDTHS, Visitor, chromium
 from tests.support.terminal import Terminal, settle
 from tests.support.web.browser import Browser
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 __all__ = ["chromium"]
 

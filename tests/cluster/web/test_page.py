@@ -14,7 +14,7 @@ from tests.support.web import slow_network, strict_wallet
 from tests.support.web.browser import Browser, Wallet
 from tests.support.web.strict_wallet import StrictWallet
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 PATIENCE_MS = 60_000
 WIDTHS = (390, 768, 1440)

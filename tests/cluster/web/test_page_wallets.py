@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 from tests.cluster.web.test_page import Visitor, chromium, visitor
 from tests.support.web.strict_wallet import MAINNET, StrictWallet
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 __all__ = ["chromium", "visitor"]
 SWITCH, ADD = "wallet_switchEthereumChain", "wallet_addEthereumChain"
