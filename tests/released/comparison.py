@@ -5,6 +5,7 @@ Every function yields a sentence for each broken promise, and nothing for what w
 
 from __future__ import annotations
 
+import ast
 import re
 from collections.abc import Collection, Iterator
 from itertools import zip_longest
@@ -92,6 +93,9 @@ def has_grown(old: Any, new: Any, at: str) -> bool:
         return False
     if old.startswith("("):
         return new.startswith(old[:-1])
+    if at.endswith("CELLS"):  # The table of roles has empty cells for commands that are to come.
+        cells = zip_longest(ast.literal_eval(old), ast.literal_eval(new))
+        return all(was in {0, None, now} for was, now in cells)
     counts = at.endswith(("_COUNT", "PROTOCOL_VERSION", "RULES_VERSION"))
     return counts and old.isdecimal() and new.isdecimal() and int(new) > int(old)
 
