@@ -131,6 +131,12 @@ class Ext4Disk:
             if number != errno.EBUSY or time.monotonic() > deadline:
                 raise OSError(number, os.strerror(number), str(self.path))
             time.sleep(0.01)
+        # A mount namespace that was made meanwhile has a copy of the mount. Until it ends, a new
+        # mount would get the same file system, which is shut down.
+        while (Path("/sys/fs/ext4") / Path(self._device).name).exists():
+            if time.monotonic() > deadline:
+                raise OSError(errno.EBUSY, "still mounted in another namespace", str(self.path))
+            time.sleep(0.01)
         self._mount()
 
     def _mount(self) -> None:

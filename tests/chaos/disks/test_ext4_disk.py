@@ -1,6 +1,7 @@
 """The ext4 image with simulated power loss."""
 
 import os
+import subprocess
 from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
@@ -74,6 +75,17 @@ def test_journal_keeps_durable_entries_across_power_losses(disk: Ext4Disk) -> No
         disk.lose_power()
         os.close(segment[0])
         disk.restore_power()
+
+
+def test_power_returns_after_another_namespace_has_let_go_of_the_disk(disk: Ext4Disk) -> None:
+    words = ["unshare", "--mount", "sh", "-c", "echo; sleep 0.5"]
+    with subprocess.Popen(words, stdout=subprocess.PIPE) as other:
+        assert other.stdout is not None
+        other.stdout.readline()
+        disk.lose_power()
+        disk.restore_power()
+
+    assert (disk.path / "afterwards").write_bytes(b"x") == 1
 
 
 def test_filling_a_disk_tolerates_concurrent_writes() -> None:
