@@ -85,6 +85,8 @@ def test_leader_stays_while_an_entry_crosses_a_slow_link_once(tmp_path: Path) ->
                 record = await reader.readexactly(int.from_bytes(header[3:]))
                 records.append(len(record))
                 await asyncio.sleep(len(record) / 100_000)
+                if writer.is_closing():  # Its node has stopped meanwhile.
+                    return
                 writer.write(header + record)
 
     async def scenario(cluster: TlsReplicas) -> None:
