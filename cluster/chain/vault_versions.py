@@ -4,7 +4,7 @@ Other modules ask these classes, and compare no version numbers. Each class has 
 from the version before.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 from typing import Any, ClassVar, Final, Protocol
 
 LEFT: Final = (1 << 40) - 1
@@ -55,11 +55,6 @@ class VaultV1:
         """Return the numbers of cancelled withdrawals that even a frozen vault does not pay."""
         del vault
         return range(0)
-
-    def void(self, vault: Vault, withdrawals: Sequence[int]) -> set[int]:
-        """Return those of some withdrawals that an undo has made void. Their amounts stay."""
-        del vault, withdrawals
-        return set()
 
     def may_return(self, vault: Vault, *, is_frozen: bool) -> bool:
         """Return whether cancelled withdrawals go back into cash now. A frozen vault pays them."""
@@ -119,11 +114,6 @@ class VaultV3(VaultV2):
     def never_paid(self, vault: Vault) -> range:
         """Return all cancelled withdrawals. They can only become their owners' cash again."""
         return self.cancelled(vault)
-
-    def void(self, vault: Vault, withdrawals: Sequence[int]) -> set[int]:
-        """Ask the vault about each withdrawal."""
-        told = zip(withdrawals, vault.call_each("isVoid", withdrawals), strict=True)
-        return {number for number, (is_void,) in told if is_void}
 
     def may_return(self, vault: Vault, *, is_frozen: bool) -> bool:
         """Return False only while a theft is undone."""
