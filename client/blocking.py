@@ -167,6 +167,7 @@ class BlockingQueries(Blocking[Queries]):
 
     account = blocking(Queries.account)
     accounts = blocking(Queries.accounts)
+    account_at = blocking(Queries.account_at)
     positions = blocking(Queries.positions)
     open_orders = blocking(Queries.open_orders)
     auction_price = blocking(Queries.auction_price)
@@ -235,6 +236,7 @@ class BlockingVault(Blocking[Vault]):
     pieces = blocking(Vault.pieces)
     stage = blocking(Vault.stage)
     accounts = blocking(Vault.accounts)
+    account = blocking(Vault.account)
     position_changes = blocking(Vault.position_changes)
     reported_entries = blocking(Vault.reported_entries)
     replicas = blocking(Vault.replicas)

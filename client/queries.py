@@ -82,6 +82,16 @@ class Queries:
         answer = await self._reader.ask_all(messages.ACCOUNTS, linearizable=linearizable)
         return records.parse_accounts(answer.records)
 
+    async def account_at(
+        self, address: bytes, *, linearizable: bool = True
+    ) -> records.AccountRecord | None:
+        """Return the account of a wallet's address, or None. For brokers and operators."""
+        ending = int.from_bytes(address[-8:], "little", signed=True)
+        answer = await self._reader.ask_all(messages.ACCOUNTS, 0, ending, linearizable=linearizable)
+        # Nodes of version 0.3.0 and older answer with all accounts.
+        found = records.parse_accounts(answer.records)
+        return next((one for one in found if one.address == address), None)
+
     async def positions(
         self, account: int = 0, *, market: MarketId = 0, linearizable: bool = True
     ) -> list[records.PositionRecord]:
@@ -317,7 +327,7 @@ class Queries:
     ) -> tuple[list[life_records.PauseRecord], list[life_records.KillSwitchRecord]]:
         """Return the pauses and kill switches of the venue, of events and of markets.
 
-        Unlike `pauses` and `kill_switches`, it takes no longer where there are many accounts.
+        Unlike `pauses` and `kill_switches`, it takes no longer where many accounts have them.
         """
         read = partial(self._scopes, linearizable=linearizable)
         paused = await read(messages.PAUSES, 0, PauseScope.MARKET)

@@ -16,6 +16,7 @@ from quorumbook.node.storage.checkpointer import Checkpointer
 from quorumbook.node.storage.event_journal import EventJournal
 from quorumbook.node.storage.snapshot_store import SnapshotStore
 from quorumbook.node.telemetry.histogram import Histogram
+from quorumbook.node.telemetry.limit_use import limits_in_use
 from quorumbook.node.telemetry.readings import (
     Build,
     CheckpointReading,
@@ -68,6 +69,7 @@ class NodeStatus:
         self.traces_dropped: Callable[[], int] = int
         """How many traces were dropped; none while there is no exporter."""
         self._orders_counted = 0
+        self._limits_in_use: dict[str, tuple[int, int]] = {}
         self._count_again_at = 0.0
 
     def readings(self) -> Readings:
@@ -135,28 +137,30 @@ class NodeStatus:
     def _venue(self) -> VenueReading:
         venue = self._machine.venue
         state = venue.state
+        self._count()
         return VenueReading(
             len(state.sessions),
             state.treasury.accounts,
             len(state.archive.current_events),
             len(state.archive.current_markets),
-            self._open_orders(),
+            self._orders_counted,
             state.commands,
             {Code(number).name: count for number, count in enumerate(venue.rejections) if count},
+            self._limits_in_use,
         )
 
-    def _open_orders(self) -> int:
-        """Return how many orders rest, as counted at most a moment ago.
+    def _count(self) -> None:
+        """Count resting orders and the use of limits, unless that was done a moment ago.
 
-        Every market is visited, under the lock that the loop needs too.
+        Every market and session is visited, under the lock that the loop needs too.
         """
         now = self._now()
         if now >= self._count_again_at:
             state = self._machine.venue.state
             markets = [state.markets[number] for number in state.archive.current_markets]
             self._orders_counted = sum(one.order_count for one in markets if one is not None)
+            self._limits_in_use = limits_in_use(state)
             self._count_again_at = now + _COUNT_EVERY_SECONDS
-        return self._orders_counted
 
     def _gateway(self) -> GatewayReading:
         counters = self._counters

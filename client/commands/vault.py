@@ -125,6 +125,17 @@ class Vault:
         """Return the vault's accounts."""
         return vault_records.parse_vault_accounts(await self._all(messages.HOLDERS))
 
+    async def account(self, account: int) -> vault_records.VaultAccountRecord | None:
+        """Return the vault's record of an account of the exchange.
+
+        None before its owner's first deposit, and for a subaccount.
+        """
+        if not account:
+            return None
+        # Nodes of version 0.3.0 and older answer with all accounts.
+        found = vault_records.parse_vault_accounts(await self._all(messages.HOLDERS, account))
+        return next((one for one in found if one.account == account), None)
+
     async def position_changes(self) -> list[vault_records.PositionChangeRecord]:
         """Return the net positions of the vault's accounts, and their changes since the batch."""
         return vault_records.parse_position_changes(await self._all(messages.LANES))

@@ -100,4 +100,4 @@ def _fund(deployment: Deployment, address: bytes, needed: int) -> list[str]:
 
 
 async def _account_of(client: Client, address: bytes) -> AccountRecord | None:
-    return next((one for one in await client.queries.accounts() if one.address == address), None)
+    return await client.queries.account_at(address)

@@ -111,7 +111,8 @@ def _name_traders(root: Path) -> None:
 
 
 async def _accounts_of_traders(client: Client) -> list[int]:
-    return [one.number for one in await client.queries.accounts() if one.address in _OWNERS]
+    found = [await client.queries.account_at(owner) for owner in _OWNERS]
+    return sorted(one.number for one in found if one)
 
 
 async def _open_trading(traders: SimulatedTraders) -> None:

@@ -75,7 +75,8 @@ async def find_funds(client: Client, chain: Chain | None, account: int, address:
             warnings.append(f"money at the vault is not shown: {error}")
     holders = {at_vault.holder}
     if vault is not None and not at_vault.holder:
-        holders = {one.number for one in await client.vault.accounts() if one.owner == address}
+        holder = await client.vault.account(family[0]) if family else None
+        holders = {holder.number} if holder else set()
     accounts: list[AccountFunds] = []
     leaving: list[Transfer] = []
     # A deposit that is credited meanwhile would count twice, or not at all.

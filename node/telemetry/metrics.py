@@ -222,6 +222,20 @@ SCALARS: Final = (
         "quorumbook_open_orders", _GAUGE, "Resting orders", "", lambda now: now.venue.open_orders
     ),
     Scalar(
+        "quorumbook_limit",
+        _GAUGE,
+        "Limits of the exchange that fill up",
+        "limit",
+        lambda now: {name: most for name, (_, most) in now.venue.limits.items()},
+    ),
+    Scalar(
+        "quorumbook_limit_used",
+        _GAUGE,
+        "How much of each is in use",
+        "limit",
+        lambda now: {name: used for name, (used, _) in now.venue.limits.items()},
+    ),
+    Scalar(
         "quorumbook_commands_applied",
         _COUNTER,
         "Commands applied since genesis",

@@ -50,6 +50,8 @@ class VenueReading:
     open_orders: int
     commands_applied: int
     rejections: dict[str, int]
+    limits: dict[str, tuple[int, int]] = field(default_factory=dict)
+    """The use and the value of the limits that fill up, by name."""
 
 
 @dataclass(frozen=True, slots=True)

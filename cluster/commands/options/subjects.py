@@ -35,8 +35,7 @@ def typed_address(text: str) -> bytes | None:
 
 def account_at(data: Path, address: bytes) -> AccountRecord | None:
     """Return the account that a wallet owns; None before its first deposit."""
-    accounts = read(data, lambda client: client.queries.accounts())
-    return next((one for one in accounts if one.address == address), None)
+    return read(data, lambda client: client.queries.account_at(address))
 
 
 def account_record(data: Path, account: str) -> AccountRecord:

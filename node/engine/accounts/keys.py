@@ -28,7 +28,7 @@ def grant_key(state: State, frame: bytes, offset: i64, result: CommandResult) ->
     if public_key in state.keys_by_public:
         return Code.KEY_EXISTS
     most: i64 = state.limits[limits.KEYS]
-    if len(state.keys_by_public) >= most:
+    if len(state.keys_by_public) >= most and not is_exempt(state, role):
         return Code.TOO_MANY_KEYS
     if role == terms.REPLICA and state.registers.replica_count >= MOST_REPLICAS:
         return Code.TOO_MANY_KEYS
@@ -42,6 +42,14 @@ def grant_key(state: State, frame: bytes, offset: i64, result: CommandResult) ->
         account = 0
     result.value = grant(state, role, account, public_key)
     return Code.OK
+
+
+def is_exempt(state: State, role: i64) -> bool:
+    """Return whether a role gets keys and sessions beyond the venue's limits.
+
+    Anybody can use those up, and a stolen key must be replaced even then.
+    """
+    return state.rules_version >= 4 and role != terms.TRADER
 
 
 def grant(state: State, role: i64, account: i64, public_key: bytes) -> i64:

@@ -10,6 +10,7 @@ from quorumbook.node.domain import events, limits, records, rights
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.identifiers import NONCE_SIZE, PUBLIC_KEY_SIZE
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
+from quorumbook.node.engine.accounts.keys import is_exempt
 from quorumbook.node.engine.records.session import Key, ReplyPage, Session
 from quorumbook.node.engine.risk.order_purge import purge_session
 from quorumbook.node.engine.state.owner_agents import agents_of, sessions_of
@@ -54,7 +55,8 @@ def check_session(state: State, key: Key | None, window: i64) -> Code:
         return Code.KEY_REVOKED
     if key.rights == rights.READ:
         return Code.NOT_PERMITTED
-    if is_full(state) and len(eviction_candidates(state, key)) == 0 and longest_idle(state) is None:
+    is_limited = is_full(state) and not is_exempt(state, key.role)
+    if is_limited and len(eviction_candidates(state, key)) == 0 and longest_idle(state) is None:
         return Code.TOO_MANY_SESSIONS
     widest: i64 = state.limits[limits.REPLIES_PER_SESSION]
     if window < 16 or window > widest:

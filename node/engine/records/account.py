@@ -72,6 +72,8 @@ class Account(Record):
         # `work_quotas`.
         self.work_done: i64 = 0
         self.work_log_index: i64 = 0
+        # The keys that act for it or did, by number; None until there is one. Derived.
+        self.keys: list[Key] | None = None
         # Of an owner, for all its accounts, by number; None until there is one.
         self.agents: list[Key] | None = None
         # Its approvals, mostly one, and the one that it was opened for; derived.

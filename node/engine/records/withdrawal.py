@@ -82,6 +82,8 @@ class Withdrawals:
         self.table: PageTable = PageTable(pages, records.WITHDRAWAL)
         # Oldest first.
         self.open: dict[int, Withdrawal] = {}
+        # The same by account, for those that have any; derived.
+        self.by_account: dict[int, list[Withdrawal]] = {}
         self.fee_pages: PageTable = PageTable(pages, records.WITHDRAWAL_FEE)
         # Open requests with a fee; derived.
         self.with_fee: i64 = 0
@@ -98,6 +100,7 @@ class Withdrawals:
         withdrawal.page = self.table.put(withdrawal.id, withdrawal)
         withdrawal.account.withdrawal_count += 1
         self.open[withdrawal.id] = withdrawal
+        self.by_account.setdefault(withdrawal.account.number, []).append(withdrawal)
 
     def add_fee(self, withdrawal: Withdrawal, fee: i64) -> None:
         """Store the fee of an open request, which is above 0."""
@@ -113,6 +116,10 @@ class Withdrawals:
         self.table.drop(withdrawal.id)
         withdrawal.account.withdrawal_count -= 1
         del self.open[withdrawal.id]
+        own = self.by_account[withdrawal.account.number]
+        own.remove(withdrawal)
+        if len(own) == 0:
+            del self.by_account[withdrawal.account.number]
 
     def get(self, number: i64) -> Withdrawal | None:
         """Return the open request with this id, or None."""

@@ -98,6 +98,8 @@ class Registers:
         # Derived: the keys of replicas that are not revoked, the most markets that an event has.
         self.replica_count: i64 = 0
         self.widest_event: i64 = 0
+        # The keys without an account, by number; derived.
+        self.role_keys: list[Key] = []
         self.idleness: Idleness = Idleness()
 
 
@@ -228,6 +230,13 @@ class State(Record):
         if 0 < number < len(self.keys):
             return self.keys[number]
         return None
+
+    def keys_of(self, number: i64) -> list[Key]:
+        """Return the keys of the account with this number, or else those of roles, by number."""
+        account = self.account(number)
+        if account is None:
+            return self.registers.role_keys
+        return [] if account.keys is None else account.keys
 
     # Changes: call before the change.
 
@@ -454,12 +463,20 @@ class State(Record):
         key.page = self.key_pages.put(key.number, key)
         self.keys.append(key)
         self.keys_by_public.add(key.public_key, key)
+        account = self.account(key.account)
+        if account is None:
+            self.registers.role_keys.append(key)
+        elif account.keys is None:
+            account.keys = [key]
+        else:
+            account.keys.append(key)
 
     def drop_key(self, key: Key) -> None:
         """Delete a key that nothing refers to. Its number is never used again."""
         self.key_pages.drop(key.number)
         self.keys[key.number] = None
         self.keys_by_public.drop(key.public_key)
+        self.keys_of(key.account).remove(key)
 
     def next_due_ns(self) -> i64:
         """Return when the next timer is due, 0 for never."""

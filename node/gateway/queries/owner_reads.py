@@ -1,6 +1,9 @@
 """What belongs to accounts: keys, budgets of agents, subaccounts, limits, open withdrawals."""
 
-from typing import Final
+from bisect import bisect_right
+from collections.abc import Callable, Sequence
+from operator import attrgetter
+from typing import Any, Final
 
 from quorumbook.node.domain import records
 from quorumbook.node.engine.queries import record_bytes
@@ -8,7 +11,6 @@ from quorumbook.node.engine.records.pages import Record
 from quorumbook.node.engine.state.owner_agents import agents_of
 from quorumbook.node.engine.state.state import State
 from quorumbook.node.gateway.interfaces import QueryResult
-from quorumbook.node.gateway.queries.key_reads import keys_after
 from quorumbook.node.gateway.queries.restriction_reads import SUBJECTS_A_STEP, bounds_after
 from quorumbook.node.protocol import messages
 
@@ -30,9 +32,12 @@ def find_of_owner(
     if number and state.account(number) is None:
         return None
     if subject == messages.KEYS:
-        found, after = keys_after(state, number, cursor, most)
+        found, after = _page(state.keys_of(number), attrgetter("number"), cursor, most)
+    elif subject == messages.WITHDRAWALS and number:
+        own = state.registers.withdrawals.by_account.get(number, [])
+        found, after = _page(own, attrgetter("id"), cursor, most)
     elif subject == messages.WITHDRAWALS:
-        found, after = withdrawals_after(state, number, cursor, most)
+        found, after = _withdrawals_after(state, cursor, most)
     elif subject == messages.BOUNDS and not number and not identifier:
         found, after = bounds_after(state, cursor, most)
     else:
@@ -43,10 +48,29 @@ def find_of_owner(
     return QueryResult(size, len(found), b"".join(record_bytes(one) for one in found), after)
 
 
-def withdrawals_after(
-    state: State, account: int, cursor: int, most: int
+def find_by_address(state: State, ending: int, cursor: int, most_bytes: int) -> QueryResult:
+    """Return the accounts whose address ends with the eight bytes of `ending`, by number."""
+    last = ending.to_bytes(8, "little", signed=True)
+    # A part has the addresses with one last byte, which is a 256th of them.
+    part = state.accounts_by_address.parts[last[-1]]
+    owned = [part[address] for address in part if address.endswith(last)]
+    owned.sort(key=attrgetter("number"))
+    size = records.ACCOUNT_SIZE
+    found, after = _page(owned, attrgetter("number"), cursor, most_bytes // size)  # Rounds down.
+    return QueryResult(size, len(found), b"".join(map(record_bytes, found)), after)
+
+
+def _page(
+    ordered: Sequence[Record], number_of: Callable[[Any], int], cursor: int, most: int
 ) -> tuple[list[Record], int]:
-    """Return up to `most` open requests with ids above `cursor`, of one account or of all (0).
+    """Return up to `most` records with numbers above `cursor`, and the next cursor or 0."""
+    first = bisect_right(ordered, cursor, key=number_of)
+    found = list(ordered[first : first + most])
+    return found, number_of(found[-1]) if first + most < len(ordered) else 0
+
+
+def _withdrawals_after(state: State, cursor: int, most: int) -> tuple[list[Record], int]:
+    """Return up to `most` open requests of all accounts with ids above `cursor`.
 
     Also return the cursor after the last request that was checked, 0 at the end.
     """
@@ -56,7 +80,7 @@ def withdrawals_after(
     last = newest
     for last in range(first, min(first + SUBJECTS_A_STEP, newest + 1)):
         request = requests.get(last)
-        if request is not None and account in {0, request.account.number}:
+        if request is not None:
             found.append(request)
         if len(found) == most:
             break

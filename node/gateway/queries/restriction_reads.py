@@ -1,17 +1,17 @@
 """What keeps commands out of the venue: pauses, stops and limits that are on, by number.
 
-A number is `scope << 32 | subject`, as in their records. Each account and key may have one: a walk
-over all of them is cut into steps, whether or not it finds any.
+A number is `scope << 32 | subject`, as in their records. Only subjects that have a record are
+visited. Each account and key may have one, so the walk is cut into steps.
 """
 
-from bisect import bisect_left
-from collections.abc import Callable, Iterator, Sequence
-from itertools import chain, islice
-from typing import Final, Protocol, TypeVar
+from collections.abc import Iterator
+from itertools import islice
+from typing import Final
 
+from quorumbook.node.domain.records import PAGE_SHIFT
 from quorumbook.node.domain.terms import PauseScope, Scope
-from quorumbook.node.engine.records.fields import SUBJECT_BITS, SUBJECT_MASK, scope_of, subject_of
-from quorumbook.node.engine.records.pages import Record
+from quorumbook.node.engine.records.fields import scope_of, subject_of
+from quorumbook.node.engine.records.pages import PageTable, Record
 from quorumbook.node.engine.records.restrictions import KillSwitch, Pause
 from quorumbook.node.engine.state.state import State
 
@@ -19,45 +19,22 @@ SUBJECTS_A_STEP: Final = 5_000
 """Looked at for one answer: some tenths of a millisecond."""
 
 
-class _Paused(Protocol):
-    pause: Pause | None
-
-
-class _Stopped(Protocol):
-    kill_switch: KillSwitch | None
-
-
-_Subject = TypeVar("_Subject")
-
-
 def pauses_after(state: State, cursor: int, most: int) -> tuple[list[Record], int]:
     """Return up to `most` active pauses with numbers above `cursor`.
 
     Also return the cursor after the last pause that was checked, 0 at the end.
     """
-    venue = state.venue_pause
-    subjects = chain(
-        [(venue.number, venue if venue.level else None)] if cursor < venue.number else [],
-        _walk(PauseScope.EVENT, state.events, _pause_of, cursor, state.archive.current_events),
-        _walk(PauseScope.MARKET, state.markets, _pause_of, cursor, state.archive.current_markets),
-        _walk(PauseScope.ACCOUNT, state.accounts, _pause_of, cursor),
-    )
-    return _step(subjects, most)
+    return _step(state.life_pages.pauses, cursor, most)
 
 
 def stops_after(state: State, cursor: int, most: int) -> tuple[list[Record], int]:
-    """Return up to `most` active kill switches with numbers above `cursor`.
+    """Return active kill switches in the same way."""
+    return _step(state.registers.stop_pages, cursor, most)
 
-    Also return the cursor after the last one that was checked, 0 at the end.
-    """
-    venue = Scope.VENUE << SUBJECT_BITS
-    subjects = chain(
-        _walk(Scope.KEY, state.keys, _stop_of, cursor),
-        _walk(Scope.ACCOUNT, state.accounts, _stop_of, cursor),
-        _walk(Scope.MARKET, state.markets, _stop_of, cursor, state.archive.current_markets),
-        [(venue, state.venue_stop)] if cursor < venue else [],
-    )
-    return _step(subjects, most)
+
+def bounds_after(state: State, cursor: int, most: int) -> tuple[list[Record], int]:
+    """Return trading limits of accounts and markets in the same way."""
+    return _step(state.registers.bounds, cursor, most)
 
 
 def concerns(state: State, restriction: Record, account: int) -> bool:
@@ -77,63 +54,26 @@ def concerns(state: State, restriction: Record, account: int) -> bool:
     return True
 
 
-def bounds_after(state: State, cursor: int, most: int) -> tuple[list[Record], int]:
-    """Return up to `most` trading limits of accounts and markets with numbers above `cursor`.
-
-    Also return the cursor after the last one that was checked, 0 at the end.
-    """
-    subjects = chain(
-        _walk(Scope.ACCOUNT, state.accounts, lambda account: account.own_bounds, cursor),
-        _walk(
-            Scope.MARKET,
-            state.markets,
-            lambda market: market.trading_limits,
-            cursor,
-            state.archive.current_markets,
-        ),
-    )
-    return _step(subjects, most)
-
-
-def _pause_of(subject: _Paused) -> Record | None:
-    pause = subject.pause
-    return pause if pause is not None and pause.level else None
-
-
-def _stop_of(subject: _Stopped) -> Record | None:
-    return subject.kill_switch
-
-
-def _walk(
-    scope: int,
-    listed: Sequence[_Subject | None],
-    restriction: Callable[[_Subject], Record | None],
-    cursor: int,
-    numbers: Sequence[int] | None = None,
-) -> Iterator[tuple[int, Record | None]]:
-    """Yield the number and the restriction of each subject of a scope after `cursor`.
-
-    `numbers` are the ones in use, where `listed` has long gaps.
-    """
-    base = scope << SUBJECT_BITS
-    first = 1 if cursor < base else (cursor & SUBJECT_MASK) + 1
-    if cursor > base | SUBJECT_MASK:
-        return
-    numbers = range(len(listed)) if numbers is None else numbers
-    for place in range(bisect_left(numbers, first), len(numbers)):
-        number = numbers[place]
-        subject = listed[number]
-        if subject is not None:
-            yield base | number, restriction(subject)
-
-
-def _step(subjects: Iterator[tuple[int, Record | None]], most: int) -> tuple[list[Record], int]:
+def _step(table: PageTable, cursor: int, most: int) -> tuple[list[Record], int]:
+    slots = _slots_after(table, cursor)
     found: list[Record] = []
     last = 0
-    for number, record in islice(subjects, SUBJECTS_A_STEP):
+    for number, record in islice(slots, SUBJECTS_A_STEP):
         last = number
-        if record is not None:
+        is_lifted = isinstance(record, Pause) and not record.level
+        if record is not None and not is_lifted:
             found.append(record)
         if len(found) == most:
             break
-    return found, last if next(subjects, None) is not None else 0
+    return found, last if next(slots, None) is not None else 0
+
+
+def _slots_after(table: PageTable, cursor: int) -> Iterator[tuple[int, Record | None]]:
+    """Yield the number and the content of each slot above `cursor`, of the pages that exist."""
+    first = cursor >> PAGE_SHIFT
+    for place in sorted(place for part in table.parts for place in part if place >= first):
+        page = table.page(place)
+        assert page is not None
+        for number, record in enumerate(page.records, place << PAGE_SHIFT):
+            if number > cursor:
+                yield number, record

@@ -9,6 +9,7 @@ from quorumbook.node.engine.queries import record_bytes
 from quorumbook.node.engine.records.pages import PageTable, Record
 from quorumbook.node.engine.records.vault import Vault
 from quorumbook.node.engine.records.vault_batch import Pieces
+from quorumbook.node.engine.state.state import State
 from quorumbook.node.gateway.interfaces import QueryResult
 from quorumbook.node.protocol import messages
 
@@ -18,12 +19,13 @@ _MOST_PAGES: Final = 1_024
 
 
 def find_of_vault(
-    vault: Vault | None, subject: int, number: int, identifier: int, cursor: int, most_bytes: int
+    state: State, subject: int, number: int, identifier: int, cursor: int, most_bytes: int
 ) -> QueryResult | None:
     """Return the records that a query about the vault asks for.
 
     None if the subject does not exist.
     """
+    vault = state.vault
     if vault is None or cursor < 0:
         return None
     if subject == messages.VAULT:
@@ -35,11 +37,7 @@ def find_of_vault(
     if subject == messages.LANES:
         return _lanes(vault.lane_pages, vault.lanes_made, cursor, most_bytes)
     if subject == messages.HOLDERS:
-        chosen = vault.accounts[cursor + 1 : cursor + 1 + most_bytes // vault_records.HOLDER_SIZE]
-        after = cursor + len(chosen)
-        holders = [holder for holder in chosen if holder is not None]
-        more = after + 1 < len(vault.accounts)
-        return _found(vault_records.HOLDER_SIZE, holders, after if more else 0)
+        return _holder_of(state, number) if number else _holders(vault, cursor, most_bytes)
     if subject == messages.BATCHES:
         return _batches(vault, cursor, most_bytes)
     if subject == messages.SIGHTINGS:
@@ -58,6 +56,21 @@ def _found(size: int, chosen: Sequence[Record], cursor: int) -> QueryResult:
 
 def _joined(chosen: Iterable[Record]) -> bytes:
     return b"".join(record_bytes(record) for record in chosen)
+
+
+def _holder_of(state: State, number: int) -> QueryResult:
+    """Return the vault account of one account, if it has one."""
+    account = state.account(number)
+    own = None if account is None else account.vault_account
+    return _found(vault_records.HOLDER_SIZE, [] if own is None else [own], 0)
+
+
+def _holders(vault: Vault, cursor: int, most_bytes: int) -> QueryResult:
+    chosen = vault.accounts[cursor + 1 : cursor + 1 + most_bytes // vault_records.HOLDER_SIZE]
+    after = cursor + len(chosen)
+    holders = [holder for holder in chosen if holder is not None]
+    more = after + 1 < len(vault.accounts)
+    return _found(vault_records.HOLDER_SIZE, holders, after if more else 0)
 
 
 def _batch(vault: Vault, sequence: int) -> QueryResult | None:

@@ -32,7 +32,7 @@ from quorumbook.node.gateway.queries.approval_reads import find_approvals
 from quorumbook.node.gateway.queries.market_reads import SUBJECTS as OF_MARKETS
 from quorumbook.node.gateway.queries.market_reads import find_markets
 from quorumbook.node.gateway.queries.owner_reads import SUBJECTS as OF_OWNERS
-from quorumbook.node.gateway.queries.owner_reads import find_of_owner
+from quorumbook.node.gateway.queries.owner_reads import find_by_address, find_of_owner
 from quorumbook.node.gateway.queries.protection_reads import find_of_protection
 from quorumbook.node.gateway.queries.restriction_reads import concerns, pauses_after, stops_after
 from quorumbook.node.gateway.queries.vault_reads import SUBJECTS, find_of_vault
@@ -197,8 +197,8 @@ class VenueReads:
         None if the subject does not exist.
         """
         if subject in SUBJECTS:
-            vault = self._venue.state.vault
-            return find_of_vault(vault, subject, number, identifier, cursor, most_bytes)
+            state = self._venue.state
+            return find_of_vault(state, subject, number, identifier, cursor, most_bytes)
         if subject in OF_MARKETS:
             return find_markets(self._venue, subject, number, identifier, cursor, most_bytes)
         if subject == messages.APPROVALS:
@@ -226,7 +226,7 @@ class VenueReads:
             return self._order_groups(number, cursor, most_bytes)
         if subject in {messages.PAUSES, messages.STOPS}:
             return self._restrictions(subject, number, cursor, most_bytes)
-        return self._numbered(subject, cursor, most_bytes)
+        return self._numbered(subject, identifier, cursor, most_bytes)
 
     def preview_registration(self, frame: bytes) -> Code:
         """Return the result that a REGISTER or an APPROVE would have now."""
@@ -311,9 +311,13 @@ class VenueReads:
         parts = [record_bytes(position) for position in chosen]
         return QueryResult(records.POSITION_SIZE, len(parts), b"".join(parts), first)
 
-    def _numbered(self, subject: int, cursor: int, most_bytes: int) -> QueryResult | None:
+    def _numbered(
+        self, subject: int, identifier: int, cursor: int, most_bytes: int
+    ) -> QueryResult | None:
         """Return accounts or fee schedules with numbers above `cursor`."""
         state = self._venue.state
+        if subject == messages.ACCOUNTS and identifier:
+            return find_by_address(state, identifier, cursor, most_bytes)
         listed: Sequence[Record | None]
         if subject == messages.ACCOUNTS:
             listed, size = state.accounts, records.ACCOUNT_SIZE

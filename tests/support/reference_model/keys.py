@@ -86,7 +86,8 @@ class ModelKeys(ModelRisk):
 
     def _keygrant(self, command: c.KeyGrant) -> Outcome:
         require(command.public_key not in self.keys, Code.KEY_EXISTS)
-        require(len(self.keys) < self.limits[Limit.KEYS], Code.TOO_MANY_KEYS)
+        is_exempt = self.rules >= 4 and command.role != Role.TRADER
+        require(is_exempt or len(self.keys) < self.limits[Limit.KEYS], Code.TOO_MANY_KEYS)
         last = Role.CREATOR if self.rules >= 3 else Role.REPLICA
         require(Role.TRADER <= command.role <= last, Code.ROLE_INVALID)
         trades = command.role == Role.TRADER

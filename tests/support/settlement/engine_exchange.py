@@ -24,7 +24,7 @@ class EngineExchange:
         self._session = driver.open_session(REPLICAS[number])
 
     def _ask(self, subject: int, number: int = 0, identifier: int = 0) -> bytes:
-        found = find_of_vault(self._venue.state.vault, subject, number, identifier, 0, 10**7)
+        found = find_of_vault(self._venue.state, subject, number, identifier, 0, 10**7)
         return b"" if found is None else found.records
 
     async def key(self) -> int:
