@@ -12,7 +12,7 @@ _LOWEST: Final = 19
 
 def lower_priority() -> None:
     """Lower the priority of this thread, and of the threads and processes that it starts."""
-    if os.getpriority(os.PRIO_PROCESS, 0) < _LOWEST:  # The unit has done it, and forbids the call.
+    if os.getpriority(os.PRIO_PROCESS, 0) < _LOWEST:  # An older unit has, and forbids the call.
         os.setpriority(os.PRIO_PROCESS, 0, _LOWEST)
 
 

@@ -94,7 +94,6 @@ EnvironmentFile=-/etc/quorumbook/history.env
 ReadWritePaths=-/var/lib/quorumbook/history"""
 _LOW_PRIORITY: Final = """
 # A node comes first, also when memory runs out.
-Nice=19
 IOSchedulingPriority=7
 OOMScoreAdjust=500"""
 
@@ -245,6 +244,8 @@ BACKUP: Final = ProgramKind(
     unit=f"""
 # QUORUMBOOK_BACKUPS, the AWS_ variables for S3, QUORUMBOOK_HISTORY, and OPTIONS such as --keep 30d.
 EnvironmentFile=/etc/quorumbook/backup.env{_LOW_PRIORITY}
+# No Nice=: settlement waits for the copy of the log. The program lowers the priority of a backup.
+SystemCallFilter=setpriority
 # A reader of the snapshot writes to its lock file, and so does one of SQLite.
 ReadWritePaths=/var/lib/quorumbook/node-%i -/var/lib/quorumbook/history -/var/backups/quorumbook
 InaccessiblePaths=-/var/lib/quorumbook/node-%i/cluster.key -/var/lib/quorumbook/node-%i/tls \
@@ -339,6 +340,7 @@ Type=oneshot
 TimeoutStartSec=12h
 # QUORUMBOOK_BACKUPS, and the AWS_ variables for S3.
 EnvironmentFile=/etc/quorumbook/backup.env{_LOW_PRIORITY}
+Nice=19
 CacheDirectory=quorumbook-backup-trial
 CacheDirectoryMode=0700
 ReadWritePaths=-/var/backups/quorumbook

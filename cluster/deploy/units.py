@@ -67,6 +67,9 @@ def unit_name(kind: ProgramKind, number: object = "") -> str:
 def unit_text(kind: ProgramKind) -> str:
     """Return a program's file for systemd."""
     own = (kind.unit or "").strip().splitlines()
+    # The last line that names a system call counts, so these follow the sandbox's.
+    calls = [line for line in own if _name(line) == "SystemCallFilter"]
+    own = [line for line in own if line not in calls]
     taken = {name for line in own for name in (_name(line), *_REPLACING.get(line, ()))}
     defaults, sandbox = (
         [line for line in lines if _name(line) not in taken]
@@ -82,7 +85,7 @@ def unit_text(kind: ProgramKind) -> str:
         targets=" ".join(one for one in after if one.endswith(".target")),
         after=" ".join(after),
         mounts=f"RequiresMountsFor={kind.unit_data}\n" * ("{data}" in kind.command),
-        service="\n".join([*defaults, *own, *_command(kind), *sandbox]),
+        service="\n".join([*defaults, *own, *_command(kind), *sandbox, *calls]),
         install="" if is_timed else "\n[Install]\nWantedBy=multi-user.target\n",
     )
 

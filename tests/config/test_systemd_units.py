@@ -33,7 +33,7 @@ from tests.support.web.web_process import status_of
 pytestmark = pytest.mark.integration
 
 UNITS: Final = sorted((ROOT / "config" / "deployment").glob("*.service"))
-EXPOSURE_MAX: Final = 1.1
+EXPOSURE_MAX: Final = 1.2
 """As docs/exchange/deployment.md says; 10 is a service without any protection."""
 HOSTS: Final = [word for last in (1, 2, 3) for word in ("--host", f"127.0.0.{last}")]
 NOBODY: Final = 65_534
@@ -79,6 +79,13 @@ def test_each_unit_has_a_low_systemd_exposure_score(unit: Path) -> None:
     result = subprocess.run(command, capture_output=True, text=True, check=False)
 
     assert result.returncode == 0, result.stdout
+
+
+def test_backup_unit_keeps_its_priority_and_may_lower_that_of_a_thread() -> None:
+    lines = (UNITS[0].parent / "quorumbook-backup@.service").read_text().splitlines()
+
+    assert not any(line.startswith("Nice=") for line in lines)
+    assert [line for line in lines if "SystemCallFilter=" in line][-1].endswith("=setpriority")
 
 
 def test_node_unit_runs_unprivileged_without_forbidden_system_calls(tmp_path: Path) -> None:
@@ -232,7 +239,7 @@ def test_backup_units_run_unprivileged_without_forbidden_system_calls(tmp_path: 
             command = started_by("quorumbook-backup@", terminal.data)
             command[command.index("--metrics") + 1] = f"127.0.0.1:{port}"
             command[command.index("$OPTIONS")] = "--no-database"
-            words = ["nice", "-n", "19", *as_ordinary_user(command, trace, terminal.data)]
+            words = as_ordinary_user(command, trace, terminal.data)
             process = subprocess.Popen(words, env=environment, start_new_session=True)
             try:
                 browser = Browser(f"http://127.0.0.1:{port}")
@@ -240,7 +247,8 @@ def test_backup_units_run_unprivileged_without_forbidden_system_calls(tmp_path: 
             finally:
                 signal_all(process, signal.SIGKILL)
                 process.wait()
-        assert trace.read_text() == ""
+        (call,) = trace.read_text().splitlines()  # Only this unit allows it.
+        assert "setpriority(PRIO_PROCESS, 0, 19)" in call
         command = started_by("quorumbook-backup-trial", terminal.data)
         command[command.index("--scratch") + 1] = name
         subprocess.run(as_ordinary_user(command, trace, Path(name)), env=environment, check=True)

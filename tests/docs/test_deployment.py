@@ -33,7 +33,7 @@ URL: Final = "https://trade.example"
 PROXY, DATABASE, OPERATOR, S3 = 6, 7, 9, "10.0.0.254"
 PROGRAMS: Final = ("caddy", "curl", "openssl", "pg_createcluster", "prometheus", "systemd-sysusers")
 FORBIDDEN_CALLS: Final = "find /tmp -name 'forbidden-calls-*' -exec sed /PROCESS,.0,.19/d {} +"
-"""A backup lowers its own priority only because `Nice=19` of its unit is not applied here."""
+"""The unit of the backups allows the call with which a thread lowers its priority."""
 JOBS: Final = {
     "quorumbook": 3,
     "quorumbook-web": 2,
