@@ -4,9 +4,11 @@ What is hashed has 96 bytes for an account's leaf, at least 288 for a pool's, an
 node. So none of them can pass for another.
 """
 
+from itertools import starmap
 from struct import Struct
 from typing import Final, NamedTuple
 
+from quorumbook.cluster.settlement.state_tree.merkle import MerkleTree
 from quorumbook.cluster.settlement.state_tree.state import State
 from quorumbook.node.wallet.keccak import keccak
 
@@ -16,6 +18,7 @@ OPEN: Final = 2**16 - 1
 _PAIR: Final = Struct(">Iq")
 _WORD: Final = 32
 _ACCOUNT_TAG: Final = (1).to_bytes(_WORD, "big")
+_ZERO: Final = bytes(_WORD)
 _POOL_TAG: Final = 2
 
 
@@ -26,7 +29,7 @@ class AccountLeaf(NamedTuple):
 
     def digest(self) -> bytes:
         """Return `keccak256(abi.encode(1, keccak256(content), 0))`."""
-        return keccak(_ACCOUNT_TAG + keccak(self.content) + bytes(_WORD))
+        return _account_digest(self.content)
 
 
 class PoolLeaf(NamedTuple):
@@ -55,12 +58,23 @@ def account_leaves(state: State, account: int) -> list[AccountLeaf]:
     The first begins with the cash, even if that is 0: a vault pays no account before it has
     loaded its cash.
     """
-    head, holdings = account.to_bytes(4, "big"), state.accounts[account]
-    pairs = [_PAIR.pack(market, holdings[market]) for market in sorted(holdings)]
-    return [
-        AccountLeaf(head + b"".join(pairs[start : start + PAIRS_MAX]))
-        for start in range(0, len(pairs), PAIRS_MAX)
-    ]
+    head, pairs, size = account.to_bytes(4), _pairs(state, account), PAIRS_MAX * _PAIR.size
+    return [AccountLeaf(head + pairs[start : start + size]) for start in range(0, len(pairs), size)]
+
+
+def account_hash(state: State, account: int) -> bytes:
+    """Return the root over an account's leaves."""
+    if len(state.accounts[account]) <= PAIRS_MAX:  # A start hashes a million of these.
+        return _account_digest(account.to_bytes(4) + _pairs(state, account))
+    return MerkleTree.of([leaf.digest() for leaf in account_leaves(state, account)]).root
+
+
+def _pairs(state: State, account: int) -> bytes:
+    return b"".join(starmap(_PAIR.pack, sorted(state.accounts[account].items())))
+
+
+def _account_digest(content: bytes) -> bytes:
+    return keccak(_ACCOUNT_TAG + keccak(content) + _ZERO)
 
 
 def pool_leaf(state: State, number: int) -> PoolLeaf:

@@ -179,9 +179,10 @@ class RootLedger:
             for market, changes in difference.amounts.items()
             if market in state.pool_of
         }
-        new = range(difference.accounts_before + 1, len(state.accounts) + 1)
+        accounts, credited = state.accounts, self.credited
+        new = range(difference.accounts_before + 1, len(accounts) + 1)
         lanes[CASH] = {
-            account: state.amount(account, CASH) + self.credited[account]
+            account: accounts[account][CASH] + credited[account]
             for account in (*difference.amounts.get(CASH, ()), *new)
         }
         # Only what changes is added up: a sum of all accounts would take longer than the rest.

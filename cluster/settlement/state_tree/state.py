@@ -1,6 +1,6 @@
 """All that the tree covers: accounts' cash and positions, and pools."""
 
-from collections import Counter
+from collections import Counter, defaultdict
 from itertools import chain
 from typing import Final, NamedTuple, Self
 
@@ -59,29 +59,30 @@ class State:
             state.pool_of.update(dict.fromkeys(pool.markets, number))
         state.holders.update(chain.from_iterable(state.accounts.values()))
         del state.holders[CASH]
+        if unknown := state.holders.keys() - state.pool_of.keys():
+            raise DataError(f"market {min(unknown)} of the saved state has positions, but no pool")
         return state
 
     def whole(self) -> Difference:
         """Return this state as a difference from the empty state."""
-        amounts: dict[int, dict[int, int]] = {}
+        amounts: defaultdict[int, dict[int, int]] = defaultdict(dict)
         for account, holdings in self.accounts.items():
-            for market, lots in holdings.items():
-                if market != CASH:
-                    amounts.setdefault(market, {})[account] = lots
-        pools, empty = self.pools.items(), State()
-        collateral = {
-            number: pool.locked - empty.locked_by_shorts(pool.markets, amounts)
-            for number, pool in pools
-        }
+            for market, amount in holdings.items():
+                amounts[market][account] = amount
+        cash, pools = amounts.pop(CASH, {}), self.pools.items()
+        collateral = {number: pool.locked for number, pool in pools}
+        for market, positions in amounts.items():  # As `locked_by_shorts` of the empty state.
+            shorts = -sum(lots for lots in positions.values() if lots < 0)
+            collateral[self.pool_of[market]] -= shorts * PRICE_SCALE
         return Difference(
             sequence=self.sequence,
             is_whole=True,
-            new_accounts=tuple(holdings[CASH] for holdings in self.accounts.values()),
+            new_accounts=tuple(cash.values()),
             new_pools={number: pool.markets for number, pool in pools},
             dates={number: pool.resolve_by for number, pool in pools if pool.resolve_by},
             collateral={number: rest for number, rest in collateral.items() if rest},
             prices=dict(self.prices),
-            amounts=amounts,
+            amounts=dict(amounts),
         )
 
     def apply(self, difference: Difference) -> None:

@@ -9,6 +9,7 @@ from quorumbook.cluster.settlement.state_tree.encoding import decode
 from quorumbook.cluster.settlement.state_tree.leaves import (
     AccountLeaf,
     PoolLeaf,
+    account_hash,
     account_leaves,
     pool_leaf,
 )
@@ -95,10 +96,9 @@ class StateTree:
         return Proof(pool_leaf(self.state, number), self._tree.path(_POOLS_AT + number))
 
     def _refresh(self) -> None:
-        changed: dict[int, bytes | None] = {}
-        for account in self._stale_accounts:
-            hashes = [leaf.digest() for leaf in account_leaves(self.state, account)]
-            changed[account] = hashes[0] if len(hashes) == 1 else MerkleTree.of(hashes).root
+        changed: dict[int, bytes | None] = {
+            account: account_hash(self.state, account) for account in self._stale_accounts
+        }
         for number in self._stale_pools:
             exists = number in self.state.pools
             changed[_POOLS_AT + number] = pool_leaf(self.state, number).digest() if exists else None
