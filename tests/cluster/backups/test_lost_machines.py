@@ -64,6 +64,7 @@ class Site:
         """Start an exchange with two traders and a market."""
         cluster = self.terminal
         cluster("up", "--detach", "--chain", "dev", "--base-port", self.port, *options)
+        cluster("account", "withdrawal-terms", "--per-day", "0")  # All losses are on one day.
         cluster("event", "create", "Weather", "--independent")
         cluster("market", "create", "1", "Rain", "--open")
         for name in ("alice", "bob"):

@@ -110,6 +110,21 @@ def test_each_machine_has_only_its_own_keys_and_nobody_else_reads_them(tmp_path:
     assert {stat.S_IMODE(path.stat().st_mode) for path in root.rglob("*")} == {0o600, 0o700}
 
 
+def test_every_quorum_of_five_signers_has_a_settler_that_waits_for_backups(tmp_path: Path) -> None:
+    root = create(tmp_path / "new", f"{EVERYTHING} --host 10.0.2.4 --host 10.0.2.5")
+    settlers = sorted(root.glob("machines/*/data/settler-*/settler.toml"))
+    units = [(file.parents[2] / "units").read_text().split() for file in settlers]
+
+    assert [file.parent.name for file in settlers] == [f"settler-{n}" for n in range(1, 6)]
+    assert all(load_settler(file).backup_wait_minutes for file in settlers)
+    assert len({(file.parent / "gas.key").read_text() for file in settlers}) == 5
+    assert all("quorumbook-signer" in names for names in units)
+    # Three of five must sign, so no three may be without backups.
+    assert [f"quorumbook-backup@{n}" in names for n, names in enumerate(units, 1)] == [
+        *(True, True, True, False, False)
+    ]
+
+
 def test_settings_of_every_program_load_and_name_files_that_exist(tmp_path: Path) -> None:
     root = create(tmp_path / "new")
     webs = [load_settings(file) for file in sorted(root.glob("machines/*/data/web-*/web.toml"))]
