@@ -22,7 +22,7 @@ from quorumbook.cluster.chain.steps import (
     number_of,
     result_of,
 )
-from quorumbook.cluster.chain.vault_chain import ChainError, RefusedError
+from quorumbook.cluster.chain.vault_chain import ChainError, GasTooExpensiveError, RefusedError
 from quorumbook.contracts.json_rpc import NodeError
 
 IN_FLIGHT_MAX: Final = 50
@@ -235,7 +235,7 @@ class Sender:
     ) -> Steps[int | None]:
         """Return the price at which `gas` costs what the execution alone would at `fee_max`.
 
-        Raises ChainError if only the fee for data puts the current price above that.
+        Raises GasTooExpensiveError if only the fee for data puts the current price above that.
         """
         if self._fee_max is None:
             return None
@@ -243,7 +243,7 @@ class Sender:
         execution = max(gas - data, _LEAST_GAS)  # The two estimates may be of different blocks.
         self.data_price = base_fee * data // execution
         if base_fee <= self._fee_max < base_fee + self.data_price:
-            raise ChainError(
+            raise GasTooExpensiveError(
                 f"a unit of gas costs {base_fee} wei and {self.data_price} more for data on "
                 f"Ethereum, and {self._fee_max} is the most to be offered"
             )
@@ -266,7 +266,7 @@ class Sender:
         cost = 0
         for one in attempts:
             if one.offer.fee > terms.fee_max:
-                raise ChainError(
+                raise GasTooExpensiveError(
                     f"a unit of gas costs {one.offer.fee} wei, and {terms.fee_max} is the most to "
                     "be offered"
                 )

@@ -107,6 +107,10 @@ class ChainError(Exception):
     """The chain did not answer, or not in time. The request may or may not have been executed."""
 
 
+class GasTooExpensiveError(ChainError):
+    """The chain has answered, and nothing was sent: gas costs more than the sender may offer."""
+
+
 class RefusedError(Exception):
     """The vault would revert; `name` is its error's, such as BadSequence or NotConserved."""
 

@@ -36,10 +36,11 @@ class SettlerMetrics(Collector):
         self._process = ProcessCollector(registry=None)
 
     def trouble(self) -> str:
-        """Return the alarms that are up, or else the tasks that get no answer; "" if none."""
+        """Return the alarms that are up, or else why a task is delayed; "" if none is."""
         alarms = ", ".join(sorted({alarm.name for alarm in [*self._settler.alarms.values()]}))
         tasks = ", ".join(sorted(self._settler.unanswered))
-        return alarms or (tasks and f"node, chain or signer does not answer: {tasks}")
+        silence = tasks and f"node, chain or signer does not answer: {tasks}"
+        return alarms or silence or "; ".join([*self._settler.too_expensive.values()])
 
     def describe(self) -> Iterator[Metric]:
         """Return nothing, because a settler may not have any data before the first request."""

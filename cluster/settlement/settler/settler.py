@@ -10,7 +10,7 @@ import structlog
 
 from quorumbook.client.errors import ClientError
 from quorumbook.cluster.chain.recent_chain import RecentChain
-from quorumbook.cluster.chain.vault_chain import Chain, ChainError, Depth
+from quorumbook.cluster.chain.vault_chain import Chain, ChainError, Depth, GasTooExpensiveError
 from quorumbook.cluster.settlement.alarms import Alarm
 from quorumbook.cluster.settlement.settler.any_verifier import AnyVerifier
 from quorumbook.cluster.settlement.settler.backup_wait import BackupWait
@@ -90,6 +90,8 @@ class Settler:
             ("watch", "sign", "send", "prove", "keys"), 0
         )
         """How often a duty got no answer."""
+        self.too_expensive: Final[dict[str, str]] = {}
+        """The tasks whose last attempt sent nothing because of `fee_max`, with the prices."""
         self._doubted: Final = set[str]()
         """Duties whose last answered look raised an alarm."""
 
@@ -137,6 +139,11 @@ class Settler:
     async def _try(self, duty: str, step: Callable[[], Awaitable[None]]) -> bool:
         try:
             await self._look_twice(duty, step)
+        except GasTooExpensiveError as error:
+            self.unanswered.discard(duty)
+            self.too_expensive[duty] = str(error)
+            _log.warning("settlement_delayed", duty=duty, reason=str(error))
+            return False
         except Alarm as alarm:
             known = self.alarms.get(duty)
             if known is None or str(known) != str(alarm):
@@ -151,6 +158,7 @@ class Settler:
             _log.warning("settlement_delayed", duty=duty, reason=str(error))
             return False
         self.unanswered.discard(duty)
+        self.too_expensive.pop(duty, None)
         self._doubted.discard(duty)
         ended = self.alarms.pop(duty, None)
         if ended is not None:

@@ -7,11 +7,18 @@ from random import Random
 import msgspec
 import pytest
 
-from quorumbook.cluster.chain.vault_chain import Batch, ChainError, Depth, Progress
+from quorumbook.cluster.chain.vault_chain import (
+    Batch,
+    ChainError,
+    Depth,
+    GasTooExpensiveError,
+    Progress,
+)
 from quorumbook.cluster.settlement.alarms import DissentAlarm, ForeignBatchAlarm, OtherBatchAlarm
 from quorumbook.cluster.settlement.ledger.saved_ledger import load, save
 from quorumbook.cluster.settlement.reconciling import reconcile_vault, reconcile_venue
 from quorumbook.cluster.settlement.settler.batch_verifier import BatchVerifier
+from quorumbook.cluster.settlement.settler.metrics import SettlerMetrics
 from quorumbook.cluster.settlement.settler.venue_client import VenueBooks
 from tests.support.reference_model.settlement import SettlementWorld, begun_world
 
@@ -72,6 +79,29 @@ def test_unresponsive_rpc_nodes_delay_settlement_without_an_alarm(world: Settlem
     assert world.is_consistent()
     assert world.alarms() == set()
     assert all(settler.troubles["watch"] for settler in world.settlers)
+
+
+def test_expensive_gas_is_reported_with_its_price_and_not_as_a_missing_answer(
+    world: SettlementWorld, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def refuse(*_: object) -> bytes:
+        raise GasTooExpensiveError("gas costs 9 wei")
+
+    for node in world.nodes:
+        monkeypatch.setattr(node, "settle", refuse)
+    troubles = set()
+    for _ in range(200):
+        world.run(0.5)
+        troubles |= {SettlerMetrics(settler).trouble() for settler in world.settlers}
+
+    assert troubles - {""} == {"gas costs 9 wei"}
+    assert [settler.troubles["send"] for settler in world.settlers] == [0, 0, 0]
+
+    monkeypatch.undo()
+    world.run(120)
+
+    assert world.is_consistent()
+    assert [SettlerMetrics(settler).trouble() for settler in world.settlers] == ["", "", ""]
 
 
 def test_single_inconsistent_rpc_response_raises_no_alarm(

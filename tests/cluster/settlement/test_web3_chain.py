@@ -20,8 +20,8 @@ from quorumbook.cluster.chain.vault_chain import (
     DEPOSITED,
     EXIT_REQUESTED,
     KEY_BOUND,
-    ChainError,
     Entry,
+    GasTooExpensiveError,
     Header,
     RefusedError,
 )
@@ -298,7 +298,7 @@ def test_batch_is_sent_only_while_the_gas_price_is_within_the_cap(
             sender=1,
         )
 
-    with pytest.raises(ChainError, match="1 is the most to be offered"):
+    with pytest.raises(GasTooExpensiveError, match="1 is the most to be offered"):
         settle(1)
     receipt = development.web3.eth.wait_for_transaction_receipt(HexBytes(settle(most)))
     assert receipt["status"] == 1
