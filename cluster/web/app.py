@@ -19,8 +19,9 @@ from quorumbook.cluster.output.version import installed_version
 from quorumbook.cluster.web.forkast.routes import forkast_routes
 from quorumbook.cluster.web.health import health_routes
 from quorumbook.cluster.web.http.problems import ProblemAnswer
+from quorumbook.cluster.web.http.shared_answers import Content
 from quorumbook.cluster.web.openapi import make_document
-from quorumbook.cluster.web.pages import Pages
+from quorumbook.cluster.web.pages import Pages, file_response
 from quorumbook.cluster.web.polymarket.routes import clob_routes
 from quorumbook.cluster.web.reference import STYLE, make_page
 from quorumbook.cluster.web.routes import (
@@ -55,6 +56,7 @@ _TOPICS: Final = (
     *(access, catalogue_editing, development_wallet, operator, revenue, system),
 )
 OPERATIONS: Final[list[Operation]] = [one for module in _TOPICS for one in module.operations.all]
+_OF_VISITOR: Final = frozenset({("GET", "/v1/session"), ("GET", "/v1/access")})
 _SAFE: Final = {
     "X-Content-Type-Options": "nosniff",
     "Content-Security-Policy": "default-src 'none'; style-src 'self'",
@@ -65,9 +67,7 @@ _HOUR: Final = {**_SAFE, "Cache-Control": "max-age=3600"}
 def make_app(services: Services, pages: Path) -> Starlette:
     """Return the application; `pages` is the folder with the built pages."""
     document = make_document(OPERATIONS, installed_version())
-    routes = routes_of(
-        [(SharedEndpoint if is_shared(one) else Endpoint)(one, services) for one in OPERATIONS]
-    )
+    routes = routes_of([_endpoint(one, services) for one in OPERATIONS])
     routes += forkast_routes(services)
     routes += clob_routes(services)
     routes += health_routes(services)
@@ -93,9 +93,22 @@ def make_app(services: Services, pages: Path) -> Starlette:
     )
 
 
-def _fixed(path: str, content: bytes, kind: str) -> Route:
-    async def answer(_: Request) -> Response:
-        return Response(content, media_type=kind, headers=_HOUR)
+def fast_endpoints(services: Services) -> list[Endpoint]:
+    """Return what the fast path serves: orders, and what each visitor asks for."""
+    writes = [one for one in orders.operations.all if one.method != "GET"]
+    reads = [one for one in OPERATIONS if is_shared(one) or (one.method, one.path) in _OF_VISITOR]
+    return [_endpoint(one, services) for one in (*writes, *reads)]
+
+
+def _endpoint(operation: Operation, services: Services) -> Endpoint:
+    return (SharedEndpoint if is_shared(operation) else Endpoint)(operation, services)
+
+
+def _fixed(path: str, plain: bytes, kind: str) -> Route:
+    content = Content(plain)
+
+    async def answer(request: Request) -> Response:
+        return file_response(content, kind, _HOUR, dict(request.headers.raw))
 
     return Route(path, answer)
 

@@ -34,6 +34,7 @@ def checks_of(services: Services) -> dict[str, bool]:
         "database": not services.store.failure,
         "copy": permissions.is_durable and not permissions.copy_failure,
         "history": not services.past.mismatch,
+        "capacity": not services.read_queue.is_overloaded,
         **({} if block_list is None else {"block_list": not block_list.failure}),
     }
 
@@ -78,6 +79,16 @@ class WebMetrics(Collector):
             "Public answers that were computed, and not taken from an equal request",
             value=services.shared_answers.computed,
         )
+        yield GaugeMetricFamily(
+            f"{PREFIX}_reads_waiting",
+            "Public reads that wait for their turn",
+            value=services.read_queue.waiting,
+        )
+        yield CounterMetricFamily(
+            f"{PREFIX}_reads_refused",
+            "Public reads that were refused because the process was overloaded",
+            value=services.read_queue.refusals,
+        )
         used = GaugeMetricFamily(f"{PREFIX}_used", "What is open or followed", labels=["resource"])
         most = GaugeMetricFamily(f"{PREFIX}_limit", "The limit of that", labels=["resource"])
         for name, count, limit in (
@@ -104,7 +115,9 @@ def health_routes(services: Services) -> list[Route]:
         checks = checks_of(services)
         is_ready = all(checks[name] for name in _FOR_ORDERS)
         status = "ok" if all(checks.values()) else "degraded" if is_ready else "failing"
-        body = {"status": status, "checks": checks}
+        body: dict[str, object] = {"status": status, "checks": checks}
+        if not checks["capacity"]:
+            body["message"] = "overloaded: some public reads are refused"
         return JSONResponse(body, 200 if is_ready else 503, _UNCACHED)
 
     async def metrics(request: Request) -> Response:

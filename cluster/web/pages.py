@@ -1,6 +1,7 @@
 """The files of the trading page."""
 
 import re
+import secrets
 from collections.abc import Mapping
 from mimetypes import guess_type
 from pathlib import Path
@@ -10,7 +11,11 @@ from starlette.exceptions import HTTPException
 from starlette.responses import Response
 from starlette.types import Receive, Scope, Send
 
+from quorumbook.cluster.web.http.headers import combine
+from quorumbook.cluster.web.http.problems import Problem
+from quorumbook.cluster.web.http.shared_answers import Content
 from quorumbook.cluster.web.link_previews import preview_tags
+from quorumbook.cluster.web.login.logins import cookie_of
 from quorumbook.cluster.web.services import Services
 
 POLICY: Final = (
@@ -23,12 +28,20 @@ _HEADERS: Final = {
     "X-Content-Type-Options": "nosniff",
     "Referrer-Policy": "no-referrer",
 }
+_FOR_EVER: Final = {**_HEADERS, "Cache-Control": "max-age=31536000, immutable"}
+_BRIEFLY: Final = {**_HEADERS, "Cache-Control": "public, max-age=0, s-maxage=5"}
+_NEVER: Final = {**_HEADERS, "Cache-Control": "no-store"}
 _PAGES: Final = re.compile(
     r"(index\.html|events(/[^/]+)?|series/[^/]+|leaderboard|agents|portfolio|operator)?/?"
 )
 """The paths that page/src/main.ts shows something for."""
 _TITLE: Final = b"<title>Quorumbook</title>"
 _MISSING: Final = b"The trading page is not built here. The API is described at /docs.\n"
+_BUSY: Final = (
+    b'<!doctype html><html lang="en"><meta name="viewport" content="width=device-width">'
+    b"<title>Too many visitors</title><h1>Too many visitors</h1>"
+    b"<p>This page tries again in a few seconds. Your money and orders are safe."
+)
 
 
 class Pages:
@@ -37,8 +50,8 @@ class Pages:
     def __init__(self, folder: Path, services: Services) -> None:
         """Read all files: there are few, and they do not change while the server runs."""
         self._services = services
-        self._files: Mapping[str, bytes] = {
-            str(file.relative_to(folder)): file.read_bytes()
+        self._files: Mapping[str, Content] = {
+            str(file.relative_to(folder)): Content(file.read_bytes())
             for file in folder.rglob("*")
             if file.is_file()
         }
@@ -48,22 +61,47 @@ class Pages:
         path = scope["path_params"]["path"]
         if path.startswith("v1/"):
             raise HTTPException(404)
-        answer = await self._answer(path)
+        hop = scope["client"][0] if scope["client"] else ""
+        answer = await self._answer(path, combine(scope["headers"]), hop)
         await answer(scope, receive, send)
 
-    async def _answer(self, path: str) -> Response:
-        content = self._files.get(path)
+    async def _answer(self, path: str, asked: Mapping[bytes, bytes], hop: str) -> Response:
+        services, content = self._services, self._files.get(path)
         if content is not None and path != "index.html":
             # Names below assets/ change with their content.
-            cache = "max-age=31536000, immutable" if path.startswith("assets/") else "no-cache"
+            headers = _FOR_EVER if path.startswith("assets/") else _BRIEFLY
             kind = guess_type(path)[0] or "application/octet-stream"
-            return Response(content, media_type=kind, headers={**_HEADERS, "Cache-Control": cache})
+            return file_response(content, kind, headers, asked)
         index = self._files.get("index.html")
         if index is None:
             return Response(_MISSING, 404, media_type="text/plain")
         if "." in path.rpartition("/")[2] and path != "index.html":
             return Response(b"There is no such file.\n", 404, media_type="text/plain")
-        # For any other path the page tells people that it is wrong, and the status tells programs.
-        status = 200 if _PAGES.fullmatch(path) else 404
-        index = index.replace(_TITLE, (await preview_tags(self._services, path)).encode())
-        return Response(index, status, {**_HEADERS, "Cache-Control": "no-cache"}, "text/html")
+        if not cookie_of(asked):  # A trader may need the page to cancel.
+            try:
+                await services.read_queue.turn_of_visitor(services.peer_of(asked, hop))
+            except Problem as problem:
+                return _come_again(problem)
+        page = index.plain.replace(_TITLE, (await preview_tags(services, path)).encode())
+        if _PAGES.fullmatch(path):
+            return file_response(Content(page), "text/html", _BRIEFLY, asked)
+        # The page tells people that the path is wrong, and the status tells programs.
+        return Response(page, 404, _NEVER, "text/html")
+
+
+def file_response(
+    content: Content, kind: str, headers: Mapping[str, str], asked: Mapping[bytes, bytes]
+) -> Response:
+    """Return a file for a request with the headers `asked`: compressed, or as not modified."""
+    extra: list[tuple[bytes, bytes]] = []
+    status, body = content.for_request(asked, extra)
+    response = Response(body, status, headers, kind)
+    response.raw_headers += extra
+    return response
+
+
+def _come_again(problem: Problem) -> Response:
+    """Return a page that loads again by itself, and not in all browsers at the same moment."""
+    least = problem.retry_after_ms // 1_000
+    seconds = str(least + secrets.randbelow(3 * least + 1))
+    return Response(_BUSY, 503, {**_NEVER, "Retry-After": seconds, "Refresh": seconds}, "text/html")

@@ -13,11 +13,9 @@ from picows import WSListener, WSUpgradeRequest, WSUpgradeResponseWithListener
 from picows.common import WSUpgradeResponse
 
 from quorumbook.cluster.service.running import patiently
-from quorumbook.cluster.web.app import make_app
+from quorumbook.cluster.web.app import fast_endpoints, make_app
 from quorumbook.cluster.web.polymarket.sockets import ClobStreams
-from quorumbook.cluster.web.routes import orders
 from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.serving.endpoint import Endpoint
 from quorumbook.cluster.web.serving.fast_path import FastPath
 from quorumbook.cluster.web.serving.http_protocol import Sockets, WebProtocol
 from quorumbook.cluster.web.serving.open_files import connections_allowed
@@ -62,10 +60,7 @@ async def run(settings: WebSettings, ready: Callable[[str], None] = lambda _: No
         lambda: len(hub.connections),
         lambda request, peer: clob.accept(request, peer) or _accept(hub, request, peer),
         lambda problem: services.counters.requests.update([("", problem.http_status)]),
-        FastPath(
-            [Endpoint(one, services) for one in orders.operations.all if one.method != "GET"],
-            lambda: server.server_state.default_headers,
-        ),
+        FastPath(fast_endpoints(services), lambda: server.server_state.default_headers),
     )
     config = uvicorn.Config(
         make_app(services, PAGES),

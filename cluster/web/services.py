@@ -26,6 +26,7 @@ from quorumbook.cluster.web.http.callers import Caller, Weight
 from quorumbook.cluster.web.http.headers import Proxies
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.http.rates import Rate, RateLimits
+from quorumbook.cluster.web.http.read_queue import ReadQueue
 from quorumbook.cluster.web.http.shared_answers import SharedAnswers
 from quorumbook.cluster.web.leaderboard import Leaderboard
 from quorumbook.cluster.web.login.logins import Logins
@@ -38,12 +39,13 @@ from quorumbook.cluster.web.venue.account_feed import AccountFeed
 from quorumbook.cluster.web.venue.chain import Chain
 from quorumbook.cluster.web.venue.exchange import Exchange
 from quorumbook.cluster.web.venue.forwarded_login import WaitingLogins
+from quorumbook.cluster.web.venue.history_threads import HistoryThreads, asker
 from quorumbook.cluster.web.venue.kept_feeds import KeptFeeds
 from quorumbook.cluster.web.venue.market_feed import follow_market
 from quorumbook.cluster.web.venue.markets import Markets
 from quorumbook.cluster.web.venue.owners import Owners
 from quorumbook.cluster.web.venue.past import LIMITS as HISTORY_LIMITS
-from quorumbook.cluster.web.venue.past import Past, asker
+from quorumbook.cluster.web.venue.past import Past
 from quorumbook.cluster.web.venue.pauses import Pauses
 
 VAULT_SECONDS: Final = 10.0
@@ -84,7 +86,11 @@ class Services:
         client = self.exchange.client
         self.owners: Final = Owners(self._reader(), clock)
         history = open_database(settings.database, limits=HISTORY_LIMITS)
-        self.past: Final = Past(history, self.store, self.owners, self._reader, clock)
+        self.read_queue: Final = ReadQueue(clock)
+        threads = HistoryThreads(clock, self.read_queue.refusal)
+        self.past: Final = Past(
+            history, self.store, self.owners, self._reader, clock, threads=threads
+        )
         self.markets: Final = Markets(client, clock, self.past)
         self.pauses: Final = Pauses(client.queries, clock)
         self._adoption = Adoption(self.store, self._reader, self.permissions.refresh)

@@ -466,11 +466,19 @@ groups:
           runbook_url: docs/on-call/runbook.md#a-web-process-fails
 
       - alert: QuorumbookWebCheckFails
-        expr: quorumbook_web_check_ok{check!="database"} == 0
+        expr: quorumbook_web_check_ok{check!~"database|capacity"} == 0
         for: 2m
         labels: { severity: warning }
         annotations:
           summary: "The check {{ $labels.check }} fails in web process {{ $labels.instance }}"
+          runbook_url: docs/on-call/runbook.md#a-web-process-fails
+
+      - alert: QuorumbookWebOverloaded
+        expr: quorumbook_web_check_ok{check="capacity"} == 0
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "Web process {{ $labels.instance }} is overloaded and refuses visitors. Orders and cancels go on"
           runbook_url: docs/on-call/runbook.md#a-web-process-fails
 
       - alert: QuorumbookWebWithoutDatabase

@@ -12,6 +12,7 @@ from websockets.sync.client import connect
 from tests.support.monitoring.alert_stack import alert_stack
 from tests.support.monitoring.caused_alerts import CausedAlerts, repeating
 from tests.support.terminal import Terminal, running_cluster
+from tests.support.web.flood import flood
 from tests.support.web.web_process import OtherWeb, new_trader
 
 pytestmark = [pytest.mark.integration, pytest.mark.soak]
@@ -57,3 +58,13 @@ def test_each_fault_of_a_web_process_raises_its_alert(cluster: Terminal, tmp_pat
             alerts.await_firing(WITHOUT_NODES)
             cluster("up", "--detach")
             alerts.await_clear()
+
+
+def test_crowd_raises_the_alert_of_overload(cluster: Terminal, tmp_path: Path) -> None:
+    url = cluster("status")["web"][0]["url"]
+    jobs = {"quorumbook-web": [url.removeprefix("http://")]}
+    with alert_stack(tmp_path, cluster.deployment, jobs) as stack:
+        alerts = CausedAlerts(stack)
+        with flood(url):
+            alerts.await_firing({"QuorumbookWebOverloaded"})
+        alerts.await_clear()

@@ -16,12 +16,19 @@ from quorumbook.client import ClientError, trace_context
 from quorumbook.client.history.database import DatabaseError
 from quorumbook.cluster.web.http.headers import combine
 from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, problem_of, refused
+from quorumbook.cluster.web.http.shared_answers import Content
+from quorumbook.cluster.web.login.logins import cookie_of
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.serving.operations import Access, Call, Caller, Operation, Weight
 from quorumbook.cluster.web.serving.request_input import RequestInput, read_body
 
 Headers = list[tuple[bytes, bytes]]
 _KEY: Final = re.compile(rb"[!-~]{1,64}")
+_BEFORE_ORDERS: Final = re.compile(
+    r"/v1/time|/forkast/rpc|/polymarket/"
+    r"(time|version|auth/.+|(tick-size|neg-risk|fee-rate|clob-markets|markets-by-token)(/.+)?)"
+)
+"""Reads without a login that clients need to sign an order or a cancel. They never queue."""
 _JSON: Final = b"application/json"
 HEADERS: Final = [
     (b"content-type", _JSON),
@@ -50,6 +57,9 @@ class Endpoint:
         self.services: Final = services
         self._is_write = operation.weight is not Weight.READ
         self._needs_login = operation.access is not Access.PUBLIC
+        self._may_queue = not (self._is_write or _BEFORE_ORDERS.fullmatch(operation.path))
+        is_private = operation.knows_caller or operation.path == "/v1/session"
+        self._is_public_get = self._may_queue and not is_private and operation.method != "POST"
         self._is_own_api = operation.path.startswith("/v1/")
         is_own_write = self._is_own_api and operation.method not in {"GET", "HEAD"}
         is_strict = is_own_write or self.checks_reads
@@ -91,6 +101,8 @@ class Endpoint:
             else:
                 caller = Caller()
             self.admit(caller, headers, peer)
+            if self._may_queue and not (caller.access or cookie_of(headers)):
+                await services.read_queue.turn(peer)
             key = read_idempotency_key(headers.get(b"idempotency-key"))
             call = Call(services, caller, parameters, key, peer, headers, extra, "", hop)
             arguments = self._input.read(target.partition(b"?")[2], headers, body)
@@ -99,8 +111,11 @@ class Endpoint:
             content = await self.run(call, arguments)
         except Exception as error:  # noqa: BLE001 - every request gets an answer
             return self._failure(self.problem_for(error), extra)
-        services.counters.requests[operation.path, 200] += 1
-        return 200, content
+        status = 200
+        if self._is_public_get:
+            status, content = Content(content).for_request(headers, extra)
+        services.counters.requests[operation.path, status] += 1
+        return status, content
 
     def identify(
         self, headers: Mapping[bytes, bytes], target: bytes, body: bytes, peer: str
@@ -190,14 +205,19 @@ class Endpoint:
 async def respond(
     send: Send, status: int, content: bytes, extra: list[tuple[bytes, bytes]] | None = None
 ) -> None:
-    """Send a whole answer of JSON. `extra` replaces usual headers of the same name."""
-    own = dict(extra or ())
+    """Send a whole answer of JSON."""
+    headers = headers_for(status, content, extra or [])
+    await send({"type": "http.response.start", "status": status, "headers": headers})
+    await send({"type": "http.response.body", "body": content})
+
+
+def headers_for(status: int, content: bytes, extra: Headers) -> Headers:
+    """Return the headers of an answer. `extra` replaces usual headers of the same name."""
+    own = dict(extra)
     headers = [one for one in HEADERS if one[0] not in own]
     if status != 304:  # It would be the length of the body that the client has.
         headers.append((b"content-length", b"%d" % len(content)))
-    headers += extra or ()
-    await send({"type": "http.response.start", "status": status, "headers": headers})
-    await send({"type": "http.response.body", "body": content})
+    return headers + extra
 
 
 def read_idempotency_key(raw: bytes | None) -> str:

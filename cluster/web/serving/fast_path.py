@@ -1,4 +1,4 @@
-"""The fast path: requests about orders go from the parser to their endpoint without ASGI.
+"""The fast path: orders and the reads of visitors go to their endpoint without ASGI.
 
 Only the transport differs from the ordinary path. `Endpoint.answer` makes every check for both.
 """
@@ -9,9 +9,10 @@ from collections.abc import Callable, Iterable, Mapping
 from http import HTTPStatus
 from typing import Any, Final, Protocol
 
+from starlette.convertors import Convertor
 from starlette.routing import compile_path
 
-from quorumbook.cluster.web.serving.endpoint import HEADERS, Endpoint, Headers
+from quorumbook.cluster.web.serving.endpoint import HEADERS, Endpoint, Headers, headers_for
 from quorumbook.cluster.web.serving.routing import route_path
 
 BODY_BYTES_MAX: Final = 1 << 16
@@ -19,6 +20,7 @@ BODY_BYTES_MAX: Final = 1 << 16
 _UNUSUAL: Final = frozenset({b"origin", b"expect", b"transfer-encoding"})
 """Headers that the CORS middleware or uvicorn acts on."""
 _NO_PARAMETERS: Final[Mapping[str, Any]] = {}
+_Pattern = tuple[re.Pattern[str], dict[str, Convertor[Any]], Endpoint]
 
 
 def _lines(headers: Headers) -> bytes:
@@ -50,11 +52,12 @@ class FastPath:
     ) -> None:
         """`server_headers` returns those of every response, as a new list when they change."""
         self._fixed: dict[tuple[bytes, bytes], Endpoint] = {}
-        self._numbered: list[tuple[bytes, re.Pattern[str], Endpoint]] = []
+        self._patterns: dict[bytes, list[_Pattern]] = {}
         for one in endpoints:
             method, path = one.operation.method.encode(), one.operation.path
             if "{" in path:
-                self._numbered.append((method, compile_path(route_path(path))[0], one))
+                pattern, _, convertors = compile_path(route_path(path))
+                self._patterns.setdefault(method, []).append((pattern, convertors, one))
             else:
                 self._fixed[method, path.encode()] = one
         self._server_headers = server_headers
@@ -76,20 +79,24 @@ class FastPath:
         endpoint = self._fixed.get((method, path))
         if endpoint is not None:
             return FastCycle(self, endpoint, target.removesuffix(b"?"), _NO_PARAMETERS, headers)
-        for wanted, pattern, endpoint in self._numbered:
-            if wanted == method and (found := pattern.match(path.decode("latin-1"))):
-                numbers = {name: int(text) for name, text in found.groupdict().items()}
-                return FastCycle(self, endpoint, target.removesuffix(b"?"), numbers, headers)
+        if b"%" in path or not path.isascii():
+            return None
+        for pattern, convertors, endpoint in self._patterns.get(method, ()):
+            if found := pattern.match(path.decode()):
+                values = {name: one.convert(found[name]) for name, one in convertors.items()}
+                return FastCycle(self, endpoint, target.removesuffix(b"?"), values, headers)
         return None
 
     def response(self, status: int, content: bytes, extra: Headers) -> bytes:
         """Return a whole response."""
         common = self._server_headers()
+        if extra:
+            head = _lines([*common, *headers_for(status, content, extra)])
+            return b"%b%b\r\n%b" % (_STATUS_LINES[status], head, content)
         if common is not self._written_headers:
             self._written_headers, self._header_lines = common, _lines([*common, *HEADERS])
-        more = _lines(extra) if extra else b""
-        parts = (_STATUS_LINES[status], self._header_lines, len(content), more, content)
-        return b"%b%bcontent-length: %d\r\n%b\r\n%b" % parts
+        parts = (_STATUS_LINES[status], self._header_lines, len(content), content)
+        return b"%b%bcontent-length: %d\r\n\r\n%b" % parts
 
 
 class FastCycle:

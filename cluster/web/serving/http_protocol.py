@@ -1,6 +1,6 @@
 """HTTP connections: uvicorn's, with limits on sizes and times, and a handover for WebSockets.
 
-Plain requests about orders bypass uvicorn's ASGI: see `fast_path`.
+Plain orders and the reads of visitors bypass uvicorn's ASGI: see `fast_path`.
 """
 
 import asyncio

@@ -17,7 +17,7 @@ SHARED_PATHS: Final = frozenset(
         *("/v1/events", "/v1/events/{event}", "/v1/categories", "/v1/series/{name}"),
         *("/v1/markets", "/v1/markets/{market}", "/v1/markets/{market}/book"),
         *("/v1/markets/{market}/trades", "/v1/markets/{market}/candles"),
-        *("/v1/candles", "/v1/sparklines", "/v1/fees", "/v1/leaderboard"),
+        *("/v1/candles", "/v1/sparklines", "/v1/fees", "/v1/leaderboard", "/v1/status"),
     }
 )
 """Every other answer of the APIs is `no-store`."""
@@ -58,6 +58,7 @@ class SharedEndpoint(Endpoint):
         try:
             peer = services.peer_of(headers, hop)
             self.admit(Caller(), headers, peer)
+            await services.read_queue.turn(peer)
             arguments = self._input.read(query, headers, body)
             max_age = 0
             if b"max_age" in query:

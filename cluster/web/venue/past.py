@@ -2,12 +2,9 @@
 
 import asyncio
 import time
-from collections.abc import Callable, Hashable, Iterable, Sequence
-from concurrent.futures import ThreadPoolExecutor
+from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
-from contextvars import ContextVar
 from typing import Final, TypeVar
-from weakref import WeakValueDictionary
 
 import structlog
 
@@ -25,6 +22,7 @@ from quorumbook.client.history.source import HistoryMismatchError
 from quorumbook.client.streams.reader import Reader
 from quorumbook.cluster.catalogue.store import Store, too_slow
 from quorumbook.cluster.web.http.problems import Problem, refused
+from quorumbook.cluster.web.venue.history_threads import HistoryThreads
 from quorumbook.cluster.web.venue.owners import Owners
 
 DAY_NS: Final = 86_400 * 10**9
@@ -33,12 +31,8 @@ LIMITS: Final = WaitLimits(connect=3.0, lock=5.0, statement=10.0, idle=10.0)
 WAIT_SECONDS: Final = 12.0
 OPTIONAL_SECONDS: Final = 2.0
 """For what an answer can do without."""
-THREADS: Final = 8
-THREADS_PER_ASKER: Final = 2
 _CHECK_SECONDS: Final = 30.0
 _CHECK_AGAIN_SECONDS: Final = 2.0
-asker: Final[ContextVar[Hashable]] = ContextVar("asker", default=0)
-"""The account or the address whose request is being answered."""
 _Found = TypeVar("_Found")
 _log = structlog.get_logger()
 
@@ -56,6 +50,8 @@ class Past:
         owners: Owners,
         connect: Callable[[], Reader],
         clock: Callable[[], float],
+        *,
+        threads: HistoryThreads,
     ) -> None:
         """Read from the store's database, through connections of its own."""
         self._database = database
@@ -65,8 +61,7 @@ class Past:
         self._clock = clock
         self._history: History | None = None
         self._changes: dict[int, tuple[float, int | None]] = {}
-        self._threads = ThreadPoolExecutor(THREADS, "history")
-        self._turns: WeakValueDictionary[Hashable, asyncio.Semaphore] = WeakValueDictionary()
+        self._threads = threads
         self._checking: asyncio.Task[None] | None = None
         self._checked_for = -1
         """The reading of the accounts after which the history was last compared with the log."""
@@ -77,7 +72,7 @@ class Past:
         """Drop the questions that wait, and close the connections."""
         if self._checking is not None:
             self._checking.cancel()
-        self._threads.shutdown(wait=False, cancel_futures=True)
+        self._threads.pool.shutdown(wait=False, cancel_futures=True)
         self._database.close()
 
     async def run(self) -> None:
@@ -105,14 +100,14 @@ class Past:
         self._store.check()
         try:
             async with asyncio.timeout(seconds):
-                if self._history is None and not await self._in_turn(self._open):
+                if self._history is None and not await self._threads.run(self._open):
                     return None
                 while self._checked_for != self._owners.readings:
                     await self._check()
                 history = self._history
                 if self.mismatch or history is None:
                     raise _mismatch()
-                return await self._in_turn(lambda: question(history))
+                return await self._threads.run(lambda: question(history))
         except TimeoutError as error:
             raise too_slow(self._database, seconds) from error
         except HistoryMismatchError as error:
@@ -167,20 +162,6 @@ class Past:
             return False
         return True
 
-    async def _in_turn(self, work: Callable[[], _Found]) -> _Found:
-        """Run `work` in a thread. Its asker's turn lasts to its end, also if nobody waits."""
-        turn = self._turns.setdefault(asker.get(), asyncio.Semaphore(THREADS_PER_ASKER))
-        await turn.acquire()
-        loop = asyncio.get_running_loop()
-
-        def release(_: object) -> None:
-            with suppress(RuntimeError):  # The loop has ended.
-                loop.call_soon_threadsafe(turn.release)
-
-        running = self._threads.submit(work)
-        running.add_done_callback(release)
-        return await asyncio.wrap_future(running)
-
     async def _check(self) -> None:
         if self._checking is None or self._checking.done():
             self._checking = asyncio.create_task(self._compare())
@@ -190,7 +171,7 @@ class Past:
         self._store.check()
         readings, reader, mismatch = self._owners.readings, self._connect(), ""
         try:
-            mark = await asyncio.wrap_future(self._threads.submit(read_mark, self._database))
+            mark = await asyncio.wrap_future(self._threads.pool.submit(read_mark, self._database))
             await check_mark(mark, reader)
         except HistoryMismatchError as error:
             mismatch = str(error)

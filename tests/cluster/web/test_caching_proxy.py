@@ -80,6 +80,19 @@ def test_public_answer_is_compressed_and_validated(venue: Venue) -> None:
         assert browser("GET", f"/v1/fees?max_age={wrong}").json["field"] == "max_age"
 
 
+@pytest.mark.parametrize(
+    "path", ["/", "/licenses.txt", "/docs", "/polymarket/markets", "/forkast/v1/markets"]
+)
+def test_files_and_public_answers_of_other_apis_are_compressed_and_validated(
+    venue: Venue, path: str
+) -> None:
+    compressed = venue.reader("GET", path, Accept_Encoding="gzip")
+
+    assert compressed.status == 200
+    assert gzip.decompress(compressed.content) == venue.reader("GET", path).content
+    assert venue.reader("GET", path, If_None_Match=compressed.headers["etag"]).status == 304
+
+
 def test_proxy_keeps_a_public_answer_only_if_the_request_allows_it(
     venue: Venue, proxy: str
 ) -> None:

@@ -15,7 +15,7 @@ import pytest
 
 from quorumbook.client.history.database import open_database
 from quorumbook.cluster.web.login.local_copy import FILE
-from quorumbook.cluster.web.venue.past import THREADS
+from quorumbook.cluster.web.venue.history_threads import THREADS
 from tests.support.history.postgresql_server import PostgresqlServer, find_programs
 from tests.support.terminal import Terminal, running_cluster, settle
 from tests.support.web.browser import Browser, SignedRequest

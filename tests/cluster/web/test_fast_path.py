@@ -50,6 +50,9 @@ def placing(venue: Venue, bot: Browser, name: int, more: str = "") -> bytes:
         ("DELETE", "/v1/orders/" + "9" * 30, b"", "", 422),
         ("PATCH", "/v1/orders/1", b"{}", "", 422),
         ("POST", "/v1/orders", b"{", "", 400),
+        ("GET", "/v1/session", b"", "", 200),
+        ("GET", "/v1/fees", b"", "Connection: close\r\n", 200),
+        ("GET", "/v1/markets/no-such-slug/book", b"", "", 404),
     ],
 )
 def test_both_paths_give_the_same_status_and_headers(

@@ -4,11 +4,13 @@ import shutil
 from collections.abc import Iterator
 from typing import Any
 
+import msgspec
 import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser as Chromium
 from playwright.sync_api import Page, Route, expect, sync_playwright
 
+from quorumbook.cluster.web.http.read_queue import ReadQueue
 from tests.cluster.web.conftest import Venue
 from tests.support.web import slow_network, strict_wallet
 from tests.support.web.browser import Browser, Wallet
@@ -252,3 +254,17 @@ def test_pages_pass_accessibility_checks_and_fit_the_screen(
             page.wait_for_function(fits, arg=screen)
         assert Axe().run(page).response["violations"] == [], path
     visitor.leave()
+
+
+def test_page_asks_an_overloaded_server_again(visitor: Visitor) -> None:
+    page, refusal = visitor.page, msgspec.json.encode(ReadQueue(float).refusal().answer())
+    loads: list[Page] = []
+    page.on("load", lambda loaded: loads.append(loaded))  # noqa: PLW0108 - Playwright takes no built-in method
+    for path in ("**/v1/session", "**/v1/status*", "**/v1/events/*"):
+        page.route(path, lambda route: route.fulfill(status=503, body=refusal), times=1)
+
+    page.goto(f"/events/{visitor.venue.event}")
+
+    expect(page.get_by_role("heading", name="Order book")).to_be_visible()
+    expect(page.get_by_role("button", name="Connect wallet").first).to_be_visible()
+    assert len(loads) == 1

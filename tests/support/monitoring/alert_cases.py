@@ -152,6 +152,7 @@ CASES: Final[dict[str, Case]] = {
     },
     "QuorumbookWebDown": {f"up{{{_WEB}}}": gauge(1, 0)},
     "QuorumbookWebCheckFails": {f'quorumbook_web_check_ok{{{_WEB},check="copy"}}': gauge(1, 0)},
+    "QuorumbookWebOverloaded": {f'quorumbook_web_check_ok{{{_WEB},check="capacity"}}': gauge(1, 0)},
     "QuorumbookWebWithoutDatabase": {
         f'quorumbook_web_check_ok{{{_WEB},check="database"}}': gauge(1, 0)
     },

@@ -11,12 +11,14 @@ export class Failure extends Error {
     readonly status: 'rejected' | 'refused' | 'unknown',
     readonly code: string,
     message: string,
+    readonly retryAfterMs = 0,
   ) {
     super(message);
   }
 }
 
 const PATIENCE_MS = 10_000;
+const OVERLOADED_TRIES = 6;
 let token = '';
 
 /** Sets what writes prove their origin with; the session has it. */
@@ -32,7 +34,19 @@ const escape = (character: string): string => `\\u${character.codePointAt(0)!.to
 export const visible = (_key: string, value: unknown): unknown =>
   typeof value === 'string' ? value.replace(HIDDEN, escape) : value;
 
+/** Asks an overloaded server again: later each time, and not at the same moment as other browsers. */
 async function request<T>(method: string, path: string, body?: object, key = newKey()): Promise<T> {
+  for (let tries = 1; ; tries++) {
+    try {
+      return await requestOnce<T>(method, path, body, key);
+    } catch (error) {
+      if (!(error instanceof Failure) || error.code !== 'overloaded' || tries === OVERLOADED_TRIES) throw error;
+      await new Promise((resolve) => setTimeout(resolve, error.retryAfterMs * (1 + tries * Math.random())));
+    }
+  }
+}
+
+async function requestOnce<T>(method: string, path: string, body: object | undefined, key: string): Promise<T> {
   const writes = method !== 'GET';
   const headers = new Headers({ Accept: 'application/json' });
   if (writes) {
@@ -62,6 +76,7 @@ async function request<T>(method: string, path: string, body?: object, key = new
     answer?.status ?? lost,
     answer?.code ?? `http_${response.status}`,
     REJECTIONS[answer?.code] ?? answer?.message ?? 'The exchange did not answer.',
+    answer?.retry_after_ms,
   );
 }
 
