@@ -12,8 +12,9 @@ from typing import Final
 from blake3 import blake3
 
 from quorumbook.cluster.backups.files import StoreError, is_address
+from quorumbook.cluster.backups.identity import Identity
 from quorumbook.cluster.backups.restore_point import read_point
-from quorumbook.cluster.backups.store import Identity, Store, new_store_id
+from quorumbook.cluster.backups.store import Store, new_store_id
 from quorumbook.cluster.local.secret_files import make_folder, replace
 from quorumbook.node.audit.archive import key_fingerprint
 
@@ -60,7 +61,7 @@ class StoreBinding:
         self._require_known(identity)
         if identity is None:
             self._created_id = self._next_id
-            identity = store.create(genesis, self._next_id)
+            identity = store.create(genesis, self._next_id, self._new_scope())
         self._next_id = new_store_id()
         if identity.genesis != genesis:
             raise StoreError(f"{store.address} has the backups of another cluster")
@@ -69,7 +70,18 @@ class StoreBinding:
                 raise StoreError(
                     f"this cluster was restored from {store.address}: {NEW_STORE_ADVICE}"
                 )
+        store.keep_to(identity)
         self._id = identity.id
+
+    def _new_scope(self) -> str:
+        """Return the scope of a new store's signatures, which no store of another log has.
+
+        It is not random: two programs may create the store at once, and the files of both count.
+        """
+        points = filter(None, map(read_point, (self._node, self._node.parent)))
+        restored_ns = max((one.restored_ns for one in points), default=0)
+        text = f"{self._place}\n{key_fingerprint(self._node)}\n{restored_ns}"
+        return blake3(os.fsencode(text)).hexdigest(16)
 
     def _require_known(self, identity: Identity | None) -> None:
         """Refuse what is at the address, if a node of this machine has used another store there."""

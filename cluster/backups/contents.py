@@ -16,6 +16,7 @@ HISTORY_FILE: Final = "history.db"
 SECRETS_FILE: Final = "secrets.txt"
 SECRETS: Final = {
     "operator.key": "and every other operator's key: nobody can run the exchange without them",
+    "backup.key": "tells these backups from forged ones, and decrypts them if they are encrypted",
     "server.key": "of the web processes: all API keys stop working without it",
     "broker.key": "of the web processes: every user must approve a new one",
     "keys/*.key": "of recorder, stoppers and other programs: an operator must grant new ones",

@@ -15,7 +15,7 @@ from quorumbook.cluster.backups.expiry import TABLES_COPIES_KEPT
 from quorumbook.cluster.backups.files import StoreError
 from quorumbook.cluster.backups.replaying import Tell
 from quorumbook.cluster.backups.restore_point import RestorePoint
-from quorumbook.cluster.backups.store import DAMAGE, Store, TablesCopy
+from quorumbook.cluster.backups.store import DAMAGE, Backup, Store, TablesCopy
 from quorumbook.cluster.backups.web_tables import (
     PICTURES,
     KeyCounts,
@@ -43,10 +43,16 @@ def cluster_of(store: Store, point: RestorePoint | None) -> bytes:
     """Return the id of a store's cluster. Raises StoreError if `point` is of another one."""
     identity = store.identity()
     backup = store.required_backups()[-1]
-    genesis = identity.genesis if identity else store.files.read(backup.file("genesis.bin"))
+    genesis = identity.genesis if identity else _genesis_in(store, backup)
     if point is not None and point.genesis_hash != blake3(genesis).hexdigest():
         raise StoreError(f"{store.address} has the backups of another cluster")
     return genesis[GENESIS_CLUSTER_ID:][:CLUSTER_ID_SIZE]
+
+
+def _genesis_in(store: Store, backup: Backup) -> bytes:
+    parts: list[bytes] = []
+    store.check(backup.file("genesis.bin"), store.manifest(backup).genesis_hash, parts.append)
+    return b"".join(parts)
 
 
 def require_own(database: Database, cluster_id: bytes) -> None:

@@ -61,7 +61,12 @@ def expire(store: Store, good: Backup, keep_ns: int, period_ns: int) -> Expired:
 
 def expire_tables_copies(store: Store) -> None:
     """Delete all but the newest copies of the web tables."""
-    _delete(store, [one.name for one in store.tables_copies()[:-TABLES_COPIES_KEPT]])
+    names = []
+    for copy in store.tables_copies():
+        with suppress(*DAMAGE):  # Forged copies must not take the place of genuine ones.
+            store.require_genuine_copy(copy.name)
+            names.append(copy.name)
+    _delete(store, names[:-TABLES_COPIES_KEPT])
 
 
 def newest_with_tables(store: Store, backups: Sequence[Backup]) -> list[Backup]:

@@ -13,6 +13,8 @@ from quorumbook.cluster.local.secret_files import make_folder, sync_folder
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.node.audit.archive import write_in_steps
 
+Content = bytes | Path | Iterable[bytes]
+"""Bytes, a local file, or parts that can be iterated more than once."""
 _ADDRESS: Final = re.compile(r"[A-Za-z][\w+]*:/")
 
 
@@ -22,6 +24,17 @@ class StoreError(DeploymentError):
 
 class MissingFileError(StoreError):
     """The store answers, and has no file of that name."""
+
+
+class DamagedFileError(StoreError):
+    """A file of the store differs from what was written."""
+
+
+class ForgedFileError(DamagedFileError):
+    """A file of a signed store is not from the key's holder. Damage looks the same."""
+
+    def __init__(self, place: str, key: str) -> None:
+        super().__init__(f"{place} is forged or damaged: the backup key {key} did not write it")
 
 
 class LockedFileError(StoreError):
@@ -54,8 +67,8 @@ class Files(ABC):
         return b"".join(self.parts(name))
 
     @abstractmethod
-    def write(self, name: str, content: bytes | Path) -> None:
-        """Write or replace a file durably, with these bytes or those of a local file."""
+    def write(self, name: str, content: Content) -> None:
+        """Write or replace a file durably."""
 
     @abstractmethod
     def delete(self, names: Iterable[str]) -> None:
@@ -97,9 +110,9 @@ class FolderFiles(Files):
         """Yield a file's content."""
         if not (self._root / name).is_file():
             raise MissingFileError(f"{self._root / name} is missing")
-        return _parts_of(self._root / name)
+        return parts_of(self._root / name)
 
-    def write(self, name: str, content: bytes | Path) -> None:
+    def write(self, name: str, content: Content) -> None:
         """Write under another name, and rename when it is durable."""
         for folder in reversed(Path(name).parents[:-1]):
             make_folder(self._root / folder)
@@ -108,7 +121,7 @@ class FolderFiles(Files):
         try:
             draft.touch(0o600)
             with draft.open("r+b") as file:
-                write_in_steps(file, _parts_of(content) if isinstance(content, Path) else [content])
+                write_in_steps(file, parts_of(content))
             draft.replace(target)
         finally:
             draft.unlink(missing_ok=True)
@@ -123,8 +136,12 @@ class FolderFiles(Files):
                     (self._root / folder).rmdir()
 
 
-def _parts_of(path: Path) -> Iterator[bytes]:
-    with path.open("rb") as file:
+def parts_of(content: Content) -> Iterator[bytes]:
+    """Yield a content, without reading a whole file into memory."""
+    if not isinstance(content, Path):
+        yield from [content] if isinstance(content, bytes) else content
+        return
+    with content.open("rb") as file:
         while part := file.read(1 << 20):
             yield part
 

@@ -10,6 +10,7 @@ import structlog
 
 from quorumbook.cluster.backups.binding import NEW_STORE_ADVICE, StoreBinding
 from quorumbook.cluster.backups.files import StoreError
+from quorumbook.cluster.backups.segment_check import SegmentCheck
 from quorumbook.cluster.backups.store import DAMAGE, Segment, Store, gaps_in, ranges_of
 from quorumbook.node.audit.log_tail import JournalReplacedError, LogTail, hold_segments
 from quorumbook.node.audit.past_state import JournalEntry
@@ -36,6 +37,7 @@ class LogCopy:
         self._check_at = 0.0
         self._lost: list[tuple[int, int]] = []
         """The gaps in the store that the node cannot fill."""
+        self._files = SegmentCheck(store)
         self._changing = threading.Lock()
         self.binding: Final = StoreBinding(node, store, has_run=(held / "genesis.bin").exists())
         self.is_same_log = False
@@ -80,11 +82,12 @@ class LogCopy:
         self.binding.confirm()
 
     def check(self) -> None:
-        """Look for files that the store has lost, and copy again what the node still has."""
+        """Look for files that are lost or forged, and copy again what the node still has."""
         if not self.is_same_log or time.monotonic() < self._check_at:
             return
         self.binding.require_in_place()
-        last, segments, backups = self.last_index, self._store.segments(), self._store.backups()
+        last, segments = self.last_index, self._files.good_segments()
+        backups = self._store.backups()
         first = backups[0].snapshot_index + 1 if backups else self.first_index
         gaps = gaps_in(ranges_of(segments), max(first, 1), last)
         if not set(gaps) <= set(self._lost):
@@ -94,6 +97,8 @@ class LogCopy:
         with self._changing:
             if self.first_index <= last:  # Or else `copy` has just found a later gap.
                 self.first_index = gaps[-1][1] + 1 if gaps else min(first, self.first_index)
+        if self._files.fault:
+            raise StoreError(f"{self._files.fault}. Find out who did, and then delete the file")
         self._check_at = time.monotonic() + len(segments) // _FILES_CHECKED_A_SECOND
 
     def _fill(self, gaps: list[tuple[int, int]]) -> list[Segment]:
@@ -125,6 +130,7 @@ class LogCopy:
         """Forget what is known: the store or the node may be another one now."""
         self._tail, self._first_needed = LogTail(self._node, self._held), 0
         self._pending, self._lost, self._check_at = [], [], 0.0
+        self._files = SegmentCheck(self._store)
         self._is_open = self.is_same_log = False
 
     def _read(self) -> list[JournalEntry]:
@@ -145,7 +151,7 @@ class LogCopy:
                 self.binding.confirm()
         for entries in _without_gaps([one for one in self._pending if one.index > self.last_index]):
             self._accept()
-            self._store.add_segment(entries)
+            self._files.note_written(self._store.add_segment(entries))
             self.binding.require_in_place()
             with self._changing:
                 if not self.last_index or entries[0].index > self.last_index + 1:

@@ -7,7 +7,7 @@ from concurrent.futures import Future, ThreadPoolExecutor
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.backups.files import StoreError
+from quorumbook.cluster.backups.files import ForgedFileError, StoreError
 from quorumbook.cluster.backups.store import DAMAGE, Backup, Segment, Store
 from quorumbook.node.audit.log_tail import LogTail
 from quorumbook.node.audit.past_state import JournalEntry, PastState
@@ -70,8 +70,13 @@ def newest_start(
     return None
 
 
-def entries_after(store: Store, start: Start, tell: Tell) -> Iterator[JournalEntry]:
-    """Yield the entries after a start. Raises LogGapError where the next is missing or damaged."""
+def entries_after(
+    store: Store, start: Start, tell: Tell, forged: Tell = lambda _reason: None
+) -> Iterator[JournalEntry]:
+    """Yield the entries after a start. Raises LogGapError where the next is missing or damaged.
+
+    `forged` hears of each file that is left out because the store's key has not signed it.
+    """
     index = start.state.index
     own = {one.index: one for one in start.journal}
     while index + 1 in own:
@@ -81,6 +86,8 @@ def entries_after(store: Store, start: Start, tell: Tell) -> Iterator[JournalEnt
     end = max((one.last for one in segments), default=0)
     damage = ""
     for segment, entries in _downloaded(store, segments):
+        if isinstance(fault := entries.exception(), ForgedFileError):
+            forged(str(fault))
         if segment.first > index + 1:
             break
         tell(f"replaying the log: index {index:,} of {end:,}")

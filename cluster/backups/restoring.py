@@ -55,7 +55,7 @@ def replay_to(
         )
     state = start.state
     try:
-        for entry in entries_after(store, start, tell):
+        for entry in entries_after(store, start, tell, warn):
             if time_ns is not None and stamp_of(entry) > time_ns:
                 return Reached(state, time_ns)
             if index is None or entry.index <= index:

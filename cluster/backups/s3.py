@@ -6,13 +6,13 @@ from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from datetime import timedelta
 from http import HTTPStatus
-from pathlib import Path
 from typing import TYPE_CHECKING, Final, cast
 
 from obstore.exceptions import BaseError
 from obstore.store import S3Store
 
 from quorumbook.cluster.backups.files import (
+    Content,
     Files,
     LockedFileError,
     MissingFileError,
@@ -91,7 +91,7 @@ class S3Files(Files):
             done += len(part)
             yield part
 
-    def write(self, name: str, content: bytes | Path) -> None:
+    def write(self, name: str, content: Content) -> None:
         """Upload a file. S3 shows it only when all its parts have arrived."""
         first, second = self._uploads
         with self._explained("write", name):

@@ -242,7 +242,7 @@ class Schedule:
         store = self._store
         self.log.binding.require_in_place()
         backups = store.backups()
-        self._snapshot_index = max((one.snapshot_index for one in backups), default=0)
+        self._snapshot_index = store.newest_snapshot_index()
         self._backup_time_ns = max((one.created_ns for one in backups), default=0)
         last = sorted(backups)[-1:]
         self._backup_age.look(self._dated([one for one in last if store.is_whole(one)]))

@@ -1,39 +1,57 @@
-"""A store: the backups of one cluster, its log, and copies of its web tables.
-
-    store.json                    a random id, and the cluster's genesis
-    backups/TIME-INDEX/           what `backup create` writes; it counts once it has its manifest
-    log/FIRST-LAST                committed entries, which are the same on every node
-    database/TIME-BLAKE3          the web tables, without pictures
-    trials/BACKUP                 empty: that backup has passed a trial
-    writers/FINGERPRINT           empty: nodes with that cluster key have this log
-
-No file is ever changed, so the programs of several nodes can write to one store. Each TIME is later
-than all that the store had before, also if a clock is or was wrong: it gives the order of writing.
-"""
+"""A store: the backups of one cluster, its log, and copies of its web tables."""
 
 import os
-import re
 import zlib
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
-from datetime import UTC, datetime
 from pathlib import Path
-from typing import Final, NamedTuple
+from typing import Final
 
 import msgspec
 from blake3 import blake3
 
+from quorumbook.cluster.backups.backup_key import BackupKey
+from quorumbook.cluster.backups.encryption import EncryptedFiles, encrypted_size
 from quorumbook.cluster.backups.files import (
+    DamagedFileError,
     Files,
     FolderFiles,
+    ForgedFileError,
     LockedFileError,
     MissingFileError,
+    StoredFile,
     StoreError,
     is_address,
 )
-from quorumbook.cluster.parsing.written_times import moment_of, nanoseconds_of
+from quorumbook.cluster.backups.identity import (
+    IDENTITY,
+    Identity,
+    claimed_identity,
+    new_identity,
+    require_key,
+)
+from quorumbook.cluster.backups.layout import (
+    BACKUP_NAME,
+    BACKUPS,
+    DATABASE,
+    FOLDER_NAME,
+    LOG,
+    SEGMENT_NAME,
+    TABLES_NAME,
+    TRIALS,
+    WRITERS,
+    Backup,
+    Segment,
+    TablesCopy,
+    is_of_backup,
+    time_in,
+    time_text,
+    trial_name,
+)
+from quorumbook.cluster.backups.signatures import SIGNATURE_SIZE, Signed, is_signed, sign
 from quorumbook.node.audit.archive import (
     MANIFEST_NAME,
+    SIGNATURE_NAME,
     BackupDamagedError,
     BackupManifest,
     decode_manifest,
@@ -41,102 +59,85 @@ from quorumbook.node.audit.archive import (
 )
 from quorumbook.node.audit.past_state import JournalEntry, stamp_of
 
-BACKUPS: Final = "backups"
-LOG: Final = "log"
-DATABASE: Final = "database"
-TRIALS: Final = "trials"
-IDENTITY: Final = "store.json"
-_WRITERS: Final = "writers"
-_FORMAT: Final = 1
-_TIME: Final = "%Y%m%dT%H%M%S.%fZ"
-_FOLDER: Final = re.compile(rf"({BACKUPS}/(\d{{8}}T\d{{6}}\.\d{{6}}Z)-(\d+))/")
-_BACKUP: Final = re.compile(_FOLDER.pattern + MANIFEST_NAME)
-_SEGMENT: Final = re.compile(rf"{LOG}/(\d{{20}})-(\d{{20}})")
-_TABLES: Final = re.compile(rf"{DATABASE}/(\d{{8}}T\d{{6}}\.\d{{6}}Z)-([0-9a-f]{{64}})")
+__all__ = [
+    "BACKUPS",
+    "DAMAGE",
+    "TRIALS",
+    "Backup",
+    "Segment",
+    "Store",
+    "TablesCopy",
+    "gaps_in",
+    "is_of_backup",
+    "new_store_id",
+    "open_files",
+    "open_store",
+    "ranges_of",
+    "sign_backup",
+    "trial_name",
+]
+
 _TIME_STEP_NS: Final = 1_000
 _DIGEST_SIZE: Final = 32
-
-
-class DamagedFileError(StoreError):
-    """A file of the store differs from what was written."""
 
 
 DAMAGE: Final = (DamagedFileError, MissingFileError, BackupDamagedError)
 """The errors that are about one file, and not about the whole store."""
 
 
-class Identity(msgspec.Struct, frozen=True):
-    """Which store this is, and of which cluster."""
-
-    format: int
-    id: str
-    genesis: bytes
-
-
-class Backup(NamedTuple):
-    """A finished backup. `folder` is "" if it is all that the address names."""
-
-    created_ns: int
-    """The TIME in its name. `Store.made_ns` has its date."""
-    snapshot_index: int
-    folder: str
-
-    def file(self, name: str) -> str:
-        """Return the name of one of its files in the store."""
-        return f"{self.folder}/{name}".lstrip("/")
-
-
-class Segment(NamedTuple):
-    """A file with the entries from `first` to `last`."""
-
-    first: int
-    last: int
-    name: str
-
-
-class TablesCopy(NamedTuple):
-    """A copy of the web tables."""
-
-    created_ns: int
-    name: str
-    blake3: str
-    written_ns: int
-    """By another clock than the TIME in its name, which is later after a clock was ahead."""
-
-
 class Store:
     """Reads and writes the parts of a store. A single backup reads as a store with nothing else."""
 
-    def __init__(self, files: Files) -> None:
-        self.files: Final = files
+    def __init__(self, files: Files, key: BackupKey | None = None) -> None:
+        """With a key, only what it has signed is ever returned. Listings are not checked."""
+        self.key: Final = key
+        self.files: Final = files if key is None else EncryptedFiles(files, key)
         self.address: Final = files.address
+        self._plain = files
+        """For what names the key, and for empty files."""
+        self._known_scope: str | None = None
 
     def identity(self) -> Identity | None:
         """Return the store's identity; None for a single backup, or where nothing is."""
-        try:
-            found = msgspec.json.decode(self.files.read(IDENTITY), type=Identity)
-        except MissingFileError:
-            return None
-        except msgspec.DecodeError as error:
-            raise DamagedFileError(f"{self.address}/{IDENTITY} is damaged") from error
-        if found.format != _FORMAT:
-            raise StoreError(f"a newer version of Quorumbook wrote {self.address}: install that")
+        found = claimed_identity(self._plain)
+        if found is not None:
+            require_key(found, self.key, self.address)
         return found
 
-    def create(self, genesis: bytes, store_id: str = "") -> Identity:
-        """Make this the store of a cluster, with a new id unless one is given."""
+    def create(self, genesis: bytes, store_id: str = "", scope: str = "") -> Identity:
+        """Make this the store of a cluster, with a new id and scope unless they are given."""
         self.files.create()
+        identity = new_identity(
+            store_id or new_store_id(), genesis, self.key, scope or new_store_id()
+        )
+        self.keep_to(identity)
         for backup in self.backups()[-1:]:  # The store has lost its identity.
             if self.manifest(backup).genesis_hash != blake3(genesis).hexdigest():
                 raise StoreError(f"{self.address} has the backups of another cluster")
-        identity = Identity(_FORMAT, store_id or new_store_id(), genesis)
-        self.files.write(IDENTITY, msgspec.json.encode(identity))
+        self._plain.write(IDENTITY, msgspec.json.encode(identity))
         return identity
+
+    def keep_to(self, identity: Identity) -> None:
+        """Sign and accept only files of the store with this identity from now on."""
+        self._known_scope = identity.signed.scope if identity.signed else None
+
+    def _scope(self, key: BackupKey) -> str:
+        """Return the scope of the identity; without one, that of the newest genuine backup."""
+        if self._known_scope is None and (identity := self.identity()) is not None:
+            self.keep_to(identity)
+        if self._known_scope is None:
+            *others, oldest = reversed(self.backups() or [Backup(0, 0, "")])
+            for backup in others:
+                with suppress(*DAMAGE):
+                    self._known_scope = self._signed_manifest(key, backup)[0].scope
+                    return self._known_scope
+            self._known_scope = self._signed_manifest(key, oldest)[0].scope
+        return self._known_scope
 
     def backups(self) -> list[Backup]:
         """Return the finished backups, oldest first: by their place in the log, then by name."""
-        found = (_BACKUP.fullmatch(file.name) for file in self.files.below(BACKUPS))
-        backups = [Backup(_time_in(one[2]), int(one[3]), one[1]) for one in found if one]
+        found = (BACKUP_NAME.fullmatch(file.name) for file in self.files.below(BACKUPS))
+        backups = [Backup(time_in(one[2]), int(one[3]), one[1]) for one in found if one]
         return sorted(backups, key=lambda one: one.snapshot_index)
 
     def required_backups(self) -> list[Backup]:
@@ -158,8 +159,41 @@ class Store:
 
     def manifest(self, backup: Backup) -> BackupManifest:
         """Return what a backup contains."""
-        content = self.files.read(backup.file(MANIFEST_NAME))
-        return decode_manifest(Path(backup.folder or self.address), content)
+        return decode_manifest(Path(backup.folder or self.address), self._manifest_text(backup))
+
+    def _manifest_text(self, backup: Backup) -> bytes:
+        if self.key is None:
+            return self.files.read(backup.file(MANIFEST_NAME))
+        signed, content = self._signed_manifest(self.key, backup)
+        if signed.scope != self._scope(self.key):
+            raise ForgedFileError(self.place_of(backup), self.key.name)
+        return content
+
+    def _signed_manifest(self, key: BackupKey, backup: Backup) -> tuple[Signed, bytes]:
+        name = backup.file(MANIFEST_NAME)
+        content = self.files.read(name)
+        with suppress(*DAMAGE):
+            signed = self.signature_of(backup)
+            # A single backup may have been copied out of a store.
+            is_in_place = name == (signed.name if backup.folder else Path(signed.name).name)
+            if is_in_place and signed.is_of(key, content):
+                return signed, content
+        raise ForgedFileError(f"{self.address}/{name}", key.name)
+
+    def signature_of(self, backup: Backup) -> Signed:
+        """Return the signature that a backup has, without checking it."""
+        name = backup.file(SIGNATURE_NAME)
+        try:
+            return msgspec.json.decode(self._plain.read(name), type=Signed)
+        except msgspec.DecodeError as error:
+            raise DamagedFileError(f"{self.address}/{name} is damaged") from error
+
+    def newest_snapshot_index(self) -> int:
+        """Return the highest index of a backup, or 0. With a key, only genuine ones count."""
+        for backup in reversed(self.backups()):
+            with suppress(*DAMAGE):
+                return (self.manifest(backup) if self.key else backup).snapshot_index
+        return 0
 
     def made_ns(self, backup: Backup) -> int:
         """Return when a backup was made, by the clock of its machine."""
@@ -177,37 +211,45 @@ class Store:
 
     def _has_files(self, backup: Backup, manifest: BackupManifest) -> bool:
         sizes = {file.name: file.size for file in self.files.below(backup.folder)}
-        return all(sizes.get(backup.file(one.path)) == one.size for one in manifest.files)
+        return all(
+            sizes.get(backup.file(one.path)) in {one.size, encrypted_size(one.size)}
+            for one in manifest.files
+        )
 
     def _next_time(self, now_ns: int) -> int:
         """Return the TIME for a new backup or copy."""
-        begun = (_FOLDER.match(file.name) for file in self.files.below(BACKUPS))
-        times = [_time_in(one[2]) for one in begun if one]
+        begun = (FOLDER_NAME.match(file.name) for file in self.files.below(BACKUPS))
+        times = [time_in(one[2]) for one in begun if one]
         times += [one.created_ns for one in self.tables_copies()[-1:]]
-        return _time_in(_time_text(max(now_ns, max(times, default=0) + _TIME_STEP_NS)))
+        return time_in(time_text(max(now_ns, max(times, default=0) + _TIME_STEP_NS)))
 
     def add_backup(self, folder: Path, manifest: BackupManifest) -> Backup:
         """Upload a backup and delete its local files. It counts once all of it was read back."""
         time_ns, index = self._next_time(manifest.created_ns), manifest.snapshot_index
-        backup = Backup(time_ns, index, f"{BACKUPS}/{_time_text(time_ns)}-{index}")
+        backup = Backup(time_ns, index, f"{BACKUPS}/{time_text(time_ns)}-{index}")
         for file in manifest.files:
             self.files.write(backup.file(file.path), folder / file.path)
             self.check(backup.file(file.path), file.blake3)
             (folder / file.path).unlink()
         if not self._has_files(backup, manifest):
             raise StoreError(f"{self.place_of(backup)} has lost files during its upload")
-        self.files.write(backup.file(MANIFEST_NAME), folder / MANIFEST_NAME)
+        name, content = backup.file(MANIFEST_NAME), (folder / MANIFEST_NAME).read_bytes()
+        if self.key is not None:
+            signed = Signed.of(self.key, self._scope(self.key), name, content)
+            self._plain.write(backup.file(SIGNATURE_NAME), msgspec.json.encode(signed))
+        self.files.write(name, content)
         self.manifest(backup)
         return backup
 
     def fetch_backup(self, backup: Backup, folder: Path, *, whole: bool = True) -> BackupManifest:
         """Download a backup to a new folder and check it; unless `whole`, only the node's part."""
-        manifest = self.manifest(backup)
+        content = self._manifest_text(backup)  # Only once: the store may change meanwhile.
+        manifest = decode_manifest(Path(backup.folder or self.address), content)
         (folder / "journal").mkdir(mode=0o700, parents=True)
         for file in manifest.files:
             if whole or file.is_of_node:
                 self.fetch(backup.file(file.path), file.blake3, folder / file.path)
-        (folder / MANIFEST_NAME).write_bytes(self.files.read(backup.file(MANIFEST_NAME)))
+        (folder / MANIFEST_NAME).write_bytes(content)
         return manifest
 
     def fetch(self, name: str, digest: str, target: Path) -> None:
@@ -218,6 +260,8 @@ class Store:
 
     def check(self, name: str, digest: str, take: Callable[[bytes], object] = len) -> None:
         """Read a file and pass its parts on. Raises DamagedFileError unless it has this blake3."""
+        if name.startswith(f"{DATABASE}/"):
+            self.require_genuine_copy(name)
         hasher = blake3()
         for part in self.files.parts(name):
             hasher.update(part)
@@ -227,19 +271,24 @@ class Store:
 
     def segments(self) -> list[Segment]:
         """Return the files of the log by their first index. Those of two nodes overlap."""
-        return [
-            Segment(int(found[1]), int(found[2]), file.name)
+        return list(self.segment_files())
+
+    def segment_files(self) -> dict[Segment, StoredFile]:
+        """Return the same with their sizes and dates."""
+        return {
+            Segment(int(found[1]), int(found[2]), file.name): file
             for file in self.files.below(LOG)
-            if (found := _SEGMENT.fullmatch(file.name))
-        ]
+            if (found := SEGMENT_NAME.fullmatch(file.name))
+        }
 
     def add_segment(self, entries: Sequence[JournalEntry]) -> Segment:
         """Upload entries whose indexes have no gap."""
         body = zlib.compress(msgspec.msgpack.encode(entries), 1)
         first, last = entries[0].index, entries[-1].index
         segment = Segment(first, last, f"{LOG}/{first:020}-{last:020}")
+        head = self._signature(segment.name, body) or blake3(body).digest()
         try:
-            self.files.write(segment.name, blake3(body).digest() + body)
+            self.files.write(segment.name, head + body)
         except LockedFileError:  # Another node's program, or an earlier try, may have written it.
             with suppress(*DAMAGE):
                 if self.entries_in(segment) == list(entries):
@@ -249,13 +298,27 @@ class Store:
 
     def entries_in(self, segment: Segment) -> list[JournalEntry]:
         """Return the entries of a file. Raises DamagedFileError."""
-        content = self.files.read(segment.name)
-        digest, body = content[:_DIGEST_SIZE], content[_DIGEST_SIZE:]
-        if blake3(body).digest() == digest:
-            entries = msgspec.msgpack.decode(zlib.decompress(body), type=list[JournalEntry])
-            if (entries[0].index, entries[-1].index) == (segment.first, segment.last):
-                return entries
-        raise DamagedFileError(f"{self.address}/{segment.name} differs from what was written")
+        body = zlib.decompress(self.body_of(segment))
+        entries = msgspec.msgpack.decode(body, type=list[JournalEntry])
+        if (entries[0].index, entries[-1].index) != (segment.first, segment.last):
+            raise DamagedFileError(f"{self.address}/{segment.name} differs from what was written")
+        return entries
+
+    def body_of(self, segment: Segment) -> bytes:
+        """Return the same, still compressed."""
+        content, size = self.files.read(segment.name), SIGNATURE_SIZE if self.key else _DIGEST_SIZE
+        head, body = content[:size], content[size:]
+        if self.key is None and blake3(body).digest() != head:
+            raise DamagedFileError(f"{self.address}/{segment.name} differs from what was written")
+        self._require_signed(segment.name, body, head)
+        return body
+
+    def _signature(self, name: str, content: bytes) -> bytes:
+        return sign(self.key, self._scope(self.key), name, content) if self.key else b""
+
+    def _require_signed(self, name: str, content: bytes, signature: bytes) -> None:
+        if self.key and not is_signed(self.key, self._scope(self.key), name, content, signature):
+            raise ForgedFileError(f"{self.address}/{name}", self.key.name)
 
     def last_stamp_ns(self) -> int:
         """Return the log's time in its last file; 0 if that has none. Raises DamagedFileError."""
@@ -265,16 +328,23 @@ class Store:
     def tables_copies(self) -> list[TablesCopy]:
         """Return the copies of the web tables, oldest first."""
         return [
-            TablesCopy(_time_in(found[1]), file.name, found[2], file.written_ns)
+            TablesCopy(time_in(found[1]), file.name, found[2], file.written_ns)
             for file in self.files.below(DATABASE)
-            if (found := _TABLES.fullmatch(file.name))
+            if (found := TABLES_NAME.fullmatch(file.name))
         ]
 
     def add_tables_copy(self, file: Path, created_ns: int) -> int:
         """Upload a copy of the web tables, and return the TIME in its name."""
         time_ns = self._next_time(created_ns)
-        self.files.write(f"{DATABASE}/{_time_text(time_ns)}-{hash_file(file).hex()}", file)
+        name = f"{DATABASE}/{time_text(time_ns)}-{hash_file(file).hex()}"
+        self.files.write(f"{name}-{self._signature(name, b'').hex()}".removesuffix("-"), file)
         return time_ns
+
+    def require_genuine_copy(self, name: str) -> None:
+        """Raise ForgedFileError unless time and hash in the name of a copy are signed."""
+        found = TABLES_NAME.fullmatch(name)
+        signature = (found and found[3]) or ""
+        self._require_signed(name.removesuffix(f"-{signature}"), b"", bytes.fromhex(signature))
 
     def trials(self) -> dict[str, int]:
         """Return when backups last passed a trial, by their folders."""
@@ -285,16 +355,16 @@ class Store:
 
     def note_trial(self, backup: Backup) -> None:
         """Record that a backup has passed a trial now."""
-        self.files.write(trial_name(backup.folder), b"")
+        self._plain.write(trial_name(backup.folder), b"")
 
     def writers(self) -> set[str]:
         """Return the fingerprints of the cluster keys whose nodes have this store's log."""
-        return {file.name.removeprefix(f"{_WRITERS}/") for file in self.files.below(_WRITERS)}
+        return {file.name.removeprefix(f"{WRITERS}/") for file in self.files.below(WRITERS)}
 
     def note_writer(self, fingerprint: str) -> None:
         """Add one of them."""
         if fingerprint not in self.writers():
-            self.files.write(f"{_WRITERS}/{fingerprint}", b"")
+            self._plain.write(f"{WRITERS}/{fingerprint}", b"")
 
 
 def new_store_id() -> str:
@@ -302,12 +372,23 @@ def new_store_id() -> str:
     return os.urandom(16).hex()
 
 
-def open_store(address: str) -> Store:
+def sign_backup(folder: Path, key: BackupKey) -> None:
+    """Sign a single backup that was just written."""
+    signed = Signed.of(key, new_store_id(), MANIFEST_NAME, (folder / MANIFEST_NAME).read_bytes())
+    FolderFiles(folder).write(SIGNATURE_NAME, msgspec.json.encode(signed))
+
+
+def open_store(address: str, key: BackupKey | None = None) -> Store:
     """Return the store in a folder or at s3://BUCKET/PREFIX. Raises StoreError."""
+    return Store(open_files(address), key)
+
+
+def open_files(address: str) -> Files:
+    """Return the files at such an address. Raises StoreError."""
     if not address.strip():
         raise StoreError("name a folder or s3://BUCKET/PREFIX for the backups")
     if not is_address(address):
-        return Store(FolderFiles(Path(address)))
+        return FolderFiles(Path(address))
     if not address.lower().startswith("s3://"):
         raise StoreError(
             "backups are in a folder or at s3://BUCKET/PREFIX; the address of an S3 server "
@@ -317,17 +398,7 @@ def open_store(address: str) -> Store:
         from quorumbook.cluster.backups.s3 import S3Files
     except ModuleNotFoundError as error:
         raise StoreError("S3 needs another package: pip install 'quorumbook[s3]'") from error
-    return Store(S3Files(address, os.environ))
-
-
-def is_of_backup(name: str) -> bool:
-    """Return whether a file is in the folder of a backup, finished or not."""
-    return _FOLDER.match(name) is not None
-
-
-def trial_name(folder: str) -> str:
-    """Return the name of the file that records the trial of the backup in a folder."""
-    return TRIALS + folder.removeprefix(BACKUPS)
+    return S3Files(address, os.environ)
 
 
 def ranges_of(segments: Iterable[Segment]) -> list[tuple[int, int]]:
@@ -349,11 +420,3 @@ def gaps_in(ranges: Iterable[tuple[int, int]], first: int, last: int) -> list[tu
             gaps.append((first, min(begin - 1, last)))
         first = max(first, end + 1)
     return gaps
-
-
-def _time_text(time_ns: int) -> str:
-    return moment_of(time_ns, UTC).strftime(_TIME)
-
-
-def _time_in(text: str) -> int:
-    return nanoseconds_of(datetime.strptime(text, _TIME).replace(tzinfo=UTC))

@@ -10,6 +10,7 @@ from quorumbook.client.history.database import open_database
 from quorumbook.cluster.backups.contents import TABLES_FILE
 from quorumbook.cluster.backups.database_restore import restore_tables
 from quorumbook.cluster.backups.files import StoreError
+from quorumbook.cluster.backups.identity import IDENTITY
 from quorumbook.cluster.backups.replaying import (
     LogGapError,
     Tell,
@@ -19,7 +20,6 @@ from quorumbook.cluster.backups.replaying import (
 )
 from quorumbook.cluster.backups.store import (
     DAMAGE,
-    IDENTITY,
     TRIALS,
     Backup,
     Store,
@@ -56,7 +56,7 @@ def try_newest(store: Store, scratch: Path, tell: Tell, warn: Tell) -> Trial:
     shutil.rmtree(scratch / "newest")
     compared_from = _compare(store, expected, scratch, tell, warn) if expected else None
     start = start_at(store, backup, scratch)
-    for entry in entries_after(store, start, tell):
+    for entry in entries_after(store, start, tell, _fail):
         start.state.apply(entry)
     tell("writing a node's folder")
     digests = start.state.write_nodes([scratch / "node"], scratch)
@@ -90,7 +90,7 @@ def _compare(
         return None
     state, begin = start.state, start.state.index
     try:
-        for entry in entries_after(store, start, tell):
+        for entry in entries_after(store, start, tell, _fail):
             state.apply(entry)
             if state.index == expected.index:
                 break

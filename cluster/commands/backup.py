@@ -4,13 +4,15 @@ from pathlib import Path
 
 import click
 
-from quorumbook.cluster.commands import backup_restore, backup_store
+from quorumbook.cluster.commands import backup_key, backup_restore, backup_store
 from quorumbook.cluster.commands.backup_restore import backup_result, restore
 from quorumbook.cluster.commands.options.backup_options import (
+    KeyChoice,
     backup_failures_explained,
     database_options,
     database_to_back_up,
-    open_store,
+    key_options,
+    key_to_sign,
     warn,
 )
 from quorumbook.cluster.commands.options.data_folder import data_option
@@ -45,6 +47,7 @@ def create(
 
     It contains the genesis file, the snapshot, the journal and the database with API keys and
     catalogue. It contains no secrets and no settings: its secrets.txt lists what to keep apart.
+    It is signed if the cluster's folder has a backup.key, and never encrypted.
 
     Example: quorumbook backup create 3 /backups/today
     """
@@ -53,6 +56,7 @@ def create(
     from quorumbook.cluster.backups.mounts import require_mounted
     from quorumbook.cluster.backups.node_watch import await_commit_record
     from quorumbook.cluster.backups.priority import with_low_priority
+    from quorumbook.cluster.backups.store import sign_backup
     from quorumbook.node.audit.archive import back_up, back_up_live, is_running
 
     if is_address(destination):
@@ -63,6 +67,7 @@ def create(
         node = backup_store.node_folder(deployment, number)
         contents = Contents(database_to_back_up(data, web_config, no_database=no_database))
         require_mounted(folder)
+        key = key_to_sign(data)
         with locked(folder.absolute().parent), Progress(quiet=True) as progress:
             progress(f"copying node {number}")
             if not is_running(node):
@@ -70,6 +75,8 @@ def create(
             else:
                 await_commit_record(deployment, number)
                 manifest = with_low_priority(lambda: back_up_live(node, folder, contents))
+            if key is not None:
+                sign_backup(folder, key)
     if contents.failure:
         warn(f"the backup lacks the database: {contents.failure}")
     has_database = any(file.path == TABLES_FILE for file in manifest.files)
@@ -79,8 +86,9 @@ def create(
 
 @command.command("verify", short_help="check a backup, or all of a store, for damage")
 @click.argument("backup")
+@key_options
 @prints_result
-def verify(backup: str) -> Result:
+def verify(backup: str, *, key: Path | None, unverified: bool, data: Path) -> Result:
     """Check that every byte of BACKUP is unchanged. Exits with code 1 and names the damage if not.
 
     BACKUP may also be a store of `backup run`, in a folder or in S3. Then a gap in its log is
@@ -95,14 +103,15 @@ def verify(backup: str) -> Result:
     if not is_address(backup) and not Path(backup).is_dir():
         raise click.BadParameter(f"there is no directory {backup!r}", param_hint="'BACKUP'")
     with backup_failures_explained(), Progress(quiet=True) as progress:
-        store = open_store(backup)
+        store, is_verified = KeyChoice(key, unverified, data).open(backup)
         progress(f"reading {store.address}")
-        if is_address(backup) or store.backups():
+        if is_address(backup) or store.key or store.backups():
             manifest = verify_store(store, progress)
         else:
             manifest = verify_backup(Path(backup))
-    return backup_result(f"{store.address}: no damage found", store.address, manifest)
+    done = f"{store.address}: no damage found"
+    return backup_result(done, store.address, manifest, verified=is_verified)
 
 
-for one in (*backup_restore.COMMANDS, *backup_store.COMMANDS):
+for one in (*backup_restore.COMMANDS, *backup_store.COMMANDS, backup_key.command):
     command.add_command(one)

@@ -8,17 +8,17 @@ import click
 import msgspec
 
 from quorumbook.cluster.commands.options.backup_options import (
+    KeyChoice,
     PastTime,
     backup_failures_explained,
     database_address,
-    open_store,
+    key_options,
     scratch_folder,
     scratch_option,
     store_argument,
     warn,
     web_config_option,
 )
-from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
 from quorumbook.cluster.local.deployment import DEFAULT_BASE_PORT, Plan, holds_cluster
 from quorumbook.cluster.local.folder_lock import locked
@@ -61,13 +61,15 @@ class _NewCluster(NamedTuple):
 @click.option(
     "--secrets",
     type=click.Path(exists=True, file_okay=False, path_type=Path),
-    help="A copy of the old cluster's folder, whose keys the new cluster gets.",
+    help="A copy of the old cluster's folder, whose keys the new cluster gets. Its backup.key "
+    "verifies BACKUP.",
 )
 @click.option("--halted", is_flag=True, help="Start halted. With a vault, the cluster always does.")
 @click.option("--base-port", type=int, help="For an empty TARGET: as with `quorumbook up`.")
 @scratch_option
+@key_options
 @prints_result
-def restore(
+def restore(  # noqa: PLR0913 - one argument for each option
     backup: str,
     target: Path,
     *,
@@ -78,6 +80,9 @@ def restore(
     halted: bool,
     base_port: int | None,
     scratch: Path | None,
+    key: Path | None,
+    unverified: bool,
+    data: Path,
 ) -> Result:
     """Verify BACKUP and restore it to the data directory TARGET, which must be empty or missing.
 
@@ -104,18 +109,19 @@ def restore(
         raise click.UsageError(f"{target} has its ports already: leave --base-port out")
     if not is_address(backup) and not Path(backup).is_dir():
         raise click.BadParameter(f"there is no directory {backup!r}", param_hint="'BACKUP'")
+    choice = KeyChoice(key, unverified, data, secrets)
     with backup_failures_explained():
         if points:
             options = _NewCluster(to_index, to_time, secrets, halted, base_port)
-            return _restore_cluster(backup, target, options, scratch)
-        return _restore_node(backup, target, scratch)
+            return _restore_cluster(backup, target, options, scratch, choice)
+        return _restore_node(backup, target, scratch, choice)
 
 
-def _restore_node(address: str, target: Path, scratch: Path | None) -> Result:
+def _restore_node(address: str, target: Path, scratch: Path | None, choice: KeyChoice) -> Result:
     from quorumbook.cluster.backups.files import is_address
     from quorumbook.node.audit.archive import restore_backup
 
-    store = open_store(address)
+    store, is_verified = choice.open(address, restores=True)
     if store.backups():
         raise DeploymentError(
             f"{store.address} has many backups: add --latest, --to-index or --to-time for a new "
@@ -124,7 +130,7 @@ def _restore_node(address: str, target: Path, scratch: Path | None) -> Result:
     keep_owner(target.parent if target.match("node-[1-9]*") and not target.exists() else target)
     with locked(target), Progress(quiet=True) as progress:
         progress(f"reading and copying {store.address}")
-        if is_address(address):
+        if is_address(address) or store.key:
             with scratch_folder(scratch) as folder:
                 store.fetch_backup(store.required_backups()[0], folder / "backup")
                 manifest = restore_backup(folder / "backup", target)
@@ -137,7 +143,8 @@ def _restore_node(address: str, target: Path, scratch: Path | None) -> Result:
         "Then start it without --recover, which would discard the restored data.",
     ]
     done = f"{target}: backup restored"
-    return backup_result(done, target, manifest, *(hints if missing else []), missing=[*missing])
+    hints = hints if missing else []
+    return backup_result(done, target, manifest, *hints, missing=[*missing], verified=is_verified)
 
 
 def backup_result(
@@ -158,12 +165,13 @@ def _restore_cluster(
     target: Path,
     options: _NewCluster,
     scratch: Path | None,
+    choice: KeyChoice,
 ) -> Result:
     from quorumbook.cluster.backups import restoring
 
     index, time_ns, secrets, halted, base_port = options
     plan = Plan(3, DEFAULT_BASE_PORT if base_port is None else base_port, "default")
-    store = open_store(address)
+    store, is_verified = choice.open(address, restores=True)
     keys = restoring.read_secrets(secrets) if secrets is not None else {}
     restoring.require_same_server_key(target, keys)
     with (
@@ -175,17 +183,28 @@ def _restore_cluster(
         reached = restoring.replay_to(store, folder, progress, warn, index=index, time_ns=time_ns)
         progress("writing the nodes' folders")
         point = restoring.give_state(target, nodes, store, reached, folder, keys, halted=halted)
+    options_of_key = (
+        f" --key {choice.file}" * bool(choice.file) + " --unverified" * choice.unverified
+    )
     steps = [
         "make sure that no node, settler or web process of the old cluster runs",
         *([] if keys else [f"copy operator.key and the other keys into {target}"]),
-        f"quorumbook backup restore-database {store.address} --data {target}",
+        f"quorumbook backup restore-database {store.address} --data {target}{options_of_key}",
         "start all programs, and give `backup run` a new folder or prefix",
         *(["the exchange is halted: `quorumbook pause none` resumes it"] * point.is_halted),
     ]
     return Result(
-        {"directory": str(target), "nodes": len(nodes), **msgspec.to_builtins(point)},
+        {
+            "directory": str(target),
+            "nodes": len(nodes),
+            "verified": is_verified,
+            **msgspec.to_builtins(point),
+        },
         f"{target}: a new cluster of {len(nodes)} nodes at log index {point.log_index} of "
         f"{at_text(point.stamp_ns)}",
+        "Check that time: no signature shows whether the end of a log was deleted."
+        if is_verified
+        else "NOT VERIFIED: whoever could write to the backups may have forged this state.",
         "Next, as docs/on-call/restore.md explains:",
         *(f"  {number}. {step}" for number, step in enumerate(steps, 1)),
     )
@@ -196,10 +215,17 @@ def _restore_cluster(
 @web_config_option
 @click.option("--no-history", is_flag=True, help="Restore only the web tables.")
 @scratch_option
-@data_option
+@key_options
 @prints_result
 def restore_database(
-    store: str, *, web_config: Path | None, no_history: bool, scratch: Path | None, data: Path
+    store: str,
+    *,
+    web_config: Path | None,
+    no_history: bool,
+    scratch: Path | None,
+    key: Path | None,
+    unverified: bool,
+    data: Path,
 ) -> Result:
     """Add what the database lacks from STORE. It may be empty, or have survived.
 
@@ -215,9 +241,10 @@ def restore_database(
     from quorumbook.cluster.deploy.restored_history import align_history
 
     with backup_failures_explained(), scratch_folder(scratch) as folder, Progress() as progress:
-        opened, point = open_store(store), read_point(data)
+        point = read_point(data)
         if point is None and not any(data.glob("node-[1-9]*")):
             raise DeploymentError(f"{data} has no {FILE} and no cluster: name one with --data")
+        opened, is_verified = KeyChoice(key, unverified, data).open(store, restores=True)
         address = database_address(data, web_config)
         cluster_id = database_restore.cluster_of(opened, point)
         if "://" not in address and not Path(address).exists() and not no_history:
@@ -237,6 +264,7 @@ def restore_database(
             "revoked_keys": tables.keys.revoked,
             "later_keys": tables.later_keys,
             "history": history,
+            "verified": is_verified,
         },
         f"{database.name}: {tables.keys.valid:,} valid API keys; {tables.later_keys:,} were "
         "revoked because they are younger than the restored point",

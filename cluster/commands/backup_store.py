@@ -11,10 +11,13 @@ import click
 from quorumbook.client.transport.connection import Address
 from quorumbook.cluster.commands.history.recorder import metrics_option
 from quorumbook.cluster.commands.options.backup_options import (
+    KeyChoice,
     Period,
     backup_failures_explained,
     database_options,
     database_to_back_up,
+    key_options,
+    key_to_sign,
     open_store,
     scratch_folder,
     scratch_option,
@@ -68,7 +71,8 @@ def run(  # noqa: PLR0913 - one argument for each option
 
     STORE is a folder or s3://BUCKET/PREFIX, by default QUORUMBOOK_BACKUPS. S3 takes
     AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_REGION and AWS_ENDPOINT_URL. Run it on the node's
-    machine. It may be killed at any time, and run for several nodes with one STORE.
+    machine. It may be killed at any time, and run for several nodes with one STORE. The
+    backup.key of the cluster's folder signs all files, and may encrypt them.
 
     Example: quorumbook backup run 3 s3://backups/exchange --metrics 127.0.0.1:9105
     """
@@ -88,7 +92,7 @@ def run(  # noqa: PLR0913 - one argument for each option
                 "QUORUMBOOK_HISTORY or --web-config, or add --no-database"
             )
         periods = Periods(every, keep, log_every, database_every)
-        opened = open_store(store)
+        opened = open_store(store, key_to_sign(data))
         keep_owner_of_store(Path(store), node)
         with work_folder(node / backup_progress.FOLDER) as work:
             check = partial(require_current, deployment, number)
@@ -124,8 +128,9 @@ async def _serve(schedule: "Schedule", metrics: Address | None) -> None:
 
 @click.command("list", short_help="show the backups and the log in a store")
 @store_argument
+@key_options
 @prints_result
-def list_backups(store: str) -> Result:
+def list_backups(store: str, *, key: Path | None, unverified: bool, data: Path) -> Result:
     """Show the backups in STORE, and which entries of the log it has.
 
     Example: quorumbook backup list s3://backups/exchange
@@ -133,7 +138,7 @@ def list_backups(store: str) -> Result:
     from quorumbook.cluster.backups.store import ranges_of
 
     with backup_failures_explained():
-        opened = open_store(store)
+        opened, _ = KeyChoice(key, unverified, data).open(store)
         backups, trials, segments = opened.required_backups(), opened.trials(), opened.segments()
         stamp_ns, dates = opened.last_stamp_ns(), {one: opened.made_ns(one) for one in backups}
     ranges = ranges_of(segments)
@@ -166,20 +171,23 @@ def list_backups(store: str) -> Result:
 @click.command("try", short_help="restore the newest backup in a scratch folder, compare digests")
 @store_argument
 @scratch_option
+@key_options
 @prints_result
-def try_backup(store: str, *, scratch: Path | None) -> Result:
+def try_backup(
+    store: str, *, scratch: Path | None, key: Path | None, unverified: bool, data: Path
+) -> Result:
     """Restore the newest backup of STORE, the log after it and the database in a scratch folder.
 
     It also replays the log from the backup before, and compares the digests with those that the
-    node computed. Exits with code 1 and names the fault if anything differs or is missing. A key
-    that may only read is enough.
+    node computed. Exits with code 1 and names the fault if anything differs, is missing or is
+    forged. Credentials that may only read are enough.
 
     Example: quorumbook backup try s3://backups/exchange
     """
     from quorumbook.cluster.backups.trial import try_newest
 
     with backup_failures_explained(), scratch_folder(scratch) as folder, Progress() as progress:
-        opened = open_store(store)
+        opened, is_verified = KeyChoice(key, unverified, data).open(store)
         keep_owner_of_store(Path(store))
         trial = try_newest(opened, folder, progress, warn)
     compared = (
@@ -197,6 +205,7 @@ def try_backup(store: str, *, scratch: Path | None) -> Result:
             "ledger_digest": trial.digests.ledger.hex(),
             "api_keys": trial.keys,
             "recorded": trial.is_recorded,
+            "verified": is_verified,
         },
         f"{opened.place_of(trial.backup)}: passed; {compared}",
         f"restored to log index {trial.digests.index} of {at_text(trial.stamp_ns)}, "

@@ -1,16 +1,20 @@
 """The backups of a cluster on this machine.
 
-DATA/backup/   the process's log
+DATA/backup/     the process's log
+DATA/backup.key  signs the backups
 """
 
 from pathlib import Path
 
+from quorumbook.cluster.backups.backup_key import FILE, BackupKey, key_in, write_key
 from quorumbook.cluster.deploy.programs import BACKUP
 from quorumbook.cluster.deploy.starter import start_program
 from quorumbook.cluster.deploy.wanted import read_wanted, want
 from quorumbook.cluster.local.deployment import Deployment
 from quorumbook.cluster.local.side_processes import stop_side_processes
+from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.service.backup_progress import FOLDER
 
 
 def choose_store(root: Path, store: str) -> None:
@@ -18,7 +22,15 @@ def choose_store(root: Path, store: str) -> None:
     store = store if "://" in store else str(Path(store).expanduser().absolute())
     if store != read_wanted(root).backups:
         stop_side_processes(root, [BACKUP.folder])
+        _create_first_key(root)
         want(root, BACKUP, store)
+
+
+def _create_first_key(root: Path) -> None:
+    """Create a key, unless the cluster has backups: their store would refuse it."""
+    if key_in(root) is None and not any(root.glob(f"node-*/{FOLDER}")):
+        write_key(root / FILE, BackupKey.new())
+        print_lines(f"note: keep a copy of {root / FILE} elsewhere: a restore needs it", err=True)
 
 
 def start_backups(deployment: Deployment) -> None:

@@ -23,6 +23,7 @@ from coincurve import PrivateKey
 from nacl.signing import SigningKey
 
 from quorumbook.client.history import location
+from quorumbook.cluster.backups import backup_key
 from quorumbook.cluster.deploy.programs import (
     BACKUP,
     MAKER,
@@ -175,13 +176,19 @@ class Folders:
         self.parts[placement.recorder].append("backup-trial")
         self._units[placement.recorder].append("quorumbook-backup-trial.timer")
         self._backup_settings(placement.recorder)
+        key = self._kept.backup_key or backup_key.BackupKey.new()
+        encrypts = key.encrypts or placement.encrypts_backups
+        key = backup_key.BackupKey.of_secret(key.secret, encrypts=encrypts)
+        backup_key.write_key(self._root / backup_key.FILE, key)
+        # The trial's machine can write to the store, so it must not be able to sign.
+        self._variables(placement.recorder, "backup", {backup_key.VARIABLE: key.for_reading().line})
         nodes: dict[str, int] = {}
         for member in self.deployment.members:
             nodes.setdefault(member.host, member.number)
         # Each quorum of signers must have a settler that waits for the backups of its machine.
         majority = len(nodes) // 2 + 1 if placement.vault else 0
         for host, number in list(nodes.items())[: max(_BACKUP_MACHINES, majority)]:
-            self._add(BACKUP, host, number)
+            self._write(self._add(BACKUP, host, number) / backup_key.FILE, f"{key.line}\n")
             if host != placement.recorder:
                 self._backup_settings(host)
 

@@ -7,6 +7,7 @@ from pathlib import Path
 
 from nacl.signing import SigningKey
 
+from quorumbook.cluster.backups.backup_key import FILE, BackupKey, key_in
 from quorumbook.cluster.deploy.programs import PROGRAMS
 from quorumbook.cluster.local.deployment import read_key
 from quorumbook.cluster.machines.roles import read_grants
@@ -23,6 +24,7 @@ class KeptKeys:
     """API secrets are derived from it."""
     gas_keys: Mapping[str, bytes] = field(default_factory=dict)
     """By the name of their program's folder. The maker's wallet is here, too."""
+    backup_key: BackupKey | None = None
 
 
 def read_kept_keys(folder: Path) -> KeptKeys:
@@ -41,10 +43,14 @@ def read_kept_keys(folder: Path) -> KeptKeys:
             f"{folder}/machines lacks these keys: {', '.join(missing)}. Use a complete copy. To "
             f"get new keys instead, delete their tables from {folder}/roles.toml"
         )
+    backup_key = key_in(folder)
+    if backup_key is not None and not backup_key.secret:
+        raise DeploymentError(f"{folder / FILE} only reads: use the whole key, or move it away")
     names = ("data/settler-*/gas.key", *(one.wallet for one in PROGRAMS if one.wallet))
     wallets = [file for name in names for file in folder.glob(f"machines/*/{name}")]
     return KeptKeys(
         {name: found[one.public_key.lower()] for name, one in grants.items()},
         (folder / "web" / "server.key").read_text(),
         {file.parent.name: bytes(read_key(file)) for file in wallets},
+        backup_key,
     )

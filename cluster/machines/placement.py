@@ -68,6 +68,7 @@ class Placement:
     markets: MarketsPlacement | None = None
     others: Mapping[ProgramKind, str] = field(default_factory=dict)
     """The hosts of programs that have an option of their own in the table."""
+    encrypts_backups: bool = False
 
     @property
     def backup_authorities_file(self) -> str:

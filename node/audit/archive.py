@@ -11,6 +11,7 @@ from quorumbook.node.storage import backup as backups
 from quorumbook.node.storage import identity_checksum
 from quorumbook.node.storage.backup import (
     MANIFEST_NAME,
+    SIGNATURE_NAME,
     Additions,
     BackupFile,
     BackupManifest,
@@ -28,6 +29,7 @@ from quorumbook.node.telemetry.disk_reserve import room_for_others
 
 __all__ = [
     "MANIFEST_NAME",
+    "SIGNATURE_NAME",
     "BackupDamagedError",
     "BackupFile",
     "BackupManifest",

@@ -32,6 +32,8 @@ from quorumbook.node.telemetry.disk_reserve import require_room_to_copy
 from quorumbook.node.telemetry.live_file import settled_size
 
 MANIFEST_NAME: Final = "manifest.json"
+SIGNATURE_NAME: Final = "manifest.signature"
+"""A file that may be added to a finished backup. It is checked where its key is known."""
 _FORMAT: Final = "quorumbook backup 1"
 _GENESIS: Final = "genesis.bin"
 _JOURNAL: Final = "journal"
@@ -192,7 +194,10 @@ def verify_backup(backup: Path) -> BackupManifest:
     """
     manifest = _read_manifest(backup)
     expected = {file.path: file for file in manifest.files}
-    present = {str(path.relative_to(backup)) for path in _files_in(backup)} - {MANIFEST_NAME}
+    present = {str(path.relative_to(backup)) for path in _files_in(backup)} - {
+        MANIFEST_NAME,
+        SIGNATURE_NAME,
+    }
     findings = [f"{path} is missing" for path in sorted(expected.keys() - present)]
     findings += [f"{path} is not in the manifest" for path in sorted(present - expected.keys())]
     for path in sorted(expected.keys() & present):

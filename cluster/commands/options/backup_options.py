@@ -1,20 +1,24 @@
 """The arguments of `quorumbook backup`: where backups are, which database, and which time."""
 
+import os
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import TYPE_CHECKING, Any, Final, TypeVar
+from typing import TYPE_CHECKING, Any, Final, NamedTuple, TypeVar
 
 import click
 
+from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.timestamps import Timestamp
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.output.console import print_lines
+from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.parsing.written_durations import written_duration
 
 if TYPE_CHECKING:
+    from quorumbook.cluster.backups.backup_key import BackupKey
     from quorumbook.cluster.backups.store import Store
 
 _Decorated = TypeVar("_Decorated", bound=Callable[..., Any])
@@ -56,11 +60,70 @@ def database_to_back_up(data: Path, web_config: Path | None, *, no_database: boo
     return None if Path(address).is_relative_to(data) and web_config is None else address
 
 
-def open_store(address: str) -> "Store":
-    """Return the backups in a folder or at s3://BUCKET/PREFIX."""
+class KeyChoice(NamedTuple):
+    """The options that say by which key backups are read."""
+
+    file: Path | None
+    unverified: bool
+    data: Path
+    secrets: Path | None = None
+
+    def key(self) -> "BackupKey | None":
+        """Return the first key that is there. Raises DeploymentError, OSError."""
+        from quorumbook.cluster.backups.backup_key import VARIABLE, key_in, parse_key, read_key
+
+        if self.file is not None:
+            return read_key(self.file)
+        if self.secrets is not None and (key := key_in(self.secrets)):
+            return key
+        if VARIABLE in os.environ:
+            return parse_key(os.environ[VARIABLE], VARIABLE)
+        return key_in(self.data)
+
+    def open(self, address: str, *, restores: bool = False) -> tuple["Store", bool]:
+        """Return the backups in a folder or in S3, and whether the reader's key verifies them."""
+        from quorumbook.cluster.backups.store import open_files
+        from quorumbook.cluster.backups.trust import open_for_reading
+
+        files = open_files(address)
+        return open_for_reading(
+            files, self.key(), warn, unverified=self.unverified, restores=restores
+        )
+
+
+def key_options(command: _Decorated) -> _Decorated:
+    """Add `key` and `unverified` for a KeyChoice, and `data`."""
+    key = click.option(
+        "--key",
+        type=click.Path(exists=True, dir_okay=False, path_type=Path),
+        help="The backup key's file. By default QUORUMBOOK_BACKUP_KEY, or backup.key of --data.",
+    )
+    unverified = click.option(
+        "--unverified", is_flag=True, help="Accept backups that your key has not signed."
+    )
+    return key(unverified(data_option(command)))
+
+
+def open_store(address: str, key: "BackupKey | None" = None) -> "Store":
+    """Return the store in a folder or at s3://BUCKET/PREFIX, to write there."""
     from quorumbook.cluster.backups import store
 
-    return store.open_store(address)
+    return store.open_store(address, key)
+
+
+def key_to_sign(data: Path) -> "BackupKey | None":
+    """Return the key of a cluster's folder, and warn if it has none. Raises DeploymentError."""
+    from quorumbook.cluster.backups.backup_key import FILE, key_in
+
+    key = key_in(data)
+    if key is None:
+        warn(
+            f"there is no {data / FILE}, so backups are not signed, and whoever can change them "
+            "decides what a restore executes: see `quorumbook backup key --help`"
+        )
+    elif not key.secret:
+        raise DeploymentError(f"{data / FILE} only reads: copy the whole key there")
+    return key
 
 
 @contextmanager

@@ -44,6 +44,7 @@ _OPTIONS: Final = (
         help="PEM file with the proxy's key and certificates. Default: the proxy obtains its own.",
     ),
     click.option("--backups", help="Where backups go: s3://BUCKET/PREFIX, with AWS_* set."),
+    click.option("--encrypt-backups", is_flag=True, help="Only backup.key can then read them."),
     click.option("--publish", is_flag=True, help="Publish events to NATS at QUORUMBOOK_NATS."),
     click.option("--vault", help="Address of the vault, for settlers. Set QUORUMBOOK_RPC, too."),
     click.option("--chain-id", type=click.IntRange(1, 2**63 - 1), help="ID of the vault's chain."),
@@ -96,6 +97,7 @@ class PlacementOptions:
     maker: str | None = None
     resolver: tuple[str, ...] = ()
     others: Mapping[ProgramKind, str] = field(default_factory=dict)
+    encrypt_backups: bool = False
 
     @classmethod
     def typed(cls, options: dict[str, Any]) -> "PlacementOptions":
@@ -203,6 +205,9 @@ class PlacementOptions:
 
     def _with_backups(self, placement: Placement) -> Placement:
         """Add all that lets this shell reach the bucket."""
+        if self.backups is None and not placement.backups:
+            self._refuse(("encrypt_backups",), "needs --backups")
+        placement = replace(placement, encrypts_backups=self.encrypt_backups)
         if self.backups is None:
             return placement
         if not self.backups.startswith("s3://"):

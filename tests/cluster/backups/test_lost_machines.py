@@ -192,7 +192,7 @@ def open_keys(site: Site) -> int:
     if not list(Path(site.store).glob("backups/*/manifest.json")):
         return 0
     time.sleep(2)
-    return int(backup_command("try", site.store)["api_keys"] or 0)
+    return int(backup_command("try", site.store, "--data", site.terminal.data)["api_keys"] or 0)
 
 
 def signed(site: Site, kind: str, file: Path) -> list[str]:

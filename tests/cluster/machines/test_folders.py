@@ -14,6 +14,7 @@ from coincurve import PrivateKey
 
 from quorumbook.client.local_cluster import find_cluster
 from quorumbook.cluster.app import app
+from quorumbook.cluster.backups.backup_key import key_in
 from quorumbook.cluster.deploy.programs import ProgramKind
 from quorumbook.cluster.local.certificates import make_authority, make_client_port
 from quorumbook.cluster.local.deployment import Plan, open_deployment, read_key
@@ -98,11 +99,12 @@ def test_each_machine_has_only_its_own_keys_and_nobody_else_reads_them(tmp_path:
     found = {one.name: secrets_in(one / "data") for one in (root / "machines").iterdir()}
 
     assert secrets_in(root) == {
-        *("operator.key", "authority/authority.pem", "authority/cluster.key", "web/server.key")
+        *("operator.key", "authority/authority.pem", "authority/cluster.key", "web/server.key"),
+        "backup.key",
     }
     assert found["10.0.0.2"] == {
         *("node-2/cluster.key", "node-2/tls/peers.pem", "node-2/tls/clients.pem"),
-        *("keys/stopper.key", "settler-2/settler.key", "settler-2/gas.key"),
+        *("keys/stopper.key", "settler-2/settler.key", "settler-2/gas.key", "backup.key"),
     }
     assert found["10.0.0.5"] == {"web-2/broker.key", "web/server.key"}
     assert found["10.0.0.7"] == {"keys/history.key"}
@@ -123,6 +125,21 @@ def test_every_quorum_of_five_signers_has_a_settler_that_waits_for_backups(tmp_p
     assert [f"quorumbook-backup@{n}" in names for n, names in enumerate(units, 1)] == [
         *(True, True, True, False, False)
     ]
+
+
+def test_only_machines_that_make_backups_can_sign_them_also_after_a_restore(tmp_path: Path) -> None:
+    old = create(tmp_path / "old", f"{EVERYTHING} --encrypt-backups")
+    key = key_in(old)
+    assert key is not None
+    assert key.encrypts
+
+    for root in (old, create(tmp_path / "new", f"{EVERYTHING} --secrets {old}")):
+        files = [one for one in (root / "machines").rglob("*") if one.is_file()]
+        holders = [one for one in files if key.secret.hex().encode() in one.read_bytes()]
+        assert sorted(one.parts[-3] for one in holders) == ["10.0.0.1", "10.0.0.2"]
+        assert key_in(root) == key_in(holders[0].parent) == key
+        trial = (root / "machines/10.0.0.7/env/backup.env").read_text().split()
+        assert f"QUORUMBOOK_BACKUP_KEY={key.for_reading().line}" in trial
 
 
 def test_settings_of_every_program_load_and_name_files_that_exist(tmp_path: Path) -> None:
@@ -375,6 +392,7 @@ def test_url_is_written_as_browsers_write_it(typed: str, url: str) -> None:
         (f"{SMALLEST} --url http://trade.example", "", "with TLS"),
         (f"{SMALLEST} --url https://trade.example/app", "", "without a path"),
         (f"{SMALLEST} --database db:5432", "", "is no host"),
+        (f"{SMALLEST} --encrypt-backups", "", "needs --backups"),
         (f"{SMALLEST} --backups /mnt/backups", "", "s3://BUCKET"),
         (f"{SMALLEST} --vault {VAULT}", "", "need each other"),
         (f"{SMALLEST} --vault 0x11 --chain-id 1", "", "not an address"),
