@@ -1,6 +1,7 @@
 """The state at a past index: a snapshot and the entries after it. It can start a new cluster."""
 
 import shutil
+import time
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Final
@@ -11,7 +12,7 @@ from quorumbook.node.consensus.journal.journal import Journal
 from quorumbook.node.consensus.journal.journal_recovery import JournalEntry
 from quorumbook.node.domain import terms
 from quorumbook.node.domain.groups import GROUP_COUNT, GROUP_STAMP
-from quorumbook.node.engine.records.timer import FAILOVER_PAUSE_END
+from quorumbook.node.engine.records.timer import FAILOVER_PAUSE_END, FINALITY
 from quorumbook.node.engine.risk.trading_pauses import (
     VENUE,
     cancel_on_pause,
@@ -34,6 +35,9 @@ from quorumbook.node.storage.snapshot_meta import SnapshotMeta
 from quorumbook.node.storage.snapshot_store import SNAPSHOT_NAME, SnapshotStore
 
 __all__ = ["JournalEntry", "PastState", "snapshot_digests", "stamp_of"]
+
+_RESTART_NS: Final = 86_400 * 10**9
+"""How long operators have after a restore to start the cluster and repeat lost disputes."""
 
 
 def stamp_of(entry: JournalEntry) -> int:
@@ -103,6 +107,22 @@ class PastState:
             state.touch(pause.page)
             change_level(state, pause, terms.PAUSE_HALTED)
             cancel_on_pause(state, terms.PAUSE_VENUE, VENUE)
+        self._extend_windows(max(time.time_ns() - self.stamp_ns, 0) + _RESTART_NS)
+
+    def _extend_windows(self, by_ns: int) -> None:
+        """Move the end of each running challenge window. No pause stops these.
+
+        Otherwise the new cluster's first entry makes results final whose disputes were lost, or
+        could not be sent. All move alike, so the outcomes of an event keep their order.
+        """
+        state = self._venue.state
+        for market in filter(None, state.markets):
+            resolution = market.resolution
+            if resolution is not None and resolution.final_at > self.stamp_ns:
+                state.touch(resolution.page)
+                resolution.final_at += by_ns
+                if resolution.stage == terms.PROPOSED:
+                    state.timers.set(FINALITY, market.number, resolution.final_at)
 
     def apply(self, entry: JournalEntry) -> bytes | None:
         """Apply the next entry. Return its events, or None for an entry without commands."""

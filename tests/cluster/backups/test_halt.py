@@ -1,5 +1,6 @@
 """A restored exchange with a vault starts halted."""
 
+import time
 from pathlib import Path
 
 import pytest
@@ -8,11 +9,14 @@ from quorumbook.cluster.backups.store import Store
 from quorumbook.node.audit.past_state import JournalEntry, PastState
 from quorumbook.node.audit.replay import GROUP_KIND
 from quorumbook.node.domain import terms
+from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.engine.venue import Venue, restore
 from quorumbook.node.storage.snapshot_file import read_pages
 from tests.support.backups import GrowingNode, backup_command, digests_at
 from tests.support.commands import basic as c
+from tests.support.commands.lifecycle import Dispute, Propose
 from tests.support.commands.vault import VaultBind
+from tests.support.engine.venue_driver import SECOND_NS, VenueDriver, genesis
 from tests.support.node.data_directories import GENESIS, OPERATOR
 
 pytestmark = pytest.mark.integration
@@ -46,6 +50,30 @@ def test_venue_with_a_vault_is_recognised_and_a_second_halt_changes_nothing() ->
     digests = state.digests()
     state.halt()
     assert state.digests() == digests
+
+
+def test_proposed_results_can_be_disputed_for_a_day_after_a_restore(tmp_path: Path) -> None:
+    old = VenueDriver(genesis(0, NEWEST_RULES, challenge_seconds=3_600))
+    old.execute(c.EventCreate())
+    for market in (1, 2):
+        for command in (c.MarketCreate(1), c.MarketOpen(market), c.MarketClose(market)):
+            old.execute(command)
+        old.execute(Propose(market, 10_000))
+    state = PastState(old.genesis.encode())
+    for index, group in old.log:
+        state.apply(JournalEntry(index, 1, GROUP_KIND, group))
+    before_ns, day_ns = time.time_ns(), 86_400 * SECOND_NS
+
+    state.halt()
+    state.write_nodes([tmp_path / "node"], tmp_path)
+
+    pages = dict(read_pages(tmp_path / "node" / "state.lmdb"))
+    new = old.twin(restore(old.genesis, pages.items()), pages)
+    new.apply_group(c.group([], before_ns + day_ns))
+    assert [new.state_of(market) for market in (1, 2)] == [terms.CLOSED, terms.CLOSED]
+    new.execute(Dispute(1))
+    new.apply_group(c.group([], time.time_ns() + day_ns + 3_600 * SECOND_NS))
+    assert [new.state_of(market) for market in (1, 2)] == [terms.CLOSED, terms.RESOLVED]
 
 
 @pytest.mark.parametrize("option", [["--halted"], ["--base-port", "20000"]])
