@@ -176,7 +176,7 @@ class Sender:
         usual, fee_max = _usual_offer(base_fee, number_of(tip), limit)
         terms = _Terms(number_of(balance), fee_max, reserve)
         attempts = [
-            _Attempt(nonce, one, *limits, self._offer(nonce, usual, fee_max))
+            self._outbidding(_Attempt(nonce, one, *limits, usual), terms)
             for nonce, (one, limits) in enumerate(zip(transactions, gas, strict=True), first)
         ]
         attempts = self._allowed(attempts, terms)
@@ -249,15 +249,17 @@ class Sender:
             )
         return self._fee_max * execution // (execution + data)
 
-    def _offer(self, nonce: int, usual: GasPrice, fee_max: int) -> GasPrice:
-        """Return more than the last offer for the same nonce.
+    def _outbidding(self, usual: _Attempt, terms: _Terms) -> _Attempt:
+        """Return an attempt that offers more than the last one with its nonce.
 
-        An offer at its upper limit is repeated, because nodes may have dropped it.
+        An offer at the limit of fees or of the ETH is repeated, because nodes may have dropped it.
         """
-        last = self._in_flight.get(nonce)
+        last = self._in_flight.get(usual.nonce)
         for offer in (last.offer.raised(), last.offer) if last else ():
-            if offer.fee <= fee_max:
-                return GasPrice(*map(max, usual, offer))
+            attempt = usual._replace(offer=GasPrice(*map(max, usual.offer, offer)))
+            can_pay = attempt.cost + attempt.transaction.value <= terms.balance
+            if offer.fee <= terms.fee_max and can_pay:
+                return attempt
         return usual
 
     def _allowed(self, attempts: Sequence[_Attempt], terms: _Terms) -> list[_Attempt]:

@@ -186,6 +186,16 @@ def test_error_after_a_node_has_passed_a_transaction_on_names_it(payer: Payer) -
             wallet.send(node, payer.account, payer.payee, [b""])
 
 
+def test_offer_does_not_rise_beyond_the_ether_while_a_node_takes_nothing(payer: Payer) -> None:
+    payer.sender = Sender(payer.account, fee_max=10**18)
+    with payer.through(lambda *_: refused(-32000, "sequencer is down")) as (node, _):
+        for _ in range(110):  # Enough to raise one wei beyond the balance.
+            with pytest.raises(UnknownOutcomeError):
+                payer.send(1, node)
+
+    assert payer.executed(len(sent := payer.send(1))) == [sent[0]]
+
+
 def test_command_does_not_replace_a_pending_transaction_of_another_program(payer: Payer) -> None:
     with payer.without_blocks():
         sent = payer.send(1)
