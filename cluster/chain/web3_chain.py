@@ -254,6 +254,14 @@ class Web3Chain:
         counting = partial(self._history.withdrawals, batch=batch, version=self._version)
         return await self._nodes.ask("latest", counting)
 
+    async def block_time(self) -> int:
+        """Return the time of the newest block, in seconds since 1970."""
+
+        async def read(view: View) -> int:
+            return view.block["timestamp"]
+
+        return await self._nodes.ask("latest", read)
+
     async def funds(self) -> Funds:
         """Return what the vault holds and owes in the newest block."""
         return await self._nodes.ask("latest", partial(read_funds, vault=self._vault))

@@ -29,7 +29,8 @@ def require_agreement(data: Path, rpc: str | None) -> bool:
         halt = (PauseScope.VENUE, 0, PauseLevel.HALTED)
         if state is None or halt not in await client.queries.pauses():
             return False
-        await _compare(client, state, _chain_nodes(data, rpc))
+        assert point is not None
+        await _compare(client, state, _chain_nodes(data, rpc), point.restored_ns)
         return True
 
     with failures_explained():
@@ -56,11 +57,17 @@ def _chain_nodes(data: Path, rpc: str | None) -> tuple[str, ...]:
     return urls
 
 
-async def _compare(client: Client, state: VaultRecord, urls: tuple[str, ...]) -> None:
+async def _compare(
+    client: Client, state: VaultRecord, urls: tuple[str, ...], restored_ns: int
+) -> None:
     from quorumbook.cluster.chain.vault_chain import ChainError
     from quorumbook.cluster.chain.web3_chain import Settings, Web3Chain
     from quorumbook.cluster.settlement.alarms import Alarm
-    from quorumbook.cluster.settlement.procedures.restored import compare_with_vault
+    from quorumbook.cluster.settlement.procedures.restored import (
+        compare_with_vault,
+        require_current,
+    )
+    from quorumbook.contracts.deploy import DEVELOPMENT_CHAINS
 
     chain = Web3Chain(
         Settings(
@@ -68,6 +75,8 @@ async def _compare(client: Client, state: VaultRecord, urls: tuple[str, ...]) ->
         )
     )
     try:
+        if state.chain_id not in DEVELOPMENT_CHAINS:  # These may make no block for a long time.
+            require_current(await chain.block_time(), restored_ns)
         unknown = await compare_with_vault(chain, client.vault)
     except (Alarm, ChainError) as error:
         raise DeploymentError(f"the exchange stays halted: {error}") from error

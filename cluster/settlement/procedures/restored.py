@@ -1,11 +1,13 @@
 """Whether a restored exchange has every batch of its vault, so that it can settle again."""
 
-from typing import NamedTuple, Protocol
+from typing import Final, NamedTuple, Protocol
 
 from quorumbook.client.record_types.vault_records import VaultRecord, WholeBatch
 from quorumbook.cluster.chain.vault_chain import Chain, ChainError
 from quorumbook.cluster.settlement.alarms import FrozenAlarm
 from quorumbook.cluster.settlement.settler.verifier import check_vault
+
+_CLOCKS_DIFFER_S: Final = 60
 
 
 class SealedBatches(Protocol):
@@ -38,7 +40,10 @@ async def unknown_batch(chain: Chain, exchange: SealedBatches) -> UnknownBatch |
     balances follow from that log is for the settlers to check.
     """
     sequence = (await chain.progress("latest")).sequence  # First: the exchange is not behind it.
+    has_parts = bool(await chain.part_numbers(sequence + 1))  # Only version 2 of the vault can.
     state = await exchange.state()
+    if state is not None and has_parts and state.sequence == sequence:
+        return UnknownBatch(sequence + 1, sequence)
     if state is None or sequence == 0:
         return None
     own = await exchange.batch(sequence)
@@ -50,6 +55,16 @@ async def unknown_batch(chain: Chain, exchange: SealedBatches) -> UnknownBatch |
     header, record = found[0].header, own.record
     is_same = (header.log_index, header.state_digest) == (record.log_index, record.state_digest)
     return None if is_same else UnknownBatch(sequence, state.sequence)
+
+
+def require_current(block_time: int, restored_ns: int) -> None:
+    """Raise ChainError if a node's newest block is older than a restore: it may lack batches."""
+    age = restored_ns // 10**9 - block_time
+    if age > _CLOCKS_DIFFER_S:
+        raise ChainError(
+            f"the chain node's newest block is {age} s older than the restore: it is behind, or "
+            "the clock was wrong at the restore"
+        )
 
 
 async def compare_with_vault(chain: Chain, exchange: SealedBatches) -> UnknownBatch | None:

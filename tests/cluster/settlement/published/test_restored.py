@@ -7,7 +7,11 @@ import pytest
 
 from quorumbook.cluster.chain.vault_chain import ChainError
 from quorumbook.cluster.chain.web3_chain import Web3Chain
-from quorumbook.cluster.settlement.procedures.restored import UnknownBatch, compare_with_vault
+from quorumbook.cluster.settlement.procedures.restored import (
+    UnknownBatch,
+    compare_with_vault,
+    require_current,
+)
 from quorumbook.cluster.settlement.reconciling import Difference, compare_with_published
 from quorumbook.cluster.settlement.settler.venue_client import VenueBooks
 from tests.support.settlement.root_settlers import RootSettlers, quiet_chain
@@ -62,6 +66,11 @@ def test_exchange_of_an_earlier_point_differs_from_the_vault(tmp_path: Path) -> 
         earlier.record = earlier.record._replace(sequence=3, posted=3)
         with pytest.raises(ChainError, match="it is behind"):
             await compare_with_vault(chain, earlier)
+
+        block_time = await chain.block_time()
+        require_current(block_time, (block_time + 60) * 10**9)
+        with pytest.raises(ChainError, match="3600 s older than the restore: it is behind"):
+            require_current(block_time, (block_time + 3_600) * 10**9)
 
     with quiet_chain() as url:
         world = RootSettlers(url, tmp_path)
