@@ -11,7 +11,7 @@ from click.testing import CliRunner
 from quorumbook.cluster.app import app
 from quorumbook.cluster.chain import wallet
 from quorumbook.cluster.chain.payload import Payload
-from quorumbook.cluster.chain.vault_chain import RefusedError
+from quorumbook.cluster.chain.vault_chain import ChainError, RefusedError
 from quorumbook.cluster.monitoring.vault_checks import check_vault
 from quorumbook.cluster.settlement.bound_vault import BoundVault, vault_file
 from quorumbook.cluster.settlement.procedures import final_prices
@@ -123,3 +123,50 @@ def test_long_list_of_prices_is_split_and_a_settled_market_keeps_its_price(
     assert bob("prices settle", files[0]) == {"settled": [2], "settled_before": [1]}
     assert bob("prices settle", files[1]) == {"settled": [3]}
     assert [vault.call("markets", market)[2] for market in (1, 2, 3)] == [5_000, 10_000, 10_000]
+
+
+def propose_yes_before_the_split(vault: Exchange, folder: Path) -> str:
+    """Return the file of a price for market 1, which waits when markets 1 and 2 can be split."""
+    vault.settle(trade(1, 2))
+    vault.freeze(wait_days=30)
+    wallet.pass_time(vault.web3, 29 * DAY)
+    file = str(folder / "prices.json")
+    vault.owner(BOB).look("prices prepare", file, "--price", "1", "1")
+    vault.owner(BOB)("prices settle", file, *signed(file, "prices", folder))
+    wallet.pass_time(vault.web3, DAY)
+    return file
+
+
+def show_no_events(*_: object) -> None:
+    raise ChainError("the node has no events")
+
+
+def test_redeem_does_not_split_a_market_of_revision_1_whose_price_waits(
+    first: Exchange, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    file, alice = propose_yes_before_the_split(first, tmp_path), first.owner(ALICE)
+    with monkeypatch.context() as patch:
+        patch.setattr(final_prices, "waiting_prices", show_no_events)
+        assert "a price may wait" in alice("redeem", code=1)
+
+    found = alice("redeem")
+
+    assert [(one["paid"], "price_at" in one) for one in found] == [(0, True), (USDC // 2, False)]
+    wallet.pass_time(first.web3, 2 * DAY)
+    assert alice("prices settle", file) == {"settled": [1]}
+    assert [one["paid"] for one in alice("redeem")] == [USDC]
+
+
+def test_redeem_goes_on_when_revision_2_refuses_a_split_as_too_early(
+    chain_url: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    vault = Exchange(chain_url, tmp_path)
+    propose_yes_before_the_split(vault, tmp_path)
+    monkeypatch.setattr(final_prices, "waiting_prices", show_no_events)
+
+    found = vault.owner(ALICE)("redeem")
+
+    assert [(one["paid"], one["open_until"] is None) for one in found] == [
+        *((0, False), (USDC // 2, True))
+    ]
+    assert vault.call("positionOf", A, 1) != 0

@@ -163,7 +163,7 @@ def redeem(
     Without MARKETS, the command finds your positions in the chain's history. For a vault of version
     1 or 2, this needs a chain node that knows the state of old blocks; --block shortens the search.
     A market that is still not settled 30 days after a freeze, and 30 days after its own date, is
-    first split evenly.
+    first split evenly, unless a signed price waits for it.
 
     Example: quorumbook settlement redeem --wallet wallet.key
     """
@@ -179,12 +179,21 @@ def redeem(
             loader = _loader(own, access, proofs, show, block)
             found = proven_exits.redeem(own, whose, markets, loader, show)
     text = [_position_text(one) for one in found]
-    return Result([one._asdict() for one in found], *(text or ["there are no positions"]))
+    return Result([*map(_position_record, found)], *(text or ["there are no positions"]))
+
+
+def _position_record(position: "Redeemed") -> dict[str, object]:
+    record = position._asdict()
+    if not position.price_at:
+        del record["price_at"]
+    return record
 
 
 def _position_text(position: "Redeemed") -> str:
     if position.open_until is None:
         state = f"{usdc(position.paid)} USDC, now cash in the vault"
+    elif position.price_at:
+        state = f"open; operators can make a signed price final {_when(position.price_at)}"
     elif position.open_until == 0:
         state = "open; the venue has yet to settle it"
     else:
@@ -222,7 +231,7 @@ def escape(*, owner: str | None, proofs: Path | None, access: Access) -> Result:
             f"is no limit {_when(found.limit_ends_at)}"
         )
     if found.open_markets:
-        record["open_markets"] = [one._asdict() for one in found.open_markets]
+        record["open_markets"] = [*map(_position_record, found.open_markets)]
     return Result(record, *text, *map(_position_text, found.open_markets))
 
 

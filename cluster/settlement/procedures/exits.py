@@ -9,6 +9,7 @@ from quorumbook.cluster.chain.vault_wallet import VaultWallet
 from quorumbook.cluster.chain.wallet import pass_time
 from quorumbook.cluster.chain.withdrawal_queue import Queued, cancelled, queued, still_queued
 from quorumbook.cluster.settlement.ledger.history import applied_since
+from quorumbook.cluster.settlement.procedures.final_prices import price_waits_until
 from quorumbook.contracts.deploy import DeploymentRefusedError
 
 
@@ -38,6 +39,8 @@ class Redeemed(NamedTuple):
     """Micro-USDC."""
     open_until: int | None
     """When the market can be split evenly: 0 before a freeze, None once it is settled."""
+    price_at: int = 0
+    """When a signed price can become final, if the split waits for one."""
 
 
 def claim(own: VaultWallet, owner: bytes, *, wait: bool) -> Claimed:
@@ -77,6 +80,8 @@ def _pay(own: VaultWallet, withdrawal: int) -> str:
     try:
         own.transact("claim", withdrawal)
     except RefusedError as error:
+        if error.name == "NothingQueued":  # Somebody else was faster.
+            return ""
         if error.name not in {"TooEarly", "CapReached"}:
             raise
         return error.name
@@ -129,11 +134,12 @@ def redeem(own: VaultWallet, owner: bytes, markets: Sequence[int]) -> list[Redee
     for market in markets:
         if own.call("positionOf", account, market) == 0:
             continue
-        open_until = _settle_evenly(own, market)
+        if still_open := _settle_evenly(own, market):
+            found.append(still_open)
+            continue
         before = own.call("cashOf", account)
-        if open_until is None:
-            own.transact("redeem", account, market)
-        found.append(Redeemed(market, own.call("cashOf", account) - before, open_until))
+        own.transact("redeem", account, market)
+        found.append(Redeemed(market, own.call("cashOf", account) - before, None))
     return found
 
 
@@ -156,22 +162,28 @@ async def _traded(chain: Chain, account: int) -> set[int]:
     return found
 
 
-def _settle_evenly(own: VaultWallet, market: int) -> int | None:
-    """Split an open market evenly if that is due.
-
-    Return until when it is open, as in `Redeemed`.
-    """
+def _settle_evenly(own: VaultWallet, market: int) -> Redeemed | None:
+    """Split an open market evenly if that is due. Return None unless it stays open."""
     pool, _, _, is_settled = own.call("markets", market)
     if is_settled:
         return None
     if own.call("frozenAt") == 0:
-        return 0
+        return Redeemed(market, 0, 0)
     _, _, resolve_by, count, _, _ = own.call("pools", pool)
     due = even_split_at(own, resolve_by)
     if own.now() < due:
-        return due
-    own.transact("settleEvenly", pool, _members(own, pool, count))
+        return Redeemed(market, 0, due)
+    members = _members(own, pool, count)
+    if waiting := waiting_for_price(own, market, members):
+        return waiting
+    own.transact("settleEvenly", pool, members)
     return None
+
+
+def waiting_for_price(own: VaultWallet, market: int, members: Sequence[int]) -> Redeemed | None:
+    """Return an open position if a signed price waits for a market of its pool."""
+    price_at = price_waits_until(own, members)
+    return Redeemed(market, 0, own.now() + own.call("EVEN_DELAY"), price_at) if price_at else None
 
 
 def even_split_at(own: VaultWallet, resolve_by: int) -> int:

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from quorumbook.cluster.chain.payload import read_prices, write_prices
 from quorumbook.cluster.chain.typed_data import prices_digest, prices_digest_v2
-from quorumbook.cluster.chain.vault_chain import RefusedError
+from quorumbook.cluster.chain.vault_chain import ChainError, RefusedError
 from quorumbook.cluster.chain.vault_interface import vault_interface
 from quorumbook.cluster.chain.vault_reader import VaultReader
 from quorumbook.cluster.chain.vault_wallet import VaultWallet
@@ -20,9 +20,11 @@ from quorumbook.cluster.settlement.procedures.multisig_message import (
     quorum,
 )
 from quorumbook.cluster.settlement.published.batches import Show, show_nothing
+from quorumbook.contracts import deploy
 
 _DAYS: Final = 14
 _SECONDS_PER_DAY: Final = 86_400
+_WAITS_FOR_PRICES: Final = deploy.Code(3, 2)
 PRICES_MAX: Final = 500
 """In one message. Proposing them, or making them final, needs under half of a transaction's gas."""
 
@@ -134,13 +136,17 @@ def settle(
     return 0
 
 
-def waiting_prices(vault: VaultReader) -> list[ProposedPrice]:
-    """Return the proposed prices of open markets that can still become final. Raises ChainError."""
+def waiting_prices(vault: VaultReader, since: int = 0) -> list[ProposedPrice]:
+    """Return the prices of open markets that were proposed `since` a time and can become final.
+
+    Raises ChainError.
+    """
     frozen_at = vault.call("frozenAt")
     if not vault.contract.delays_prices or not frozen_at:
         return []
     found = []
-    events = vault.read_history(lambda chain: chain.events_since("PricesProposed", frozen_at), 0)
+    since = max(since, frozen_at)
+    events = vault.read_history(lambda chain: chain.events_since("PricesProposed", since), 0)
     for event in events:
         payload, deadline, ready_at = vault_interface(2).data("PricesProposed", event.data)
         if deadline >= vault.now() and not _is_void(vault, *_proposal(vault, event.topics[1])):
@@ -148,6 +154,22 @@ def waiting_prices(vault: VaultReader) -> list[ProposedPrice]:
                 found += [ProposedPrice(*one, ready_at) for one in read_prices(payload)]
     told = vault.call_each("markets", (one.market for one in found))
     return [one for one, ((*_, settled),) in zip(found, told, strict=True) if not settled]
+
+
+def price_waits_until(vault: VaultReader, markets: Sequence[int]) -> int:
+    """Return when a proposed price of one of `markets` can become final; 0 if none waits.
+
+    An even split must wait for it. Only the newest code sees to that itself, so for all others a
+    ChainError is raised if the node does not show the events of the last 30 days.
+    """
+    try:
+        waiting = waiting_prices(vault, vault.now() - vault.call("EVEN_DELAY"))
+    except ChainError as error:
+        code = deploy.code_at(vault.web3, vault.vault)
+        if code is not None and code >= _WAITS_FOR_PRICES:
+            return 0
+        raise ChainError(f"no market was split, because a price may wait: {error}") from error
+    return min((one.ready_at for one in waiting if one.market in markets), default=0)
 
 
 def _proposal(vault: VaultReader, digest: bytes) -> tuple[int, int]:

@@ -62,6 +62,9 @@ def redeem(
             if not split or now < due:
                 found.append(Redeemed(market, 0, due))
                 continue
+            if waiting := exits.waiting_for_price(own, market, pool.markets):
+                found.append(waiting)
+                continue
             loader.load_pool(market, pools[market])
             if not _split_evenly(own, pool):
                 found.append(Redeemed(market, 0, now + delay))
@@ -136,7 +139,7 @@ def _pay_cash(own: VaultWallet, account: int) -> tuple[int, int]:
         try:
             own.transact("escape", account)
         except RefusedError as error:
-            if error.name != "CapReached":  # Somebody else was faster.
+            if error.name not in {"CapReached", "NothingQueued"}:  # Somebody else was faster.
                 raise
         left = own.call("cashOf", account)
     return max(0, cash - left), left
