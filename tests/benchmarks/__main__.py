@@ -1,7 +1,8 @@
 """`make bench`: the main figures of this machine, in about ten minutes.
 
 `make bench PART=latency` measures one part in full: at least five runs. `FLOW=file` takes a
-recording for engine and cluster. The last line is everything as JSON.
+recording for engine and cluster, and `SIZE=0.1` makes the crowd smaller. The last line is
+everything as JSON.
 """
 
 import json
@@ -43,7 +44,7 @@ def main(arguments: list[str]) -> int:
     unknown = [name for name in arguments if name not in PARTS]
     if unknown:
         sys.exit(f"no part is called {unknown[0]!r}; there are {', '.join(PARTS)}")
-    found = {name: PARTS[name](bool(arguments)) for name in arguments or PARTS}
+    found = {name: PARTS[name](bool(arguments)) for name in arguments or USUAL}
     print(json.dumps({"machine": machine(), **found}))
     return int(None in found.values())
 
@@ -134,13 +135,21 @@ def web(full: bool) -> dict[str, Any]:
     return found
 
 
+def crowd(full: bool) -> dict[str, Any] | None:
+    """Measure a whole exchange with a million wallets, and one with a tenth of them."""
+    del full
+    return _program("tests.benchmarks.crowd", "--size", os.environ.get("SIZE", "1"))
+
+
 PARTS: Final[dict[str, Callable[[bool], Any]]] = {
     part.__name__: part
     for part in (
         *(engine, cluster, etcd, latency, failover, restart),
-        *(fanout, settlement, history, web),
+        *(fanout, settlement, history, web, crowd),
     )
 }
+USUAL: Final = [name for name in PARTS if name != "crowd"]
+"""That one alone takes longer than all others."""
 
 
 def _program(module: str, *arguments: str) -> dict[str, Any] | None:

@@ -1,1 +1,1 @@
-"""Parts of the benchmark of a crowd. Each has `measure`, and runs alone with `python -m`."""
+"""The benchmark of a whole exchange with a crowd. `__main__` describes it."""

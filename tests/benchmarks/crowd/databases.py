@@ -1,6 +1,5 @@
 """An empty history in each kind of database, with its size and the processor time that it takes."""
 
-import ctypes
 import json
 import time
 from collections.abc import Callable, Iterator
@@ -13,6 +12,7 @@ import click
 from quorumbook.client.history.database import MAINTENANCE_LIMITS, Database, open_database
 from quorumbook.cluster.history.binding import prepare
 from quorumbook.cluster.output.console import print_table
+from tests.benchmarks.crowd.processor_time import seconds_of
 from tests.support.history.postgresql_server import PostgresqlServer
 
 KINDS: Final = ("sqlite", "postgresql")
@@ -33,12 +33,10 @@ class Measured:
             own = time.process_time()
             work()
             return time.process_time() - own, 0.0
-        clock = ctypes.c_int()
         process = self._number("SELECT pg_backend_pid()")
-        assert ctypes.CDLL(None).clock_getcpuclockid(process, ctypes.byref(clock)) == 0
-        server, own = time.clock_gettime(clock.value), time.process_time()
+        server, own = seconds_of(process), time.process_time()
         work()
-        taken = time.process_time() - own, time.clock_gettime(clock.value) - server
+        taken = time.process_time() - own, seconds_of(process) - server
         assert self._number("SELECT pg_backend_pid()") == process
         return taken
 
@@ -53,14 +51,22 @@ class Measured:
             return self._number(
                 "SELECT page_count * page_size FROM pragma_page_count(), pragma_page_size()"
             )
-        return self._number(
-            "SELECT SUM(pg_total_relation_size(oid)) FROM pg_class "
-            "WHERE relkind = 'r' AND starts_with(relname, 'history_')"
-        )
+        return size_of(self.database)
 
     def _number(self, query: str) -> int:
         with self.database.transaction(read_only=True) as transaction:
             return int(transaction.rows(query)[0][0])
+
+
+def size_of(database: Database, prefix: str = "history_") -> int:
+    """Return the bytes of PostgreSQL's tables whose names begin so, with their indexes."""
+    with database.transaction(read_only=True) as transaction:
+        ((size,),) = transaction.rows(
+            "SELECT SUM(pg_total_relation_size(oid)) FROM pg_class "
+            "WHERE relkind = 'r' AND starts_with(relname, ?)",
+            (prefix,),
+        )
+    return int(size)
 
 
 @contextmanager

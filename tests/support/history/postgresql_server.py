@@ -34,6 +34,12 @@ class PostgresqlServer:
         self._run("initdb", "-D", "data", "-U", "tester", "-A", "trust", "-E", "UTF8", "--no-sync")
         subprocess.run(["chmod", "0755", self.folder], check=True)
 
+    @property
+    def process(self) -> int:
+        """Return the ID of the process that has started all others of the server."""
+        assert self._server is not None
+        return self._server.pid
+
     def address(self, database: str = "postgres", user: str = "tester") -> str:
         """Return the address of one of its databases."""
         return f"postgresql://{user}@/{database}?host={quote(str(self.folder), safe='')}"
