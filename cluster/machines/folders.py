@@ -54,6 +54,7 @@ from quorumbook.cluster.machines.markets import name_on_machines, pictures_of_se
 from quorumbook.cluster.machines.placement import MarketsPlacement, Placement, Vault
 from quorumbook.cluster.machines.roles import Grant, RoleName, write_grants
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.service.backup_progress import expect_backups
 from quorumbook.cluster.settlement.signers.signatures import address
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.node.tls.files import AUTHORITIES, FOLDER
@@ -188,7 +189,10 @@ class Folders:
         # Each quorum of signers must have a settler that waits for the backups of its machine.
         majority = len(nodes) // 2 + 1 if placement.vault else 0
         for host, number in list(nodes.items())[: max(_BACKUP_MACHINES, majority)]:
-            self._write(self._add(BACKUP, host, number) / backup_key.FILE, f"{key.line}\n")
+            data = self._add(BACKUP, host, number)
+            self._write(data / backup_key.FILE, f"{key.line}\n")
+            if placement.vault:
+                expect_backups(data / self.deployment.folder(number).name)
             if host != placement.recorder:
                 self._backup_settings(host)
 

@@ -1,6 +1,6 @@
 """The files from which settlers learn how far the backups of their machine reach.
 
-DATA/node-N/backup/progress.json   written by `backup run`
+DATA/node-N/backup/progress.json   written by `backup run`, and first by `create`
 DATA/node-N/backup/skip-wait       written by `backup skip-wait`: a time in nanoseconds
 """
 
@@ -11,7 +11,7 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.local.secret_files import replace
+from quorumbook.cluster.local.secret_files import make_folder, replace
 
 FOLDER: Final = "backup"
 PROGRESS_FILE: Final = "progress.json"
@@ -30,6 +30,12 @@ class BackupProgress(msgspec.Struct, frozen=True):
 def write_progress(folder: Path, progress: BackupProgress) -> None:
     """Write the file into the backup program's folder."""
     replace(folder / PROGRESS_FILE, msgspec.json.encode(progress) + b"\n")
+
+
+def expect_backups(node: Path) -> None:
+    """Make settlers wait for a new node's backups, also if `backup run` never gets to start."""
+    make_folder(node / FOLDER)
+    write_progress(node / FOLDER, BackupProgress(0, time.time_ns(), "`backup run` has never run"))
 
 
 def read_progress(folder: Path) -> BackupProgress | None:

@@ -22,6 +22,7 @@ from quorumbook.cluster.machines.folders import create_exchange
 from quorumbook.cluster.machines.kept_keys import KeptKeys
 from quorumbook.cluster.machines.placement import Placement, Vault, checked_url
 from quorumbook.cluster.machines.roles import read_grants
+from quorumbook.cluster.service.backup_progress import backup_folders
 from quorumbook.cluster.settlement.signers.key_signers import read_key as read_wallet_key
 from quorumbook.cluster.web.settings import load_settings
 from quorumbook.config.settler import load_settler
@@ -125,6 +126,8 @@ def test_every_quorum_of_five_signers_has_a_settler_that_waits_for_backups(tmp_p
     assert [f"quorumbook-backup@{n}" in names for n, names in enumerate(units, 1)] == [
         *(True, True, True, False, False)
     ]
+    # They wait before `backup run` has started, which it may never do.
+    assert [len(backup_folders(file.parents[1])) for file in settlers] == [1, 1, 1, 0, 0]
 
 
 def test_only_machines_that_make_backups_can_sign_them_also_after_a_restore(tmp_path: Path) -> None:
