@@ -30,7 +30,6 @@ from quorumbook.cluster.web.trading.acting import act_once, require_admission
 from quorumbook.cluster.web.trading.approvals import require_approvals
 from quorumbook.cluster.web.venue.forwarded_login import ForwardedLogin
 from quorumbook.cluster.web.venue.vault_queue import OwnWithdrawals
-from quorumbook.cluster.web.venue.withdrawals import unsettled_withdrawals
 from quorumbook.cluster.web.views.amounts import MONEY_PLACES, Amount, money_text
 from quorumbook.cluster.web.views.order_views import read_units
 from quorumbook.node.domain.rights import Rights
@@ -289,7 +288,7 @@ async def withdraw(call: Call, body: SignedWithdrawal) -> Withdrawn:
 async def list_withdrawals(call: Call) -> Withdrawals:
     """List withdrawals that are not paid yet, and those that were paid lately."""
     queue = await _at_vault(call)
-    client, chain = call.services.exchange.client, call.services.chain
+    unsettled, chain = call.services.exchange.withdrawals, call.services.chain
     least = chain.settings.least_claimed if chain else None
     now = time.time()
 
@@ -299,8 +298,7 @@ async def list_withdrawals(call: Call) -> Withdrawals:
         at_ms = None if payable_at is None else payable_at * 1_000
         return Withdrawal(name, money_text(amount), state, at_ms, is_automatic)
 
-    owners = {queue.account}
-    requested, batched = await unsettled_withdrawals(client, [call.account], owners, queue.batch)
+    requested, batched = await unsettled.of_owner([call.account], [queue.account], queue.batch)
     found = [view(f"r{one.number}", one.amount, "requested") for one in requested]
     found += [view(f"b{batch}", amount, "batched") for batch, amount in batched]
     found += [
@@ -358,8 +356,7 @@ async def _at_vault(call: Call, *, is_claiming: bool = False) -> OwnWithdrawals:
     vault, chain = await call.services.vault(), call.services.chain
     if vault is None:
         return OwnWithdrawals()
-    holders = await call.services.exchange.client.vault.accounts()
-    account = next((one.number for one in holders if one.account == call.account), 0)
+    account = await call.services.exchange.withdrawals.holder_of(call.account)
     if chain is None:
         return OwnWithdrawals(account)
     return await chain.queue.of_account(vault, account, is_claiming=is_claiming)

@@ -10,6 +10,7 @@ import structlog
 
 from quorumbook.client import Client, ClientError, NotConnectedError, SessionOverError
 from quorumbook.client.commands.order_entry import OrderEntry
+from quorumbook.cluster.web.venue.withdrawals import UnsettledWithdrawals
 from quorumbook.config import Endpoint
 from quorumbook.node.domain.limits import Limit
 
@@ -29,6 +30,7 @@ class Exchange:
         """`connect` makes a client; it is opened by `run`."""
         self._connect = connect
         self.client: Final = connect()
+        self.withdrawals: Final = UnsettledWithdrawals(self.client)
         self._opening = asyncio.Lock()
         self._other_clients = asyncio.Semaphore(OTHER_CLIENTS_MAX)
         self._rules = 0

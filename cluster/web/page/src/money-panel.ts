@@ -3,10 +3,10 @@ import { customElement, state } from 'lit/decorators.js';
 import { get, post } from './api';
 import { askApproval, obtainApproval } from './approval-dialog';
 import { approvals, DAY_MS, endApproval, loadApprovals, pageApproval } from './approvals';
-import type { PaidWithdrawal, Withdrawal } from './contract';
+import type { Decimal, PaidWithdrawal, Withdrawal } from './contract';
 import { exchange } from './exchange';
 import { networkName } from './network';
-import { date, decimal, dollars, hour, read, shares, shortAddress } from './numbers';
+import { date, decimal, dollars, fee, hour, read, shares, shortAddress } from './numbers';
 import { tabs } from './tabs';
 import { View } from './view';
 import { deposit, send, Step, usdcOf } from './transfers';
@@ -17,6 +17,12 @@ const STEPS = ['Wallet connected', 'Confirm in your wallet', 'The network confir
 const PAID_SHOWN = 3;
 const EVERY_MS = 2_000;
 const APPROVALS_EVERY_MS = 15_000;
+
+/** The smallest withdrawal and the fee, which is taken off the amount. */
+interface Terms {
+  minimum: Decimal;
+  fee: Decimal;
+}
 
 /** Asks the exchange to pay `amount` to the wallet. Returns false if its owner gives no approval for that. */
 async function withdraw(wallet: Wallet, owner: string, amount: string): Promise<boolean> {
@@ -50,6 +56,8 @@ export class MoneyPanel extends View {
   #holds?: number;
   #isElsewhere = false; // the wallet is on another network
   #isListOld = false;
+  #listedAt?: string; // the balances when the list was read
+  #terms?: Terms;
   #isContract?: boolean;
   #approvalsDue = 0;
   #withdrawals: Withdrawal[] = [];
@@ -68,7 +76,12 @@ export class MoneyPanel extends View {
 
   /** Reads what the wallet holds and which withdrawals are on their way, and does so again after the answers. */
   async #look(): Promise<void> {
-    await Promise.all([this.#readWallet(), this.#readWithdrawals(), this.#readApprovals()]);
+    await Promise.all([
+      this.#readWallet(),
+      this.#readWithdrawals(),
+      this.#readApprovals(),
+      this.#terms ?? this.#readTerms(),
+    ]);
     clearTimeout(this.#timer);
     if (this.isConnected) this.#timer = setTimeout(() => this.#look(), EVERY_MS);
   }
@@ -93,13 +106,23 @@ export class MoneyPanel extends View {
     await loadApprovals().catch(() => undefined);
   }
 
+  async #readTerms(): Promise<void> {
+    if (!exchange.session?.account || !exchange.status?.vault) return;
+    this.#terms = await get<Terms>('/v1/withdrawal-terms').catch(() => this.#terms);
+    this.requestUpdate();
+  }
+
+  /** Asks only while a withdrawal is open, and after a change of the cash, which may be a new one from elsewhere. */
   async #readWithdrawals(): Promise<void> {
     if (!exchange.session?.account || !exchange.status?.vault) return;
+    const balances = `${exchange.session.account} ${exchange.balances?.cash}`;
+    if (!this.#withdrawals.length && !this.#isListOld && balances === this.#listedAt) return;
     const list = await get<{ data: Withdrawal[]; paid: PaidWithdrawal[] }>('/v1/withdrawals').catch(() => undefined);
     this.#withdrawals = list?.data ?? this.#withdrawals;
     if (this.tab === 'withdraw' && list?.paid[0] && list.paid[0].id !== this.#paid[0]?.id) this.done = '';
     this.#paid = list?.paid ?? this.#paid;
     this.#isListOld = !list;
+    this.#listedAt = balances;
     this.requestUpdate();
   }
 
@@ -117,6 +140,7 @@ export class MoneyPanel extends View {
     return html`<section class="panel money" aria-label="Deposit and withdraw">
       ${tabs('money', 'Direction', { deposit: 'Deposit', withdraw: 'Withdraw' }, this.tab, (tab) => {
         this.tab = tab;
+        if (tab === 'withdraw') void this.#readTerms();
         this.trouble = this.done = '';
       })}
       <div id="money-panel" role="tabpanel" aria-labelledby="money-${this.tab}">
@@ -170,17 +194,25 @@ export class MoneyPanel extends View {
 
   #withdraw(): TemplateResult {
     const cash = Number(exchange.balances?.cash ?? 0);
-    const wanted = read(this.amount);
-    const text = !wanted
-      ? 'Enter an amount'
-      : wanted > cash
-        ? 'More than your cash'
-        : currentWallet()
-          ? `Withdraw ${dollars(wanted)}`
-          : 'Open the wallet first';
-    return html` <small>You can withdraw up to ${dollars(Math.floor(cash * 100) / 100)}. ${arrival(wanted)}</small>
-      <button class="main" ?disabled=${this.works || !wanted || wanted > cash || !currentWallet()}>
-        ${this.works ? 'Confirm in your wallet' : text}
+    const [minimum, charge] = [Number(this.#terms?.minimum ?? 0), Number(this.#terms?.fee ?? 0)];
+    const wanted = read(this.amount) ?? 0;
+    const isAll = wanted >= cash && !Number(exchange.balances?.locked);
+    const obstacles: [boolean, string][] = [
+      [!wanted, 'Enter an amount'],
+      [wanted > cash, 'More than your cash'],
+      [wanted < minimum && !isAll, 'Less than the minimum'],
+      [wanted <= charge, 'Not more than the fee'],
+      [!currentWallet(), 'Open the wallet first'],
+    ];
+    const obstacle = obstacles.find(([applies]) => applies)?.[1];
+    return html` <small>
+        You can withdraw up to ${dollars(Math.floor(cash * 100) / 100)}.
+        ${minimum ? `The minimum is ${fee(minimum)}, or all of your cash.` : ''}
+        ${arrival(Math.max(0, wanted - charge))}
+      </small>
+      ${charge ? html`<p>The fee is ${fee(charge)}.${obstacle ? '' : html` You receive <b>${dollars(wanted - charge)}</b>.`}</p>` : ''}
+      <button class="main" ?disabled=${this.works || !this.#terms || Boolean(obstacle)}>
+        ${this.works ? 'Confirm in your wallet' : (obstacle ?? `Withdraw ${dollars(wanted)}`)}
       </button>`;
   }
 
@@ -195,8 +227,9 @@ export class MoneyPanel extends View {
       if (this.tab === 'withdraw') {
         if (await withdraw(wallet, session.address, decimal(amount))) {
           this.amount = ''; // or one more click would withdraw it again
+          this.#listedAt = undefined;
           await this.#readWithdrawals();
-          this.done = `${dollars(amount)} will be paid out.`;
+          this.done = `${dollars(amount - Number(this.#terms?.fee ?? 0))} will be paid out.`;
         }
       } else {
         await deposit(wallet, decimal(amount), (step) => (this.step = step));
