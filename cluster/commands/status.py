@@ -9,6 +9,7 @@ from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import wide_option
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.deploy.claimer import claims_left
 from quorumbook.cluster.deploy.history import has_history, history_process, history_trouble
 from quorumbook.cluster.deploy.programs import (
     CLAIMER,
@@ -67,6 +68,10 @@ def _programs(root: Path) -> tuple[dict[str, object], Table]:
         states[one.name] = ProgramState(one.name, one.process, health_of(root, one))
     trouble = history_trouble(root) if has_history(root) else ""
     notes = {RECORDER.folder: trouble, **{one.name: one.url for one in web}}
+    claimer = states.get(CLAIMER.folder)
+    claims = claims_left(claimer.process) if claimer else None
+    if claims is not None:
+        notes[CLAIMER.folder] = f"can pay {claims:,} more claims today"
     rows = [
         (name, process or "-", health, notes.get(name, ""))
         for name, process, health in states.values()
@@ -83,7 +88,7 @@ def _programs(root: Path) -> tuple[dict[str, object], Table]:
         "history": history_process(root),
         "history_trouble": trouble or None,
         "markets": [one._asdict() for one in of(*OF_MARKETS)],
-        "claimer": next((one._asdict() for one in of(CLAIMER)), None),
+        "claimer": {**claimer._asdict(), "claims_left": claims} if claimer else None,
     }
     return fields, Table(("", "process", "health", ""), rows, "programs")
 

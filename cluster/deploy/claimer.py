@@ -3,6 +3,8 @@
 DATA/claimer/   gas.key, which pays the gas, budget.json, and the process's log
 """
 
+import re
+from contextlib import suppress
 from pathlib import Path
 from typing import Final
 
@@ -10,9 +12,12 @@ from quorumbook.cluster.deploy.programs import CLAIMER
 from quorumbook.cluster.deploy.starter import start_program
 from quorumbook.cluster.deploy.wanted import read_wanted
 from quorumbook.cluster.local.deployment import Deployment
+from quorumbook.cluster.local.process_table import listening_addresses
 from quorumbook.cluster.local.secret_files import make_folder
+from quorumbook.cluster.local.status import TIMEOUT_SECONDS
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.bound_vault import BoundVault, bound_vault
+from quorumbook.config.outgoing.blocking import fetch_internal
 
 LEAST: Final = "1"
 """USDC."""
@@ -33,6 +38,16 @@ def claimed_from(root: Path) -> str:
     if vault is None or CLAIMER not in read_wanted(root):
         return ""
     return _DEVELOPMENT_LEAST if vault.usdc else LEAST
+
+
+def claims_left(process: int | None) -> int | None:
+    """Return how many claims a claimer can still pay today; None if it does not say."""
+    for address in listening_addresses(process) if process else ():
+        with suppress(OSError):
+            page = fetch_internal(*address, "/metrics", TIMEOUT_SECONDS).content
+            if found := re.search(rb"^quorumbook_claimer_claims_left (\S+)$", page, re.MULTILINE):
+                return int(float(found[1]))
+    return None
 
 
 def start_claimer(deployment: Deployment) -> None:

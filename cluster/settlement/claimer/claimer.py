@@ -33,6 +33,8 @@ YIELDING_SECONDS: Final = 600
 """For so long after a lost race, others get YIELD_SECONDS to claim first."""
 ROUND_MAX: Final = 500
 """Withdrawals that are tried before the vault is read again."""
+CLAIM_GAS: Final = 100_000
+"""About what one claim takes."""
 _REASONS: Final = {
     "TooEarly": "too_early",
     "IsPaused": "paused",
@@ -49,6 +51,10 @@ class ClaimerStatus:
     trouble: str = "it has not read the vault yet"
     balance: int = 0
     """Wei."""
+    claims_left: int = 0
+    """How many more claims today's budget and the balance pay, at the present price of gas."""
+    claims_open: int = 0
+    """Withdrawals that it is to claim, also those whose delay has not ended."""
     claims: Counter[str] = field(default_factory=lambda: Counter(paid=0, reverted=0))
     paid: int = 0
     waiting: Counter[str] = field(default_factory=Counter)
@@ -83,6 +89,7 @@ class Claimer:
         self._note(self.sender.outcomes(vault))  # Of a round that a failure has ended.
         self._read(vault)
         self.status.balance = vault.web3.eth.get_balance(self.sender.address)
+        claim_cost = CLAIM_GAS * max(1, vault.web3.eth.gas_price)
         # A chain without transactions may make no blocks, and a development chain may be ahead.
         now = max(vault.now(), int(time.time()))
         is_yielding = self._clock() < self._yields_until
@@ -104,7 +111,7 @@ class Claimer:
             has_more = goes_on and len(due) > ROUND_MAX
         finally:
             self._at_once = self._at_once if has_more else 1
-            self._count(now)
+            self._count(now, claim_cost)
         return has_more or self._index.has_unread
 
     def _is_wanted(self, one: Queued) -> bool:
@@ -204,15 +211,18 @@ class Claimer:
             _log.warning("withdrawal_waits", withdrawal=one.number, reason=reason, error=error)
         self._delayed[one.number] = reason, self._clock() + RETRY_SECONDS[reason]
 
-    def _count(self, now: int) -> None:
+    def _count(self, now: int, claim_cost: int) -> None:
         waiting: Counter[str] = Counter()
-        late = 0
+        late = wanted = 0
         for one in self._queue.values():
-            if one.payable_at > now:
-                continue
             reason = self._delayed.get(one.number, ("",))[0] or "due"
             reason = reason if self._is_wanted(one) else "too_small"
-            waiting[reason] += 1
+            if one.payable_at <= now:
+                waiting[reason] += 1
             if reason not in {"too_small", "cancelled", "refused"}:
+                wanted += 1
                 late = max(late, now - one.payable_at)
-        self.status.waiting, self.status.late_seconds = waiting, late
+        status, budget = self.status, self._budget
+        status.waiting, status.late_seconds, status.claims_open = waiting, late, wanted
+        wei = min(budget.daily - budget.spent(time.time()), status.balance)
+        status.claims_left = max(0, wei) // claim_cost

@@ -34,6 +34,8 @@ class ClaimerMetrics:
             ("balance_eth", "ETH of the account that pays the gas", now.balance / _WEI),
             ("budget_eth", "ETH that it may spend in a day", budget.daily / _WEI),
             ("spent_eth", "ETH spent since 00:00 UTC", budget.spent(time.time()) / _WEI),
+            ("claims_left", "Claims that budget and balance still pay today", now.claims_left),
+            ("claims_open", "Withdrawals that it is to claim", now.claims_open),
             ("late_seconds", "How long the oldest withdrawal has been due", now.late_seconds),
         )
         for name, text, value in gauges:

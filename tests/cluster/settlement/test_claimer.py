@@ -14,7 +14,7 @@ from quorumbook.cluster.chain.vault_reader import VaultReader
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.claimer import running
 from quorumbook.cluster.settlement.claimer.budget import Budget
-from quorumbook.cluster.settlement.claimer.claimer import PART_SECONDS, Claimer
+from quorumbook.cluster.settlement.claimer.claimer import CLAIM_GAS, PART_SECONDS, Claimer
 from quorumbook.cluster.settlement.claimer.metrics import ClaimerMetrics
 from quorumbook.cluster.settlement.claimer.sender import BudgetUsedError
 from quorumbook.contracts.devchain.accounts import development_keys
@@ -76,6 +76,9 @@ def test_payable_withdrawals_arrive_except_small_and_blocked_ones(
     chain.do(0, chain.usdc.functions.blacklist(blocked, True))
     claimer.claim_due(queue.vault)
     assert queue.received() == [0, 0, 0]
+    assert claimer.status.claims_open == 2
+    cost = CLAIM_GAS * chain.web3.eth.gas_price  # It may have changed with a block.
+    assert claimer.status.claims_left == pytest.approx(ETH / cost, rel=0.5)
 
     queue.wait(601)
     chain.do(GUARDIAN, chain.vault.functions.pause(3_600))
@@ -128,6 +131,7 @@ def test_claims_stop_without_budget_or_ether_and_a_lost_race_costs_one_transacti
     with pytest.raises(InsufficientGasFundsError, match=poor.sender.address):
         poor.claim_due(queue.vault)
     assert poor.status.waiting == {"due": 2}
+    assert (poor.status.claims_left, poor.status.claims_open) == (0, 2)
 
     provider: Any = queue.chain.web3.provider
     loser, ask = queue.claimer(), provider.make_batch_request

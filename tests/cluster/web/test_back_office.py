@@ -63,7 +63,9 @@ def test_withdrawal_arrives_by_itself_and_support_sees_all_money(tmp_path: Path)
         settle(lambda: alice("GET", "/v1/withdrawals").json["paid"], 120)
         (paid,) = alice("GET", "/v1/withdrawals").json["paid"]
         assert paid["amount"] == "70"
-        assert venue.terminal("status")["claimer"]["health"] == "ok"
+        claimer = venue.terminal("status")["claimer"]
+        assert claimer["health"] == "ok"
+        assert claimer["claims_left"] > 0
 
         # Without settlers, money stays on its way.
         stop_side_processes(venue.terminal.data, [f"settler-{n}" for n in (1, 2, 3)])
