@@ -43,6 +43,9 @@ except ImportError as error:
 CONNECT_SECONDS: Final = round(USUAL_LIMITS.connect)
 COPIED_LEAST: Final = 500
 """Rows from which on a temporary table costs less than a statement for each."""
+_PREPARED_MOST: Final = 32
+"""Parameters of a query whose plan the server may keep. A plan from when a table was small reads
+all of it for each value of a list, until the table is next analyzed."""
 _LOCKS: Final = 0x51424B  # Keeps our locks apart from those of other programs in the database.
 _ANY_TEXT: Final = ("UTF8", "SQL_ASCII")
 """Encodings that store every character. SQL_ASCII keeps the bytes of UTF-8 as they come."""
@@ -129,7 +132,9 @@ class PostgresqlTransaction(Transaction):
 
     def rows(self, statement: str, parameters: Sequence[object] = ()) -> list[Row]:
         """Return all rows of a query."""
-        found: list[Row] = self._connection.execute(_with_places(statement), parameters).fetchall()
+        prepare = None if len(parameters) <= _PREPARED_MOST else False
+        cursor = self._connection.execute(_with_places(statement), parameters, prepare=prepare)
+        found: list[Row] = cursor.fetchall()
         return found
 
     def iterate(

@@ -3,23 +3,20 @@
 from __future__ import annotations
 
 from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
 from struct import Struct
 from typing import Final
 
-from quorumbook.client.history.books import (
-    ALL_MARKETS,
-    Levels,
-    apply_depth,
-    pack_levels,
-    saved_levels,
-)
+from quorumbook.client.history.books import ALL_MARKETS, Levels, pack_levels, unpack_levels
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.event_log import WHOLE_ENTRY, frames_after
+from quorumbook.client.history.paging import in_lists
+from quorumbook.node.domain.events import DEPTH
 from quorumbook.node.protocol.messages import MARKET_DATA
 
 _COLUMNS: Final = ("market", "log_index", "ordinal", "events", "levels")
-_MARKET_OF: Final = Struct("<20xi")
-_LOG_INDEX_OF: Final = Struct("<8xq")
+_HEAD: Final = Struct("<ihxxq4xi")
+_DEPTH: Final = Struct("<40xiiq")
 
 
 def save_books(transaction: Transaction, log_index: int, ordinal: int, events: int) -> None:
@@ -32,25 +29,41 @@ def save_books(transaction: Transaction, log_index: int, ordinal: int, events: i
         "AND (log_index, ordinal) < (?, ?) ORDER BY log_index DESC, ordinal DESC LIMIT 1",
         (ALL_MARKETS, log_index, ordinal),
     ) or (0, WHOLE_ENTRY)
-    books: dict[int, Levels] = {}
-    for frames in frames_after(transaction, MARKET_DATA, *last):
-        if _LOG_INDEX_OF.unpack_from(frames)[0] > log_index:
-            break
-        for market, own in _by_market(frames).items():
-            if market not in books:
-                books[market] = saved_levels(transaction, market, *last)
-            apply_depth(books[market], own, log_index)
+    changes = _changes(frames_after(transaction, MARKET_DATA, *last), log_index)
     where = log_index, ordinal, events
-    rows = [(market, *where, pack_levels(levels)) for market, levels in books.items()]
-    transaction.insert("history_books", _COLUMNS, [(ALL_MARKETS, *where, b""), *rows])
+    rows = [(ALL_MARKETS, *where, b"")]
+    for market, saved in _saved(transaction, sorted(changes), last):
+        levels = {place: lots for place, lots in (saved | changes[market]).items() if lots}
+        rows.append((market, *where, pack_levels(levels)))
+    transaction.insert("history_books", _COLUMNS, rows)
 
 
-def _by_market(frames: bytes) -> dict[int, bytes]:
-    """Return public events by market."""
-    parts: defaultdict[int, list[bytes]] = defaultdict(list)
-    offset = 0
-    while offset < len(frames):
-        length = int.from_bytes(frames[offset : offset + 4], "little")
-        parts[_MARKET_OF.unpack_from(frames, offset)[0]].append(frames[offset : offset + length])
-        offset += length
-    return {market: b"".join(own) for market, own in parts.items()}
+def _changes(parts: Iterable[bytes], last_index: int) -> dict[int, Levels]:
+    """Return the last size of each level that has changed up to a log index, by market."""
+    changes: defaultdict[int, Levels] = defaultdict(dict)
+    head, depth = _HEAD.unpack_from, _DEPTH.unpack_from
+    for frames in parts:
+        offset, size = 0, len(frames)
+        while offset < size:
+            length, kind, log_index, market = head(frames, offset)
+            if log_index > last_index:
+                return changes
+            if kind == DEPTH:
+                price, side, lots = depth(frames, offset)
+                changes[market][side, price] = lots
+            offset += length
+    return changes
+
+
+def _saved(
+    transaction: Transaction, markets: Sequence[int], last: Sequence[int]
+) -> Iterator[tuple[int, Levels]]:
+    """Yield each market with its last saved depth up to a position."""
+    for places, some in in_lists(markets, "(?)"):
+        for market, packed in transaction.rows(
+            "SELECT v.column1, (SELECT levels FROM history_books WHERE market = v.column1 "  # noqa: S608 - only placeholders
+            "AND (log_index, ordinal) <= (?, ?) ORDER BY log_index DESC, ordinal DESC LIMIT 1) "
+            f"FROM (VALUES {places}) AS v",
+            (*last, *some),
+        ):
+            yield market, unpack_levels(packed or b"")

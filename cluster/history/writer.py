@@ -83,6 +83,8 @@ class HistoryWriter:
         self._loading: Transaction | None = None
         self._knows_all = False
         """Whether all balances and positions are in memory: what is not there does not exist."""
+        self._highest_account = 0
+        """No account with a higher number has a balance or a position in the database."""
         with database.transaction(read_only=True) as transaction:
             self.positions = _read_positions(transaction)
             self._books_events = self._load(transaction)
@@ -115,6 +117,10 @@ class HistoryWriter:
     def _load_holdings(self, transaction: Transaction) -> None:
         """Read all balances and positions, if memory may hold them."""
         accounting = self._accounting
+        self._highest_account = max(
+            transaction.rows(f"SELECT MAX(account) FROM {table}")[0][0] or 0  # noqa: S608
+            for table in ("history_balances", "history_positions")
+        )
         positions = transaction.rows(f"{_POSITIONS} LIMIT ?", (KNOWN_MOST,))
         balances = transaction.rows(f"{_BALANCES} LIMIT ?", (KNOWN_MOST,))
         self._knows_all = len(positions) + len(balances) < KNOWN_MOST
@@ -268,6 +274,8 @@ class HistoryWriter:
         if positions:
             key = _POSITION_COLUMNS[:2]
             transaction.upsert("history_positions", _POSITION_COLUMNS, positions, key=key)
+        written = (row[0] for row in (*balances, *positions))
+        self._highest_account = max([self._highest_account, *written])
         accounting.changed_balances.clear()
         accounting.changed_positions.clear()
 
@@ -295,7 +303,8 @@ class HistoryWriter:
         return Position(*row[2:])
 
     def _row(self, statement: str, parameters: tuple[int, ...]) -> tuple[int, ...]:
-        if self._knows_all:
+        """Return the row of an account, which is the first parameter; () if there is none."""
+        if self._knows_all or parameters[0] > self._highest_account:
             return ()
         assert self._loading is not None
         return self._loading.row(statement, parameters) or ()
