@@ -44,6 +44,14 @@ class EventIndex:
         self._categories: dict[str, int] = {}
         self._texts: dict[int, str] = {}
 
+    @property
+    def version(self) -> int:
+        """Return a number that changes with each new market or state; 0 in a large exchange.
+
+        There, such changes are too frequent to compute all kept answers again.
+        """
+        return self._markets.changes if len(self._markets.events) <= EVENTS_SORTED_EACH_TIME else 0
+
     def rows(self) -> list[Row]:
         """Return all rows, the most traded first."""
         self._refresh()

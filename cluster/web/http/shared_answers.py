@@ -99,7 +99,7 @@ class SharedAnswers:
         self.computed += 1
         began = self.clock()
         found = Computed(Content(await compute()), began)
-        if is_kept:
+        if is_kept or key in self._kept:  # Who has seen a change must not get the older answer.
             self._keep(key, found)
         return found
 

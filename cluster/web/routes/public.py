@@ -17,6 +17,7 @@ from quorumbook.cluster.web.http.problems import not_found
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.serving.operations import Call, Operations
 from quorumbook.cluster.web.views.amounts import money_text
+from quorumbook.cluster.web.views.cards import Card, card_of
 from quorumbook.cluster.web.views.market_views import (
     SHAPES,
     Book,
@@ -137,6 +138,13 @@ async def list_events(call: Call, query: EventsQuery) -> Page[EventView]:
     if query.state in {"over", "all"} and end >= len(found):
         return await _archived_events(services, query, wanted, 0)
     return Page(await _show_events(services, wanted), str(end) if end < len(found) else None)
+
+
+@operations.get("/v1/cards")
+async def list_cards(call: Call, query: EventsQuery) -> Page[Card]:
+    """List events in a short form, with the parameters and pages of `/v1/events`."""
+    events = await list_events(call, query)
+    return Page([card_of(one) for one in events.data], events.next_cursor)
 
 
 def _listed(services: Services, query: EventsQuery) -> list[Row]:

@@ -12,10 +12,15 @@ from quorumbook.cluster.web.serving.endpoint import Endpoint, Headers
 from quorumbook.cluster.web.serving.operations import Call, Caller, Operation
 from quorumbook.cluster.web.serving.request_input import RequestInput
 
-SHARED_PATHS: Final = frozenset(
+_WITH_STATES: Final = frozenset(
     {
         *("/v1/events", "/v1/events/{event}", "/v1/categories", "/v1/series/{name}"),
-        *("/v1/markets", "/v1/markets/{market}", "/v1/markets/{market}/book"),
+        *("/v1/cards", "/v1/markets", "/v1/markets/{market}"),
+    }
+)
+SHARED_PATHS: Final = frozenset(
+    {
+        *(*_WITH_STATES, "/v1/markets/{market}/book"),
         *("/v1/markets/{market}/trades", "/v1/markets/{market}/candles"),
         *("/v1/candles", "/v1/sparklines", "/v1/fees", "/v1/leaderboard", "/v1/status"),
     }
@@ -67,7 +72,8 @@ class SharedEndpoint(Endpoint):
             async def compute() -> bytes:
                 return await self.run(Call(services, Caller(), parameters, "", "", {}), arguments)
 
-            key = repr((path, parameters, arguments)).encode()
+            version = services.index.version if path in _WITH_STATES else 0
+            key = repr((path, parameters, arguments, version)).encode()
             content, began = await services.shared_answers.get(key, max_age, compute)
         except Exception as error:  # noqa: BLE001 - every request gets an answer
             return self._failure(self.problem_for(error), extra)

@@ -13,6 +13,7 @@ from quorumbook.cluster.web.http.json_input import JsonDecoder
 from quorumbook.cluster.web.http.problems import Problem, problem_of
 from quorumbook.cluster.web.serving.operations import Access, Caller, Weight
 from quorumbook.cluster.web.stream.account_channel import AccountChannel
+from quorumbook.cluster.web.stream.batches import Names
 from quorumbook.cluster.web.stream.handshake import Handshake
 from quorumbook.cluster.web.stream.hub import Hub
 from quorumbook.cluster.web.stream.messages import Channel, ErrorMessage, Request, encode
@@ -46,6 +47,7 @@ class StreamConnection(WSListener):
         self._fragments = Fragments()
         self._subscribing: dict[tuple[Channel, int], asyncio.Task[None]] = {}
         self._account: asyncio.Task[None] | None = None
+        self._watching: asyncio.Task[None] | None = None
         self._tasks: set[asyncio.Task[None]] = set()
         self._writable = asyncio.Event()
         self._writable.set()
@@ -61,6 +63,13 @@ class StreamConnection(WSListener):
         """Send a message, unless the client is gone."""
         if self._transport is not None:
             self._transport.send(WSMsgType.TEXT, message)
+
+    def write(self, frame: bytes) -> None:
+        """Send a whole frame, unless the client is gone."""
+        if self._transport is not None:
+            transport = self._transport.underlying_transport
+            if not transport.is_closing():
+                transport.write(frame)
 
     async def writable(self) -> None:
         """Return when the client has read most of what was sent."""
@@ -95,7 +104,8 @@ class StreamConnection(WSListener):
         for topic in self._public.values():
             topic.remove(self)
         self._public.clear()
-        for task in (*self._tasks, *filter(None, [self._account])):
+        self._hub.batches.watch(self, frozenset())
+        for task in (*self._tasks, *filter(None, [self._account, self._watching])):
             task.cancel()
         if self._too_slow is not None:
             self._too_slow.cancel()
@@ -171,6 +181,11 @@ class StreamConnection(WSListener):
             self._refuse(problem.code, problem.message, request.channel, request.market)
 
     def _obey(self, request: Request) -> None:
+        if request.op == "watch":
+            self._watch(request)
+            return
+        if request.tickers or request.book or request.trades:
+            raise Problem(422, "request_invalid", "only `watch` takes lists of markets")
         if request.op == "ping":
             self.send(_PONG)
             return
@@ -189,6 +204,39 @@ class StreamConnection(WSListener):
         )
         self._tasks.add(task)
         task.add_done_callback(lambda _: self._forget(name, task))
+
+    def _watch(self, request: Request) -> None:
+        if request.channel or request.market or request.after is not None:
+            message = "`watch` takes lists of markets as `tickers`, `book` and `trades`"
+            raise Problem(422, "request_invalid", message)
+        lists: dict[Channel, tuple[int, ...]] = {
+            "tickers": request.tickers,
+            "book": request.book,
+            "trades": request.trades,
+        }
+        names = frozenset((channel, one) for channel, markets in lists.items() for one in markets)
+        if len(names) > CHANNELS_MAX:
+            raise Problem(422, "too_many_channels", f"a connection watches up to {CHANNELS_MAX}")
+        new = names.difference(self._hub.batches.names_of.get(self, ()))
+        self._hub.services.rates.take(self._rate, Weight.READ, _REQUEST_COST * len(new))
+        if self._watching is not None:
+            self._watching.cancel()  # The last request counts.
+        self._watching = asyncio.create_task(self._begin_watching(names))
+
+    async def _begin_watching(self, names: Names) -> None:
+        markets, wanted = self._hub.services.markets, {market for _, market in names}
+        try:
+            if missing := [one for one in wanted if one not in markets.tickers]:
+                await markets.load_markets(missing)
+        except ClientError as error:
+            problem = problem_of(error)
+            self._refuse(problem.code, problem.message)
+            return
+        unknown = {one for one in missing if one not in markets.markets}
+        wrong = {one for one in names if one[1] in unknown}
+        for name in sorted(wrong):
+            self._refuse("not_found", "there is no such market", *name)
+        self._hub.batches.watch(self, names - wrong)
 
     def _forget(self, name: tuple[Channel, int], task: "asyncio.Task[None]") -> None:
         self._tasks.discard(task)
@@ -304,10 +352,8 @@ class TradingConnection(StreamConnection):
 
     def _flush(self) -> None:
         answers, self._answers = self._answers, []
-        if answers and self._transport is not None:
-            transport = self._transport.underlying_transport
-            if not transport.is_closing():
-                transport.write(b"".join(answers))
+        if answers:
+            self.write(b"".join(answers))
 
 
 def _abort(transport: WSTransport) -> None:

@@ -8,6 +8,7 @@ from typing import Final
 from quorumbook.client import ClientError
 from quorumbook.cluster.web.http.problems import Problem, not_found
 from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.stream.batches import Batches
 from quorumbook.cluster.web.stream.messages import Channel, Heartbeat, encode
 from quorumbook.cluster.web.stream.topics import (
     BookTopic,
@@ -32,6 +33,7 @@ class Hub:
         self.services: Final = services
         self.connections: set[Follower] = set()
         self.trading: Final = Trading(services)
+        self.batches: Final = Batches(services)
         self._tickers = Tickers(services.markets)
         self._topics: dict[tuple[Channel, int], Topic] = {}
 
@@ -64,12 +66,14 @@ class Hub:
         """Tell all connections every second that they are alive, and whether prices are."""
         async with asyncio.TaskGroup() as tasks:
             tasks.create_task(self._renew())  # It waits for the exchange. Heartbeats must not.
+            tasks.create_task(self.batches.run())
             while True:
                 await asyncio.gather(asyncio.sleep(HEARTBEAT_SECONDS), self._beat())
 
     async def _beat(self) -> None:
         message = encode(Heartbeat(time.time_ns() // 1_000_000, self.services.markets.is_live))
-        for count, one in enumerate(list(self.connections), 1):
+        # The others get their heartbeat in a batch.
+        for count, one in enumerate(self.connections.difference(self.batches.names_of), 1):
             if one in self.connections:
                 one.send(message)
             if not count % _HEARTBEATS_AT_ONCE:

@@ -11,16 +11,21 @@ from quorumbook.cluster.web.views.order_views import OpenOrder
 
 Channel = Literal["tickers", "book", "trades", "account"]
 Type = Literal["snapshot", "update"]
+_Market = Annotated[int, Meta(ge=0, le=(1 << 31) - 1)]
 encode: Final = msgspec.json.Encoder().encode
 
 
 class Request(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """What a client may say."""
 
-    op: Literal["subscribe", "unsubscribe", "ping"]
+    op: Literal["subscribe", "unsubscribe", "ping", "watch"]
     channel: Channel | None = None
-    market: Annotated[int, Meta(ge=0, le=(1 << 31) - 1)] = 0
+    market: _Market = 0
     after: Annotated[int, Meta(ge=0, le=(1 << 63) - 1)] | None = None
+    tickers: tuple[_Market, ...] = ()
+    book: tuple[_Market, ...] = ()
+    trades: tuple[_Market, ...] = ()
+    """For `watch`: the markets of each channel."""
 
 
 class TickersMessage(msgspec.Struct, frozen=True):

@@ -63,7 +63,7 @@ class MarketFeed:
 
     def book(self, depth: int) -> Book:
         """Return the best levels of each side."""
-        self._tell()
+        self.tell()
         book = self._feed.book
         bids = sorted(book.bids.items(), reverse=True)[:depth]
         asks = sorted(book.asks.items())[:depth]
@@ -111,14 +111,15 @@ class MarketFeed:
                     self._grid = event
                 if not self._is_telling:  # Once for all events that came together.
                     self._is_telling = True
-                    self._loop.call_soon(self._tell)
+                    self._loop.call_soon(self.tell)
         except ClientError as error:
             _log.warning("market_stream_lost", market=self._feed.book.market, reason=str(error))
         finally:
-            self._tell()
+            self.tell()
             self.ended = True
 
-    def _tell(self) -> None:
+    def tell(self) -> None:
+        """Give the listeners what has happened, if they lack anything."""
         self._is_telling = False
         previous, self._told = self._told, self._feed.book.sequence
         if previous == self._told and not self._renewed:

@@ -55,6 +55,8 @@ class Markets:
         self.last_event = 0
         self.last_market = 0
         """The largest numbers that exist."""
+        self.changes = 0
+        """How often a market was new, or had another state."""
         self._feed: TickerFeed | None = None
         self._read_at = float("-inf")
         self._read_for: tuple[TickerFeed, int] | None = None
@@ -108,6 +110,7 @@ class Markets:
 
     def invalidate(self, market: int) -> None:
         """Read a market and its details again when they are next needed."""
+        self.changes += 1
         self._urgent.add(market)
         self._schedule.forget(market)
         self._details.pop(market, None)

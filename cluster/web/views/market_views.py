@@ -28,7 +28,7 @@ SHAPES: Final = {FeeShape.SHAPED: "price_times_complement", FeeShape.FLAT: "pric
 _SIDES: Final = {0: None, 1: "buy", 2: "sell"}
 _STATES: Final = {int(one): one.name.lower() for one in MarketState}
 _FINAL: Final = frozenset({MarketState.RESOLVED, MarketState.VOIDED})
-_CLOSED_NAMES: Final = frozenset(_STATES[one] for one in CLOSED_STATES)
+CLOSED_NAMES: Final = frozenset(_STATES[one] for one in CLOSED_STATES)
 
 
 Level = Annotated[
@@ -288,7 +288,7 @@ def event_view(
 ) -> EventView:
     """Return an event as the API shows it; `lots` is what all its markets have traded."""
     shown = list(markets)
-    trading = [one for one in shown if one.state not in _CLOSED_NAMES]
+    trading = [one for one in shown if one.state not in CLOSED_NAMES]
     closing = [one.closes_at for one in trading or shown if one.closes_at]
     return EventView(
         id=record.number,

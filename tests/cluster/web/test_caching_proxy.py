@@ -7,12 +7,18 @@ import shutil
 import subprocess
 from collections.abc import Iterator
 from pathlib import Path
+from typing import Any
+from urllib.parse import urlsplit
 
 import pytest
+from playwright.sync_api import Browser as Chromium
+from playwright.sync_api import expect
 
 from quorumbook.cluster.web.app import OPERATIONS
 from quorumbook.cluster.web.serving.shared_endpoint import SHARED_PATHS, is_shared
 from tests.cluster.web.conftest import Venue
+from tests.cluster.web.test_page import PATIENCE_MS, chromium, offer
+from tests.cluster.web.test_page_events import Match
 from tests.support.free_ports import free_ports
 from tests.support.terminal import settle
 from tests.support.web.browser import Browser
@@ -20,6 +26,7 @@ from tests.support.web.web_process import at, is_ready, new_program
 
 pytestmark = pytest.mark.integration
 
+__all__ = ["chromium"]
 NGINX = """
 daemon off; master_process off; pid pid; error_log stderr;
 events {}
@@ -131,3 +138,47 @@ def test_proxy_keeps_no_private_answer_and_no_error(
 
     assert [one("GET", "/v1/balances?max_age=60").status for one in callers] == [200, 200, 401]
     assert [one for one in (tmp_path / "cache").rglob("*") if one.is_file()] == []
+
+
+@pytest.mark.slow
+def test_proxy_may_keep_all_that_the_page_asks_for_but_who_the_visitor_is(
+    venue: Venue, proxy: str, chromium: Chromium
+) -> None:
+    match = Match(venue, "Shared v Kept")
+    offer(venue.trader(), match.home, "yes", "0.6", "10")
+    lifetimes: dict[str, str] = {}
+    with chromium.new_context(base_url=proxy) as context:
+        page = context.new_page()
+        page.set_default_timeout(PATIENCE_MS)
+        page.on("response", lambda one: lifetimes.update({one.url: one.headers["cache-control"]}))
+        with page.expect_response("**/v1/sparklines?*"):
+            page.goto("/?search=Shared+Kept")
+        expect(page.locator(".card")).to_contain_text("1 more", timeout=PATIENCE_MS)
+        with page.expect_response("**/v1/candles?*"):
+            page.get_by_role("link", name="Shared v Kept").click()
+
+    shared = [url for url, one in lifetimes.items() if "s-maxage" in one or "immutable" in one]
+    assert {urlsplit(one).path for one in lifetimes.keys() - shared} == {
+        "/v1/session",
+        "/v1/access",
+    }
+    (chart, *_) = (one.removeprefix(proxy) for one in shared if "/v1/candles" in one)
+    assert "to=" not in chart
+    settle(lambda: Browser(proxy)("GET", chart).headers["x-cache"] == "HIT")
+
+
+def test_card_has_the_likeliest_markets_and_a_new_market_shows_at_once(venue: Venue) -> None:
+    match = Match(venue, "Short v Card")
+    offer(venue.trader(), match.home, "yes", "0.6", "10")
+
+    def card(search: str, max_age: int) -> Any:
+        return venue.reader("GET", f"/v1/cards?search={search}&max_age={max_age}").json["data"][0]
+
+    settle(lambda: card("Short+Card", 0)["markets"][0]["last_price"] == "0.6")
+    short, whole = card("Short+Card", 0), venue.reader("GET", f"/v1/events/{match.event}").json
+    assert (short["market_count"], len(short["markets"]), "rules" in short) == (3, 2, False)
+    assert short["markets"][0].items() <= whole["markets"][0].items()
+
+    before = card("Weather", 60)["market_count"]
+    venue.open_market("Newer than the card")
+    assert card("Weather", 60)["market_count"] == before + 1

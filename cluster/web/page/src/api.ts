@@ -81,6 +81,21 @@ async function requestOnce<T>(method: string, path: string, body: object | undef
 }
 
 export const get = <T>(path: string): Promise<T> => request<T>('GET', path);
+const asking = new Map<string, Promise<unknown>>();
+
+/** Gets a public answer that may be some seconds old, so that a cache can give it to everybody. */
+export function getShared<T>(path: string, seconds: number): Promise<T> {
+  if (!seconds) return get<T>(path);
+  const address = `${path}${path.includes('?') ? '&' : '?'}max_age=${seconds}`;
+  // Polls must not pile up while the server is overloaded.
+  const answer = asking.get(address) ?? get<T>(address).finally(() => asking.delete(address));
+  asking.set(address, answer);
+  return answer as Promise<T>;
+}
+
+/** Numbers as an address has them. Equal sets give equal addresses. */
+export const ascending = (numbers: number[]): number[] => numbers.toSorted((a, b) => a - b);
+
 export const post = <T>(path: string, body: object, key?: string): Promise<T> => request<T>('POST', path, body, key);
 export const put = <T>(path: string, body: object): Promise<T> => request<T>('PUT', path, body);
 export const remove = <T>(path: string): Promise<T> => request<T>('DELETE', path);

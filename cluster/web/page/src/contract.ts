@@ -88,6 +88,29 @@ export interface Event extends Described {
   markets: Market[];
 }
 
+/** What a card shows of a market. */
+export type CardMarket = Pick<
+  Market,
+  | keyof Omit<Ticker, 'market'>
+  | 'id'
+  | 'name'
+  | 'change_24h'
+  | 'starts_at'
+  | 'result'
+  | 'picture'
+  | 'series'
+  | 'price_to_beat'
+>;
+
+/** The short form of an event, with its likeliest markets. A whole event can stand for it. */
+export interface Card extends Pick<
+  Event,
+  'id' | 'slug' | 'name' | 'category' | 'picture' | 'volume' | 'closes_at' | 'series'
+> {
+  market_count?: number;
+  markets: CardMarket[];
+}
+
 export interface PastPeriod {
   event: number;
   slug: string;

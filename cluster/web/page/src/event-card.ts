@@ -1,6 +1,6 @@
 // An event on the front page.
 import { html, type TemplateResult } from 'lit';
-import type { Event, Market, Outcome } from './contract';
+import type { Card, CardMarket, Outcome } from './contract';
 import { exchange } from './exchange';
 import {
   answerOf,
@@ -23,17 +23,17 @@ const RESULTS_SHOWN = 6;
 type Path = (more?: Record<string, string | number>) => string;
 
 /** With `follows`, the card of a series moves on to each new period. */
-export function cardView(listed: Event, follows: boolean): TemplateResult {
+export function cardView(listed: Card, follows: boolean): TemplateResult {
   const name = follows ? listed.series?.name : undefined;
   const series = name ? seriesOf(name) : undefined;
-  const event = series?.current ?? listed;
+  const event: Card = series?.current ?? listed;
   const path: Path = (more) => (name ? seriesPath(name, more) : eventPath(event.slug, more));
   // The order is that of the time of loading: rows must not move under a finger.
   const shown = likeliestFirst(event.markets)
     .slice(0, ANSWERS_SHOWN)
     .map((market) => exchange.fresh((!name && exchange.markets.get(market.id)) || market));
   if (!name) exchange.learnResults(shown);
-  const others = event.markets.length - shown.length;
+  const others = (event.market_count ?? event.markets.length) - shown.length;
   const traded = event.markets.length === 1 ? shown[0]!.volume : event.volume;
   return html`<li class="card">
     <header>
@@ -49,12 +49,12 @@ export function cardView(listed: Event, follows: boolean): TemplateResult {
   </li>`;
 }
 
-const chanceText = (market: Market): string => {
+const chanceText = (market: CardMarket): string => {
   const price = chanceOf(market);
   return price ? chance(price) : '–';
 };
 
-function oneAnswer(market: Market, path: Path): TemplateResult {
+function oneAnswer(market: CardMarket, path: Path): TemplateResult {
   if (isOver(market)) return html`${sparkline([market])}${resultView(market, 'Result: ')}`;
   const button = (outcome: Outcome): TemplateResult =>
     html`<a class="button ${outcome}" href=${path({ side: outcome })}
@@ -68,8 +68,8 @@ function oneAnswer(market: Market, path: Path): TemplateResult {
     <div class="both">${button('yes')}${button('no')}</div>`;
 }
 
-function severalAnswers(markets: Market[], path: Path): TemplateResult {
-  const button = (market: Market, outcome: Outcome): TemplateResult =>
+function severalAnswers(markets: CardMarket[], path: Path): TemplateResult {
+  const button = (market: CardMarket, outcome: Outcome): TemplateResult =>
     html`<a
       class="button ${outcome}"
       aria-label="Buy ${outcome.toUpperCase()} of ${market.name}"
@@ -89,7 +89,7 @@ function severalAnswers(markets: Market[], path: Path): TemplateResult {
 }
 
 /** Without `label`, a lone YES or NO looks like a button that buys. */
-function resultView(market: Market, label = ''): TemplateResult {
+function resultView(market: CardMarket, label = ''): TemplateResult {
   const answer = answerOf(market);
   const tone = { YES: 'yes', NO: 'no' }[answer];
   return html`<p class="result ${tone ?? ''}">${tone ? label : ''}${answer}</p>`;

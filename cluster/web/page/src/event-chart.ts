@@ -1,6 +1,6 @@
 import { html, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import { get } from './api';
+import { getShared } from './api';
 import type { Candle, Market } from './contract';
 import { exchange } from './exchange';
 import { answerOf, chanceOf, changeView, isOver } from './market-words';
@@ -47,7 +47,7 @@ export class EventChart extends View {
     if (wanted === this.#wanted) return;
     this.#wanted = wanted;
     const end = endOf(this.chosen);
-    void loadCandles(ids, end - RANGES[this.range ?? 'All'], end)
+    void loadCandles(ids, end - RANGES[this.range ?? 'All'], end, isOver(this.chosen) && end === this.chosen.closes_at)
       .catch(() => NO_CANDLES) // the last trades are drawn
       .then((candles) => wanted === this.#wanted && (this.candles = candles));
   }
@@ -92,16 +92,23 @@ function endOf(market: Market): number {
 }
 
 /** Loads the finest candles that fit. A market that is younger than the range gets finer ones. */
-async function loadCandles(markets: number[], from: number, to: number, coarser?: Candles): Promise<Candles> {
+async function loadCandles(
+  markets: number[],
+  from: number,
+  to: number,
+  hasEnded: boolean,
+  coarser?: Candles,
+): Promise<Candles> {
   const fits = ([, seconds]: [string, number]): boolean => to - from <= MOST_CANDLES * seconds * 1_000;
   const [interval, seconds] = Object.entries(INTERVALS).find(fits) ?? ['1d', INTERVALS['1d']];
   const step = seconds * 1_000;
   if (coarser && step >= coarser.step) return coarser;
-  const query = `markets=${markets}&interval=${interval}&from=${from}&to=${to}`;
-  const { data } = await get<Pick<Candles, 'data'>>(`/v1/candles?${query}`);
+  // The address has no present time, so that visitors share the answer.
+  const query = `markets=${markets}&interval=${interval}&from=${from - (from % step)}${hasEnded ? `&to=${to}` : ''}`;
+  const { data } = await getShared<Pick<Candles, 'data'>>(`/v1/candles?${query}`, Math.min(30, seconds));
   const first = Math.min(...Object.values(data).map((candles) => candles[0]?.[0] ?? Infinity));
   const found = { step, loadedAt: to, data };
-  return first === Infinity ? found : loadCandles(markets, Math.max(from, first), to, found);
+  return first === Infinity ? found : loadCandles(markets, Math.max(from, first), to, hasEnded, found);
 }
 
 /** The candles, what the page has seen since, and the present price. A line has two points or none, and its times rise. */

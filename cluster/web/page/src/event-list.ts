@@ -1,8 +1,8 @@
 import { html, type TemplateResult } from 'lit';
 import { customElement } from 'lit/decorators.js';
 import { repeat } from 'lit/directives/repeat.js';
-import { get, reason } from './api';
-import type { Event, List } from './contract';
+import { getShared, reason } from './api';
+import type { Card, List } from './contract';
 import { cardView } from './event-card';
 import { Loading } from './loading';
 import { entitle, go, parameter } from './routes';
@@ -20,9 +20,9 @@ const LOOKS_APART = 6; // while there are cards
 const state = (): string => parameter('state') || 'open';
 /** A series is one card. A search among past events finds its single periods. */
 const groupsSeries = (): boolean => state() === 'open' || (state() === 'over' && !parameter('search'));
-const keyOf = ({ id, series }: Event): string | number => (series && state() === 'open' ? series.name : id);
+const keyOf = ({ id, series }: Card): string | number => (series && state() === 'open' ? series.name : id);
 
-interface Found extends List<Event> {
+interface Found extends List<Card> {
   isGrouped: boolean;
 }
 
@@ -33,7 +33,7 @@ async function loadEvents(from: string | null, isGrouped = groupsSeries()): Prom
   const found: Found = { data: [], next_cursor: from, isGrouped };
   for (let requests = 0; requests < MOST_REQUESTS; requests++) {
     if (found.next_cursor) query.set('cursor', found.next_cursor);
-    const page = await get<List<Event>>(`/v1/events?${query}&limit=${CARDS}`);
+    const page = await getShared<List<Card>>(`/v1/cards?${query}&limit=${CARDS}`, 5);
     Object.assign(found, page);
     if (page.data.length || !page.next_cursor) break;
   }
@@ -53,7 +53,7 @@ export class EventList extends View {
   #hasNews = false;
   #trouble = '';
   readonly #list = new Loading(async () => ({ state: state(), ...(await loadEvents(null)) }));
-  readonly #categories = new Loading(async () => (await get<List<{ name: string }>>('/v1/categories')).data);
+  readonly #categories = new Loading(async () => (await getShared<List<{ name: string }>>('/v1/categories', 30)).data);
   readonly #start = (): void => {
     this.#hasNews = false;
     void this.#list.start();

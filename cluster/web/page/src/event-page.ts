@@ -1,6 +1,6 @@
 import { html, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
-import { get } from './api';
+import { getShared } from './api';
 import './catalogue-editor';
 import type { Described, Event, Market, Outcome, Series } from './contract';
 import './event-chart';
@@ -75,8 +75,13 @@ export class EventPage extends View {
   }
 
   async #fetch(): Promise<Event> {
-    if (this.follows) return (await loadSeries(this.slug)).current;
-    return get<Event>(`/v1/events/${encodeURIComponent(this.slug)}`);
+    const isEditor = exchange.session?.scopes.includes('operator'); // who must see what was just saved
+    if (this.follows) return (await loadSeries(this.slug, isEditor ? 0 : 1)).current;
+    const path = `/v1/events/${encodeURIComponent(this.slug)}`;
+    const event = await getShared<Event>(path, isEditor ? 0 : 2);
+    // A link to a new market must not open another one.
+    const named = Number(parameter('market'));
+    return named && !event.markets.some(({ id }) => id === named) ? getShared<Event>(path, 0) : event;
   }
 
   /** Loads closing times, proposals and results. A failure leaves the page as it is. */

@@ -1,7 +1,8 @@
 // What the page knows of the exchange. The stream keeps it current, and every change renders the page again.
-import { get, post, proveOriginWith } from './api';
+import { ascending, get, getShared, post, proveOriginWith } from './api';
 import type {
   Balances,
+  CardMarket,
   Decimal,
   Level,
   List,
@@ -71,7 +72,10 @@ class Exchange {
   #costsTimer?: ReturnType<typeof setTimeout>;
 
   async start(): Promise<void> {
-    await Promise.all([this.loadSession(), get<Status>('/v1/status').then((status) => (this.status = status))]);
+    await Promise.all([
+      this.loadSession(),
+      getShared<Status>('/v1/status', 5).then((status) => (this.status = status)),
+    ]);
     redraw();
   }
 
@@ -105,18 +109,18 @@ class Exchange {
   }
 
   /** A market with its newest prices. */
-  fresh(market: Market): Market {
+  fresh<T extends CardMarket>(market: T): T {
     const ticker = market.result === null && this.tickers.of(market.id);
     if (!ticker) return market;
     // The price of yesterday stays while the last one moves.
     const before = market.change_24h === null ? null : Number(market.last_price) - Number(market.change_24h);
     const change =
       before === null || ticker.last_price === null ? market.change_24h : String(Number(ticker.last_price) - before);
-    return { ...market, ...ticker, id: market.id, change_24h: change } as Market;
+    return { ...market, ...ticker, id: market.id, change_24h: change };
   }
 
   /** Loads the results of those markets that are over, until they have one. */
-  learnResults(markets: Market[]): void {
+  learnResults(markets: CardMarket[]): void {
     const waiting = markets.filter((market) => isOver(market) && market.result === null && market.state !== 'closed');
     if (waiting.length) this.learn(waiting.map(({ id }) => id)).catch(() => undefined);
   }
@@ -153,8 +157,8 @@ class Exchange {
     for (const id of wanted) this.#askAgainAt.set(id, performance.now() + RELOAD_MS);
     setTimeout(redraw, RELOAD_MS + 1); // pages ask again when they render
     while (wanted.length) {
-      const ids = wanted.splice(0, MARKETS_AT_ONCE).join();
-      const { data } = await get<List<Market>>(`/v1/markets?ids=${ids}&limit=${MARKETS_AT_ONCE}`);
+      const ids = ascending(wanted.splice(0, MARKETS_AT_ONCE)).join();
+      const { data } = await getShared<List<Market>>(`/v1/markets?ids=${ids}&limit=${MARKETS_AT_ONCE}`, 1);
       for (const market of data) this.markets.set(market.id, market);
       redraw();
     }

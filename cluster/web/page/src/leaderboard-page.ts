@@ -1,6 +1,6 @@
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
-import { get, post, put, reason, remove } from './api';
+import { get, getShared, post, put, reason, remove } from './api';
 import type { Leader, List } from './contract';
 import { exchange } from './exchange';
 import { Loading } from './loading';
@@ -20,9 +20,12 @@ const OWN = '/v1/leaderboard/me';
 export class LeaderboardPage extends View {
   @state() private sort: keyof typeof ORDERS = 'profit';
   @state() private trouble = '';
+  #hasChanged = false; // who has joined or left must see that at once
   #account?: number | null;
   #timer?: ReturnType<typeof setInterval>;
-  readonly #leaders = new Loading(() => get<List<Leader>>(`/v1/leaderboard?sort=${this.sort}&limit=${SHOWN}`));
+  readonly #leaders = new Loading(() =>
+    getShared<List<Leader>>(`/v1/leaderboard?sort=${this.sort}&limit=${SHOWN}`, this.#hasChanged ? 0 : 5),
+  );
   readonly #own = new Loading(() => get<{ name: string | null }>(OWN));
 
   override connectedCallback(): void {
@@ -123,6 +126,7 @@ export class LeaderboardPage extends View {
   async #change(request: Promise<unknown>): Promise<void> {
     this.trouble = '';
     await request.catch((error) => (this.trouble = sentence(reason(error))));
+    this.#hasChanged = true;
     await Promise.all([this.#leaders.start(), this.#account && this.#own.start()]);
   }
 }

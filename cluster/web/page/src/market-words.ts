@@ -1,10 +1,10 @@
 // How events and markets are named, and what their prices mean in words.
 import { html, type TemplateResult } from 'lit';
-import type { Event, Market, Outcome, Side, Ticker } from './contract';
+import type { Card, CardMarket, Event, Market, Outcome, Side, Ticker } from './contract';
 import { cents, chance, complement, decimal, shortTime, volume } from './numbers';
 
 /** Of an event with one market, the title is whichever name is a question. */
-export const titleOf = ({ name, markets }: Event): string =>
+export const titleOf = ({ name, markets }: Card): string =>
   markets.length === 1 && !name.trim().endsWith('?') ? markets[0]!.name : name;
 
 /** The event's name, unless the market has the same. "Draw" means nothing without its match. */
@@ -21,8 +21,8 @@ export const tradedIn = (markets: Market[]): string =>
 
 /** "starts 18:30" for a match, else "closes 11 Mar" or "closed 11 Mar"; empty without a time. */
 export function timeWords(
-  { closes_at: end, series }: Event,
-  markets: Market[],
+  { closes_at: end, series }: Card,
+  markets: CardMarket[],
   write: (time: number) => string,
 ): string {
   const start = !series && markets.find((market) => !isOver(market))?.starts_at;
@@ -34,7 +34,7 @@ export function timeWords(
 export const fullNameOf = (market: Market): string => [eventNameOf(market), market.name].filter(Boolean).join(' · ');
 
 /** The event's picture, or else its first letter. The title beside it says the same. */
-export function pictureView(event: Event): TemplateResult {
+export function pictureView(event: Card): TemplateResult {
   const picture = event.picture ?? event.markets.find((market) => market.picture)?.picture;
   return picture
     ? html`<img class="picture" src=${picture} alt="" loading="lazy" />`
@@ -42,8 +42,8 @@ export function pictureView(event: Event): TemplateResult {
 }
 
 /** Markets that trade by their chance, then the others by their result. */
-export function likeliestFirst(markets: Market[]): Market[] {
-  const rank = (market: Market): number => (isOver(market) ? 0 : 2) + Number(market.result ?? chanceOf(market));
+export function likeliestFirst<T extends CardMarket>(markets: T[]): T[] {
+  const rank = (market: T): number => (isOver(market) ? 0 : 2) + Number(market.result ?? chanceOf(market));
   return markets.toSorted((a, b) => rank(b) - rank(a));
 }
 
@@ -62,7 +62,7 @@ export function worthOf(market: Market, outcome: Outcome): string | null {
 }
 
 /** The price at which an order would fill now. */
-export const priceText = (market: Market, outcome: Outcome, side: Side = 'buy'): string => {
+export const priceText = (market: CardMarket, outcome: Outcome, side: Side = 'buy'): string => {
   const price = (side === 'buy' ? ask : bid)(market, outcome);
   return price ? cents(price) : '–';
 };
@@ -78,14 +78,14 @@ export function chanceOf({
   return high && Number(high) < Number(last) ? high : last;
 }
 
-export const isOver = ({ state }: Market): boolean => ['closed', 'resolved', 'voided'].includes(state);
+export const isOver = ({ state }: CardMarket): boolean => ['closed', 'resolved', 'voided'].includes(state);
 
 /** Whether a market must be loaded again. Tickers have its state, but no times, proposal or result. */
 export const isOutdated = (loaded: Market, fresh: Market): boolean =>
   isOver(fresh) && (loaded.state !== fresh.state || loaded.result === null);
 
 /** What a market has come to: YES, NO, or a price between them. */
-export const answerOf = ({ state, result }: Market): string => {
+export const answerOf = ({ state, result }: Market | CardMarket): string => {
   if (state === 'voided') return 'No answer';
   if (result === null) return 'Answer to come';
   return Number(result) === 1 ? 'YES' : Number(result) === 0 ? 'NO' : `${cents(result)} for YES`;
@@ -97,7 +97,7 @@ export function chanceView(market: Market): TemplateResult {
   return html`<p class="chance"><b class="live">${price ? chance(price) : '–'}</b>${changeView(market)}</p>`;
 }
 
-export function changeView({ change_24h: change }: Market): TemplateResult | string {
+export function changeView({ change_24h: change }: CardMarket): TemplateResult | string {
   if (change === null) return '';
   const points = Math.round(Number(change) * 100);
   if (!points) return '';

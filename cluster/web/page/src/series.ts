@@ -1,7 +1,7 @@
 // Series: their present period, its countdown, and the results of the periods before.
 import { html, type TemplateResult } from 'lit';
-import { get } from './api';
-import type { Event, Market, PastPeriod, Series } from './contract';
+import { getShared } from './api';
+import type { Card, CardMarket, PastPeriod, Series } from './contract';
 import { exchange } from './exchange';
 import { isOver } from './market-words';
 import { duration, figure, shortTime } from './numbers';
@@ -12,11 +12,11 @@ const SECOND_MS = 1_000;
 const MINUTE_MS = 60_000;
 const known = new Map<string, { series?: Series; askedAt: number; waits: boolean }>();
 
-export async function loadSeries(name: string): Promise<Series> {
+export async function loadSeries(name: string, seconds = 1): Promise<Series> {
   const entry = known.get(name) ?? { askedAt: 0, waits: false };
   known.set(name, Object.assign(entry, { askedAt: exchange.stream.now(), waits: true }));
   try {
-    return (entry.series = await get<Series>(`/v1/series/${encodeURIComponent(name)}`));
+    return (entry.series = await getShared<Series>(`/v1/series/${encodeURIComponent(name)}`, seconds));
   } finally {
     entry.waits = false;
     redraw();
@@ -44,7 +44,7 @@ function dueSince({ current, past }: Series, now: number): number {
 }
 
 /** The price to beat, and the time that is left. */
-export function periodView({ series }: Event, market: Market): TemplateResult {
+export function periodView({ series }: Card, market: CardMarket): TemplateResult {
   const [now, { starts_at: start, ends_at: end }] = [exchange.stream.now(), series!];
   const [term, left] = now < start ? ['Starts in', start - now] : ['Ends in', end - now];
   const isOn = left > 0 && !isOver(market);

@@ -1,7 +1,7 @@
 // The small charts of cards. They come after the cards, in one request, and may be missing.
 import { html, svg, type TemplateResult } from 'lit';
-import { get } from './api';
-import type { Market } from './contract';
+import { ascending, getShared } from './api';
+import type { CardMarket } from './contract';
 import { exchange } from './exchange';
 import { chanceOf, isOver } from './market-words';
 import { redraw } from './view';
@@ -12,11 +12,14 @@ const LEAST_SPAN = 0.1; // a move of one cent must not look like a crash
 const [WIDTH, HEIGHT] = [100, 40];
 const known = new Map<number, { prices: number[]; askedAt: number }>();
 const wanted: number[] = [];
+let keptMs = KEPT_MS; // the shortest time of those that are wanted
 
-function pricesOf(market: Market): number[] {
+function pricesOf(market: CardMarket): number[] {
   const line = known.get(market.id) ?? { prices: [], askedAt: -Infinity };
   const period = market.series ? market.series.ends_at - market.series.starts_at : Infinity;
-  if (exchange.status?.history && performance.now() - line.askedAt > Math.min(KEPT_MS, period / 20)) {
+  const ownKeptMs = Math.min(KEPT_MS, period / 20);
+  if (exchange.status?.history && performance.now() - line.askedAt > ownKeptMs) {
+    if (line.askedAt > -Infinity) keptMs = Math.min(keptMs, ownKeptMs);
     known.set(market.id, Object.assign(line, { askedAt: performance.now() }));
     if (wanted.push(market.id) === 1) setTimeout(load);
   }
@@ -27,9 +30,14 @@ function pricesOf(market: Market): number[] {
 
 async function load(): Promise<void> {
   for (const [market, { askedAt }] of known) if (performance.now() - askedAt > 10 * KEPT_MS) known.delete(market);
-  const markets = wanted.splice(0, AT_ONCE);
+  const markets = ascending(wanted.splice(0, AT_ONCE));
+  const seconds = Math.ceil(keptMs / 2_000);
+  keptMs = KEPT_MS;
   if (wanted.length) setTimeout(load);
-  const { data } = await get<{ data: Record<number, string[]> }>(`/v1/sparklines?markets=${markets}`).catch(() => ({
+  const { data } = await getShared<{ data: Record<number, string[]> }>(
+    `/v1/sparklines?markets=${markets}`,
+    seconds,
+  ).catch(() => ({
     data: {},
   }));
   for (const [market, prices] of Object.entries(data))
@@ -38,7 +46,7 @@ async function load(): Promise<void> {
 }
 
 /** The chances of some markets over time. The first one stands out. */
-export function sparkline(markets: Market[]): TemplateResult {
+export function sparkline(markets: CardMarket[]): TemplateResult {
   const lines = markets.map(pricesOf);
   const [low, high] = [Math.min(...lines.flat()), Math.max(...lines.flat())];
   const [middle, span] = [(low + high) / 2, Math.max(LEAST_SPAN, high - low)];

@@ -1,4 +1,5 @@
 // One WebSocket for everything that changes. It connects again by itself and continues where it was.
+import { ascending } from './api';
 
 export interface Message {
   channel: string;
@@ -18,6 +19,8 @@ interface Topic {
 
 const SILENCE_MS = 5_000; // a heartbeat comes every second
 const LONGEST_WAIT_MS = 5_000;
+const COLLECT_MS = 50; // the changes of one rendering go into one message
+const REFUSED_MS = 3_000;
 
 export class Stream {
   /** When the last message came from a server that knew the exchange's present state. */
@@ -26,6 +29,7 @@ export class Stream {
   #socket?: WebSocket;
   #wait = 250;
   #retry?: ReturnType<typeof setTimeout>;
+  #listing?: ReturnType<typeof setTimeout>;
   #clockError = 0;
   readonly #topics = new Map<string, Topic>();
 
@@ -54,7 +58,8 @@ export class Stream {
     return () => {
       if (this.#topics.get(name) !== topic) return;
       this.#topics.delete(name);
-      this.#send({ op: 'unsubscribe', channel, market });
+      if (market) this.#listSoon();
+      else this.#send({ op: 'unsubscribe', channel });
     };
   }
 
@@ -73,7 +78,10 @@ export class Stream {
       this.#wait = 250;
       this.#topics.forEach((topic) => this.#ask(topic));
     };
-    socket.onmessage = ({ data }) => this.#receive(JSON.parse(data));
+    socket.onmessage = ({ data }) => {
+      const message = JSON.parse(data);
+      for (const one of message.type === 'batch' ? message.messages : [message]) this.#receive(one);
+    };
     socket.onclose = () => {
       if (this.#socket !== socket) return;
       this.connected = false;
@@ -95,7 +103,20 @@ export class Stream {
   }
 
   #ask({ channel, market, sequence }: Topic): void {
-    this.#send({ op: 'subscribe', channel, market, after: sequence });
+    if (market) this.#listSoon();
+    else this.#send({ op: 'subscribe', channel, after: sequence });
+  }
+
+  /** Names all markets that the page follows. Their changes come together, four times a second. */
+  #listSoon(afterMs = COLLECT_MS): void {
+    this.#listing ??= setTimeout(() => {
+      this.#listing = undefined;
+      const of = (name: string): number[] =>
+        ascending(
+          [...this.#topics.values()].flatMap(({ channel, market }) => (channel === name && market ? [market] : [])),
+        );
+      this.#send({ op: 'watch', tickers: of('tickers'), book: of('book'), trades: of('trades') });
+    }, afterMs);
   }
 
   #receive(message: Message & { live?: boolean; time?: number }): void {
@@ -108,6 +129,7 @@ export class Stream {
       this.connected = true;
     }
     if (was !== this.state) this.changed();
+    if (message.type === 'error' && !message.channel) this.#listSoon(REFUSED_MS);
     const topic = this.#topics.get(`${message.channel} ${message.market || ''}`);
     if (!topic || message.type === 'error') return;
     if (message.type === 'update' && message.previous !== topic.sequence) {

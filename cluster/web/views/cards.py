@@ -1,0 +1,73 @@
+"""The short form of an event, for lists that many people look at."""
+
+from decimal import Decimal
+from typing import Final
+
+import msgspec
+
+from quorumbook.cluster.web.views.about import SeriesPeriod
+from quorumbook.cluster.web.views.market_views import CLOSED_NAMES, EventView, MarketView
+
+MARKETS_SHOWN: Final = 2
+
+
+class CardMarket(msgspec.Struct, frozen=True):
+    """Some fields of a market."""
+
+    id: int
+    name: str
+    state: str
+    bid: str | None
+    ask: str | None
+    last_price: str | None
+    volume: str
+    change_24h: str | None
+    starts_at: int | None
+    result: str | None
+    picture: str | None
+    series: SeriesPeriod | None
+    price_to_beat: str | None
+
+
+class Card(msgspec.Struct, frozen=True):
+    """An event without its texts. `markets` has the two likeliest of its `market_count`."""
+
+    id: int
+    name: str
+    slug: str
+    category: str
+    picture: str | None
+    volume: str
+    closes_at: int | None
+    series: SeriesPeriod | None
+    market_count: int
+    markets: list[CardMarket]
+
+
+def card_of(event: EventView) -> Card:
+    """Return an event's card. Without a picture of its own, it has that of a market."""
+    likeliest = sorted(event.markets, key=_rank, reverse=True)[:MARKETS_SHOWN]
+    return Card(
+        id=event.id,
+        name=event.name,
+        slug=event.slug,
+        category=event.category,
+        picture=event.picture or next((one.picture for one in event.markets if one.picture), None),
+        volume=event.volume,
+        closes_at=event.closes_at,
+        series=event.series,
+        market_count=len(event.markets),
+        markets=msgspec.convert(likeliest, list[CardMarket], from_attributes=True),
+    )
+
+
+def _rank(market: MarketView) -> tuple[bool, Decimal]:
+    """Rank as `likeliestFirst` of the page does: those that trade first, each by its chance."""
+    bid, ask = Decimal(market.bid or 0), Decimal(market.ask or 0)
+    if market.result is not None:
+        chance = Decimal(market.result)
+    elif market.last_price is None:
+        chance = (bid + ask) / 2 if bid and ask else Decimal(0)
+    else:
+        chance = max(bid, min(Decimal(market.last_price), ask or Decimal(1)))
+    return market.state not in CLOSED_NAMES, chance
