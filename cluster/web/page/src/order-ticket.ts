@@ -25,6 +25,7 @@ interface Answer {
 }
 
 const PREVIEW_EVERY_MS = 1_000; // while only the market changes
+const UNUSED_PREVIEW_MS = 30_000; // most visitors only watch, and no cache can answer a preview
 const ASK_AGAIN_MS = 2_000;
 const UNAPPROVED = ['approval_missing', 'approval_ended'];
 const ABOVE_LIMIT = ['agent_spend_exceeded', 'agent_order_too_large', 'agent_market_not_allowed'];
@@ -52,12 +53,14 @@ export class OrderTicket extends View {
   @state() private answer?: Answer;
   #touched = false; // from then on the price stays as it is
   #preview?: { order: string; approval?: number; price: string; value: Preview };
+  #isUsed = false;
   #trouble = '';
   #asked = { order: '', state: '', time: 0, waits: false };
   #timer?: ReturnType<typeof setTimeout>;
 
   /** Shows the ticket, which is hidden on phones. */
   open(side: Side = 'buy'): void {
+    this.#use();
     this.#turn(side);
     const form = this.querySelector('form')!;
     if (getComputedStyle(form).display === 'none') form.showPopover();
@@ -66,6 +69,7 @@ export class OrderTicket extends View {
 
   override connectedCallback(): void {
     super.connectedCallback();
+    for (const name of ['focusin', 'pointerdown']) this.addEventListener(name, this.#use);
     const sent = JSON.parse(sessionStorage.getItem(SENT) ?? 'null') as { order: NewOrder; key: string } | null;
     if (sent && sent.order.market === this.market.id) void this.#send(sent.order, sent.key);
   }
@@ -75,6 +79,11 @@ export class OrderTicket extends View {
     clearTimeout(this.#timer);
     this.#keepFocus(false);
   }
+
+  readonly #use = (): void => {
+    this.#isUsed = true;
+    this.requestUpdate();
+  };
 
   get #draft(): Draft {
     return {
@@ -131,7 +140,9 @@ export class OrderTicket extends View {
     const text = JSON.stringify(about);
     const now = `${exchange.books.get(this.market.id)?.version} ${exchange.balances?.cash} ${this.market.state}`;
     if (text === this.#asked.order && now === this.#asked.state) return;
-    const pause = text === this.#asked.order ? this.#asked.time + PREVIEW_EVERY_MS - Date.now() : 0;
+    const isOnlyWatched = !this.#isUsed && !exchange.session?.address && this.#previewOf(order);
+    const everyMs = isOnlyWatched ? UNUSED_PREVIEW_MS : text === this.#asked.order ? PREVIEW_EVERY_MS : 0;
+    const pause = everyMs && this.#asked.time + everyMs - Date.now();
     if (pause > 0) {
       clearTimeout(this.#timer);
       this.#timer = setTimeout(() => this.requestUpdate(), pause);
