@@ -191,7 +191,7 @@ def _restore_cluster(
         *([] if keys else [f"copy operator.key and the other keys into {target}"]),
         f"quorumbook backup restore-database {store.address} --data {target}{options_of_key}",
         "start all programs, and give `backup run` a new folder or prefix",
-        *(["the exchange is halted: `quorumbook pause none` resumes it"] * point.is_halted),
+        *([f"quorumbook pause none --data {target}   (it starts halted)"] * point.is_halted),
     ]
     return Result(
         {
