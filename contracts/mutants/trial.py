@@ -66,6 +66,8 @@ def failing_test(folder: Path, path: str) -> str:
 
 def run_all(names: set[str], *, first: int, most: int, list_only: bool) -> int:
     """Try the mutants, print a table, and return 1 if one went unnoticed."""
+    if unknown := names - {mutant.name for mutant in MUTANTS}:
+        raise click.UsageError(f"no planted bug is called {min(unknown)}; --list has their names")
     chosen = [mutant for mutant in MUTANTS if not names or mutant.name in names]
     chosen = chosen[first - 1 :][:most]
     if list_only:

@@ -3,6 +3,7 @@
 import json
 from pathlib import Path
 
+import click
 import pytest
 
 from quorumbook.contracts import adversary, artefacts, toolchain
@@ -119,3 +120,8 @@ def test_every_planted_bug_still_applies_to_its_source(mutant: Mutant) -> None:
 
 def test_planted_bugs_have_unique_names() -> None:
     assert len({mutant.name for mutant in trial.MUTANTS}) == len(trial.MUTANTS)
+
+
+def test_unknown_name_of_a_planted_bug_is_refused() -> None:
+    with pytest.raises(click.UsageError, match="no planted bug is called v3-typo"):
+        trial.run_all({"v3-typo"}, first=1, most=1, list_only=True)
