@@ -4,6 +4,7 @@ It registers Hypothesis profiles, refuses stale compiled modules, isolates paral
 lists skipped tests.
 """
 
+import gc
 import os
 import signal
 import tempfile
@@ -21,6 +22,8 @@ from tests.support.paths import ROOT
 from tests.support.terminal import Terminal, running_cluster
 
 pytest_plugins = ["tests.support.quick", "tests.support.file_times"]
+
+WEB_CLUSTERS = 2
 
 # A background job ignores these signals, and its subprocesses would inherit that.
 signal.signal(signal.SIGINT, signal.default_int_handler)
@@ -54,17 +57,36 @@ def pytest_configure() -> None:
         )
 
 
+@pytest.hookimpl(wrapper=True)
+def pytest_collection() -> Iterator[None]:
+    """Keep the garbage collector away from the modules and tests, which live to the end."""
+    gc.disable()
+    try:
+        return (yield)
+    finally:
+        gc.freeze()
+        gc.enable()
+
+
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     """Group the tests that must run in sequence on one worker.
 
     A file stays together: its tests may share a cluster. The files in `contracts` share forge's
-    output. Tests in `properties` share nothing, and are long.
+    output. Tests in `properties` share nothing, and are long. The short tests that need the web's
+    cluster form few groups, because each worker starts its own. These are longest, and go first.
     """
     if "PYTEST_XDIST_WORKER" not in os.environ:
         return
+    short = {one for one in items if not any(map(one.get_closest_marker, ("slow", "soak")))}
+    users = (one.path for one in short if "venue" in getattr(one, "fixturenames", ()))
+    files = sorted({file for file in users if file.parent.name == "web"})
+    web = {file: f"web-{number % WEB_CLUSTERS}" for number, file in enumerate(files)}
+    items.sort(key=lambda one: one.path not in web or one not in short)
     for item in items:
         folder = item.path.parent.name
-        if folder != "properties":
+        if item in short and item.path in web:
+            item.add_marker(pytest.mark.xdist_group(web[item.path]))
+        elif folder != "properties":
             name = folder if folder == "contracts" else str(item.path)
             item.add_marker(pytest.mark.xdist_group(name))
 
