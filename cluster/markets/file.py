@@ -22,6 +22,7 @@ from quorumbook.cluster.markets.model import (
 )
 from quorumbook.cluster.markets.programs import record_of
 from quorumbook.cluster.markets.series import Series
+from quorumbook.cluster.markets.short_periods import short_periods
 from quorumbook.cluster.markets.tables import read_tables
 from quorumbook.cluster.parsing.titles import check_title, log_name, name_key
 from quorumbook.cluster.parsing.typed_names import plain_name
@@ -86,7 +87,8 @@ def read_markets_file(path: Path, *, is_in_use: bool = False) -> MarketsFile:
     markets = [market for event in events for market in event.markets]
     samples = [one.event(_SAMPLE_NS).markets[0] for one in series.values()]
     of_maker = maker_settings(tables.maker).notes(markets, samples, time.time_ns())
-    notes = tuple(dict.fromkeys([*tables.notes, *of_maker]))
+    coming = [one for one in markets if one.closes_ns > time.time_ns()]
+    notes = tuple(dict.fromkeys([*tables.notes, *of_maker, *short_periods([*coming, *samples])]))
     return MarketsFile(
         path.absolute(),
         events,
