@@ -58,6 +58,12 @@ def command() -> None:
     metavar="CHAIN_ID:ADDRESS",
     help="The exchange's vault, unless --data has a record of it.",
 )
+@click.option(
+    "--ledger",
+    type=_FILE,
+    help="Where it keeps its profit and loss, for `follow` and `daily_loss`. By default beside the "
+    "wallet.",
+)
 @node_options
 @metrics_option
 @data_option
@@ -67,13 +73,14 @@ def run(
     file: Path,
     wallet: Path | None,
     vault: tuple[int, bytes] | None,
+    ledger: Path | None,
     nodes: tuple[Address, ...],
     authorities: Path | None,
     metrics: Address | None,
     data: Path,
     as_json: bool,
 ) -> None:
-    """Keep a ladder of orders in each market of FILE that has `liquidity`, until stopped.
+    """Keep orders in each market of FILE that has `liquidity`, until stopped.
 
     It may be killed at any time. A new process takes over from an old one with the same wallet.
     Use the wallet's account for nothing else: its positions are the maker's prices.
@@ -90,13 +97,14 @@ def run(
     log_to_output(as_json=as_json)
     with failures_explained(ClientError):
         markets = read_markets_file(file, is_in_use=True)
-        owner = Wallet.load(wallet or wallet_file(data))
+        wallet = wallet or wallet_file(data)
+        owner, ledger = Wallet.load(wallet), ledger or wallet.with_suffix(".ledger.json")
         exchange = Exchange(nodes, authorities, vault or (0, NO_VAULT))
         if not nodes:
             cluster = find_cluster(data)
             exchange = Exchange(cluster.addresses, cluster.tls, find_vault(data) or exchange.vault)
         status = MakerStatus()
-        work = partial(make_markets, exchange, owner, markets, status)
+        work = partial(make_markets, exchange, owner, markets, status, ledger)
         asyncio.run(until_stopped(work, MakerMetrics(status), metrics))
 
 

@@ -1,9 +1,11 @@
 """The table `[maker]` of a markets file."""
 
-from collections.abc import Iterable, Iterator, Mapping
-from typing import Final, NamedTuple
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from typing import Any, Final, NamedTuple
 
-from quorumbook.cluster.markets.model import MarketPlan, MarketsFileError
+from quorumbook.cluster.markets import cells
+from quorumbook.cluster.markets.model import HOUR_NS, EventPlan, MarketPlan, MarketsFileError
+from quorumbook.cluster.markets.source import JsonAddress, source_in_use
 from quorumbook.cluster.parsing.written_durations import duration_text, written_duration
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
@@ -18,6 +20,22 @@ class MakerSettings(NamedTuple):
     """On each side of a book."""
     withdraw_ns: int | None = None
     """How long before the close it leaves a market."""
+    follow: bool = False
+    """Whether it follows the sources of markets on a price, and leaves when a game starts."""
+    spread: int = 800
+    """Between its best bid and ask around a fair value."""
+    poll_ns: int = NANOSECONDS_PER_SECOND
+    daily_loss: int = 0
+    """In micro-USDC; 0 for no limit."""
+
+    def follows(self, event: EventPlan, plan: MarketPlan) -> bool:
+        """Return whether it quotes around a fair value in a market, and not by LMSR."""
+        rule = plan.rule
+        if not self.follow or rule is None or event.exclusive or not plan.terms.liquidity:
+            return False
+        source = source_in_use(rule.source)
+        has_price = not isinstance(source, JsonAddress) or source.has_time_of_day
+        return has_price and (rule.above is None or rule.above > 0)
 
     def leaves_at(self, plan: MarketPlan, closes_ns: int) -> int:
         """Return when the orders in a market expire; 0 for never."""
@@ -65,14 +83,44 @@ def _usual_withdraw_ns(plan: MarketPlan) -> int:
 
 def maker_settings(table: Mapping[str, object]) -> MakerSettings:
     """Return what the table says. Raises MarketsFileError."""
-    for key in table.keys() - {"steps", "withdraw"}:
-        raise MarketsFileError(f"[maker] has no key {key!r}, only steps and withdraw")
-    steps = table.get("steps", MakerSettings().steps)
-    if not isinstance(steps, int) or isinstance(steps, bool) or not 1 <= steps <= _STEPS_MAX:
-        raise MarketsFileError(f"[maker], steps: write a whole number from 1 to {_STEPS_MAX}")
-    if "withdraw" not in table:
-        return MakerSettings(steps)
-    try:
-        return MakerSettings(steps, written_duration(str(table["withdraw"]), most_days=30))
-    except ValueError as error:
-        raise MarketsFileError(f"[maker], withdraw: {error}") from error
+    found: dict[str, Any] = {}
+    for key, value in table.items():
+        if key not in _KEYS:
+            raise MarketsFileError(f"[maker] has no key {key!r}, only {', '.join(_KEYS)}")
+        name, read = _KEYS[key]
+        try:
+            found[name] = read(value)
+        except ValueError as error:
+            raise MarketsFileError(f"[maker], {key}: {error}") from error
+    for key in () if found.get("follow") else sorted(table.keys() & {"poll", "spread"}):
+        raise MarketsFileError(f"[maker], {key}: it needs follow = true")
+    return MakerSettings(**found)
+
+
+def _steps(value: object) -> int:
+    if not isinstance(value, int) or isinstance(value, bool) or not 1 <= value <= _STEPS_MAX:
+        raise ValueError(f"write a whole number from 1 to {_STEPS_MAX}")
+    return value
+
+
+def _poll(value: object) -> int:
+    poll_ns = written_duration(str(value))
+    if not 0 < poll_ns <= HOUR_NS or poll_ns % NANOSECONDS_PER_SECOND:
+        raise ValueError("write whole seconds, from 1s to 1h")
+    return poll_ns
+
+
+def _daily_loss(value: object) -> int:
+    if not (amount := cells.read_money(str(value), "")):
+        raise ValueError("write an amount above 0, or leave the key out for no limit")
+    return amount
+
+
+_KEYS: Final[dict[str, tuple[str, Callable[[object], object]]]] = {
+    "steps": ("steps", _steps),
+    "withdraw": ("withdraw_ns", lambda one: written_duration(str(one), most_days=30)),
+    "follow": ("follow", lambda one: cells.read_flag(str(one))),
+    "spread": ("spread", lambda one: cells.read_price(str(one))),
+    "poll": ("poll_ns", _poll),
+    "daily_loss": ("daily_loss", _daily_loss),
+}

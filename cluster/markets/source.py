@@ -139,6 +139,11 @@ class JsonAddress:
         """Whether it can be asked for the value at a certain time."""
         return bool(_PLACEHOLDER.search(self.url + self.value))
 
+    @property
+    def has_time_of_day(self) -> bool:
+        """Whether it can be asked for more than the value of a day."""
+        return any(one["name"] != "date" for one in _PLACEHOLDER.finditer(self.url + self.value))
+
 
 Source = Simulated | Chainlink | JsonAddress
 

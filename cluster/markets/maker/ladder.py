@@ -63,7 +63,7 @@ def bids(curve: Curve, grid: Grid, most: int, cash: float = math.inf) -> list[St
     steps: list[Step] = []
     for place in reversed(range(bisect_left(logits, curve.logit))):
         worth = points[place]
-        price = _before_fee(worth, grid.maker_fee_bps, grid.tick)
+        price = before_fee(worth, grid.maker_fee_bps, grid.tick)
         if price <= 0 or len(steps) == most:
             break
         lots = mark - math.ceil(round(curve.depth * logits[place], 6))
@@ -73,7 +73,7 @@ def bids(curve: Curve, grid: Grid, most: int, cash: float = math.inf) -> list[St
         mark, cash = mark - lots, cash - lots * worth
         if steps and steps[-1].price == price:
             lots += steps.pop().lots
-        steps.append(Step(price, lots, _before_fee(worth, grid.taker_fee_bps, grid.tick)))
+        steps.append(Step(price, lots, before_fee(worth, grid.taker_fee_bps, grid.tick)))
     return steps
 
 
@@ -83,14 +83,19 @@ def is_large_enough(lots: int, price: int, grid: Grid) -> bool:
     return lots >= max(1, grid.min_lots) and value >= grid.min_value
 
 
-def _before_fee(worth: int, fee_bps: int, tick: int) -> int:
-    """Return the highest price that costs at most `worth` with its fee; 0 if there is none.
+def with_fee(price: int, fee_bps: int) -> int:
+    """Return the most that a lot costs at a price.
 
     The fee is the largest of any schedule with this rate, for a buy or for a sale of the other
     outcome, and rounded up for each lot.
     """
+    return price - (-fee_bps * max(price, PRICE_SCALE - price) // BPS_SCALE)
+
+
+def before_fee(worth: int, fee_bps: int, tick: int) -> int:
+    """Return the highest price that costs at most `worth` with its fee; 0 if there is none."""
     price = worth
-    while price and price - (-fee_bps * max(price, PRICE_SCALE - price) // BPS_SCALE) > worth:
+    while price and with_fee(price, fee_bps) > worth:
         price -= tick
     return price
 

@@ -6,6 +6,7 @@ from collections import Counter, defaultdict
 from contextlib import suppress
 from dataclasses import dataclass, field
 from heapq import heappop, heappush
+from pathlib import Path
 from typing import Final
 
 import structlog
@@ -16,8 +17,12 @@ from quorumbook.client.event_types.private_events import Deposited, OrderClosed,
 from quorumbook.client.streams.subscription import Subscription
 from quorumbook.cluster.markets.directory import Directory, Listed
 from quorumbook.cluster.markets.file import MarketsFile
+from quorumbook.cluster.markets.maker.bookkeeping import Bookkeeper
+from quorumbook.cluster.markets.maker.following import Follower
 from quorumbook.cluster.markets.maker.quoting import Group, Outcome, Quoter
 from quorumbook.cluster.markets.maker_settings import maker_settings
+from quorumbook.cluster.markets.resolvers.sources import Sources, chain_urls
+from quorumbook.cluster.output.console import usdc
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 from quorumbook.node.protocol.refusals import Refusal
@@ -57,6 +62,11 @@ class MakerStatus:
     cash_locked: int = 0
     placed: int = 0
     fills: int = 0
+    failing_sources: list[str] = field(default_factory=list)
+    """What is wrong with each source that gives no fair value."""
+    loss_today: int = 0
+    is_stopped: bool = False
+    """Whether today's loss has reached its limit."""
     rejections: Counter[Code] = field(default_factory=Counter)
 
 
@@ -69,13 +79,27 @@ class _Entry:
 
 
 class Maker:
-    """Keeps a ladder in each open market of a file that has liquidity."""
+    """Keeps orders in each open market of a file that has liquidity."""
 
-    def __init__(self, client: Client, file: MarketsFile, status: MakerStatus) -> None:
-        """Trade with `client`, whose key is the only one that trades for its account."""
+    def __init__(
+        self, client: Client, file: MarketsFile, status: MakerStatus, ledger: Path | None = None
+    ) -> None:
+        """Trade with `client`, whose key is the only one that trades for its account.
+
+        `follow` and `daily_loss` need the file `ledger`. Raises DeploymentError if it is damaged.
+        """
         self._client = client
         self._status = status
-        self._quoter = Quoter(client, maker_settings(file.maker))
+        self._settings = settings = maker_settings(file.maker)
+        self._quoter = Quoter(client, settings)
+        self._sources = Sources(chain_urls(file.resolvers) if settings.follow else ())
+        self._books: Bookkeeper | None = None
+        self._follower: Follower | None = None
+        self._followed: dict[int, Listed] = {}
+        if settings.follow or settings.daily_loss:
+            assert ledger is not None
+            self._books = Bookkeeper(client, ledger, settings.daily_loss)
+            self._follower = Follower(client, self._quoter, self._books, self._sources, settings)
         self._directory = Directory(file)
         self._known: dict[int, Listed] = {}
         self._entries: dict[int, _Entry] = {}
@@ -96,12 +120,19 @@ class Maker:
                 self._status.trouble = str(error)
                 await asyncio.sleep(LOOK_SECONDS)
 
+    async def close(self) -> None:
+        """Save the ledger, and close the connections to sources."""
+        await self._sources.close()
+        if self._books is not None and self._books.ledger.account:
+            await self._books.save()
+
     async def _serve(self) -> None:
         await self._client.open()
         # A session's commands are executed in order. After this reply, none is still on its way.
         with suppress(RejectedError):
             await self._client.orders.cancel(0, client_order_id=1)
-        executions = await self._client.market_data.executions()
+        books = self._books
+        executions = await (books.resume() if books else self._client.market_data.executions())
         following = asyncio.create_task(self._follow(executions))
         try:
             for entry in self._entries.values():
@@ -116,10 +147,14 @@ class Maker:
         finally:
             executions.close()
             following.cancel()
+            if self._follower is not None:
+                await self._follower.stop()
             await asyncio.gather(following, return_exceptions=True)
 
     async def _follow(self, executions: Subscription) -> None:
         async for event in executions:
+            if self._books is not None:
+                self._books.take(event)
             if isinstance(event, OrderFilled | OrderClosed):
                 self._status.fills += isinstance(event, OrderFilled)
                 if entry := self._entries.get(event.market):
@@ -141,12 +176,38 @@ class Maker:
                 account.cash_free,
                 account.cash_locked,
             )
+        if self._books is not None and self._follower is not None:
+            await self._check_loss(self._books)
+            await self._check_follower(self._follower)
+
+    async def _check_loss(self, books: Bookkeeper) -> None:
+        await books.look()
+        self._status.loss_today = books.ledger.loss
+        if books.is_stopped != self._quoter.is_stopped:
+            self._status.is_stopped = self._quoter.is_stopped = books.is_stopped
+            event = "maker_stopped_for_today" if books.is_stopped else "maker_resumed"
+            _log.warning(event, loss=usdc(books.ledger.largest_loss))
+            for entry in self._entries.values():
+                self._schedule(entry, 0)
+
+    async def _check_follower(self, follower: Follower) -> None:
+        for number in await follower.assign(self._followed.values()):
+            self._directory.forget(number)
+            self._known.pop(number, None)
+            del self._followed[number]
+        self._status.failing_sources = follower.troubles()
+        self._status.rejections.update(follower.rejections)
+        follower.rejections.clear()
+        self._count()
 
     def _regroup(self) -> None:
         members: dict[tuple[int, int], list[Listed]] = defaultdict(list)
+        self._followed = {}
         for one in list(self._directory.listed.values()):
             plans = one.event.markets if one.event.exclusive else (one.plan,)
-            if any(plan.terms.liquidity for plan in plans):
+            if self._settings.follows(one.event, one.plan):
+                self._followed[one.number] = one
+            elif any(plan.terms.liquidity for plan in plans):
                 members[one.event_number, 0 if one.event.exclusive else one.number].append(one)
             else:
                 self._directory.forget(one.number)
@@ -225,6 +286,7 @@ class Maker:
             for number, entry in self._entries.items()
             if number == entry.group.members[0].number
         ]
+        last += self._follower.outcomes.values() if self._follower else ()
         self._status.placed = self._quoter.placed
         self._status.quoted = sum(one.quoted for one in last)
         hindered: Counter[Code] = Counter()

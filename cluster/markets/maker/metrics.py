@@ -29,7 +29,9 @@ class MakerMetrics:
             else f"orders are rejected with {code.name}; markets: {count}"
             for code, count in now.hindered.items()
         )
-        return now.trouble or next(reasons, "")
+        stop = "the daily loss limit is reached; it trades again at 00:00 UTC" * now.is_stopped
+        sources = (f"no fair value from {one}" for one in now.failing_sources)
+        return now.trouble or stop or next(reasons, "") or next(sources, "")
 
     def collect(self) -> Iterator[Metric]:
         """Yield every figure; docs/on-call/metrics.md has the same list."""
@@ -40,6 +42,9 @@ class MakerMetrics:
             ("hindered_markets", "Those where cash or a limit is lacking", now.hindered.total()),
             ("free_micro_usdc", "Free cash of the maker's account", now.cash_free),
             ("locked_micro_usdc", "Cash that its orders lock", now.cash_locked),
+            ("failing_sources", "Sources that give no fair value", len(now.failing_sources)),
+            ("loss_today_micro_usdc", "Its loss since 00:00 UTC", now.loss_today),
+            ("stopped", "1 while the daily loss limit stops it", now.is_stopped),
         )
         for name, text, value in gauges:
             yield GaugeMetricFamily(f"{PREFIX}_{name}", text, value=value)

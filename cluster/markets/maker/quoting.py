@@ -15,6 +15,7 @@ from dataclasses import dataclass, field
 from typing import Final, NamedTuple
 
 from quorumbook.client import Client, ClientError, RejectedError, Reply
+from quorumbook.client.record_types.life_records import TimesRecord
 from quorumbook.client.record_types.records import MarketRecord, OrderRecord, PositionRecord
 from quorumbook.cluster.markets.directory import Listed
 from quorumbook.cluster.markets.maker.changes import Changes, Placement, Wanted, changes
@@ -69,7 +70,11 @@ class Quoter:
         self._settings = settings
         self._not_freed: set[int] = set()
         """Events that refuse conversions, such as those with an unnamed outcome."""
+        self._with_start: set[int] = set()
+        """Markets that had a start. The log forgets it when the game begins."""
         self.placed = 0
+        self.is_stopped = False
+        """Whether no market should have a ladder."""
 
     async def requote(self, groups: Sequence[Group]) -> list[Outcome]:
         """Make one pass over each group."""
@@ -85,6 +90,14 @@ class Quoter:
             if isinstance(error, BaseException):
                 raise error
         return [one for one in outcomes if isinstance(one, Outcome)]
+
+    async def send_together(self, todo: Changes, outcome: Outcome) -> None:
+        """Cancel and place without a wait in between, so that the book is never empty."""
+        work = [self._cancel(todo.cancels, outcome)] if todo.cancels else []
+        work += [self._place(todo.placements, outcome)] if todo.placements else []
+        for error in await asyncio.gather(*work, return_exceptions=True):
+            if error is not None:
+                raise error
 
     async def _pass(
         self,
@@ -154,10 +167,12 @@ class Quoter:
     ) -> Wanted | None:
         """Return the ladder that a market should have now, if any, and count it in `outcome`."""
         plan = listed.plan
-        if not plan.terms.liquidity:
+        if not plan.terms.liquidity or self.is_stopped:
             return None
         times = await self._queries.market_times(market.number)
         expiry_ns = self._settings.leaves_at(plan, times.closes_at_ns if times else 0)
+        if self._settings.follow and (starts_ns := self._start(listed, times)):
+            expiry_ns = min(expiry_ns or starts_ns, starts_ns)
         rules = None
         if market.state == MarketState.OPEN and not 0 < expiry_ns <= now_ns:
             rules = await self._queries.rules(market.number)
@@ -172,6 +187,18 @@ class Quoter:
         wanted = Wanted(market.number, curve, grid, rules.schedule, expiry_ns, self._settings.steps)
         # Each ladder of a large event is deep enough to lock the liquidity of all of them.
         return wanted._replace(cash=plan.terms.liquidity) if listed.event.exclusive else wanted
+
+    def _start(self, listed: Listed, times: TimesRecord | None) -> int:
+        """Return when the game of a market starts: 0 if it has none, 1 if it has started."""
+        plan = listed.plan
+        if plan.rule is not None and plan.rule.above is None:
+            return 0  # Here, `starts` is the first of two times whose values are compared.
+        if times is not None and times.starts_at_ns:
+            self._with_start.add(listed.number)
+            return times.starts_at_ns
+        if times is None or plan.starts_ns in {0, plan.closes_ns}:
+            return 1 if listed.number in self._with_start else plan.starts_ns
+        return 1
 
     async def _cancel(self, order_ids: list[int], outcome: Outcome) -> None:
         for reply in await self._client.orders.cancel_many(order_ids):

@@ -16,6 +16,8 @@ from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.maker.funding import NO_ACCOUNT, cash_needed
 from quorumbook.cluster.markets.maker.maker import Maker, MakerStatus
 from quorumbook.cluster.markets.maker.wallet import MakerKeys
+from quorumbook.cluster.markets.maker_settings import maker_settings
+from quorumbook.cluster.markets.resolvers.sources import check_readable
 from quorumbook.cluster.output.console import usdc
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.node.domain.codes import Code
@@ -35,13 +37,19 @@ class Exchange(NamedTuple):
 
 
 async def make_markets(
-    exchange: Exchange, wallet: Wallet, file: MarketsFile, status: MakerStatus
+    exchange: Exchange,
+    wallet: Wallet,
+    file: MarketsFile,
+    status: MakerStatus,
+    ledger: Path | None = None,
 ) -> None:
     """Quote until cancelled. Raises DeploymentError if the process cannot go on."""
+    if maker_settings(file.maker).follow:
+        check_readable(file)
     nodes = KnownNodes.of(exchange.nodes)
     keys = MakerKeys(KeyRegistry(nodes, tls=exchange.authorities), wallet, exchange.vault)
     client = Client(nodes, keys.key, tls=exchange.authorities)
-    maker = Maker(client, file, status)
+    maker = Maker(client, file, status, ledger)
     for note in file.notes:
         _log.info("markets_file_note", note=note)
     try:
@@ -53,6 +61,7 @@ async def make_markets(
         finally:
             with suppress(ClientError, TimeoutError):  # Orders that stay keep the bound.
                 await asyncio.wait_for(client.orders.cancel_all(), _LEAVE_SECONDS)
+            await maker.close()
     except LoginRefusedError as error:
         raise DeploymentError(
             f"the maker's key has ended: another maker runs with this wallet, or the cluster was "

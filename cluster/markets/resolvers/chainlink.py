@@ -73,6 +73,17 @@ class ChainlinkReader:
             raise UnresolvableError(found)
         return found
 
+    async def latest(self, feed: Chainlink, now_ns: int) -> tuple[Decimal, int]:
+        """Return the price in the newest block, and when it was set. Raises SourceFailedError."""
+
+        async def work(node: _Node) -> tuple[Decimal, int]:
+            block = await node.block("latest")
+            at = max(block.seconds, now_ns // NANOSECONDS_PER_SECOND)
+            reading, updated_at = await _dated_price(node, feed, block, at)
+            return reading.value, updated_at * NANOSECONDS_PER_SECOND
+
+        return await self._ask_any(feed, work, NoAccessError)
+
     async def outage(self, feed: Chainlink) -> tuple[str, int]:
         """Return why the feed has no valid price now, if so, and the second of the earliest end.
 
@@ -199,6 +210,10 @@ async def _outage(node: _Node, feed: Chainlink) -> tuple[str, int]:
 
 async def _price(node: _Node, feed: Chainlink, block: _Block, at: int) -> Reading:
     """Return the price in the last block of a time. Raises UnresolvableError."""
+    return (await _dated_price(node, feed, block, at))[0]
+
+
+async def _dated_price(node: _Node, feed: Chainlink, block: _Block, at: int) -> tuple[Reading, int]:
     if at - block.seconds > BLOCK_GAP_SECONDS:
         raise UnresolvableError(f"the chain made no block in the minute before {chain_time(at)}")
     if feed.sequencer:
@@ -219,7 +234,7 @@ async def _price(node: _Node, feed: Chainlink, block: _Block, at: int) -> Readin
         "answer": str(last.answer),
         "updated_at": chain_time(last.updated_at),
     }
-    return Reading(Decimal(f"{last.answer}e-{decimals}"), facts, facts["round"])
+    return Reading(Decimal(f"{last.answer}e-{decimals}"), facts, facts["round"]), last.updated_at
 
 
 def _check_sequencer(status: _Round, at: int) -> None:

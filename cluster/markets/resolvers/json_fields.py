@@ -145,10 +145,7 @@ def _plain(word: str) -> str:
 
 def _checked_time(document: object, parents: list[object], source: JsonAddress, at_ns: int) -> str:
     asked = datetime.fromtimestamp(at_ns // 10**9, UTC)
-    # `{date}` alone asks for a day.
-    is_day = source.has_time and not re.search(
-        r"\{(time|(milli)?seconds)\}", source.url + source.value
-    )
+    is_day = source.has_time and not source.has_time_of_day
     if isinstance(source.time, str):
         pointer = with_time(source.time, at_ns)
         times = list(_times([_path(document, pointer)[-1]]))

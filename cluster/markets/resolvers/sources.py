@@ -5,6 +5,8 @@ import os
 import re
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
+from datetime import datetime
+from decimal import Decimal
 from functools import cached_property, partial
 from importlib.util import find_spec
 from typing import TYPE_CHECKING, Final
@@ -21,6 +23,7 @@ from quorumbook.cluster.markets.source import (
     Source,
     is_simulated,
 )
+from quorumbook.cluster.parsing.written_times import nanoseconds_of
 
 if TYPE_CHECKING:
     from quorumbook.cluster.markets.resolvers.chainlink import ChainlinkReader
@@ -95,6 +98,26 @@ class Sources:
             task = self._readings[source, at_ns] = asyncio.create_task(self._ask(source, at_ns))
             task.add_done_callback(partial(self._expire, (source, at_ns)))
         return await asyncio.shield(task)
+
+    async def current(self, source: Source, now_ns: int) -> tuple[Decimal, int]:
+        """Return the newest value without confirming it, and the time that the source gives it.
+
+        Raises NotYetError or SourceFailedError.
+        """
+        if isinstance(source, Simulated):
+            return simulated_price(source, now_ns), now_ns
+        if isinstance(source, Chainlink):
+            return await self._chainlink.latest(source, now_ns)
+        reading = await self._json.sample(source, now_ns)
+        updated = datetime.fromisoformat(reading.update) if reading.update else None
+        # A day without a time has no zone, and does not say how old the value is.
+        return reading.value, nanoseconds_of(updated) if updated and updated.tzinfo else now_ns
+
+    async def past(self, source: Source, at_ns: int) -> Decimal:
+        """Return a past value without confirming it. Raises NotYetError or SourceFailedError."""
+        if isinstance(source, JsonAddress):
+            return (await self._json.sample(source, at_ns)).value
+        return (await self.read(source, at_ns)).value
 
     async def outage(self, feed: Chainlink) -> tuple[str, int]:
         """Return why a feed has no valid price now, if so, and the second of the earliest end.

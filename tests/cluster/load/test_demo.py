@@ -94,8 +94,15 @@ def buy_the_winner(page: Page) -> None:
     outcome = "YES" if last >= first else "NO"
     card = page.locator(".card", has_text="Bitcoin")
     card.get_by_role("link", name=re.compile(rf"^(Buy )?{outcome}\b")).click()
-    page.get_by_role("button", name=f"Buy {outcome} with play money").click()
-    expect(page.get_by_role("heading", name="✓ Bought")).to_be_visible()
+    bought = page.get_by_role("heading", name="✓ Bought")
+    missed = page.get_by_role("heading", name="✕ Not filled")
+    for _ in range(10):  # The market maker's price changes each second.
+        page.get_by_role("button", name=f"Buy {outcome} with play money").click()
+        expect(bought.or_(missed)).to_be_visible()
+        if bought.is_visible():
+            break
+        page.get_by_role("button", name="Change the order").click()
+    expect(bought).to_be_visible()
     if (close := page.get_by_role("button", name="Close")).is_visible():  # On a phone.
         close.click()
 

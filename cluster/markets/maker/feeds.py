@@ -1,0 +1,134 @@
+"""Polls a source for the maker. A source that is slow or fails delays only its own markets."""
+
+import asyncio
+import time
+from contextlib import suppress
+from typing import Final
+
+from quorumbook.cluster.markets.maker.prices import Outlook, Prices, logarithm
+from quorumbook.cluster.markets.model import Rule
+from quorumbook.cluster.markets.resolvers.reading import NotYetError, SourceFailedError
+from quorumbook.cluster.markets.resolvers.sources import Sources
+from quorumbook.cluster.markets.source import Simulated, Source
+from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND as SECOND_NS
+
+_FAILURES: Final = (NotYetError, SourceFailedError, ValueError)
+_RETRY_SECONDS: Final = 1.0
+_PAST_PAUSE_SECONDS: Final = 0.2
+"""Between two requests for past values, for the source's rate limit."""
+_PAST_RETRY_SECONDS: Final = (5.0, 600.0)
+_PAST_FAILURES_MAX: Final = 10
+"""After so many in one round, the source is down or has no older values."""
+_START_RETRY_SECONDS: Final = 5.0
+
+
+class Feed:
+    """The current and the past values of one source."""
+
+    def __init__(self, sources: Sources, source: Source, step_ns: int, poll_ns: int) -> None:
+        """Read through `sources`; `run` does the work."""
+        self._sources = sources
+        self._source = source
+        self._poll_ns = poll_ns
+        self.prices: Final = Prices(step_ns, poll_ns)
+        self._failure = ""
+        self._start_failure = ""
+        self._starts: dict[int, float] = {}
+        self._wanted_starts: set[int] = set()
+        self._wants_start = asyncio.Event()
+        self._news = asyncio.Event()
+
+    @property
+    def news(self) -> asyncio.Event:
+        """An event that is set when the next value arrives."""
+        return self._news
+
+    def trouble(self, now_ns: int) -> str:
+        """Return why markets on this source have no fair value; "" if they have."""
+        obstacle = self.prices.obstacle(now_ns)
+        reason = (obstacle and (self._failure or obstacle)) or self._start_failure
+        return f"{self._source.label}: {reason}" if reason else ""
+
+    def outlook(self, rule: Rule, now_ns: int) -> Outlook | None:
+        """Return how a market stands, if that is known."""
+        threshold = None
+        if rule.above is not None:
+            threshold = logarithm(rule.above)
+        elif now_ns >= rule.start_ns:
+            threshold = self._starts.get(rule.start_ns)
+            if threshold is None:
+                self._wanted_starts.add(rule.start_ns)
+                self._wants_start.set()
+            if threshold is None or self.prices.asked_ns < rule.start_ns - self._poll_ns:
+                return None
+        return None if self.prices.obstacle(now_ns) else self.prices.outlook(rule, threshold)
+
+    def forget(self, rule: Rule) -> None:
+        """Drop what only a market that has ended needs."""
+        self._starts.pop(rule.start_ns, None)
+        self._wanted_starts.discard(rule.start_ns)
+
+    async def run(self) -> None:
+        """Read until cancelled."""
+        async with asyncio.TaskGroup() as tasks:
+            tasks.create_task(self._poll())
+            tasks.create_task(self._read_past())
+            tasks.create_task(self._read_starts())
+
+    async def _poll(self) -> None:
+        while True:
+            asked_ns = time.time_ns() // self._poll_ns * self._poll_ns
+            if asked_ns != self.prices.asked_ns:
+                try:
+                    value, updated_ns = await self._sources.current(self._source, asked_ns)
+                    self.prices.add(asked_ns, logarithm(value), updated_ns)
+                except _FAILURES as error:
+                    self._failure = str(error)
+                else:
+                    self._failure = ""
+                    self._announce()
+            seconds = (asked_ns + self._poll_ns - time.time_ns()) / SECOND_NS
+            await asyncio.sleep(min(seconds, _RETRY_SECONDS) if self._failure else seconds)
+
+    async def _read_past(self) -> None:
+        least, most = _PAST_RETRY_SECONDS
+        pause = least
+        while True:
+            failures = 0
+            for at_ns in self.prices.missing(time.time_ns()):
+                try:
+                    value = await self._sources.past(self._source, at_ns)
+                    self.prices.add_past(at_ns, logarithm(value))
+                except _FAILURES:
+                    failures += 1
+                if failures == _PAST_FAILURES_MAX:
+                    break
+                if not isinstance(self._source, Simulated):
+                    await asyncio.sleep(_PAST_PAUSE_SECONDS)
+            # While the source is down, it is soon asked again. Values that it lacks can wait.
+            pause = min(most, 2 * pause) if failures and not self._failure else least
+            await asyncio.sleep(pause)
+
+    async def _read_starts(self) -> None:
+        """Read the value at the start of each period, exactly as resolvers do."""
+        while True:
+            await self._wants_start.wait()
+            self._wants_start.clear()
+            failure = ""
+            for start_ns in sorted(self._wanted_starts):
+                try:
+                    with suppress(NotYetError):
+                        reading = await self._sources.read(self._source, start_ns)
+                        self._starts[start_ns] = logarithm(reading.value)
+                        self._wanted_starts.discard(start_ns)
+                        self._announce()
+                except _FAILURES as error:
+                    failure = f"the value at the start is missing: {error}"
+            self._start_failure = failure
+            if failure:
+                await asyncio.sleep(_START_RETRY_SECONDS)
+                self._wants_start.set()
+
+    def _announce(self) -> None:
+        self._news.set()
+        self._news = asyncio.Event()

@@ -1,0 +1,233 @@
+"""What the maker loses when it follows a price: `python -m tests.benchmarks.following`.
+
+One-minute periods of a random feed run in simulated time, on the real engine and with the maker's
+own code for prices, orders and its ledger. The trader knows the feed's true volatility, pays no
+fee, and takes each order that is in its favour. It acts before and after each pass of the maker.
+"""
+
+import argparse
+import math
+import sys
+from collections.abc import Iterator
+from itertools import count
+from random import Random
+from statistics import fmean, stdev
+from typing import Final, NamedTuple
+
+from quorumbook.client.commands.batch import NewOrder
+from quorumbook.client.event_types.events import iterate_events
+from quorumbook.client.record_types.records import OrderRecord, parse_orders
+from quorumbook.cluster.markets.maker.ladder import Grid
+from quorumbook.cluster.markets.maker.ledger import Ledger
+from quorumbook.cluster.markets.maker.prices import STEPS, Prices, chance, step_for
+from quorumbook.cluster.markets.maker.spreads import Situation, spread_changes
+from quorumbook.cluster.markets.maker_settings import MakerSettings
+from quorumbook.cluster.markets.model import MarketPlan, Rule
+from quorumbook.cluster.output.console import print_lines, print_table
+from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.terms import Intent, TimeInForce
+from quorumbook.node.engine.records.account import Account
+from quorumbook.node.gateway.queries.venue_reads import VenueReads
+from quorumbook.node.protocol import messages
+from quorumbook.node.protocol.event_routes import select_events
+from tests.support.commands import basic as c
+from tests.support.engine.venue_driver import VenueDriver, address_of, genesis, key_of
+
+SECOND_NS: Final = 10**9
+SECONDS: Final = 60
+LIQUIDITY: Final = 500 * 10**6
+DELAY_NS: Final = 25_000_000
+"""From a new value until the maker's orders are in the book."""
+VOLATILITY: Final = 0.0005 / math.sqrt(SECONDS)
+_MAKER, _TRADER = 1, 2
+_CASH: Final = 10**12
+_BEGINS: Final = 1_800_000_000
+_SETTINGS: Final = MakerSettings(follow=True)
+
+
+class Scenario(NamedTuple):
+    """A trader and a feed."""
+
+    name: str
+    ahead: int = 0
+    """By how many seconds the trader is ahead of the feed."""
+    swing: float = 0
+    """The standard deviation of the logarithm of the volatility, which changes each period."""
+
+
+SAME_TIME: Final = Scenario("sees the feed at the same time")
+SWINGING: Final = Scenario("also knows a volatility that changes", swing=0.4)
+AHEAD: Final = Scenario("is one second ahead", ahead=1)
+
+
+class Result(NamedTuple):
+    """Losses are shares of the liquidity, for a period."""
+
+    expected: float
+    """The sum of the trader's advantage in each fill. It varies far less than the payouts."""
+    loss: float
+    error: float
+    """The standard error of `loss`."""
+    worst: float
+    quoted: float
+    """The share of all time with a tenth of the liquidity on each side, at most 0.10 apart."""
+
+
+class Simulation:
+    """The engine with the maker's and the trader's account."""
+
+    def __init__(self, scenario: Scenario, seed: int) -> None:
+        """Give the maker the past values that it reads at its start."""
+        self._scenario, self._random = scenario, Random(seed)
+        self._driver = VenueDriver(genesis(rules_version=NEWEST_RULES))
+        self._venue, self._ids = self._driver.venue, count(1)
+        self._reads = VenueReads(self._venue)
+        for one in (_MAKER, _TRADER):
+            self._driver.execute(c.AccountOpen(address_of(one), key_of(one)))
+            self._driver.execute(c.Deposit(one, _CASH, one))
+        self._ledger = Ledger(sequence=self._account().stream_sequence)
+        step_ns = step_for(SECONDS * SECOND_NS, SECOND_NS)
+        self._prices = Prices(step_ns, SECOND_NS)
+        self._level, self._swing = 0.0, 0.0
+        for back in range(STEPS, -1, -1):
+            self._level += self._random.gauss(0, VOLATILITY * math.sqrt(step_ns / SECOND_NS))
+            self._prices.add_past(_BEGINS * SECOND_NS - back * step_ns, self._level)
+        self._now_ns = _BEGINS * SECOND_NS
+        self._market = 0
+        self.quoted_ns = 0
+        self.expected_loss = 0.0
+
+    def period(self) -> int:
+        """Run the next period to its payout, and return the maker's loss by the engine."""
+        start_ns, cash = self._now_ns, self._account().cash_free
+        rule = Rule({}, None, 0, start_ns, start_ns + SECONDS * SECOND_NS)
+        plan = MarketPlan("", "", opens_ns=start_ns, closes_ns=rule.end_ns)
+        market = self._market = self._market + 1
+        self._apply(c.EventCreate(), c.MarketCreate(market, 100), c.MarketOpen(market))
+        levels, chances = self._walk()
+        for second in range(SECONDS):
+            opinion = chances[second + self._scenario.ahead]
+            self._trade(opinion)
+            self._prices.add(self._now_ns, levels[second], self._now_ns)
+            self._now_ns += DELAY_NS
+            self._requote(rule, levels[0], _SETTINGS.leaves_at(plan, rule.end_ns))
+            self._trade(opinion)
+            self.quoted_ns += (SECOND_NS - DELAY_NS) * self._is_quoted()
+            self._now_ns += SECOND_NS - DELAY_NS
+        price = round(10_000 * chances[-1])
+        self._apply(c.MarketClose(market))
+        self._apply(c.MarketResolve(market, price))
+        loss = cash - self._account().cash_free
+        assert loss == -self._ledger.holdings.pop(market).profit(price) <= LIQUIDITY
+        return loss
+
+    def _walk(self) -> tuple[list[float], list[float]]:
+        """Return the level and the true chance of YES for each second, and for the end."""
+        self._swing = 0.98 * self._swing + self._random.gauss(0, 0.2 * self._scenario.swing)
+        volatility, levels = VOLATILITY * math.exp(self._swing), [self._level]
+        for _ in range(SECONDS):
+            levels.append(levels[-1] + self._random.gauss(0, volatility))
+        self._level = levels[-1]
+        chances = [
+            chance((level - levels[0]) / (volatility * math.sqrt(SECONDS - second)))
+            for second, level in enumerate(levels[:-1])
+        ]
+        return levels, [*chances, levels[-1] >= levels[0]]
+
+    def _requote(self, rule: Rule, threshold: float, leaves_ns: int) -> None:
+        resting, holding = self._resting(), self._ledger.holding(self._market)
+        cancels, orders = [one.order_id for one in resting], []
+        if not self._prices.obstacle(self._now_ns):
+            outlook, times = self._prices.outlook(rule, threshold), (self._now_ns, leaves_ns)
+            now = Situation(self._market, LIQUIDITY, Grid(100), 0, outlook, holding, *times)
+            now = now._replace(schedule=resting[0].schedule) if resting else now
+            cancels, placements = spread_changes(now, _SETTINGS, resting)
+            orders = [one.order for one in placements]
+        self._apply(
+            *(c.Cancel(_MAKER, self._market, one) for one in cancels), *map(self._placing, orders)
+        )
+
+    def _placing(self, order: NewOrder) -> c.Command:
+        terms = (order.market, order.intent, order.price, order.lots, next(self._ids))
+        return c.PlaceWithTerms(_MAKER, *terms, order.time_in_force, order.expiry_ns)
+
+    def _trade(self, opinion: float) -> None:
+        """Send an order for all that is cheap. The engine decides whether that has expired."""
+        commands = []
+        for one in self._resting():
+            is_yes = one.intent == Intent.BUY_YES
+            if one.price > 10_000 * (opinion if is_yes else 1 - opinion):
+                intent = Intent.BUY_NO if is_yes else Intent.BUY_YES
+                terms = (intent, 10_000 - one.price, one.leaves, next(self._ids), TimeInForce.IOC)
+                commands.append(c.Place(_TRADER, self._market, *terms))
+        if commands:
+            holding = self._ledger.holding(self._market)
+            cash, lots = holding.cash, holding.lots
+            self._apply(*commands)
+            self.expected_loss += cash - holding.cash + (lots - holding.lots) * 10_000 * opinion
+
+    def _is_quoted(self) -> bool:
+        resting = self._resting()
+        prices = (next(_deep_prices(resting, one), 0) for one in (Intent.BUY_YES, Intent.BUY_NO))
+        bid, other = prices
+        return bid > 0 and other > 0 and 10_000 - other - bid <= 1_000
+
+    def _resting(self) -> list[OrderRecord]:
+        found = self._reads.find(messages.OPEN_ORDERS, _MAKER, self._market, 0, 1 << 16)
+        assert found is not None
+        return parse_orders(found.records)
+
+    def _account(self) -> Account:
+        account = self._venue.account(_MAKER)
+        assert account is not None
+        return account
+
+    def _apply(self, *commands: c.Command) -> None:
+        records = map(self._driver.record, commands)
+        self._venue.apply(self._venue.log_index + 1, c.group(records, self._now_ns))
+        own = select_events(self._venue.events, messages.EXECUTIONS, _MAKER, 0)
+        for event in iterate_events(own):
+            self._ledger.take(event)
+
+
+def _deep_prices(resting: list[OrderRecord], intent: Intent) -> Iterator[int]:
+    """Yield the prices down to which the bids for an outcome cost a tenth of the liquidity."""
+    cash = 0
+    for one in sorted(resting, key=lambda one: -one.price):
+        cash += one.price * one.leaves * (one.intent == intent)
+        if one.intent == intent and cash >= LIQUIDITY / 10:
+            yield one.price
+
+
+def simulate(scenario: Scenario, periods: int, seed: int = 1) -> Result:
+    """Return the maker's results over so many periods."""
+    simulation = Simulation(scenario, seed)
+    losses = [simulation.period() / LIQUIDITY for _ in range(periods)]
+    quoted = simulation.quoted_ns / (periods * SECONDS * SECOND_NS)
+    expected, error = simulation.expected_loss / LIQUIDITY / periods, stdev(losses) / periods**0.5
+    return Result(expected, fmean(losses), error, max(losses), quoted)
+
+
+def main() -> None:
+    """Fail if the first trader wins over 2% a period, or the maker quotes under 80% of the time."""
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--periods", type=int, default=1_000)
+    parser.add_argument("--seed", type=int, default=1)
+    options = parser.parse_args()
+    results = {}
+    for scenario in (SAME_TIME, SWINGING, AHEAD):
+        print_lines(f"{options.periods:,} periods with a trader who {scenario.name}", err=True)
+        results[scenario] = simulate(scenario, options.periods, options.seed)
+    rows = [
+        (one.name, f"{expected:.1%}", f"{loss:.1%} ± {error:.1%}", f"{worst:.0%}", f"{quoted:.1%}")
+        for one, (expected, loss, error, worst, quoted) in results.items()
+    ]
+    headings = ("the trader", "expected", "paid", "worst", "quoted")
+    print_table("the maker's loss in a period, as a share of its liquidity", headings, rows)
+    first = results[SAME_TIME]
+    if max(first.expected, first.loss) > 0.02 or first.quoted < 0.8:
+        sys.exit(1)
+
+
+if __name__ == "__main__":
+    main()
