@@ -20,6 +20,7 @@ from prometheus_client.registry import Collector
 from quorumbook.client import Client, ClientError, RejectedError
 from quorumbook.client.history.database import DatabaseError
 from quorumbook.cluster.markets import listing as steps
+from quorumbook.cluster.markets.changed_markets import hold_back_changed
 from quorumbook.cluster.markets.edited_rules import refuse_edited_rules
 from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.importing import check_terms
@@ -33,6 +34,7 @@ from quorumbook.cluster.markets.texts import CatalogueAccess
 from quorumbook.cluster.output.error_hints import advised
 from quorumbook.cluster.output.failure import DeploymentError, reason_of
 from quorumbook.cluster.venue.roles import require_rules
+from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 PREFIX: Final = "quorumbook_scheduler"
@@ -41,7 +43,9 @@ RECHECK_SECONDS: Final = 60.0
 """How long a period counts as complete: the cluster or the database may have been restored."""
 SILENCE_SECONDS_MAX: Final = 60.0
 MISSED_SECONDS: Final = 600.0
-"""How long a missed period raises its alert."""
+"""How long a missed period or a changed market raises its alert."""
+_WATCH_NS: Final = 10 * NANOSECONDS_PER_SECOND
+"""From so long before a period opens until it has, each round compares it with the file."""
 _WITHDRAW_NS: Final = 30 * NANOSECONDS_PER_SECOND
 """So long before it opens, a period with a broken source is withdrawn."""
 _PERIODS_BACK: Final = 1_000
@@ -71,6 +75,18 @@ class Schedule:
     """The starts of the periods that are held back, because their source cannot decide them."""
     broken: str = ""
     """Why the source certainly cannot work."""
+    compared: dict[int, float] = field(default_factory=dict)
+    """The starts of periods, and when each was compared with the file."""
+    opened: set[int] = field(default_factory=set)
+    """The starts of the periods that were compared when one key could no longer change them."""
+    change: str = ""
+    changed_at: float = float("-inf")
+    """What was last found to differ from the file, and when."""
+
+    @property
+    def has_changed_lately(self) -> bool:
+        """Return whether a changed market still raises its alert."""
+        return time.monotonic() - self.changed_at < MISSED_SECONDS
 
 
 async def _last_run(client: Client, series: Series, now_ns: int) -> int:
@@ -175,6 +191,7 @@ class Scheduler(Collector):
         await self._count_missed(client, schedule, now_ns)
         schedule.broken = ""
         for start_ns in series.starts(now_ns, now_ns + series.lead_ns + series.ahead_ns):
+            await self._watch(client, schedule, start_ns)
             if await self._hold_back(client, schedule, start_ns):
                 continue
             checked_at = schedule.complete.get(start_ns, float("-inf"))
@@ -185,6 +202,26 @@ class Scheduler(Collector):
             schedule.covered_ns = max(schedule.covered_ns, series.end(start_ns))
         if schedule.broken:
             raise series.place.error("source", schedule.broken)
+
+    async def _watch(self, client: Client, schedule: Schedule, start_ns: int) -> None:
+        """Compare a period with the file, if that is due."""
+        series = schedule.series
+        is_near = start_ns - series.lead_ns - _WATCH_NS <= time.time_ns()
+        age = time.monotonic() - schedule.compared.get(start_ns, float("-inf"))
+        if age > RECHECK_SECONDS or (is_near and start_ns not in schedule.opened):
+            one = await steps.survey(client, series.event(start_ns))
+            await self._compare(client, schedule, one)
+            schedule.compared[start_ns] = self._round_at = time.monotonic()
+            states = {market.state for market in one.markets.values()}
+            if not one.missing and MarketState.CREATED not in states:
+                schedule.opened.add(start_ns)
+
+    async def _compare(self, client: Client, schedule: Schedule, one: Listing) -> None:
+        for number, reason, is_held_back in await hold_back_changed(client, one):
+            _log.error("market_changed", market=number, reason=reason, held_back=is_held_back)
+            effect = "does not open" if is_held_back else "IS OPEN, so halt it"
+            schedule.change = f"changed market {number} {effect}: {reason}"
+            schedule.changed_at = time.monotonic()
 
     async def _hold_back(self, client: Client, schedule: Schedule, start_ns: int) -> bool:
         """Return whether a period must not be sold, and keep it from opening if it exists."""
@@ -216,6 +253,8 @@ class Scheduler(Collector):
             _log.info("period_created", name=one.plan.name, markets=len(missing))
         self._undescribed[one.plan.name] = one
         self._has_undescribed.set()
+        if one.unfinished:  # Somebody else may have created them, with other fees.
+            await self._compare(client, schedule, one)
         await steps.finish(client, one)
 
     async def _count_missed(self, client: Client, schedule: Schedule, now_ns: int) -> None:
@@ -235,6 +274,8 @@ class Scheduler(Collector):
                     schedule.missed_at = time.monotonic()
                     _log.warning("period_missed", name=one.plan.name)
             schedule.complete.pop(start_ns, None)
+            schedule.compared.pop(start_ns, None)
+            schedule.opened.discard(start_ns)
             schedule.unsold.discard(start_ns)
             schedule.checked_ns = series.end(start_ns)
 
@@ -275,7 +316,8 @@ class Scheduler(Collector):
         """Return why the process is not healthy; "" if it is."""
         silence = time.monotonic() - self._round_at
         late = f"no round has ended for {silence:.0f} s" if silence > SILENCE_SECONDS_MAX else ""
-        return "; ".join(self._troubles.copy().values()) or late
+        changes = [one.change for one in self._schedules if one.has_changed_lately]
+        return "; ".join([*changes, *self._troubles.copy().values()]) or late
 
     def collect(self) -> Iterator[Metric]:
         """Yield every figure; docs/on-call/metrics.md has the same list."""
@@ -290,7 +332,13 @@ class Scheduler(Collector):
         lately = GaugeMetricFamily(
             f"{PREFIX}_missed_lately", "1 for ten minutes after a missed period", labels=["series"]
         )
+        changed = GaugeMetricFamily(
+            f"{PREFIX}_changed_lately",
+            "1 for ten minutes after a changed market",
+            labels=["series"],
+        )
         for one in self._schedules:
+            changed.add_metric([one.series.name], one.has_changed_lately)
             lately.add_metric([one.series.name], time.monotonic() - one.missed_at < MISSED_SECONDS)
             seconds = max(0, one.covered_ns - time.time_ns()) / NANOSECONDS_PER_SECOND
             ahead.add_metric([one.series.name], seconds)
@@ -301,4 +349,4 @@ class Scheduler(Collector):
         )
         for part, count in self._failures.items():
             failures.add_metric([part], count)
-        yield from (ahead, created, missed, lately, failures, *self._process.collect())
+        yield from (ahead, created, missed, lately, changed, failures, *self._process.collect())

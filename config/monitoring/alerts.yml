@@ -334,6 +334,13 @@ groups:
           summary: "No scheduler works: series will run out of markets"
           runbook_url: docs/exchange/series.md#when-the-scheduler-fails
 
+      - alert: QuorumbookMarketChanged
+        expr: max by (job, series) (quorumbook_scheduler_changed_lately) == 1
+        labels: { severity: critical }
+        annotations:
+          summary: "A market of the series {{ $labels.series }} differs from its file: a creator's key may be stolen"
+          runbook_url: docs/exchange/series.md#when-a-market-was-changed
+
       - alert: QuorumbookPeriodMissed
         expr: max by (job, series) (quorumbook_scheduler_missed_lately) == 1
         labels: { severity: warning }

@@ -172,6 +172,9 @@ CASES: Final[dict[str, Case]] = {
         f"up{{{_SCHEDULER}}}": gauge(1, 1),
         f"quorumbook_scheduler_healthy{{{_SCHEDULER}}}": gauge(1, 0),
     },
+    "QuorumbookMarketChanged": {
+        f'quorumbook_scheduler_changed_lately{{{_SCHEDULER},series="btc"}}': gauge(0, 1)
+    },
     "QuorumbookPeriodMissed": {
         f'quorumbook_scheduler_missed_lately{{{_SCHEDULER},series="btc"}}': gauge(0, 1)
     },

@@ -1,0 +1,102 @@
+"""Finds the markets of a series that differ from their file in a way that can cost traders money.
+
+Until a market opens, one creator's or operator's key may change it. With a later close, that key's
+thief trades when the result is known. With other fees, the thief collects them as rebates.
+"""
+
+from typing import Final, NamedTuple
+
+from quorumbook.client import Client, RejectedError
+from quorumbook.client.record_types.records import MarketRecord
+from quorumbook.cluster.markets.listing import Listing
+from quorumbook.cluster.markets.model import MarketPlan
+from quorumbook.cluster.output.times import at_text
+from quorumbook.node.domain.terms import FeeShape, MarketState
+from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
+
+_OVER: Final = (MarketState.CLOSED, MarketState.RESOLVED, MarketState.VOIDED)
+_MARGIN_NS: Final = 16 * NANOSECONDS_PER_SECOND
+"""A time must be in the log's future when its command arrives."""
+
+
+class Changed(NamedTuple):
+    """A market that differs from its plan."""
+
+    number: int
+    reason: str
+    is_held_back: bool
+    """If not, it has opened, and a creator can do nothing about it."""
+
+
+async def hold_back_changed(client: Client, listing: Listing) -> list[Changed]:
+    """Return the changed markets that trade or were going to, and keep the latter from opening."""
+    found = []
+    for plan in listing.plan.markets:
+        market = listing.markets.get(plan.name)
+        if market is None or market.state in _OVER:
+            continue
+        if plan.name in listing.unfinished:
+            reason = await _other_fees(client, market, plan)
+        else:
+            reason = await _difference(client, market, plan)
+        if reason:
+            listing.unfinished.discard(plan.name)
+            found.append(Changed(market.number, reason, await _hold_back(client, market, plan)))
+    return found
+
+
+async def _difference(client: Client, market: MarketRecord, plan: MarketPlan) -> str:
+    times = await client.queries.market_times(market.number)
+    if market.state == MarketState.CREATED and not (times and times.opens_at_ns):
+        return ""  # It does not open.
+    closes_ns = times.closes_at_ns if times else 0
+    earlier_end_ns = plan.rule.earlier_end_ns if plan.rule else 0
+    if closes_ns not in {plan.closes_ns, earlier_end_ns or plan.closes_ns}:
+        now = await client.queries.market(market.number)
+        if now is None or now.state in _OVER:
+            return ""  # It has just closed, which deletes its times.
+        closes = f"closes at {at_text(closes_ns)}" if closes_ns else "never closes"
+        return f"it {closes}, and its period ends at {at_text(plan.closes_ns)}"
+    return await _other_fees(client, market, plan) or await _weaker_terms(client, market, plan)
+
+
+async def _other_fees(client: Client, market: MarketRecord, plan: MarketPlan) -> str:
+    """Lower fees are no danger, and the file may have raised them since."""
+    taker, maker, terms = market.taker_fee_bps, market.maker_fee_bps, plan.terms
+    if taker > terms.taker_fee_bps or maker > terms.maker_fee_bps:
+        return (
+            f"its fees are {taker}/{maker} basis points, and the file has "
+            f"{terms.taker_fee_bps}/{terms.maker_fee_bps}"
+        )
+    rules = await client.queries.rules(market.number) if taker or maker else None
+    for one in await client.queries.fee_schedules() if rules else ():
+        is_own = rules is not None and one.number == rules.schedule
+        if is_own and (one.rebate_bps or one.shape == FeeShape.FLAT):
+            return f"its fee schedule {one.number} has a rebate or flat fees"
+    return ""
+
+
+async def _weaker_terms(client: Client, market: MarketRecord, plan: MarketPlan) -> str:
+    terms = await client.queries.market_terms(market.number)
+    seconds = plan.terms.challenge_ns // NANOSECONDS_PER_SECOND
+    if terms is not None and terms.challenge_seconds < seconds:
+        return f"its challenge window is {terms.challenge_seconds} s, and the file has {seconds} s"
+    if terms is not None and terms.quorum < plan.terms.quorum:
+        return f"its quorum is {terms.quorum}, and the file has {plan.terms.quorum}"
+    return ""
+
+
+async def _hold_back(client: Client, market: MarketRecord, plan: MarketPlan) -> bool:
+    """Delete a market's opening time and restore its close; return False if it has opened."""
+    if market.state != MarketState.CREATED:
+        return False
+    now_ns = (await client.queries.status(linearizable=True)).stamp_ns
+    try:
+        closes_ns = max(plan.closes_ns, now_ns + _MARGIN_NS)
+        await client.admin.set_market_times(market.number, closes_at_ns=closes_ns)
+    except RejectedError:
+        found = await client.queries.market(market.number)
+        if found is not None and found.state == MarketState.CREATED:
+            raise
+        return False
+    return True
