@@ -37,7 +37,7 @@ class ProgramKind:
     wallet: str = ""
     """Where `create` writes a key for money or gas, in the machine's folder."""
     has_database: bool = False
-    """Whether its machine gets the database's address and password."""
+    """Whether it gets the database's address, with its role in `database_roles.py`."""
     variables: str = ""
     """What `create` sets for its unit if there is a vault, as NAME=VALUE.
 
@@ -338,7 +338,7 @@ BACKUP_TRIAL: Final = ProgramKind(
     unit=f"""
 Type=oneshot
 TimeoutStartSec=12h
-# QUORUMBOOK_BACKUPS, and the AWS_ variables for S3.
+# QUORUMBOOK_BACKUPS, QUORUMBOOK_BACKUP_KEY, and the AWS_ variables for S3.
 EnvironmentFile=/etc/quorumbook/backup.env{_LOW_PRIORITY}
 Nice=19
 CacheDirectory=quorumbook-backup-trial

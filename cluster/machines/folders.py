@@ -24,6 +24,7 @@ from nacl.signing import SigningKey
 
 from quorumbook.client.history import location
 from quorumbook.cluster.backups import backup_key
+from quorumbook.cluster.deploy import database_roles
 from quorumbook.cluster.deploy.programs import (
     BACKUP,
     MAKER,
@@ -99,6 +100,7 @@ class Folders:
         self._grants: dict[str, Grant] = {}
         self._password = secrets.token_hex(24)
         self._database = server_settings.database_address(placement, self._password)
+        self._passwords = database_roles.new_passwords()
 
     def folder(self, host: str) -> Path:
         """Return the folder of one machine."""
@@ -124,7 +126,7 @@ class Folders:
             if self._units[host]:
                 self._name_cluster(self.folder(host) / "data")
             self._write(self.folder(host) / "units", "".join(f"{u}\n" for u in self._units[host]))
-        self._name_database(self._root)
+        self._name_database(self._root, self._database)
         write_grants(self._root, self._grants)
         if self._placement.in_containers:
             self._compose()
@@ -163,12 +165,13 @@ class Folders:
         server_key = self._kept.server_key or f"{secrets.token_hex(32)}\n"
         for number, end in enumerate(self._placement.web_ends, start=1):
             data = self._add(WEB, end.host, number)
-            settings = program_settings.web_settings(
-                self.deployment, self._placement, end, self._database, has_tls=has_tls
-            )
             self._write(data / f"web-{number}" / "broker.key", broker_key)
             # The operator creates API keys and logins with the settings of the first process.
             for root in (data, self._root) if number == 1 else (data,):
+                database = self._database if root == self._root else self._database_of(WEB)
+                settings = program_settings.web_settings(
+                    self.deployment, self._placement, end, database, has_tls=has_tls
+                )
                 self._write(root / f"web-{number}" / "web.toml", settings)
                 self._write(root / "web" / "server.key", server_key)
 
@@ -193,12 +196,13 @@ class Folders:
             self._write(data / backup_key.FILE, f"{key.line}\n")
             if placement.vault:
                 expect_backups(data / self.deployment.folder(number).name)
+            self._variables(host, "backup", {location.VARIABLE: self._database_of(BACKUP)})
             if host != placement.recorder:
                 self._backup_settings(host)
 
     def _backup_settings(self, host: str) -> None:
         placement = self._placement
-        self._variables(host, "backup", {**placement.backups, location.VARIABLE: self._database})
+        self._variables(host, "backup", placement.backups)
         if placement.backup_authorities:
             folder = self.folder(host) / ("data" if placement.in_containers else "env")
             name = Path(placement.backup_authorities_file).name
@@ -220,7 +224,8 @@ class Folders:
     def _servers(self) -> None:
         placement = self._placement
         folder = self._server(placement.database, "postgresql")
-        self._write(folder / "setup.sql", server_settings.database_setup(self._password))
+        setup = server_settings.database_setup(self._password, self._passwords)
+        self._write(folder / "setup.sql", setup)
         self._write(folder / "quorumbook.conf", server_settings.database_settings(placement))
         folder = self._server(placement.proxy, "caddy")
         self._write(folder / "Caddyfile", server_settings.caddyfile(placement))
@@ -255,7 +260,8 @@ class Folders:
         if kind.wallet:
             self.wallets[kind.name] = self._wallet(self.folder(host) / kind.wallet)
         if kind.has_database:
-            self._name_database(data)
+            variables[location.VARIABLE] = self._database_of(kind)
+            self._name_database(data, self._database_of(kind))
         if "{markets}" in kind.command and (markets := self._placement.markets):
             name = name_on_machines(markets.file)
             self._write(self.folder(host) / "markets" / name, markets.file.path.read_bytes())
@@ -299,8 +305,14 @@ class Folders:
         self._grants[name] = Grant(cast("RoleName", role), bytes(key.verify_key).hex())
         return bytes(key).hex() + "\n"
 
-    def _name_database(self, data: Path) -> None:
-        self._write(data / location.FOLDER / location.ADDRESS_FILE, f"{self._database}\n")
+    def _database_of(self, kind: ProgramKind) -> str:
+        return database_roles.address_of(self._database, kind.name, self._passwords[kind.name])
+
+    def _name_database(self, data: Path, address: str) -> None:
+        """Give the commands on a machine the login of its first program."""
+        file = data / location.FOLDER / location.ADDRESS_FILE
+        if not file.exists():
+            self._write(file, f"{address}\n")
 
     def _variables(self, host: str, name: str, variables: Mapping[str, object]) -> None:
         """Add to a machine's file of variables."""

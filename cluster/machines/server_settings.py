@@ -3,6 +3,7 @@
 from collections.abc import Mapping, Sequence
 from typing import Final
 
+from quorumbook.cluster.deploy.database_roles import roles_script
 from quorumbook.cluster.deploy.generated import job_entry
 from quorumbook.cluster.machines.placement import DATABASE_PORT, Placement
 from quorumbook.config import Endpoint
@@ -68,6 +69,7 @@ SELECT 'CREATE ROLE quorumbook' WHERE to_regrole('quorumbook') IS NULL \\gexec
 ALTER ROLE quorumbook LOGIN PASSWORD '{}';
 SELECT 'CREATE DATABASE quorumbook OWNER quorumbook TEMPLATE template0 ENCODING ''UTF8'''
 WHERE NOT EXISTS (SELECT FROM pg_database WHERE datname = 'quorumbook') \\gexec
+\\connect quorumbook
 """
 
 
@@ -87,9 +89,10 @@ def prometheus_settings(jobs: Mapping[str, Sequence[Endpoint]]) -> str:
     return _PROMETHEUS + "".join(job_entry(job, [*map(str, ends)]) for job, ends in jobs.items())
 
 
-def database_setup(password: str) -> str:
-    """Return the script that creates the exchange's user and database."""
-    return _DATABASE.format(password)
+def database_setup(password: str, of_programs: Mapping[str, str] | None = None) -> str:
+    """Return the script that creates the database, the operator's role and those of programs."""
+    roles = roles_script("quorumbook", of_programs) if of_programs else ""
+    return _DATABASE.format(password) + roles
 
 
 def database_settings(placement: Placement) -> str:
@@ -98,6 +101,6 @@ def database_settings(placement: Placement) -> str:
 
 
 def database_address(placement: Placement, password: str) -> str:
-    """Return the address with which all parts log in."""
+    """Return the address with which the operator logs in."""
     end = Endpoint(placement.database, DATABASE_PORT)
     return f"postgresql://quorumbook:{password}@{end}/quorumbook"

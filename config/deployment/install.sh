@@ -59,7 +59,7 @@ if [ -d "$files/postgresql" ]; then
   set -- /etc/postgresql/*/main
   [ $# = 1 ] && [ -d "$1" ] || fail "expected one PostgreSQL cluster, /etc/postgresql/VERSION/main"
   install -m 0644 "$files/postgresql/quorumbook.conf" "$1/conf.d/"
-  rule='hostssl quorumbook quorumbook all scram-sha-256'
+  rule='hostssl quorumbook quorumbook,+quorumbook_programs all scram-sha-256'
   grep -qxF "$rule" "$1/pg_hba.conf" || echo "$rule" >>"$1/pg_hba.conf"
   systemctl restart postgresql
   setpriv --reuid postgres --regid postgres --init-groups \

@@ -8,7 +8,7 @@ cd /data
 if [ ! -d main ]; then
   rm -rf new
   initdb -D new -E UTF8 -A reject -U postgres >/dev/null
-  echo 'host quorumbook quorumbook all scram-sha-256' >new/pg_hba.conf
+  echo 'host quorumbook quorumbook,+quorumbook_programs all scram-sha-256' >new/pg_hba.conf
   echo 'local all postgres trust' >>new/pg_hba.conf
   pg_ctl -D new -o "-k /tmp -h ''" -s -w start
   psql -h /tmp -U postgres -qX -v ON_ERROR_STOP=1 -f /settings/setup.sql

@@ -2,7 +2,15 @@
 
 import click
 
-from quorumbook.cluster.commands.history import export, publish, queries, recorder, revenue, storage
+from quorumbook.cluster.commands.history import (
+    export,
+    publish,
+    queries,
+    recorder,
+    revenue,
+    roles,
+    storage,
+)
 
 
 @click.group("history", short_help="fills, orders, candles, positions and profit of the past")
@@ -23,5 +31,6 @@ for one in (
     *recorder.COMMANDS,
     *storage.COMMANDS,
     publish.publish,
+    roles.roles,
 ):
     command.add_command(one)

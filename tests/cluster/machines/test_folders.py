@@ -1,5 +1,6 @@
 """`quorumbook create --url` gives each machine what it needs, and nothing else."""
 
+import re
 import shutil
 import stat
 import subprocess
@@ -234,7 +235,7 @@ def test_markets_file_claimer_and_audit_get_units_keys_and_jobs(
     assert web.chain.claimed_from == 1
 
 
-def test_new_row_is_deployed_with_its_key_wallet_database_variables_and_job(tmp_path: Path) -> None:
+def test_new_row_is_deployed_with_its_key_wallet_variables_and_job(tmp_path: Path) -> None:
     kind = ProgramKind(
         name="new",
         title="",
@@ -243,7 +244,6 @@ def test_new_row_is_deployed_with_its_key_wallet_database_variables_and_job(tmp_
         role="reader",
         key="new",
         wallet="data/new/gas.key",
-        has_database=True,
         variables="VAULT={chain_id}:{vault}",
         port=9,
         job="quorumbook-new",
@@ -261,11 +261,10 @@ def test_new_row_is_deployed_with_its_key_wallet_database_variables_and_job(tmp_
     assert read_grants(tmp_path)["new"].role == "reader"
     assert (machine / "units").read_text() == "quorumbook-new\n"
     assert (machine / "env/new.env").read_text() == f"METRICS=own:7409\nVAULT=1:{VAULT}\n"
-    assert (machine / "data/history/address").read_text().startswith("postgresql://")
     assert "own:7409" in (folders.folder("db") / "prometheus/prometheus.yml").read_text()
 
 
-def test_only_programs_with_a_database_get_its_password_and_only_resolvers_their_feeds(
+def test_each_machine_gets_only_its_programs_database_logins_and_only_resolvers_their_feeds(
     tmp_path: Path, markets: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("QUORUMBOOK_FEED_KEY", "feed-secret")
@@ -278,8 +277,20 @@ def test_only_programs_with_a_database_get_its_password_and_only_resolvers_their
         return {one.relative_to(root).parts[1] for one in having}
 
     assert holders("feed-secret") == {"10.0.1.4", "10.0.1.5"}
-    assert holders(password) & {f"10.0.1.{n}" for n in range(1, 6)} == {"10.0.1.4", "10.0.1.5"}
-    assert "10.0.0.6" not in holders(password)
+    assert holders(password) == {"db.example"}
+    setup = (root / "machines/db.example/postgresql/setup.sql").read_text()
+    logins = re.findall(r"ROLE quorumbook_(\w+) LOGIN PASSWORD '(\w+)'", setup)
+    assert {name: holders(secret) - {"db.example"} for name, secret in logins} == {
+        "web": {"10.0.0.4", "10.0.0.5"},
+        "recorder": {"10.0.0.7"},
+        "publisher": {"10.0.0.7"},
+        "scheduler": {"10.0.0.7"},
+        "resolver": {"10.0.1.4", "10.0.1.5"},
+        "backup": {"10.0.0.1", "10.0.0.2"},
+    }
+    for name in ("recorder", "publisher", "scheduler"):
+        variables = (root / f"machines/10.0.0.7/env/{name}.env").read_text()
+        assert f"QUORUMBOOK_HISTORY=postgresql://quorumbook_{name}:" in variables
     assert {stat.S_IMODE(path.stat().st_mode) for path in root.rglob("*")} == {0o600, 0o700}
 
 

@@ -78,6 +78,12 @@ class PostgresqlServer:
         commands = [word for statement in statements for word in ("-c", statement)]
         self._run("psql", "-X", "-v", "ON_ERROR_STOP=1", self.address(database), *commands)
 
+    def script(self, database: str, file: Path) -> None:
+        """Run a file with psql, as the superuser."""
+        words = [self._programs / "psql", "-qX", "-v", "ON_ERROR_STOP=1", self.address(database)]
+        done = subprocess.run(words, input=file.read_bytes(), capture_output=True, check=False)
+        assert done.returncode == 0, done.stderr
+
     @contextmanager
     def pooled(self, database: str, mode: str = "transaction") -> Iterator[str]:
         """Run PgBouncer in front of a database, and yield the pooled address."""

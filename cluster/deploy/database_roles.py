@@ -1,0 +1,182 @@
+"""The PostgreSQL role of each program, and the script that sets them up.
+
+Rights follow from a table's name. An event trigger applies them to each new table, so a migration
+or a new partition needs no further step.
+"""
+
+import secrets
+from collections.abc import Mapping
+from typing import Final
+from urllib.parse import parse_qsl, quote, urlencode, urlsplit
+
+GROUP: Final = "quorumbook_programs"
+"""All roles are in it, for pg_hba.conf. It may only connect, and read the tables' versions."""
+ROLES: Final = ("web", "recorder", "publisher", "scheduler", "resolver", "backup")
+"""By the names of their programs."""
+OWNERS: Final = {"web": "web", "history": "recorder"}
+"""By the first word of a table's name, or of a name in `schema_versions`."""
+GRANTS: Final = (
+    ("^history_", "SELECT", ("web", "publisher")),
+    ("^web_(?!logins$|requests$)", "SELECT", ("backup",)),
+    ("^web_catalogue$", "SELECT, INSERT, UPDATE", ("scheduler", "resolver")),
+    ("^web_pictures$", "SELECT, INSERT", ("scheduler",)),
+    ("^web_changes$", "INSERT", ("scheduler", "resolver")),  # The catalogue's trigger does it.
+)
+"""What others than its owner may do with a table."""
+
+_SCRIPT: Final = """\
+-- Gives each program of Quorumbook a role. Run it as a superuser in the exchange's database.
+-- It may be run again, also while the programs run.
+BEGIN;
+SET LOCAL client_min_messages = warning;
+SET LOCAL lock_timeout = '10s';
+SET LOCAL search_path = pg_catalog, pg_temp;
+DO $$ DECLARE name text; BEGIN
+  IF NOT EXISTS (
+    SELECT FROM pg_database WHERE datname = current_database()
+    AND datdba = to_regrole({operator_text})
+  ) THEN
+    RAISE 'the database % does not belong to %', current_database(), {operator_text};
+  END IF;
+  IF EXISTS (
+    SELECT FROM pg_class WHERE relname = 'schema_versions'
+    AND relnamespace <> 'public'::regnamespace
+    AND relnamespace::regnamespace::text !~ '^history_before_rewind_'
+  ) THEN
+    RAISE 'these roles need the tables in the schema public';
+  END IF;
+  FOREACH name IN ARRAY '{{{group}, {roles}}}'::text[] LOOP
+    IF to_regrole(name) IS NULL THEN EXECUTE format('CREATE ROLE %I', name); END IF;
+  END LOOP;
+  EXECUTE format('REVOKE TEMPORARY ON DATABASE %I FROM PUBLIC', current_database());
+  EXECUTE format('GRANT CONNECT ON DATABASE %I TO {group}', current_database());
+  EXECUTE format('GRANT TEMPORARY ON DATABASE %I TO {owners}', current_database());
+END $$;
+{passwords}
+GRANT {group} TO {roles};
+GRANT {owners} TO {operator};
+REVOKE CREATE ON SCHEMA public FROM PUBLIC;
+GRANT USAGE ON SCHEMA public TO {group};
+GRANT CREATE ON SCHEMA public TO {owners}, {operator};
+
+DROP SCHEMA IF EXISTS quorumbook_roles CASCADE;
+CREATE SCHEMA quorumbook_roles;
+
+CREATE TABLE IF NOT EXISTS public.schema_versions (name TEXT PRIMARY KEY, version BIGINT NOT NULL);
+ALTER TABLE public.schema_versions OWNER TO {operator};
+GRANT SELECT ON public.schema_versions TO {group};
+GRANT INSERT, UPDATE ON public.schema_versions TO {owners};
+ALTER TABLE public.schema_versions ENABLE ROW LEVEL SECURITY;
+DROP POLICY IF EXISTS reading ON public.schema_versions;
+CREATE POLICY reading ON public.schema_versions FOR SELECT USING (true);
+{policies}
+
+-- A table or function without an owner in this list keeps its own, and gets no grants.
+CREATE FUNCTION quorumbook_roles.assign(kind text, target text, name text) RETURNS void
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+DECLARE owner text := CASE split_part(name, '_', 1) {owner_cases} END; one record;
+BEGIN
+  IF owner IS NULL THEN RETURN; END IF;
+  EXECUTE format('ALTER %s %s OWNER TO %I', kind, target, owner);
+  FOR one IN SELECT * FROM (VALUES
+    {grants}
+  ) AS grants (pattern, rights, roles) WHERE kind = 'TABLE' AND name ~ pattern LOOP
+    EXECUTE format('GRANT %s ON %s TO %s', one.rights, target, one.roles);
+  END LOOP;
+END $$;
+
+CREATE VIEW quorumbook_roles.objects AS
+SELECT tableoid AS classid, oid AS objid, 'TABLE' AS kind, oid::regclass::text AS target,
+  relname::text AS name
+FROM pg_class WHERE relnamespace = 'public'::regnamespace AND relkind IN ('r', 'p', 'f')
+UNION ALL SELECT tableoid, oid, 'FUNCTION', oid::regprocedure::text, proname::text
+FROM pg_proc WHERE pronamespace = 'public'::regnamespace AND prorettype = 'trigger'::regtype;
+
+DO $$ DECLARE one record; BEGIN
+  FOR one IN SELECT * FROM quorumbook_roles.objects LOOP
+    PERFORM quorumbook_roles.assign(one.kind, one.target, one.name);
+  END LOOP;
+END $$;
+
+CREATE FUNCTION quorumbook_roles.assign_new() RETURNS event_trigger
+LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
+DECLARE one record;
+BEGIN
+  FOR one IN SELECT DISTINCT kind, target, name FROM pg_event_trigger_ddl_commands()
+    JOIN quorumbook_roles.objects USING (classid, objid)
+  LOOP
+    PERFORM quorumbook_roles.assign(one.kind, one.target, one.name);
+  END LOOP;
+END $$;
+CREATE EVENT TRIGGER quorumbook_2_assign ON ddl_command_end
+WHEN TAG IN ('CREATE TABLE', 'CREATE TABLE AS', 'CREATE FOREIGN TABLE', 'CREATE FUNCTION')
+EXECUTE FUNCTION quorumbook_roles.assign_new();
+
+-- The recorder must create tables. But a function, view or rule of its own would run with the
+-- rights of whoever reads the history, and a table with another name could pass for the web's.
+CREATE FUNCTION quorumbook_roles.limit_recorder() RETURNS event_trigger
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+  IF session_user <> '{recorder}'
+    OR (SELECT rolsuper FROM pg_roles WHERE rolname = current_user) THEN RETURN;
+  END IF;
+  IF TG_TAG !~ '^((CREATE|ALTER|DROP) (TABLE|INDEX)|DROP FOREIGN TABLE|GRANT)$' OR EXISTS (
+    SELECT FROM pg_class WHERE relowner = '{recorder}'::regrole AND relkind NOT IN ('i', 'I')
+    AND relnamespace = 'public'::regnamespace AND relname !~ '^history_'
+  ) THEN
+    RAISE insufficient_privilege
+    USING MESSAGE = 'permission denied: the recorder may only have tables named history_...';
+  END IF;
+END $$;
+CREATE EVENT TRIGGER quorumbook_1_limit ON ddl_command_end
+EXECUTE FUNCTION quorumbook_roles.limit_recorder();
+COMMIT;
+"""
+
+
+def role_name(program: str) -> str:
+    """Return the name of a program's role."""
+    return f"quorumbook_{program}"
+
+
+def new_passwords() -> dict[str, str]:
+    """Return a password for each program. None needs quotes or escapes."""
+    return {program: secrets.token_hex(24) for program in ROLES}
+
+
+def roles_script(operator: str, passwords: Mapping[str, str]) -> str:
+    """Return the SQL for a database that belongs to the role `operator`, which keeps all rights."""
+    quoted = '"' + operator.replace('"', '""') + '"'
+    policies = (
+        f"DROP POLICY IF EXISTS {word} ON public.schema_versions;\n"
+        f"CREATE POLICY {word} ON public.schema_versions TO {role_name(owner)} "
+        f"USING (split_part(name, '_', 1) = '{word}');"
+        for word, owner in OWNERS.items()
+    )
+    return _SCRIPT.format(
+        operator=quoted,
+        operator_text="'" + quoted.replace("'", "''") + "'",
+        group=GROUP,
+        roles=_names(ROLES),
+        owners=_names(tuple(OWNERS.values())),
+        recorder=role_name("recorder"),
+        passwords="\n".join(
+            f"ALTER ROLE {role_name(one)} LOGIN PASSWORD '{passwords[one]}';" for one in ROLES
+        ),
+        policies="\n".join(policies),
+        owner_cases=" ".join(f"WHEN '{a}' THEN '{role_name(b)}'" for a, b in OWNERS.items()),
+        grants=",\n    ".join(f"('{a}', '{b}', '{_names(c)}')" for a, b, c in GRANTS),
+    )
+
+
+def address_of(address: str, program: str, password: str) -> str:
+    """Return the address of the same database with a program's login."""
+    parts = urlsplit(address)
+    options = [one for one in parse_qsl(parts.query) if one[0] not in {"user", "password"}]
+    query = "?" * bool(options) + urlencode(options, quote_via=quote)
+    servers = parts.netloc.rpartition("@")[2]
+    return f"{parts.scheme}://{role_name(program)}:{password}@{servers}{parts.path}{query}"
+
+
+def _names(programs: tuple[str, ...]) -> str:
+    return ", ".join(map(role_name, programs))

@@ -1,0 +1,198 @@
+"""In a real PostgreSQL, each program can do its work with its role, and nothing else."""
+
+import re
+from collections.abc import Iterator
+from contextlib import closing
+from pathlib import Path
+from typing import Final
+
+import psycopg
+import pytest
+
+from quorumbook.client.history.database import Row, open_database
+from quorumbook.client.history.queries import History
+from quorumbook.cluster.backups.contents import Contents
+from quorumbook.cluster.backups.web_tables import load_tables
+from quorumbook.cluster.catalogue.store import Store
+from quorumbook.cluster.catalogue.tables import Kind, write_entry, write_picture
+from quorumbook.cluster.deploy.database_roles import OWNERS, ROLES, address_of, new_passwords
+from quorumbook.cluster.deploy.programs import BACKUP, PROGRAMS
+from quorumbook.cluster.history.binding import prepare
+from quorumbook.cluster.history.rewind import rewind
+from quorumbook.cluster.machines.server_settings import database_setup
+from quorumbook.cluster.markets.texts import CatalogueAccess
+from quorumbook.cluster.web.leader_names import _note_change
+from quorumbook.node.domain.terms import Intent
+from tests.support.history.exchange import ME, Exchange
+from tests.support.history.postgresql_server import PostgresqlServer
+from tests.support.paths import ROOT
+from tests.support.terminal import Terminal
+
+PICTURE: Final = b"\x89PNG\r\n\x1a\n"
+ALL: Final = {"SELECT", "INSERT", "UPDATE", "DELETE", "TRUNCATE", "TRIGGER"}
+FOR_EVERYBODY: Final = {"history_source", "history_removed_feeds"}
+"""Their migration grants them to all readers. They have no events."""
+
+
+def query(address: str, statement: str) -> list[Row]:
+    with psycopg.connect(address, autocommit=True) as connection:
+        cursor = connection.execute(statement.encode())
+        return cursor.fetchall() if cursor.description else []
+
+
+def migrate_web(address: str) -> None:
+    with closing(Store(open_database(address))) as store:
+        store.migrate()
+
+
+def record(exchange: Exchange, address: str) -> None:
+    exchange.trade(Intent.BUY_YES, 10, 0.5)
+    with closing(open_database(address)) as database:
+        prepare(database)
+    exchange.history(address).close()
+
+
+class Site:
+    """A database with roles, in which web process and recorder have worked."""
+
+    def __init__(self, server: PostgresqlServer, folder: Path, *, is_older: bool) -> None:
+        self.operator = server.address("quorumbook", "quorumbook")
+        self.of = {one: address_of(self.operator, one, "unused") for one in ROLES}
+        self.exchange = Exchange(folder)
+        script = folder / "setup.sql"
+        script.write_text(database_setup("secret", None if is_older else new_passwords()))
+        server.script("postgres", script)
+        if is_older:
+            migrate_web(self.operator)
+            record(self.exchange, self.operator)
+            with pytest.MonkeyPatch.context() as patch:
+                patch.setenv("QUORUMBOOK_HISTORY", self.operator)
+                Terminal(folder)("history", "roles", str(folder / "roles"))
+            self.of = {
+                one: (folder / f"roles/{one}.env").read_text().strip().partition("=")[2]
+                for one in ROLES
+            }
+            for _ in range(2):
+                server.script("quorumbook", folder / "roles" / "roles.sql")
+        migrate_web(self.of["web"])
+        record(self.exchange, self.of["recorder"])
+        with closing(open_database(self.of["web"])) as web, web.transaction() as transaction:
+            _note_change(transaction, b"a table that no migration creates")
+
+
+@pytest.fixture(scope="module", params=["new", "older"])
+def site(
+    request: pytest.FixtureRequest,
+    postgresql: PostgresqlServer,
+    tmp_path_factory: pytest.TempPathFactory,
+) -> Iterator[Site]:
+    yield Site(postgresql, tmp_path_factory.mktemp("roles"), is_older=request.param == "older")
+    postgresql.sql("postgres", "DROP DATABASE quorumbook WITH (FORCE)")
+
+
+def expected_rights(role: str, table: str) -> set[str]:
+    if table == "schema_versions":
+        return {"SELECT", "INSERT", "UPDATE"} if role in {"web", "recorder"} else {"SELECT"}
+    if table.startswith("history_"):
+        reads = role in {"web", "publisher"} or table in FOR_EVERYBODY
+        return ALL if role == "recorder" else {"SELECT"} if reads else set()
+    assert table.startswith("web_")
+    if role == "backup":
+        return set() if table in {"web_logins", "web_requests"} else {"SELECT"}
+    texts = {"web_catalogue": {"SELECT", "INSERT", "UPDATE"}, "web_changes": {"INSERT"}}
+    others = {"resolver": texts, "scheduler": {**texts, "web_pictures": {"SELECT", "INSERT"}}}
+    return ALL if role == "web" else others.get(role, {}).get(table, set())
+
+
+@pytest.mark.slow
+def test_no_role_can_do_more_than_its_work(site: Site) -> None:
+    for role, address in site.of.items():
+        rows = query(
+            address,
+            f"SELECT relname, array(SELECT one FROM unnest(ARRAY{sorted(ALL)}) one "  # noqa: S608
+            "WHERE has_table_privilege(oid, one)) FROM pg_class "
+            "WHERE relnamespace = 'public'::regnamespace AND relkind IN ('r', 'p')",
+        )
+        assert len(rows) > 30
+        assert {table: set(rights) for table, rights in rows} == {
+            table: expected_rights(role, table) for table, _ in rows
+        }
+        if role != "web":
+            for statement in (
+                "UPDATE web_keys SET account = 1",
+                "SET ROLE quorumbook_web",
+                "CREATE TABLE web_later (a int)",
+                "CREATE SCHEMA quorumbook_web",
+                "CREATE FUNCTION history_f() RETURNS int LANGUAGE sql AS 'SELECT 1'",
+                "CREATE FUNCTION pg_temp.f() RETURNS int LANGUAGE sql AS 'SELECT 1'",
+                "CREATE VIEW history_view AS SELECT 1",
+                "CREATE RULE own AS ON INSERT TO history_source DO NOTHING",
+                "ALTER TABLE history_source RENAME TO web_later",
+                "INSERT INTO schema_versions VALUES ('web_later', 1)",
+            ):
+                with pytest.raises(psycopg.errors.InsufficientPrivilege):
+                    query(address, statement)
+    changed = query(site.of["recorder"], "UPDATE schema_versions SET name = name RETURNING name")
+    assert {name.partition("_")[0] for (name,) in changed} == {"history"}
+
+
+@pytest.mark.slow
+def test_each_program_works_with_its_role(site: Site, tmp_path: Path) -> None:
+    for role in ("web", "publisher"):
+        with closing(History(open_database(site.of[role], create=False))) as history:
+            assert history.fills(ME)
+    for role in ("scheduler", "resolver"):
+        with closing(CatalogueAccess(site.of[role])) as access, access.writing() as transaction:
+            picture = write_picture(transaction, PICTURE) if role == "scheduler" else ""
+            write_entry(transaction, Kind.MARKET, 1, {"title": role, "picture": picture}, None)
+    contents = Contents(site.of["backup"])
+    contents(tmp_path)
+
+    assert contents.failure == ""
+    query(site.of["web"], "DELETE FROM web_catalogue")
+    with closing(open_database(site.operator)) as database:
+        load_tables(tmp_path / "web.db", database)
+    assert query(site.of["web"], "SELECT title FROM web_catalogue") == [("resolver",)]
+
+
+@pytest.mark.slow
+def test_tables_that_the_operator_creates_or_rewinds_stay_usable(site: Site) -> None:
+    query(site.operator, "CREATE TABLE history_later (a int)")
+    query(site.of["recorder"], "ALTER TABLE history_later ADD b int")
+    assert query(site.of["web"], "SELECT b FROM history_later") == []
+    query(site.of["recorder"], "DROP TABLE history_later")
+
+    with closing(open_database(site.operator)) as database:
+        rewind(database, lambda: 3, lambda _events: None)
+    record(site.exchange, site.of["recorder"])
+    with closing(History(open_database(site.of["web"], create=False))) as history:
+        assert history.fills(ME)
+
+
+def test_every_table_has_an_owner(tmp_path: Path) -> None:
+    """SQLite gets the same migrations. The sources have the tables that are created later."""
+    address = str(tmp_path / "history.db")
+    migrate_web(address)
+    with closing(open_database(address)) as database:
+        prepare(database)
+        with database.transaction(read_only=True) as transaction:
+            rows = transaction.rows("SELECT name FROM sqlite_master WHERE type = 'table'")
+            rows += transaction.rows("SELECT name FROM schema_versions")
+    names = {name for (name,) in rows}
+    for folder in ("client/history", "cluster/history", "cluster/catalogue", "cluster/web"):
+        for file in set((ROOT / folder).rglob("*.py")) - {ROOT / "cluster/web/login/local_copy.py"}:
+            names |= {*re.findall(r"CREATE TABLE (?:IF NOT EXISTS )?([a-z_]+)", file.read_text())}
+
+    assert {one for one in names if one.partition("_")[0] not in OWNERS} == {"schema_versions"}
+
+
+def test_every_program_with_a_database_has_a_role() -> None:
+    assert {one.name for one in PROGRAMS if one.has_database or one is BACKUP} == set(ROLES)
+
+
+def test_address_keeps_servers_and_options_and_no_other_login() -> None:
+    address = "postgresql://owner:p%40ss@a:1,b:2/db?sslmode=require&password=other"
+
+    assert address_of(address, "web", "new") == (
+        "postgresql://quorumbook_web:new@a:1,b:2/db?sslmode=require"
+    )
