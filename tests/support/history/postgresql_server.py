@@ -80,7 +80,13 @@ class PostgresqlServer:
 
     def script(self, database: str, file: Path) -> None:
         """Run a file with psql, as the superuser."""
-        words = [self._programs / "psql", "-qX", "-v", "ON_ERROR_STOP=1", self.address(database)]
+        words = [
+            str(self._programs / "psql"),
+            "-qX",
+            "-v",
+            "ON_ERROR_STOP=1",
+            self.address(database),
+        ]
         done = subprocess.run(words, input=file.read_bytes(), capture_output=True, check=False)
         assert done.returncode == 0, done.stderr
 
