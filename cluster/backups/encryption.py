@@ -53,7 +53,7 @@ class EncryptedFiles(Files):
         if not self._key.cipher:
             raise StoreError(
                 f"{self.address}/{name} is encrypted, and only the backup key {self._key.name} "
-                "can read it: name its file with --key"
+                "can read it: name its file with --backup-key"
             )
         try:
             header, rest = head[len(_START) : _HEAD_BYTES], chain([head[_HEAD_BYTES:]], parts)

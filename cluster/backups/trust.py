@@ -35,17 +35,21 @@ def open_for_reading(
     if key is not None and not unverified:
         raise StoreError(
             f"{address} {state}, and yours is {key.name}. Either it is older than your key, or it "
-            "is FORGED. Name an earlier key with --key. Add --unverified only if you know that "
-            "the exchange did not have your key when it wrote these backups"
+            "is FORGED. Name an earlier key with --backup-key. Add --unverified only if you know "
+            "that the exchange did not have your key when it wrote these backups"
         )
     if claimed is not None and restores and not unverified:
         raise StoreError(
-            f"{address} {state}: give --key the {FILE} from your safe. If that is lost, "
+            f"{address} {state}: give --backup-key the {FILE} from your safe. If that is lost, "
             "--unverified restores without knowing who wrote these backups"
         )
     warn(
         f"NOT VERIFIED: {address} {state}, so whoever can write there may have forged all of it. "
-        + (f"If the exchange has a {FILE}, stop, and name it with --key" if key is None else "")
+        + (
+            f"If the exchange has a {FILE}, stop, and name it with --backup-key"
+            if key is None
+            else ""
+        )
     )
     return Store(files, None if claimed is None else BackupKey(claimed)), False
 

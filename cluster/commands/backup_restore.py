@@ -184,7 +184,7 @@ def _restore_cluster(
         progress("writing the nodes' folders")
         point = restoring.give_state(target, nodes, store, reached, folder, keys, halted=halted)
     options_of_key = (
-        f" --key {choice.file}" * bool(choice.file) + " --unverified" * choice.unverified
+        f" --backup-key {choice.file}" * bool(choice.file) + " --unverified" * choice.unverified
     )
     steps = [
         "make sure that no node, settler or web process of the old cluster runs",

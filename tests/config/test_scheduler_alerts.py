@@ -10,7 +10,7 @@ from typing import Final
 
 import pytest
 
-from quorumbook.client import Client, SyncClient
+from quorumbook import Client, SyncClient
 from tests.support.free_ports import free_ports
 from tests.support.monitoring.alert_stack import alert_stack
 from tests.support.monitoring.caused_alerts import CausedAlerts

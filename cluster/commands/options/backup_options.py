@@ -94,7 +94,8 @@ class KeyChoice(NamedTuple):
 def key_options(command: _Decorated) -> _Decorated:
     """Add `key` and `unverified` for a KeyChoice, and `data`."""
     key = click.option(
-        "--key",
+        "--backup-key",
+        "key",
         type=click.Path(exists=True, dir_okay=False, path_type=Path),
         help="The backup key's file. By default QUORUMBOOK_BACKUP_KEY, or backup.key of --data.",
     )

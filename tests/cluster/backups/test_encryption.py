@@ -70,9 +70,9 @@ def test_encrypted_store_restores_only_with_its_key(node: GrowingNode, tmp_path:
     words = ("restore", store, tmp_path / "new", "--latest")
     assert "is encrypted" in backup_command(*words, "--unverified", code=1)
     assert backup_command("try", store, env={VARIABLE: KEY.for_reading().line})["log_index"] == 60
-    backup_command(*words, "--key", key)
+    backup_command(*words, "--backup-key", key)
     assert snapshot_digests(tmp_path / "new/node-1") == digests_at(60)
-    backup_command("restore", next(store.glob("backups/*")), tmp_path / "one", "--key", key)
+    backup_command("restore", next(store.glob("backups/*")), tmp_path / "one", "--backup-key", key)
     assert snapshot_digests(tmp_path / "one") == digests_at(40)
 
 

@@ -137,7 +137,7 @@ def test_backups_that_cannot_be_verified_restore_with_a_warning(
 
 
 def test_restore_of_a_signed_store_asks_for_its_key(source: Path) -> None:
-    assert f"backup key {KEY.name}: give --key" in refused(source, "--latest", env={})
+    assert f"backup key {KEY.name}: give --backup-key" in refused(source, "--latest", env={})
     assert backup_command("verify", source)["verified"] is False
     assert backup_command("verify", source, env=READER)["verified"] is True
 

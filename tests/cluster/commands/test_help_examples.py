@@ -62,6 +62,8 @@ def test_every_help_example_parses_without_a_usage_error(
     command, context = parse(example)
     if "data" not in context.params or context.info_name in STARTS_PROCESSES | NEEDS_NO_CLUSTER:
         return
+    if "unverified" in context.params:  # It reads backups, and takes only their key from --data.
+        return
     context.params["data"] = tmp_path
     with CliRunner().isolation(), context, pytest.raises(click.ClickException) as ended:
         command.invoke(context)
