@@ -155,6 +155,7 @@ async def test_bound_holds_across_restarts(world: World, tmp_path: Path, restart
     assert has_left or venue.status.loss_today == loss
 
 
+@pytest.mark.slow
 @with_world
 async def test_round_trips_count_against_the_bound(world: World, tmp_path: Path) -> None:
     """The position is back at 0 after each, so it cannot show the loss."""
@@ -209,6 +210,7 @@ def _set(name: str, value: object) -> Callable[[World], None]:
     return lambda world: setattr(world, name, value)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("fault", "reason"),
     [
