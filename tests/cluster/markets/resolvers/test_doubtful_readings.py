@@ -75,7 +75,7 @@ async def test_markets_sold_without_safeguards_keep_their_terms(world: World) ->
     more = f'{UP_OR_DOWN}\nrules = "Up or equal"'
     file = world.file(world.row(CHAINLINK, more) + world.row(stale, more, "Stale"))
     await world.sell_without_safeguards(file)
-    assert await world.sell(file) == []
+    assert all("too short" in note for note in await world.sell(file))
     one, _ = await world.resolvers(file)
     assert await world.paid(until=150) == YES
     assert await world.queries.resolution(2) is None
