@@ -296,7 +296,9 @@ MAKER: Final = ProgramKind(
     job="quorumbook-maker",
     unit="""
 # QUORUMBOOK_MAKER_VAULT, if the cluster's folder has no record of the vault.
-EnvironmentFile=-/etc/quorumbook/maker.env""",
+# With `follow`, also the variables of the sources, as for a resolver.
+EnvironmentFile=-/etc/quorumbook/maker.env
+ReadWritePaths=-/var/lib/quorumbook/maker""",
 )
 AUDIT: Final = ProgramKind(
     name="vault-audit",

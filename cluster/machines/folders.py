@@ -54,6 +54,7 @@ from quorumbook.cluster.machines.kept_keys import KeptKeys
 from quorumbook.cluster.machines.markets import name_on_machines, pictures_of_series
 from quorumbook.cluster.machines.placement import MarketsPlacement, Placement, Vault
 from quorumbook.cluster.machines.roles import Grant, RoleName, write_grants
+from quorumbook.cluster.markets.maker_settings import maker_settings
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.service.backup_progress import expect_backups
 from quorumbook.cluster.settlement.signers.signatures import address
@@ -216,7 +217,8 @@ class Folders:
         for number, host in enumerate(markets.resolvers, 1):
             self._add(RESOLVER, host, number, **markets.variables)
         if markets.maker:
-            self._add(MAKER, markets.maker)
+            follows = maker_settings(markets.file.maker).follow
+            self._add(MAKER, markets.maker, 1, **(markets.variables if follows else {}))
             owner = self.wallets[MAKER.name].lower()
             for host in self._placement.web:  # For their revenue page.
                 self._write(self.folder(host) / "data/web/maker.address", f"{owner}\n")
