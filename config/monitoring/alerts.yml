@@ -194,6 +194,14 @@ groups:
           summary: "{{ $labels.instance }} has {{ $value }} connections, nine tenths of its room"
           runbook_url: docs/on-call/runbook.md#clients-are-refused
 
+      - alert: QuorumbookLimitNearlyUsed
+        expr: max by (cluster, limit) (quorumbook_limit_used / quorumbook_limit) >= 0.8
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the exchange's limit {{ $labels.limit }} are in use"
+          runbook_url: docs/exchange/administration.md#when-a-limit-is-nearly-used
+
       - alert: QuorumbookFewOpenFiles
         expr: process_open_fds{job="quorumbook"} > 0.9 * process_max_fds
         for: 1m
@@ -391,6 +399,16 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The claimer cannot claim withdrawals"
+          runbook_url: docs/exchange/back-office.md#when-withdrawals-do-not-arrive
+
+      - alert: QuorumbookClaimBudgetLow
+        expr: |
+          quorumbook_claimer_claims_left < quorumbook_claimer_claims_open
+          or quorumbook_claimer_spent_eth >= 0.8 * quorumbook_claimer_budget_eth
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "The claimer has used 80% of today's budget, or cannot pay for the withdrawals that wait"
           runbook_url: docs/exchange/back-office.md#when-withdrawals-do-not-arrive
 
       - alert: QuorumbookClaimsLate

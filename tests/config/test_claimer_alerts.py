@@ -22,6 +22,7 @@ pytestmark = [pytest.mark.integration, pytest.mark.soak]
 
 DOWN: Final = {"QuorumbookClaimerDown"}
 LATE: Final = {"QuorumbookClaimsLate"}
+LOW: Final = {"QuorumbookClaimBudgetLow"}
 ETH: Final = 10**18
 
 
@@ -49,7 +50,7 @@ def test_claimer_that_is_down_or_has_no_budget_raises_its_alerts(
     with alert_stack(tmp_path, cluster.deployment, jobs) as stack:
         alerts = CausedAlerts(stack)
         settle(lambda: stack.value("quorumbook_claimer_ready") == 1, 120)
-        alerts.await_silence(DOWN | LATE)
+        alerts.await_silence(DOWN | LATE | LOW)
 
         stop_side_processes(cluster.data, {CLAIMER.folder})
         alerts.await_firing(DOWN)
@@ -60,6 +61,7 @@ def test_claimer_that_is_down_or_has_no_budget_raises_its_alerts(
             budget.settle({0: ETH})
         cluster("up", "--detach")
         alerts.await_silence(DOWN)
+        alerts.await_firing(LOW)
         alice("POST", "/v1/withdrawals", {"amount": "70"})
         alerts.await_firing(DOWN | LATE)
 

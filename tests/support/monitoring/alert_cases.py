@@ -107,6 +107,12 @@ CASES: Final[dict[str, Case]] = {
         f"quorumbook_connections{{{_NODE}}}": gauge(800, 950),
         f"quorumbook_connections_max{{{_NODE}}}": gauge(1_000, 1_000),
     },
+    "QuorumbookLimitNearlyUsed": {
+        f'quorumbook_limit_used{{{_NODE},limit="keys"}}': gauge(799, 800),
+        f'quorumbook_limit{{{_NODE},limit="keys"}}': gauge(1_000, 1_000),
+        f'quorumbook_limit_used{{{_NODE},limit="markets"}}': gauge(900, 900),
+        f'quorumbook_limit{{{_NODE},limit="markets"}}': gauge(2_000, 2_000),
+    },
     "QuorumbookFewOpenFiles": {
         f"process_open_fds{{{_NODE}}}": gauge(800, 950),
         f"process_max_fds{{{_NODE}}}": gauge(1_000, 1_000),
@@ -193,6 +199,12 @@ CASES: Final[dict[str, Case]] = {
         f"quorumbook_resolver_contested_markets{{{_RESOLVER}}}": gauge(0, 1)
     },
     "QuorumbookClaimerDown": {f"quorumbook_claimer_ready{{{_CLAIMER}}}": gauge(1, 0)},
+    "QuorumbookClaimBudgetLow": {
+        f"quorumbook_claimer_claims_left{{{_CLAIMER}}}": gauge(2_500, 2_500),
+        f"quorumbook_claimer_claims_open{{{_CLAIMER}}}": gauge(2_500, 2_501),
+        f"quorumbook_claimer_spent_eth{{{_CLAIMER}}}": gauge(0.0039, 0.0039),
+        f"quorumbook_claimer_budget_eth{{{_CLAIMER}}}": gauge(0.005, 0.005),
+    },
     "QuorumbookClaimsLate": {f"quorumbook_claimer_late_seconds{{{_CLAIMER}}}": gauge(0, 900)},
     "QuorumbookBackupFailing": {f"quorumbook_backup_ready{{{_BACKUP}}}": gauge(1, 0)},
     "QuorumbookBackupMissing": {

@@ -220,6 +220,14 @@ def crowd(watched: Watched) -> Iterator[None]:
 
 
 @contextmanager
+def low_limit_of_keys(watched: Watched) -> Iterator[None]:
+    """The exchange has as many keys as it allows, until the limit is raised."""
+    watched.cluster("config", "limit", "keys", "2")
+    yield
+    watched.cluster("config", "limit", "keys", "8000000")
+
+
+@contextmanager
 def few_open_files(watched: Watched) -> Iterator[None]:
     """A node may open hardly more files than it has open, until it starts with a higher limit."""
     process = watched.process(3)
