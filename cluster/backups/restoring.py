@@ -158,7 +158,7 @@ def give_state(
         last_stamp_ns = store.last_stamp_ns()
     digests, halted = state.digests(), halted or state.has_vault
     if halted:
-        state.halt()
+        state.halt(time.time_ns())
     state.write_nodes(nodes, scratch)
     copies = sorted(root.rglob(_GENESIS))
     for file in copies:

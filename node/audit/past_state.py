@@ -1,7 +1,6 @@
 """The state at a past index: a snapshot and the entries after it. It can start a new cluster."""
 
 import shutil
-import time
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Final
@@ -93,7 +92,7 @@ class PastState:
         """Return whether the venue is bound to a vault."""
         return self._venue.state.vault is not None
 
-    def halt(self) -> None:
+    def halt(self, now_ns: int) -> None:
         """Halt the venue for a new cluster; no entry of the old log may follow.
 
         Unlike an operator's pause, this publishes no event. No log entry would have it, so every
@@ -107,7 +106,7 @@ class PastState:
             state.touch(pause.page)
             change_level(state, pause, terms.PAUSE_HALTED)
             cancel_on_pause(state, terms.PAUSE_VENUE, VENUE)
-        self._extend_windows(max(time.time_ns() - self.stamp_ns, 0) + _RESTART_NS)
+        self._extend_windows(max(now_ns - self.stamp_ns, 0) + _RESTART_NS)
 
     def _extend_windows(self, by_ns: int) -> None:
         """Move the end of each running challenge window. No pause stops these.

@@ -1,6 +1,5 @@
 """A restored exchange with a vault starts halted."""
 
-import time
 from pathlib import Path
 
 import pytest
@@ -46,9 +45,9 @@ def test_venue_with_a_vault_is_recognised_and_a_second_halt_changes_nothing() ->
     state.apply(JournalEntry(1, 1, GROUP_KIND, c.group(records, 10**9)))
     assert state.has_vault
 
-    state.halt()
+    state.halt(0)
     digests = state.digests()
-    state.halt()
+    state.halt(0)
     assert state.digests() == digests
 
 
@@ -62,9 +61,9 @@ def test_proposed_results_can_be_disputed_for_a_day_after_a_restore(tmp_path: Pa
     state = PastState(old.genesis.encode())
     for index, group in old.log:
         state.apply(JournalEntry(index, 1, GROUP_KIND, group))
-    before_ns, day_ns = time.time_ns(), 86_400 * SECOND_NS
+    before_ns, day_ns = old.venue.stamp_ns + 10**6 * SECOND_NS, 86_400 * SECOND_NS
 
-    state.halt()
+    state.halt(before_ns)
     state.write_nodes([tmp_path / "node"], tmp_path)
 
     pages = dict(read_pages(tmp_path / "node" / "state.lmdb"))
@@ -72,7 +71,7 @@ def test_proposed_results_can_be_disputed_for_a_day_after_a_restore(tmp_path: Pa
     new.apply_group(c.group([], before_ns + day_ns))
     assert [new.state_of(market) for market in (1, 2)] == [terms.CLOSED, terms.CLOSED]
     new.execute(Dispute(1))
-    new.apply_group(c.group([], time.time_ns() + day_ns + 3_600 * SECOND_NS))
+    new.apply_group(c.group([], before_ns + day_ns + 3_600 * SECOND_NS))
     assert [new.state_of(market) for market in (1, 2)] == [terms.CLOSED, terms.RESOLVED]
 
 
