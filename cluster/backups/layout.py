@@ -82,5 +82,8 @@ def time_text(time_ns: int) -> str:
 
 
 def time_in(text: str) -> int:
-    """Return the TIME of a name in nanoseconds."""
-    return nanoseconds_of(datetime.strptime(text, _TIME).replace(tzinfo=UTC))
+    """Return the TIME of a name in nanoseconds; 0 for digits that are no time."""
+    try:
+        return nanoseconds_of(datetime.strptime(text, _TIME).replace(tzinfo=UTC))
+    except ValueError:  # Such a file must not stop the listing. Its content is checked later.
+        return 0

@@ -31,6 +31,8 @@ class RestorePoint(msgspec.Struct, frozen=True):
 
     The digests are those before the halt.
     """
+    backup_key: str = ""
+    """The public key that has verified the backups, in hex; "" if none has."""
 
 
 def write_point(folder: Path, point: RestorePoint) -> None:

@@ -8,6 +8,7 @@ from typing import Final, NamedTuple
 
 from blake3 import blake3
 
+from quorumbook.cluster.backups import backup_key
 from quorumbook.cluster.backups.files import StoreError
 from quorumbook.cluster.backups.replaying import LogGapError, Tell, entries_after, newest_start
 from quorumbook.cluster.backups.restore_point import RestorePoint, write_point
@@ -132,6 +133,12 @@ def require_same_server_key(root: Path, secrets: dict[Path, bytes]) -> None:
         )
 
 
+def _has_same_backup_key(root: Path, content: bytes) -> bool:
+    """Return whether `create` has taken the key over. Its copy may encrypt, unlike the old one."""
+    own = backup_key.key_in(root)
+    return own is not None and bool(own.secret) and own.secret.hex().encode() in content
+
+
 def give_state(
     root: Path,
     nodes: list[Path],
@@ -141,6 +148,7 @@ def give_state(
     secrets: dict[Path, bytes],
     *,
     halted: bool = False,
+    is_verified: bool = False,
 ) -> RestorePoint:
     """Turn the cluster in `root`, which never ran, into the restored one.
 
@@ -166,6 +174,8 @@ def give_state(
     if (root / OPERATOR_KEY).exists():  # The restored exchange does not know it.
         (root / OPERATOR_KEY).rename(root / f"{OPERATOR_KEY}.unused")
     for path, content in secrets.items():
+        if path == Path(backup_key.FILE) and _has_same_backup_key(root, content):
+            continue
         for folder in reversed(path.parents[:-1]):
             make_folder(root / folder)
         replace(root / path, content)
@@ -181,6 +191,7 @@ def give_state(
         digests.state.hex(),
         digests.ledger.hex(),
         halted,
+        store.key.public.hex() if store.key and is_verified else "",
     )
     # Into the folder of each machine too: `restore-database` may run on any of them.
     for folder in {*nodes, *(file.parents[1] for file in copies), root}:

@@ -182,9 +182,11 @@ def _restore_cluster(
     ):
         reached = restoring.replay_to(store, folder, progress, warn, index=index, time_ns=time_ns)
         progress("writing the nodes' folders")
-        point = restoring.give_state(target, nodes, store, reached, folder, keys, halted=halted)
-    options_of_key = (
-        f" --backup-key {choice.file}" * bool(choice.file) + " --unverified" * choice.unverified
+        point = restoring.give_state(
+            target, nodes, store, reached, folder, keys, halted=halted, is_verified=is_verified
+        )
+    options_of_key = f" --backup-key {choice.file}" * bool(choice.file) + " --unverified" * (
+        not is_verified
     )
     steps = [
         "make sure that no node, settler or web process of the old cluster runs",
@@ -244,7 +246,8 @@ def restore_database(
         point = read_point(data)
         if point is None and not any(data.glob("node-[1-9]*")):
             raise DeploymentError(f"{data} has no {FILE} and no cluster: name one with --data")
-        opened, is_verified = KeyChoice(key, unverified, data).open(store, restores=True)
+        choice = KeyChoice(key, unverified, data, public=point.backup_key if point else "")
+        opened, is_verified = choice.open(store, restores=True)
         address = database_address(data, web_config)
         cluster_id = database_restore.cluster_of(opened, point)
         if "://" not in address and not Path(address).exists() and not no_history:

@@ -67,10 +67,18 @@ class KeyChoice(NamedTuple):
     unverified: bool
     data: Path
     secrets: Path | None = None
+    public: str = ""
+    """The public key that has verified the restore of `data`, for a machine without a key."""
 
     def key(self) -> "BackupKey | None":
         """Return the first key that is there. Raises DeploymentError, OSError."""
-        from quorumbook.cluster.backups.backup_key import VARIABLE, key_in, parse_key, read_key
+        from quorumbook.cluster.backups.backup_key import (
+            VARIABLE,
+            BackupKey,
+            key_in,
+            parse_key,
+            read_key,
+        )
 
         if self.file is not None:
             return read_key(self.file)
@@ -78,7 +86,10 @@ class KeyChoice(NamedTuple):
             return key
         if VARIABLE in os.environ:
             return parse_key(os.environ[VARIABLE], VARIABLE)
-        return key_in(self.data)
+        if self.secrets is not None:
+            return None  # --data may have the new key that `create` gives an older exchange.
+        key = key_in(self.data)
+        return BackupKey(bytes.fromhex(self.public)) if key is None and self.public else key
 
     def open(self, address: str, *, restores: bool = False) -> tuple["Store", bool]:
         """Return the backups in a folder or in S3, and whether the reader's key verifies them."""

@@ -10,7 +10,7 @@ import pytest
 from click.testing import CliRunner
 
 from quorumbook.cluster.app import app
-from quorumbook.cluster.backups.backup_key import VARIABLE, BackupKey, write_key
+from quorumbook.cluster.backups.backup_key import VARIABLE, BackupKey, key_in, write_key
 from quorumbook.cluster.backups.expiry import expire_tables_copies
 from quorumbook.cluster.backups.files import ForgedFileError, StoreError
 from quorumbook.cluster.backups.store import Store, open_store
@@ -134,6 +134,41 @@ def test_backups_that_cannot_be_verified_restore_with_a_warning(
     assert "warning: NOT VERIFIED" in result.stderr
     point = json.loads(result.stdout)
     assert (point["log_index"], point["verified"]) == (70, False)
+
+
+@pytest.mark.slow
+def test_older_exchange_is_restored_into_a_folder_that_has_a_new_key(
+    tmp_path: Path, stores: dict[str, Path]
+) -> None:
+    safe, new = (create_deployment(tmp_path / one, Plan(3, 7_000, "dev")).root for one in "ab")
+    write_key(new / "backup.key", KEY)
+    words = (stores["unsigned"], new, "--latest", "--secrets", safe, "--data", new)
+
+    assert backup_command("restore", *words)["verified"] is False
+    assert key_in(new) == KEY
+
+
+@pytest.mark.slow
+def test_restored_cluster_remembers_the_key_and_keeps_its_encryption(
+    tmp_path: Path, stores: dict[str, Path]
+) -> None:
+    safe, new = (create_deployment(tmp_path / one, Plan(3, 7_000, "dev")).root for one in "ab")
+    encrypting = BackupKey.of_secret(KEY.secret, encrypts=True)
+    write_key(safe / "backup.key", KEY)
+    write_key(new / "backup.key", encrypting)
+    backup_command("restore", stores["genuine"], new, "--latest", "--secrets", safe)
+
+    assert key_in(new) == encrypting
+    (new / "backup.key").unlink()  # As on most machines.
+    assert "FORGED" in backup_command("restore-database", stores["unsigned"], "--data", new, code=1)
+
+
+def test_name_with_an_impossible_time_stops_no_listing(source: Path) -> None:
+    store, name = open_store(str(source), KEY), "backups/99999999T999999.999999Z-99/manifest.json"
+    store.files.write(name, b"")
+
+    assert store.newest_snapshot_index() == 40
+    assert f"{name} is forged" in backup_command("verify", source, code=1, env=READER)
 
 
 def test_restore_of_a_signed_store_asks_for_its_key(source: Path) -> None:
