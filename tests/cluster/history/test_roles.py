@@ -55,16 +55,18 @@ def record(exchange: Exchange, address: str) -> None:
 class Site:
     """A database with roles, in which web process and recorder have worked."""
 
-    def __init__(self, server: PostgresqlServer, folder: Path, *, is_older: bool) -> None:
+    def __init__(self, server: PostgresqlServer, folder: Path, origin: str) -> None:
+        is_older = origin == "older"
         self.operator = server.address("quorumbook", "quorumbook")
         self.of = {one: address_of(self.operator, one, "unused") for one in ROLES}
         self.exchange = Exchange(folder)
         script = folder / "setup.sql"
         script.write_text(database_setup("secret", None if is_older else new_passwords()))
         server.script("postgres", script)
-        if is_older:
+        if origin != "new":  # In a restored exchange, the operator's command creates the tables.
             migrate_web(self.operator)
             record(self.exchange, self.operator)
+        if is_older:
             with pytest.MonkeyPatch.context() as patch:
                 patch.setenv("QUORUMBOOK_HISTORY", self.operator)
                 Terminal(folder)("history", "roles", str(folder / "roles"))
@@ -80,13 +82,13 @@ class Site:
             _note_change(transaction, b"a table that no migration creates")
 
 
-@pytest.fixture(scope="module", params=["new", "older"])
+@pytest.fixture(scope="module", params=["new", "older", "restored"])
 def site(
     request: pytest.FixtureRequest,
     postgresql: PostgresqlServer,
     tmp_path_factory: pytest.TempPathFactory,
 ) -> Iterator[Site]:
-    yield Site(postgresql, tmp_path_factory.mktemp("roles"), is_older=request.param == "older")
+    yield Site(postgresql, tmp_path_factory.mktemp("roles"), request.param)
     postgresql.sql("postgres", "DROP DATABASE quorumbook WITH (FORCE)")
 
 
@@ -167,6 +169,27 @@ def test_tables_that_the_operator_creates_or_rewinds_stay_usable(site: Site) -> 
     record(site.exchange, site.of["recorder"])
     with closing(History(open_database(site.of["web"], create=False))) as history:
         assert history.fills(ME)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("script", ["install.sh", "postgresql.sh"])
+def test_rule_of_pg_hba_admits_each_role_with_its_password(script: str, tmp_path: Path) -> None:
+    text = (ROOT / "config" / "deployment" / script).read_text()
+    (users,) = re.findall(r"'host(?:ssl)? quorumbook (\S+) all scram-sha-256'", text)
+    server, passwords = PostgresqlServer(), new_passwords()
+    (tmp_path / "setup.sql").write_text(database_setup("secret", passwords))
+    try:
+        rules = f"local quorumbook {users} scram-sha-256\nlocal all tester trust\n"
+        (server.folder / "data" / "pg_hba.conf").write_text(rules)
+        server.start()
+        server.script("postgres", tmp_path / "setup.sql")
+        operator = server.address("quorumbook", "quorumbook:secret")
+        for address in (operator, *(address_of(operator, *one) for one in passwords.items())):
+            assert query(address, "SELECT count(*) FROM schema_versions") == [(0,)]
+        with pytest.raises(psycopg.OperationalError, match="password authentication failed"):
+            query(address_of(operator, "web", passwords["recorder"]), "SELECT 1")
+    finally:
+        server.remove()
 
 
 def test_every_table_has_an_owner(tmp_path: Path) -> None:
