@@ -137,6 +137,8 @@ class Catalogue:
         self._entries: dict[Key, Entry] = {}
         self._abouts: dict[Key, About] = {}
         self._slugs: dict[tuple[str, str], set[int]] = {}
+        self.on_change: Callable[[Key], None] = lambda _: None
+        """Called for each entry that is new, has changed, or is dropped."""
 
     async def fresh(self) -> None:
         """Read what is old, or new to the process, but wait only briefly for that."""
@@ -181,8 +183,10 @@ class Catalogue:
         """Return whether all entries that were read have a subject. Raises DatabaseError."""
         async with self._reading_turn:
             now, (_, events, markets) = self._clock(), self._subjects()
-            held = {Kind.EVENT.value: set(events), Kind.MARKET.value: set(markets)}
-            new = {kind: numbers - self._held[kind] for kind, numbers in held.items()}
+            held, new = self._held, _Numbers()
+            if events.keys() != held[Kind.EVENT.value] or markets.keys() != held[Kind.MARKET.value]:
+                held = {Kind.EVENT.value: set(events), Kind.MARKET.value: set(markets)}
+                new = {kind: numbers - self._held[kind] for kind, numbers in held.items()}
             after = self._position if now - self._all_read_at < FRESH_SECONDS else None
             news = await self._store.read(lambda one: _read_news(one, after, held, new))
             if news.changed is None:
@@ -201,12 +205,14 @@ class Catalogue:
                     self._slugs.setdefault((key[0], entry["slug"]), set()).add(key[1])
                 if entry and (entry["slug"] or key[1] in held.get(key[0], ())):
                     self._entries[key] = entry
-        for key in _keys({kind: self._held[kind] - held[kind] for kind in held}):
+        gone = {kind: self._held[kind] - held[kind] for kind in held if held is not self._held}
+        for key in _keys(gone):
             if key in self._entries and not self._entries[key]["slug"]:
                 self._forget(key)
         self._position, self._held = news.position, held
 
     def _forget(self, key: Key) -> None:
+        self.on_change(key)
         self._abouts.pop(key, None)
         entry = self._entries.pop(key, None)
         if entry and entry["slug"]:

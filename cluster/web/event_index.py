@@ -1,10 +1,12 @@
 """The events that are not archived, in the order in which lists show them."""
 
 from collections.abc import Callable
+from operator import attrgetter
 from typing import Final, NamedTuple
 
 from quorumbook.client.record_types.records import EventRecord
 from quorumbook.client.search_words import fold
+from quorumbook.cluster.catalogue.tables import Key
 from quorumbook.cluster.web.catalogue import Catalogue, Kind
 from quorumbook.cluster.web.venue.market_lists import SETTLED_STATES
 from quorumbook.cluster.web.venue.markets import Markets
@@ -14,6 +16,9 @@ from quorumbook.node.domain.terms import MarketState
 EVENTS_SORTED_EACH_TIME: Final = 500
 KEPT_SECONDS: Final = 5.0
 """How old the index of a larger exchange may be. Prices and states in an answer are never old."""
+WHOLE_SECONDS: Final = 600.0
+"""How often all rows are made, for changes that no ticker has reported."""
+_BY_VOLUME: Final = attrgetter("volume", "number")
 _TRADING: Final = frozenset(
     {MarketState.OPEN, MarketState.AUCTION, MarketState.UNCROSSING, MarketState.HALTED}
 )
@@ -38,11 +43,14 @@ class EventIndex:
         self._markets = markets
         self._catalogue = catalogue
         self._clock = clock
-        self._made_at = float("-inf")
+        self._made_at = self._all_made_at = float("-inf")
+        self._by_number: dict[int, Row] = {}
+        self._outdated: set[int] = set()
         self._rows: list[Row] = []
         self._series: dict[str, list[Row]] = {}
         self._categories: dict[str, int] = {}
         self._texts: dict[int, str] = {}
+        catalogue.on_change = self._note_entry
 
     @property
     def version(self) -> int:
@@ -113,13 +121,42 @@ class EventIndex:
             self._texts[number] = fold(" ".join(texts))
         return self._texts.get(number, "")
 
+    def _note_entry(self, key: Key) -> None:
+        kind, number = key
+        if kind == Kind.EVENT.value:
+            if number in self._by_number:
+                self._outdated.add(number)
+        elif market := self._markets.markets.get(number):
+            self._texts.pop(market.event, None)
+
     def _refresh(self) -> None:
-        now = self._clock()
-        if len(self._rows) > EVENTS_SORTED_EACH_TIME and now - self._made_at < KEPT_SECONDS:
+        """Make the rows of the events that have changed; in a small exchange, all."""
+        now, markets = self._clock(), self._markets
+        is_large = len(self._rows) > EVENTS_SORTED_EACH_TIME
+        if is_large and now - self._made_at < KEPT_SECONDS:
             return
-        events = self._markets.lists.current_events()
-        self._rows = sorted(map(self.row, events), key=lambda one: (-one.volume, -one.number))
-        self._made_at, self._series, self._categories, self._texts = now, {}, {}, {}
+        if not is_large or now - self._all_made_at >= WHOLE_SECONDS:
+            self._by_number, self._texts, self._all_made_at = {}, {}, now
+            markets.moved.clear()
+        current = markets.events.keys() - markets.lists.archived_events
+        held = [one for one in markets.moved if one in markets.markets]
+        outdated = self._outdated.union(
+            current ^ self._by_number.keys(), (markets.markets[one].event for one in held)
+        )
+        markets.moved.difference_update(held)
+        self._made_at, self._outdated = now, set()
+        for number in outdated:
+            self._texts.pop(number, None)
+            if number in current:
+                self._by_number[number] = self.row(markets.events[number])
+            else:
+                self._by_number.pop(number, None)
+        if outdated or not current:
+            self._sort()
+
+    def _sort(self) -> None:
+        self._rows = sorted(self._by_number.values(), key=_BY_VOLUME, reverse=True)
+        self._series, self._categories = {}, {}
         for row in self._rows:
             if row.period:
                 self._series.setdefault(row.period.name, []).append(row)

@@ -102,7 +102,7 @@ class Services:
             partial(follow_orders, self.exchange), settings.accounts, "accounts"
         )
         self.market_feeds: Final = KeptFeeds(
-            partial(follow_market, self.exchange), settings.books, "books"
+            partial(follow_market, self.exchange, self.markets, self.past), settings.books, "books"
         )
         self.retries: Final = Retries(self.store, self.exchange, self.account_feeds)
         self.refusals: Final = Refusals(self.store, self.owners.last_owner_of)

@@ -2,7 +2,7 @@
 
 import asyncio
 import time
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from datetime import UTC, datetime
 from functools import cached_property
 from typing import Final, NamedTuple
@@ -233,7 +233,7 @@ async def find_events(services: Services, query: EventsQuery) -> list[Row]:
     """Return the events that pass all filters. Raises Problem, ClientError."""
     await _load(services, Kind.EVENT, query)
     records, named = services.markets.events, _named(services, Kind.EVENT, query)
-    rows = [Row(services, records[one]) for one in set(records).intersection(*named)]
+    rows = [Row(services, records[one]) for one in _chosen(records, named)]
     if query.active is None and query.closed is not True and not named:
         rows = [one for one in rows if one.is_active]
     title = query.title_search.casefold()
@@ -254,7 +254,7 @@ async def find_markets(services: Services, query: MarketsQuery) -> list[Row]:
         named.append({read_token(services.key, one).market for one in tokens})
     await services.load(Kind.MARKET, set().union(*named))
     rows = await _filter(
-        [Row(services, records[one]) for one in set(records).intersection(*named)],
+        [Row(services, records[one]) for one in _chosen(records, named)],
         query,
         (query.volume_num_min, query.volume_num_max),
         (query.liquidity_num_min, query.liquidity_num_max),
@@ -278,6 +278,11 @@ async def _load(services: Services, kind: Kind, query: ListQuery) -> None:
         await services.load(kind, [services.catalogue.number(kind, one) for one in names])
     elif query.closed:
         await services.load_recent()
+
+
+def _chosen(held: Collection[int], named: list[set[int]]) -> Iterable[int]:
+    """Return the numbers that all filters by name allow, without a look at the others."""
+    return [one for one in set.intersection(*named) if one in held] if named else held
 
 
 def _named(services: Services, kind: Kind, query: ListQuery) -> list[set[int]]:

@@ -63,7 +63,8 @@ class SharedEndpoint(Endpoint):
         try:
             peer = services.peer_of(headers, hop)
             self.admit(Caller(), headers, peer)
-            await services.read_queue.turn(peer)
+            if query or path != "/v1/status":  # Programs take a plain one for a health check.
+                await services.read_queue.turn(peer)
             arguments = self._input.read(query, headers, body)
             max_age = 0
             if b"max_age" in query:

@@ -13,7 +13,9 @@ from quorumbook.client import ClientError
 from quorumbook.client.event_types.public_events import DepthChanged, Fill, GridChanged
 from quorumbook.client.streams.market_data import BookFeed, BookRenewed
 from quorumbook.cluster.web.venue.exchange import Exchange
-from quorumbook.cluster.web.venue.past_events import past_fills
+from quorumbook.cluster.web.venue.markets import Markets
+from quorumbook.cluster.web.venue.past import Past
+from quorumbook.cluster.web.venue.past_events import past_fills, recorded_fills
 from quorumbook.cluster.web.views.amounts import price_text, shares_text
 from quorumbook.cluster.web.views.market_views import Book, Level, Trade, trade_view
 from quorumbook.node.domain.terms import BID
@@ -38,9 +40,11 @@ class Change(NamedTuple):
 class MarketFeed:
     """A market's book, up to date."""
 
-    def __init__(self, exchange: Exchange, feed: BookFeed) -> None:
+    def __init__(self, exchange: Exchange, markets: Markets, past: Past, feed: BookFeed) -> None:
         """Follow a book."""
         self._feed = feed
+        self._markets = markets
+        self._past = past
         self.fills: deque[Fill] = deque(maxlen=TRADES_KEPT)
         """The oldest first. Those from before this feed began are here after `load_trades`."""
         self._read_past = partial(past_fills, exchange, feed.book.market, feed.book.sequence)
@@ -70,14 +74,21 @@ class MarketFeed:
         return Book(book.market, self._told, _texts(bids), _texts(asks))
 
     async def load_trades(self) -> None:
-        """Read the trades from before this feed began, once. A node must search for them."""
+        """Read the trades from before this feed began, once."""
         if self._loading is None:
             self._loading = asyncio.create_task(self._load_trades())
         await asyncio.shield(self._loading)
 
     async def _load_trades(self) -> None:
-        past = await self._read_past()
-        self.fills = deque([*past, *self.fills], maxlen=TRADES_KEPT)
+        # For a quiet market, a node would search the past events of all others.
+        book, past = self._feed.book, None
+        ticker = self._markets.tickers.get(book.market)
+        if ticker is not None and ticker.sequence == book.sequence:
+            past = await recorded_fills(self._past, ticker, TRADES_KEPT)
+        if past is None:
+            past = await self._read_past()
+        older = [one for one in past if not self.fills or one.fill_id < self.fills[0].fill_id]
+        self.fills = deque([*older, *self.fills], maxlen=TRADES_KEPT)
 
     def trades(self, most: int) -> list[Trade]:
         """Return the newest trades, the newest first."""
@@ -134,9 +145,11 @@ class MarketFeed:
             listener(change)
 
 
-async def follow_market(exchange: Exchange, market: int) -> MarketFeed:
+async def follow_market(
+    exchange: Exchange, markets: Markets, past: Past, market: int
+) -> MarketFeed:
     """Return a new feed. Raises ClientError."""
-    return MarketFeed(exchange, await exchange.client.market_data.book(market))
+    return MarketFeed(exchange, markets, past, await exchange.client.market_data.book(market))
 
 
 def _texts(levels: Sequence[tuple[int, int]]) -> list[Level]:

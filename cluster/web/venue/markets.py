@@ -57,6 +57,8 @@ class Markets:
         """The largest numbers that exist."""
         self.changes = 0
         """How often a market was new, or had another state."""
+        self.moved: Final[set[int]] = set()
+        """Markets that are new, or have another state or volume. The event index empties it."""
         self._feed: TickerFeed | None = None
         self._read_at = float("-inf")
         self._read_for: tuple[TickerFeed, int] | None = None
@@ -105,12 +107,15 @@ class Markets:
                 self.invalidate(ticker.market)
             elif known.stream_sequence < ticker.sequence:
                 self._changed.add(ticker.market)
+                if known.volume != ticker.volume:
+                    self.moved.add(ticker.market)
             for listener in list(self.listeners.values()):
                 listener(ticker)
 
     def invalidate(self, market: int) -> None:
         """Read a market and its details again when they are next needed."""
         self.changes += 1
+        self.moved.add(market)
         self._urgent.add(market)
         self._schedule.forget(market)
         self._details.pop(market, None)
@@ -183,6 +188,7 @@ class Markets:
             self._closings.forget(market)
             self._schedule.forget(market)
         self._past.forget_changes(dropped)
+        self.moved.difference_update(dropped)
 
     async def load_markets(self, numbers: Iterable[int]) -> None:
         """Hold those of these markets that exist, archived or not. Raises ClientError."""

@@ -10,6 +10,7 @@ from websockets.exceptions import InvalidStatus
 from websockets.sync.client import ClientConnection, connect
 
 from tests.cluster.web.conftest import Venue
+from tests.support.terminal import settle
 from tests.support.web.browser import Browser
 
 pytestmark = pytest.mark.integration
@@ -135,3 +136,23 @@ def test_private_streams_need_a_login_from_the_same_origin(venue: Venue) -> None
     with pytest.raises(InvalidStatus) as refused, stream(alice, origin="https://evil.example"):
         pass
     assert refused.value.response.status_code == 403
+
+
+def test_first_look_at_a_quiet_market_has_each_trade_once(venue: Venue) -> None:
+    maker, taker, market = venue.trader(), venue.trader(), venue.open_market("Quiet")
+    maker("POST", "/v1/orders", order(market, "buy", "yes", "0.4", "10"))
+    for shares in ("1", "2"):
+        taker("POST", "/v1/orders", order(market, "buy", "no", "0.6", shares))
+    settle(lambda: len(taker("GET", "/v1/fills").json["data"]) == 2)
+
+    with stream(venue.reader) as public:
+        public.send(op="subscribe", channel="trades", market=market)
+        first = public.next()["data"]
+        taker("POST", "/v1/orders", order(market, "buy", "no", "0.6", "3"))
+        assert [one["shares"] for one in public.next()["data"]] == ["3"]
+
+    assert [(one["shares"], one["price"], one["side"]) for one in first] == [
+        ("2", "0.4", "sell"),
+        ("1", "0.4", "sell"),
+    ]
+    assert venue.reader("GET", f"/v1/markets/{market}/trades").json["data"][1:] == first
