@@ -3,6 +3,7 @@
 import re
 import secrets
 from collections.abc import Mapping
+from contextlib import suppress
 from mimetypes import guess_type
 from pathlib import Path
 from typing import Final
@@ -11,11 +12,11 @@ from starlette.exceptions import HTTPException
 from starlette.responses import Response
 from starlette.types import Receive, Scope, Send
 
+from quorumbook.client import ClientError
 from quorumbook.cluster.web.http.headers import combine
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.http.shared_answers import Content
 from quorumbook.cluster.web.link_previews import preview_tags
-from quorumbook.cluster.web.login.logins import cookie_of
 from quorumbook.cluster.web.services import Services
 
 POLICY: Final = (
@@ -77,7 +78,7 @@ class Pages:
             return Response(_MISSING, 404, media_type="text/plain")
         if "." in path.rpartition("/")[2] and path != "index.html":
             return Response(b"There is no such file.\n", 404, media_type="text/plain")
-        if not cookie_of(asked):  # A trader may need the page to cancel.
+        if not await self._is_logged_in(asked):  # A trader may need the page to cancel.
             try:
                 await services.read_queue.turn_of_visitor(services.peer_of(asked, hop))
             except Problem as problem:
@@ -87,6 +88,13 @@ class Pages:
             return file_response(Content(page), "text/html", _BRIEFLY, asked)
         # The page tells people that the path is wrong, and the status tells programs.
         return Response(page, 404, _NEVER, "text/html")
+
+    async def _is_logged_in(self, asked: Mapping[bytes, bytes]) -> bool:
+        """Check only while reads wait: the page must load without cluster and database."""
+        if self._services.read_queue.waiting:
+            with suppress(ClientError):
+                return bool((await self._services.logins.of_cookie(asked)).access)
+        return False
 
 
 def file_response(

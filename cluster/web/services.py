@@ -22,7 +22,7 @@ from quorumbook.cluster.web.admission.policy import Admission
 from quorumbook.cluster.web.adoption import Adoption
 from quorumbook.cluster.web.catalogue import Catalogue, Kind, Subjects
 from quorumbook.cluster.web.event_index import EventIndex
-from quorumbook.cluster.web.http.callers import Caller, Weight
+from quorumbook.cluster.web.http.callers import Access, Caller, Weight
 from quorumbook.cluster.web.http.headers import Proxies
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.http.rates import Rate, RateLimits
@@ -163,7 +163,7 @@ class Services:
         self.logins.admit(caller, weight)
         self.rates.take(caller.account or peer, weight)
         if not weight:  # Only reads ask the history.
-            asker.set(caller.account or peer)
+            asker.set(caller.account or (0 if caller.access >= Access.OPERATOR else peer))
 
     async def fresh(self) -> None:
         """Return when what is known of events and markets is fresh enough."""

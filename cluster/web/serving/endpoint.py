@@ -58,7 +58,8 @@ class Endpoint:
         self._is_write = operation.weight is not Weight.READ
         self._needs_login = operation.access is not Access.PUBLIC
         self._may_queue = not (self._is_write or _BEFORE_ORDERS.fullmatch(operation.path))
-        is_private = operation.knows_caller or operation.path == "/v1/session"
+        self._is_session = operation.path == "/v1/session"
+        is_private = operation.knows_caller or self._is_session
         self._is_public_get = self._may_queue and not is_private and operation.method != "POST"
         self._is_own_api = operation.path.startswith("/v1/")
         is_own_write = self._is_own_api and operation.method not in {"GET", "HEAD"}
@@ -101,7 +102,8 @@ class Endpoint:
             else:
                 caller = Caller()
             self.admit(caller, headers, peer)
-            if self._may_queue and not (caller.access or cookie_of(headers)):
+            is_known = caller.access or (self._is_session and cookie_of(headers))
+            if self._may_queue and not is_known:
                 await services.read_queue.turn(peer)
             key = read_idempotency_key(headers.get(b"idempotency-key"))
             call = Call(services, caller, parameters, key, peer, headers, extra, "", hop)

@@ -2,11 +2,14 @@
 
 import math
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import replace
 from typing import Annotated, Any, Final
 
 import msgspec
 
+from quorumbook.client import ClientError
+from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.serving.endpoint import Endpoint, Headers
 from quorumbook.cluster.web.serving.operations import Call, Caller, Operation
@@ -26,6 +29,13 @@ SHARED_PATHS: Final = frozenset(
     }
 )
 """Every other answer of the APIs is `no-store`."""
+_FOR_TRADING: Final = frozenset(
+    {
+        *("/v1/status", "/v1/events/{event}"),
+        *("/v1/markets", "/v1/markets/{market}", "/v1/markets/{market}/book"),
+    }
+)
+"""What traders read on their way to an order. With a login or a key, they do not queue for it."""
 _AGE: Final = "How old the answer may be, in seconds. Caches may keep it for as long"
 
 
@@ -63,7 +73,7 @@ class SharedEndpoint(Endpoint):
         try:
             peer = services.peer_of(headers, hop)
             self.admit(Caller(), headers, peer)
-            if query or path != "/v1/status":  # Programs take a plain one for a health check.
+            if not await self._skips_queue(target, headers, body, peer):
                 await services.read_queue.turn(peer)
             arguments = self._input.read(query, headers, body)
             max_age = 0
@@ -86,3 +96,13 @@ class SharedEndpoint(Endpoint):
         status, answer = content.for_request(headers, extra)
         services.counters.requests[path, status] += 1
         return status, answer
+
+    async def _skips_queue(
+        self, target: bytes, headers: Mapping[bytes, bytes], body: bytes, peer: str
+    ) -> bool:
+        if target == b"/v1/status":  # Programs take it for a health check.
+            return True
+        if self.services.read_queue.waiting and self.operation.path in _FOR_TRADING:
+            with suppress(Problem, ClientError):
+                return bool((await self.identify(headers, target, body, peer)).access)
+        return False

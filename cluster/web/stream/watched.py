@@ -126,8 +126,9 @@ class WatchedFeed:
                     await feed.load_trades()
                 break
             except (Problem, ClientError) as error:
-                self._report(error if isinstance(error, Problem) else problem_of(error))
-            await asyncio.sleep(_AGAIN_SECONDS)
+                problem = error if isinstance(error, Problem) else problem_of(error)
+            self._report(problem)
+            await asyncio.sleep(_pause_after(problem))
         feed.listeners[self] = self._take
         self._feed, self._is_renewed = feed, True
 
@@ -144,3 +145,7 @@ class WatchedFeed:
             self._levels.update((one[:2], one) for one in change.levels)
         else:
             self._trades += change.trades
+
+
+def _pause_after(problem: Problem) -> float:
+    return max(_AGAIN_SECONDS, problem.retry_after_ms / 1_000)

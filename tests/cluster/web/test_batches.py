@@ -103,7 +103,7 @@ async def test_changes_are_merged_and_a_late_or_slow_viewer_gets_the_state() -> 
 async def test_lost_feed_is_reported_once_and_started_again(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(watched, "_AGAIN_SECONDS", 0)
+    monkeypatch.setattr(watched, "_pause_after", lambda _: 0)
     process, viewer = Process(), Viewer()
     process.batches.watch(viewer, BOOK)
     await process.tick(changes=1)

@@ -11,6 +11,7 @@ import msgspec
 import pytest
 
 from quorumbook.client.agent.web_api import WebApi
+from quorumbook.cluster.web.http.callers import Access, Caller
 from quorumbook.cluster.web.http.read_queue import ReadQueue
 from quorumbook.cluster.web.pages import Pages
 from quorumbook.cluster.web.server import PAGES
@@ -33,6 +34,7 @@ def test_overload_is_reported_and_refuses_no_trader(venue: Venue, tmp_path: Path
         answers = [
             trader("POST", "/v1/orders", {**order, "shares": "10"}),
             *(trader("GET", path) for path in ("/", "/v1/session", "/v1/orders", "/v1/fills")),
+            trader("GET", f"/v1/markets/{venue.market}/book"),
             trader("DELETE", "/v1/orders"),
         ]
 
@@ -41,7 +43,7 @@ def test_overload_is_reported_and_refuses_no_trader(venue: Venue, tmp_path: Path
     assert (ready.status, ready.json["status"]) == (200, "degraded")
     assert ready.json["message"].startswith("overloaded")
     assert re.search(r"^quorumbook_web_reads_refused_total [1-9]", metrics, re.MULTILINE)
-    assert [one.status for one in answers] == [200] * 6
+    assert [one.status for one in answers] == [200] * 7
 
 
 @in_event_loop
@@ -49,14 +51,18 @@ async def test_refused_visitor_gets_a_page_that_loads_again_and_a_trader_the_rea
     async def refuse(_: str) -> None:
         raise ReadQueue(float).refusal()
 
+    async def of_cookie(headers: dict[bytes, bytes]) -> Caller:
+        return Caller(access=Access.TRADE) if headers[b"cookie"] == b"valid" else Caller()
+
     services: Any = SimpleNamespace(
-        read_queue=SimpleNamespace(turn_of_visitor=refuse),
+        read_queue=SimpleNamespace(turn_of_visitor=refuse, waiting=100),
+        logins=SimpleNamespace(of_cookie=of_cookie),
         peer_of=lambda *_: "",
         settings=SimpleNamespace(url="http://127.0.0.1"),
     )
     pages = Pages(PAGES, services)
-    visitor = await pages._answer("", {}, "")
-    trader = await pages._answer("", {b"cookie": b"quorumbook_login=1"}, "")
+    visitor = await pages._answer("", {b"cookie": b"made up"}, "")
+    trader = await pages._answer("", {b"cookie": b"valid"}, "")
 
     assert (visitor.status_code, trader.status_code) == (503, 200)
     assert int(visitor.headers["refresh"]) == int(visitor.headers["retry-after"]) >= 2
