@@ -66,6 +66,6 @@ def test_crowd_raises_the_alert_of_overload(cluster: Terminal, tmp_path: Path) -
     with alert_stack(tmp_path, cluster.deployment, jobs) as stack:
         alerts = CausedAlerts(stack)
         with flood(url) as first_refusal:  # Not for longer: here a scrape may take only a second.
-            first_refusal.result(120)
+            first_refusal.result(300)
         alerts.await_firing({"QuorumbookWebOverloaded"})
         alerts.await_clear()

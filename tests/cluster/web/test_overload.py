@@ -29,7 +29,7 @@ def test_overload_is_reported_and_refuses_no_trader(venue: Venue, tmp_path: Path
     trader, visitor = at(web.url, venue.trader()), Browser(web.url)
     order = {"market": venue.market, "side": "buy", "outcome": "yes", "price": "0.01"}
     with web.running(), flood(web.url) as first_refusal:
-        refusal = first_refusal.result(120)
+        refusal = first_refusal.result(300)
         ready, metrics = visitor("GET", "/readyz"), visitor("GET", "/metrics").content.decode()
         answers = [
             trader("POST", "/v1/orders", {**order, "shares": "10"}),

@@ -4,17 +4,14 @@ import asyncio
 from collections.abc import Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import closing, contextmanager
-from http.client import HTTPResponse
-from io import BytesIO
 from itertools import count
 from threading import Event
-from types import SimpleNamespace
-from typing import Any, Final
+from typing import Final
 from urllib.parse import urlsplit
 
 from tests.support.web.browser import Answer
 
-_ADDRESSES: Final = 200
+_ADDRESSES: Final = 100
 _CHART: Final = "/v1/candles?markets=" + ",".join(map(str, range(1, 201)))
 
 
@@ -23,20 +20,21 @@ def flood(url: str) -> Iterator["Future[Answer]"]:
     """Ask for different charts from many addresses of this machine; yield the first refusal."""
     refusal, ended, times = Future[Answer](), Event(), count()
 
+    all_connected = asyncio.Barrier(2 * _ADDRESSES)
+
     async def ask(address: int) -> None:
-        place = ("127.0.0.1", urlsplit(url).port)
-        while True:
-            reader, writer = await asyncio.open_connection(
-                *place, local_addr=(f"127.0.1.{address}", 0)
-            )
-            with closing(writer):
-                head = f"GET {_CHART}&to={next(times)} HTTP/1.1\r\nConnection: close\r\n\r\n"
-                writer.write(head.encode())
-                answer = _parsed(await reader.read())
-            if answer.status != 200:
-                if not refusal.done():
-                    refusal.set_result(answer)
-                await asyncio.sleep(1)
+        place, own = ("127.0.0.1", urlsplit(url).port), (f"127.0.1.{address}", 0)
+        reader, writer = await asyncio.open_connection(*place, local_addr=own)
+        with closing(writer):
+            # Else the reads could wait in the kernel, where the process does not see them.
+            await _get(reader, writer, "/livez")
+            await all_connected.wait()
+            while True:
+                answer = await _get(reader, writer, f"{_CHART}&to={next(times)}")
+                if b'"overloaded"' in answer.content:
+                    if not refusal.done():
+                        refusal.set_result(answer)
+                    await asyncio.sleep(1)
 
     async def run() -> None:
         async with asyncio.TaskGroup() as group:
@@ -47,6 +45,9 @@ def flood(url: str) -> Iterator["Future[Answer]"]:
 
     with ThreadPoolExecutor(1) as thread:
         running = thread.submit(asyncio.run, run())
+        running.add_done_callback(
+            lambda done: refusal.done() or refusal.set_exception(done.exception())
+        )
         try:
             yield refusal
         finally:
@@ -54,9 +55,9 @@ def flood(url: str) -> Iterator["Future[Answer]"]:
         running.result()
 
 
-def _parsed(raw: bytes) -> Answer:
-    source: Any = SimpleNamespace(makefile=lambda _: BytesIO(raw))
-    with HTTPResponse(source) as response:
-        response.begin()
-        headers = {name.lower(): value for name, value in response.getheaders()}
-        return Answer(response.status, headers, response.read())
+async def _get(reader: asyncio.StreamReader, writer: asyncio.StreamWriter, path: str) -> Answer:
+    writer.write(f"GET {path} HTTP/1.1\r\n\r\n".encode())
+    first, *lines = (await reader.readuntil(b"\r\n\r\n")).decode().strip().split("\r\n")
+    headers = {name.lower(): value for name, _, value in (one.partition(": ") for one in lines)}
+    content = await reader.readexactly(int(headers["content-length"]))
+    return Answer(int(first.split()[1]), headers, content)
