@@ -38,7 +38,7 @@ CLAIM_WAIT: Final = Goal("the same with the development chain's work, wall time"
 VISIT: Final = _request("a visit to the front page and an event", 5, "visits")
 VISIT_BYTES: Final = Goal("its API answers", "kB", 100)
 VISIT_STREAM: Final = _request("opening its stream", None, "streams")
-PREVIEW: Final = _request("a preview of an order, which follows a moving book", None, "previews")
+PREVIEW: Final = _request("a preview of an order", None, "previews")
 FRESH_VISIT: Final = _request("a visit for which all is computed anew", None, "visits")
 VIEWER: Final = Goal("a viewer of live prices, each second", "us", 100, "viewers", is_request=True)
 IDLE: Final = Goal("an idle web process", "% of a core", 3)

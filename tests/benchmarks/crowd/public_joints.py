@@ -5,7 +5,7 @@ import re
 import time
 from collections.abc import Sequence
 from concurrent.futures import ProcessPoolExecutor
-from contextlib import AsyncExitStack, closing
+from contextlib import closing
 from http.client import HTTPConnection
 from itertools import count
 from multiprocessing import get_context
@@ -19,12 +19,12 @@ from tests.benchmarks.crowd.exchange import Exchange
 from tests.benchmarks.crowd.filling import session_of
 from tests.benchmarks.crowd.goals import Figures
 from tests.benchmarks.crowd.size import ANSWERS, CARDS, FRONT_MARKETS
-from tests.benchmarks.crowd.visitors import Answers, Viewer, requests_of, viewing
+from tests.benchmarks.crowd.visitors import Answers, requests_of, viewing
 from tests.support.web.browser import Browser
 
 SECONDS: Final = 5
 """Of each load."""
-VIEWERS: Final = 500
+VIEWERS: Final = 1_000
 IDLE_SECONDS: Final = 20
 CANCELS: Final = 300
 STEADY_VISITORS: Final = 20
@@ -51,13 +51,14 @@ async def visits(exchange: Exchange) -> Figures:
     fresh = sum(exchange.used().since(before)) / _AT_ONCE
     answers.require_success()
     seconds, _, size = await _visit_often(exchange)
-    async with viewing(exchange.port(), visit.front_messages()):  # As on any busy exchange.
+    pages = [
+        [visit.front_message(), visit.event_message(1 + one % CARDS, after_front=True)]
+        for one in range(VIEWERS // 2)
+    ]
+    async with viewing(exchange.port(), pages[:CARDS]):  # As on any busy exchange.
         before = exchange.used()
-        for event in range(1, CARDS + 1):
-            messages = visit.front_messages() + visit.event_messages(event, after_front=True)
-            async with viewing(exchange.port(), messages):
-                pass
-        stream = sum(exchange.used().since(before)) / CARDS
+        async with viewing(exchange.port(), pages):
+            stream = sum(exchange.used().since(before)) / len(pages)
     before = exchange.used()
     await answers.get(exchange.port(), map(visit.preview_request, range(1, CARDS + 1)))
     preview = sum(exchange.used().since(before)) / CARDS
@@ -95,20 +96,12 @@ async def _visit_each_event(exchange: Exchange, port: int) -> None:
 
 async def viewers(exchange: Exchange) -> Figures:
     """Measure what viewers add to a web process. Half see the front page, and half one event."""
-    pages = visit.front_messages(), visit.event_messages(1, after_front=False)
-    async with AsyncExitStack() as streams:
-
-        async def add(number: int) -> list[Viewer]:
-            return [
-                await streams.enter_async_context(viewing(exchange.port(), pages[one % 2]))
-                for one in range(number)
-            ]
-
-        await add(len(pages))
+    pages = [[visit.front_message()], [visit.event_message(1, after_front=False)]]
+    async with viewing(exchange.port(), pages):
         alone = await _move_prices(exchange)
-        added = await add(VIEWERS)
-        watched = await _move_prices(exchange)
-        assert all(one.updates for one in added)
+        async with viewing(exchange.port(), pages * (VIEWERS // 2)) as added:
+            watched = await _move_prices(exchange)
+            assert all(one.updates for one in added)
     return {goals.VIEWER: (watched - alone) / VIEWERS * 1e6}
 
 

@@ -62,8 +62,8 @@ class Size:
 
     @property
     def days(self) -> int:
-        """Return the length of the history."""
-        return max(4, round(365 * self.share))
+        """Return the length of the history. A chart of a shorter one needs candles of minutes."""
+        return max(10, round(365 * self.share))
 
     @property
     def began_ns(self) -> int:

@@ -4,7 +4,8 @@ import asyncio
 import time
 from collections import Counter
 from collections.abc import AsyncIterator, Iterable, Sequence
-from contextlib import asynccontextmanager
+from contextlib import ExitStack, asynccontextmanager
+from functools import partial
 from ipaddress import IPv4Network
 from typing import Final
 
@@ -66,30 +67,28 @@ class Answers:
 
 
 class Viewer(WSListener):
-    """Subscribes, and counts what comes."""
+    """Watches prices, and counts their updates."""
 
     def __init__(self, messages: Sequence[str]) -> None:
-        """Send these messages when the connection is open."""
-        self._messages = messages
-        self._missing = len(messages)
+        """Send each of these messages when the one before has its answer."""
+        self._unsent = [*messages]
         self.is_served: Final = asyncio.Event()
-        """Set when each subscription has its snapshot."""
+        """Set when the last one has."""
         self.updates = 0
         self.is_closed = False
 
     def on_ws_connected(self, transport: WSTransport) -> None:
-        """Subscribe."""
-        for message in self._messages:
-            transport.send(WSMsgType.TEXT, message.encode())
+        """Send the first message."""
+        transport.send(WSMsgType.TEXT, self._unsent.pop(0).encode())
 
     def on_ws_frame(self, transport: WSTransport, frame: WSFrame) -> None:
-        """Count a message."""
-        del transport
+        """Take a batch."""
         content = frame.get_payload_as_bytes()
-        self.updates += content.count(b'"update"')
-        if self._missing > 0:
-            self._missing -= content.count(b'"snapshot"')
-            if self._missing <= 0:
+        self.updates += b'"update"' in content
+        if not self.is_served.is_set() and b'"snapshot"' in content:
+            if self._unsent:
+                transport.send(WSMsgType.TEXT, self._unsent.pop(0).encode())
+            else:
                 self.is_served.set()
 
     def on_ws_disconnected(self, transport: WSTransport) -> None:
@@ -99,13 +98,20 @@ class Viewer(WSListener):
 
 
 @asynccontextmanager
-async def viewing(port: int, messages: Sequence[str]) -> AsyncIterator[Viewer]:
-    """Open a stream, and wait for its snapshots."""
-    viewer, url = Viewer(messages), f"ws://127.0.0.1:{port}/v1/stream"
-    transport, _ = await ws_connect(lambda: viewer, url, websocket_handshake_timeout=_SECONDS_MAX)
-    try:
-        await asyncio.wait_for(viewer.is_served.wait(), _SECONDS_MAX)
-        yield viewer
-        assert not viewer.is_closed
-    finally:
-        transport.disconnect(graceful=False)
+async def viewing(port: int, pages: Sequence[Sequence[str]]) -> AsyncIterator[list[Viewer]]:
+    """Open a stream for each list of messages, and wait for their answers."""
+    viewers, url = [Viewer(one) for one in pages], f"ws://127.0.0.1:{port}/v1/stream"
+    with ExitStack() as ending:
+        for viewer in viewers:
+            transport, _ = await ws_connect(
+                partial(_itself, viewer), url, websocket_handshake_timeout=_SECONDS_MAX
+            )
+            ending.callback(transport.disconnect, graceful=False)
+        for viewer in viewers:
+            await asyncio.wait_for(viewer.is_served.wait(), _SECONDS_MAX)
+        yield viewers
+        assert not any(one.is_closed for one in viewers)
+
+
+def _itself(viewer: Viewer) -> Viewer:
+    return viewer
