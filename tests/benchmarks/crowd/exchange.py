@@ -133,8 +133,9 @@ def await_recorded(deployment: Deployment, database: Database) -> None:
 
 def run_command(root: Path, *words: object) -> Any:
     """Run `quorumbook` for a cluster, and return its JSON."""
-    command = [Path(sys.executable).with_name("quorumbook"), *map(str, words), "--data", root]
-    done = subprocess.run([*command, "--json"], capture_output=True, text=True, check=False)
+    program = Path(sys.executable).with_name("quorumbook")
+    command = [str(one) for one in (program, *words, "--data", root, "--json")]
+    done = subprocess.run(command, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stdout + done.stderr
     return orjson.loads(done.stdout)
 

@@ -1,7 +1,6 @@
 """What the page requests when somebody opens the front page, and then an event.
 
-`test_visit.py` compares it with a real browser. Scripts, styles and pictures are left out, because
-caches keep them for ever.
+Scripts, styles and pictures are left out, because caches keep them for ever.
 """
 
 import json

@@ -83,13 +83,14 @@ class Viewer(WSListener):
 
     def on_ws_frame(self, transport: WSTransport, frame: WSFrame) -> None:
         """Take a batch."""
-        content = frame.get_payload_as_bytes()
-        self.updates += b'"update"' in content
-        if not self.is_served.is_set() and b'"snapshot"' in content:
-            if self._unsent:
-                transport.send(WSMsgType.TEXT, self._unsent.pop(0).encode())
-            else:
-                self.is_served.set()
+        if b'"snapshot"' not in frame.get_payload_as_bytes():  # A changed ticker is one, too.
+            return
+        if self._unsent:
+            transport.send(WSMsgType.TEXT, self._unsent.pop(0).encode())
+        elif self.is_served.is_set():
+            self.updates += 1
+        else:
+            self.is_served.set()
 
     def on_ws_disconnected(self, transport: WSTransport) -> None:
         """Note the end."""
