@@ -208,6 +208,7 @@ export class MoneyPanel extends View {
     return html` <small>
         You can withdraw up to ${dollars(Math.floor(cash * 100) / 100)}.
         ${minimum ? `The minimum is ${fee(minimum)}, or all of your cash.` : ''}
+        ${cash > 0 && cash < minimum ? `For all of it, enter ${decimal(cash)}. Your agents must have none.` : ''}
         ${arrival(Math.max(0, wanted - charge))}
       </small>
       ${charge ? html`<p>The fee is ${fee(charge)}.${obstacle ? '' : html` You receive <b>${dollars(wanted - charge)}</b>.`}</p>` : ''}
