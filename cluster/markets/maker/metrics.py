@@ -37,7 +37,7 @@ class MakerMetrics:
         """Yield every figure; docs/on-call/metrics.md has the same list."""
         now = self._status
         gauges = (
-            ("ready", "1 while the maker can trade", not now.trouble),
+            ("ready", "1 while the maker can trade", not now.trouble and not now.is_stopped),
             ("markets", "Markets that should have a ladder now", now.quoted),
             ("hindered_markets", "Those where cash or a limit is lacking", now.hindered.total()),
             ("free_micro_usdc", "Free cash of the maker's account", now.cash_free),

@@ -187,6 +187,8 @@ async def test_daily_limit_stops_all_markets_until_the_next_day_also_after_a_res
     venue.start()
     assert await venue.best(12, 2) == []
     assert "daily loss limit" in venue.trouble()
+    figures = {one.name: one for one in MakerMetrics(venue.status).collect()}
+    assert figures["quorumbook_maker_ready"].samples[0].value == 0  # This raises the alert.
     clock = time.time_ns
     with monkeypatch.context() as patch:
         patch.setattr(time, "time_ns", lambda: clock() + 10 * 3_600 * 10**9)

@@ -91,7 +91,7 @@ async def test_source_that_may_work_later_or_elsewhere_gives_a_note(
 async def test_periods_after_a_restart_of_the_sequencer_are_not_sold(world: World) -> None:
     world.chain.sequencer_since = lambda _: 100 - 3_600
     file = world.file(series(CHAINLINK))
-    assert "no market that needs such a price is sold" in (await world.sell(file))[0]
+    assert "no market that needs such a price is sold" in (await world.sell(file))[-1]
     scheduler = world.scheduler(file)
     await world.until(30)
     assert [one.name for one in await world.queries.markets()] == [f"btc {at(130)}/1m up"]
