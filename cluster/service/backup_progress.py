@@ -23,7 +23,7 @@ class BackupProgress(msgspec.Struct, frozen=True):
 
     log_index: int
     copied_ns: int
-    """When the store last had all of the node's log, by this machine's clock."""
+    """When the store last had all of the node's log, by this machine's clock; 0 for never."""
     trouble: str = ""
 
 
@@ -35,7 +35,7 @@ def write_progress(folder: Path, progress: BackupProgress) -> None:
 def expect_backups(node: Path) -> None:
     """Make settlers wait for a new node's backups, also if `backup run` never gets to start."""
     make_folder(node / FOLDER)
-    write_progress(node / FOLDER, BackupProgress(0, time.time_ns(), "`backup run` has never run"))
+    write_progress(node / FOLDER, BackupProgress(0, 0, "`backup run` has never run"))
 
 
 def read_progress(folder: Path) -> BackupProgress | None:

@@ -97,5 +97,5 @@ class BackupWait:
         now_ns = self._time_ns()
         # By its stamp too, or each batch of a backlog would wait the usual time again.
         waited_s = max(self._clock() - self._since, (now_ns - batch.stamp_ns) / 1e9)
-        outage_s = (now_ns - progress.copied_ns) / 1e9
+        outage_s = (now_ns - (progress.copied_ns or batch.stamp_ns)) / 1e9
         return waited_s >= USUAL_S and max(outage_s, self._late_s) >= self._limit_s

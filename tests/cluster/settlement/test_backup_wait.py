@@ -9,6 +9,7 @@ from quorumbook.client.record_types.vault_records import BatchRecord
 from quorumbook.cluster.service.backup_progress import (
     PROGRESS_FILE,
     BackupProgress,
+    expect_backups,
     write_progress,
 )
 from quorumbook.cluster.settlement.alarms import Alarm
@@ -68,6 +69,16 @@ def test_nothing_waits_on_a_machine_without_backups(machine: Machine) -> None:
 
     assert machine.wait.allows(machine.seal(5))
     assert machine.alarm() == ""
+
+
+def test_batch_waits_for_backups_that_never_ran_however_old_the_deployment_is(
+    machine: Machine,
+) -> None:
+    (machine.root / "node-1").mkdir()
+    expect_backups(machine.root / "node-1")
+    machine.seconds += 48 * HOUR
+
+    assert machine.waited(machine.seal(5)) == LIMIT_S
 
 
 def test_batch_waits_until_the_backups_of_any_node_have_its_entry(machine: Machine) -> None:
