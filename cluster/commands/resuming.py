@@ -7,7 +7,7 @@ import msgspec
 
 from quorumbook.client import Client
 from quorumbook.client.record_types.vault_records import VaultRecord
-from quorumbook.cluster.backups.restore_point import read_point, write_point
+from quorumbook.cluster.backups.restore_point import RestorePoint, read_point, write_point
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.venue_access import read
 from quorumbook.cluster.output.failure import DeploymentError
@@ -30,7 +30,7 @@ def require_agreement(data: Path, rpc: str | None) -> bool:
         if state is None or halt not in await client.queries.pauses():
             return False
         assert point is not None
-        await _compare(client, state, _chain_nodes(data, rpc), point.restored_ns)
+        await _compare(client, state, _chain_nodes(data, rpc), point)
         return True
 
     with failures_explained():
@@ -58,7 +58,7 @@ def _chain_nodes(data: Path, rpc: str | None) -> tuple[str, ...]:
 
 
 async def _compare(
-    client: Client, state: VaultRecord, urls: tuple[str, ...], restored_ns: int
+    client: Client, state: VaultRecord, urls: tuple[str, ...], point: RestorePoint
 ) -> None:
     from quorumbook.cluster.chain.vault_chain import ChainError
     from quorumbook.cluster.chain.web3_chain import Settings, Web3Chain
@@ -76,8 +76,8 @@ async def _compare(
     )
     try:
         if state.chain_id not in DEVELOPMENT_CHAINS:  # These may make no block for a long time.
-            require_current(await chain.block_time(), restored_ns)
-        unknown = await compare_with_vault(chain, client.vault)
+            require_current(await chain.block_time(), point.restored_ns)
+        unknown = await compare_with_vault(chain, client.vault, point.log_index)
     except (Alarm, ChainError) as error:
         raise DeploymentError(f"the exchange stays halted: {error}") from error
     finally:

@@ -1,5 +1,6 @@
 """Whether a restored exchange has every batch of its vault, so that it can settle again."""
 
+import math
 from typing import Final, NamedTuple, Protocol
 
 from quorumbook.client.record_types.vault_records import VaultRecord, WholeBatch
@@ -33,17 +34,22 @@ class UnknownBatch(NamedTuple):
         return f"the vault has another batch {self.sequence} than the exchange"
 
 
-async def unknown_batch(chain: Chain, exchange: SealedBatches) -> UnknownBatch | None:
+async def unknown_batch(
+    chain: Chain, exchange: SealedBatches, restored_at: float = math.inf
+) -> UnknownBatch | None:
     """Return the vault's last batch unless it is the exchange's. Raises ChainError, ClientError.
 
     A batch names the digest of the whole log before it, so the last one stands for all. Whether its
-    balances follow from that log is for the settlers to check.
+    balances follow from that log is for the settlers to check. Parts of the next batch are the
+    exchange's only if it had sealed that batch by the log index `restored_at`.
     """
     sequence = (await chain.progress("latest")).sequence  # First: the exchange is not behind it.
     has_parts = bool(await chain.part_numbers(sequence + 1))  # Only version 2 of the vault can.
     state = await exchange.state()
-    if state is not None and has_parts and state.sequence == sequence:
-        return UnknownBatch(sequence + 1, sequence)
+    if state is not None and has_parts:
+        begun = await exchange.batch(sequence + 1)
+        if begun is None or begun.record.log_index > restored_at:
+            return UnknownBatch(sequence + 1, state.sequence)
     if state is None or sequence == 0:
         return None
     own = await exchange.batch(sequence)
@@ -67,7 +73,9 @@ def require_current(block_time: int, restored_ns: int) -> None:
         )
 
 
-async def compare_with_vault(chain: Chain, exchange: SealedBatches) -> UnknownBatch | None:
+async def compare_with_vault(
+    chain: Chain, exchange: SealedBatches, restored_at: float = math.inf
+) -> UnknownBatch | None:
     """Return what `unknown_batch` does, from a chain node that is current enough to tell.
 
     Raises Alarm for another vault or a frozen one, ChainError, ClientError.
@@ -84,4 +92,4 @@ async def compare_with_vault(chain: Chain, exchange: SealedBatches) -> UnknownBa
             f"the chain node shows batch {progress.sequence} and {progress.inbox_count} entries, "
             f"but settlers have seen batch {state.posted} and {state.inbox_cursor}: it is behind"
         )
-    return await unknown_batch(chain, exchange)
+    return await unknown_batch(chain, exchange, restored_at)
