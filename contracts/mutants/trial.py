@@ -77,8 +77,8 @@ def run_all(names: set[str], *, first: int, most: int, list_only: bool) -> int:
     install()
     with tempfile.TemporaryDirectory(prefix="quorumbook-contracts-") as scratch:
         copy_sources(Path(scratch))
-        if failing_test(Path(scratch), _ALL_BUT_GAS):
-            raise ToolchainError("without any bug a test fails: the trial would say nothing")
+        if failing := failing_test(Path(scratch), _ALL_BUT_GAS):
+            raise ToolchainError(f"without any bug {failing} fails: the trial would say nothing")
         verdicts = []
         for mutant in chosen:
             verdicts.append(try_one(mutant, Path(scratch)))
