@@ -124,13 +124,14 @@ class WatchedFeed:
                 feed = await self._feeds.of(self._market)
                 if self._channel == "trades":
                     await feed.load_trades()
-                break
             except (Problem, ClientError) as error:
                 problem = error if isinstance(error, Problem) else problem_of(error)
-            self._report(problem)
-            await asyncio.sleep(_pause_after(problem))
-        feed.listeners[self] = self._take
-        self._feed, self._is_renewed = feed, True
+                self._report(problem)
+                await asyncio.sleep(_pause_after(problem))
+            else:
+                feed.listeners[self] = self._take
+                self._feed, self._is_renewed = feed, True
+                return
 
     def _report(self, problem: Problem) -> None:
         message = encode(
