@@ -27,6 +27,7 @@ from tests.support.backups import (
     stored_entries,
 )
 
+pytestmark = pytest.mark.integration
 KEY: Final = BackupKey.of_secret(bytes(range(32)), encrypts=False)
 THIEFS: Final = BackupKey.of_secret(bytes(32), encrypts=False)
 READER: Final = {VARIABLE: KEY.for_reading().line}
@@ -97,7 +98,6 @@ def test_forged_file_fails_the_trial_also_when_genuine_entries_have_followed(
     assert point["chain_digest"] == digests_at(80).chain.hex()
 
 
-@pytest.mark.integration
 @pytest.mark.parametrize("origin", ["unsigned", "thiefs"])
 @pytest.mark.parametrize("has_identity", [True, False])
 def test_replaced_store_does_not_pass_as_an_old_one(
@@ -115,7 +115,6 @@ def test_replaced_store_does_not_pass_as_an_old_one(
         assert "FORGED" in backup_command(command, source, "--data", safe, code=1)
 
 
-@pytest.mark.integration
 @pytest.mark.parametrize(
     ("origin", "env", "options"),
     [
