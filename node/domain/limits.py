@@ -114,11 +114,11 @@ LIMIT_RANGES: Final[tuple[LimitRange, ...]] = (
     LimitRange(1, MAX_LOTS, 1_000_000_000),
     LimitRange(1, MAX_SUPPLY, 1_000_000_000_000_000),  # DEPOSIT_AMOUNT: micro-USDC
     LimitRange(0, 1_000, 1_000),
-    LimitRange(1, 10_000_000, 4_000_000),  # ACCOUNTS: a million wallets with their subaccounts
+    LimitRange(1, 10_000_000, 1_000_000),
     LimitRange(1, 1_000_000, 100_000),
     LimitRange(1, 1_000_000, 100_000),
     LimitRange(1, 1_024, 256),
-    LimitRange(1, 10_000_000, 8_000_000),  # KEYS: each approval and each agent takes one
+    LimitRange(1, 10_000_000, 1_000_000),
     LimitRange(1, 100_000, 10_000),
     LimitRange(1, 256, 16),
     LimitRange(16, 65_536, 8_192),
