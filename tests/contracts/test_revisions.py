@@ -162,7 +162,7 @@ def test_redeem_goes_on_when_revision_2_refuses_a_split_as_too_early(
 ) -> None:
     vault = Exchange(chain_url, tmp_path)
     propose_yes_before_the_split(vault, tmp_path)
-    monkeypatch.setattr(final_prices, "waiting_prices", show_no_events)
+    monkeypatch.setattr(final_prices, "waiting_prices", show_no_events)  # It needs none.
 
     found = vault.owner(ALICE)("redeem")
 

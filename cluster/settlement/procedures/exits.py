@@ -3,13 +3,13 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from quorumbook.cluster.chain.vault_chain import Chain, RefusedError
+from quorumbook.cluster.chain.vault_chain import Chain, ChainError, RefusedError
 from quorumbook.cluster.chain.vault_versions import exit_requested_at
 from quorumbook.cluster.chain.vault_wallet import VaultWallet
 from quorumbook.cluster.chain.wallet import pass_time
 from quorumbook.cluster.chain.withdrawal_queue import Queued, cancelled, queued, still_queued
 from quorumbook.cluster.settlement.ledger.history import applied_since
-from quorumbook.cluster.settlement.procedures.final_prices import price_waits_until
+from quorumbook.cluster.settlement.procedures.final_prices import ProposedPrice, unprotected_prices
 from quorumbook.contracts.deploy import DeploymentRefusedError
 
 
@@ -41,6 +41,32 @@ class Redeemed(NamedTuple):
     """When the market can be split evenly: 0 before a freeze, None once it is settled."""
     price_at: int = 0
     """When a signed price can become final, if the split waits for one."""
+
+
+class SplitCheck:
+    """Keeps one command from splitting markets whose signed prices wait. It reads them once."""
+
+    def __init__(self, own: VaultWallet) -> None:
+        self._own = own
+        self._prices: list[ProposedPrice] | None = None
+        self._failure = ""
+
+    def waiting(self, market: int, members: Sequence[int]) -> Redeemed | None:
+        """Return an open position if a price waits for a market of its pool, or may wait."""
+        if self._prices is None:
+            try:
+                self._prices = unprotected_prices(self._own)
+            except ChainError as error:
+                self._prices, self._failure = [], str(error)
+        price_at = min((one.ready_at for one in self._prices if one.market in members), default=0)
+        if not price_at and not self._failure:
+            return None
+        return Redeemed(market, 0, self._own.now() + self._own.call("EVEN_DELAY"), price_at)
+
+    def finish(self) -> None:
+        """Raise ChainError if the prices could not be read. Settled markets are redeemed by now."""
+        if self._failure:
+            raise ChainError(f"no market was split, because a price may wait: {self._failure}")
 
 
 def claim(own: VaultWallet, owner: bytes, *, wait: bool) -> Claimed:
@@ -130,16 +156,17 @@ def redeem(own: VaultWallet, owner: bytes, markets: Sequence[int]) -> list[Redee
 
     Markets that are still not settled long after a freeze are split evenly first.
     """
-    account, found = account_of(own, owner), []
+    account, found, check = account_of(own, owner), [], SplitCheck(own)
     for market in markets:
         if own.call("positionOf", account, market) == 0:
             continue
-        if still_open := _settle_evenly(own, market):
+        if still_open := _settle_evenly(own, market, check):
             found.append(still_open)
             continue
         before = own.call("cashOf", account)
         own.transact("redeem", account, market)
         found.append(Redeemed(market, own.call("cashOf", account) - before, None))
+    check.finish()
     return found
 
 
@@ -162,7 +189,7 @@ async def _traded(chain: Chain, account: int) -> set[int]:
     return found
 
 
-def _settle_evenly(own: VaultWallet, market: int) -> Redeemed | None:
+def _settle_evenly(own: VaultWallet, market: int, check: SplitCheck) -> Redeemed | None:
     """Split an open market evenly if that is due. Return None unless it stays open."""
     pool, _, _, is_settled = own.call("markets", market)
     if is_settled:
@@ -174,16 +201,10 @@ def _settle_evenly(own: VaultWallet, market: int) -> Redeemed | None:
     if own.now() < due:
         return Redeemed(market, 0, due)
     members = _members(own, pool, count)
-    if waiting := waiting_for_price(own, market, members):
+    if waiting := check.waiting(market, members):
         return waiting
     own.transact("settleEvenly", pool, members)
     return None
-
-
-def waiting_for_price(own: VaultWallet, market: int, members: Sequence[int]) -> Redeemed | None:
-    """Return an open position if a signed price waits for a market of its pool."""
-    price_at = price_waits_until(own, members)
-    return Redeemed(market, 0, own.now() + own.call("EVEN_DELAY"), price_at) if price_at else None
 
 
 def even_split_at(own: VaultWallet, resolve_by: int) -> int:

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from quorumbook.cluster.chain.payload import read_prices, write_prices
 from quorumbook.cluster.chain.typed_data import prices_digest, prices_digest_v2
-from quorumbook.cluster.chain.vault_chain import ChainError, RefusedError
+from quorumbook.cluster.chain.vault_chain import RefusedError
 from quorumbook.cluster.chain.vault_interface import vault_interface
 from quorumbook.cluster.chain.vault_reader import VaultReader
 from quorumbook.cluster.chain.vault_wallet import VaultWallet
@@ -156,20 +156,15 @@ def waiting_prices(vault: VaultReader, since: int = 0) -> list[ProposedPrice]:
     return [one for one, ((*_, settled),) in zip(found, told, strict=True) if not settled]
 
 
-def price_waits_until(vault: VaultReader, markets: Sequence[int]) -> int:
-    """Return when a proposed price of one of `markets` can become final; 0 if none waits.
+def unprotected_prices(vault: VaultReader) -> list[ProposedPrice]:
+    """Return the waiting prices that the vault would let an even split overrule.
 
-    An even split must wait for it. Only the newest code sees to that itself, so for all others a
-    ChainError is raised if the node does not show the events of the last 30 days.
+    Except for the newest code, this reads the events of 30 days. Raises ChainError.
     """
-    try:
-        waiting = waiting_prices(vault, vault.now() - vault.call("EVEN_DELAY"))
-    except ChainError as error:
-        code = deploy.code_at(vault.web3, vault.vault)
-        if code is not None and code >= _WAITS_FOR_PRICES:
-            return 0
-        raise ChainError(f"no market was split, because a price may wait: {error}") from error
-    return min((one.ready_at for one in waiting if one.market in markets), default=0)
+    code = deploy.code_at(vault.web3, vault.vault)
+    if code is not None and code >= _WAITS_FOR_PRICES:
+        return []
+    return waiting_prices(vault, vault.now() - vault.call("EVEN_DELAY"))
 
 
 def _proposal(vault: VaultReader, digest: bytes) -> tuple[int, int]:

@@ -54,6 +54,7 @@ def redeem(
     now, delay, earliest = own.now(), own.call("EVEN_DELAY"), exits.even_split_at(own, 0)
     latest = own.call("frozenAt") + own.call("RESOLVE_WITHIN_MAX")  # The vault shortens dates.
     found: list[Redeemed] = []
+    check = exits.SplitCheck(own)
     for done, market in enumerate(wanted):
         show(progress_bar("redeeming position", done + 1, len(wanted)))
         pool, _ = pools[market]
@@ -62,7 +63,7 @@ def redeem(
             if not split or now < due:
                 found.append(Redeemed(market, 0, due))
                 continue
-            if waiting := exits.waiting_for_price(own, market, pool.markets):
+            if waiting := check.waiting(market, pool.markets):
                 found.append(waiting)
                 continue
             loader.load_pool(market, pools[market])
@@ -75,6 +76,7 @@ def redeem(
             before = own.call("cashOf", account)
             own.transact("redeem", account, market)
             found.append(Redeemed(market, own.call("cashOf", account) - before, None))
+    check.finish()
     return found
 
 
