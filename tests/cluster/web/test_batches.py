@@ -121,6 +121,7 @@ def test_watcher_sees_prices_book_and_trades_without_a_gap(venue: Venue) -> None
     market, maker, taker = venue.open_market("Watched"), venue.trader(), venue.trader()
     sequences: dict[str, int] = {}
     known: dict[str, Any] = {}
+    wanted = {"book": {"0.4": "7"}, "trades": 3, "tickers": ["3"]}
 
     def take(message: Any) -> None:
         channel = message.get("channel", "heartbeat")
@@ -147,7 +148,7 @@ def test_watcher_sees_prices_book_and_trades_without_a_gap(venue: Venue) -> None
         for _ in range(120):  # Heartbeats come without end.
             for one in viewer.next()["messages"]:
                 take(one)
-            if known == (wanted := {"book": {"0.4": "7"}, "trades": 3, "tickers": ["3"]}):
+            if known == wanted:
                 break
         assert known == wanted
 

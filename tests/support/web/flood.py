@@ -46,7 +46,7 @@ def flood(url: str) -> Iterator["Future[Answer]"]:
     with ThreadPoolExecutor(1) as thread:
         running = thread.submit(asyncio.run, run())
         running.add_done_callback(
-            lambda done: refusal.done() or refusal.set_exception(done.exception())
+            lambda done: None if refusal.done() else refusal.set_exception(done.exception())
         )
         try:
             yield refusal
