@@ -31,9 +31,9 @@ def venue(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Venue]:
 def test_panel_shows_minimum_and_fee_and_polls_only_for_an_open_withdrawal(
     visitor: Visitor,
 ) -> None:
-    page, lists = visitor.page, list[str]()
+    page, asked = visitor.page, list[str]()
     page.clock.install()
-    page.on("request", lambda one: one.url.endswith("/v1/withdrawals") and lists.append(one.method))
+    page.on("request", lambda one: asked.append(one.url))
     page.goto("/portfolio")
     page.get_by_role("button", name="Connect wallet").first.click()
     visitor.choose_wallet("Test wallet")
@@ -46,10 +46,11 @@ def test_panel_shows_minimum_and_fee_and_polls_only_for_an_open_withdrawal(
     amount.fill("20")
     expect(page.get_by_text("The fee is $0.25. You receive $19.75.")).to_be_visible()
 
-    lists.clear()
+    asked.clear()
     for _ in range(8):
         page.clock.run_for(2_000)
         page.wait_for_timeout(100)
+    lists = [url for url in asked if url.endswith("/v1/withdrawals")]
     assert len(lists) <= 1  # The cash may have arrived after the first one.
 
     page.get_by_role("button", name="Withdraw $20.00").click()
