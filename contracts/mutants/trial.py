@@ -17,7 +17,9 @@ from quorumbook.contracts.toolchain import FOLDER, ToolchainError, forge, instal
 
 MUTANTS: Final = (*MONEY, *CONTROL, *VERSION_2, *VERSION_3)
 _QUICK: Final = {"FOUNDRY_OPTIMIZER": "false", "FOUNDRY_FUZZ_RUNS": "16", "FOUNDRY_DENY": "never"}
-_ALL_BUT_GAS: Final = "test/[!G]*.t.sol"
+_ALL: Final = "test/**/*.t.sol"
+_GAS: Final = "test/**/Gas*.t.sol"
+"""Their limits hold only with the optimizer."""
 
 
 class Verdict(NamedTuple):
@@ -44,14 +46,15 @@ def try_one(mutant: Mutant, folder: Path) -> Verdict:
     file.write_text(mutant.patched(source))
     try:
         noticed = failing_test(folder, f"test/{mutant.tests}.t.sol")
-        return Verdict(mutant, noticed or failing_test(folder, _ALL_BUT_GAS))
+        return Verdict(mutant, noticed or failing_test(folder, _ALL))
     finally:
         file.write_text(source)
 
 
 def failing_test(folder: Path, path: str) -> str:
     """Return the name of a test that fails, or nothing. Raises ToolchainError without a build."""
-    result = forge(["test", "--match-path", path], folder=folder, settings=_QUICK)
+    words = ["test", "--match-path", path, "--no-match-path", _GAS]
+    result = forge(words, folder=folder, settings=_QUICK)
     if result.returncode == 0:
         return ""
     for line in result.stdout.splitlines():
@@ -77,7 +80,7 @@ def run_all(names: set[str], *, first: int, most: int, list_only: bool) -> int:
     install()
     with tempfile.TemporaryDirectory(prefix="quorumbook-contracts-") as scratch:
         copy_sources(Path(scratch))
-        if failing := failing_test(Path(scratch), _ALL_BUT_GAS):
+        if failing := failing_test(Path(scratch), _ALL):
             raise ToolchainError(f"without any bug {failing} fails: the trial would say nothing")
         verdicts = []
         for mutant in chosen:
