@@ -283,8 +283,9 @@ class Connection(asyncio.Protocol):
 
     def log_out(self) -> None:
         """Say goodbye and close."""
-        self.write(encoding.encode_logout())
-        if self.transport is not None:
+        # After a second `close`, other methods of asyncio's TLS transport raise AttributeError.
+        if self.transport is not None and not self.transport.is_closing():
+            self.transport.write(encoding.encode_logout())
             self.transport.close()
 
     async def leave(self) -> None:
