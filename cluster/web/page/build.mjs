@@ -5,11 +5,13 @@ import { basename, dirname, join } from 'node:path';
 
 const DIST = 'dist';
 
-const { outputFiles } = await build({
+const { outputFiles, metafile } = await build({
   entryPoints: ['src/main.ts', 'src/page.css'],
   entryNames: '[name]-[hash]', // another name for other content: browsers may keep each file for ever
   outdir: 'assets',
   bundle: true,
+  splitting: true, // what `import()` names is loaded on demand
+  metafile: true,
   minify: true,
   legalComments: 'none', // licenses.txt has them whole
   format: 'esm',
@@ -18,11 +20,22 @@ const { outputFiles } = await build({
 });
 
 const files = new Map(outputFiles.map(({ path, contents }) => [`assets/${basename(path)}`, Buffer.from(contents)]));
-const named = (ending) => [...files.keys()].find((name) => name.endsWith(ending));
-const html = readFileSync('src/index.html', 'utf8').replace('main.ts', named('.js')).replace('page.css', named('.css'));
-const licenses = ['lit', 'uplot'].map(
-  (name) => `${name}\n\n${readFileSync(`node_modules/${name}/LICENSE`, 'utf8').trim()}\n`,
-);
+const madeFrom = (source) => Object.keys(metafile.outputs).find((name) => metafile.outputs[name].entryPoint === source);
+const script = madeFrom('src/main.ts');
+// Without these links, a browser would ask for the shared parts only after it has read the script.
+const preloads = metafile.outputs[script].imports
+  .filter(({ kind }) => kind === 'import-statement')
+  .map(({ path }) => `<link rel="modulepreload" href="/${path}" />\n  `);
+const html = readFileSync('src/index.html', 'utf8')
+  .replace('main.ts', script)
+  .replace('page.css', madeFrom('src/page.css'))
+  .replace('<script', `${preloads.join('')}<script`);
+const packages = Object.values(metafile.outputs)
+  .flatMap(({ inputs }) => Object.keys(inputs))
+  .flatMap((path) => path.match(/(?<=^node_modules\/)(@[^/]+\/)?[^/]+/)?.[0] ?? []);
+const licenses = [...new Set(packages)]
+  .sort()
+  .map((name) => `${name}\n\n${readFileSync(`node_modules/${name}/LICENSE`, 'utf8').trim()}\n`);
 files.set('index.html', Buffer.from(html));
 for (const name of ['icon.svg', 'preview.png']) files.set(name, readFileSync(`src/${name}`));
 files.set('licenses.txt', Buffer.from(licenses.join('\n\n')));
