@@ -7,6 +7,7 @@ import sys
 import time
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -292,7 +293,9 @@ def test_operator_edits_the_catalogue_after_a_single_use_login(venue: Venue) -> 
 def test_order_preview_needs_no_login(venue: Venue) -> None:
     alice, market = venue.trader(), venue.open_market("Visited")
     alice("POST", "/v1/orders", {**ORDER, "outcome": "no", "price": "0.4", "market": market})
-    seen = Browser(venue.url)("POST", "/v1/orders/preview", {**ORDER, "market": market}).json
+    preview = partial(Browser(venue.url), "POST", "/v1/orders/preview", {**ORDER, "market": market})
+    settle(lambda: preview().json["filled"] != "0")  # The public book follows a moment later.
+    seen = preview().json
     assert (seen["filled"], seen["total"], seen["cash"]) == ("10", "6", None)
 
 
