@@ -214,7 +214,7 @@ class Database(ABC):
         with self.transaction(limits=limits) as transaction:
             transaction.lock("schema_versions")
             transaction.execute(_VERSIONS)
-            done = _version(transaction, schema)
+            (done,) = read_versions(transaction, schema)
             if done > len(migrations):
                 raise DatabaseError(
                     f"{self.name} was written by a newer version: its {schema} tables have version "
@@ -231,8 +231,7 @@ class Database(ABC):
     def version(self, schema: str) -> int:
         """Return how many migrations of `schema` this database has had."""
         with self.transaction(read_only=True) as transaction:
-            has_versions = transaction.has_table("schema_versions")
-            return _version(transaction, schema) if has_versions else 0
+            return read_versions(transaction, schema)[0]
 
     @abstractmethod
     def check_writable(self, prefix: str = "") -> None:
@@ -286,6 +285,9 @@ class Database(ABC):
     def _errors_named(self) -> AbstractContextManager[None]: ...
 
 
-def _version(transaction: Transaction, schema: str) -> int:
-    row = transaction.row("SELECT version FROM schema_versions WHERE name = ?", (schema,))
-    return int(row[0]) if row else 0
+def read_versions(transaction: Transaction, *schemas: str) -> list[int]:
+    """Return how many migrations of each schema the database has had."""
+    has_versions = transaction.has_table("schema_versions")
+    rows = transaction.rows("SELECT name, version FROM schema_versions") if has_versions else []
+    versions = {name: int(version) for name, version in rows}
+    return [versions.get(one, 0) for one in schemas]

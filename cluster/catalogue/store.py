@@ -13,6 +13,7 @@ from quorumbook.client.history.database import (
     Transaction,
     WaitLimits,
 )
+from quorumbook.client.history.driver import read_versions
 from quorumbook.cluster.catalogue import change_log
 
 _Found = TypeVar("_Found")
@@ -147,7 +148,8 @@ class Store:
 
     def migrate(self) -> None:
         """Make the tables, or bring them up to date. Raises DatabaseError."""
-        version = self.database.version(SCHEMA)
+        with self.database.transaction(read_only=True) as transaction:
+            version, of_changes = read_versions(transaction, SCHEMA, change_log.SCHEMA)
         if self._had_tables and not version:
             # A dump is being restored, which would fail on tables that we create meanwhile.
             raise DatabaseUnavailableError(
@@ -156,7 +158,8 @@ class Store:
         if version != len(MIGRATIONS):
             self.database.migrate(SCHEMA, MIGRATIONS)
         self._had_tables = True
-        self.database.migrate(change_log.SCHEMA, change_log.MIGRATIONS)
+        if of_changes != len(change_log.MIGRATIONS):
+            self.database.migrate(change_log.SCHEMA, change_log.MIGRATIONS)
 
     async def read(self, work: Callable[[Transaction], _Found]) -> _Found:
         """Return what `work` reads. Raises DatabaseError."""

@@ -42,6 +42,8 @@ _SAVE_MS: Final = 30_000
 """Between two writes of the time of the last comparison."""
 _BUCKETS_MAX: Final = 32
 """In one transaction, so that the first copy of a large table stays within the time limits."""
+_WHOLE_TABLE_SECONDS: Final = 60.0
+"""For a statement that reads all logins. A process must start also if the database is busy."""
 _COPY_SECONDS: Final = 5.0
 _RECENT_SECONDS: Final = 0.2
 _Found = TypeVar("_Found")
@@ -201,13 +203,19 @@ class Permissions:
     def _compare(self) -> None:
         began = now_ms()
         self._store.migrate()  # A restored dump may be that of an older version.
+        tables: tuple[Table[Any], ...] = (KEYS, LOGINS)
         with self._store.database.transaction(read_only=True) as transaction:
             position, names = read_changes(transaction, self._position)
+            changed = [list(names[one.name]) if names else [] for one in tables]
+            # Also without names: a table that cannot be read is a failure of the database.
+            found = [
+                table.find(transaction, some or [""])
+                for table, some in zip(tables, changed, strict=True)
+            ]
         is_full = names is None or abs(began - self._all_compared_at) > _COMPARE_ALL_MS
         revived: dict[str, list[str]] = {}
-        tables: tuple[Table[Any], ...] = (KEYS, LOGINS)
-        for table in tables:
-            revived[table.name] = self._pull(table, list(names[table.name]) if names else [])
+        for table, some, rows in zip(tables, changed, found, strict=True):
+            revived[table.name] = self._keep(table, some, rows)
             if is_full:
                 self._pull_buckets(table)
         self.compared_at = began
@@ -223,11 +231,10 @@ class Permissions:
         if is_full:
             self._all_compared_at = began
 
-    def _pull(self, table: Table[Permission], names: list[str]) -> list[str]:
-        """Copy some rows; return those that have ended here, but not in the database."""
-        with self._store.database.transaction(read_only=True) as transaction:
-            # Also without names: a table that cannot be read is a failure of the database.
-            rows: list[Permission] = table.find(transaction, names or [""])
+    def _keep(
+        self, table: Table[Permission], names: list[str], rows: list[Permission]
+    ) -> list[str]:
+        """Copy the rows with some names; return those that have ended only here."""
         if not names:
             return []
         with _copy_errors():
@@ -238,9 +245,10 @@ class Permissions:
     def _pull_buckets(self, table: Table[Permission]) -> None:
         """Copy the buckets whose checksums differ; at the start, all."""
         database = self._store.database
+        limits = database.limits._replace(statement=_WHOLE_TABLE_SECONDS)
         with _copy_errors():
             known: dict[str, Row] = self._copy.checksums(table)
-        with database.transaction(read_only=True) as transaction:
+        with database.transaction(read_only=True, limits=limits) as transaction:
             checksums: dict[str, Row] = table.checksums(transaction)
         is_first = not self._all_compared_at
         changed = sorted(
@@ -248,7 +256,7 @@ class Permissions:
         )
         for begin in range(0, len(changed), _BUCKETS_MAX):
             buckets = changed[begin : begin + _BUCKETS_MAX]
-            with database.transaction(read_only=True) as transaction:
+            with database.transaction(read_only=True, limits=limits) as transaction:
                 rows = table.select(transaction, table.in_buckets(buckets), buckets)
             with _copy_errors():
                 self._copy.replace(table, buckets, rows)
@@ -260,7 +268,8 @@ class Permissions:
             return
         with self._store.database.transaction() as transaction:
             count = table.end(transaction, names, now_ms())
-        self._pull(table, names)
+            rows: list[Permission] = table.find(transaction, names)
+        self._keep(table, names, rows)
         if count:
             _log.info("ends_reported", table=table.name, count=count)
 
