@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import time
+from collections.abc import Sequence
 from typing import Final
 
 from quorumbook.client.errors import ArgumentError
@@ -13,6 +14,7 @@ from quorumbook.client.history.source import read_source
 MINUTE_NS: Final = 60 * 10**9
 HOUR_NS: Final = 60 * MINUTE_NS
 CANDLES_MOST: Final = 1_000_000
+_MARKETS_AT_ONCE: Final = 500
 
 
 def last_price(
@@ -52,6 +54,21 @@ def read_candles(
         # An interval is known when it has begun.
         _fill_gap(candles, start, min(until_ns, _known_until(transaction) + 1), width_ns, price)
     return candles
+
+
+def read_volumes(transaction: Transaction, markets: Sequence[int], since_ns: int) -> dict[int, int]:
+    """Return the answer of `History.volumes`. A market without trades is left out."""
+    found: dict[int, int] = {}
+    for begin in range(0, len(markets), _MARKETS_AT_ONCE):
+        some = markets[begin : begin + _MARKETS_AT_ONCE]
+        rows = transaction.rows(
+            "SELECT market, SUM(lots) FROM history_candles "  # noqa: S608 - only places
+            f"WHERE market IN ({', '.join('?' * len(some))}) AND width_ns = ? AND start_ns >= ? "
+            "GROUP BY market",
+            (*some, HOUR_NS, since_ns),
+        )
+        found.update((market, int(lots)) for market, lots in rows)
+    return found
 
 
 def _known_until(transaction: Transaction) -> int:

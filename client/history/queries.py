@@ -9,7 +9,7 @@ from typing import Any, Final, NamedTuple, Self, TypeVar
 
 from quorumbook.client.errors import ArgumentError
 from quorumbook.client.history.books import levels_at
-from quorumbook.client.history.candles import read_candles
+from quorumbook.client.history.candles import read_candles, read_volumes
 from quorumbook.client.history.database import (
     Database,
     DatabaseError,
@@ -278,6 +278,11 @@ class History:
                 (since_ns, until_ns, *([event] if event else [])),
             )
         return [MarketSummary(*row) for row in rows]
+
+    def volumes(self, markets: Sequence[int], since_ns: int) -> dict[int, int]:
+        """Return the lots that some markets have traded in the whole hours since a time."""
+        with self._reading() as transaction:
+            return read_volumes(transaction, markets, since_ns)
 
     def closing_times(self) -> dict[int, int]:
         """Return when each market that no longer trades was closed, in nanoseconds."""

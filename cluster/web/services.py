@@ -28,6 +28,7 @@ from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.http.rates import Rate, RateLimits
 from quorumbook.cluster.web.http.read_queue import ReadQueue
 from quorumbook.cluster.web.http.shared_answers import SharedAnswers
+from quorumbook.cluster.web.kept_lists import KeptLists
 from quorumbook.cluster.web.leaderboard import Leaderboard
 from quorumbook.cluster.web.login.logins import Logins
 from quorumbook.cluster.web.login.permissions import open_permissions
@@ -96,6 +97,7 @@ class Services:
         self._adoption = Adoption(self.store, self._reader, self.permissions.refresh)
         self.catalogue: Final = Catalogue(self.store, clock, self._subjects, self._adoption.now)
         self.index: Final = EventIndex(self.markets, self.catalogue, clock)
+        self.kept_lists: Final = KeptLists(self.markets.markets, clock)
         self.leaderboard: Final = Leaderboard(self.store, self.owners, self.past, clock)
         self.logins: Final = Logins(self.permissions, self.key, self.owners, self._adoption.now)
         self.account_feeds: Final = KeptFeeds(

@@ -98,17 +98,19 @@ async def list_events(call: Call, query: EventsQuery) -> Listed:
     services = call.services
     has_past = _status(MarketState.RESOLVED) in query.status
     await (services.load_recent() if has_past else services.fresh())
-    markets, tickers = services.markets.markets, services.markets.tickers
-    found = []
-    for number in sorted(services.markets.events, reverse=True):
-        states = {
-            _status((tickers.get(one) or markets[one]).state)
-            for one in services.markets.of_event.get(number, ())
-        }
-        if states & set(query.status):
-            found.append(services.markets.events[number])
+    known = services.markets
+
+    async def choose() -> list[int]:
+        return [
+            event
+            for event in sorted(known.events, reverse=True)
+            if any(_status(known.state(one)) in query.status for one in known.of_event[event])
+        ]
+
+    found = await services.kept_lists.get(("forkast", frozenset(query.status)), choose)
     begin = (query.page - 1) * query.limit
-    wanted = found[begin : begin + query.limit]
+    page = found[begin : begin + query.limit]
+    wanted = [known.events[one] for one in page if one in known.events]
     views = await asyncio.gather(*(show_event(services, one) for one in wanted))
     return Listed([_event(services, one) for one in views])
 
@@ -118,11 +120,8 @@ async def list_categories(call: Call) -> Listed:
     """List the categories of events."""
     services = call.services
     await services.fresh()
-    names = {
-        services.catalogue.about(Kind.EVENT, one.number, one.name).category
-        for one in services.markets.lists.current_events()
-    }
-    return Listed([{"id": one, "name": one, "isActive": True} for one in sorted(names) if one])
+    names = sorted(services.index.categories())
+    return Listed([{"id": one, "name": one, "isActive": True} for one in names])
 
 
 @operations.get("/forkast/v1/orderbook")

@@ -8,15 +8,8 @@ from quorumbook.client.history.paging import cursor_of
 from quorumbook.cluster.web.catalogue import Kind
 from quorumbook.cluster.web.http.problems import invalid, not_found
 from quorumbook.cluster.web.polymarket.cursors import write_cursor
-from quorumbook.cluster.web.polymarket.gamma_lists import (
-    Order,
-    Row,
-    Tag,
-    find_events,
-    find_markets,
-    find_row,
-    has_tag,
-)
+from quorumbook.cluster.web.polymarket.gamma_lists import Wanted, find_events, find_markets
+from quorumbook.cluster.web.polymarket.gamma_order import Order
 from quorumbook.cluster.web.polymarket.gamma_queries import (
     EventsQuery,
     ListQuery,
@@ -25,6 +18,7 @@ from quorumbook.cluster.web.polymarket.gamma_queries import (
     SearchQuery,
     TagsQuery,
 )
+from quorumbook.cluster.web.polymarket.gamma_rows import Row, Tag, find_row, has_tag
 from quorumbook.cluster.web.polymarket.gamma_views import Json, event_view, market_view
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.serving.operations import Call, Operations
@@ -44,26 +38,29 @@ async def get_status(call: Call) -> bytes:
 @operations.get("/polymarket/gamma/events")
 async def list_events(call: Call, query: EventsQuery) -> list[Json]:
     """List events with their markets, those with the most volume first."""
-    return await _by_offset(call.services, await find_events(call.services, query), query, "volume")
+    rows = await find_events(call.services, query, _up_to_offset(query, "volume"))
+    return await _views(call.services, rows[query.offset :])
 
 
 @operations.get("/polymarket/gamma/markets")
 async def list_markets(call: Call, query: MarketsQuery) -> list[Json]:
     """List markets, the newest first."""
-    return await _by_offset(call.services, await find_markets(call.services, query), query, "id")
+    rows = await find_markets(call.services, query, _up_to_offset(query, "id"))
+    return await _views(call.services, rows[query.offset :])
 
 
 @operations.get("/polymarket/gamma/events/keyset")
 async def list_events_by_cursor(call: Call, query: EventsQuery) -> Json:
     """List events with their markets, the oldest first."""
-    return await _by_cursor(call.services, await find_events(call.services, query), query, "events")
+    rows = await find_events(call.services, query, _after_cursor(query))
+    return await _with_cursor(call.services, rows, query, "events")
 
 
 @operations.get("/polymarket/gamma/markets/keyset")
 async def list_markets_by_cursor(call: Call, query: MarketsQuery) -> Json:
     """List markets, the oldest first."""
-    rows = await find_markets(call.services, query)
-    return await _by_cursor(call.services, rows, query, "markets")
+    rows = await find_markets(call.services, query, _after_cursor(query))
+    return await _with_cursor(call.services, rows, query, "markets")
 
 
 @operations.get("/polymarket/gamma/events/{name}")
@@ -125,7 +122,8 @@ async def search(call: Call, query: SearchQuery) -> Json:
     rows = [row for one in events if _is_found(row := Row(services, one), query)]
     begin = (query.page - 1) * query.limit_per_type
     end = begin + query.limit_per_type
-    found = await _views(services, (await order.sort(services, rows))[begin:end])
+    places = await order.places(services, Kind.EVENT, [one.number for one in rows])
+    found = await _views(services, list(order.rows(services, Kind.EVENT, places))[begin:end])
     if not query.keep_closed_markets:
         for event in found:
             event["markets"] = [one for one in event["markets"] if not one["closed"]]
@@ -148,25 +146,26 @@ def _is_found(row: Row, query: SearchQuery) -> bool:
     )
 
 
-async def _by_offset(
-    services: Services, rows: list[Row], query: ListQuery, default_order: str
-) -> list[Json]:
-    """Return a page. Unless the query says otherwise, only `endDate` ascends."""
+def _up_to_offset(query: ListQuery, default_order: str) -> Wanted:
+    """Ask for all up to the end of the page. Unless the query says so, only `endDate` ascends."""
     if query.after_cursor:
         raise invalid("after_cursor", "this list takes offset; after_cursor is for /keyset")
     ascending = query.order == "endDate" if query.ascending is None else query.ascending
-    rows = await Order.of(query.order or default_order, ascending=ascending).sort(services, rows)
-    return await _views(services, rows[query.offset :][: query.limit or OFFSET_LIMIT])
+    order = Order.of(query.order or default_order, ascending=ascending)
+    return Wanted(order, query.offset + (query.limit or OFFSET_LIMIT))
 
 
-async def _by_cursor(services: Services, rows: list[Row], query: ListQuery, name: str) -> Json:
+def _after_cursor(query: ListQuery) -> Wanted:
+    """Ask for a page, and for one more row that shows whether another page follows."""
     if query.offset:
         raise invalid("offset", "this list takes after_cursor instead of offset")
     order = Order.of(query.order, ascending=query.ascending is not False)
-    rows = await order.sort(services, rows, query.after_cursor)
+    return Wanted(order, (query.limit or KEYSET_LIMIT) + 1)
+
+
+async def _with_cursor(services: Services, rows: list[Row], query: ListQuery, name: str) -> Json:
     page = rows[: query.limit or KEYSET_LIMIT]
-    # Before any wait: volumes move.
-    cursor = write_cursor(cursor_of(order.key(page[-1]))) if len(rows) > len(page) else None
+    cursor = write_cursor(cursor_of(page[-1].place)) if len(rows) > len(page) else None
     return {name: await _views(services, page), **({"next_cursor": cursor} if cursor else {})}
 
 
@@ -185,8 +184,11 @@ async def _row(call: Call, kind: Kind) -> Row:
 
 
 async def _tags(services: Services) -> list[Tag]:
+    async def collect() -> list[Tag]:
+        known = services.markets
+        records = (*known.events.values(), *known.markets.values())
+        tags = map(Tag.of, sorted({Row(services, one).about.category for one in records} - {""}))
+        return list({one.id: one for one in tags}.values())
+
     await services.fresh()
-    known = services.markets
-    rows = [Row(services, one) for each in (known.events, known.markets) for one in each.values()]
-    tags = map(Tag.of, sorted({one.about.category for one in rows} - {""}))
-    return list({one.id: one for one in tags}.values())
+    return list(await services.kept_lists.get("tags", collect))

@@ -5,7 +5,7 @@ from typing import Any
 
 import msgspec
 
-from quorumbook.cluster.web.polymarket.gamma_lists import Row
+from quorumbook.cluster.web.polymarket.gamma_rows import Row
 from quorumbook.cluster.web.polymarket.identifiers import Token, condition_text, token_text
 from quorumbook.cluster.web.polymarket.market_routes import moment_text, outcome_price, picture_url
 from quorumbook.cluster.web.polymarket.markets import SHARE, TAKES_ORDERS, known_market

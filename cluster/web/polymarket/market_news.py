@@ -65,17 +65,24 @@ class MarketNews:
         }
 
     async def _run(self, announced: dict[int, bool]) -> None:
+        compared = None
         while True:
             await asyncio.sleep(CHECK_SECONDS)
             with suppress(ClientError, Problem):  # The next round tries again.
                 await self._services.fresh()
-                settled = self._settled(announced)
-                announced = {one: announced[one] for one in announced.keys() & settled.keys()}
-                for number, is_settled in settled.items():
-                    if announced.get(number) is not is_settled:
-                        known = await known_market(self._services, number)
-                        self._announce(known, is_new=number not in announced)
-                        announced[number] = known.record.state in SETTLED
+                if (changes := self._services.markets.lists.changes) != compared:
+                    await self._compare(announced)
+                    compared = changes
+
+    async def _compare(self, announced: dict[int, bool]) -> None:
+        settled = self._settled(announced)
+        for number in announced.keys() - settled.keys():
+            del announced[number]
+        for number, is_settled in settled.items():
+            if announced.get(number) is not is_settled:
+                known = await known_market(self._services, number)
+                self._announce(known, is_new=number not in announced)
+                announced[number] = known.record.state in SETTLED
 
     def _announce(self, known: KnownMarket, *, is_new: bool) -> None:
         if is_new:

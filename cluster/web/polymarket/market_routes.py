@@ -1,8 +1,10 @@
 """Markets, as clients list and look them up."""
 
 import asyncio
+from bisect import bisect_right
 from collections.abc import Sequence
 from datetime import UTC, datetime
+from itertools import islice
 from typing import Any, Final
 
 import msgspec
@@ -197,8 +199,9 @@ async def _listed(services: Services, cursor: str, *, only_open: bool) -> Listed
     after = read_number(cursor)
     numbers: Sequence[int] = range(after + 1, services.markets.last_market + 1)
     if only_open:
-        held, archived = services.markets.markets, services.markets.lists.archived
-        numbers = sorted(one for one in held if one > after and one not in archived)
+        held, archived = services.markets.lists.numbers, services.markets.lists.archived
+        later = map(held.__getitem__, range(bisect_right(held, after), len(held)))
+        numbers = list(islice((one for one in later if one not in archived), LIMIT + 1))
     page = numbers[:LIMIT]
     await services.markets.load_markets(page)
     found = await asyncio.gather(*(_market(services, one) for one in page))

@@ -1,7 +1,10 @@
 """Operations that everybody may call: events, markets, prices."""
 
 import asyncio
+from bisect import bisect_left
 from collections.abc import Iterable
+from heapq import merge
+from itertools import groupby, islice, takewhile
 from typing import Annotated, Final, Literal
 
 import msgspec
@@ -252,15 +255,14 @@ async def list_markets(call: Call, query: MarketsQuery) -> Page[MarketView]:
     services = call.services
     before = _NUMBER_MAX if query.cursor is None else min(query.cursor, _NUMBER_MAX)
     records, lowest = await _markets_to_list(services, query, before)
-    states = {one.number: services.markets.state(one.number) or one.state for one in records}
-    numbers = [
+    chosen = (
         one.number
-        for one in records
-        if lowest <= one.number < before
+        for one in takewhile(lambda one: one.number >= lowest, records)
+        if one.number < before
         and (query.event is None or one.event == query.event)
-        and (not query.state or state_name(states[one.number]) == query.state)
-    ]
-    numbers = sorted(set(numbers), reverse=True)
+        and query.state in {"", state_name(services.markets.state(one.number) or one.state)}
+    )
+    numbers = [number for number, _ in islice(groupby(chosen), query.limit + 1)]
     wanted = numbers[: query.limit]
     await services.load(Kind.MARKET, wanted)
     last = wanted[-1] if len(numbers) > len(wanted) else lowest
@@ -272,24 +274,29 @@ async def list_markets(call: Call, query: MarketsQuery) -> Page[MarketView]:
 
 async def _markets_to_list(
     services: Services, query: MarketsQuery, before: int
-) -> tuple[list[MarketRecord], int]:
-    """Return the markets that a page is chosen from, and from which number on none is missing."""
+) -> tuple[Iterable[MarketRecord], int]:
+    """Return markets to choose from, the newest first, and from which number on none is missing."""
     known = services.markets
+
+    def held(numbers: Iterable[int]) -> Iterable[MarketRecord]:
+        return filter(None, map(known.markets.get, numbers))
+
     if query.ids:
         named = {int(one) for one in query.ids.split(",")}
         await known.load_markets(named)
-        return [known.markets[one] for one in named if one in known.markets], 0
+        return held(sorted(named, reverse=True)), 0
     if query.event is not None:
         await known.load_events([query.event])
-        return [known.markets[one] for one in known.of_event.get(query.event, ())], 0
+        return held(reversed(known.of_event.get(query.event, []))), 0
     await known.fresh()
     archived = []
     asked = 1 + (ARCHIVE_SEARCHED if query.state else query.limit)
     if before and query.state in {"", *map(state_name, _OVER)}:
         archived = await known.archived_markets(before, asked)
-    return [*known.markets.values(), *archived], archived[-2].number if len(
-        archived
-    ) == asked else 0
+    numbers = known.lists.numbers
+    current = held(map(numbers.__getitem__, reversed(range(bisect_left(numbers, before)))))
+    lowest = archived[-2].number if len(archived) == asked else 0
+    return merge(current, archived, key=lambda one: one.number, reverse=True), lowest
 
 
 @operations.get("/v1/markets/{market}")

@@ -1,10 +1,11 @@
-"""When open markets will close, for lists that are sorted by that."""
+"""When markets will open and close, for lists that are sorted or filtered by that."""
 
 import asyncio
 from collections.abc import Callable
 from typing import Final
 
 from quorumbook.client.queries import Queries
+from quorumbook.client.record_types.life_records import TimesRecord
 
 KEPT_SECONDS: Final = 10.0
 QUERIES_A_SECOND: Final = 100
@@ -21,14 +22,14 @@ class ClosingSchedule:
         self._queries = queries
         self._clock = clock
         self._reading = asyncio.Lock()
-        self._times: dict[int, tuple[float, int]] = {}
+        self._times: dict[int, tuple[float, TimesRecord | None]] = {}
 
     def forget(self, market: int) -> None:
         """Read a market's time again when it is next needed."""
         self._times.pop(market, None)
 
-    async def of(self, markets: list[int]) -> dict[int, int]:
-        """Return when each market closes by itself, in ns; 0 for never. Raises ClientError."""
+    async def of(self, markets: list[int]) -> dict[int, TimesRecord | None]:
+        """Return the planned times of each market. Raises ClientError."""
         async with self._reading:
             oldest = self._clock() - max(KEPT_SECONDS, len(markets) / QUERIES_A_SECOND)
             kept = ((one, self._times.get(one)) for one in markets)
@@ -39,8 +40,7 @@ class ClosingSchedule:
                 found.update(await asyncio.gather(*map(self._read, some)))
         return found
 
-    async def _read(self, market: int) -> tuple[int, int]:
+    async def _read(self, market: int) -> tuple[int, TimesRecord | None]:
         times = await self._queries.market_times(market, linearizable=False)
-        closes_at_ns = times.closes_at_ns if times else 0
-        self._times[market] = self._clock(), closes_at_ns
-        return market, closes_at_ns
+        self._times[market] = self._clock(), times
+        return market, times

@@ -5,6 +5,7 @@ An event is always held together with its markets.
 """
 
 import asyncio
+from bisect import bisect_left, insort
 from collections.abc import Callable, Iterable
 from typing import Final
 
@@ -31,14 +32,14 @@ class MarketLists:
         self._clock = clock
         self.events: Final[dict[int, EventRecord]] = {}
         self.markets: Final[dict[int, MarketRecord]] = {}
+        self.numbers: Final[list[int]] = []
+        """Those of `markets`, in ascending order."""
         self.of_event: Final[dict[int, list[int]]] = {}
         self.archived: Final[dict[int, float]] = {}
         """The archived markets among `markets`, with the time of their last use."""
         self.archived_events: Final[set[int]] = set()
-
-    def current_events(self) -> list[EventRecord]:
-        """Return the events that are not archived."""
-        return [one for number, one in self.events.items() if number not in self.archived_events]
+        self.changes = 0
+        """How often a record in `markets` was new, or had another state."""
 
     async def read_current(self) -> None:
         """Read everything that is not archived."""
@@ -93,6 +94,7 @@ class MarketLists:
             self.of_event[event] = kept
         for market in dropped:
             del self.markets[market], self.archived[market]
+            del self.numbers[bisect_left(self.numbers, market)]
         for event in [one for one in self.archived_events if not self.of_event[one]]:
             del self.events[event], self.of_event[event]
             self.archived_events.remove(event)
@@ -129,6 +131,10 @@ class MarketLists:
             known = self.markets.get(market.number)
             is_newer = known is None or known.stream_sequence <= market.stream_sequence
             if is_newer and market.event in self.events:
+                if known is None:
+                    insort(self.numbers, market.number)
+                if known is None or known.state != market.state:
+                    self.changes += 1
                 self.markets[market.number] = market
                 numbers[market.event].add(market.number)
         for event in events:

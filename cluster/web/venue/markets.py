@@ -30,6 +30,7 @@ LIVE_SECONDS: Final = 3.0
 RECORDS_FOR_A_QUERY: Final = 50
 """Reading so many records in a list costs as much as asking for one."""
 _AGAIN_SECONDS: Final = 1.0
+_DETAILS_AT_ONCE: Final = 100
 
 
 class Markets:
@@ -249,6 +250,16 @@ class Markets:
         known = self.tickers.get(market) or self.markets.get(market)
         return known.state if known else 0
 
+    async def times(self, markets: list[int]) -> dict[int, TimesRecord | None]:
+        """Return the times that `details` has, with fewer queries. Raises ClientError."""
+        closed = [one for one in markets if self.state(one) in CLOSED_STATES]
+        found = await self._schedule.of(list(set(markets).difference(closed)))
+        for begin in range(0, len(closed), _DETAILS_AT_ONCE):
+            some = closed[begin : begin + _DETAILS_AT_ONCE]
+            details = await asyncio.gather(*map(self.details, some))
+            found.update(zip(some, (one.times for one in details), strict=True))
+        return found
+
     async def closing_times(self, events: list[int]) -> dict[int, int]:
         """Return when the next market of each event closes, in ns; the latest time if none does."""
         trading = {
@@ -257,7 +268,8 @@ class Markets:
             ]
             for event in events
         }
-        times = await self._schedule.of([one for markets in trading.values() for one in markets])
+        planned = await self._schedule.of([one for markets in trading.values() for one in markets])
+        times = {market: one.closes_at_ns if one else 0 for market, one in planned.items()}
         return {
             event: min((times[one] for one in markets if times[one]), default=1 << 62)
             for event, markets in trading.items()

@@ -24,6 +24,7 @@ from tests.benchmarks.crowd.goals import Figures
 from tests.benchmarks.crowd.report import Line, columns, verdicts
 from tests.benchmarks.crowd.size import Size
 from tests.support.history.postgresql_server import find_programs
+from tests.support.web.caching_proxy import find_nginx
 
 
 class Joint(NamedTuple):
@@ -39,6 +40,7 @@ JOINTS: Final = {
     for one in (
         Joint(private_joints.portfolio),
         Joint(public_joints.visits),
+        Joint(public_joints.lists),
         Joint(public_joints.viewers),
         Joint(private_joints.logins),
         Joint(public_joints.idle, is_compared=False),
@@ -66,8 +68,8 @@ JOINTS: Final = {
 @click.argument("joints", nargs=-1, type=click.Choice([*JOINTS]))
 def main(*, size: float, alone: bool, rounds: int, joints: tuple[str, ...]) -> None:
     """Measure the joints that are named, or all. The last line is everything as JSON."""
-    if find_programs() is None:
-        raise click.ClickException("the benchmark needs PostgreSQL: apt install postgresql")
+    if find_programs() is None or find_nginx() is None:
+        raise click.ClickException("first run `apt install postgresql nginx-light`")
     if not alone and size < 0.01:
         raise click.UsageError("a size below 0.01 needs --alone")
     most_files = resource.getrlimit(resource.RLIMIT_NOFILE)[1]

@@ -31,7 +31,7 @@ _BATCHES: Final = 9
 _REQUESTS: Final = 10
 
 
-async def _cost(
+async def request_cost(
     exchange: Exchange, browser: Browser, path: str, batches: int = _BATCHES, times: int = _REQUESTS
 ) -> tuple[float, float]:
     """Return a request's milliseconds in all processes, and its calls of the chain.
@@ -52,7 +52,7 @@ async def portfolio(exchange: Exchange) -> Figures:
     """Measure the request with which the page waits for a withdrawal."""
     listed = exchange.user("GET", "/v1/withdrawals").json
     assert listed["data"] or listed["paid"], listed
-    cost, calls = await _cost(exchange, exchange.user, "/v1/withdrawals")
+    cost, calls = await request_cost(exchange, exchange.user, "/v1/withdrawals")
     return {goals.POLL: cost, goals.POLL_CALLS: calls}
 
 
@@ -61,7 +61,7 @@ async def positions(exchange: Exchange) -> Figures:
     held = exchange.user("GET", "/v1/positions").json["data"]
     assert len(held) == CARDS
     assert all(one["average_price"] is not None for one in held), held
-    return {goals.POSITIONS: (await _cost(exchange, exchange.user, "/v1/positions"))[0]}
+    return {goals.POSITIONS: (await request_cost(exchange, exchange.user, "/v1/positions"))[0]}
 
 
 async def logins(exchange: Exchange) -> Figures:
@@ -88,7 +88,7 @@ async def leaderboard(exchange: Exchange) -> Figures:
         )
     await _requote(exchange, 1)  # The recorder reaches that number of events.
     await asyncio.sleep(KEPT_SECONDS)
-    return {goals.LEADERBOARD: (await _cost(exchange, visitor, path, 1, 1))[0]}
+    return {goals.LEADERBOARD: (await request_cost(exchange, visitor, path, 1, 1))[0]}
 
 
 async def revenue(exchange: Exchange) -> Figures:
@@ -98,7 +98,7 @@ async def revenue(exchange: Exchange) -> Figures:
     entered = operator("POST", "/v1/operator/login", {"token": token})
     operator.cookie = entered.headers["set-cookie"].partition(";")[0]
     assert operator("GET", path).json["total"]["users"]
-    return {goals.REVENUE: (await _cost(exchange, operator, path, times=1))[0]}
+    return {goals.REVENUE: (await request_cost(exchange, operator, path, times=1))[0]}
 
 
 async def claims(exchange: Exchange) -> Figures:

@@ -9,8 +9,12 @@ from contextlib import closing
 from http.client import HTTPConnection
 from itertools import count
 from multiprocessing import get_context
+from pathlib import Path
 from statistics import quantiles
+from tempfile import TemporaryDirectory
 from typing import Final
+
+import click
 
 from quorumbook.cluster.load.delivery import frame_offsets
 from quorumbook.node.protocol.command_frames import CommandFrames
@@ -18,9 +22,11 @@ from tests.benchmarks.crowd import goals, visit
 from tests.benchmarks.crowd.exchange import Exchange
 from tests.benchmarks.crowd.filling import session_of
 from tests.benchmarks.crowd.goals import Figures
+from tests.benchmarks.crowd.private_joints import request_cost
 from tests.benchmarks.crowd.size import ANSWERS, CARDS, FRONT_MARKETS
 from tests.benchmarks.crowd.visitors import Answers, requests_of, viewing
 from tests.support.web.browser import Browser
+from tests.support.web.caching_proxy import caching_proxy
 
 SECONDS: Final = 5
 """Of each load."""
@@ -29,6 +35,13 @@ IDLE_SECONDS: Final = 20
 CANCELS: Final = 300
 STEADY_VISITORS: Final = 20
 """A second, for the comparison of one web process with four."""
+LOAD_SECONDS: Final = 60
+"""Twice the longest time for which an answer is kept."""
+LISTS: Final = (
+    *("/v1/markets?limit=20", "/v1/events?limit=2", "/forkast/v1/markets?limit=2"),
+    *("/polymarket/gamma/events?limit=2", "/polymarket/gamma/markets/keyset"),
+    *("/polymarket/gamma/markets?limit=20&order=volume24hr", "/polymarket/gamma/tags"),
+)
 _AT_ONCE: Final = 4
 _GIVES_UP_SECONDS: Final = 10.0
 """As the page does."""
@@ -200,14 +213,34 @@ async def processes(exchange: Exchange) -> Figures:
     """Compare the database's time for the same visitors, with one web process and with four."""
     rate = min(STEADY_VISITORS, 0.2 / (await _visit_often(exchange))[0])
 
-    async def load(webs: int) -> float:
-        ports = [exchange.port(number) for number in range(1, webs + 1)]
+    async def load(ports: Sequence[int]) -> float:
         for port in ports:
             await _visit_each_event(exchange, port)
         answers, before = Answers(), exchange.used()
-        await _arrive(exchange, answers, rate, 6 * SECONDS, ports)
-        return exchange.used().since(before).database
+        await _arrive(exchange, answers, rate, LOAD_SECONDS, ports)
+        return exchange.used().since(before).database / LOAD_SECONDS * 100
 
-    one = await load(1)
+    async def loads(webs: int) -> tuple[float, float]:
+        ports = [exchange.port(number) for number in range(1, webs + 1)]
+        direct, servers = await load(ports), [f"127.0.0.1:{one}" for one in ports]
+        with TemporaryDirectory() as folder, caching_proxy(Path(folder), servers) as proxy:
+            return direct, await load([proxy])
+
+    one, one_cached = await loads(1)
     with exchange.web_processes(4):
-        return {goals.FOUR_PROCESSES: await load(4) / one}
+        four, four_cached = await loads(4)
+    return {
+        goals.DATABASE_LOAD: one,
+        goals.FOUR_PROCESSES: four / one,
+        goals.FOUR_BEHIND_CACHE: four_cached / one_cached,
+    }
+
+
+async def lists(exchange: Exchange) -> Figures:
+    """Measure the first pages of the lists that programs read; return the most expensive."""
+    costs = {}
+    for path in LISTS:
+        await Answers().get(exchange.port(), [path])
+        costs[path] = (await request_cost(exchange, Browser(exchange.user.url), path, 5, 4))[0]
+    click.echo("  ".join(f"{path} {cost:.1f}" for path, cost in costs.items()), err=True)
+    return {goals.LIST: max(costs.values())}

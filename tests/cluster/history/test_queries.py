@@ -160,6 +160,9 @@ def test_market_statistics_match_the_trades_and_leaders_are_sorted(
         assert (one.lots, one.trades) == (sum(trade.lots for trade in trades), len(trades))
         newest = engine.holdings[max(engine.holdings)].values()
         assert one.open_interest == sum(has.shares.get(one.market, (0, 0))[0] for has in newest)
+    traded = {one.market: one.lots for one in history.markets() if one.lots}
+    assert history.volumes(range(1_000, 0, -1), 0) == traded
+    assert history.volumes([*traded], 1 << 62) == {}
     volumes = [one.volume for one in history.leaders(by="volume")]
     assert volumes == sorted(volumes, reverse=True)
     with pytest.raises(ArgumentError, match="profit, volume, fees"):

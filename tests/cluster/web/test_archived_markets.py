@@ -113,14 +113,15 @@ async def test_archived_event_is_dropped_when_unused_and_loaded_when_asked_for(
         web.now += 2 * UNUSED_SECONDS
         await markets.fresh()
         assert (markets.events, markets.markets, markets.tickers) == ({}, {}, {})
+        assert markets.lists.numbers == []
 
         await markets.load_markets([2, 3])
-        assert (markets.of_event, markets.lists.current_events()) == ({1: [1, 2]}, [])
+        assert (markets.of_event, markets.lists.archived_events) == ({1: [1, 2]}, {1})
 
         await web.client.admin.create_market(1, "another")
         await web.catch_up(3)
         assert markets.of_event == {1: [1, 2, 3]}
-        assert [one.number for one in markets.lists.current_events()] == [1]
+        assert (markets.lists.numbers, markets.lists.archived_events) == ([1, 2, 3], set())
 
 
 @with_single_node()

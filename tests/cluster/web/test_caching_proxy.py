@@ -3,8 +3,6 @@
 import gzip
 import json
 import re
-import shutil
-import subprocess
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -19,53 +17,23 @@ from quorumbook.cluster.web.serving.shared_endpoint import SHARED_PATHS, is_shar
 from tests.cluster.web.conftest import Venue
 from tests.cluster.web.test_page import PATIENCE_MS, chromium, offer
 from tests.cluster.web.test_page_events import Match
-from tests.support.free_ports import free_ports
 from tests.support.terminal import settle
 from tests.support.web.browser import Browser
-from tests.support.web.web_process import at, is_ready, new_program
+from tests.support.web.caching_proxy import caching_proxy, find_nginx
+from tests.support.web.web_process import at, new_program
 
 pytestmark = pytest.mark.integration
 
 __all__ = ["chromium"]
-NGINX = """
-daemon off; master_process off; pid pid; error_log stderr;
-events {}
-http {
-    access_log off;
-    client_body_temp_path body; proxy_temp_path proxy; fastcgi_temp_path fastcgi;
-    uwsgi_temp_path uwsgi; scgi_temp_path scgi;
-    proxy_cache_path cache keys_zone=web:1m;
-    server {
-        listen 127.0.0.1:PORT;
-        location / {
-            proxy_pass UPSTREAM;
-            proxy_http_version 1.1;
-            proxy_cache web;
-            proxy_cache_lock on;
-            proxy_cache_valid any 10m;  # The worst case: it keeps all that does not forbid it.
-            add_header X-Cache $upstream_cache_status always;
-        }
-    }
-}
-"""
 
 
 @pytest.fixture
 def proxy(venue: Venue, tmp_path: Path) -> Iterator[str]:
     """Return the address of nginx in front of the web process."""
-    nginx = shutil.which("nginx") or shutil.which("nginx", path="/usr/sbin")
-    if nginx is None:
+    if find_nginx() is None:
         pytest.skip("apt install nginx")
-    (port,) = free_ports(1)
-    file, url = tmp_path / "nginx.conf", f"http://127.0.0.1:{port}"
-    file.write_text(NGINX.replace("PORT", str(port)).replace("UPSTREAM", venue.url))
-    with subprocess.Popen([nginx, "-e", "stderr", "-p", tmp_path, "-c", file]) as process:
-        try:
-            settle(lambda: process.poll() is not None or is_ready(url), 60)
-            assert process.poll() is None
-            yield url
-        finally:
-            process.kill()
+    with caching_proxy(tmp_path, [venue.url.removeprefix("http://")]) as port:
+        yield f"http://127.0.0.1:{port}"
 
 
 def test_every_shared_path_is_an_operation_that_knows_no_caller() -> None:
