@@ -139,6 +139,8 @@ class WebSettings(Struct, frozen=True, forbid_unknown_fields=True):
     """For how long keys and logins work without the database. After that they only cancel."""
     metrics_networks: tuple[str, ...] = _PRIVATE_NETWORKS
     """From where /metrics may be read."""
+    passkeys: bool | None = None
+    """Whether the page makes wallets from passkeys. By default only where no money is real."""
     chain: ChainSettings | None = None
     rates: RateSettings = RateSettings()
     access: AccessSettings = AccessSettings()
@@ -147,6 +149,13 @@ class WebSettings(Struct, frozen=True, forbid_unknown_fields=True):
     def own(self) -> Endpoint:
         """Return where it listens."""
         return endpoint_of(self.listen)
+
+    @property
+    def offers_passkeys(self) -> bool:
+        """Return `passkeys`, or its default."""
+        if self.passkeys is not None:
+            return self.passkeys
+        return self.chain is not None and self.chain.is_development
 
     @property
     def origins(self) -> frozenset[str]:

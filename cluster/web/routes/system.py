@@ -47,6 +47,7 @@ class Status(msgspec.Struct, frozen=True):
     history: bool
     test_wallet: bool
     vault: VaultView | None
+    passkeys: bool = False
 
 
 class WithdrawalTerms(msgspec.Struct, frozen=True):
@@ -88,6 +89,7 @@ async def get_status(call: Call) -> Status:
         history=await services.past.is_there(),
         test_wallet=bool(chain and chain.settings.is_development),
         vault=view,
+        passkeys=services.settings.offers_passkeys,
     )
 
 

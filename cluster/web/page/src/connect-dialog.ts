@@ -5,7 +5,18 @@ import { loadApprovals, pageApproval } from './approvals';
 import { exchange } from './exchange';
 import { View } from './view';
 import { deposit } from './transfers';
-import { isTestWallet, logIn, type Wallet, wallets, walletTrouble } from './wallet';
+import { codeOf } from './network';
+import {
+  hasPasskeys,
+  isTestWallet,
+  knowsPasskey,
+  logIn,
+  newPasskeyWallet,
+  passkeyWallet,
+  type Wallet,
+  wallets,
+  walletTrouble,
+} from './wallet';
 
 const PLAY_MONEY = '1000';
 
@@ -17,10 +28,32 @@ export async function connect(wallet: Wallet): Promise<void> {
   if ((await loadApprovals()).required && !pageApproval()) await obtainApproval();
 }
 
+/** Links that open this page in the browser of a wallet app. */
+function walletApps(): TemplateResult {
+  const here = encodeURIComponent(location.href);
+  const links = {
+    MetaMask: `https://metamask.app.link/dapp/${location.host}${location.pathname}`,
+    'Coinbase Wallet': `https://go.cb-w.com/dapp?cb_url=${here}`,
+    'Trust Wallet': `https://link.trustwallet.com/open_url?coin_id=60&url=${here}`,
+  };
+  return html`<p>On a phone, open this page in a wallet app. On a computer, install a wallet’s extension.</p>
+    ${Object.entries(links).map(([name, link]) => html`<a class="button" href=${link} rel="noreferrer">Open in ${name}</a>`)}`;
+}
+
+/** Why passkeys do not work in this browser, although the exchange offers them. */
+function withoutPasskeys(): TemplateResult {
+  const local = new URL(location.href);
+  local.hostname = 'localhost';
+  return ['127.0.0.1', '[::1]'].includes(location.hostname)
+    ? html`<p>Passkeys do not work at this address. <a href=${local.href}>Open the page on localhost</a> for them.</p>`
+    : html`<p>This browser cannot use passkeys here. Try Safari or Chrome, at an address with https and a name.</p>`;
+}
+
 /** Lets a person choose a wallet and log in with it. */
 @customElement('connect-dialog')
 export class ConnectDialog extends View {
-  @state() private waits?: Wallet;
+  @state() private waits = ''; // the name of the button that was pressed
+  @state() private isUnsupported = false;
   @state() private trouble = '';
 
   #account?: number | null;
@@ -34,6 +67,8 @@ export class ConnectDialog extends View {
 
   open(): void {
     this.trouble = '';
+    // Safari asks for a passkey only right after a tap, so its code must be here by then.
+    if (hasPasskeys()) import('./passkey').catch(() => undefined);
     this.querySelector('dialog')?.showModal();
   }
 
@@ -45,16 +80,39 @@ export class ConnectDialog extends View {
         <button class="close" aria-label="Close" @click=${this.#close}>✕</button>
       </div>
       <p>Your wallet proves who you are. Connecting it costs nothing and moves no money.</p>
-      ${all.map(
-        (wallet) =>
-          html`<button class="main" ?disabled=${Boolean(this.waits)} @click=${() => this.#connect(wallet)}>
-            ${this.waits?.id !== wallet.id ? wallet.name : isTestWallet(wallet) ? 'Getting play money…' : 'Waiting for the wallet…'}
-          </button>`,
+      ${hasPasskeys() ? this.#passkeys() : exchange.status?.passkeys ? withoutPasskeys() : ''}
+      ${all.map((wallet) =>
+        this.#button(
+          wallet.name,
+          isTestWallet(wallet) ? 'Getting play money…' : 'Waiting for the wallet…',
+          () => wallet,
+          !hasPasskeys(),
+        ),
       )}
-      ${all.length ? '' : html`<p>This browser has no wallet. Install one, such as an extension that supports Ethereum, and load this page again.</p>`}
       ${exchange.status?.test_wallet ? html`<small>The test wallet has play money of this development chain. This browser keeps it.</small>` : ''}
       <p class="note" role="alert">${this.trouble}</p>
+      ${this.isUnsupported || !(all.length || hasPasskeys()) ? walletApps() : ''}
     </dialog>`;
+  }
+
+  #passkeys(): TemplateResult {
+    const [waiting, isKnown] = ['Waiting for the passkey…', knowsPasskey()];
+    const signUp = this.#button('Sign up with a passkey', waiting, newPasskeyWallet, !isKnown);
+    const back = this.#button('Log in with your passkey', waiting, () => passkeyWallet, isKnown);
+    return html`${isKnown ? [back, signUp] : [signUp, back]}
+      <small>
+        ${isKnown ? 'Signing up again makes another, empty wallet.' : 'A passkey makes a wallet with your fingerprint, face or PIN. You need no app.'}
+      </small>`;
+  }
+
+  #button(name: string, waiting: string, wallet: () => Wallet | Promise<Wallet>, isMain: boolean): TemplateResult {
+    return html`<button
+      class=${isMain ? 'main' : ''}
+      ?disabled=${Boolean(this.waits)}
+      @click=${() => this.#connect(name, wallet)}
+    >
+      ${this.waits === name ? waiting : name}
+    </button>`;
   }
 
   readonly #close = (): void => this.querySelector('dialog')?.close();
@@ -63,15 +121,16 @@ export class ConnectDialog extends View {
     if (event.target === event.currentTarget) this.#close(); // a click beside the dialog
   };
 
-  async #connect(wallet: Wallet): Promise<void> {
-    this.waits = wallet;
+  async #connect(name: string, wallet: () => Wallet | Promise<Wallet>): Promise<void> {
+    this.waits = name;
     this.trouble = '';
     try {
-      await connect(wallet);
+      await connect(await wallet());
       this.#close();
     } catch (error) {
       this.trouble = walletTrouble(error);
+      this.isUnsupported ||= codeOf(error) === 'passkey_unsupported';
     }
-    this.waits = undefined;
+    this.waits = '';
   }
 }

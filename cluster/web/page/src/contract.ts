@@ -12,6 +12,7 @@ export interface Status {
   accepts_orders: boolean;
   history: boolean;
   test_wallet: boolean;
+  passkeys: boolean;
   vault: {
     chain_id: number;
     address: string;

@@ -1,14 +1,19 @@
-// Wallets in the browser (EIP-1193, found by EIP-6963), the test wallet of development chains, and logging in with either.
+// Wallets in the browser (EIP-1193, found by EIP-6963), passkeys, the test wallet of development chains, and logging in.
 import { Failure, post } from './api';
 import type { Session } from './contract';
 import { exchange } from './exchange';
 import { ALREADY_ASKED, codeOf, isOn, REFUSED_BY_USER, useNetwork } from './network';
 import { redraw } from './view';
 
+export interface WalletCall {
+  method: string;
+  params?: unknown[];
+}
+
 export interface Wallet {
   id: string;
   name: string;
-  request(call: { method: string; params?: unknown[] }): Promise<unknown>;
+  request(call: WalletCall): Promise<unknown>;
 }
 
 const found = new Map<string, Wallet>();
@@ -33,7 +38,39 @@ const testWallet: Wallet = {
   },
 };
 
-/** The wallets that can be used here, the test wallet last. */
+/** Logs in with a passkey that exists. Its libraries are loaded when it is first used. */
+export const passkeyWallet: Wallet = {
+  id: 'quorumbook.passkey',
+  name: 'Passkey',
+  request: async (call) => (await import('./passkey')).request(call),
+};
+
+/** Makes a new passkey, and returns its wallet for `logIn`, which then needs no second touch. */
+export async function newPasskeyWallet(): Promise<Wallet> {
+  await (await import('./passkey')).createPasskey();
+  return passkeyWallet;
+}
+
+/** A key that this browser keeps in the clear, for play money only. It is made when it is first used. */
+export const storedWallet: Wallet = {
+  id: 'quorumbook.stored',
+  name: 'This browser',
+  async request(call) {
+    const secret = (localStorage.storedSecret ??= toHex(crypto.getRandomValues(new Uint8Array(32))));
+    return (await import('./key-wallet')).answerWithSecret(call, fromHex(secret));
+  },
+};
+
+const IP_ADDRESS = /^[\d.]+$|^\[/;
+
+/** Whether the exchange offers passkeys, and this browser has them for this address. */
+export const hasPasskeys = (): boolean =>
+  Boolean(exchange.status?.passkeys) && 'PublicKeyCredential' in window && !IP_ADDRESS.test(location.hostname);
+
+/** Whether this browser has used a passkey here. A second one would be another wallet. */
+export const knowsPasskey = (): boolean => Boolean(localStorage.passkey);
+
+/** The wallets that can be used here without a passkey, the test wallet last. */
 export function wallets(): Wallet[] {
   const { ethereum } = window as unknown as { ethereum?: Wallet };
   const older =
@@ -44,7 +81,8 @@ export function wallets(): Wallet[] {
 }
 
 /** The wallet that logged in last. */
-export const currentWallet = (): Wallet | undefined => wallets().find(({ id }) => id === localStorage.wallet);
+export const currentWallet = (): Wallet | undefined =>
+  [...wallets(), passkeyWallet, storedWallet].find(({ id }) => id === localStorage.wallet);
 
 /** The test wallet, for a visitor who has not logged in, and has never used another wallet here. */
 export const testWalletOnOffer = (): Wallet | undefined =>
@@ -61,6 +99,9 @@ function hexadecimal(byte: number): string {
   return byte.toString(16).padStart(2, '0');
 }
 export const toHex = (bytes: Uint8Array): string => Array.from(bytes, hexadecimal).join('');
+
+export const fromHex = (hex: string): Uint8Array<ArrayBuffer> =>
+  Uint8Array.from(hex.match(/../g) ?? [], (pair) => parseInt(pair, 16));
 
 /** Has the wallet sign that it wants to log in here. */
 export async function logIn(wallet: Wallet): Promise<void> {

@@ -2,7 +2,7 @@
 import { get, post } from './api';
 import { exchange } from './exchange';
 import { prepareWallet } from './network';
-import { toHex, type Wallet } from './wallet';
+import { fromHex, toHex, type Wallet } from './wallet';
 
 const DATABASE = 'quorumbook';
 
@@ -53,7 +53,7 @@ export async function withdrawWithKey(wallet: Wallet, owner: string, amount: str
     amount,
     public_key: publicKey,
   });
-  const bytes = Uint8Array.from(challenge.match(/../g) ?? [], (pair) => parseInt(pair, 16));
+  const bytes = fromHex(challenge);
   const signature = toHex(new Uint8Array(await crypto.subtle.sign('Ed25519', key, bytes)));
   await post('/v1/withdrawals', { id, signature });
 }
