@@ -18,8 +18,12 @@ class Authenticator:
         self._session = page.context.new_cdp_session(page)
         self._session.send("WebAuthn.enable")
         options = {
-            **{"protocol": "ctap2", "ctap2Version": "ctap2_1", "transport": "internal"},
-            **{"hasResidentKey": True, "hasUserVerification": True, "isUserVerified": True},
+            "protocol": "ctap2",
+            "ctap2Version": "ctap2_1",
+            "transport": "internal",
+            "hasResidentKey": True,
+            "hasUserVerification": True,
+            "isUserVerified": True,
             "hasPrf": has_prf,
         }
         self._own = self._session.send("WebAuthn.addVirtualAuthenticator", {"options": options})
