@@ -8,6 +8,7 @@ import pytest
 
 from quorumbook.cluster.chain import wallet
 from quorumbook.cluster.chain.payload import MarketMoved, Payload, PoolBegun, PoolMoved
+from quorumbook.cluster.chain.vault_wallet import VaultWallet
 from quorumbook.cluster.settlement.state_tree.leaves import PAIRS_MAX
 from tests.cluster.settlement.published.vaults import (
     ALICE,
@@ -144,6 +145,26 @@ def test_escape_says_what_the_daily_limit_holds_back_and_pays_cancelled_withdraw
     assert 0 < first["left"] == 100 * USDC - first["paid"]
     wallet.pass_time(vault.web3, first["limit_ends_at"] - vault.call("frozenAt"))
     assert vault.owner(ALICE)("escape") == {"paid": first["left"]}
+
+
+@pytest.mark.slow
+def test_escape_succeeds_if_somebody_else_sends_each_payment_first(
+    chain_url: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    vault = Exchange(chain_url, tmp_path)
+    vault.settle(Payload(withdrawals=((A, 10 * USDC),)))
+    vault.freeze()
+    transact, overtaken = VaultWallet.transact, []
+
+    def come_second(own: VaultWallet, function: str, *arguments: object) -> None:
+        if function in {"escape", "claim"}:
+            transact(own, function, *arguments)
+            overtaken.append(function)
+        transact(own, function, *arguments)
+
+    monkeypatch.setattr(VaultWallet, "transact", come_second)
+    assert vault.owner(ALICE)("escape") == {"paid": 100 * USDC}
+    assert (overtaken, balance(vault, ALICE)) == (["escape", "claim"], 100 * USDC)
 
 
 @pytest.mark.slow
