@@ -23,6 +23,7 @@ from quorumbook.cluster.deploy.settlement import (
     discard_unbound,
     settlement_folders,
 )
+from quorumbook.cluster.deploy.site import read_site_files
 from quorumbook.cluster.local.addresses import addresses_in_use
 from quorumbook.cluster.local.deployment import (
     DEFAULT_BASE_PORT,
@@ -125,6 +126,12 @@ _LOOK_EVERY_SECONDS = 0.25
     "--web", is_flag=True, help="Also run the web API and the trading page, with --history."
 )
 @click.option(
+    "--site",
+    type=click.Path(dir_okay=False, path_type=Path),
+    help="Show the name, logo and colours of this TOML file on the trading page. Implies --web. "
+    "The cluster keeps a copy for later starts.",
+)
+@click.option(
     "--history",
     is_flag=False,
     flag_value="",
@@ -178,6 +185,7 @@ def command(  # noqa: PLR0913 - each option is an argument
     withdrawal_delay: int | None,
     web: bool,
     history: str | None,
+    site: Path | None = None,
     markets: Path | None,
     claimer: bool,
     backups: str,
@@ -197,11 +205,13 @@ def command(  # noqa: PLR0913 - each option is an argument
     Example: quorumbook up --nodes 3 --data /tmp/book --detach
     """
     plan = Plan(int(nodes), base_port, profile, client_tls=client_tls, rules=rules)
+    web = web or site is not None
     asked = {WEB: web, CLAIMER: claimer, RECORDER: web or backups or history is not None}
     with failures_explained():
         end_on_sigterm()
         content = read_markets_file(markets) if markets else None  # A bad file starts nothing.
         beside = Beside(set(filter(asked.get, asked)), history or "", backups, content, protect)
+        beside.site = read_site_files(site) if site else {}
         try:
             with locked(data):
                 if web and not _is_given("chain") and not holds_cluster(data):

@@ -12,6 +12,7 @@ from quorumbook.cluster.deploy.programs import PROGRAMS, RECORDER, ProgramKind
 from quorumbook.cluster.deploy.settlement import settlement_names
 from quorumbook.cluster.deploy.starter import NotStartedError, await_programs
 from quorumbook.cluster.deploy.wanted import FILE, read_wanted
+from quorumbook.cluster.deploy.web import choose_site
 from quorumbook.cluster.local.deployment import Deployment
 from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.output.console import print_lines
@@ -28,6 +29,8 @@ class Beside:
     backups: str = ""
     markets: MarketsFile | None = None
     protect: bool = False
+    site: dict[str, bytes] = field(default_factory=dict, kw_only=True)
+    """The files of a founder's site, by name."""
     failures: list[str] = field(default_factory=list)
     """Why programs do not run. The nodes serve without them."""
     _started: list[str] = field(default_factory=list)
@@ -47,6 +50,8 @@ class Beside:
             choose_database(root, self.database)
         if self.backups:
             choose_store(root, self.backups)
+        if self.site:
+            choose_site(deployment, self.site)
         wanted = read_wanted(root)
         for kind in PROGRAMS:
             if kind.starter and (kind in self.asked or kind in wanted):

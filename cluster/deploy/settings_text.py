@@ -7,17 +7,18 @@ import orjson
 from quorumbook.config.settler import BACKUP_WAIT_MINUTES
 
 
+def toml_lines(table: Mapping[str, object]) -> list[str]:
+    """Return a line for each setting. JSON writes texts, numbers and lists as TOML does."""
+    return [f"{name} = {orjson.dumps(value).decode()}" for name, value in table.items()]
+
+
 def settings_text(
     command: str, page: str, values: Mapping[str, object], chain: Mapping[str, object]
 ) -> str:
     """Return TOML with `values`, and with the table [chain] unless that is empty."""
-
-    def lines(table: Mapping[str, object]) -> list[str]:
-        # JSON writes texts, numbers, booleans and lists as TOML does.
-        return [f"{name} = {orjson.dumps(value).decode()}" for name, value in table.items()]
-
     head = f"# Written by `quorumbook {command}`; docs/exchange/{page} says what can be here."
-    return "\n".join([head, *lines(values), *(["[chain]", *lines(chain)] if chain else []), ""])
+    table = ["[chain]", *toml_lines(chain)] if chain else []
+    return "\n".join([head, *toml_lines(values), *table, ""])
 
 
 def settler_values(number: int, signer: str, metrics_port: int) -> dict[str, object]:

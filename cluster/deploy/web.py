@@ -1,7 +1,7 @@
 """A web process for a cluster on this machine.
 
 DATA/web/server.key   what API secrets are derived from, for all web processes
-DATA/web-N/           web.toml, the broker's key, and the process's log
+DATA/web-N/           web.toml, the broker's key, the site, and the process's log
 """
 
 from importlib.util import find_spec
@@ -12,6 +12,7 @@ from quorumbook.client.history.location import history_address
 from quorumbook.cluster.deploy.claimer import claimed_from
 from quorumbook.cluster.deploy.programs import WEB
 from quorumbook.cluster.deploy.settings_text import settings_text
+from quorumbook.cluster.deploy.site import keep_site
 from quorumbook.cluster.deploy.starter import await_programs, side_process, start_program
 from quorumbook.cluster.local.addresses import in_use
 from quorumbook.cluster.local.deployment import (
@@ -86,6 +87,12 @@ def prepare_web(deployment: Deployment) -> SideProcess:
     if not file.exists():
         replace(file, _written(deployment).encode())
     return side_process(deployment, WEB)
+
+
+def choose_site(deployment: Deployment, files: dict[str, bytes]) -> None:
+    """Give the web process a founder's site. One that shows another is stopped."""
+    if keep_site(prepare_web(deployment).folder / FILE, files):
+        stop_side_processes(deployment.root, [_FOLDER])
 
 
 def _announce_claimer(root: Path, file: Path) -> None:

@@ -12,36 +12,37 @@ from quorumbook.cluster.web.catalogue import Kind
 from quorumbook.cluster.web.routes.series import current_period
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.settings import origin_of
+from quorumbook.cluster.web.site.appearance import Appearance
+from quorumbook.cluster.web.site.settings import DEFAULT_NAME
 from quorumbook.cluster.web.views.about import About
 
-SITE: Final = "Quorumbook"
+SITE: Final = DEFAULT_NAME
 WAIT_SECONDS: Final = 2.0
 """The page must load while the cluster or the database is down."""
-_ABOUT_SITE: Final = About("", SITE, description="Buy shares in the answer you believe.")
-_SITE_PICTURE: Final = "/preview.png"
 _SHOWN_EVERYWHERE: Final = frozenset({"image/png", "image/jpeg", "image/gif"})
 _DESCRIPTION_MAX: Final = 200
 
 
-async def preview_tags(services: Services, path: str) -> str:
+async def preview_tags(services: Services, path: str, site: Appearance | None = None) -> str:
     """Return the title and the tags for a path. Addresses begin with the first of `urls`."""
-    about, picture = _ABOUT_SITE, _SITE_PICTURE
+    site = site or Appearance(services.settings.site)
+    about, picture = About("", site.name), site.preview
     with suppress(ClientError, TimeoutError):
         async with asyncio.timeout(WAIT_SECONDS):
             about = await _about(services, path) or about
             if about.picture and await _is_shown_everywhere(services, about.picture):
                 picture = about.picture
     origin = origin_of(services.settings.url)
-    description = shorten(about.description or _ABOUT_SITE.description, _DESCRIPTION_MAX)
+    description = shorten(about.description or site.description, _DESCRIPTION_MAX)
     properties = {
         "og:type": "website",
-        "og:site_name": SITE,
+        "og:site_name": site.name,
         "og:title": about.title,
         "og:description": description,
         "og:url": f"{origin}/{quote(path)}",
         "og:image": origin + picture,
     }
-    card = "summary_large_image" if picture == _SITE_PICTURE else "summary"
+    card = "summary_large_image" if picture.startswith("/preview.") else "summary"
     tags = [
         f"<title>{escape(about.title)}</title>",
         *(

@@ -18,6 +18,7 @@ from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.http.shared_answers import Content
 from quorumbook.cluster.web.link_previews import preview_tags
 from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.site.appearance import Appearance
 
 POLICY: Final = (
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; "
@@ -37,6 +38,7 @@ _PAGES: Final = re.compile(
 )
 """The paths that page/src/main.ts shows something for."""
 _TITLE: Final = b"<title>Quorumbook</title>"
+_ICON: Final = b'<link rel="icon" href="/icon.svg" />'
 _MISSING: Final = b"The trading page is not built here. The API is described at /docs.\n"
 _BUSY: Final = (
     b'<!doctype html><html lang="en"><meta name="viewport" content="width=device-width">'
@@ -51,10 +53,14 @@ class Pages:
     def __init__(self, folder: Path, services: Services) -> None:
         """Read all files: there are few, and they do not change while the server runs."""
         self._services = services
-        self._files: Mapping[str, Content] = {
-            str(file.relative_to(folder)): Content(file.read_bytes())
+        self._appearance = Appearance(services.settings.site)
+        built = {
+            str(file.relative_to(folder)): file.read_bytes()
             for file in folder.rglob("*")
             if file.is_file()
+        }
+        self._files: Mapping[str, Content] = {
+            path: Content(plain) for path, plain in (built | self._appearance.files).items()
         }
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
@@ -83,7 +89,9 @@ class Pages:
                 await services.read_queue.turn_of_visitor(services.peer_of(asked, hop))
             except Problem as problem:
                 return _come_again(problem)
-        page = index.plain.replace(_TITLE, (await preview_tags(services, path)).encode())
+        tags = await preview_tags(services, path, self._appearance)
+        page = index.plain.replace(_ICON, self._appearance.tags.encode())
+        page = page.replace(_TITLE, tags.encode())
         if _PAGES.fullmatch(path):
             return file_response(Content(page), "text/html", _BRIEFLY, asked)
         # The page tells people that the path is wrong, and the status tells programs.

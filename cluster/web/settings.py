@@ -5,9 +5,10 @@ from pathlib import Path
 from typing import Annotated, Final, Literal
 from urllib.parse import urlsplit
 
-from msgspec import Meta, Struct
+from msgspec import Meta, Struct, field
 
 from quorumbook.cluster.web.countries import read_place
+from quorumbook.cluster.web.site.settings import SiteSettings, load_site, site_of
 from quorumbook.config import ConfigError, Endpoint
 from quorumbook.config.loading import convert, read
 
@@ -144,6 +145,7 @@ class WebSettings(Struct, frozen=True, forbid_unknown_fields=True):
     chain: ChainSettings | None = None
     rates: RateSettings = RateSettings()
     access: AccessSettings = AccessSettings()
+    site: SiteSettings = field(default_factory=SiteSettings)
 
     @property
     def own(self) -> Endpoint:
@@ -206,6 +208,11 @@ def load_settings(file: Path) -> WebSettings:
         if isinstance(access, dict) and isinstance(access.get(name), str) and access[name]:
             # Not resolved: the list may be a link that is pointed at each new version.
             access[name] = str((file.parent / access[name]).absolute())
+    site = given.get("site")
+    if isinstance(site, str | dict):
+        given["site"] = (
+            load_site(file.parent / site) if isinstance(site, str) else site_of(site, file)
+        )
     loaded = convert(given, WebSettings, str(file))
     try:
         loaded.access.check(has_proxies=bool(loaded.proxies))

@@ -124,7 +124,9 @@ def _table(struct: type, defaults: Mapping[str, Any]) -> Iterator[str]:
             nested.append(f"### `[{field.name}]`" if item is kind else f"### `[[{field.name}]]`")
             nested += _table(item.cls, defaults.get(field.name, {}))
         else:
-            default = _default(defaults.get(field.name, field.default))
+            made = field.default_factory
+            own = field.default if made is msgspec.NODEFAULT else made()
+            default = _default(defaults.get(field.name, own))
             meaning = meanings.get(field.name, "")
             rows.append(f"| `{field.name}` | {_values(kind)} | {default} | {meaning} |")
     yield inspect.getdoc(struct) or ""
@@ -159,6 +161,8 @@ def _values(kind: types.Type) -> str:
             return ", ".join(f'`"{value}"`' for value in kind.values)
         case types.VarTupleType() | types.ListType():
             return f"list of {_values(kind.item_type)}"
+        case types.DictType():
+            return f"table of {_values(kind.value_type)}"
         case types.BoolType():
             return "`true`, `false`"
         case types.StrType():

@@ -8,6 +8,7 @@ from typing import Final, NamedTuple
 
 from quorumbook.cluster.web.http.problems import Problem, invalid
 from quorumbook.cluster.web.login.server_key import ServerKey
+from quorumbook.cluster.web.site.settings import DEFAULT_NAME
 from quorumbook.contracts.addresses import AddressError, checksummed, parse_address
 from quorumbook.node.wallet.keccak import keccak
 from quorumbook.node.wallet.signature import V_FIRST, SignatureError, signer
@@ -17,7 +18,7 @@ _TEXT: Final = """\
 {domain} wants you to sign in with your Ethereum account:
 {address}
 
-Log in to Quorumbook. This moves no money and costs nothing.
+Log in to {site}. This moves no money and costs nothing.
 
 URI: {uri}
 Version: 1
@@ -31,6 +32,8 @@ _FORM: Final = re.compile(
     r"Issued At: (?P<issued>[0-9T:.Z-]{20,30})\n.*",
     re.DOTALL,
 )
+_STATEMENT_CHARACTERS: Final = re.compile(r"[A-Za-z0-9 ._~:/?#\[\]@!$&'()*+,;=-]+")
+"""All that EIP-4361 allows. With another one, wallets no longer check the domain."""
 IsValidSignature = Callable[[bytes, bytes, bytes], Awaitable[bool]]
 """Asks a contract wallet (ERC-1271) whether it has signed a digest."""
 
@@ -50,7 +53,14 @@ class SignedIn(NamedTuple):
 
 
 def make_challenge(
-    key: ServerKey, address: bytes, origin: str, chain_id: int, random: str, issued: int
+    key: ServerKey,
+    address: bytes,
+    origin: str,
+    chain_id: int,
+    random: str,
+    issued: int,
+    *,
+    site: str = DEFAULT_NAME,
 ) -> Challenge:
     """Return the text for a wallet. Its nonce proves that we have written it."""
     domain = origin.partition("://")[2]
@@ -58,6 +68,7 @@ def make_challenge(
     expires = issued + CHALLENGE_SECONDS
     text = _TEXT.format(
         domain=domain,
+        site=site if _STATEMENT_CHARACTERS.fullmatch(site) else domain,
         address=checksummed(address),
         uri=origin,
         chain_id=chain_id,
@@ -69,7 +80,13 @@ def make_challenge(
 
 
 async def check_answer(
-    key: ServerKey, message: str, signature: str, chain_id: int, is_valid: IsValidSignature | None
+    key: ServerKey,
+    message: str,
+    signature: str,
+    chain_id: int,
+    is_valid: IsValidSignature | None,
+    *,
+    site: str = DEFAULT_NAME,
 ) -> SignedIn:
     """Return who has signed one of our texts. Raises Problem."""
     found = _FORM.fullmatch(message)
@@ -83,8 +100,12 @@ async def check_answer(
         issued = int(datetime.fromisoformat(found["issued"]).timestamp())
     except ValueError as error:
         raise wrong from error
-    own = make_challenge(key, address, found["uri"], chain_id, random, issued)
-    if message != own.message:
+    # During an upgrade, a process of an earlier version may have written the default name.
+    own, earlier = (
+        make_challenge(key, address, found["uri"], chain_id, random, issued, site=name)
+        for name in (site, DEFAULT_NAME)
+    )
+    if message not in (own.message, earlier.message):
         raise wrong
     if time.time() > own.expires_at:
         raise Problem(401, "challenge_expired", "the message has expired: ask for a new one")

@@ -37,7 +37,7 @@ const licenses = [...new Set(packages)]
   .sort()
   .map((name) => `${name}\n\n${readFileSync(`node_modules/${name}/LICENSE`, 'utf8').trim()}\n`);
 files.set('index.html', Buffer.from(html));
-for (const name of ['icon.svg', 'preview.png']) files.set(name, readFileSync(`src/${name}`));
+for (const name of readdirSync('src/pictures')) files.set(name, readFileSync(`src/pictures/${name}`));
 files.set('licenses.txt', Buffer.from(licenses.join('\n\n')));
 
 if (process.argv.includes('--check')) {

@@ -129,6 +129,7 @@ async def create_challenge(call: Call, body: ChallengeRequest) -> ChallengeText:
         await _chain_id(call),
         secrets.token_hex(8),
         issued,
+        site=call.services.settings.site.name,
     )
     return ChallengeText(found.message, found.expires_at * 1_000)
 
@@ -147,7 +148,12 @@ async def log_in(call: Call, body: LoginRequest) -> Session:
     chain = call.services.chain
     is_valid = chain.is_valid_signature if chain else None
     signed = await check_answer(
-        call.services.key, body.message, body.signature, await _chain_id(call), is_valid
+        call.services.key,
+        body.message,
+        body.signature,
+        await _chain_id(call),
+        is_valid,
+        site=call.services.settings.site.name,
     )
     await call.services.owners.current()  # A login names its cluster.
     token, caller = await call.services.logins.log_in(signed.address, signed.nonce)

@@ -15,6 +15,7 @@ from quorumbook.cluster.web.http.callers import Access, Caller
 from quorumbook.cluster.web.http.read_queue import ReadQueue
 from quorumbook.cluster.web.pages import Pages
 from quorumbook.cluster.web.server import PAGES
+from quorumbook.cluster.web.site.settings import SiteSettings
 from tests.cluster.web.conftest import Venue
 from tests.support.web.browser import Browser
 from tests.support.web.event_loop import in_event_loop
@@ -58,7 +59,7 @@ async def test_refused_visitor_gets_a_page_that_loads_again_and_a_trader_the_rea
         read_queue=SimpleNamespace(turn_of_visitor=refuse, waiting=100),
         logins=SimpleNamespace(of_cookie=of_cookie),
         peer_of=lambda *_: "",
-        settings=SimpleNamespace(url="http://127.0.0.1"),
+        settings=SimpleNamespace(url="http://127.0.0.1", site=SiteSettings()),
     )
     pages = Pages(PAGES, services)
     visitor = await pages._answer("", {b"cookie": b"made up"}, "")

@@ -5,7 +5,9 @@ import { getShared, reason } from './api';
 import type { Card, List } from './contract';
 import { cardView } from './event-card';
 import { Loading } from './loading';
+import { dollars } from './numbers';
 import { entitle, go, parameter } from './routes';
+import { hasOwnName, site } from './site';
 import { choice } from './tabs';
 import { View } from './view';
 
@@ -131,8 +133,11 @@ export class EventList extends View {
     };
     return html`<form class="find" role="search" @submit=${(event: SubmitEvent) => event.preventDefault()}>
         <div class="intro">
-          <h1>What will happen?</h1>
-          <p>Buy shares in the answer you believe. Each pays $1.00 if you are right.</p>
+          ${hasOwnName ? html`<b class="site-name">${site.name}</b>` : ''}
+          <h1>${site.headline || 'What will happen?'}</h1>
+          <p>
+            ${site.description || `Buy shares in the answer you believe. Each pays ${dollars(1)} if you are right.`}
+          </p>
         </div>
         <input
           type="search"

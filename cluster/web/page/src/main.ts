@@ -13,14 +13,14 @@ import './operator-page';
 import './payout-notices';
 import './portfolio-page';
 import { entitle, follow, go, parts } from './routes';
+import { footerView, isDark, logoView, site } from './site';
 import { redraw, redrawNow, View } from './view';
 
 const root = document.documentElement;
 if (localStorage.theme) root.dataset.theme = localStorage.theme;
 
 function changeTheme(): void {
-  const dark = root.dataset.theme ? root.dataset.theme === 'dark' : matchMedia('(prefers-color-scheme: dark)').matches;
-  root.dataset.theme = localStorage.theme = dark ? 'light' : 'dark';
+  root.dataset.theme = localStorage.theme = isDark() ? 'light' : 'dark';
   redrawNow(); // charts read their colours
 }
 
@@ -45,12 +45,7 @@ export class Page extends View {
       html`<a href=${path} aria-current=${here ? 'page' : nothing}>${name}</a>`;
     return html` <a class="skip" href="#main">Skip to the content</a>
       <header class="top">
-        <a class="brand" href="/" aria-label="Quorumbook, all events">
-          <svg viewBox="0 0 24 24" aria-hidden="true">
-            <path d="M2 3h9v5H2zM5 10h6v4H5zM8 16h3v5H8zM13 3h3v5h-3zM13 10h6v4h-6zM13 16h9v5h-9z" />
-          </svg>
-          <span>Quorumbook</span></a
-        >
+        <a class="brand" href="/" aria-label="${site.name}, all events">${logoView()}<span>${site.name}</span></a>
         <nav aria-label="Main">
           ${link('Events', '/', page === 'events' || page === 'series')}
           ${exchange.status?.history ? link('Leaders', '/leaderboard', page === 'leaderboard') : ''}
@@ -61,6 +56,7 @@ export class Page extends View {
         <button class="theme" aria-label="Change theme" @click=${changeTheme}></button>
       </header>
       <main id="main" tabindex="-1"><access-notice></access-notice>${this.#page(page)}</main>
+      ${footerView()}
       <connect-dialog></connect-dialog>
       <payout-notices></payout-notices>`;
   }

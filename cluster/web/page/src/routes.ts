@@ -1,7 +1,6 @@
 // Addresses of the pages. Links are plain links; a click on one of ours shows the page without loading it again.
+import { site } from './site';
 import { redrawNow } from './view';
-
-const TITLE = 'Quorumbook';
 
 /** The parts of the present address: ['events', 'weather'] */
 export const parts = (): string[] => location.pathname.split('/').filter(Boolean).map(decodeURIComponent);
@@ -24,7 +23,7 @@ export function go(path: string, replace = false): void {
   redrawNow();
 }
 
-export const entitle = (title = ''): void => void (document.title = title ? `${title} · ${TITLE}` : TITLE);
+export const entitle = (title = ''): void => void (document.title = title ? `${title} · ${site.name}` : site.name);
 
 const OTHER_PAGES = /^\/(docs|v1)\b/; // the server's own
 

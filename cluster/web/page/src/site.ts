@@ -1,0 +1,37 @@
+// The founder's name, texts, logo and colours. The web process writes them into the page's head.
+import { html, type TemplateResult } from 'lit';
+
+interface Site {
+  name: string;
+  headline?: string;
+  description?: string;
+  logo?: string;
+  dark_logo?: string;
+  colors?: Record<string, string>;
+  links?: [label: string, address: string][];
+}
+
+const DEFAULT: Site = { name: 'Quorumbook' };
+const written = document.querySelector<HTMLMetaElement>('meta[name=site]')?.content;
+export const site: Site = written ? JSON.parse(written) : DEFAULT;
+export const hasOwnName = site.name !== DEFAULT.name;
+
+const root = document.documentElement;
+for (const [name, value] of Object.entries(site.colors ?? {})) root.style.setProperty(name, value);
+
+export const isDark = (): boolean =>
+  root.dataset.theme ? root.dataset.theme === 'dark' : matchMedia('(prefers-color-scheme: dark)').matches;
+
+export const logoView = (): TemplateResult =>
+  site.logo
+    ? html`<img src=${(isDark() && site.dark_logo) || site.logo} alt="" />`
+    : html`<svg viewBox="0 0 24 24" aria-hidden="true">
+        <path d="M2 3h9v5H2zM5 10h6v4H5zM8 16h3v5H8zM13 3h3v5h-3zM13 10h6v4h-6zM13 16h9v5h-9z" />
+      </svg>`;
+
+export function footerView(): TemplateResult | string {
+  const links = (site.links ?? []).map(
+    ([label, address]) => html`<a href=${address} target="_blank" rel="noreferrer">${label}</a>`,
+  );
+  return links.length ? html`<footer class="bottom"><b>${site.name}</b>${links}</footer>` : '';
+}
