@@ -193,11 +193,11 @@ def test_limit_order_rests_and_can_be_cancelled_on_the_page(visitor: Visitor) ->
 
 
 def test_ambiguous_amount_disables_the_order_button(visitor: Visitor) -> None:
-    """Read as 105, "10,5" would be an expensive order."""
+    """Read as 10, "1 0" could be an expensive order."""
     page = visitor.page
     page.goto(f"/events/{visitor.venue.event}?market={visitor.venue.market}")
     amount = page.get_by_label("Amount", exact=True)
-    for written in ("10,5", "1 0", "ten", "-5", "1e3"):
+    for written in ("1,2,3", "1 0", "ten", "-5", "1e3"):
         amount.fill("")
         expect(page.get_by_role("button", name="Enter an amount")).to_be_disabled()
         amount.fill(written)

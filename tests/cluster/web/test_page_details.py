@@ -46,7 +46,7 @@ def test_match_that_has_begun_shows_its_start_and_each_description(
     gamma = venue.reader("GET", f"/polymarket/gamma/events/{event}").json
     assert clob["game_start_time"] == gamma["startTime"] == "2020-03-04T12:00:00Z"
     page.goto(f"/events/{event}?market={linz}")
-    expect(page.locator(".heading")).to_contain_text(re.compile(r"started \d Mar 2020"))
+    expect(page.locator(".heading")).to_contain_text(re.compile(r"started Mar \d, 2020"))
     expect(page.get_by_text("Linz: <i>Away</i>")).to_be_visible()
 
 
@@ -72,7 +72,7 @@ def test_resolved_list_has_voided_events_and_periods_with_evidence(visitor: Visi
     expect(titles).to_have_text(["Load test", "tin 0?"])
     page.get_by_role("link", name="tin 0?").click()
     expect(page.locator(".facts").first.locator("dd")).to_have_text(
-        ["97,200.50", "2027-01-02 03:04:05 UTC", "$1"]
+        ["97,200.50", "2027-01-02 03:04:05 UTC", "$1.00"]
     )
 
 

@@ -3,7 +3,7 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { type Agent, agents, type AgentTerms, isRunning, nameOf, startAgent } from './agents';
 import { loadApprovals } from './approvals';
 import { exchange } from './exchange';
-import { decimal, dollars, read } from './numbers';
+import { dollars, read, typed } from './numbers';
 import { View } from './view';
 import { currentWallet, walletTrouble } from './wallet';
 
@@ -28,7 +28,7 @@ export class AgentForm extends View {
 
   get #budget(): string {
     const amount = read(this.amount);
-    return this.budget ?? (amount ? decimal(TURNOVER * amount) : '');
+    return this.budget ?? (amount ? typed(TURNOVER * amount) : '');
   }
 
   /** The terms, or what is missing. */

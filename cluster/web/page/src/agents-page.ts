@@ -9,7 +9,7 @@ import { get, reason } from './api';
 import { approvals, endApproval, loadApprovals } from './approvals';
 import { exchange } from './exchange';
 import { bars } from './loading';
-import { closing, dollars, gain, when } from './numbers';
+import { closing, dollars, gain, when, shares } from './numbers';
 import { sentence } from './order-words';
 import { entitle } from './routes';
 import { View } from './view';
@@ -136,7 +136,7 @@ export class AgentsPage extends View {
         ${figure('In shares', dollars(money.positions_value))}
         ${runs ? figure('Budget left', dollars(agent.remaining)) : ''}
       </dl>
-      ${Number(money.shares_without_bid) ? html`<p>Nobody else bids for ${money.shares_without_bid} of its shares now, so they count as $0.</p>` : ''}
+      ${Number(money.shares_without_bid) ? html`<p>Nobody else bids for ${shares(money.shares_without_bid)} of its shares now, so they count as nothing.</p>` : ''}
       ${this.#advice(agent)} ${this.#refused(this.#refusals.get(slot))}
       ${this.trouble.slot === slot ? html`<p role="alert">${this.trouble.text}</p>` : ''}
     </article>`;

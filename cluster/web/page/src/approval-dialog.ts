@@ -1,7 +1,7 @@
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { approvals, approve, pageApproval, pageTerms, PROPOSED } from './approvals';
-import { read } from './numbers';
+import { read, typed } from './numbers';
 import { View } from './view';
 import { currentWallet, isTestWallet, walletTrouble } from './wallet';
 
@@ -10,7 +10,7 @@ const DAYS_MAX = 3_650;
 /** Asks for the budget and the end of the page's approval, and has the wallet sign it. */
 @customElement('approval-dialog')
 export class ApprovalDialog extends View {
-  @state() private budget = pageApproval()?.budget ?? String(PROPOSED.budget);
+  @state() private budget = typed(pageApproval()?.budget ?? PROPOSED.budget);
   @state() private days = String(PROPOSED.days);
   @state() private waits = '';
   @state() private trouble = '';

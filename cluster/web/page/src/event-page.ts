@@ -152,7 +152,7 @@ export class EventPage extends View {
               </div>
             </header>
             <p>
-              ${rule || (event.kind === 'independent' ? 'YES pays $1.00 if it happens. Otherwise NO pays $1.00.' : 'Exactly one answer wins. Its YES pays $1.00, and so does NO of every other answer.')}
+              ${rule || (event.kind === 'independent' ? `YES pays ${dollars(1)} if it happens. Otherwise NO pays ${dollars(1)}.` : `Exactly one answer wins. Its YES pays ${dollars(1)}, and so does NO of every other answer.`)}
               <a href="#rules">Full rules</a>
             </p>
             ${several && market.description && market.description !== rule ? html`<p class="text"><b>${market.name}:</b> ${market.description}</p>` : ''}
@@ -357,7 +357,7 @@ function rulesView(texts: Described, market: Market): TemplateResult {
       <dt>${isOver(market) ? 'Trading ended' : 'Trading ends'}</dt>
       <dd>${market.closes_at ? `${closing(market.closes_at)}.` : withoutTime}</dd>
       <dt>Payout</dt>
-      <dd>The answer is published after trading has ended. Then each right share pays $1.00 into your cash.</dd>
+      <dd>The answer is published after trading has ended. Then each right share pays ${dollars(1)} into your cash.</dd>
     </dl>
   </section>`;
 }

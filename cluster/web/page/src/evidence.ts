@@ -2,7 +2,7 @@
 import { html, type TemplateResult } from 'lit';
 import { visible } from './api';
 import type { Market } from './contract';
-import { figure } from './numbers';
+import { dollars, figure } from './numbers';
 
 /** What resolvers write, in the order in which people read it. */
 const NAMES: Record<string, string> = {
@@ -28,7 +28,7 @@ function fieldsOf(text: string): [string, string][] {
 }
 
 function write(key: string, value: string): string {
-  if (key === 'result') return `$${value}`;
+  if (key === 'result') return dollars(value);
   if (key === 'value' || key === 'price_to_beat') return figure(value);
   return key.endsWith('time') ? value.replace(/^([\d-]+)T([\d:.]+)Z$/, '$1 $2 UTC') : value;
 }

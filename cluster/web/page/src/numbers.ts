@@ -1,11 +1,40 @@
 // How numbers and times look and are read. Exact sums come from the server; what is computed here is only shown.
-const US = 'en-US';
-const whole = new Intl.NumberFormat(US, { maximumFractionDigits: 0 });
-const money = new Intl.NumberFormat(US, { style: 'currency', currency: 'USD' });
-const parts = new Intl.NumberFormat(US, { minimumFractionDigits: 2, maximumFractionDigits: 2 });
+// The examples are those of an American visitor: everything follows the browser's locale.
+const LOCALE = visitorsLocale();
 type Amount = string | number;
 
+/** With Latin digits, as in the English text around the numbers. */
+function visitorsLocale(): Intl.Locale {
+  try {
+    return new Intl.Locale(navigator.language, { numberingSystem: 'latn' });
+  } catch {
+    return new Intl.Locale('en-US'); // some systems report a name such as en-US@posix
+  }
+}
+
+/** Marks for text from right to left would reorder an English sentence, so they are left out. */
+function numberFormat(options: Intl.NumberFormatOptions): { format: (value: number) => string } {
+  const { format } = new Intl.NumberFormat(LOCALE, options);
+  return { format: (value) => format(value).replace(/[\u200e\u200f\u061c]/g, '') };
+}
+
+const USD = { style: 'currency', currency: 'USD', currencyDisplay: 'narrowSymbol' } as const;
+const whole = numberFormat({ maximumFractionDigits: 0 });
+const money = numberFormat(USD);
+const parts = numberFormat({ minimumFractionDigits: 2, maximumFractionDigits: 2 });
+const short = numberFormat({ notation: 'compact', maximumSignificantDigits: 3 });
+const percent = numberFormat({ style: 'percent' });
+const markOf = (type: string): string | undefined =>
+  new Intl.NumberFormat(LOCALE).formatToParts(12_345.6).find((part) => part.type === type)?.value;
+const [POINT = '.', GROUP] = [markOf('decimal'), markOf('group')];
+
 const minus = (text: string): string => text.replace('-', '−');
+
+/** 1234.5: a number for a field that people edit. `read` gives it back. */
+export const typed = (value: Amount): string => decimal(Number(value)).replace('.', POINT);
+
+/** 12.0 */
+export const fixed = (value: number, places: number): string => value.toFixed(places).replace('.', POINT);
 
 /** $1,234.50 */
 export const dollars = (value: Amount): string => minus(money.format(Number(value)));
@@ -17,7 +46,8 @@ export const count = (value: number): string => whole.format(value);
 export const bytes = (value: number): string => `${whole.format(value / 1e9)} GB`;
 
 /** A fee below a cent is not nothing. */
-export const fee = (value: Amount): string => (Number(value) > 0 && Number(value) < 0.01 ? '<$0.01' : dollars(value));
+export const fee = (value: Amount): string =>
+  Number(value) > 0 && Number(value) < 0.01 ? `<${dollars(0.01)}` : dollars(value);
 
 /** +$7.20, −$9.00 or $0.00, and the class that colours it. */
 export const gain = (value: Amount): { text: string; tone: string } => {
@@ -26,15 +56,13 @@ export const gain = (value: Amount): { text: string; tone: string } => {
   return { text: `${cents < 0 ? '' : '+'}${dollars(cents)}`, tone: cents < 0 ? 'down' : 'up' };
 };
 
-/** $845k, $1.24m: only for what was traded. */
-export const volume = (value: Amount): string => {
-  const sum = Number(value);
-  if (sum < 1000) return `$${whole.format(sum)}`;
-  return sum < 999_500 ? `$${whole.format(sum / 1000)}k` : `$${(sum / 1e6).toFixed(sum < 1e8 ? 2 : 0)}m`;
-};
+/** 845K shares: what a market has traded. The exchange counts that in shares, not in money. */
+export const volume = (value: Amount): string =>
+  `${(Number(value) < 1000 ? whole : short).format(Number(value))} shares`;
 
 /** 1,200 or 160.07 */
-export const shares = (value: Amount): string => parts.format(Number(value)).replace(/\.00$/, '');
+export const shares = (value: Amount): string =>
+  (Number(value).toFixed(2).endsWith('.00') ? whole : parts).format(Number(value));
 
 /** Writes a column of shares: with decimals if one of them has some. */
 export const sharesLike = (column: Amount[]): ((value: Amount) => string) =>
@@ -44,20 +72,20 @@ const inCents = (price: Amount): number => Number((Number(price) * 100).toFixed(
 
 /** 62¢ or 62.5¢; with `places` decimals in columns. */
 export const cents = (price: Amount, places?: number): string =>
-  `${places ? inCents(price).toFixed(places) : inCents(price)}¢`;
+  `${places ? fixed(inCents(price), places) : typed(inCents(price))}¢`;
 
 /** How many decimals a column of these prices needs. */
 export const placesOf = (prices: Amount[]): number =>
   Math.max(0, ...prices.map((price) => (String(inCents(price)).split('.')[1] ?? '').length));
 
 /** Averages have one decimal: 62.4¢ */
-export const average = (price: Amount): string => `${(Number(price) * 100).toFixed(1)}¢`;
+export const average = (price: Amount): string => `${fixed(Number(price) * 100, 1)}¢`;
 
 /** 62%, <1%, >99% */
 export const chance = (price: Amount): string => {
-  const percent = Number(price) * 100;
-  if (percent > 0 && percent < 1) return '<1%';
-  return percent > 99 && percent < 100 ? '>99%' : `${Math.round(percent)}%`;
+  const share = Number(price);
+  if (share > 0 && share < 0.01) return `<${percent.format(0.01)}`;
+  return share > 0.99 && share < 1 ? `>${percent.format(0.99)}` : percent.format(share);
 };
 
 /** What NO costs where YES costs `price`. */
@@ -66,18 +94,27 @@ export const complement = (price: string): string => decimal(1 - Number(price));
 /** The server's form of a number: no more than six decimals, without trailing zeros. */
 export const decimal = (value: number): string => value.toFixed(6).replace(/\.?0+$/, '');
 
-// "10,5" read as 105 would be an expensive order: only groups of three may be separated.
-const NUMBER = /^(\d+|\d{1,3}(?:[,\s'’]\d{3})+)?(?:\.(\d*))?$/;
+const PLAIN = /^(\d*)(?:[.,](\d*))?$/;
+// "10,5" read as 105 would be an expensive order: only groups of three, or of two as in India, may be separated.
+const GROUPED = /^([1-9]\d{0,2}([.,\s'’])(?:(?:\d{3}\2)*|(?:\d{2}\2)*)\d{3})(?:(?!\2)[.,](\d*))?$/;
+const EASTERN_DIGIT = /[٠-٩۰-۹]/g;
 
-/** Reads what a person wrote; undefined if it is no clear number. */
+/**
+ * Reads what a person wrote; undefined if it is no clear number. Both a point and a comma can begin the decimals,
+ * because a phone's keyboard has only one of them. Of "1,234", the locale decides.
+ */
 export const read = (text: string): number | undefined => {
   const digits = text
     .normalize('NFKC')
+    .replace(EASTERN_DIGIT, (digit) => String(digit.charCodeAt(0) % 16))
+    .replace('٫', POINT)
     .trim()
-    .replace(/^\$\s*/, '')
-    .replace(/\s*¢$/, '');
-  if (!/\d/.test(digits) || !NUMBER.test(digits)) return undefined;
-  return Number(digits.replace(/[,\s'’]/g, ''));
+    .replace(/^\$\s*|\s*[$¢]$/g, '');
+  if (!/\d/.test(digits)) return undefined;
+  const [plain, grouped] = [PLAIN.exec(digits), GROUPED.exec(digits)];
+  if (grouped && (!plain || grouped[2] === GROUP))
+    return Number(`${grouped[1]!.replace(/\D/g, '')}.${grouped[3] ?? ''}`);
+  return plain ? Number(`${plain[1]}.${plain[2] ?? ''}`) : undefined;
 };
 
 /** Reads a price in cents, or in dollars if it has their sign; undefined if it is none. */
@@ -87,34 +124,30 @@ export const readPrice = (text: string): number | undefined => {
   return price === undefined ? undefined : Number(decimal(price));
 };
 
-const day = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short' });
-const dayOfYear = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short', year: 'numeric' });
-const clock = new Intl.DateTimeFormat('en-GB', { hour: '2-digit', minute: '2-digit' });
-const exactClock = new Intl.DateTimeFormat('en-GB', { hour: '2-digit', minute: '2-digit', second: '2-digit' });
-const moment = new Intl.DateTimeFormat('en-GB', {
-  day: 'numeric',
-  month: 'long',
-  year: 'numeric',
-  hour: '2-digit',
-  minute: '2-digit',
-});
+export const timeFormat = (options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat =>
+  new Intl.DateTimeFormat(LOCALE, options);
+const day = timeFormat({ day: 'numeric', month: 'short' });
+const dayOfYear = timeFormat({ day: 'numeric', month: 'short', year: 'numeric' });
+const clock = timeFormat({ timeStyle: 'short' });
+const exactClock = timeFormat({ timeStyle: 'medium' });
+const fullDay = timeFormat({ dateStyle: 'long' });
 const isToday = (time: number): boolean => new Date(time).toDateString() === new Date().toDateString();
 
-/** 14:03:21 today, 22 Dec 14:03 before. */
+/** 2:03:21 PM today, Dec 22 2:03 PM before. */
 export const when = (time: number): string =>
   isToday(time) ? exactClock.format(time) : `${day.format(time)} ${clock.format(time)}`;
 
-/** 11 Mar, with the year if it is another one. */
+/** Mar 11, with the year if it is another one. */
 export const date = (time: number): string =>
   (new Date(time).getFullYear() === new Date().getFullYear() ? day : dayOfYear).format(time);
 
-/** 11 March 2027, 14:15 */
-export const closing = (time: number): string => moment.format(time).replace(' at ', ', ');
+/** March 11, 2027, 2:15 PM */
+export const closing = (time: number): string => `${fullDay.format(time)}, ${clock.format(time)}`;
 
-/** 14:15 */
+/** 2:15 PM */
 export const hour = (time: number): string => clock.format(time);
 
-/** 14:15 today, 22 Dec 14:15 on other days. */
+/** 2:15 PM today, Dec 22 2:15 PM on other days. */
 export const shortTime = (time: number): string => `${isToday(time) ? '' : `${date(time)} `}${clock.format(time)}`;
 
 /** 0:42, 1:05:00 or 3 d 4 h */
@@ -126,8 +159,11 @@ export function duration(ms: number): string {
 }
 
 /** 97,123.456: a reading of a source, with all its digits. */
-export const figure = (text: string): string =>
-  minus(text.replace(/\.\d$/, '$&0').replace(/^-?\d+/, (digits) => digits.replace(/\B(?=(\d{3})+$)/g, ',')));
+export function figure(text: string): string {
+  const [, sign, digits, decimals] = /^(-?)(\d+)(?:\.(\d+))?$/.exec(text) ?? [];
+  if (!digits) return text;
+  return `${sign && '−'}${whole.format(Number(digits))}${decimals ? POINT + decimals.padEnd(2, '0') : ''}`;
+}
 
 /** 0x71C4…09aE */
 export const shortAddress = (address: string): string => `${address.slice(0, 6)}…${address.slice(-4)}`;

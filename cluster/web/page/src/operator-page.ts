@@ -5,7 +5,7 @@ import type { List, Market, Overview, Pause, Session } from './contract';
 import { exchange } from './exchange';
 import { Loading } from './loading';
 import { answerOf, eventNameOf } from './market-words';
-import { bytes, closing, count, dollars, when } from './numbers';
+import { bytes, closing, count, dollars, fixed, when } from './numbers';
 import './operator-revenue';
 import { entitle } from './routes';
 import { View } from './view';
@@ -100,7 +100,7 @@ export class OperatorPage extends View {
       (!alerts && 'Alerts are not connected.');
     const calm = isUp ? unseen || 'Nothing needs you.' : '';
     const isPaused = pauses.some(({ what }) => what === 'exchange');
-    const ms = (value: number | null): string => (value === null ? '–' : `${value.toFixed(1)} ms`);
+    const ms = (value: number | null): string => (value === null ? '–' : `${fixed(value, 1)} ms`);
     const total = (name: string, value: string): TemplateResult =>
       html`<div>
         <dt>${name}</dt>

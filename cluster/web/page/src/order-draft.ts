@@ -1,7 +1,7 @@
 // What a person has written into the ticket, and the order that it makes.
 import type { Market, NewOrder, Outcome, Side } from './contract';
 import { ask, bid } from './market-words';
-import { cents, decimal, read, readPrice, shares } from './numbers';
+import { cents, decimal, fixed, read, readPrice, shares } from './numbers';
 
 export type Kind = 'market' | 'limit';
 export type Unit = 'money' | 'shares';
@@ -50,9 +50,9 @@ export function stepPrice({ market, price }: Draft, direction: 1 | -1): string {
 export function orderOf({ market, outcome, side, kind, unit, ...written }: Draft): NewOrder | string {
   const amount = read(written.amount);
   const price = readPrice(written.price);
-  if (amount === undefined && written.amount.trim()) return 'Write the amount like 1234.50';
+  if (amount === undefined && written.amount.trim()) return `Write the amount like ${fixed(1234.5, 2)}`;
   if (!amount) return 'Enter an amount';
-  if (price === undefined) return written.price.trim() ? 'Write the price like 62¢' : 'Set a price';
+  if (price === undefined) return written.price.trim() ? `Write the price like ${cents(0.62)}` : 'Set a price';
   const tick = Number(market.tick);
   if (price < tick || price > 1 - tick + ABOUT_ZERO) return `Prices go from ${cents(tick)} to ${cents(1 - tick)}`;
   if (!onGrid(price, tick)) return `Prices go in steps of ${cents(tick)}`;

@@ -8,7 +8,7 @@ import { connect } from './connect-dialog';
 import type { Market, NewOrder, Outcome, PlacedOrder, Preview, Side } from './contract';
 import { exchange } from './exchange';
 import { eventNameOf, isOver, priceText } from './market-words';
-import { dollars, shares } from './numbers';
+import { dollars, shares, typed } from './numbers';
 import { type Draft, firstPrice, type Kind, orderOf, stepPrice, type Unit } from './order-draft';
 import { REJECTIONS } from './rejections';
 import { go } from './routes';
@@ -103,10 +103,14 @@ export class OrderTicket extends View {
     return position ? Number(position[this.outcome]) - Number(position[`${this.outcome}_locked`]) : 0;
   }
 
+  get #allHeld(): string {
+    return this.#held ? typed(this.#held) : '';
+  }
+
   #turn(side: Side): void {
     if (side !== this.side) {
       this.unit = side === 'buy' ? 'money' : 'shares';
-      this.amount = side === 'buy' ? '100' : String(this.#held || '');
+      this.amount = side === 'buy' ? '100' : this.#allHeld;
     }
     this.side = side;
     this.#startAgain();
@@ -123,7 +127,7 @@ export class OrderTicket extends View {
     if ((before && before.id !== this.market.id) || changes.has('outcome')) {
       if (!this.sending) this.answer = undefined;
       this.#touched = false;
-      if (this.side === 'sell') this.amount = String(this.#held || '');
+      if (this.side === 'sell') this.amount = this.#allHeld;
     }
     if (!this.#touched) this.price = firstPrice(this.#draft);
   }
@@ -259,7 +263,7 @@ export class OrderTicket extends View {
     };
     const most = (): void => {
       this.unit = buys ? 'money' : 'shares';
-      set(String(buys ? Math.floor(Number(cash ?? 0) * 100) / 100 : this.#held));
+      set(typed(buys ? Math.floor(Number(cash ?? 0) * 100) / 100 : this.#held));
     };
     return html`<div>
       <div class="bar">
@@ -366,7 +370,8 @@ export class OrderTicket extends View {
     if (UNAPPROVED.includes(preview.code)) return 'Your wallet signs once. After that, orders need no signature.';
     if (ABOVE_LIMIT.includes(preview.code)) return 'This order and your open ones are above your trading limit.';
     if (preview.code !== 'ok') return REJECTIONS[preview.code] ?? sentence(preview.message);
-    if (testWalletOnOffer()) return 'You get a test wallet with $1,000.00 of play money, and this order is placed.';
+    if (testWalletOnOffer())
+      return `You get a test wallet with ${dollars(1000)} of play money, and this order is placed.`;
     if (this.market.state === 'auction') return 'Orders are collected now, and fill together when trading begins.';
     const [filled, rests] = [Number(preview.filled), Number(preview.rests)];
     if (rests)

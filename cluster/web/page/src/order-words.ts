@@ -45,7 +45,7 @@ export function previewRows(
     ...(side === 'buy'
       ? ([
           [`If ${name}, you get`, html`${dollars(count)} ${tell(count - total)}`],
-          ['If not', html`$0.00 ${tell(-total)}`],
+          ['If not', html`${dollars(0)} ${tell(-total)}`],
         ] as [string, TemplateResult][])
       : paid
         ? ([

@@ -1,7 +1,7 @@
 import { html, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import uPlot from 'uplot';
-import { chance, gain, when } from './numbers';
+import { chance, gain, timeFormat, when } from './numbers';
 import type { Point } from './tickers';
 import { View } from './view';
 
@@ -234,10 +234,10 @@ const cutOff = ({ scales }: uPlot, time: number): boolean =>
   time - scales.x!.min! < 0.04 * (scales.x!.max! - scales.x!.min!);
 
 const labels = {
-  second: new Intl.DateTimeFormat('en-GB', { hour: '2-digit', minute: '2-digit', second: '2-digit' }),
-  hour: new Intl.DateTimeFormat('en-GB', { hour: '2-digit', minute: '2-digit' }),
-  day: new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short' }),
-  month: new Intl.DateTimeFormat('en-GB', { month: 'short', year: 'numeric' }),
+  second: timeFormat({ timeStyle: 'medium' }),
+  hour: timeFormat({ timeStyle: 'short' }),
+  day: timeFormat({ day: 'numeric', month: 'short' }),
+  month: timeFormat({ month: 'short', year: 'numeric' }),
 };
 const timeLabel = (time: number, step: number): string =>
   labels[step < MINUTE ? 'second' : step < DAY ? 'hour' : step < 28 * DAY ? 'day' : 'month'].format(time);
