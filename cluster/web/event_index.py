@@ -1,6 +1,6 @@
 """The events that are not archived, in the order in which lists show them."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from operator import attrgetter
 from typing import Final, NamedTuple
 
@@ -120,6 +120,14 @@ class EventIndex:
             texts = (about.title, about.category, about.description, *names)
             self._texts[number] = fold(" ".join(texts))
         return self._texts.get(number, "")
+
+    def with_words(self, events: Iterable[int], words: Iterable[str]) -> list[int]:
+        """Return the events whose texts have all these case-folded words."""
+        self._refresh()
+        found = list(events)
+        for word in words:
+            found = [one for one in found if word in self.text(one)]
+        return found
 
     def _note_entry(self, key: Key) -> None:
         kind, number = key

@@ -39,7 +39,9 @@ class KeptLists:
     def _keep(self, key: Hashable, done: asyncio.Future[Any]) -> None:
         del self._making[key]
         if not done.cancelled() and not done.exception():
-            self._kept[key] = self._clock(), done.result()
+            now = self._clock()
+            self._kept[key] = now, done.result()
             self._kept.move_to_end(key)
-            if len(self._kept) > LISTS_KEPT:
+            oldest = now - KEPT_SECONDS
+            while len(self._kept) > LISTS_KEPT or next(iter(self._kept.values()))[0] < oldest:
                 self._kept.popitem(last=False)

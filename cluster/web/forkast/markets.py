@@ -100,17 +100,17 @@ async def list_events(call: Call, query: EventsQuery) -> Listed:
     await (services.load_recent() if has_past else services.fresh())
     known = services.markets
 
+    def is_wanted(event: int) -> bool:
+        markets = known.of_event.get(event, ())
+        return any(_status(known.state(one)) in query.status for one in markets)
+
     async def choose() -> list[int]:
-        return [
-            event
-            for event in sorted(known.events, reverse=True)
-            if any(_status(known.state(one)) in query.status for one in known.of_event[event])
-        ]
+        return list(filter(is_wanted, sorted(known.events, reverse=True)))
 
     found = await services.kept_lists.get(("forkast", frozenset(query.status)), choose)
     begin = (query.page - 1) * query.limit
     page = found[begin : begin + query.limit]
-    wanted = [known.events[one] for one in page if one in known.events]
+    wanted = [known.events[one] for one in page if is_wanted(one)]
     views = await asyncio.gather(*(show_event(services, one) for one in wanted))
     return Listed([_event(services, one) for one in views])
 

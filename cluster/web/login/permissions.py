@@ -42,8 +42,8 @@ _SAVE_MS: Final = 30_000
 """Between two writes of the time of the last comparison."""
 _BUCKETS_MAX: Final = 32
 """In one transaction, so that the first copy of a large table stays within the time limits."""
-_WHOLE_TABLE_SECONDS: Final = 60.0
-"""For a statement that reads all logins. A process must start also if the database is busy."""
+_FIRST_COPY_SECONDS: Final = 60.0
+"""For reading all logins at the start. Later, such a wait would delay revocations."""
 _COPY_SECONDS: Final = 5.0
 _RECENT_SECONDS: Final = 0.2
 _Found = TypeVar("_Found")
@@ -245,12 +245,12 @@ class Permissions:
     def _pull_buckets(self, table: Table[Permission]) -> None:
         """Copy the buckets whose checksums differ; at the start, all."""
         database = self._store.database
-        limits = database.limits._replace(statement=_WHOLE_TABLE_SECONDS)
+        is_first = not self._all_compared_at
+        limits = database.limits._replace(statement=_FIRST_COPY_SECONDS) if is_first else None
         with _copy_errors():
             known: dict[str, Row] = self._copy.checksums(table)
         with database.transaction(read_only=True, limits=limits) as transaction:
             checksums: dict[str, Row] = table.checksums(transaction)
-        is_first = not self._all_compared_at
         changed = sorted(
             one for one in {*known, *checksums} if is_first or known.get(one) != checksums.get(one)
         )

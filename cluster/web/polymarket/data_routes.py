@@ -331,12 +331,17 @@ async def _interest(
 ) -> list[tuple[str, float]]:
     markets = await _markets(call.services, query.market, query.event_id)
     known = call.services.markets
-    lots = {
-        one: (known.tickers.get(one) or each).open_interest for one, each in known.markets.items()
-    }
+
+    def lots(market: int) -> int:
+        return (known.tickers.get(market) or known.markets[market]).open_interest
+
+    async def total() -> int:
+        return sum(map(lots, known.markets))
+
     if markets is None:
-        return [("GLOBAL", sum(lots.values()) / SHARE)]
-    return [(condition_text(one), lots[one] / SHARE) for one in sorted(markets) if one in lots]
+        return [("GLOBAL", await call.services.kept_lists.get("open interest", total) / SHARE)]
+    held = sorted(one for one in markets if one in known.markets)
+    return [(condition_text(one), lots(one) / SHARE) for one in held]
 
 
 async def _volumes(services: Services, events: Sequence[str]) -> dict[str, int]:

@@ -97,6 +97,9 @@ async def _in_order(
             (kind, order.fields, bool(query.closed)),
             lambda: order.places(services, kind, held(services, kind)),
         )
+    is_absent = "v1" not in query.version or any(getattr(query, one) for one in ABSENT)
+    if is_absent or query.offset >= len(places):
+        places = []
     return order.rows(services, kind, places, query.after_cursor)
 
 
@@ -141,8 +144,6 @@ async def _filter(
             ("starts_at_ns", "start_time"),
         )
     }
-    if "v1" not in query.version or any(getattr(query, one) for one in ABSENT):
-        return []
     closed = False if query.closed is None and not is_lookup else query.closed
     # ccxt asks for closed events with `active=false&closed=true`.
     active = None if query.closed and not query.active else query.active

@@ -41,12 +41,12 @@ class Order(NamedTuple):
     @classmethod
     def of(cls, text: str, *, ascending: bool) -> "Order":
         """Read field names with commas. Raises Problem."""
-        names = dict.fromkeys(one.replace("_", "").lower() for one in split_names([text]))
-        fields = tuple(_OTHER_NAMES.get(one, one) for one in names)
+        names = (one.replace("_", "").lower() for one in split_names([text]))
+        fields = tuple(dict.fromkeys(_OTHER_NAMES.get(one, one) for one in names))
         if not set(fields) <= _KEYS.keys():
             known = "id, createdAt, volume, volume24hr, liquidity, startDate or endDate"
             raise invalid("order", f"lists are sorted by {known}")
-        return cls(fields, ascending)
+        return cls(fields[: fields.index("id") + 1] if "id" in fields else fields, ascending)
 
     async def places(self, services: Services, kind: Kind, numbers: Iterable[int]) -> list[Place]:
         """Return the places of those that are held, ascending. Raises Problem, ClientError."""

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from typing import Final
 
 from quorumbook.client.history.paging import cursor_of
+from quorumbook.client.search_words import words_of
 from quorumbook.cluster.web.catalogue import Kind
 from quorumbook.cluster.web.http.problems import invalid, not_found
 from quorumbook.cluster.web.polymarket.cursors import write_cursor
@@ -118,8 +119,9 @@ async def search(call: Call, query: SearchQuery) -> Json:
     """Search events by all words in their names, descriptions and markets."""
     services, order = call.services, Order.of(query.sort, ascending=query.ascending)
     await (services.fresh() if query.events_status == "active" else services.load_recent())
-    events = [] if query.recurrence else services.markets.events.values()
-    rows = [row for one in events if _is_found(row := Row(services, one), query)]
+    known, words = services.markets.events, words_of(query.q)
+    events = services.index.with_words([] if query.recurrence else known, words)
+    rows = [row for one in events if _is_found(row := Row(services, known[one]), query)]
     begin = (query.page - 1) * query.limit_per_type
     end = begin + query.limit_per_type
     places = await order.places(services, Kind.EVENT, [one.number for one in rows])
@@ -140,7 +142,6 @@ def _is_found(row: Row, query: SearchQuery) -> bool:
     is_open = row.is_active and not row.is_closed
     return (
         {"all": True, "active": is_open}.get(query.events_status, row.is_closed)
-        and row.has_words(query.q)
         and (not query.events_tag or any(has_tag(row, one) for one in query.events_tag))
         and not any(has_tag(row, one) for one in query.exclude_tag_id)
     )

@@ -8,7 +8,6 @@ from zlib import crc32
 
 from quorumbook.client.record_types.life_records import TimesRecord
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
-from quorumbook.client.search_words import fold, words_of
 from quorumbook.cluster.web.catalogue import Kind
 from quorumbook.cluster.web.polymarket.markets import OVER, SETTLED
 from quorumbook.cluster.web.services import Services
@@ -139,13 +138,6 @@ class Row:
             return "resolved"
         resolution = self.details[0].resolution
         return _STAGES.get(resolution.stage, "") if resolution else ""
-
-    def has_words(self, text: str) -> bool:
-        """Return whether its texts and the names of its markets have all these words."""
-        known, title = self._services.markets.markets, self._services.catalogue.title
-        names = [title(known[one]) for one in self.markets]
-        own = " ".join([self.about.title, self.about.category, self.about.description, *names])
-        return all(map(fold(own).__contains__, words_of(text)))
 
     def _times(self, name: str) -> Iterable[int]:
         return filter(None, (getattr(one, name) for one in self.times if one))

@@ -29,6 +29,8 @@ _CLOSE_SECONDS: Final = 2.0
 _CLOSE_CODE_MAX: Final = 4_999
 _REQUEST_COST: Final = 0.5
 """In reads. With the default rates, a client can subscribe to CHANNELS_MAX channels at once."""
+_TICKERS_A_READ: Final = 200
+"""A snapshot of all tickers counts as more reads, up to those of one second."""
 _decode: Final = JsonDecoder(Request).decode
 
 
@@ -193,6 +195,12 @@ class StreamConnection(WSListener):
             message = "name a channel: tickers, book, trades or account"
             raise Problem(422, "request_invalid", message)
         name = (request.channel, 0 if request.channel == "account" else request.market)
+        if request.op == "subscribe" and name == ("tickers", 0):
+            services = self._hub.services
+            cost = min(
+                len(services.markets.tickers) // _TICKERS_A_READ, services.settings.rates.reads
+            )
+            services.rates.take(self._rate, Weight.READ, cost)
         earlier = self._subscribing.pop(name, None)
         if earlier is not None:
             earlier.cancel()  # The last request about a channel counts.

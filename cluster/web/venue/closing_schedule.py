@@ -24,6 +24,10 @@ class ClosingSchedule:
         self._reading = asyncio.Lock()
         self._times: dict[int, tuple[float, TimesRecord | None]] = {}
 
+    def note(self, market: int, times: TimesRecord | None) -> None:
+        """Keep times that were just read."""
+        self._times[market] = self._clock(), times
+
     def forget(self, market: int) -> None:
         """Read a market's time again when it is next needed."""
         self._times.pop(market, None)
@@ -42,5 +46,5 @@ class ClosingSchedule:
 
     async def _read(self, market: int) -> tuple[int, TimesRecord | None]:
         times = await self._queries.market_times(market, linearizable=False)
-        self._times[market] = self._clock(), times
+        self.note(market, times)
         return market, times

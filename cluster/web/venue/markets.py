@@ -239,6 +239,7 @@ class Markets:
             closed_at_ns = terms.closed_at_ns if terms else 0
             times = TimesRecord(market, 0, closed_at_ns or await self._closings.of(market), 0)
         elif times is not None:
+            self._schedule.note(market, times)
             self._closings.note_schedule(market, times.closes_at_ns)
         found = Details(rules, times, resolution, terms)
         if state == self.state(market):
