@@ -26,8 +26,17 @@ class Terminal:
         self.data = data
 
     def __call__(self, *words: str, code: int = 0) -> Any:
-        """Run a command with --json, check its exit code, and return the parsed output."""
-        result = CliRunner().invoke(app, [*words, "--data", str(self.data), "--json"])
+        """Run a command with --json, check its exit code, and return the parsed output.
+
+        `status` fails without a leader. A busy machine causes elections, so it is tried again.
+        """
+        command = [*words, "--data", str(self.data), "--json"]
+        result = CliRunner().invoke(app, command)
+        deadline = time.monotonic() + SETTLE_SECONDS
+        awaits_leader = words == ("status",) and not code
+        while awaits_leader and result.exit_code and time.monotonic() < deadline:
+            time.sleep(0.1)
+            result = CliRunner().invoke(app, command)
         assert result.exit_code == code, (words, result.output, result.exception)
         lines = result.stdout.strip().splitlines()
         return json.loads(lines[-1]) if lines and not code else result.output

@@ -36,6 +36,7 @@ def test_market_is_created_traded_resolved_and_paid_out(
     rested = qb(*place, "alice", *["--buy", "yes", "--price", "0.4", "--shares", "10"])
     filled = qb(*place, "bob", *["--buy", "no", "--price", "0.65", "--shares", "4"])
     book = qb("depth", market)
+    await_agreement(qb.deployment)  # Any node may answer `watch`.
     seen = qb("watch", market, "--updates", "1")
     orders = qb("order", "list", "alice")
     qb("order", "cancel", str(alice), "--market", market, "--order", str(rested["order"]))

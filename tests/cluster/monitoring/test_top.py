@@ -8,6 +8,7 @@ import pytest
 from textual.widgets import DataTable, Static
 
 from quorumbook.client import Client
+from quorumbook.cluster.local.processes import await_leader
 from quorumbook.cluster.monitoring.live_figures import quantile
 from quorumbook.cluster.monitoring.top_screen import TopScreen
 from quorumbook.cluster.venue.clients import read
@@ -30,9 +31,11 @@ def test_top_shows_trades_and_a_lost_node(tmp_path: Path) -> None:
                 await shown(lambda: "3.00" in cells(screen, "#markets"))
                 await asyncio.to_thread(terminal, "node", "kill", "3")
                 await shown(lambda: "does not answer" in cells(screen, "#nodes"))
-                assert "2 of 3 nodes answer" in str(screen.query_one("#summary", Static).render())
+                summary = screen.query_one("#summary", Static)
+                await shown(lambda: "2 of 3 nodes answer" in str(summary.render()))
 
         read(terminal.data, look)
+        await_leader(terminal.deployment)  # Node 3 may have led.
         figures = terminal("top", "--every", "0.2")
 
     assert figures["leader"] in {1, 2}

@@ -98,7 +98,8 @@ def test_vault_deposits_are_traded_and_settled_end_to_end(
             filled = qb(*order, "bob", "--buy", "no", "--price", "0.4")["log_index"]
             settle(lambda: qb("settlement", "status")["vault"]["final"] >= 1, MOST_SECONDS)
 
-            assert read(qb.data, lambda client: client.vault.stage(filled), "bob") == Stage.FINAL
+            # The stage may be too low for a while.
+            settle(lambda: read(qb.data, lambda one: one.vault.stage(filled), "bob") == Stage.FINAL)
             assert chain.vault.functions.positionOf(2, int(market)).call() == 1_000
             assert chain.vault.functions.positionOf(3, int(market)).call() == -1_000
             assert chain.vault.functions.cashOf(2).call() == 44_000_000
