@@ -42,13 +42,17 @@ class Venue:
         """For tests that change nothing."""
 
     def open_market(self, name: str) -> int:
-        """Open a market, wait until the web process lists it, and return its ID."""
+        """Open a market, wait until the web process shows it as open, and return its ID."""
         with SyncClient(lambda: Client.local(self.terminal.data)) as operator:
             market: int = operator.admin.create_market(self.event, name).result
             operator.admin.open_market(market)
-        browser = Browser(self.url)
-        settle(lambda: browser("GET", f"/v1/markets/{market}").status == 200)
+        self.await_open(market)
         return market
+
+    def await_open(self, market: int) -> None:
+        """Wait until the web process shows a market as open. It may list it before that."""
+        browser = Browser(self.url)
+        settle(lambda: browser("GET", f"/v1/markets/{market}").json.get("state") == "open")
 
     def account(self, name: str) -> Path:
         """Return the private key file of a named account, opening the account if needed."""
@@ -64,7 +68,15 @@ class Venue:
             owners = [bytes.fromhex(one.address[2:]) for one in self._wallets]
             with ThreadPoolExecutor(1) as thread:  # Playwright's event loop may run in this one.
                 thread.submit(deposit, self.terminal.data, owners, 1_000_000_000).result()
+            self.await_account(self._wallets.pop())  # The last, so the others are known too.
         return self._wallets.pop()
+
+    def await_account(self, wallet: Wallet) -> Browser:
+        """Log in, and wait until the web process knows the account that a deposit has opened."""
+        browser = Browser(self.url)
+        browser.log_in(wallet)
+        settle(lambda: browser("GET", "/v1/session").json["account"] is not None)
+        return browser
 
     def trader(self) -> Browser:
         """Return a logged-in browser for a new account."""

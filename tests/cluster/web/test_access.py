@@ -60,8 +60,8 @@ def test_every_writing_route_refuses_a_blocked_wallet_or_opens_no_position(
     market, fork = venue.open_market("Refused"), test_forkast.Program(venue)
     poly, user = test_polymarket_api.Program(venue, fork.wallet), admitted(web, fork.wallet)
     fork.browser = poly.browser = Proxied(web.url)
-    token = poly("GET", f"/gamma/markets/{market}").json["clobTokenIds"]
-    signed, buy = poly.order(json.loads(token)[0], 40, 10), order(market, "10")
+    token = test_polymarket_api.tokens(poly, market)[0]
+    signed, buy = poly.order(token, 40, 10), order(market, "10")
     resting = user("POST", "/v1/orders", buy).json["order_id"]
     web.block(fork.wallet.address, user)
     agent = {"slot": "new", "budget": "5", "deposit": "1"}

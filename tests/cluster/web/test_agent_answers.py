@@ -265,11 +265,11 @@ def test_search_shows_the_named_market_and_each_markets_own_time(
     names = [*(f"Team {one}" for one in "ABCDEFGHIJKLMNO"), "Curaçao"]
     markets = [operator.admin.create_market(later, one).result for one in names]
     markets.append(operator.admin.create_market(sooner, "Chile").result)
-    for market in markets:
-        operator.admin.open_market(market)
     closing = {markets[3]: now + 9_000, markets[15]: now + 7_000, markets[16]: now + 8_000}
     for market, seconds in closing.items():
         operator.admin.set_market_times(market, closes_at_ns=seconds * 10**9)
+    for market in markets:  # Last, so that an event that is found has its times.
+        operator.admin.open_market(market)
 
     def search(words: str, **more: str) -> Any:
         return desk.call("search_events", words=words, **more)["events"]

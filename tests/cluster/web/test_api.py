@@ -234,7 +234,6 @@ def test_api_key_is_limited_by_scope_network_and_revocation(venue: Venue) -> Non
 def test_market_name_with_markup_is_served_as_plain_json(venue: Venue) -> None:
     name = "<script>alert(1)</script> *b* ${x}"
     market = venue.open_market(name)
-    settle(lambda: venue.reader("GET", f"/v1/markets/{market}").status == 200)
     answer = venue.reader("GET", f"/v1/markets/{market}")
     assert answer.json["name"] == name
     assert answer.headers["content-type"] == "application/json"

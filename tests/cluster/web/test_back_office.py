@@ -113,9 +113,10 @@ def test_operator_page_shows_revenue_and_the_money_at_stake(
         return [(one["lots"], one["users"]) for one in found if one["market"] == market]
 
     settle(lambda: listed() == [(123_400, 2)])
+    settle(lambda: venue.reader("GET", f"/v1/markets/{market}").json["state"] == "closed")
     assert venue.reader("GET", "/v1/operator/revenue").status == 403
     page.goto(type_in(venue.terminal, "web", "login")["url"])
-    expect(page.get_by_role("listitem").filter(has_text="Hail")).to_contain_text(
+    expect(page.get_by_role("listitem").filter(has_text="Hail on Monday")).to_contain_text(
         "$1,234.00 at stake"
     )
     expect(page.get_by_role("region", name="By day")).to_be_visible()

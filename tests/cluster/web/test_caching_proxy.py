@@ -61,11 +61,14 @@ def test_public_answer_is_compressed_and_validated(venue: Venue) -> None:
 def test_files_and_public_answers_of_other_apis_are_compressed_and_validated(
     venue: Venue, path: str
 ) -> None:
-    compressed = venue.reader("GET", path, Accept_Encoding="gzip")
+    def answers_agree() -> bool:
+        compressed = venue.reader("GET", path, Accept_Encoding="gzip")
+        assert compressed.status == 200
+        plain = venue.reader("GET", path)
+        unchanged = venue.reader("GET", path, If_None_Match=compressed.headers["etag"])
+        return (gzip.decompress(compressed.content), unchanged.status) == (plain.content, 304)
 
-    assert compressed.status == 200
-    assert gzip.decompress(compressed.content) == venue.reader("GET", path).content
-    assert venue.reader("GET", path, If_None_Match=compressed.headers["etag"]).status == 304
+    settle(answers_agree)  # The markets of earlier tests may change between two requests.
 
 
 def test_proxy_keeps_a_public_answer_only_if_the_request_allows_it(
@@ -137,6 +140,7 @@ def test_proxy_may_keep_all_that_the_page_asks_for_but_who_the_visitor_is(
 
 def test_card_has_the_likeliest_markets_and_a_new_market_shows_at_once(venue: Venue) -> None:
     match = Match(venue, "Short v Card")
+    venue.await_open(match.away)
     offer(venue.trader(), match.home, "yes", "0.6", "10")
 
     def card(search: str, max_age: int) -> Any:

@@ -96,7 +96,7 @@ def test_contract_wallet_owner_logs_in_and_trades(venue: Venue) -> None:
 
     owner.address = address  # It signs for the contract.
     assert browser.log_in(owner)["address"] == address.lower()
-    assert browser("GET", "/v1/balances").json["cash"] == "1000"
+    settle(lambda: browser("GET", "/v1/balances").json.get("cash") == "1000")
     order = {"market": venue.market, "side": "buy", "outcome": "yes", "price": "0.1", "shares": "1"}
     assert browser("POST", "/v1/orders", order).json["status"] == "accepted"
     assert browser("DELETE", "/v1/orders").status == 200
@@ -117,8 +117,8 @@ def test_contract_wallet_approves_through_the_chain_and_withdraws(venue: Venue) 
     choice = f"5f3560f01c61162614 60{12 + len(_FORWARDER) // 2:02x} 57".replace(" ", "")
     contract = node.deploy(f"{choice}{_FORWARDER}5b{signer}")
     deposit(venue.terminal.data, [contract], 1_000_000_000)
-    browser, owner.address = Browser(venue.url), checksummed(contract)
-    browser.log_in(owner)
+    owner.address = checksummed(contract)
+    browser = venue.await_account(owner)
     prepared = browser("POST", "/v1/approvals/prepare", {"budget": "500"}).json
     body, call = {"approval": prepared["approval"]}, prepared["transaction"]
     assert browser("POST", "/v1/approvals", body).json["code"] == "approval_not_on_chain"

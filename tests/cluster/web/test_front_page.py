@@ -3,6 +3,7 @@
 import re
 import time
 from contextlib import closing
+from functools import partial
 from html import escape
 from typing import Any
 
@@ -128,10 +129,15 @@ def test_leaderboard_names_are_visible_unique_and_voluntary(venue: Venue) -> Non
 def test_link_preview_has_an_escaped_title_and_an_absolute_picture(venue: Venue) -> None:
     title = 'Silver "<up>" & away?'
     event, _ = open_period(venue, "silver", 0, title)
-    for path in (f"/events/{event}", "/series/silver"):
+    tags: dict[str, str] = {}
+
+    def has_title(path: str) -> bool:
         page = venue.reader("GET", path).content.decode()
-        tags = dict(re.findall(r'property="og:(\w+)" content="([^"]*)"', page))
-        assert tags["title"] == escape(title)
+        tags.update(re.findall(r'property="og:(\w+)" content="([^"]*)"', page))
+        return tags["title"] == escape(title)
+
+    for path in (f"/events/{event}", "/series/silver"):
+        settle(partial(has_title, path))  # A busy server sends the site's title instead.
         assert (tags["url"], tags["image"]) == (venue.url + path, f"{venue.url}/preview.png")
     assert venue.reader("GET", "/preview.png").headers["content-type"] == "image/png"
     assert venue.reader("GET", "/v1/series/copper").status == 404

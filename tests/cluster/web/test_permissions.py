@@ -59,7 +59,8 @@ def test_streams_close_in_every_process_when_their_key_or_login_is_revoked(
             for one in (revoked, at(other.url, revoked), at(other.url, by_operator))
         ]
         of_keys.append(stack.enter_context(account_stream(revoked, subscribes=False)))
-        expiring = new_program(alice, expires_at=time.time_ns() // 10**6 + 2_500)
+        # The stream must open before the key expires, also on a busy machine.
+        expiring = new_program(alice, expires_at=time.time_ns() // 10**6 + 10_000)
         of_keys.append(stack.enter_context(account_stream(expiring)))
 
         assert revoke_itself(revoked) == 200
@@ -91,7 +92,8 @@ def test_operator_revokes_all_keys_logins_and_streams_of_an_account(venue: Venue
         assert venue.terminal("web", "revoke", "--account", account) == {"keys": 1, "logins": 1}
 
         assert closing_of(user) == (1008, "key_invalid")
-    assert [status_of(one) for one in (bot, alice, venue.reader)] == [401, 401, 200]
+    # The process remembers a key that was just used for a fraction of a second.
+    settle(lambda: [status_of(one) for one in (bot, alice, venue.reader)] == [401, 401, 200], 10)
     assert venue.terminal("web", "keys", account)["keys"] == []
 
 
@@ -169,8 +171,8 @@ def test_key_login_and_token_of_another_cluster_are_refused(venue: Venue) -> Non
 def test_health_endpoints_report_a_healthy_process(venue: Venue) -> None:
     browser = Browser(venue.url)
     settle(lambda: browser("GET", "/healthz").json["status"] == "ok")
+    settle(lambda: all(browser("GET", "/readyz").json["checks"].values()))
 
-    assert all(browser("GET", "/readyz").json["checks"].values())
     assert browser("GET", "/livez").content == b"ok\n"
 
 

@@ -228,7 +228,7 @@ def test_retry_after_the_expiration_gets_the_first_answer(ways: Ways, venue: Ven
     market = venue.open_market("Late")
     venue.trader()("POST", "/v1/orders", ways.order({"outcome": "no"}) | {"market": market})
     token = test_polymarket_api.tokens(ways.polymarket, market)[0]
-    end = int(time.time()) + 4
+    end = int(time.time()) + 10  # Both must arrive before it, also on a busy machine.
     at_once = ways.polymarket.order(token, 60, 1, expiration=end) | {"orderType": "FAK"}
     resting = ways.forkast.order(market, None, end, price="0.1")
     sends: list[Callable[[], Any]] = [
