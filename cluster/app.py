@@ -56,6 +56,7 @@ _COMMANDS = {
         "backup": "back up the exchange, try and restore backups",
         "resolver": "attest the results of markets from their sources",
         "maker": "run the market maker, show its profit and loss",
+        "play": "grants, invitations and seasons of play money",
     },
     "Keys and settings": {
         "keys": "create, show and rotate keys and certificates; grant roles",

@@ -40,12 +40,18 @@ class Exchange:
         return await read_budget(self.api)
 
     async def has_real_money(self) -> bool:
-        """Return false only if the exchange says that its money is for tests. Raises ApiError."""
-        return (await WebApi(self.http, None).get("/v1/status"))["test_wallet"] is not True
+        """Return false only if the exchange says that its money is not real. Raises ApiError."""
+        return await self._money() == "real"
+
+    async def _money(self) -> str:
+        status = await WebApi(self.http, None).get("/v1/status")
+        if play := status.get("play"):
+            return f"play: all amounts are in {play['currency']}, which have no value, not in USDC"
+        return "test" if status["test_wallet"] is True else "real"
 
     async def describe(self, budget: Json) -> str:
         """Return a budget as a tool's answer."""
-        is_real = await self.has_real_money()
+        money = await self._money()
         own = budget["subaccount"] or {}
         without_bid = own.get("shares_without_bid", "0")
         return answer(
@@ -62,8 +68,8 @@ class Exchange:
             result_usdc=own.get("result"),
             shares_without_bid=None if without_bid == "0" else without_bid,
             halt=halt_in(await read_pauses(self.api)),
-            money="real" if is_real else "test",
-            orders_allowed=self.allows_real_money or not is_real,
+            money=money,
+            orders_allowed=self.allows_real_money or money != "real",
             owner_confirms_orders=self.requires_confirmation,
         )
 

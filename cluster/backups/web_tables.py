@@ -16,6 +16,7 @@ from quorumbook.client.history.database import (
     Transaction,
     open_database,
 )
+from quorumbook.cluster.catalogue import play_tables
 from quorumbook.cluster.catalogue.store import MIGRATIONS, SCHEMA, now_ms
 
 PICTURES: Final = "web_pictures"
@@ -39,12 +40,14 @@ def copy_tables(database: Database, target: Path, *, pictures: bool = True) -> b
 
     The file has the version of the database's tables. Raises DatabaseError.
     """
-    version = database.version(SCHEMA)
-    if version > len(MIGRATIONS):
+    version, of_play = database.version(SCHEMA), database.version(play_tables.SCHEMA)
+    if version > len(MIGRATIONS) or of_play > len(play_tables.MIGRATIONS):
         raise DatabaseError(f"a newer version wrote {database.name}: back it up with that version")
     digest = blake3()
     with closing(open_database(target, limits=MAINTENANCE_LIMITS)) as copy:
         copy.migrate(SCHEMA, MIGRATIONS[:version])
+        if of_play:
+            copy.migrate(play_tables.SCHEMA, play_tables.MIGRATIONS[:of_play])
         with (
             database.transaction(read_only=True, limits=MAINTENANCE_LIMITS) as source,
             copy.transaction() as written,
@@ -85,6 +88,8 @@ def load_tables(file: Path, database: Database, *, only: str = "") -> None:
     database.migrate(SCHEMA, MIGRATIONS)
     with closing(open_database(file, create=False, limits=MAINTENANCE_LIMITS)) as copy:
         copy.migrate(SCHEMA, MIGRATIONS)
+        for one in (database, copy) if copy.version(play_tables.SCHEMA) else ():
+            one.migrate(play_tables.SCHEMA, play_tables.MIGRATIONS)
         with (
             copy.transaction(read_only=True) as source,
             database.transaction(limits=MAINTENANCE_LIMITS) as target,
@@ -115,6 +120,14 @@ def _take_changes(source: Transaction, target: Transaction) -> None:
         "DELETE FROM web_catalogue WHERE kind = ? AND number = ? AND changed_at < ?",
         source.rows("SELECT kind, number, changed_at FROM web_catalogue"),
     )
+    if source.has_table("web_play_seasons"):  # A season or an invitation ends only once.
+        target.execute_many(
+            "UPDATE web_play_seasons SET ended_at = ? WHERE number = ? AND ended_at = 0",
+            source.rows("SELECT ended_at, number FROM web_play_seasons"),
+        )
+        for one in play_tables.all_invitations(source):
+            if one.has_ended:
+                play_tables.end_invitation(target, one.code)
 
 
 def revoke_keys_made_between(database: Database, after_ns: int, before_ns: int) -> int:

@@ -9,6 +9,7 @@ from click.core import ParameterSource
 from quorumbook.client.history.location import FOLDER, history_address
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.durations import Seconds
+from quorumbook.cluster.commands.options.play_options import play_option, url_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result
@@ -125,6 +126,8 @@ _LOOK_EVERY_SECONDS = 0.25
 @click.option(
     "--web", is_flag=True, help="Also run the web API and the trading page, with --history."
 )
+@play_option
+@url_option
 @click.option(
     "--site",
     type=click.Path(dir_okay=False, path_type=Path),
@@ -186,6 +189,8 @@ def command(  # noqa: PLR0913 - each option is an argument
     web: bool,
     history: str | None,
     site: Path | None = None,
+    play: str | None = None,
+    url: str = "",
     markets: Path | None,
     claimer: bool,
     backups: str,
@@ -205,16 +210,22 @@ def command(  # noqa: PLR0913 - each option is an argument
     Example: quorumbook up --nodes 3 --data /tmp/book --detach
     """
     plan = Plan(int(nodes), base_port, profile, client_tls=client_tls, rules=rules)
-    web = web or site is not None
+    if play is not None and (chain != NONE or vault or signers or protect or claimer):
+        raise click.UsageError(
+            "--play runs without a chain: leave out --chain, QUORUMBOOK_CHAIN, --vault, --signer, "
+            "--claimer and --protect"
+        )
+    web = web or site is not None or play is not None or bool(url)
     asked = {WEB: web, CLAIMER: claimer, RECORDER: web or backups or history is not None}
     with failures_explained():
         end_on_sigterm()
         content = read_markets_file(markets) if markets else None  # A bad file starts nothing.
         beside = Beside(set(filter(asked.get, asked)), history or "", backups, content, protect)
         beside.site = read_site_files(site) if site else {}
+        beside.play, beside.url = play, url
         try:
             with locked(data):
-                if web and not _is_given("chain") and not holds_cluster(data):
+                if web and play is None and not _is_given("chain") and not holds_cluster(data):
                     chain = DEVELOPMENT  # Users of the web page need money to trade with.
                 if protect and chain == NONE:
                     chain = _chain_to_protect(rules)
@@ -226,7 +237,7 @@ def command(  # noqa: PLR0913 - each option is an argument
             raise DeploymentError(f"{error.strerror}: {error.filename or data}") from error
     failure = f"{'; '.join(beside.failures)}; the nodes run without it" if beside.failures else ""
     if not (failure and as_json and detach):  # A script gets either a result or an error.
-        _report(deployment, leader, started, lines).show(as_json=as_json)
+        _report(deployment, leader, started, lines, beside.play).show(as_json=as_json)
     if not detach:
         if failure:
             print_lines(f"warning: {failure}", err=True)
@@ -374,7 +385,11 @@ def _say_ignored(deployment: Deployment) -> None:
 
 
 def _report(
-    deployment: Deployment, leader: NodeStatus, started: list[int], lines: list[str]
+    deployment: Deployment,
+    leader: NodeStatus,
+    started: list[int],
+    lines: list[str],
+    currency: str | None,
 ) -> Result:
     root = deployment.root
     beside, web, history = found(root), find_web(root), history_process(root)
@@ -399,6 +414,7 @@ def _report(
             "history": history,
             "programs": others,
             "markets": {"programs": programs, "report": lines},
+            "play": {"currency": currency} if currency else None,
         },
         *(
             f"node {one['node']}: process {one['process']}, clients {one['client']}, "
@@ -408,6 +424,7 @@ def _report(
         *(f"{name}: process {process}" for name, process in others.items() if process),
         f"node {leader.node} leads in term {leader.term}; core {leader.build.form}; data in {root}",
         *lines,
+        *([f"play money: {currency}; see `quorumbook play --help`"] if currency else []),
         *(f"open {one.url}" for one in web if one.process),
     )
 

@@ -8,11 +8,12 @@ from importlib import import_module
 from quorumbook.cluster.deploy.backups import choose_store
 from quorumbook.cluster.deploy.history import choose_database, has_history, require_database
 from quorumbook.cluster.deploy.markets import run_markets
-from quorumbook.cluster.deploy.programs import PROGRAMS, RECORDER, ProgramKind
+from quorumbook.cluster.deploy.play import prepare_play
+from quorumbook.cluster.deploy.programs import GRANTER, PROGRAMS, RECORDER, WEB, ProgramKind
 from quorumbook.cluster.deploy.settlement import settlement_names
 from quorumbook.cluster.deploy.starter import NotStartedError, await_programs
 from quorumbook.cluster.deploy.wanted import FILE, read_wanted
-from quorumbook.cluster.deploy.web import choose_site
+from quorumbook.cluster.deploy.web import choose_site, choose_url
 from quorumbook.cluster.local.deployment import Deployment
 from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.output.console import print_lines
@@ -31,6 +32,9 @@ class Beside:
     protect: bool = False
     site: dict[str, bytes] = field(default_factory=dict, kw_only=True)
     """The files of a founder's site, by name."""
+    url: str = field(default="", kw_only=True)
+    play: str | None = field(default=None, kw_only=True)
+    """The name of the play money; "" for whichever it has. `start` sets it to the exchange's."""
     failures: list[str] = field(default_factory=list)
     """Why programs do not run. The nodes serve without them."""
     _started: list[str] = field(default_factory=list)
@@ -46,6 +50,12 @@ class Beside:
     def start(self, deployment: Deployment) -> None:
         """Start the programs that have a starter of their own. Somebody must lead."""
         root = deployment.root
+        if WEB in self.asked or WEB in read_wanted(root):
+            self.play = prepare_play(root, self.play) or None
+        if self.play:  # Also after a restore, which brings back only the log.
+            self.asked.add(GRANTER)
+        if self.url:
+            choose_url(deployment, self.url)
         if self.database:
             choose_database(root, self.database)
         if self.backups:

@@ -11,7 +11,7 @@ from urllib.parse import parse_qsl, quote, urlencode, urlsplit
 
 GROUP: Final = "quorumbook_programs"
 """All roles are in it, for pg_hba.conf. It may only connect, and read the tables' versions."""
-ROLES: Final = ("web", "recorder", "publisher", "scheduler", "resolver", "backup")
+ROLES: Final = ("web", "recorder", "publisher", "scheduler", "resolver", "backup", "granter")
 """By the names of their programs."""
 OWNERS: Final = {"web": "web", "history": "recorder"}
 """By the first word of a table's name, or of a name in `schema_versions`."""
@@ -20,6 +20,8 @@ GRANTS: Final = (
     ("^web_(?!logins$|requests$)", "SELECT", ("backup",)),
     ("^web_catalogue$", "SELECT, INSERT, UPDATE", ("scheduler", "resolver")),
     ("^web_pictures$", "SELECT, INSERT", ("scheduler",)),
+    ("^web_play_settings$", "SELECT", ("granter",)),
+    ("^web_play_users$", "SELECT, UPDATE", ("granter",)),
     ("^web_changes$", "INSERT", ("scheduler", "resolver")),  # The catalogue's trigger does it.
 )
 """What others than its owner may do with a table."""

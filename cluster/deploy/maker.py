@@ -7,12 +7,12 @@ from functools import partial
 from pathlib import Path
 
 from coincurve import PrivateKey
-from nacl.signing import SigningKey
 
 from quorumbook.client import Client
 from quorumbook.client.record_types.records import AccountRecord
 from quorumbook.client.wallet import Wallet
 from quorumbook.cluster.deploy.history import start_history
+from quorumbook.cluster.deploy.play import currency_of
 from quorumbook.cluster.deploy.programs import MAKER
 from quorumbook.cluster.deploy.starter import start_program
 from quorumbook.cluster.local.deployment import Deployment, open_deployment
@@ -24,7 +24,7 @@ from quorumbook.cluster.output.console import usdc
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.bound_vault import bound_vault, deposit
 from quorumbook.cluster.venue.clients import read, trade
-from quorumbook.cluster.venue.deposits import credit
+from quorumbook.cluster.venue.deposits import credit, open_account
 from quorumbook.node.domain.limits import Limit
 
 
@@ -87,16 +87,15 @@ def _fund(deployment: Deployment, address: bytes, needed: int) -> list[str]:
     missing = min(missing, _largest_deposit(root))  # A larger one would never be credited.
 
     async def open_and_credit(client: Client) -> None:
-        unused = bytes(SigningKey.generate().verify_key)  # The wallet registers the maker's keys.
-        number = account.number if account else 0
-        number = number or (await client.admin.open_account(address, unused)).result
+        # The wallet registers the maker's keys.
+        number = account.number if account else await open_account(client, address)
         await credit(client, number, missing)
 
     if vault is None:
         trade(root, open_and_credit)
     else:
         deposit(root, [address], missing)
-    return [f"the market maker got {usdc(missing)} USDC of test money"]
+    return [f"the market maker got {usdc(missing)} {currency_of(root) or 'USDC of test money'}"]
 
 
 async def _account_of(client: Client, address: bytes) -> AccountRecord | None:

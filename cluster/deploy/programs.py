@@ -228,7 +228,22 @@ WEB: Final = ProgramKind(
 RestartSec=1s
 LimitNOFILE=65536
 # The second folder has the server key and the copy of keys and logins, the third a SQLite database.
-ReadWritePaths=/var/lib/quorumbook/web-%i -/var/lib/quorumbook/web -/var/lib/quorumbook/history""",
+ReadWritePaths=/var/lib/quorumbook/web-%i -/var/lib/quorumbook/web -/var/lib/quorumbook/history
+# Both are operators' keys.
+InaccessiblePaths=-/var/lib/quorumbook/granter -/var/lib/quorumbook/operator.key""",
+)
+GRANTER: Final = ProgramKind(
+    name="granter",
+    title="granter of play money",
+    page="exchange/play-money.md",
+    command=f"play run {_SERVING}",
+    folder="granter",
+    starter="play.start_granter",
+    role="operator",
+    has_database=True,
+    port=1,
+    job="quorumbook-granter",
+    unit=_DATABASE,
 )
 BACKUP: Final = ProgramKind(
     name="backup",
@@ -353,7 +368,7 @@ InaccessiblePaths=-/var/lib/quorumbook""",
 OF_SETTLEMENT: Final = (CHAIN, SETTLER)
 OF_MARKETS: Final = (SCHEDULER, RESOLVER, MAKER)
 PROGRAMS: Final = (
-    *(NODE, SIGNER, *OF_SETTLEMENT, CLAIMER, RECORDER, PUBLISHER, WEB, BACKUP),
+    *(NODE, SIGNER, *OF_SETTLEMENT, CLAIMER, RECORDER, PUBLISHER, WEB, GRANTER, BACKUP),
     *(*OF_MARKETS, AUDIT, AGENT),
 )
 """In the order of their start. A web process tells users of the claimer, and needs the database."""

@@ -4,6 +4,7 @@ DATA/web/server.key   what API secrets are derived from, for all web processes
 DATA/web-N/           web.toml, the broker's key, the site, and the process's log
 """
 
+import re
 from importlib.util import find_spec
 from pathlib import Path
 from typing import Final
@@ -11,7 +12,7 @@ from typing import Final
 from quorumbook.client.history.location import history_address
 from quorumbook.cluster.deploy.claimer import claimed_from
 from quorumbook.cluster.deploy.programs import WEB
-from quorumbook.cluster.deploy.settings_text import settings_text
+from quorumbook.cluster.deploy.settings_text import settings_text, toml_lines
 from quorumbook.cluster.deploy.site import keep_site
 from quorumbook.cluster.deploy.starter import await_programs, side_process, start_program
 from quorumbook.cluster.local.addresses import in_use
@@ -39,6 +40,7 @@ from quorumbook.cluster.web.settings import load_settings
 from quorumbook.node.domain.terms import Role
 
 _FOLDER: Final = "web-1"
+_OWN_MACHINE: Final = ["127.0.0.1/32", "::1/128"]
 
 
 def start_web(deployment: Deployment) -> str:
@@ -92,6 +94,18 @@ def prepare_web(deployment: Deployment) -> SideProcess:
 def choose_site(deployment: Deployment, files: dict[str, bytes]) -> None:
     """Give the web process a founder's site. One that shows another is stopped."""
     if keep_site(prepare_web(deployment).folder / FILE, files):
+        stop_side_processes(deployment.root, [_FOLDER])
+
+
+def choose_url(deployment: Deployment, url: str) -> None:
+    """Name the address that people open, at a proxy on this machine. The process is stopped."""
+    file = prepare_web(deployment).folder / FILE
+    settings = load_settings(file)
+    if settings.urls[:1] != (url,):
+        values = {"urls": [url], **({} if settings.proxies else {"proxies": _OWN_MACHINE})}
+        old = rf"^[ \t]*({'|'.join(values)})\s*=\s*\[.*?\][ \t]*(#[^\n]*)?$\n?"
+        rest = re.sub(old, "", file.read_text(), flags=re.MULTILINE | re.DOTALL)
+        replace(file, "\n".join([*toml_lines(values), rest]).encode())
         stop_side_processes(deployment.root, [_FOLDER])
 
 

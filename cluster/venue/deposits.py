@@ -1,4 +1,6 @@
-"""Deposits that an operator credits, on an exchange without a vault."""
+"""Accounts that an operator opens and credits, on an exchange without a vault."""
+
+from nacl.signing import SigningKey
 
 from quorumbook.client import Client, RejectedError
 from quorumbook.node.domain.codes import Code
@@ -15,3 +17,9 @@ async def credit(client: Client, account: int, amount: int) -> None:
                 raise
         else:
             return
+
+
+async def open_account(client: Client, address: bytes) -> int:
+    """Open an account, and return its number. Nobody keeps the key that the command requires."""
+    unused = bytes(SigningKey.generate().verify_key)
+    return (await client.admin.open_account(address, unused)).result

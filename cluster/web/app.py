@@ -1,9 +1,10 @@
 """The ASGI application: the API, its reference, and the files of the pages."""
 
 from collections.abc import Awaitable, Callable
+from functools import cache
 from http import HTTPStatus
 from pathlib import Path
-from typing import Final
+from typing import Any, Final
 
 import msgspec
 from starlette.applications import Starlette
@@ -20,7 +21,7 @@ from quorumbook.cluster.web.forkast.routes import forkast_routes
 from quorumbook.cluster.web.health import health_routes
 from quorumbook.cluster.web.http.problems import ProblemAnswer
 from quorumbook.cluster.web.http.shared_answers import Content
-from quorumbook.cluster.web.openapi import make_document
+from quorumbook.cluster.web.openapi import make_document, with_play_money
 from quorumbook.cluster.web.pages import Pages, file_response
 from quorumbook.cluster.web.polymarket.routes import clob_routes
 from quorumbook.cluster.web.reference import STYLE, make_page
@@ -36,6 +37,7 @@ from quorumbook.cluster.web.routes import (
     order_checks,
     orders,
     past_operations,
+    play,
     public,
     revenue,
     series,
@@ -52,7 +54,7 @@ from quorumbook.cluster.web.settings import origin_of
 
 _TOPICS: Final = (
     *(orders, order_checks, shares, public, past_operations, account, approvals, money, session),
-    *(series, leaderboard),
+    *(series, leaderboard, play),
     *(access, catalogue_editing, development_wallet, operator, revenue, system),
 )
 OPERATIONS: Final[list[Operation]] = [one for module in _TOPICS for one in module.operations.all]
@@ -66,14 +68,13 @@ _HOUR: Final = {**_SAFE, "Cache-Control": "max-age=3600"}
 
 def make_app(services: Services, pages: Path) -> Starlette:
     """Return the application; `pages` is the folder with the built pages."""
-    document = make_document(OPERATIONS, installed_version())
     routes = routes_of([_endpoint(one, services) for one in OPERATIONS])
     routes += forkast_routes(services)
     routes += clob_routes(services)
     routes += health_routes(services)
     routes += [
-        _fixed("/v1/openapi.json", msgspec.json.encode(document), "application/json"),
-        _fixed("/docs", make_page(document).encode(), "text/html"),
+        _described("/v1/openapi.json", msgspec.json.encode, "application/json", services),
+        _described("/docs", lambda one: make_page(one).encode(), "text/html", services),
         _fixed("/docs/reference.css", STYLE.encode(), "text/css"),
         Route("/v1/pictures/{name}", _pictures(services)),
         Route("/{path:path}", Pages(pages, services), methods=["GET"]),
@@ -111,6 +112,31 @@ def _fixed(path: str, plain: bytes, kind: str) -> Route:
         return file_response(content, kind, _HOUR, dict(request.headers.raw))
 
     return Route(path, answer)
+
+
+def _described(
+    path: str, write: Callable[[dict[str, Any]], bytes], kind: str, services: Services
+) -> Route:
+    """Return a route to the API's reference, which names the exchange's currency."""
+    content_for = cache(lambda currency: Content(write(_document(currency))))
+    content_for("")
+
+    async def answer(request: Request) -> Response:
+        owners = services.owners
+        headers = _HOUR if owners.cluster else {**_SAFE, "Cache-Control": "no-store"}
+        content = content_for(owners.play_currency)
+        return file_response(content, kind, headers, dict(request.headers.raw))
+
+    return Route(path, answer)
+
+
+@cache
+def _document(currency: str) -> dict[str, Any]:
+    if not currency:
+        return make_document(OPERATIONS, installed_version())
+    left_out = {money.operations.tag, development_wallet.operations.tag}
+    operations = [one for one in OPERATIONS if one.tag not in left_out]
+    return with_play_money(make_document(operations, installed_version()), currency)
 
 
 def _pictures(services: Services) -> Callable[[Request], Awaitable[Response]]:

@@ -2,11 +2,14 @@
 
 import asyncio
 from collections.abc import Callable
+from functools import partial
 from typing import Final
 
+from quorumbook.client.history.database import Transaction
+from quorumbook.cluster.catalogue.seasons import Season, saved_totals
 from quorumbook.cluster.catalogue.store import Store
 from quorumbook.cluster.web.leader_names import remove_name, write_name
-from quorumbook.cluster.web.ranking import Ranking
+from quorumbook.cluster.web.ranking import Ranking, Trader
 from quorumbook.cluster.web.venue.owners import Owners
 from quorumbook.cluster.web.venue.past import Past
 
@@ -15,6 +18,36 @@ SMALL_MOST: Final = 1_000
 """So many traders are read whole each time: more accounts than these may have changed."""
 WHOLE_SECONDS: Final = 600.0
 """A larger leaderboard is read whole so often, because older versions note no changes of names."""
+SEASONS_KEPT: Final = 8
+
+
+class _Board:
+    """One ranking, and when it was read."""
+
+    def __init__(self, ranking: Ranking, owners: Owners, clock: Callable[[], float]) -> None:
+        self._ranking = ranking
+        self._owners = owners
+        self._clock = clock
+        self._read_at = self._whole_at = float("-inf")
+        self._turn = asyncio.Lock()
+
+    async def ranking(self) -> Ranking:
+        async with self._turn:
+            if self._clock() - self._read_at >= KEPT_SECONDS:
+                await self._read()
+                self._read_at = self._clock()
+        return self._ranking
+
+    async def forget(self) -> None:
+        async with self._turn:  # A reading that has begun may still have the old name.
+            self._read_at = float("-inf")
+
+    async def _read(self) -> None:
+        await self._owners.current()
+        is_due = len(self._ranking) <= SMALL_MOST or self._clock() - self._whole_at >= WHOLE_SECONDS
+        if is_due or not await self._ranking.read_changes():
+            await self._ranking.read_all()
+            self._whole_at = self._clock()
 
 
 class Leaderboard:
@@ -27,17 +60,22 @@ class Leaderboard:
         self._store = store
         self._owners = owners
         self._clock = clock
-        self._ranking = Ranking(store, past.ask, owners.last_account_of)
-        self._read_at = self._whole_at = float("-inf")
-        self._turn = asyncio.Lock()
+        self._new_ranking = partial(Ranking, store, past.ask, owners.last_account_of)
+        self._all_time = _Board(self._new_ranking(), owners, clock)
+        self._seasons: dict[Season, _Board] = {}
+        """The one that was used last is at the end."""
 
-    async def ranking(self) -> Ranking:
-        """Return all who appear, as of a few seconds ago."""
-        async with self._turn:
-            if self._clock() - self._read_at >= KEPT_SECONDS:
-                await self._read()
-                self._read_at = self._clock()
-        return self._ranking
+    async def ranking(self, season: Season | None = None) -> Ranking:
+        """Return all who appear, as of a few seconds ago: in a season, or else of all time."""
+        if season is None:
+            return await self._all_time.ranking()
+        board = self._seasons.pop(season, None) or _Board(
+            self._new_ranking(partial(self._in_season, season)), self._owners, self._clock
+        )
+        self._seasons[season] = board
+        if len(self._seasons) > SEASONS_KEPT:
+            del self._seasons[next(iter(self._seasons))]
+        return await board.ranking()
 
     async def name_of(self, address: bytes) -> str | None:
         """Return the name under which a wallet appears."""
@@ -57,12 +95,29 @@ class Leaderboard:
         await self._forget()
 
     async def _forget(self) -> None:
-        async with self._turn:  # A reading that has begun may still have the old name.
-            self._read_at = float("-inf")
+        for board in (self._all_time, *self._seasons.values()):
+            await board.forget()
 
-    async def _read(self) -> None:
-        await self._owners.current()
-        is_due = len(self._ranking) <= SMALL_MOST or self._clock() - self._whole_at >= WHOLE_SECONDS
-        if is_due or not await self._ranking.read_changes():
-            await self._ranking.read_all()
-            self._whole_at = self._clock()
+    async def _in_season(self, season: Season, traders: dict[int, Trader]) -> dict[int, Trader]:
+        addresses = {account: self._owners.last_address_of(account) for account in traders}
+        return await self._store.read(lambda one: in_season(one, season, traders, addresses))
+
+
+def in_season(
+    transaction: Transaction,
+    season: Season,
+    traders: dict[int, Trader],
+    addresses: dict[int, bytes],
+) -> dict[int, Trader]:
+    """Return the results in a season. One that has ended names only those who took part."""
+    wallets = [*addresses.values()]
+    first = saved_totals(transaction, season.began_at, wallets)
+    last = saved_totals(transaction, season.ended_at, wallets) if season.ended_at else None
+    results = {}
+    for account, one in traders.items():
+        address = addresses[account]
+        before = first.get(address, (0, 0))
+        after = (one.profit, one.volume) if last is None else last.get(address, (0, 0))
+        name = "" if last is not None and after == before else one.name
+        results[account] = Trader(name, after[0] - before[0], after[1] - before[1])
+    return results

@@ -33,11 +33,15 @@ async def preview_tags(services: Services, path: str, site: Appearance | None = 
             if about.picture and await _is_shown_everywhere(services, about.picture):
                 picture = about.picture
     origin = origin_of(services.settings.url)
-    description = shorten(about.description or site.description, _DESCRIPTION_MAX)
+    title, description = about.title, about.description or site.description
+    if currency := services.owners.play_currency:
+        # Some chats show only the title.
+        title, description = f"{title} (play money)", f"Played with {currency}. {description}"
+    description = shorten(description, _DESCRIPTION_MAX)
     properties = {
         "og:type": "website",
         "og:site_name": site.name,
-        "og:title": about.title,
+        "og:title": title,
         "og:description": description,
         "og:url": f"{origin}/{quote(path)}",
         "og:image": origin + picture,
@@ -51,6 +55,8 @@ async def preview_tags(services: Services, path: str, site: Appearance | None = 
         ),
         f'<meta name="description" content="{escape(description)}" />',
         f'<meta name="twitter:card" content="{card}" />',
+        # The page must not show a dollar sign while it waits for the status.
+        *([f'<meta name="play-money" content="{escape(currency)}" />'] if currency else []),
     ]
     return "\n  ".join(tags)
 

@@ -40,6 +40,14 @@ _KEY: Final = {
 }
 
 
+def with_play_money(document: dict[str, Any], currency: str) -> dict[str, Any]:
+    """Return the document for an exchange with play money. Its name needs no escaping."""
+    text = msgspec.json.encode(document).decode()
+    text = text.replace("Money is USDC,", f"Money is {currency}, play money without value, and")
+    changed: dict[str, Any] = msgspec.json.decode(text.replace("USDC", currency))
+    return changed
+
+
 def make_document(operations: Iterable[Operation], version: str) -> dict[str, Any]:
     """Return the document."""
     every = list(operations)

@@ -27,14 +27,29 @@ class Trader(NamedTuple):
     volume: int
 
 
+Adjust = Callable[[dict[int, Trader]], Awaitable[dict[int, Trader]]]
+"""Turns results of all time into those of a season, by account."""
+
+
+async def _unchanged(traders: dict[int, Trader]) -> dict[int, Trader]:
+    return traders
+
+
 class Ranking:
     """One reading may run at a time. A reading that raises changes nothing."""
 
-    def __init__(self, store: Store, ask: Ask, account_of: Callable[[bytes], int]) -> None:
+    def __init__(
+        self,
+        store: Store,
+        ask: Ask,
+        account_of: Callable[[bytes], int],
+        adjust: Adjust = _unchanged,
+    ) -> None:
         """Read names from the store, and `ask` the history for results."""
         self._store = store
         self._ask = ask
         self._account_of = account_of
+        self._adjust = adjust
         self._traders: dict[int, Trader] = {}
         self._places: dict[Sort, list[_Place]] = {sort: [] for sort in _SORTS}
         self._waiting: dict[bytes, str] = {}
@@ -58,7 +73,8 @@ class Ranking:
         changed, standings = await self._ask(
             lambda history: (history.changed_standings(None), history.standings([*names]))
         )
-        self._traders = _traders(names, standings)
+        traders = await self._adjust(_traders(names, standings))
+        self._traders = {account: one for account, one in traders.items() if one.name}
         self._sort()
         self._waiting, self._seen, self._mark = waiting, found.last, changed.mark
 
@@ -74,7 +90,7 @@ class Ranking:
         standings = await self._ask(lambda history: history.standings([*named])) if named else []
         listed = [one for one in changed.standings if one.account in self._traders]
         names = {one.account: self._traders[one.account].name for one in listed} | named
-        self._change(_traders(names, [*listed, *standings]))
+        self._change(await self._adjust(_traders(names, [*listed, *standings])))
         self._waiting, self._seen, self._mark = waiting, found.last, changed.mark
         return True
 

@@ -34,6 +34,7 @@ from quorumbook.cluster.web.login.logins import Logins
 from quorumbook.cluster.web.login.permissions import open_permissions
 from quorumbook.cluster.web.login.refusals import Refusals
 from quorumbook.cluster.web.login.server_key import ServerKey, read_server_key
+from quorumbook.cluster.web.play import Play
 from quorumbook.cluster.web.retries import Retries, follow_orders
 from quorumbook.cluster.web.settings import WebSettings, endpoint_of
 from quorumbook.cluster.web.venue.account_feed import AccountFeed
@@ -99,6 +100,7 @@ class Services:
         self.index: Final = EventIndex(self.markets, self.catalogue, clock)
         self.kept_lists: Final = KeptLists(self.markets.markets, clock)
         self.leaderboard: Final = Leaderboard(self.store, self.owners, self.past, clock)
+        self.play: Final = Play(self.store, clock)
         self.logins: Final = Logins(self.permissions, self.key, self.owners, self._adoption.now)
         self.account_feeds: Final = KeptFeeds(
             partial(follow_orders, self.exchange), settings.accounts, "accounts"
@@ -207,6 +209,13 @@ class Services:
             self._vault = await self.exchange.client.vault.state()
             self._vault_read_at = now
         return self._vault
+
+    async def play_currency(self) -> str:
+        """Return the name of the play money; "" if the money may be real. Raises ClientError."""
+        if not self.owners.cluster:
+            await self.owners.current()
+        name = self.owners.play_currency
+        return name if name and await self.vault() is None else ""
 
     def peer_of(self, headers: Mapping[bytes, bytes], address: str) -> str:
         """Return from where a request came: what trusted proxies say of it counts."""

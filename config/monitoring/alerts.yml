@@ -419,6 +419,18 @@ groups:
           summary: "A withdrawal has been payable for over ten minutes, and is not paid"
           runbook_url: docs/exchange/back-office.md#when-withdrawals-do-not-arrive
 
+  - name: quorumbook-granter
+    rules:
+      - alert: QuorumbookGrantsFailing
+        expr: |
+          up{job="quorumbook-granter"} == 0 or quorumbook_granter_ready == 0
+          or quorumbook_granter_waiting_seconds > 60
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "New users do not get their play money"
+          runbook_url: docs/exchange/play-money.md#when-grants-do-not-arrive
+
   - name: quorumbook-backup
     rules:
       - alert: QuorumbookBackupFailing

@@ -34,6 +34,10 @@ scrape_configs:
   #   static_configs:
   #     - targets: ["127.0.0.1:7500"]
 
+  # - job_name: quorumbook-granter
+  #   static_configs:
+  #     - targets: ["127.0.0.1:7401"]
+
   # - job_name: quorumbook-backup
   #   static_configs:
   #     - targets: ["127.0.0.1:7403"]

@@ -102,8 +102,9 @@ def code_name(code: Code) -> str:
 
 
 def explain(code: Code) -> str:
-    """Return what a code means, "" for OK."""
-    return "" if code is Code.OK else EXPLANATIONS[code]
+    """Return what a code means, "" for OK. It names no currency, because that may be play money."""
+    text = "" if code is Code.OK else EXPLANATIONS[code]
+    return text.replace("1 micro-USDC", "0.000001").replace(" USDC", "")
 
 
 def problem_of(error: ClientError) -> Problem:
@@ -127,6 +128,8 @@ def problem_of(error: ClientError) -> Problem:
 
 def _of_rejection(error: RejectedError) -> Problem:
     name, why = code_name(error.code), error.explanation
+    if why == EXPLANATIONS.get(error.code):  # Others have figures, such as the least withdrawal.
+        why = explain(error.code)
     if error.wait_ns:
         wait_ms = -(-error.wait_ns // 10**6)  # Rounds up.
         status = 429 if "RATE" in error.code.name else 503

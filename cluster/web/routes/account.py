@@ -20,12 +20,16 @@ from quorumbook.node.domain.units import PRICE_SCALE
 operations: Final = Operations("Account")
 
 
-class Balances(msgspec.Struct, frozen=True):
-    """Cash of an account in USDC: free, set aside for open orders, and on its way out."""
+class Balances(msgspec.Struct, frozen=True, omit_defaults=True):
+    """Cash of an account in USDC: free, set aside for open orders, and on its way out.
+
+    `play_currency` is there only if the cash is play money, and names it.
+    """
 
     cash: str
     locked: str
     withdrawing: str
+    play_currency: str | None = None
 
 
 class Position(msgspec.Struct, frozen=True):
@@ -65,7 +69,9 @@ class Holdings(NamedTuple):
 @operations.get("/v1/balances", Access.READ)
 async def get_balances(call: Call) -> Balances:
     """Get the cash of the account."""
-    return await read_balances(call.services, call.account, linearizable=True)
+    balances = await read_balances(call.services, call.account, linearizable=True)
+    name = await call.services.play_currency()
+    return msgspec.structs.replace(balances, play_currency=name or None)
 
 
 @operations.get("/v1/positions", Access.READ)

@@ -5,7 +5,9 @@ from typing import Annotated, Final, Literal
 import msgspec
 from msgspec import Meta
 
+from quorumbook.cluster.catalogue.seasons import Season, all_seasons
 from quorumbook.cluster.web.http.lists import Page, PageQuery
+from quorumbook.cluster.web.http.problems import not_found
 from quorumbook.cluster.web.serving.operations import Access, Call, Operations, require_wallet
 from quorumbook.cluster.web.views.amounts import money_text
 
@@ -13,9 +15,10 @@ operations: Final = Operations("Leaderboard")
 
 
 class LeadersQuery(PageQuery, frozen=True):
-    """Which page, and what counts."""
+    """Which page, and what counts. `season` is an `id` of GET /v1/play; without it, all time."""
 
     sort: Literal["profit", "volume"] = "profit"
+    season: Annotated[int, Meta(ge=1)] | None = None
 
 
 class Leader(msgspec.Struct, frozen=True):
@@ -42,7 +45,8 @@ class Appearance(msgspec.Struct, frozen=True):
 @operations.get("/v1/leaderboard")
 async def list_leaders(call: Call, query: LeadersQuery) -> Page[Leader]:
     """List the traders who have chosen to appear, the best first."""
-    ranked = await call.services.leaderboard.ranking()
+    season = await _season(call, query.season) if query.season else None
+    ranked = await call.services.leaderboard.ranking(season)
     begin = query.cursor or 0
     end = begin + query.limit
     leaders = [
@@ -50,6 +54,14 @@ async def list_leaders(call: Call, query: LeadersQuery) -> Page[Leader]:
         for rank, one in enumerate(ranked.between(query.sort, begin, end), begin + 1)
     ]
     return Page(leaders, str(end) if end < len(ranked) else None)
+
+
+async def _season(call: Call, number: int) -> Season:
+    services = call.services
+    for season in await services.play.read(all_seasons) if await services.play_currency() else ():
+        if season.number == number:
+            return season
+    raise not_found("season")
 
 
 @operations.get("/v1/leaderboard/me", Access.READ)

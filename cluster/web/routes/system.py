@@ -37,6 +37,12 @@ class VaultView(msgspec.Struct, frozen=True):
     withdrawal_seconds: int | None = None
 
 
+class PlayMoney(msgspec.Struct, frozen=True):
+    """All amounts are in this `currency`. It has no value, and cannot be bought or withdrawn."""
+
+    currency: str
+
+
 class Status(msgspec.Struct, frozen=True):
     """Whether the exchange works. Without a `vault` there are no deposits and withdrawals here."""
 
@@ -48,6 +54,7 @@ class Status(msgspec.Struct, frozen=True):
     test_wallet: bool
     vault: VaultView | None
     passkeys: bool = False
+    play: PlayMoney | None = None
 
 
 class WithdrawalTerms(msgspec.Struct, frozen=True):
@@ -74,6 +81,7 @@ async def get_status(call: Call) -> Status:
     """Get whether the exchange takes orders, and what it offers."""
     services = call.services
     vault, chain = await services.vault(), services.chain
+    currency, settings = await services.play_currency(), services.settings
     view = None
     if vault is not None:
         usdc, delay = await _terms(chain, vault.address) if chain else (None, None)
@@ -89,7 +97,8 @@ async def get_status(call: Call) -> Status:
         history=await services.past.is_there(),
         test_wallet=bool(chain and chain.settings.is_development),
         vault=view,
-        passkeys=services.settings.offers_passkeys,
+        passkeys=settings.passkeys is not False if currency else settings.offers_passkeys,
+        play=PlayMoney(currency) if currency else None,
     )
 
 

@@ -29,6 +29,8 @@ _BEFORE_ORDERS: Final = re.compile(
     r"(time|version|auth/.+|(tick-size|neg-risk|fee-rate|clob-markets|markets-by-token)(/.+)?)"
 )
 """Reads without a login that clients need to sign an order or a cancel. They never queue."""
+_IN_USDC: Final = re.compile(r"\w+ /(forkast|polymarket)/.*|POST /v1/(deposit|withdrawal).*")
+"""Not with play money. The formats of other exchanges would call it USDC."""
 _JSON: Final = b"application/json"
 HEADERS: Final = [
     (b"content-type", _JSON),
@@ -62,6 +64,7 @@ class Endpoint:
         is_private = operation.knows_caller or self._is_session
         self._is_public_get = self._may_queue and not is_private and operation.method != "POST"
         self._is_own_api = operation.path.startswith("/v1/")
+        self._is_in_usdc = bool(_IN_USDC.fullmatch(f"{operation.method} {operation.path}"))
         is_own_write = self._is_own_api and operation.method not in {"GET", "HEAD"}
         is_strict = is_own_write or self.checks_reads
         self._input = RequestInput(operation, self.ignored_parameters, is_strict=is_strict)
@@ -131,6 +134,8 @@ class Endpoint:
 
     def admit(self, caller: Caller, headers: Mapping[bytes, bytes], peer: str) -> None:
         """Count a request. Raises Problem unless the caller may do this, and may do it now."""
+        if self._is_in_usdc and self.services.owners.play_currency:
+            raise Problem(409, "play_money", "this needs USDC, and this exchange has play money")
         if self._needs_login:
             self._check(caller, headers)
         self.services.admit(caller, peer, self.operation.weight)

@@ -26,6 +26,7 @@ SHARED_PATHS: Final = frozenset(
         *(*_WITH_STATES, "/v1/markets/{market}/book"),
         *("/v1/markets/{market}/trades", "/v1/markets/{market}/candles"),
         *("/v1/candles", "/v1/sparklines", "/v1/fees", "/v1/leaderboard", "/v1/status"),
+        "/v1/play",
     }
 )
 """Every other answer of the APIs is `no-store`."""

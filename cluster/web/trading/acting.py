@@ -114,6 +114,6 @@ def note_rejection(call: Call, action: Order | str, code: Code) -> None:
 
 def _order_text(order: Order) -> str:
     side, outcome = SIDES[order.intent]
-    size = shares_text(order.lots) if order.lots else f"{money_text(order.spend)} USDC of"
+    size = shares_text(order.lots) if order.lots else f"{money_text(order.spend)} worth of"
     price = price_text(order.price)
     return f"{side.value} {size} {outcome.value} at {price} in market {order.market}"

@@ -14,6 +14,7 @@ from quorumbook.client.queries import Queries
 from quorumbook.client.streams.reader import Reader
 from quorumbook.client.streams.subscription import Subscription
 from quorumbook.client.transport.connection import Connection
+from quorumbook.cluster.venue.play_money import MARK_ACCOUNT, currency_in
 from quorumbook.node.protocol.messages import VENUE
 
 WAIT_SECONDS: Final = 10.0
@@ -50,6 +51,8 @@ class Owners:
         self._confirmed = asyncio.Event()
         self.cluster = b""
         """The cluster's ID; empty until a node has answered."""
+        self.play_currency = ""
+        """The name of the play money that the first account marks, once that is known."""
         self.readings = 0
         """How often all accounts were read. The log may be another one after each time."""
         self.restored: Final = asyncio.Event()
@@ -86,6 +89,10 @@ class Owners:
     def last_account_of(self, address: bytes) -> int:
         """Return the same without waiting. It may be shown, but permits nothing."""
         return self._accounts.get(address, 0)
+
+    def last_address_of(self, account: int) -> bytes:
+        """Return the address of an account without waiting; empty if there is none."""
+        return self._addresses.get(account, b"")
 
     async def owner_of(self, account: int) -> str:
         """Return the `owner_text` of an account, "" if there is none. Raises ClientError."""
@@ -166,6 +173,8 @@ class Owners:
     def _add(self, address: bytes, account: int) -> None:
         """Note an account. Of two with one address, the first is the owner's."""
         self._addresses[account] = address
+        if account == MARK_ACCOUNT:
+            self.play_currency = currency_in(address)
         self._accounts[address] = min(account, self._accounts.get(address, account))
 
     def _note_restore(self) -> None:

@@ -126,7 +126,7 @@ def change_terms(price: int, lots: int) -> tuple[int, int]:
     if not price and not lots:
         raise Problem(422, "field_invalid", "give a new price, a new number of shares, or both")
     if price >= PRICE_SCALE:
-        raise invalid("price", "a price lies between 0 and 1 USDC")
+        raise invalid("price", "a price lies between 0 and 1")
     return price, lots
 
 

@@ -45,6 +45,8 @@ NEEDS: Final = {
     "web": ("agent",),
     "nothing": ("signer", "chain"),
 }
+WITH_VAULT: Final = tuple(one for one in PROGRAMS if one is not programs.GRANTER)
+"""Play money rules out a vault. tests/cluster/play checks the same for the granter."""
 PATIENCE_SECONDS: Final = 120.0
 
 
@@ -75,7 +77,7 @@ class Site:
         make_key(folder / "signer.key")
         socket = ("--socket", str(folder / "s"))
         start(SideProcess(folder, (*programs.SIGNER.words(data=folder), *socket)))
-        for kind in PROGRAMS:
+        for kind in WITH_VAULT:
             if kind.port is not None:
                 port = kind.port_of(deployment.base_port)
                 self.addresses.setdefault(kind.name, Endpoint(LOCAL_HOST, port))
@@ -96,12 +98,12 @@ class Site:
 
     def await_ready(self) -> None:
         """Wait until every program is ready."""
-        for kind in PROGRAMS:
+        for kind in WITH_VAULT:
             self._await(kind, is_ready=True)
 
     def await_unready(self, gone: str) -> None:
         """Wait until each program that needs something says that it is not ready."""
-        for kind in PROGRAMS:
+        for kind in WITH_VAULT:
             if kind.name in NEEDS[gone]:
                 self._await(kind, is_ready=False)
 
@@ -141,13 +143,13 @@ def site(tmp_path: Path) -> Iterator[Site]:
 def test_each_program_is_ready_fails_recovers_stops_and_logs_json(
     site: Site, tmp_path: Path
 ) -> None:
-    assert {name for names in NEEDS.values() for name in names} == {one.name for one in PROGRAMS}
+    assert {name for names in NEEDS.values() for name in names} == {one.name for one in WITH_VAULT}
     deployment = site.terminal.deployment
     with nats_server(tmp_path / "nats") as nats, ExitStack() as ending:
         site.start_others(nats.address)
         site.await_ready()
         shown = {one["name"] for one in site.terminal("status")["programs"]}
-        assert shown >= {site.folder(one).name for one in PROGRAMS if one.folder}
+        assert shown >= {site.folder(one).name for one in WITH_VAULT if one.folder}
 
         stop_nodes(deployment, [2, 3])
         nats.process.kill()
@@ -166,7 +168,7 @@ def test_each_program_is_ready_fails_recovers_stops_and_logs_json(
             assert signal_lock_holder(lock_file(site.root, name), signal.SIGTERM)
         settle(lambda: not any(found(site.root, ["*"]).values()))
     stop_nodes(deployment, deployment.numbers_here())
-    for kind in PROGRAMS:
+    for kind in WITH_VAULT:
         is_node = kind is programs.NODE
         log = site.root / "node-1/log/node.jsonl" if is_node else site.folder(kind) / "output.log"
         lines = [json.loads(line) for line in log.read_text().splitlines()]

@@ -13,6 +13,7 @@ from quorumbook.client.history.database import Row, open_database
 from quorumbook.client.history.queries import History
 from quorumbook.cluster.backups.contents import Contents
 from quorumbook.cluster.backups.web_tables import load_tables
+from quorumbook.cluster.catalogue import play_tables
 from quorumbook.cluster.catalogue.store import Store
 from quorumbook.cluster.catalogue.tables import Kind, write_entry, write_picture
 from quorumbook.cluster.deploy.database_roles import OWNERS, ROLES, address_of, new_passwords
@@ -43,6 +44,7 @@ def query(address: str, statement: str) -> list[Row]:
 def migrate_web(address: str) -> None:
     with closing(Store(open_database(address))) as store:
         store.migrate()
+        store.database.migrate(play_tables.SCHEMA, play_tables.MIGRATIONS)
 
 
 def record(exchange: Exchange, address: str) -> None:
@@ -103,6 +105,7 @@ def expected_rights(role: str, table: str) -> set[str]:
         return set() if table in {"web_logins", "web_requests"} else {"SELECT"}
     texts = {"web_catalogue": {"SELECT", "INSERT", "UPDATE"}, "web_changes": {"INSERT"}}
     others = {"resolver": texts, "scheduler": {**texts, "web_pictures": {"SELECT", "INSERT"}}}
+    others["granter"] = {"web_play_settings": {"SELECT"}, "web_play_users": {"SELECT", "UPDATE"}}
     return ALL if role == "web" else others.get(role, {}).get(table, set())
 
 

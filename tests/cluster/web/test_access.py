@@ -76,6 +76,7 @@ def test_every_writing_route_refuses_a_blocked_wallet_or_opens_no_position(
             "POST", f"/v1/events/{venue.event}/convert", {"markets": [market], "shares": "1"}
         ),
         "/v1/deposits/prepare": user("POST", "/v1/deposits/prepare", {"amount": "1"}),
+        "/v1/play/join": user("POST", "/v1/play/join", {}),
         "/v1/approvals/prepare": user("POST", "/v1/approvals/prepare", agent),
         "/polymarket/order": poly("POST", "/order", signed),
         "/polymarket/orders": poly("POST", "/orders", [signed]),

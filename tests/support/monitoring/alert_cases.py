@@ -21,6 +21,7 @@ _SCHEDULER: Final = 'instance="scheduler-1",job="quorumbook-scheduler"'
 _RESOLVER: Final = 'instance="resolver-1",job="quorumbook-resolver"'
 _MAKER: Final = 'instance="maker",job="quorumbook-maker"'
 _CLAIMER: Final = 'instance="claimer",job="quorumbook-claimer"'
+_GRANTER: Final = 'instance="granter",job="quorumbook-granter"'
 _BACKUP: Final = 'instance="backup-1",job="quorumbook-backup"'
 _WEB: Final = 'instance="web-1",job="quorumbook-web"'
 _DAY: Final = 86_400
@@ -206,6 +207,7 @@ CASES: Final[dict[str, Case]] = {
         f"quorumbook_claimer_budget_eth{{{_CLAIMER}}}": gauge(0.005, 0.005),
     },
     "QuorumbookClaimsLate": {f"quorumbook_claimer_late_seconds{{{_CLAIMER}}}": gauge(0, 900)},
+    "QuorumbookGrantsFailing": {f"quorumbook_granter_ready{{{_GRANTER}}}": gauge(1, 0)},
     "QuorumbookBackupFailing": {f"quorumbook_backup_ready{{{_BACKUP}}}": gauge(1, 0)},
     "QuorumbookBackupMissing": {
         f"quorumbook_backup_newest_timestamp_seconds{{{_BACKUP}}}": gauge(-_DAY, -_DAY),

@@ -14,6 +14,7 @@ from quorumbook.client.agent.server import AgentServer
 from quorumbook.cluster.backups.metrics import BackupMetrics
 from quorumbook.cluster.backups.schedule import Periods, Schedule
 from quorumbook.cluster.chain.web3_chain import Settings, Web3Chain
+from quorumbook.cluster.granter import GranterStatus
 from quorumbook.cluster.history.metrics import PublisherMetrics, RecorderMetrics
 from quorumbook.cluster.history.progress import Progress, PublisherProgress
 from quorumbook.cluster.markets.file import read_markets_file
@@ -93,6 +94,7 @@ def program_series(folder: Path) -> list[Series]:
         ResolverMetrics(ResolverStatus()),
         MakerMetrics(MakerStatus()),
         ClaimerMetrics(ClaimerStatus(), Budget(folder / "budget.json", 1)),
+        GranterStatus(),
         BackupMetrics(schedule),
         Readings(AgentServer(Exchange(unused, None)), is_ready=False),
     ]

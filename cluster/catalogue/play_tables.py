@@ -1,0 +1,181 @@
+"""The tables of play money: settings, invitations, and the wallets that have joined.
+
+Only an exchange with play money has them. They have migrations of their own, so an older program
+can still use the other tables.
+"""
+
+import re
+import secrets
+from typing import Final, NamedTuple
+
+from quorumbook.client.history.database import Transaction
+from quorumbook.cluster.catalogue.store import now_ms
+
+SCHEMA: Final = "web_play"
+DEFAULT_GRANT: Final = 1_000_000_000
+_DIGITS: Final = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
+_MISREAD: Final = str.maketrans("OIL", "011")
+_HALF: Final = 5
+"""A code has two such groups of digits: 50 bits."""
+_INVITATIONS: Final = (
+    "SELECT code, label, places, "
+    "(SELECT COUNT(*) FROM web_play_users WHERE invitation = code), expires_at "
+    "FROM web_play_invitations"
+)
+
+
+def _create(transaction: Transaction) -> None:
+    for statement in (
+        (
+            "TABLE web_play_settings (id BIGINT PRIMARY KEY, grant_amount BIGINT NOT NULL, "
+            "invitation_only BIGINT NOT NULL)"
+        ),
+        (
+            "TABLE web_play_invitations (code TEXT PRIMARY KEY, label TEXT NOT NULL, "
+            "places BIGINT NOT NULL, created_at BIGINT NOT NULL, expires_at BIGINT NOT NULL)"
+        ),
+        (
+            "TABLE web_play_users (address BYTEA PRIMARY KEY CHECK (length(address) = 20), "
+            "invitation TEXT NOT NULL, joined_at BIGINT NOT NULL, waits_since BIGINT NOT NULL)"
+        ),
+        "INDEX web_play_users_invited ON web_play_users (invitation)",
+        "INDEX web_play_users_waiting ON web_play_users (waits_since) WHERE waits_since > 0",
+        (
+            "TABLE web_play_seasons (number BIGINT PRIMARY KEY, name TEXT NOT NULL, "
+            "began_at BIGINT NOT NULL, ended_at BIGINT NOT NULL)"
+        ),
+        (
+            "TABLE web_play_results (saved_at BIGINT NOT NULL, address BYTEA NOT NULL, "
+            "profit BIGINT NOT NULL, volume BIGINT NOT NULL, PRIMARY KEY (saved_at, address))"
+        ),
+    ):
+        transaction.execute(f"CREATE {statement}")
+
+
+MIGRATIONS: Final = (_create,)
+
+
+class PlaySettings(NamedTuple):
+    """What a new user gets, in micro-units, and whether they need an invitation."""
+
+    grant: int = DEFAULT_GRANT
+    invitation_only: bool = False
+
+
+class Invitation(NamedTuple):
+    """A code with which `places` wallets can join, until a time in ms; 0 is for ever."""
+
+    code: str
+    label: str
+    places: int
+    used: int
+    expires_at: int
+
+    @property
+    def has_ended(self) -> bool:
+        """Whether it has expired, or was revoked."""
+        return 0 < self.expires_at <= now_ms()
+
+
+class Waiting(NamedTuple):
+    """A wallet that has asked for its grant, and when."""
+
+    address: bytes
+    since: int
+
+
+def read_settings(transaction: Transaction) -> PlaySettings:
+    """Return the settings."""
+    row = transaction.row("SELECT grant_amount, invitation_only FROM web_play_settings")
+    return PlaySettings(row[0], bool(row[1])) if row else PlaySettings()
+
+
+def change_settings(
+    transaction: Transaction, *, grant: int | None = None, invitation_only: bool | None = None
+) -> PlaySettings:
+    """Change the settings that are given, and return all."""
+    transaction.lock(SCHEMA)
+    old = read_settings(transaction)
+    new = PlaySettings(
+        grant or old.grant, old.invitation_only if invitation_only is None else invitation_only
+    )
+    transaction.upsert(
+        "web_play_settings",
+        ("id", "grant_amount", "invitation_only"),
+        [(1, new.grant, int(new.invitation_only))],
+        key=("id",),
+    )
+    return new
+
+
+def read_code(written: str) -> str:
+    """Return a code as it is kept. It may be typed in any case, or pasted as its whole link."""
+    in_link = re.search(r"invitation=([\w-]*)", written)
+    digits = re.sub("[^0-9A-Z]", "", (in_link[1] if in_link else written).upper())
+    digits = digits.translate(_MISREAD)
+    return f"{digits[:_HALF]}-{digits[_HALF:]}"
+
+
+def add_invitation(transaction: Transaction, label: str, places: int, expires_at: int) -> str:
+    """Make an invitation, and return its code."""
+    code = read_code("".join(secrets.choice(_DIGITS) for _ in range(2 * _HALF)))
+    transaction.execute(
+        "INSERT INTO web_play_invitations VALUES (?, ?, ?, ?, ?)",
+        (code, label, places, now_ms(), expires_at),
+    )
+    return code
+
+
+def find_invitation(transaction: Transaction, written: str) -> Invitation | None:
+    """Return the invitation with a code."""
+    row = transaction.row(f"{_INVITATIONS} WHERE code = ?", (read_code(written),))
+    return Invitation(*row) if row else None
+
+
+def all_invitations(transaction: Transaction) -> list[Invitation]:
+    """Return all invitations, the oldest first."""
+    rows = transaction.rows(f"{_INVITATIONS} ORDER BY created_at, code")
+    return [Invitation(*row) for row in rows]
+
+
+def end_invitation(transaction: Transaction, code: str) -> None:
+    """Admit nobody else with a code. It ends at the earliest time, whatever a clock says."""
+    transaction.execute("UPDATE web_play_invitations SET expires_at = 1 WHERE code = ?", (code,))
+
+
+def ask_again(transaction: Transaction, address: bytes) -> bool:
+    """Let a wallet wait for its grant if it has joined before; return whether it has."""
+    statement = (
+        "UPDATE web_play_users SET waits_since = COALESCE(NULLIF(waits_since, 0), ?) "
+        "WHERE address = ?"
+    )
+    return bool(transaction.execute(statement, (now_ms(), address)))
+
+
+def add_user(transaction: Transaction, address: bytes, code: str) -> None:
+    """Note that a wallet has joined, and waits for its grant."""
+    now = now_ms()
+    transaction.execute("INSERT INTO web_play_users VALUES (?, ?, ?, ?)", (address, code, now, now))
+
+
+def count_users(transaction: Transaction) -> tuple[int, int]:
+    """Return how many wallets have joined, and how many of them wait."""
+    ((joined, waiting),) = transaction.rows(
+        "SELECT COUNT(*), COUNT(NULLIF(waits_since, 0)) FROM web_play_users"
+    )
+    return joined, waiting
+
+
+def waiting_users(transaction: Transaction, limit: int) -> list[Waiting]:
+    """Return those who have waited longest."""
+    rows = transaction.rows(
+        "SELECT address, waits_since FROM web_play_users WHERE waits_since > 0 "
+        "ORDER BY waits_since LIMIT ?",
+        (limit,),
+    )
+    return [Waiting(bytes(address), since) for address, since in rows]
+
+
+def note_granted(transaction: Transaction, address: bytes) -> None:
+    """Note that a wallet waits no longer. Only the log says whether it has had its grant."""
+    transaction.execute("UPDATE web_play_users SET waits_since = 0 WHERE address = ?", (address,))

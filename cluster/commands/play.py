@@ -1,0 +1,246 @@
+"""`quorumbook play`: grants, invitations and seasons of an exchange with play money."""
+
+import asyncio
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
+from pathlib import Path
+from typing import Final
+
+import click
+
+from quorumbook.client import ClientError
+from quorumbook.client.history.database import MAINTENANCE_LIMITS, Transaction, open_database
+from quorumbook.client.history.location import history_address
+from quorumbook.client.transport.connection import Address
+from quorumbook.cluster.catalogue import play_tables, seasons
+from quorumbook.cluster.catalogue.play_tables import Invitation, PlaySettings
+from quorumbook.cluster.catalogue.store import now_ms
+from quorumbook.cluster.commands.history.recorder import metrics_option, node_options
+from quorumbook.cluster.commands.options.amounts import Amount
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.durations import Seconds
+from quorumbook.cluster.commands.options.key_options import role_key_option
+from quorumbook.cluster.commands.options.web_settings import web_settings_option
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.output_options import json_option
+from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.deploy.play import currency_of, key_file
+from quorumbook.cluster.output.console import usdc
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.web.installation import find_installation, find_settings
+from quorumbook.cluster.web.settings import origin_of
+from quorumbook.node.domain.units import MICRO_USDC_PER_USDC
+
+_GRANT: Final = Amount("amount", MICRO_USDC_PER_USDC, 1_000_000 * MICRO_USDC_PER_USDC)
+_YEAR_SECONDS: Final = 366 * 86_400
+
+
+@click.group("play", short_help="grants, invitations and seasons of play money")
+def command() -> None:
+    """Manage an exchange that `quorumbook up --play` has started.
+
+    Example: quorumbook play invite --places 30
+    """
+
+
+@contextmanager
+def _tables(data: Path) -> Iterator[tuple[str, Transaction]]:
+    """Yield the currency, and a transaction in the database of the web processes."""
+    with failures_explained(ClientError, ValueError):
+        currency = currency_of(data)
+        if not currency:
+            raise DeploymentError(
+                "this exchange has no play money: `quorumbook up --play` makes one in a new folder"
+            )
+        address = find_installation(data).database
+        with closing(open_database(address, create=False, limits=MAINTENANCE_LIMITS)) as database:
+            database.migrate(play_tables.SCHEMA, play_tables.MIGRATIONS)
+            with database.transaction() as transaction:
+                yield currency, transaction
+
+
+def _terms(settings: PlaySettings, currency: str) -> str:
+    who = "only people with an invitation" if settings.invitation_only else "everybody"
+    return f"{who} may join; each new user gets {usdc(settings.grant)} {currency}"
+
+
+def _links(data: Path, codes: list[str]) -> list[str]:
+    settings = find_settings(data)
+    origin = origin_of(settings.url) if settings else ""
+    return [f"{origin}/?invitation={code}" for code in codes]
+
+
+def _time(ms: int) -> str:
+    return at_text(ms * 1_000_000) if ms else "-"
+
+
+def _end(invitation: Invitation) -> str:
+    return "ended" if invitation.has_ended else _time(invitation.expires_at)
+
+
+@command.command("show", short_help="show the grant, the invitations and the seasons")
+@web_settings_option
+@data_option
+@prints_result
+def show(*, data: Path) -> Result:
+    """Show the grant, who may join and how many have, the invitations and the seasons.
+
+    Example: quorumbook play show
+    """
+    with _tables(data) as (currency, transaction):
+        settings = play_tables.read_settings(transaction)
+        joined, waiting = play_tables.count_users(transaction)
+        invitations = play_tables.all_invitations(transaction)
+        periods = seasons.all_seasons(transaction)
+    record = {
+        "currency": currency,
+        **settings._asdict(),
+        "users": joined,
+        "waiting": waiting,
+        "invitations": [one._asdict() for one in invitations],
+        "seasons": [one._asdict() for one in periods],
+    }
+    codes = [(one.code, one.used, one.places, _end(one), one.label) for one in invitations]
+    times = [(one.name, _time(one.began_at), _time(one.ended_at)) for one in periods]
+    tables = (
+        Table(("code", "used", "places", "ends", "label"), codes, "invitations"),
+        Table(("name", "began", "ended"), times, "seasons"),
+    )
+    users = f"users: {joined:,}; waiting for their grant: {waiting:,}"
+    return Result(record, _terms(settings, currency), users, *(one for one in tables if one.rows))
+
+
+@command.command("set", short_help="change the grant, or who may join")
+@click.option("--grant", type=_GRANT, help="What each user who joins from now on gets.")
+@click.option(
+    "--invitation-only/--everybody",
+    default=None,
+    help="Whether a new user needs an invitation. A new exchange admits everybody.",
+)
+@web_settings_option
+@data_option
+@prints_result
+def change(*, grant: int | None, invitation_only: bool | None, data: Path) -> Result:
+    """Change the grant, or who may join. Those who have joined are not affected.
+
+    Example: quorumbook play set --grant 500
+    """
+    if grant == 0:
+        raise click.UsageError("--grant must be above 0")
+    if grant is None and invitation_only is None:
+        raise click.UsageError("give --grant, --invitation-only or --everybody")
+    with _tables(data) as (currency, transaction):
+        now = play_tables.change_settings(transaction, grant=grant, invitation_only=invitation_only)
+    return Result(now._asdict(), _terms(now, currency))
+
+
+@command.command("invite", short_help="print links with which people can join")
+@click.option(
+    "--places",
+    type=click.IntRange(1, 100_000),
+    default=1,
+    show_default=True,
+    help="How many wallets can join with each link.",
+)
+@click.option(
+    "--links",
+    type=click.IntRange(1, 10_000),
+    default=1,
+    show_default=True,
+    help="How many links to make.",
+)
+@click.option(
+    "--lasts",
+    type=Seconds(1, _YEAR_SECONDS),
+    help="How long they work, like 7d.  [default: always]",
+)
+@click.option("--label", default="", help="A note that says whom they are for.")
+@web_settings_option
+@data_option
+@prints_result
+def invite(*, places: int, links: int, lasts: int | None, label: str, data: Path) -> Result:
+    """Print links with invitation codes, one a line. From now on, every new user needs one.
+
+    Example: quorumbook play invite --links 30 --lasts 7d --label "Class of May"
+    """
+    if not label.isprintable():
+        raise click.UsageError("--label has a character that cannot be seen")
+    ends = now_ms() + lasts * 1_000 if lasts else 0
+    with _tables(data) as (_, transaction):
+        play_tables.change_settings(transaction, invitation_only=True)
+        codes = [play_tables.add_invitation(transaction, label, places, ends) for _ in range(links)]
+    addresses = _links(data, codes)
+    return Result({"codes": codes, "links": addresses}, *addresses)
+
+
+@command.command("revoke", short_help="end an invitation")
+@click.argument("code")
+@web_settings_option
+@data_option
+@prints_result
+def revoke(code: str, *, data: Path) -> Result:
+    """End the invitation with CODE, which may be its link. Those who have used it stay.
+
+    Example: quorumbook play revoke 7K3QD-M9XWA
+    """
+    with _tables(data) as (_, transaction):
+        found = play_tables.find_invitation(transaction, code)
+        if found is None:
+            raise DeploymentError(f"there is no invitation {code!r}: see `quorumbook play show`")
+        play_tables.end_invitation(transaction, found.code)
+    text = f"{found.code} has ended; places used: {found.used:,} of {found.places:,}"
+    return Result({"code": found.code, "used": found.used}, text)
+
+
+@command.command("season", short_help="begin or end a season of the leaderboard")
+@click.argument("name", required=False)
+@click.option("--end", is_flag=True, help="End the season, and begin no other.")
+@web_settings_option
+@data_option
+@prints_result
+def season(name: str | None, *, end: bool, data: Path) -> Result:
+    """Begin the season NAME now, and end the one before. Balances and shares stay.
+
+    Example: quorumbook play season "Spring 2027"
+    """
+    if end == (name is not None):
+        raise click.UsageError("give the name of a new season, or --end")
+    with _tables(data) as (_, transaction):
+        if name is None:
+            found = seasons.end_season(transaction)
+        else:
+            found = seasons.begin_season(transaction, name)
+    return Result(found._asdict(), f"the season {found.name} has {'ended' if end else 'begun'}")
+
+
+@command.command("run", short_help="give new users their grants until stopped")
+@role_key_option(help="An operator's key. By default granter/granter.key in --data.")
+@node_options
+@metrics_option
+@data_option
+@json_option
+def run(
+    *,
+    key: Path | None,
+    nodes: tuple[Address, ...],
+    authorities: Path | None,
+    metrics: Address | None,
+    data: Path,
+    as_json: bool,
+) -> None:
+    """Run the granter: open an account for each new user, and credit the grant.
+
+    It may be killed at any time, or started twice: everybody gets one grant. QUORUMBOOK_HISTORY
+    names the database if it is not the one of the cluster in --data.
+
+    Example: quorumbook play run --metrics 127.0.0.1:7401
+    """
+    from quorumbook.cluster.granter import run_granter
+    from quorumbook.cluster.service.logs import log_to_output
+    from quorumbook.cluster.service.source import find_source
+
+    log_to_output(as_json=as_json)
+    with failures_explained(ClientError):
+        exchange = find_source(data, nodes, key or key_file(data), authorities)
+        asyncio.run(run_granter(exchange, history_address(data), metrics))

@@ -1,0 +1,51 @@
+"""Play money for a cluster on this machine.
+
+DATA/granter/   granter.key, which has the role of an operator, and the process's log
+"""
+
+from contextlib import closing, suppress
+from pathlib import Path
+
+from quorumbook.client.history.database import DatabaseUnavailableError, open_database
+from quorumbook.client.history.location import history_address
+from quorumbook.cluster.catalogue import play_tables
+from quorumbook.cluster.deploy.programs import GRANTER
+from quorumbook.cluster.deploy.starter import start_program
+from quorumbook.cluster.local.deployment import Deployment, ensure_key
+from quorumbook.cluster.local.secret_files import make_folder
+from quorumbook.cluster.settlement.bound_vault import bound_vault
+from quorumbook.cluster.venue.clients import read, trade
+from quorumbook.cluster.venue.play_money import mark, play_currency
+from quorumbook.cluster.venue.roles import grant_role
+from quorumbook.node.domain.terms import Role
+
+
+def currency_of(root: Path) -> str:
+    """Return the name of a cluster's play money; "" if its money may be real."""
+    return "" if bound_vault(root) else read(root, play_currency)
+
+
+def prepare_play(root: Path, asked: str | None) -> str:
+    """Give a cluster play money if that is asked for, and return the name of what it has."""
+    if asked is None and not currency_of(root):
+        return ""
+    trade(root, lambda client: mark(client, asked or ""))
+    return currency_of(root)
+
+
+def key_file(root: Path) -> Path:
+    """Return the file with the granter's key."""
+    return root / GRANTER.folder / "granter.key"
+
+
+def start_granter(deployment: Deployment) -> None:
+    """Start the granter, unless it runs. Somebody must lead. Raises DeploymentError."""
+    root = deployment.root
+    make_folder(key_file(root).parent)
+    grant_role(root, Role.OPERATOR, bytes(ensure_key(key_file(root)).verify_key))
+    with (
+        suppress(DatabaseUnavailableError),  # The web process makes the tables later.
+        closing(open_database(history_address(root))) as database,
+    ):
+        database.migrate(play_tables.SCHEMA, play_tables.MIGRATIONS)
+    start_program(deployment, GRANTER)

@@ -1,0 +1,153 @@
+"""The granter: opens an account for each wallet that has joined, and credits its play money once.
+
+It has an operator's key, so that the web process needs none. The database only says who waits.
+Whether somebody has had a grant is read from the exchange, so no crash or restore repeats one.
+"""
+
+import asyncio
+from collections.abc import Iterator
+from contextlib import closing, suppress
+from dataclasses import dataclass
+from functools import partial
+from typing import Final
+
+import structlog
+from prometheus_client import ProcessCollector
+from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
+
+from quorumbook.client import Client, ClientError, RejectedError
+from quorumbook.client.history.database import DatabaseError, Transaction, open_database
+from quorumbook.client.transport.connection import Address
+from quorumbook.cluster.catalogue.play_tables import (
+    Waiting,
+    note_granted,
+    read_settings,
+    waiting_users,
+)
+from quorumbook.cluster.catalogue.store import LIMITS, Store, now_ms
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.service.running import until_stopped
+from quorumbook.cluster.service.source import Source
+from quorumbook.cluster.venue.deposits import open_account
+from quorumbook.cluster.venue.play_money import play_currency
+from quorumbook.node.domain.codes import Code
+
+PREFIX: Final = "quorumbook_granter"
+LOOK_SECONDS: Final = 0.25
+_AGAIN_SECONDS: Final = 1.0
+_AT_ONCE: Final = 100
+_RACES: Final = frozenset({Code.ACCOUNT_EXISTS, Code.DEPOSIT_ALREADY_CREDITED})
+"""Another granter, an operator, or a command from before a crash was faster."""
+_log = structlog.get_logger()
+
+
+async def grant_once(client: Client, address: bytes, amount: int) -> bool:
+    """Credit a wallet's account unless it ever had money; return whether this call did.
+
+    An account without money cannot trade, so its first private event is its first deposit.
+    """
+    while True:
+        # The number of the deposit is read before the account. So if any deposit follows that
+        # reading, the engine rejects this one, and the account is read again.
+        cursor = (await client.queries.treasury()).deposit_cursor + 1
+        account = await client.queries.account_at(address)
+        if account is not None and account.stream_sequence:
+            return False
+        try:
+            number = account.number if account else await open_account(client, address)
+            await client.admin.deposit(number, amount, cursor)
+        except RejectedError as error:
+            if error.code not in _RACES:
+                raise
+        else:
+            return True
+
+
+@dataclass(slots=True, eq=False)
+class GranterStatus:
+    """What a granter tells Prometheus and health checks."""
+
+    failure: str = "it is starting"
+    waits_since: int = 0
+    """Of the wallet that has waited longest, in ms; 0 if none waits."""
+    grants: int = 0
+
+    def trouble(self) -> str:
+        """Return why the process is not healthy; "" if it is."""
+        return self.failure
+
+    def collect(self) -> Iterator[Metric]:
+        """Yield every figure; docs/on-call/metrics.md has the same list."""
+        waited = max(0, now_ms() - self.waits_since) / 1_000 if self.waits_since else 0
+        yield GaugeMetricFamily(f"{PREFIX}_ready", "1 while it can grant", value=not self.failure)
+        yield GaugeMetricFamily(
+            f"{PREFIX}_waiting_seconds", "The longest wait of a new user", value=waited
+        )
+        yield CounterMetricFamily(f"{PREFIX}_grants", "Grants credited", value=self.grants)
+        yield from ProcessCollector(registry=None).collect()
+
+
+class Granter:
+    """Several may run at once, and each may be killed at any time."""
+
+    def __init__(self, client: Client, store: Store, status: GranterStatus) -> None:
+        """Use a client with an operator's key, and the database of the web processes."""
+        self._client = client
+        self._store = store
+        self._status = status
+
+    async def run(self) -> None:
+        """Serve for ever. Raises DeploymentError if the exchange's money may be real."""
+        while True:
+            try:
+                await self._connect()
+                has_served = await self._serve()
+            except (ClientError, DatabaseError) as error:
+                if str(error) != self._status.failure:
+                    _log.warning("granter_failed", reason=str(error))
+                self._status.failure = str(error)
+                await asyncio.sleep(_AGAIN_SECONDS)
+            else:
+                self._status.failure = ""
+                await asyncio.sleep(0 if has_served else LOOK_SECONDS)
+
+    async def _connect(self) -> None:
+        session = self._client.session
+        if session.failure is not None or not session.number:
+            await self._client.open()
+        elif session.leader is not None and not self._status.failure:
+            return
+        self._status.failure = self._status.failure or "no node leads"
+        await self._require_play_money()
+
+    async def _require_play_money(self) -> None:
+        if not await play_currency(self._client):
+            raise DeploymentError("this exchange has no play money, so nobody gets a grant")
+
+    async def _serve(self) -> bool:
+        """Serve those who have waited longest; return whether there were any."""
+        amount, waiting = await self._store.read(_work)
+        self._status.waits_since = waiting[0].since if waiting else 0
+        if waiting:
+            await self._require_play_money()
+        for one in waiting:
+            if await grant_once(self._client, one.address, amount):
+                self._status.grants += 1
+                _log.info("granted", wallet=f"0x{one.address.hex()}", amount=amount)
+            await self._store.write(partial(note_granted, address=one.address))
+        return bool(waiting)
+
+
+def _work(transaction: Transaction) -> tuple[int, list[Waiting]]:
+    return read_settings(transaction).grant, waiting_users(transaction, _AT_ONCE)
+
+
+async def run_granter(exchange: Source, database: str, metrics: Address | None) -> None:
+    """Grant until SIGTERM or SIGINT. Raises DeploymentError, DatabaseError."""
+    client, status = Client(exchange.nodes, exchange.key, tls=exchange.authorities), GranterStatus()
+    try:
+        with closing(Store(open_database(database, create=False, limits=LIMITS))) as store:
+            await until_stopped(Granter(client, store, status).run, status, metrics)
+    finally:
+        with suppress(ClientError):
+            await client.close()

@@ -1,0 +1,90 @@
+"""Who may join an exchange with play money. The granter, another program, gives the money."""
+
+import asyncio
+import ipaddress
+from collections.abc import Callable
+from typing import Final, TypeVar
+
+from quorumbook.client.history.database import Transaction
+from quorumbook.cluster.catalogue import play_tables
+from quorumbook.cluster.catalogue.store import WAIT_SECONDS, Store, too_slow
+from quorumbook.cluster.web.http.callers import Weight
+from quorumbook.cluster.web.http.problems import Problem, refused
+from quorumbook.cluster.web.http.rates import Rate, RateLimits
+
+UNINVITED_AN_HOUR: Final = 50
+"""Wallets that may join without an invitation from one IP address, or one network of IPv6."""
+_Found = TypeVar("_Found")
+
+
+class Play:
+    """Its methods raise Problem and DatabaseError."""
+
+    def __init__(self, store: Store, clock: Callable[[], float]) -> None:
+        """Use the database of the web processes."""
+        self._store = store
+        self._has_tables = False
+        rate = Rate(UNINVITED_AN_HOUR / 3_600, UNINVITED_AN_HOUR)
+        self._uninvited = RateLimits(rate, rate, clock)
+
+    async def read(self, work: Callable[[Transaction], _Found]) -> _Found:
+        """Return what `work` reads from the tables of play money."""
+        await self._make_tables()
+        return await self._store.read(work)
+
+    async def join(self, address: bytes, code: str, peer: str) -> None:
+        """Let a wallet wait for its grant. Only its first call uses a place of an invitation."""
+        await self._make_tables()
+        if await self._store.write(lambda one: play_tables.ask_again(one, address)):
+            return
+        if not code and not (await self.read(play_tables.read_settings)).invitation_only:
+            self._count_uninvited(peer)
+        await self._store.write(lambda one: admit(one, address, code))
+
+    def _count_uninvited(self, peer: str) -> None:
+        network = ipaddress.ip_network((peer, 64), strict=False) if ":" in peer else peer
+        try:
+            self._uninvited.take(network, Weight.WRITE)
+        except Problem as problem:
+            message = "too many people have joined from your network: try again in a few minutes"
+            wait_ms = problem.retry_after_ms
+            raise refused("too_many_joined", message, http_status=429, wait_ms=wait_ms) from None
+
+    async def _make_tables(self) -> None:
+        """Do it only once: a dump that is being restored would fail on new tables."""
+        if not self._has_tables:
+            self._store.check()
+            database = self._store.database
+            making = asyncio.to_thread(database.migrate, play_tables.SCHEMA, play_tables.MIGRATIONS)
+            try:
+                await asyncio.wait_for(making, WAIT_SECONDS)
+            except TimeoutError as error:
+                raise too_slow(database, WAIT_SECONDS) from error
+            self._has_tables = True
+
+
+def admit(transaction: Transaction, address: bytes, code: str) -> None:
+    """Add a wallet to the users. Raises Problem."""
+    transaction.lock(play_tables.SCHEMA)  # Two processes must not give away one last place.
+    if play_tables.ask_again(transaction, address):
+        return
+    if code:
+        code = _free_invitation(transaction, code)
+    elif play_tables.read_settings(transaction).invitation_only:
+        raise _no_invitation("required", "you need an invitation to join")
+    play_tables.add_user(transaction, address, code)
+
+
+def _free_invitation(transaction: Transaction, written: str) -> str:
+    found = play_tables.find_invitation(transaction, written)
+    if found is None:
+        raise _no_invitation("unknown", "there is no invitation with this code")
+    if found.has_ended:
+        raise _no_invitation("ended", "this invitation has ended: ask for a new one")
+    if found.used >= found.places:
+        raise _no_invitation("used", "this invitation is used up: ask for a new one")
+    return found.code
+
+
+def _no_invitation(reason: str, message: str) -> Problem:
+    return Problem(403, f"invitation_{reason}", message, field="invitation")

@@ -1,0 +1,100 @@
+"""Operations of an exchange with play money."""
+
+import asyncio
+from contextlib import suppress
+from typing import Annotated, Final
+
+import msgspec
+from msgspec import Meta
+
+from quorumbook.cluster.catalogue.play_tables import read_settings
+from quorumbook.cluster.catalogue.seasons import all_seasons
+from quorumbook.cluster.web.http.problems import Problem
+from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.serving.operations import Call, Operations, require_wallet
+from quorumbook.cluster.web.trading.acting import require_admission
+from quorumbook.cluster.web.views.amounts import money_text
+
+operations: Final = Operations("Play money")
+GRANT_SECONDS: Final = 5.0
+_LOOK_SECONDS: Final = 0.2
+
+
+class SeasonView(msgspec.Struct, frozen=True):
+    """A season of the leaderboard. `ended_at` is null while it runs."""
+
+    id: int
+    name: str
+    began_at: int
+    ended_at: int | None
+
+
+class PlayTerms(msgspec.Struct, frozen=True):
+    """Each new user gets the `grant` once, in `currency`. The newest season is first."""
+
+    currency: str
+    grant: str
+    invitation_only: bool
+    seasons: list[SeasonView]
+
+
+class JoinRequest(msgspec.Struct, forbid_unknown_fields=True):
+    """The code of an invitation, or its link."""
+
+    invitation: Annotated[str, Meta(max_length=500)] = ""
+
+
+class Joined(msgspec.Struct, frozen=True):
+    """The account, once it has had its grant. While that is on its way, it is null: ask again."""
+
+    account: int | None
+    status: str = "accepted"
+
+
+@operations.get("/v1/play")
+async def get_play_terms(call: Call) -> PlayTerms:
+    """Get the currency, the grant and the seasons. Only on an exchange with play money."""
+    currency = await require_play_money(call.services)
+    settings, seasons = await call.services.play.read(
+        lambda one: (read_settings(one), all_seasons(one))
+    )
+    shown = [
+        SeasonView(one.number, one.name, one.began_at, one.ended_at or None) for one in seasons
+    ]
+    return PlayTerms(currency, money_text(settings.grant), settings.invitation_only, shown)
+
+
+@operations.post("/v1/play/join")
+async def join(call: Call, body: JoinRequest) -> Joined:
+    """Open an account with its grant of play money. Needs a wallet's login.
+
+    A wallet gets one grant, however often it asks. The answer waits up to five seconds for it.
+    """
+    require_wallet(call.caller)
+    await require_admission(call, "join")
+    services, address = call.services, call.caller.address
+    await require_play_money(services)
+    account = await _granted_account(services, address)
+    if account is None:
+        await services.play.join(address, body.invitation.strip(), call.peer)
+        with suppress(TimeoutError):
+            async with asyncio.timeout(GRANT_SECONDS):
+                while account is None:
+                    await asyncio.sleep(_LOOK_SECONDS)
+                    account = await _granted_account(services, address)
+    return Joined(account)
+
+
+async def require_play_money(services: Services) -> str:
+    """Return the name of the play money. Raises Problem if the money may be real."""
+    currency = await services.play_currency()
+    if not currency:
+        raise Problem(404, "not_found", "this exchange has no play money")
+    return currency
+
+
+async def _granted_account(services: Services, address: bytes) -> int | None:
+    """Return a wallet's account if it ever had money, by the same test as the granter's."""
+    number = await services.owners.account_of(address)
+    record = await services.exchange.client.queries.account(number) if number else None
+    return number if record and record.stream_sequence else None

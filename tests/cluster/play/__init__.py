@@ -1,0 +1,1 @@
+"""Play money: `up --play`, the granter, invitations and seasons."""
