@@ -33,7 +33,7 @@ class Wanted(NamedTuple):
     """The first rows in an order, after the query's cursor."""
 
     order: Order
-    count: int
+    rows: int
 
 
 async def find_events(services: Services, query: EventsQuery, wanted: Wanted) -> list[Row]:
@@ -49,7 +49,7 @@ async def find_events(services: Services, query: EventsQuery, wanted: Wanted) ->
         return await _filter(services, rows, query, *ranges, is_lookup=bool(named))
 
     rows = await _in_order(services, Kind.EVENT, query, named, wanted.order)
-    return await _first(rows, passing, wanted.count)
+    return await _first(rows, passing, wanted.rows)
 
 
 async def find_markets(services: Services, query: MarketsQuery, wanted: Wanted) -> list[Row]:
@@ -74,7 +74,7 @@ async def find_markets(services: Services, query: MarketsQuery, wanted: Wanted) 
         return [one for one in rows if one.resolution_status == query.uma_resolution_status]
 
     rows = await _in_order(services, Kind.MARKET, query, named, wanted.order)
-    return await _first(rows, passing, wanted.count)
+    return await _first(rows, passing, wanted.rows)
 
 
 async def _load(services: Services, kind: Kind, query: ListQuery) -> None:

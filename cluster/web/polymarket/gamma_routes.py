@@ -19,7 +19,7 @@ from quorumbook.cluster.web.polymarket.gamma_queries import (
     SearchQuery,
     TagsQuery,
 )
-from quorumbook.cluster.web.polymarket.gamma_rows import Row, Tag, find_row, has_tag
+from quorumbook.cluster.web.polymarket.gamma_rows import Row, Tag, find_row, has_tag, held
 from quorumbook.cluster.web.polymarket.gamma_views import Json, event_view, market_view
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.serving.operations import Call, Operations
@@ -186,8 +186,7 @@ async def _row(call: Call, kind: Kind) -> Row:
 
 async def _tags(services: Services) -> list[Tag]:
     async def collect() -> list[Tag]:
-        known = services.markets
-        records = (*known.events.values(), *known.markets.values())
+        records = (one for kind in Kind for one in held(services, kind).values())
         tags = map(Tag.of, sorted({Row(services, one).about.category for one in records} - {""}))
         return list({one.id: one for one in tags}.values())
 

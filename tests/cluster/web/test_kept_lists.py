@@ -36,7 +36,7 @@ async def test_small_exchange_makes_each_list_anew() -> None:
 @in_event_loop
 async def test_requests_share_a_list_until_it_is_old() -> None:
     large = Exchange()
-    assert await asyncio.gather(large.get(), large.get(), large.get("other")) == [[1], [1], [2]]
+    assert await asyncio.gather(*map(large.get, ["", "", "other"])) == [[1], [1], [2]]
     assert await large.get() == [1]
     large.now += KEPT_SECONDS
     assert await large.get() == [3]
