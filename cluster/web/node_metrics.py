@@ -1,7 +1,9 @@
 """What nodes say about themselves on their HTTP pages, for the operator's page."""
 
 import asyncio
+from collections import deque
 from collections.abc import Mapping, Sequence
+from types import MappingProxyType
 from typing import Final, NamedTuple
 from urllib.parse import urlencode
 
@@ -14,6 +16,10 @@ from quorumbook.config import Endpoint
 from quorumbook.config.outgoing.blocking import fetch_internal
 
 MEASURED_SECONDS: Final = 1.0
+ENOUGH_ANSWERS: Final = 100
+"""For a 99th percentile."""
+_LOOKS_KEPT: Final = 200
+_LOOK_KEPT_SECONDS: Final = 600
 _COMMANDS: Final = "quorumbook_commands_applied_total"
 _DISK_FREE: Final = "quorumbook_disk_free_bytes"
 _SYNC: Final = "quorumbook_fsync_seconds"
@@ -42,6 +48,42 @@ class Measured(NamedTuple):
     disk_free: int
     syncs: Buckets
     latency: Buckets
+    latency_total: Mapping[float, float] = MappingProxyType({})
+    """Since the node's start."""
+
+
+class RecentLatency:
+    """Keeps the leader's counts of earlier looks, for seconds with too few answers to measure."""
+
+    def __init__(self) -> None:
+        """Begin without any."""
+        self._node = 0
+        self._looks: deque[tuple[float, Mapping[float, float]]] = deque(maxlen=_LOOKS_KEPT)
+
+    def of(self, leader: Measured, now: float) -> tuple[Buckets, int | None]:
+        """Return the latest answers' times, and of how many seconds; None since the node's start.
+
+        That is the shortest time with ENOUGH_ANSWERS, or else the longest known one with any.
+        """
+        total = leader.latency_total
+        if leader.status.node != self._node or (
+            self._looks and not _less(total, self._looks[-1][1])
+        ):
+            self._node = leader.status.node
+            self._looks.clear()
+        spans = [(leader.latency, round(MEASURED_SECONDS))]
+        spans += [
+            (_less(total, counts), round(now - at))
+            for at, counts in reversed(self._looks)
+            if MEASURED_SECONDS < now - at <= _LOOK_KEPT_SECONDS
+        ]
+        self._looks.append((now, total))
+        found = next((one for one in spans if _count(one[0]) >= ENOUGH_ANSWERS), spans[-1])
+        return found if _count(found[0]) else (dict(total), None)
+
+
+def _count(buckets: Buckets) -> float:
+    return max(buckets.values(), default=0)
 
 
 async def measure_nodes(nodes: Sequence[Endpoint]) -> list[Measured | None]:
@@ -67,7 +109,7 @@ def milliseconds(share: float, buckets: Buckets) -> float | None:
 def _between(old: Reading, new: Reading) -> Measured:
     commands = round((new.commands - old.commands) / MEASURED_SECONDS)
     counts = (_less(new.syncs, old.syncs), _less(new.latency, old.latency))
-    return Measured(new.status, max(0, commands), new.disk_free, *counts)
+    return Measured(new.status, max(0, commands), new.disk_free, *counts, new.latency)
 
 
 def _less(new: Mapping[float, float], old: Mapping[float, float]) -> Buckets:

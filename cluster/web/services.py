@@ -34,6 +34,7 @@ from quorumbook.cluster.web.login.logins import Logins
 from quorumbook.cluster.web.login.permissions import open_permissions
 from quorumbook.cluster.web.login.refusals import Refusals
 from quorumbook.cluster.web.login.server_key import ServerKey, read_server_key
+from quorumbook.cluster.web.node_metrics import RecentLatency
 from quorumbook.cluster.web.play import Play
 from quorumbook.cluster.web.retries import Retries, follow_orders
 from quorumbook.cluster.web.settings import WebSettings, endpoint_of
@@ -117,6 +118,7 @@ class Services:
             Rate(rates.writes, rates.writes * rates.burst_seconds),
         )
         self.chain: Final = Chain(settings.chain) if settings.chain else None
+        self.latency: Final = RecentLatency()
         self.counters: Final = Counters()
         self.shared_answers: Final = SharedAnswers(clock)
         self._vault: VaultRecord | None = None

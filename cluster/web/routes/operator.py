@@ -101,6 +101,8 @@ class Overview(msgspec.Struct, frozen=True):
     alerts: list[AlertView] | None
     challenge_seconds: int | None
     findings: list[AlertView]
+    latency_seconds: int | None = None
+    """What `p50_ms` and `p99_ms` cover: more at low rates. Null for the leader's whole run."""
 
 
 class _Said(msgspec.Struct, frozen=True):
@@ -122,11 +124,12 @@ async def get_overview(call: Call) -> Overview:
     )
     leader = next((one for one in nodes if one and one.status.role == "leader"), None)
     newest = max((one.status.last_index for one in nodes if one), default=0)
+    latency, seconds = services.latency.of(leader, time.monotonic()) if leader else ({}, None)
     return Overview(
         is_up=leader is not None and leader.status.ready,
         commands_per_second=leader.commands_per_second if leader else 0,
-        p50_ms=milliseconds(0.5, leader.latency) if leader else None,
-        p99_ms=milliseconds(0.99, leader.latency) if leader else None,
+        p50_ms=milliseconds(0.5, latency),
+        p99_ms=milliseconds(0.99, latency),
         open_orders=max((one.status.venue.open_orders for one in nodes if one), default=0),
         nodes=[_node(str(end), one, newest) for end, one in zip(ends, nodes, strict=True)],
         batches=said.batches,
@@ -134,6 +137,7 @@ async def get_overview(call: Call) -> Overview:
         alerts=alerts,
         challenge_seconds=said.challenge_seconds,
         findings=await _findings(services, said, settlers),
+        latency_seconds=seconds,
     )
 
 

@@ -2,19 +2,23 @@
 
 import asyncio
 import time
+from contextlib import suppress
 from pathlib import Path
 from typing import Annotated, Final
 
 import msgspec
 from msgspec import Meta
 
+from quorumbook.client import ClientError
 from quorumbook.client.history.revenue import DAY_NS, Figures
+from quorumbook.cluster.web.catalogue import Kind
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.serving.operations import Access, Call, Operations
 from quorumbook.cluster.web.settings import WebSettings
 from quorumbook.cluster.web.views.amounts import money_text, shares_text
 
 operations: Final = Operations("Operator")
+_TITLES_SECONDS: Final = 3.0
 
 
 class RevenueQuery(msgspec.Struct, frozen=True):
@@ -72,6 +76,9 @@ async def get_revenue(call: Call, query: RevenueQuery) -> RevenueView:
     found = await services.past.ask(
         lambda history: history.revenue(since_ns, maker=maker, limit=query.markets)
     )
+    with suppress(ClientError, TimeoutError):  # The history's names do while the nodes are down.
+        async with asyncio.timeout(_TITLES_SECONDS):
+            await services.load(Kind.MARKET, [number for number, *_ in found.markets])
 
     def view(one: Figures) -> FiguresView:
         fees, rebates, net, result = map(money_text, one[:4])
