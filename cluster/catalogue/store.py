@@ -14,7 +14,7 @@ from quorumbook.client.history.database import (
     WaitLimits,
 )
 from quorumbook.client.history.driver import read_versions
-from quorumbook.cluster.catalogue import change_log
+from quorumbook.cluster.catalogue import change_log, live_prices
 
 _Found = TypeVar("_Found")
 SCHEMA: Final = "web"
@@ -149,7 +149,8 @@ class Store:
     def migrate(self) -> None:
         """Make the tables, or bring them up to date. Raises DatabaseError."""
         with self.database.transaction(read_only=True) as transaction:
-            version, of_changes = read_versions(transaction, SCHEMA, change_log.SCHEMA)
+            schemas = SCHEMA, change_log.SCHEMA, live_prices.SCHEMA
+            version, of_changes, of_prices = read_versions(transaction, *schemas)
         if self._had_tables and not version:
             # A dump is being restored, which would fail on tables that we create meanwhile.
             raise DatabaseUnavailableError(
@@ -160,6 +161,8 @@ class Store:
         self._had_tables = True
         if of_changes != len(change_log.MIGRATIONS):
             self.database.migrate(change_log.SCHEMA, change_log.MIGRATIONS)
+        if of_prices != len(live_prices.MIGRATIONS):
+            self.database.migrate(live_prices.SCHEMA, live_prices.MIGRATIONS)
 
     async def read(self, work: Callable[[Transaction], _Found]) -> _Found:
         """Return what `work` reads. Raises DatabaseError."""

@@ -19,6 +19,7 @@ GRANTS: Final = (
     ("^history_", "SELECT", ("web", "publisher")),
     ("^web_(?!logins$|requests$)", "SELECT", ("backup",)),
     ("^web_catalogue$", "SELECT, INSERT, UPDATE", ("scheduler", "resolver")),
+    ("^web_live_prices$", "SELECT, INSERT, UPDATE", ("resolver",)),
     ("^web_pictures$", "SELECT, INSERT", ("scheduler",)),
     ("^web_play_settings$", "SELECT", ("granter",)),
     ("^web_play_users$", "SELECT, UPDATE", ("granter",)),

@@ -103,6 +103,7 @@ def _about(entry: Entry, number: int, name: str) -> About:
             for digest, one in orjson.loads(entry["evidence"] or "{}").items()
         ),
         changes=changes,
+        up_or_down=bool(period and orjson.loads(entry["resolver_rule"] or "{}").get("starts")),
     )
 
 

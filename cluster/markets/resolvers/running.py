@@ -6,6 +6,7 @@ from quorumbook.client import Client
 from quorumbook.client.transport.connection import Address
 from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.observations import Observations
+from quorumbook.cluster.markets.resolvers.live_prices import show_live_prices
 from quorumbook.cluster.markets.resolvers.metrics import ResolverMetrics
 from quorumbook.cluster.markets.resolvers.publishing import CataloguePublisher
 from quorumbook.cluster.markets.resolvers.resolver import Resolver
@@ -34,6 +35,8 @@ async def run_resolver(
             group.create_task(resolver.run())
             if publisher is not None:
                 group.create_task(publisher.run())
+            if database:
+                group.create_task(show_live_prices(file, database, resolver.status.cases.values()))
 
     figures = ResolverMetrics(resolver.status, lambda: publisher.trouble if publisher else "")
     try:

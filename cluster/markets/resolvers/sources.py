@@ -5,6 +5,7 @@ import os
 import re
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from datetime import datetime
 from decimal import Decimal
 from functools import cached_property, partial
@@ -23,7 +24,9 @@ from quorumbook.cluster.markets.source import (
     Source,
     is_simulated,
 )
+from quorumbook.cluster.parsing.written_durations import written_duration
 from quorumbook.cluster.parsing.written_times import nanoseconds_of
+from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 if TYPE_CHECKING:
     from quorumbook.cluster.markets.resolvers.chainlink import ChainlinkReader
@@ -44,6 +47,7 @@ def source_tables(file: MarketsFile) -> list[Mapping[str, object]]:
 
 def check_readable(file: MarketsFile) -> None:
     """Raise MarketsFileError if this machine lacks something for one of a file's sources."""
+    live_price_ns(file.resolvers)
     tables = source_tables(file)
     if not chain_urls(file.resolvers) and any("chainlink" in table for table in tables):
         raise MarketsFileError(
@@ -59,8 +63,8 @@ def chain_urls(table: Mapping[str, object]) -> list[str]:
 
     Raises MarketsFileError.
     """
-    for key in table.keys() - {"chains"}:
-        raise MarketsFileError(f"[resolvers] has no key {key!r}, only chains")
+    for key in table.keys() - {"chains", "live_price"}:
+        raise MarketsFileError(f"[resolvers] has no key {key!r}, only chains and live_price")
     urls = re.findall(r"[^\s,]+", os.environ.get(CHAINS_VARIABLE, "")) or table.get("chains", [])
     urls = [urls] if isinstance(urls, str) else urls
     if not isinstance(urls, list) or not all(_is_url(one) for one in urls):
@@ -68,6 +72,24 @@ def chain_urls(table: Mapping[str, object]) -> list[str]:
             f"[resolvers], chains, or {CHAINS_VARIABLE}: each address begins with https:// or http://"
         )
     return urls
+
+
+def live_price_ns(table: Mapping[str, object]) -> int | None:
+    """Return how often `[resolvers]` wants live prices read: 0 for never, None if it does not say.
+
+    Raises MarketsFileError.
+    """
+    value = table.get("live_price")
+    if value is None or value is True:
+        return None
+    if value is False or value == "off":
+        return 0
+    with suppress(ValueError):
+        if (every_ns := written_duration(str(value))) >= NANOSECONDS_PER_SECOND:
+            return every_ns
+    raise MarketsFileError(
+        f'[resolvers], live_price: {value!r} is neither "off" nor a time from "1s" on'
+    )
 
 
 def _is_url(text: object) -> bool:

@@ -6,9 +6,10 @@ from contextlib import suppress
 from typing import Final
 
 from quorumbook.client import ClientError
-from quorumbook.cluster.web.http.problems import Problem, not_found
+from quorumbook.cluster.web.http.problems import Problem, invalid, not_found
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.stream.batches import Batches
+from quorumbook.cluster.web.stream.live_prices import LivePricesTopic
 from quorumbook.cluster.web.stream.messages import Channel, Heartbeat, encode
 from quorumbook.cluster.web.stream.topics import (
     BookTopic,
@@ -43,6 +44,11 @@ class Hub:
         known = self._topics.get(name)
         if known is not None and known.is_alive:
             return known
+        if channel == "live_prices":
+            if market:
+                raise invalid("market", "`live_prices` has all series, and takes no market")
+            self._topics[name] = LivePricesTopic(self.services.store)
+            return self._topics[name]
         markets = self.services.markets
         await markets.load_markets([market])
         if (market or channel != "tickers") and market not in markets.markets:

@@ -9,7 +9,7 @@ from quorumbook.cluster.web.routes.account import Balances, Position
 from quorumbook.cluster.web.views.market_views import Level, TickerView, Trade
 from quorumbook.cluster.web.views.order_views import OpenOrder
 
-Channel = Literal["tickers", "book", "trades", "account"]
+Channel = Literal["tickers", "book", "trades", "account", "live_prices"]
 Type = Literal["snapshot", "update"]
 _Market = Annotated[int, Meta(ge=0, le=(1 << 31) - 1)]
 encode: Final = msgspec.json.Encoder().encode
@@ -37,6 +37,24 @@ class TickersMessage(msgspec.Struct, frozen=True):
     previous: int
     data: list[TickerView]
     channel: str = "tickers"
+
+
+class LivePriceView(msgspec.Struct, frozen=True):
+    """The newest value of a series' source, and its time. It is not confirmed."""
+
+    series: str
+    value: str
+    time: int
+
+
+class LivePricesMessage(msgspec.Struct, frozen=True):
+    """The live prices of all series; an update has those that changed."""
+
+    type: Type
+    sequence: int
+    previous: int
+    data: list[LivePriceView]
+    channel: str = "live_prices"
 
 
 class BookSnapshot(msgspec.Struct, frozen=True):

@@ -50,3 +50,5 @@ class About(msgspec.Struct, frozen=True):
     evidence: tuple[tuple[int, Evidence], ...] = ()
     """With the price that each speaks for, the oldest first."""
     changes: tuple[TextChange, ...] = ()
+    up_or_down: bool = False
+    """Whether YES wins if a source's value ends above its value at the start."""

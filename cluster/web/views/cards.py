@@ -27,6 +27,7 @@ class CardMarket(msgspec.Struct, frozen=True):
     picture: str | None
     series: SeriesPeriod | None
     price_to_beat: str | None
+    up_or_down: bool = False
 
 
 class Card(msgspec.Struct, frozen=True):

@@ -121,6 +121,8 @@ class MarketView(msgspec.Struct, frozen=True):
     series: SeriesPeriod | None
     price_to_beat: str | None
     evidence: Evidence | None
+    up_or_down: bool = False
+    """Whether YES means that a price goes up in a period of a series, and NO that it goes down."""
 
 
 class EventView(msgspec.Struct, frozen=True):
@@ -280,6 +282,7 @@ def market_view(known: Known) -> MarketView:
         series=about.series,
         price_to_beat=about.price_to_beat,
         evidence=_evidence(known),
+        up_or_down=about.up_or_down,
     )
 
 

@@ -104,7 +104,10 @@ def expected_rights(role: str, table: str) -> set[str]:
     if role == "backup":
         return set() if table in {"web_logins", "web_requests"} else {"SELECT"}
     texts = {"web_catalogue": {"SELECT", "INSERT", "UPDATE"}, "web_changes": {"INSERT"}}
-    others = {"resolver": texts, "scheduler": {**texts, "web_pictures": {"SELECT", "INSERT"}}}
+    others = {
+        "resolver": {**texts, "web_live_prices": {"SELECT", "INSERT", "UPDATE"}},
+        "scheduler": {**texts, "web_pictures": {"SELECT", "INSERT"}},
+    }
     others["granter"] = {"web_play_settings": {"SELECT"}, "web_play_users": {"SELECT", "UPDATE"}}
     return ALL if role == "web" else others.get(role, {}).get(table, set())
 

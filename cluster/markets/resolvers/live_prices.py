@@ -1,0 +1,110 @@
+"""Reads the current value of each series' source, so that traders see it beside the price to beat.
+
+Results never depend on it. It has its own readers and its own connection to the database.
+"""
+
+import asyncio
+import time
+from collections.abc import Callable, Collection
+from contextlib import closing
+from functools import partial
+from typing import Final
+
+import structlog
+
+from quorumbook.client.history.database import DatabaseError
+from quorumbook.cluster.catalogue.live_prices import LivePrice, read_live_prices, write_live_price
+from quorumbook.cluster.markets.file import MarketsFile
+from quorumbook.cluster.markets.resolvers.cases import Case
+from quorumbook.cluster.markets.resolvers.reading import NotYetError, SourceFailedError, number_text
+from quorumbook.cluster.markets.resolvers.sources import Sources, chain_urls, live_price_ns
+from quorumbook.cluster.markets.series import Series
+from quorumbook.cluster.markets.source import Chainlink, Simulated, Source, source_in_use
+from quorumbook.cluster.markets.texts import CatalogueAccess
+from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND as SECOND_NS
+
+_JSON_READINGS: Final = 60
+"""In a period. An address may have a quota, which the readings for results need."""
+_JSON_LEAST_NS: Final = 2 * SECOND_NS
+_CHAINLINK_NS: Final = 10 * SECOND_NS
+_LONGEST_PAUSE: Final = 32
+"""In usual pauses. Each failure doubles the pause."""
+_log = structlog.get_logger()
+
+
+def usual_pause_ns(source: Source, period_ns: int) -> int:
+    """Return the time between two readings, unless the file names it."""
+    if isinstance(source, Simulated):
+        return SECOND_NS
+    if isinstance(source, Chainlink):
+        return _CHAINLINK_NS
+    return max(_JSON_LEAST_NS, period_ns // _JSON_READINGS)
+
+
+class LivePrices:
+    """Keeps the table current. Resolvers take turns: none reads what another has just read."""
+
+    def __init__(self, sources: Sources, catalogue: CatalogueAccess) -> None:
+        """Read through `sources`, and write to the database of `catalogue`."""
+        self._sources = sources
+        self._catalogue = catalogue
+
+    async def follow(self, series: Series, every_ns: int | None, runs: Callable[[], bool]) -> None:
+        """Read the source of a series while one of its periods `runs`, until cancelled."""
+        assert series.source is not None
+        source = source_in_use(series.source)
+        pause_ns, failures = every_ns or usual_pause_ns(source, series.period_ns), 0
+        while True:
+            if not runs():
+                await asyncio.sleep(1)
+                continue
+            try:
+                await self.refresh(series.name, source, pause_ns, time.time_ns())
+            except NotYetError:
+                pass
+            except (SourceFailedError, DatabaseError, ValueError) as error:
+                if not failures:
+                    _log.warning("live_price_missing", series=series.name, reason=str(error))
+                failures += 1
+            else:
+                failures = 0
+            await asyncio.sleep(pause_ns * min(1 << failures, _LONGEST_PAUSE) / SECOND_NS)
+
+    async def refresh(self, series: str, source: Source, pause_ns: int, now_ns: int) -> None:
+        """Read and write a price if it is due. Raises what sources and the database raise."""
+        known = await asyncio.to_thread(self._read)
+        if known is None or (series in known and abs(now_ns - known[series].read_ns) < pause_ns):
+            return
+        value, at_ns = await self._sources.current(source, now_ns - now_ns % SECOND_NS)
+        await asyncio.to_thread(self._write, LivePrice(series, number_text(value), at_ns, now_ns))
+
+    def _read(self) -> dict[str, LivePrice] | None:
+        with self._catalogue.prepare().transaction(read_only=True) as transaction:
+            return read_live_prices(transaction)
+
+    def _write(self, price: LivePrice) -> None:
+        with self._catalogue.prepare().transaction() as transaction:
+            write_live_price(transaction, price)
+
+
+async def show_live_prices(file: MarketsFile, database: str, cases: Collection[Case]) -> None:
+    """Follow all series that have a source, until cancelled. `cases` is the resolver's own."""
+    every_ns = live_price_ns(file.resolvers)
+    followed = [one for one in file.series if one.source and every_ns != 0]
+    sources = Sources(chain_urls(file.resolvers))
+    try:
+        with closing(CatalogueAccess(database)) as catalogue:
+            prices = LivePrices(sources, catalogue)
+            async with asyncio.TaskGroup() as group:
+                for one in followed:
+                    group.create_task(prices.follow(one, every_ns, partial(_runs, one, cases)))
+    finally:
+        await sources.close()
+
+
+def _runs(series: Series, cases: Collection[Case]) -> bool:
+    periods, now_ns = (one.listed.event.period for one in cases), time.time_ns()
+    return any(
+        one and one.series == series.name and one.start_ns - series.lead_ns <= now_ns < one.end_ns
+        for one in periods
+    )
