@@ -91,7 +91,7 @@ def buy_the_winner(page: Page) -> None:
     assert isinstance(source, Simulated)
     start_ns = time.time_ns() // series.period_ns * series.period_ns
     first, last = (simulated_price(source, start_ns + one) for one in (0, series.period_ns))
-    outcome = "YES" if last >= first else "NO"
+    outcome = "Up" if last >= first else "Down"
     card = page.locator(".card", has_text="Bitcoin")
     card.get_by_role("link", name=re.compile(rf"^(Buy )?{outcome}\b")).click()
     bought = page.get_by_role("heading", name="✓ Bought")

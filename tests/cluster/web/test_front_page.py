@@ -26,7 +26,9 @@ __all__ = ["chromium"]
 HOUR_NS = 3_600 * 10**9
 
 
-def open_period(venue: Venue, series: str, hour: int, title: str = "") -> tuple[int, int]:
+def open_period(
+    venue: Venue, series: str, hour: int, title: str = "", **texts: str
+) -> tuple[int, int]:
     """Open a period of an hourly series; return its event and its market."""
     name = f"{series} {hour}?"
 
@@ -37,7 +39,7 @@ def open_period(venue: Venue, series: str, hour: int, title: str = "") -> tuple[
     event, market = operate(venue, create)
     start = time.time_ns() + hour * HOUR_NS
     entry = {"series": series, "period_start": str(start), "period_end": str(start + HOUR_NS)}
-    entry |= {"price_to_beat": "97123.5", "title": title}
+    entry |= {"price_to_beat": "97123.5", "title": title, **texts}
     catalogue = CatalogueAccess(history_address(venue.terminal.data))
     with closing(catalogue), catalogue.writing() as transaction:
         write_entry(transaction, Kind.EVENT, event, entry, None, is_original=True)
@@ -79,7 +81,10 @@ def test_visitor_buys_in_two_clicks_and_the_series_moves_on(
     assert Axe().run(page).response["violations"] == []
 
     page.goto("/?state=over")
-    expect(page.locator(".card").first).to_be_visible()
+    expect(page.locator(".cards, .empty.panel")).to_be_visible()
+    expect(card).to_have_count(0)  # Periods would crowd out the other events.
+    page.get_by_role("button", name="Show the periods of series").click()
+    expect(card).to_have_count(1)
     page.goto("/?state=over&search=gold")
     expect(page.locator(".card .result")).to_have_text("Result: YES")
     page.get_by_role("link", name="Portfolio").click()

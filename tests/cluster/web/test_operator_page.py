@@ -38,6 +38,8 @@ def test_operator_page_lists_pending_decisions_with_working_commands(
     page.goto(type_in(venue.terminal, "web", "login")["url"])
     expect(page.get_by_role("heading", name="Trading is up.")).to_be_visible()
     expect(page.get_by_text("are missing here until prometheus is set")).to_be_visible()
+    latency = page.locator(".totals div", has_text="Typical answer")
+    expect(latency).to_contain_text(" ms")  # Although nobody trades.
     nodes = page.get_by_role("table").first.get_by_role("row")
     expect(nodes).to_have_count(4)
     expect(nodes.filter(has_text="leader")).to_have_count(1)

@@ -27,7 +27,7 @@ HAS_LINE: Final = """() => {
   const { data, width } = canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height);
   const columns = new Set();
   for (let at = 0; at < data.length; at += 4)
-    if (data[at + 3] > 200 && data[at + 2] - data[at] > 120) columns.add((at / 4) % width);
+    if (data[at + 3] > 200 && data[at + 2] - data[at + 1] > 120) columns.add((at / 4) % width);
   return columns.size > width / 2;
 }"""
 """Whether the chosen answer's line is in more than half of the chart's columns."""

@@ -75,6 +75,7 @@ export interface Market extends Omit<Ticker, 'market'>, Described {
   challenge_seconds: number | null;
   rules_changed: boolean;
   price_to_beat: Decimal | null;
+  up_or_down: boolean;
   evidence: { hash: string; text: string } | null;
   fee: { shape: string; taker_bps: number; maker_bps: number };
 }
@@ -101,6 +102,7 @@ export type CardMarket = Pick<
   | 'picture'
   | 'series'
   | 'price_to_beat'
+  | 'up_or_down'
 >;
 
 /** The short form of an event, with its likeliest markets. A whole event can stand for it. */
@@ -123,6 +125,13 @@ export interface Series {
   name: string;
   current: Event;
   past: PastPeriod[];
+}
+
+/** The newest value of a series' source. */
+export interface LivePrice {
+  series: string;
+  value: Decimal;
+  time: number;
 }
 
 export interface Leader {
@@ -237,6 +246,8 @@ export interface Overview {
   commands_per_second: number;
   p50_ms: number | null;
   p99_ms: number | null;
+  /** What these two cover; null for the leader's whole run. */
+  latency_seconds: number | null;
   open_orders: number;
   nodes: {
     address: string;

@@ -10,8 +10,10 @@ import {
   likeliestFirst,
   pictureView,
   priceText,
+  sideName,
   timeWords,
   titleOf,
+  winnerOf,
 } from './market-words';
 import { chance, date, volume } from './numbers';
 import { eventPath, seriesPath } from './routes';
@@ -44,7 +46,7 @@ export function cardView(listed: Card, follows: boolean): TemplateResult {
     ${event.markets.length === 1 ? oneAnswer(shown[0]!, path) : severalAnswers(shown, path)}
     <footer>
       <span>${volume(traded)} traded${others ? ` · ${others} more` : ''}</span>
-      ${name ? resultSigns(series?.past ?? [], RESULTS_SHOWN) : html`<span>${timeWords(event, shown, date)}</span>`}
+      ${name ? resultSigns(series?.past ?? [], RESULTS_SHOWN, shown[0]) : html`<span>${timeWords(event, shown, date)}</span>`}
     </footer>
   </li>`;
 }
@@ -58,9 +60,11 @@ function oneAnswer(market: CardMarket, path: Path): TemplateResult {
   if (isOver(market)) return html`${sparkline([market])}${resultView(market, 'Result: ')}`;
   const button = (outcome: Outcome): TemplateResult =>
     html`<a class="button ${outcome}" href=${path({ side: outcome })}
-      >${outcome.toUpperCase()} <b class="live">${priceText(market, outcome)}</b></a
+      >${sideName(market, outcome)} <b class="live">${priceText(market, outcome)}</b></a
     >`;
-  const words = chanceOf(market) ? (!market.series && changeView(market)) || 'chance' : 'No price yet';
+  const words = chanceOf(market)
+    ? (!market.series && changeView(market)) || (market.up_or_down ? 'chance of Up' : 'chance')
+    : 'No price yet';
   return html`<div class="trend">
       <p><b class="live">${chanceText(market)}</b><small>${words}</small></p>
       ${sparkline([market])}
@@ -91,6 +95,6 @@ function severalAnswers(markets: CardMarket[], path: Path): TemplateResult {
 /** Without `label`, a lone YES or NO looks like a button that buys. */
 function resultView(market: CardMarket, label = ''): TemplateResult {
   const answer = answerOf(market);
-  const tone = { YES: 'yes', NO: 'no' }[answer];
+  const tone = market.state === 'voided' ? undefined : winnerOf(market.result);
   return html`<p class="result ${tone ?? ''}">${tone ? label : ''}${answer}</p>`;
 }

@@ -3,7 +3,7 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { getShared } from './api';
 import type { Candle, Market } from './contract';
 import { exchange } from './exchange';
-import { answerOf, chanceOf, changeView, isOver } from './market-words';
+import { answerOf, chanceOf, changeView, isOver, sideName } from './market-words';
 import { chance } from './numbers';
 import './price-chart';
 import { choice } from './tabs';
@@ -59,14 +59,18 @@ export class EventChart extends View {
       ? html`<p class="now"><b>${answerOf(chosen)}</b></p>`
       : price
         ? html`<p class="now">
-            <b class="live">${chance(price)}</b> chance of YES ${chosen.series ? '' : changeView(chosen)}
+            <b class="live">${chance(price)}</b> chance of ${sideName(chosen, 'yes')}
+            ${chosen.series ? '' : changeView(chosen)}
           </p>`
         : html`<p class="now">No price yet</p>`;
-    const lines = this.#shown.map((market) => ({
-      name: market.name,
-      chosen: market === chosen,
-      points: pointsOf(market, this.candles, RANGES[this.range ?? 'All']),
-    }));
+    // In the order of their numbers, so that a line keeps its colour when chances or the choice change.
+    const lines = this.#shown
+      .sort((a, b) => a.id - b.id)
+      .map((market) => ({
+        name: market.name,
+        chosen: market === chosen,
+        points: pointsOf(market, this.candles, RANGES[this.range ?? 'All']),
+      }));
     const ranges: Record<Range, string> = { Hour: 'Hour', Day: 'Day', Week: 'Week', Month: 'Month', All: 'All' };
     const age = endOf(chosen) - Math.min(...lines.map(({ points }) => points[0]?.[0] ?? Infinity));
     const fitting = (Object.keys(RANGES) as Range[]).find((range) => age <= RANGES[range]) ?? 'All';

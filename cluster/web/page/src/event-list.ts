@@ -20,30 +20,25 @@ const LOOK_MS = 5_000;
 const LOOKS_APART = 6; // while there are cards
 
 const state = (): string => parameter('state') || 'open';
-/** A series is one card. A search among past events finds its single periods. */
-const groupsSeries = (): boolean => state() === 'open' || (state() === 'over' && !parameter('search'));
+/** A series is one card. Its resolved periods would crowd out all other events: they come only if asked for. */
+const groupsSeries = (): boolean =>
+  state() === 'open' || (state() === 'over' && !parameter('search') && !parameter('periods'));
 const keyOf = ({ id, series }: Card): string | number => (series && state() === 'open' ? series.name : id);
 
-interface Found extends List<Card> {
-  isGrouped: boolean;
-}
+type Found = List<Card>;
 
-async function loadEvents(from: string | null, isGrouped = groupsSeries()): Promise<Found> {
+async function loadEvents(from: string | null): Promise<Found> {
   const sort = parameter('sort') || (state() === 'open' ? 'volume' : 'new');
-  const query = new URLSearchParams({ state: state(), sort, periods: isGrouped ? 'current' : 'all' });
+  const query = new URLSearchParams({ state: state(), sort, periods: groupsSeries() ? 'current' : 'all' });
   for (const name of ['search', 'category']) if (parameter(name)) query.set(name, parameter(name));
-  const found: Found = { data: [], next_cursor: from, isGrouped };
+  const found: Found = { data: [], next_cursor: from };
   for (let requests = 0; requests < MOST_REQUESTS; requests++) {
     if (found.next_cursor) query.set('cursor', found.next_cursor);
     const page = await getShared<List<Card>>(`/v1/cards?${query}&limit=${CARDS}`, 5);
     Object.assign(found, page);
     if (page.data.length || !page.next_cursor) break;
   }
-  if (state() !== 'over' || !isGrouped || found.next_cursor) return found;
-  // Resolved periods of series follow the other events, which they would otherwise crowd out.
-  const all = await loadEvents(null, false);
-  const periods = all.data.filter(({ id, series }) => series && !found.data.some((event) => event.id === id));
-  return { ...all, data: [...found.data, ...periods] };
+  return found;
 }
 
 /** The front page: cards of events, with search and categories. The address keeps what was chosen. */
@@ -98,7 +93,7 @@ export class EventList extends View {
   async #more(shown: Found): Promise<void> {
     this.#trouble = '';
     try {
-      const { data, ...rest } = await loadEvents(shown.next_cursor, shown.isGrouped);
+      const { data, ...rest } = await loadEvents(shown.next_cursor);
       const known = new Set(shown.data.map(keyOf)); // the order may have changed meanwhile
       shown.data.push(...data.filter((event) => !known.has(keyOf(event))));
       Object.assign(shown, rest);
@@ -154,6 +149,15 @@ export class EventList extends View {
           ${state() === 'open' ? this.#select('sort', 'Order of the events', ORDERS) : ''}
         </div>
       </form>
+      ${
+        state() === 'over' && !parameter('search')
+          ? html`<p class="periods">
+              <button class="plain link" @click=${() => this.#choose({ periods: groupsSeries() ? 'all' : '' })}>
+                ${groupsSeries() ? 'Show' : 'Hide'} the periods of series
+              </button>
+            </p>`
+          : ''
+      }
       ${this.#list.show((list) => this.#cards(list, list.state === 'open'), 8)}`;
   }
 

@@ -6,23 +6,25 @@ import type { Described, Event, Market, Outcome, Series } from './contract';
 import './event-chart';
 import { evidenceView } from './evidence';
 import { exchange, RELOAD_MS } from './exchange';
+import { holdingsView } from './holdings';
 import { Loading } from './loading';
 import {
   answerOf,
   priceText,
-  bid,
   chanceView,
   fullNameOf,
   isOutdated,
   isOver,
   likeliestFirst,
   pictureView,
+  sideName,
   subtitleOf,
   timeWords,
   titleOf,
   tradedIn,
 } from './market-words';
-import { average, closing, dollars, gain, shares, shortTime } from './numbers';
+import { closing, dollars, shares, shortTime } from './numbers';
+import './open-orders';
 import './order-book';
 import './order-ticket';
 import type { OrderTicket } from './order-ticket';
@@ -130,6 +132,7 @@ export class EventPage extends View {
     if (!market)
       return html`<h1>${event.name}</h1>
         <p class="empty">This event has no answers yet.</p>`;
+    const [yes, no] = [sideName(market, 'yes'), sideName(market, 'no')];
     const several = markets.length > 1;
     const facts = [subtitleOf(event), timeWords(event, markets, closing), tradedIn(markets)];
     const isOperator = exchange.session?.scopes.includes('operator');
@@ -152,7 +155,7 @@ export class EventPage extends View {
               </div>
             </header>
             <p>
-              ${rule || (event.kind === 'independent' ? `YES pays ${dollars(1)} if it happens. Otherwise NO pays ${dollars(1)}.` : `Exactly one answer wins. Its YES pays ${dollars(1)}, and so does NO of every other answer.`)}
+              ${rule || (event.kind === 'independent' ? `${yes} pays ${dollars(1)} if ${market.up_or_down ? 'the price goes up' : 'it happens'}. Otherwise ${no} pays ${dollars(1)}.` : `Exactly one answer wins. Its YES pays ${dollars(1)}, and so does NO of every other answer.`)}
               <a href="#rules">Full rules</a>
             </p>
             ${several && market.description && market.description !== rule ? html`<p class="text"><b>${market.name}:</b> ${market.description}</p>` : ''}
@@ -162,7 +165,7 @@ export class EventPage extends View {
             event.series
               ? html`<section class="panel bar">
                   ${periodView(event, market)}
-                  ${series && series.current.id !== event.id ? html`<a class="button main" href=${seriesPath(series.name)}>Go to the present period</a>` : html`<p class="soft">YES wins if the price ends above the price to beat, NO if below.</p>`}
+                  ${series && series.current.id !== event.id ? html`<a class="button main" href=${seriesPath(series.name)}>Go to the present period</a>` : html`<p class="soft">${yes} wins if the price ends above the price to beat, ${no} if below.</p>`}
                 </section>`
               : ''
           }
@@ -174,13 +177,15 @@ export class EventPage extends View {
                 </ul>`
               : ''
           }
-          ${this.#held(market)} ${this.follows && series ? [earlierHoldings(series), resultLinks(series.past)] : ''}
+          ${holdingsView(market, (outcome) => this.#trade(market.id, outcome, 'sell'))}
+          <open-orders .markets=${markets}></open-orders>
+          ${this.follows && series ? [earlierHoldings(series), resultLinks(series.past, market)] : ''}
           ${evidenceView(market)}
           <div class="pair">
             <section ?hidden=${isDone}>
               <div class="bar">
                 <h2>Order book${several ? ` of ${market.name}` : ''}</h2>
-                ${choice('book', 'Show prices of', { yes: 'YES', no: 'NO' }, this.#outcome, (outcome) =>
+                ${choice('book', 'Show prices of', { yes, no }, this.#outcome, (outcome) =>
                   this.#choose(market.id, outcome),
                 )}
               </div>
@@ -213,10 +218,11 @@ export class EventPage extends View {
         isDone || isOperator
           ? ''
           : html`<div class="buy">
+              ${several ? html`<p>${market.name}</p>` : ''}
               ${(['yes', 'no'] as const).map(
                 (outcome) =>
                   html` <button class="button ${outcome}" @click=${() => this.#trade(market.id, outcome, 'buy')}>
-                    Buy ${outcome.toUpperCase()} <b class="live">${priceText(market, outcome)}</b>
+                    Buy ${sideName(market, outcome)} <b class="live">${priceText(market, outcome)}</b>
                   </button>`,
               )}
             </div>`
@@ -252,33 +258,6 @@ export class EventPage extends View {
     </li>`;
   }
 
-  #held(market: Market): TemplateResult[] {
-    const position = exchange.position(market.id);
-    return (['yes', 'no'] as const)
-      .filter((outcome) => Number(position?.[outcome]))
-      .map((outcome) => {
-        const [name, held] = [outcome.toUpperCase(), Number(position![outcome])];
-        const paid = Number(position!.yes) && Number(position!.no) ? null : position!.average_price;
-        const now = bid(market, outcome);
-        const profit = now && paid ? gain(held * (Number(now) - Number(paid))) : undefined;
-        return html`<section class="panel bar ${outcome}">
-          <p>
-            <b>You hold ${shares(held)} ${name}</b><br /><small
-              >${paid ? `bought at ${average(paid)} · ` : ''}pays ${dollars(held)} if ${name}</small
-            >
-          </p>
-          ${
-            isOver(market)
-              ? ''
-              : html` <p>
-                    ${now ? html`<b class="live">${dollars(held * Number(now))}</b> ${profit && html`<span class=${profit.tone}>${profit.text}</span>`}<br /><small>if you sell now</small>` : html`<small>Nobody buys at the moment</small>`}
-                  </p>
-                  <button @click=${() => this.#trade(market.id, outcome, 'sell')}>Sell</button>`
-          }
-        </section>`;
-      });
-  }
-
   /** A market that is over has an answer in place of the ticket. */
   #over(market: Market): TemplateResult {
     const { proposal } = market;
@@ -304,8 +283,8 @@ export class EventPage extends View {
           ? html`<p>
               You hold
               ${[
-                ['YES', paid.yes],
-                ['NO', paid.no],
+                [sideName(market, 'yes'), paid.yes],
+                [sideName(market, 'no'), paid.no],
               ]
                 .filter(([, held]) => Number(held))
                 .map(([name, held]) => `${shares(held!)} ${name}`)
@@ -326,7 +305,9 @@ function earlierHoldings({ past }: Series): TemplateResult[] {
     const period = past.find(({ event }) => event === exchange.markets.get(position.market)?.event);
     const outcomes = (['yes', 'no'] as const).filter((outcome) => Number(position[outcome]));
     if (!period || !outcomes.length) return [];
-    const held = outcomes.map((outcome) => `${shares(position[outcome])} ${outcome.toUpperCase()}`).join(' and ');
+    const held = outcomes
+      .map((outcome) => `${shares(position[outcome])} ${sideName(exchange.markets.get(position.market), outcome)}`)
+      .join(' and ');
     return html`<p class="panel">
       <b>Your ${held}</b> of the period that ended at ${shortTime(period.ends_at)} wait for the answer.
     </p>`;

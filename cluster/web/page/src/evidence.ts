@@ -33,7 +33,7 @@ function write(key: string, value: string): string {
   return key.endsWith('time') ? value.replace(/^([\d-]+)T([\d:.]+)Z$/, '$1 $2 UTC') : value;
 }
 
-export function evidenceView({ evidence }: Market): TemplateResult | string {
+export function evidenceView({ evidence, up_or_down: isUpOrDown }: Market): TemplateResult | string {
   if (!evidence) return '';
   const fields = new Map(fieldsOf(evidence.text));
   const rows = Object.entries(NAMES).filter(([key]) => fields.has(key));
@@ -44,7 +44,7 @@ export function evidenceView({ evidence }: Market): TemplateResult | string {
         ? html`<dl class="facts">
             ${rows.map(
               ([key, name]) =>
-                html`<dt>${name}</dt>
+                html`<dt>${isUpOrDown ? name.replace('A YES', 'An Up') : name}</dt>
                   <dd>${write(key, fields.get(key)!)}</dd>`,
             )}
           </dl>`

@@ -3,6 +3,10 @@ import { html, type TemplateResult } from 'lit';
 import type { Card, CardMarket, Event, Market, Outcome, Side, Ticker } from './contract';
 import { cents, chance, complement, decimal, shortTime, volume } from './numbers';
 
+/** YES and NO, or Up and Down. */
+export const sideName = (market: Pick<Market, 'up_or_down'> | undefined, outcome: Outcome): string =>
+  market?.up_or_down ? { yes: 'Up', no: 'Down' }[outcome] : outcome.toUpperCase();
+
 /** Of an event with one market, the title is whichever name is a question. */
 export const titleOf = ({ name, markets }: Card): string =>
   markets.length === 1 && !name.trim().endsWith('?') ? markets[0]!.name : name;
@@ -84,11 +88,17 @@ export const isOver = ({ state }: CardMarket): boolean => ['closed', 'resolved',
 export const isOutdated = (loaded: Market, fresh: Market): boolean =>
   isOver(fresh) && (loaded.state !== fresh.state || loaded.result === null);
 
+/** The side that a result pays in full, if any. */
+export const winnerOf = (result: string | null): Outcome | undefined =>
+  result === null ? undefined : Number(result) === 1 ? 'yes' : Number(result) === 0 ? 'no' : undefined;
+
 /** What a market has come to: YES, NO, or a price between them. */
-export const answerOf = ({ state, result }: Market | CardMarket): string => {
+export const answerOf = (market: CardMarket): string => {
+  const { state, result } = market;
   if (state === 'voided') return 'No answer';
   if (result === null) return 'Answer to come';
-  return Number(result) === 1 ? 'YES' : Number(result) === 0 ? 'NO' : `${cents(result)} for YES`;
+  const winner = winnerOf(result);
+  return winner ? sideName(market, winner) : `${cents(result)} for ${sideName(market, 'yes')}`;
 };
 
 export function chanceView(market: Market): TemplateResult {

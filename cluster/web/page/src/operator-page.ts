@@ -1,10 +1,10 @@
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { get, post, reason } from './api';
-import type { List, Market, Overview, Pause, Session } from './contract';
+import type { List, Market, Outcome, Overview, Pause, Session } from './contract';
 import { exchange } from './exchange';
 import { Loading } from './loading';
-import { answerOf, eventNameOf } from './market-words';
+import { answerOf, eventNameOf, sideName } from './market-words';
 import { bytes, closing, count, dollars, fixed, when } from './numbers';
 import './operator-revenue';
 import { entitle } from './routes';
@@ -101,10 +101,13 @@ export class OperatorPage extends View {
     const calm = isUp ? unseen || 'Nothing needs you.' : '';
     const isPaused = pauses.some(({ what }) => what === 'exchange');
     const ms = (value: number | null): string => (value === null ? '–' : `${fixed(value, 1)} ms`);
-    const total = (name: string, value: string): TemplateResult =>
+    const seconds = now.latency_seconds;
+    const span = now.p50_ms === null ? '' : seconds ? `in the last ${count(seconds)} s` : 'since the leader started';
+    const total = (name: string, value: string, note = ''): TemplateResult =>
       html`<div>
         <dt>${name}</dt>
         <dd class="live">${value}</dd>
+        ${note && html`<dd class="note">${note}</dd>`}
       </div>`;
     return html`<h1>
         Trading is ${isUp ? (isPaused ? 'paused' : 'up') : 'down'}.
@@ -119,8 +122,8 @@ export class OperatorPage extends View {
             </p>`
       }
       <dl class="totals">
-        ${total('Commands a second', count(now.commands_per_second))} ${total('Typical answer', ms(now.p50_ms))}
-        ${total('Slowest 1%', ms(now.p99_ms))} ${total('Open orders', count(now.open_orders))}
+        ${total('Commands a second', count(now.commands_per_second))} ${total('Typical answer', ms(now.p50_ms), span)}
+        ${total('Slowest 1%', ms(now.p99_ms), span)} ${total('Open orders', count(now.open_orders))}
       </dl>
       ${
         alarms.length || pauses.length
@@ -238,7 +241,7 @@ export class OperatorPage extends View {
 
   #decision({ id, name, proposal, stake, ...market }: Decision, canBeDisputed: boolean): TemplateResult {
     const command = proposal ? 'resolution decide' : canBeDisputed ? 'resolution propose' : 'market resolve';
-    const proposed = proposal && answerOf({ ...market, id, name, proposal, result: proposal.price });
+    const proposed = proposal && answerOf({ ...market, id, name, result: proposal.price });
     const look = !proposal
       ? html`<b>● No answer</b>`
       : proposal.disputed
@@ -251,8 +254,8 @@ export class OperatorPage extends View {
       proposal?.final_at && !proposal.disputed && `final at ${closing(proposal.final_at)}, unless disputed`,
       namesWinner({ ...market, proposal }) && 'this also decides the other answers of the event',
     ];
-    const choice = (answer: string, price: number): TemplateResult =>
-      this.#command(`quorumbook ${command} ${id} ${price}`, `Copy, if ${answer} is right`);
+    const choice = (outcome: Outcome, price: number): TemplateResult =>
+      this.#command(`quorumbook ${command} ${id} ${price}`, `Copy, if ${sideName(market, outcome)} is right`);
     const waits = proposal && !proposal.disputed;
     return html`<li class="alarm">
       ${look}
@@ -260,7 +263,7 @@ export class OperatorPage extends View {
         ${event && `${event}: `}<a href="/events/${market.event}?market=${id}">${name}</a><br />
         <b>${dollars(stake)} at stake</b><br />
         <small>${facts.filter(Boolean).join(' · ')}</small>
-        ${waits ? this.#command(`quorumbook resolution dispute ${id}`, 'Copy, if this is wrong') : [choice('YES', 1), choice('NO', 0)]}
+        ${waits ? this.#command(`quorumbook resolution dispute ${id}`, 'Copy, if this is wrong') : [choice('yes', 1), choice('no', 0)]}
       </div>
     </li>`;
   }

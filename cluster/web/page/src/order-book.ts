@@ -3,6 +3,7 @@ import { customElement, property } from 'lit/decorators.js';
 import type { Market, Outcome } from './contract';
 import { exchange } from './exchange';
 import { bars } from './loading';
+import { sideName } from './market-words';
 import { cents, placesOf, sharesLike, when } from './numbers';
 import { View } from './view';
 
@@ -76,8 +77,8 @@ export class RecentTrades extends View {
       <thead>
         <tr>
           <th>Time</th>
-          <th>YES</th>
-          <th>NO</th>
+          <th>${sideName(this.market, 'yes')}</th>
+          <th>${sideName(this.market, 'no')}</th>
           <th>Shares</th>
         </tr>
       </thead>

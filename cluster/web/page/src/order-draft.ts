@@ -16,7 +16,7 @@ export interface Draft {
   price: string;
 }
 
-const LOT = 0.01;
+export const LOT = 0.01;
 const ROOM = 0.02; // how much worse than the best price a market order may fill
 const ABOUT_ZERO = 1e-9;
 

@@ -7,12 +7,13 @@ import { loadApprovals, pageApproval } from './approvals';
 import { connect } from './connect-dialog';
 import type { Market, NewOrder, Outcome, PlacedOrder, Preview, Side } from './contract';
 import { exchange } from './exchange';
-import { eventNameOf, isOver, priceText } from './market-words';
+import { eventNameOf, isOver, priceText, sideName } from './market-words';
 import { dollars, shares, typed } from './numbers';
 import { type Draft, firstPrice, type Kind, orderOf, stepPrice, type Unit } from './order-draft';
 import { REJECTIONS } from './rejections';
 import { go } from './routes';
 import { accepted, previewRows, sentence, totals } from './order-words';
+import { periodView } from './series';
 import { choice } from './tabs';
 import { View } from './view';
 import { testWalletOnOffer, walletTrouble } from './wallet';
@@ -51,7 +52,7 @@ export class OrderTicket extends View {
   @state() private price = '';
   @state() private sending = '';
   @state() private answer?: Answer;
-  #touched = false; // from then on the price stays as it is
+  #isPriceFixed = false; // otherwise it follows the market
   #preview?: { order: string; approval?: number; price: string; value: Preview };
   #isUsed = false;
   #trouble = '';
@@ -118,7 +119,7 @@ export class OrderTicket extends View {
 
   #startAgain(): void {
     this.answer = undefined;
-    this.#touched = false;
+    this.#isPriceFixed = false;
     this.requestUpdate();
   }
 
@@ -126,10 +127,10 @@ export class OrderTicket extends View {
     const before = changes.get('market');
     if ((before && before.id !== this.market.id) || changes.has('outcome')) {
       if (!this.sending) this.answer = undefined;
-      this.#touched = false;
+      this.#isPriceFixed = false;
       if (this.side === 'sell') this.amount = this.#allHeld;
     }
-    if (!this.#touched) this.price = firstPrice(this.#draft);
+    if (!this.#isPriceFixed) this.price = firstPrice(this.#draft);
   }
 
   protected override updated(): void {
@@ -175,13 +176,18 @@ export class OrderTicket extends View {
   #previewOf(order: NewOrder): Preview | undefined {
     const known = this.#preview;
     if (!known || (needsApproval(known.value) && known.approval !== approvalKey())) return undefined;
-    const price = this.kind === 'market' && !this.#touched ? known.price : order.price;
+    const price = this.kind === 'market' && !this.#isPriceFixed ? known.price : order.price;
     return known.order === previewKey({ ...order, price }) ? known.value : undefined;
+  }
+
+  /** The sum on the button is that of the preview. An order for shares has no other bound than the price of then. */
+  #asShown(order: NewOrder): NewOrder {
+    return order.shares && this.#previewOf(order) ? { ...order, price: this.#preview!.price } : order;
   }
 
   protected override render(): TemplateResult {
     const { market, outcome, side } = this;
-    const name = outcome.toUpperCase();
+    const name = sideName(market, outcome);
     const order = orderOf(this.#draft);
     const preview = typeof order === 'string' ? undefined : this.#previewOf(order);
     const sum = typeof order === 'string' || !preview ? undefined : totals(market, order, preview);
@@ -192,7 +198,7 @@ export class OrderTicket extends View {
       else if (!exchange.session?.address) this.dispatchEvent(new Event('connect', { bubbles: true }));
       else if (!exchange.session.account) go('/portfolio');
       else if (needsApproval(preview)) void this.#approve(preview!);
-      else if (typeof order !== 'string') void this.#send(order);
+      else if (typeof order !== 'string') void this.#send(this.#asShown(order));
     };
     return html`<form
       class="ticket ${outcome}"
@@ -212,6 +218,7 @@ export class OrderTicket extends View {
           ✕
         </button>
       </div>
+      ${market.series ? periodView(market, market) : ''}
       <div class="bar">
         ${choice<Side>('side', 'Buy or sell', { buy: 'Buy', sell: 'Sell' }, side, (chosen) => this.#turn(chosen))}
         ${choice<Kind>('kind', 'Kind of order', { market: 'Market', limit: 'Limit' }, this.kind, (kind) => {
@@ -229,7 +236,7 @@ export class OrderTicket extends View {
                 name="outcome"
                 .checked=${each === outcome}
                 @change=${() => this.dispatchEvent(new CustomEvent('outcome', { detail: each }))}
-              /><span>${each.toUpperCase()}</span><b class="live">${priceText(market, each, side)}</b></label
+              /><span>${sideName(market, each)}</span><b class="live">${priceText(market, each, side)}</b></label
             >`,
         )}
       </fieldset>
@@ -259,7 +266,7 @@ export class OrderTicket extends View {
     const cash = exchange.balances?.cash;
     const set = (amount: string): void => {
       this.amount = amount;
-      this.#touched = true;
+      if (this.kind === 'limit') this.#isPriceFixed = true; // an order that waits must not move unnoticed
     };
     const most = (): void => {
       this.unit = buys ? 'money' : 'shares';
@@ -305,7 +312,7 @@ export class OrderTicket extends View {
   #priceView(): TemplateResult {
     const set = (price: string): void => {
       this.price = price;
-      this.#touched = true;
+      this.#isPriceFixed = true;
     };
     return html`<div class="price">
       <label for="price"
@@ -330,7 +337,7 @@ export class OrderTicket extends View {
   #offer(preview: Preview | undefined, order: string): string {
     if (preview?.code === NEEDS_TERMS) return 'Read the terms to trade';
     if (needsApproval(preview)) return UNAPPROVED.includes(preview!.code) ? 'Set a limit to trade' : 'Raise your limit';
-    if (testWalletOnOffer()) return `Buy ${this.outcome.toUpperCase()} with play money`;
+    if (testWalletOnOffer()) return `Buy ${sideName(this.market, this.outcome)} with play money`;
     if (!exchange.session?.address) return 'Connect a wallet to trade';
     return exchange.session.account ? order : 'Deposit cash to trade';
   }
@@ -348,7 +355,7 @@ export class OrderTicket extends View {
         : order;
     if (!exchange.session?.account) return this.side === 'sell' ? 'You hold no shares' : '';
     if (this.side === 'sell' && Number(order.shares) > this.#held)
-      return `You hold ${shares(this.#held)} ${this.outcome.toUpperCase()}`;
+      return `You hold ${shares(this.#held)} ${sideName(this.market, this.outcome)}`;
     if (!preview) return this.#trouble ? 'Waiting for the exchange' : 'One moment…';
     if (preview.code === 'insufficient_funds') return 'Not enough cash';
     if (needsApproval(preview)) return '';
@@ -431,7 +438,7 @@ export class OrderTicket extends View {
     const done = { next: 'New order', act: () => this.#startAgain() };
     try {
       const placed = await post<PlacedOrder>('/v1/orders', order, key);
-      this.answer = { ...done, ...accepted(order, placed, this.price) };
+      this.answer = { ...done, ...accepted(order, placed, this.market) };
       sessionStorage.removeItem(SENT);
     } catch (error) {
       const failure = error as Failure;

@@ -1,8 +1,11 @@
 // What an order would do and has done, in words.
 import { html, type TemplateResult } from 'lit';
 import type { Market, NewOrder, PlacedOrder, Preview, Side } from './contract';
-import { average, dollars, fee, gain, shares } from './numbers';
-import { feeEach } from './order-draft';
+import { sideName } from './market-words';
+import { average, cents, dollars, fee, gain, shares } from './numbers';
+import { feeEach, LOT } from './order-draft';
+
+const ROUNDING = 0.02; // of an amount to spend, because shares have two decimals
 
 export interface Totals {
   count: number;
@@ -66,25 +69,33 @@ export function previewRows(
 export function accepted(
   order: NewOrder,
   placed: PlacedOrder,
-  price: string,
+  market: Market,
 ): { title: string; text: string; next?: string } {
-  const [verb, name] = [order.side === 'buy' ? 'Buy' : 'Sell', order.outcome.toUpperCase()];
+  const [name, price] = [sideName(market, order.outcome), cents(order.price)];
+  const waits = order.time_in_force === 'gtc';
   const rest = Number(order.shares ?? 0) - Number(placed.filled);
   if (Number(placed.filled)) {
-    const waits = order.time_in_force === 'gtc' && rest > 0 ? ` ${shares(rest)} more wait in the book.` : '';
     const paid =
       placed.average_price && placed.total
         ? `At ${average(placed.average_price)} on average: ${dollars(placed.total)} with the fee.`
         : 'The price follows in your history.';
+    const done = `${order.side === 'buy' ? 'Bought' : 'Sold'} ${shares(placed.filled)}`;
+    // Without a total, no share has cost more than the worst price.
+    const each = Number(order.price) + feeEach(market, Number(order.price));
+    const unspent = Number(order.spend ?? 0) - Number(placed.total ?? Number(placed.filled) * each);
+    if (rest < LOT / 2 && unspent < ROUNDING) return { title: `✓ ${done} ${name}`, text: paid };
+    const missing = order.spend
+      ? `${placed.total ? `${dollars(unspent)} of your ${dollars(order.spend)}` : 'The rest'} was not spent`
+      : `The other ${shares(rest)} were not traded`;
     return {
-      title: `✓ ${order.side === 'buy' ? 'Bought' : 'Sold'} ${shares(placed.filled)} ${name}`,
-      text: paid + waits,
+      title: `◐ Partly filled: ${done.toLowerCase()} ${order.shares ? `of ${shares(order.shares)} ` : ''}${name}`,
+      text: `${paid} ${waits ? `The other ${shares(rest)} wait in the book.` : `${missing}: nobody offers more at ${price} or better.`}`,
     };
   }
-  if (order.time_in_force === 'gtc')
+  if (waits)
     return {
       title: '✓ Your order is in the book',
-      text: `${verb} ${shares(rest)} ${name} at ${price}. It fills when somebody takes it.`,
+      text: `${order.side === 'buy' ? 'Buy' : 'Sell'} ${shares(rest)} ${name} at ${price}. It fills when somebody takes it.`,
     };
   return {
     title: '✕ Not filled: the price moved',

@@ -1,12 +1,15 @@
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
-import { get, reason, remove } from './api';
-import type { Activity, List, OpenOrder, Outcome, Position } from './contract';
+import { type Agent, agents } from './agents';
+import { get } from './api';
+import { approvals, loadApprovals } from './approvals';
+import type { Activity, List, Market, Outcome, Position } from './contract';
 import { exchange, RECORDED_MS } from './exchange';
 import { Loading } from './loading';
-import { answerOf, bid, eventNameOf, isOver, worthOf } from './market-words';
+import { answerOf, bid, isOver, sideName, winnerOf, worthOf } from './market-words';
 import './money-panel';
-import { average, cents, dollars, gain, shares, shortAddress, when } from './numbers';
+import { average, cents, dollars, gain, shortAddress, when } from './numbers';
+import { marketLink, sharesView } from './open-orders';
 import './profit-chart';
 import { entitle } from './routes';
 import { tabs } from './tabs';
@@ -21,17 +24,22 @@ interface Holding {
   now: number | null;
 }
 
+const AGENTS_MS = 10_000; // the account's stream does not report what agents do
+
+const valueOf = ({ subaccount }: Agent): number => Number(subaccount.cash) + Number(subaccount.positions_value);
+const readAgents = (): void => void loadApprovals().catch(() => undefined);
+
 /** What the account holds, has ordered and has done, and its deposits and withdrawals. */
 @customElement('portfolio-page')
 export class PortfolioPage extends View {
   @state() private tab: Tab = 'positions';
-  @state() private trouble = '';
-  readonly #cancelling = new Set<string>();
+  #agentsTimer?: ReturnType<typeof setInterval>;
   #activity: Activity[] = [];
   #next: string | null = null;
   readonly #history = new Loading(() => this.#load(null));
   #timer?: ReturnType<typeof setTimeout>;
-  readonly #heard = (): void => {
+  readonly #heard = ({ kind }: { kind: string }): void => {
+    if (kind === 'transfer') readAgents();
     if (this.tab !== 'history' || this.#timer) return;
     this.#timer = setTimeout(() => {
       this.#timer = undefined;
@@ -42,11 +50,14 @@ export class PortfolioPage extends View {
   override connectedCallback(): void {
     super.connectedCallback();
     exchange.listeners.add(this.#heard);
+    if (approvals()) readAgents(); // otherwise the login does
+    this.#agentsTimer = setInterval(() => document.hidden || !agents()?.some(valueOf) || readAgents(), AGENTS_MS);
   }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
     exchange.listeners.delete(this.#heard);
+    clearInterval(this.#agentsTimer);
   }
 
   async #load(cursor: string | null): Promise<true> {
@@ -79,6 +90,7 @@ export class PortfolioPage extends View {
       (sum, { held: count, now, paid }) => sum + (now !== null && paid !== null ? count * (now - paid) : 0),
       0,
     );
+    const withAgents = (agents() ?? []).reduce((sum, agent) => sum + valueOf(agent), 0);
     const knowsPaid = held.some(({ paid }) => paid !== null);
     const { text, tone } = gain(profit);
     const [cash, locked, leaving] = [balances?.cash, balances?.locked, balances?.withdrawing].map(Number) as [
@@ -99,14 +111,15 @@ export class PortfolioPage extends View {
             ${session?.address ? html`<small>Wallet ${shortAddress(session.address)} · <a href="/agents">Your agents</a> · <button class="plain link" @click=${() => exchange.leave()}>Log out</button></small>` : ''}
           </div>
           <dl class="totals">
-            ${total('All together', dollars((cash || 0) + (locked || 0) + (leaving || 0) + worth), 'live')}
+            ${total('All together', dollars((cash || 0) + (locked || 0) + (leaving || 0) + worth + withAgents), 'live')}
             ${total('Cash to trade with', dollars(cash || 0))} ${total('Set aside in orders', dollars(locked || 0))}
+            ${withAgents ? total('With your agents', dollars(withAgents)) : ''}
             ${knowsPaid ? total('Profit on your shares', text, `${tone} live`) : ''}
           </dl>
           ${session?.account && exchange.status?.history ? html`<profit-chart></profit-chart>` : ''}
           ${tabs('portfolio', 'Portfolio', { positions: `Positions ${held.length || ''}`, orders: `Open orders ${orders.length || ''}`, history: 'History' }, this.tab, (tab) => this.#show(tab))}
           <div id="portfolio-panel" role="tabpanel" tabindex="0" aria-labelledby="portfolio-${this.tab}">
-            ${{ positions: () => positionsView(held), orders: () => this.#orders(orders), history: () => (exchange.status?.history ? this.#history.show(() => this.#activityView()) : html`<p class="empty">This exchange keeps no history.</p>`) }[this.tab]()}
+            ${{ positions: () => positionsView(held), orders: () => html`<open-orders></open-orders>`, history: () => (exchange.status?.history ? this.#history.show(() => this.#activityView()) : html`<p class="empty">This exchange keeps no history.</p>`) }[this.tab]()}
           </div>
         </section>
       </div>
@@ -117,56 +130,6 @@ export class PortfolioPage extends View {
   #show(tab: Tab): void {
     this.tab = tab;
     if (tab === 'history') void this.#history.start();
-  }
-
-  #orders(orders: OpenOrder[]): TemplateResult {
-    if (!orders.length)
-      return html`<p class="empty">No open orders. A limit order that waits in the book is shown here.</p>`;
-    return html`${this.trouble ? html`<p class="note" role="alert">${this.trouble}</p>` : ''}
-      <table class="wide">
-        <thead>
-          <tr>
-            <th>Order</th>
-            <th class="far">Filled</th>
-            <th>Set aside</th>
-            <th>
-              ${orders.length > 1 ? html`<button @click=${() => this.#cancel('', orders)}>Cancel all</button>` : html`<span class="hidden">Cancel</span>`}
-            </th>
-          </tr>
-        </thead>
-        <tbody>
-          ${orders.map(
-            (order) =>
-              html`<tr>
-                <td>
-                  ${order.side === 'buy' ? 'Buy' : 'Sell'} ${amount(order.outcome, order.shares)} at
-                  ${cents(order.price)} ${marketLink(order.market)}
-                </td>
-                <td class="far">${shares(order.filled)} of ${shares(order.shares)}</td>
-                <td>
-                  ${order.side === 'buy' ? dollars(Number(order.remaining) * Number(order.price)) : `${shares(order.remaining)} ${order.outcome.toUpperCase()}`}
-                </td>
-                <td>
-                  <button
-                    ?disabled=${this.#cancelling.has(order.order_id)}
-                    @click=${() => this.#cancel(`/${order.order_id}`, [order])}
-                  >
-                    Cancel
-                  </button>
-                </td>
-              </tr>`,
-          )}
-        </tbody>
-      </table>`;
-  }
-
-  async #cancel(path: string, orders: OpenOrder[]): Promise<void> {
-    this.trouble = '';
-    for (const { order_id: id } of orders) this.#cancelling.add(id);
-    this.requestUpdate();
-    await remove(`/v1/orders${path}`).catch((error) => (this.trouble = `Not cancelled yet. ${reason(error)}`));
-    for (const { order_id: id } of orders) this.#cancelling.delete(id);
-    this.requestUpdate();
   }
 
   #activityView(): TemplateResult {
@@ -238,7 +201,9 @@ function positionsView(held: Holding[]): TemplateResult {
           fresh && !over && !hasBuyers && 'nobody buys at the moment',
         ];
         return html`<tr>
-          <td>${amount(outcome, count)} ${marketLink(market)}<small>${words.filter(Boolean).join(', ')}</small></td>
+          <td>
+            ${sharesView(known, outcome, count)} ${marketLink(known)}<small>${words.filter(Boolean).join(', ')}</small>
+          </td>
           <td class="far">${dollars(count)}</td>
           <td>
             <b class="live">${now === null ? '–' : dollars(count * now)}</b
@@ -251,16 +216,6 @@ function positionsView(held: Holding[]): TemplateResult {
       })}
     </tbody>
   </table>`;
-}
-
-const amount = (outcome: Outcome, count: string | number): TemplateResult =>
-  html`<b class=${outcome}>${shares(count)} ${outcome.toUpperCase()}</b>`;
-
-function marketLink(id: number | null): TemplateResult | string {
-  const market = id ? exchange.markets.get(id) : undefined;
-  if (!market) return '';
-  return html`<a href="/events/${market.event}?market=${market.id}">${market.name}</a>
-    <small>${eventNameOf(market)}</small>`;
 }
 
 const OTHER_KINDS: Record<string, string> = {
@@ -281,23 +236,30 @@ function activityWords({
   outcome,
   shares: count,
   price,
-  market,
+  market: id,
   amount: sum,
 }: Activity): TemplateResult | string {
+  const market = id ? exchange.markets.get(id) : undefined;
   if (kind === 'withdrawal') {
     if (Number(sum) > 0) return 'Withdrawal came back';
     return exchange.session?.address ? `Withdrawal to ${shortAddress(exchange.session.address)}` : 'Withdrawal';
   }
-  if (kind === 'redeem') return html`${payoutWords(price, count, sum)} ${marketLink(market)}`;
+  if (kind === 'redeem') return html`${payoutWords(market, price, count, sum)} ${marketLink(market)}`;
   if (kind === 'fill' && outcome && count && price)
-    return html`${side === 'buy' ? 'Bought' : 'Sold'} ${amount(outcome, count)} at ${cents(price)} ${marketLink(market)}`;
+    return html`${side === 'buy' ? 'Bought' : 'Sold'} ${sharesView(market, outcome, count)} at ${cents(price)}
+    ${marketLink(market)}`;
   return html`${OTHER_KINDS[kind] ?? (Number(sum) < 0 ? 'Paid' : 'Received')} ${marketLink(market)}`;
 }
 
 /** `result` is what a YES share paid, and `count` the larger of the YES and NO shares. */
-function payoutWords(result: string | null, count: string | null, sum: string): TemplateResult | string {
-  const winner = ({ '1': 'yes', '0': 'no' } as const)[result as '0' | '1'] as Outcome | undefined;
-  if (!winner || !count) return result ? `Paid out at ${cents(result)} for YES` : 'Paid out';
-  if (Number(sum)) return html`Paid out ${amount(winner, sum)}`; // each share pays $1.00
-  return html`Lost ${amount(winner === 'yes' ? 'no' : 'yes', count)}`;
+function payoutWords(
+  market: Market | undefined,
+  result: string | null,
+  count: string | null,
+  sum: string,
+): TemplateResult | string {
+  const winner = winnerOf(result);
+  if (!winner || !count) return result ? `Paid out at ${cents(result)} for ${sideName(market, 'yes')}` : 'Paid out';
+  if (Number(sum)) return html`Paid out ${sharesView(market, winner, sum)}`; // each share pays $1.00
+  return html`Lost ${sharesView(market, winner === 'yes' ? 'no' : 'yes', count)}`;
 }

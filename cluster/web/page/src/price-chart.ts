@@ -44,9 +44,9 @@ const STEPS = [
 const SMALL = '13px system-ui, sans-serif';
 const STRONG = '600 13px system-ui, sans-serif';
 
-type Colors = Record<'yes' | 'tint' | 'line' | 'edge' | 'soft', string>;
+type Colors = Record<'tint' | 'line' | 'soft', string> & { ofLines: string[] };
 
-/** Values over time: the chosen line in colour, others grey, each named where it ends. */
+/** Values over time: each line in its own colour and named where it ends, the chosen one thicker. */
 @customElement('price-chart')
 export class PriceChart extends View {
   @property({ attribute: false }) lines: Line[] = [];
@@ -103,10 +103,9 @@ export class PriceChart extends View {
       return getComputedStyle(this).color;
     };
     const colors = {
-      yes: read(this.scale.line),
+      ofLines: this.lines.map((_, index) => read(this.lines.length > 1 ? `answer-${index + 1}` : this.scale.line)),
       tint: read(this.scale.area),
       line: read('line'),
-      edge: read('edge'),
       soft: read('soft'),
     };
     this.style.color = '';
@@ -126,7 +125,7 @@ export class PriceChart extends View {
         {
           ...axis,
           grid: { show: false },
-          space: 90,
+          space: 100,
           incrs: STEPS,
           size: 28,
           values: (plot, splits, _, __, step) =>
@@ -145,10 +144,10 @@ export class PriceChart extends View {
       ],
       series: [
         {},
-        ...this.lines.map(({ chosen, name }): uPlot.Series => ({
+        ...this.lines.map(({ chosen, name }, index): uPlot.Series => ({
           label: name,
-          stroke: chosen ? colors.yes : colors.edge,
-          width: chosen ? 2.5 : 1.5,
+          stroke: colors.ofLines[index],
+          width: chosen ? (alone ? 2.5 : 3) : 1.5,
           fill: alone ? colors.tint : undefined,
           points: { show: false },
           spanGaps: true,
@@ -170,7 +169,7 @@ export class PriceChart extends View {
     const { ctx, bbox } = plot;
     const ratio = devicePixelRatio;
     const ends = this.lines
-      .flatMap(({ name, points, chosen }) => {
+      .flatMap(({ name, points, chosen }, index) => {
         const last = points.at(-1);
         return last
           ? [
@@ -178,6 +177,7 @@ export class PriceChart extends View {
                 text: `${alone ? '' : `${name} `}${this.scale.write(last[1])}`,
                 y: plot.valToPos(last[1], 'y', true),
                 chosen,
+                color: colors.ofLines[index]!,
               },
             ]
           : [];
@@ -187,12 +187,12 @@ export class PriceChart extends View {
     ctx.textBaseline = 'middle';
     ctx.textAlign = 'left';
     let free = -Infinity;
-    for (const { text, y, chosen } of ends) {
+    for (const { text, y, chosen, color } of ends) {
       const place = Math.max(y, free);
       free = place + LABEL_GAP * ratio;
       ctx.font = (chosen ? STRONG : SMALL).replace('13px', `${13 * ratio}px`);
       const x = bbox.left + bbox.width + 8 * ratio;
-      ctx.fillStyle = chosen ? colors.yes : colors.soft;
+      ctx.fillStyle = color;
       ctx.fillText(shorten(ctx, text, (nameRoom() - 8) * ratio), x, place);
     }
     ctx.restore();

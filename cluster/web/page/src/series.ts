@@ -1,15 +1,17 @@
 // Series: their present period, its countdown, and the results of the periods before.
 import { html, type TemplateResult } from 'lit';
 import { getShared } from './api';
-import type { Card, CardMarket, PastPeriod, Series } from './contract';
+import type { Card, CardMarket, LivePrice, PastPeriod, Series } from './contract';
 import { exchange } from './exchange';
-import { isOver } from './market-words';
+import { livePriceOf } from './live-prices';
+import { isOver, sideName } from './market-words';
 import { duration, figure, shortTime } from './numbers';
 import { eventPath } from './routes';
 import { redraw, redrawSoon } from './view';
 
 const SECOND_MS = 1_000;
 const MINUTE_MS = 60_000;
+const OLD_MS = 15_000;
 const known = new Map<string, { series?: Series; askedAt: number; waits: boolean }>();
 
 export async function loadSeries(name: string, seconds = 1): Promise<Series> {
@@ -43,8 +45,8 @@ function dueSince({ current, past }: Series, now: number): number {
   return past.find(({ results }) => results.includes(null))?.ends_at ?? 0;
 }
 
-/** The price to beat, and the time that is left. */
-export function periodView({ series }: Card, market: CardMarket): TemplateResult {
+/** The price to beat, the current price, and the time that is left. */
+export function periodView({ series }: Pick<Card, 'series'>, market: CardMarket): TemplateResult {
   const [now, { starts_at: start, ends_at: end }] = [exchange.stream.now(), series!];
   const [term, left] = now < start ? ['Starts in', start - now] : ['Ends in', end - now];
   const isOn = left > 0 && !isOver(market);
@@ -53,6 +55,7 @@ export function periodView({ series }: Card, market: CardMarket): TemplateResult
       <dt>Price to beat</dt>
       <dd>${market.price_to_beat ? figure(market.price_to_beat) : now < start ? 'At the start' : '–'}</dd>
     </div>
+    ${isOn ? priceView(livePriceOf(series!.name), market.price_to_beat, start) : ''}
     <div>
       <dt>${isOn ? term : 'Ended'}</dt>
       <dd><span role="timer">${isOn ? duration(left) : shortTime(end)}</span></dd>
@@ -60,17 +63,42 @@ export function periodView({ series }: Card, market: CardMarket): TemplateResult
   </dl>`;
 }
 
+/** The current price, and how far it is from the price to beat. One that is not current says so. */
+function priceView(price: LivePrice | undefined, toBeat: string | null, start: number): TemplateResult | string {
+  if (!price) return '';
+  const age = exchange.stream.now() - price.time;
+  const places = Math.max(...[price.value, toBeat ?? ''].map((text) => text.split('.')[1]?.length ?? 0));
+  const lead = toBeat && price.time >= start ? Number(price.value) - Number(toBeat) : undefined;
+  const [sign, tone] = !lead ? ['=', ''] : lead > 0 ? ['▲', 'yes'] : ['▼', 'no'];
+  return html`<div>
+    <dt>${age < OLD_MS ? 'Price now' : `At ${shortTime(price.time)}`}</dt>
+    <dd class="live ${tone}">
+      ${figure(price.value)}
+      <small
+        >${lead === undefined ? '\u00a0' : `${sign} ${figure(Math.abs(lead).toFixed(Math.min(places, 12)))}`}</small
+      >
+    </dd>
+  </div>`;
+}
+
 /** A sign, its words and its colour. */
-function resultOf({ results }: PastPeriod): [sign: string, words: string, tone: string] {
+function resultOf({ results }: PastPeriod, market?: CardMarket): [sign: string, words: string, tone: string] {
   if (!results.length || results.includes(null)) return ['…', 'Answer to come', ''];
   const won = results.filter((result) => Number(result) === 1).length;
   if (results.length > 1) return [String(won), `${won} of ${results.length} YES`, won ? 'yes' : 'no'];
-  return won ? ['▲', 'YES', 'yes'] : Number(results[0]) ? ['=', 'Both paid', ''] : ['▼', 'NO', 'no'];
+  return won
+    ? ['▲', sideName(market, 'yes'), 'yes']
+    : Number(results[0])
+      ? ['=', 'Both paid', '']
+      : ['▼', sideName(market, 'no'), 'no'];
 }
 
 /** The last results as signs, the newest last. */
-export const resultSigns = (past: PastPeriod[], count: number): TemplateResult => {
-  const shown = past.slice(0, count).reverse().map(resultOf);
+export const resultSigns = (past: PastPeriod[], count: number, market?: CardMarket): TemplateResult => {
+  const shown = past
+    .slice(0, count)
+    .reverse()
+    .map((period) => resultOf(period, market));
   const label = `Last results: ${shown.map(([, words]) => words).join(', ') || 'none yet'}`;
   return html`<span class="signs" role="img" aria-label=${label}
     >${shown.map(([sign, , tone]) => html`<i class=${tone}>${sign}</i>`)}</span
@@ -78,13 +106,13 @@ export const resultSigns = (past: PastPeriod[], count: number): TemplateResult =
 };
 
 /** The last results, each a link to its period and evidence, the newest first. */
-export const resultLinks = (past: PastPeriod[]): TemplateResult | string =>
+export const resultLinks = (past: PastPeriod[], market: CardMarket): TemplateResult | string =>
   past.length
     ? html`<section>
         <h2>Past results</h2>
         <ul class="results">
           ${past.map((period) => {
-            const [sign, words, tone] = resultOf(period);
+            const [sign, words, tone] = resultOf(period, market);
             return html`<li>
               <a class=${tone} href=${eventPath(period.slug)}
                 ><small>${shortTime(period.ends_at)}</small>
