@@ -8,20 +8,17 @@ from typing import Final
 
 import pytest
 from axe_playwright_python.sync_playwright import Axe
-from playwright.sync_api import Browser as Chromium
-from playwright.sync_api import expect
+from playwright.sync_api import expect, sync_playwright
 
 from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.processes import stop_all
-from tests.cluster.web.test_operator_page import type_in
-from tests.cluster.web.test_page import PATIENCE_MS, chromium
+from tests.cluster.web.test_page import PATIENCE_MS
 from tests.cluster.web.test_site import SVG, write
 from tests.support.terminal import Terminal, settle
 from tests.support.web.browser import Browser
 
 pytestmark = pytest.mark.slow
 
-__all__ = ["chromium"]
 SITE: Final = """
 name = "Acme <i>Bets</i>"
 headline = "What will we <b>ship</b>?"
@@ -52,23 +49,27 @@ def terminal(tmp_path: Path) -> Iterator[Terminal]:
         stop_all(commands.deployment)
 
 
+@pytest.mark.skipif(not shutil.which("chromium"), reason="needs Debian's package chromium")
 def test_founders_site_is_shown_installable_and_changed_without_a_rebuild(
-    chromium: Chromium, terminal: Terminal, tmp_path: Path
+    terminal: Terminal, tmp_path: Path
 ) -> None:
     write(tmp_path, SVG.format("navy"), "logo.svg")
     write(tmp_path, SVG.format("white"), "dark.svg")
     up = ("up", "--detach", "--site", str(write(tmp_path, SITE)))
     new = ("--profile", "dev", "--chain", "none", "--base-port", str(free_base_port()))
     markets = write(tmp_path, MARKETS, "markets.toml")
-    url = type_in(terminal, *up, *new, "--markets", str(markets))["web"][0]["url"]
+    url = terminal(*up, *new, "--markets", str(markets))["web"][0]["url"]
     expect.set_options(timeout=PATIENCE_MS)
     # Browsers install nothing from a private window, which a context without a profile is.
-    with chromium.browser_type.launch_persistent_context(
-        tmp_path / "profile",
-        executable_path=shutil.which("chromium"),
-        args=["--no-sandbox"],
-        viewport={"width": 390, "height": 800},
-    ) as context:
+    with (
+        sync_playwright() as playwright,
+        playwright.chromium.launch_persistent_context(
+            tmp_path / "profile",
+            executable_path=shutil.which("chromium"),
+            args=["--no-sandbox"],
+            viewport={"width": 390, "height": 800},
+        ) as context,
+    ):
         page = context.new_page()
         page.goto(url)
         expect(page).to_have_title("Acme <i>Bets</i>")
@@ -87,7 +88,7 @@ def test_founders_site_is_shown_installable_and_changed_without_a_rebuild(
         assert obstacles == {"installabilityErrors": []}
 
     write(tmp_path, 'name = "Beta"')
-    type_in(terminal, *up)
+    terminal(*up)
     visitor = Browser(url)
     settle(lambda: visitor("GET", "/manifest.json").json["name"] == "Beta")
     assert b'og:site_name" content="Beta"' in visitor("GET", "/").content
