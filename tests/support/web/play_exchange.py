@@ -18,8 +18,8 @@ from tests.support.web.browser import Browser, Wallet
 CURRENCY: Final = "acorns"
 MARKETS: Final = """\
 event,market,price,liquidity
-Will it snow on Friday?,Will it snow on Friday?,40%,2000
-Will we ship in May?,Will we ship in May?,70%,2000
+Will it snow on Friday?,Will it snow on Friday?,40%,100000
+Will we ship in May?,Will we ship in May?,70%,100000
 """
 
 

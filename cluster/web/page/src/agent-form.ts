@@ -3,7 +3,7 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { type Agent, agents, type AgentTerms, isRunning, nameOf, startAgent } from './agents';
 import { loadApprovals } from './approvals';
 import { exchange } from './exchange';
-import { dollars, read, typed } from './numbers';
+import { currencyName, dollars, read, typed } from './numbers';
 import { View } from './view';
 import { currentWallet, walletTrouble } from './wallet';
 
@@ -65,9 +65,9 @@ export class AgentForm extends View {
     return html`<form class="panel money" aria-labelledby="agent-form" @submit=${this.#submit}>
       <h2 id="agent-form">${this.ended ? `Start ${nameOf(this.ended)} again` : 'New agent'}</h2>
       ${field('name', 'Name', 'Such as “scout”. Other traders don’t see it.')}
-      ${field('amount', 'Amount in USDC', 'Moves from your cash to the agent. It cannot lose more.')}
+      ${field('amount', `Amount in ${currencyName()}`, 'Moves from your cash to the agent. It cannot lose more.')}
       ${field('hours', 'Hours until it ends', 'Then its orders are cancelled, and its cash returns.')}
-      ${field('budget', 'Budget in USDC a day', 'The most that it may buy for. Selling never counts.')}
+      ${field('budget', `Budget in ${currencyName()} a day`, 'The most that it may buy for. Selling never counts.')}
       <div>
         <button class="main" ?disabled=${Boolean(this.waits) || typeof terms === 'string'}>
           ${this.waits || (typeof terms === 'string' ? terms : `Sign and give it ${dollars(terms.amount)}`)}

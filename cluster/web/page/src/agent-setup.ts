@@ -56,9 +56,10 @@ export class AgentSetup extends View {
           ><b>${label}</b><br /><small>${hint}</small></span
         ></label
       >`;
-    const withoutSwitch = exchange.status?.test_wallet
-      ? 'Not needed here: this exchange has play money.'
-      : 'This exchange has real money. Without this, the agent can only read.';
+    const withoutSwitch =
+      exchange.status?.test_wallet || exchange.status?.play
+        ? 'Not needed here: this exchange has play money.'
+        : 'This exchange has real money. Without this, the agent can only read.';
     return html`<section class="panel agent-setup" aria-labelledby="agent-setup">
       <div>
         <h2 id="agent-setup" tabindex="-1">Connect ${this.made.name}</h2>

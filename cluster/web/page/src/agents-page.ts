@@ -9,7 +9,7 @@ import { get, reason } from './api';
 import { approvals, endApproval, loadApprovals } from './approvals';
 import { exchange } from './exchange';
 import { bars } from './loading';
-import { closing, dollars, gain, when, shares } from './numbers';
+import { closing, dollars, gain, playCurrency, shares, when } from './numbers';
 import { sentence } from './order-words';
 import { entitle } from './routes';
 import { View } from './view';
@@ -90,10 +90,13 @@ export class AgentsPage extends View {
     const connect = (): boolean => this.dispatchEvent(new Event('connect', { bubbles: true }));
     if (session && !session.address)
       return html`<p class="empty">
-        <button class="main" @click=${connect}>Connect a wallet to create an agent</button>
+        <button class="main" @click=${connect}>${playCurrency ? 'Join' : 'Connect a wallet'} to create an agent</button>
       </p>`;
     if (session && !session.account)
-      return html`<p class="empty"><a href="/portfolio">Deposit cash</a> first. An agent gets a part of it.</p>`;
+      return html`<p class="empty">
+        <a href="/portfolio">${playCurrency ? 'Get your play money' : 'Deposit cash'}</a> first. An agent gets a part of
+        it.
+      </p>`;
     if (!all) return bars(4);
     if (!approvals()!.available) return html`<p class="empty">This exchange does not offer agents yet.</p>`;
     return html`<div class="split agents">

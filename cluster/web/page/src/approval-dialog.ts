@@ -1,7 +1,7 @@
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { approvals, approve, pageApproval, pageTerms, PROPOSED } from './approvals';
-import { read, typed } from './numbers';
+import { currencyName, read, typed } from './numbers';
 import { View } from './view';
 import { currentWallet, isTestWallet, walletTrouble } from './wallet';
 
@@ -52,7 +52,7 @@ export class ApprovalDialog extends View {
           wallet. Purchases and sales both count. Signing costs nothing.
         </p>
         <div>
-          ${field('budget', 'Limit in USDC a day')} ${field('days', 'Days until it ends')}
+          ${field('budget', `Limit in ${currencyName()} a day`)} ${field('days', 'Days until it ends')}
           <button class="main" ?disabled=${Boolean(this.waits || stop)}>
             ${this.waits || stop || 'Approve in your wallet'}
           </button>

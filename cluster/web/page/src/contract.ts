@@ -8,11 +8,18 @@ export interface List<T> {
   next_cursor: string | null;
 }
 
+export interface PlayTerms {
+  grant: Decimal;
+  invitation_only: boolean;
+  seasons: { id: number; name: string; began_at: number; ended_at: number | null }[];
+}
+
 export interface Status {
   accepts_orders: boolean;
   history: boolean;
   test_wallet: boolean;
   passkeys: boolean;
+  play: { currency: string } | null;
   vault: {
     chain_id: number;
     address: string;

@@ -15,6 +15,7 @@ import type {
   Trade,
 } from './contract';
 import { isOutdated, isOver } from './market-words';
+import { usePlayCurrency } from './numbers';
 import { Stream, type Message } from './stream';
 import { Tickers } from './tickers';
 import { redraw, redrawNow } from './view';
@@ -74,7 +75,10 @@ class Exchange {
   async start(): Promise<void> {
     await Promise.all([
       this.loadSession(),
-      getShared<Status>('/v1/status', 5).then((status) => (this.status = status)),
+      getShared<Status>('/v1/status', 5).then((status) => {
+        this.status = status;
+        usePlayCurrency(status.play?.currency);
+      }),
     ]);
     redraw();
   }

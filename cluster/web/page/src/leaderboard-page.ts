@@ -1,16 +1,16 @@
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { get, getShared, post, put, reason, remove } from './api';
-import type { Leader, List } from './contract';
+import type { Leader, List, PlayTerms } from './contract';
 import { exchange } from './exchange';
 import { Loading } from './loading';
-import { dollars, gain } from './numbers';
+import { bare, date, gain, playCurrency } from './numbers';
 import { sentence } from './order-words';
 import { entitle } from './routes';
 import { choice } from './tabs';
 import { View } from './view';
 
-const ORDERS = { profit: 'Profit', volume: 'Traded' };
+const ORDERS = { profit: 'Profit', volume: 'Money traded' };
 const SHOWN = 100;
 const RELOAD_MS = 10_000;
 const OWN = '/v1/leaderboard/me';
@@ -23,9 +23,14 @@ export class LeaderboardPage extends View {
   #hasChanged = false; // who has joined or left must see that at once
   #account?: number | null;
   #timer?: ReturnType<typeof setInterval>;
-  readonly #leaders = new Loading(() =>
-    getShared<List<Leader>>(`/v1/leaderboard?sort=${this.sort}&limit=${SHOWN}`, this.#hasChanged ? 0 : 5),
-  );
+  #seasons: PlayTerms['seasons'] = [];
+  #season?: number; // 0 is all time
+  readonly #leaders = new Loading(async () => {
+    if (playCurrency) this.#seasons = (await getShared<PlayTerms>('/v1/play', 5)).seasons;
+    const season = (this.#season ??= this.#seasons.find(({ ended_at: end }) => !end)?.id);
+    const query = `sort=${this.sort}&limit=${SHOWN}${season ? `&season=${season}` : ''}`;
+    return getShared<List<Leader>>(`/v1/leaderboard?${query}`, this.#hasChanged ? 0 : 5);
+  });
   readonly #own = new Loading(() => get<{ name: string | null }>(OWN));
 
   override connectedCallback(): void {
@@ -59,15 +64,37 @@ export class LeaderboardPage extends View {
               void this.#leaders.start();
             })}
           </div>
-          <p class="soft">Profit counts when shares are sold or paid out, after fees.</p>
+          ${this.#seasons.length ? this.#seasonChoice() : ''}
+          <p class="soft">
+            Profit counts when shares are sold or paid out, after fees.
+            ${playCurrency && `Amounts are in ${playCurrency}.`}
+          </p>
           ${this.#leaders.show(({ data }) => this.#table(data))}
         </section>
       </div>
       <section class="panel money" aria-labelledby="appear">
         <h2 id="appear">Your place</h2>
-        ${this.#account ? this.#own.show(({ name }) => this.#form(name), 2) : html`<p>Only traders who choose to appear are listed. <a href="/portfolio">Make a first deposit</a> to join them.</p>`}
+        ${this.#account ? this.#own.show(({ name }) => this.#form(name), 2) : html`<p>Only traders who choose to appear are listed. <a href="/portfolio">${playCurrency ? 'Get your play money' : 'Make a first deposit'}</a> to join them.</p>`}
       </section>
     </div>`;
+  }
+
+  #seasonChoice(): TemplateResult {
+    const choose = ({ target }: Event): void => {
+      this.#season = Number((target as HTMLSelectElement).value);
+      this.#leaders.value = undefined; // the old rows must not stand under the new name
+      void this.#leaders.start();
+      this.requestUpdate();
+    };
+    return html`<select class="seasons" aria-label="Season" @change=${choose}>
+      ${this.#seasons.map(
+        ({ id, name, began_at: start, ended_at: end }) =>
+          html`<option value=${id} .selected=${id === this.#season}>
+            ${name}, ${end ? `${date(start)} to ${date(end)}` : `since ${date(start)}`}
+          </option>`,
+      )}
+      <option value="0" .selected=${!this.#season}>All time</option>
+    </select>`;
   }
 
   #table(leaders: Leader[]): TemplateResult {
@@ -79,12 +106,12 @@ export class LeaderboardPage extends View {
           <th>Rank</th>
           <th>Trader</th>
           <th>Profit</th>
-          <th>Traded</th>
+          <th>${playCurrency ? 'Traded' : ORDERS.volume}</th>
         </tr>
       </thead>
       <tbody>
         ${leaders.map(({ rank, name, profit, volume }) => {
-          const { text, tone } = gain(profit);
+          const { text, tone } = gain(profit, bare);
           const takeOff = () => this.#change(post('/v1/operator/leaderboard/remove', { name }));
           return html`<tr>
             <td>${rank}</td>
@@ -93,7 +120,7 @@ export class LeaderboardPage extends View {
               ${isOperator ? html`<button class="plain link" @click=${takeOff}>Remove</button>` : ''}
             </td>
             <td class=${tone}>${text}</td>
-            <td>${dollars(volume)}</td>
+            <td>${bare(volume)}</td>
           </tr>`;
         })}
       </tbody>

@@ -8,9 +8,10 @@ import './event-list';
 import './event-page';
 import { exchange } from './exchange';
 import './leaderboard-page';
-import { dollars, shortAddress } from './numbers';
+import { bare, dollars, playCurrency, shortAddress } from './numbers';
 import './operator-page';
 import './payout-notices';
+import { joining, playNotice } from './play';
 import './portfolio-page';
 import { entitle, follow, go, parts } from './routes';
 import { footerView, isDark, logoView, site } from './site';
@@ -33,7 +34,10 @@ export class Page extends View {
     this.replaceChildren();
     super.connectedCallback();
     this.addEventListener('click', follow);
-    this.addEventListener('connect', () => this.querySelector<ConnectDialog>('connect-dialog')?.open());
+    this.addEventListener('connect', () => {
+      if (playCurrency) void joining().then(({ openDialog }) => openDialog());
+      else this.querySelector<ConnectDialog>('connect-dialog')?.open();
+    });
     addEventListener('popstate', redrawNow);
     exchange.start().catch(() => setTimeout(() => location.reload(), 3_000));
   }
@@ -55,7 +59,7 @@ export class Page extends View {
         ${this.#connection()} ${this.#account()}
         <button class="theme" aria-label="Change theme" @click=${changeTheme}></button>
       </header>
-      <main id="main" tabindex="-1"><access-notice></access-notice>${this.#page(page)}</main>
+      <main id="main" tabindex="-1">${playNotice()}<access-notice></access-notice>${this.#page(page)}</main>
       ${footerView()}
       <connect-dialog></connect-dialog>
       <payout-notices></payout-notices>`;
@@ -75,6 +79,10 @@ export class Page extends View {
     if (!session) return '';
     if (session.scopes.includes('operator'))
       return html`<button class="plain link" @click=${() => exchange.leave()}>Log out</button>`;
+    if (playCurrency && !session.account)
+      return html`<button class="main" @click=${() => this.dispatchEvent(new Event('connect'))}>Join</button>`;
+    if (playCurrency && balances)
+      return html`<a class="cash" href="/portfolio">${playCurrency} <b>${bare(balances.cash)}</b></a>`;
     if (!session.address)
       return html`<button
         class="main"

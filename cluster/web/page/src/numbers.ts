@@ -36,8 +36,22 @@ export const typed = (value: Amount): string => decimal(Number(value)).replace('
 /** 12.0 */
 export const fixed = (value: number, places: number): string => value.toFixed(places).replace('.', POINT);
 
-/** $1,234.50 */
-export const dollars = (value: Amount): string => minus(money.format(Number(value)));
+/** The name of the play money; empty if the money is USDC. */
+export let playCurrency = document.querySelector<HTMLMetaElement>('meta[name="play-money"]')?.content ?? '';
+export const usePlayCurrency = (name = ''): void => void (playCurrency = name);
+
+/** USDC, or the name of the play money. */
+export const currencyName = (): string => playCurrency || 'USDC';
+
+/** Play money has no cents. A price is the same number in percent. */
+const priceSign = (): string => (playCurrency ? '%' : '¢');
+
+/** $1,234.50, or 1,234.50 acorns */
+export const dollars = (value: Amount): string =>
+  playCurrency ? `${bare(value)} ${playCurrency}` : minus(money.format(Number(value)));
+
+/** The same without the name of play money, where room is short and the name is near. */
+export const bare = (value: Amount): string => minus((playCurrency ? parts : money).format(Number(value)));
 
 /** 4,870 */
 export const count = (value: number): string => whole.format(value);
@@ -50,10 +64,10 @@ export const fee = (value: Amount): string =>
   Number(value) > 0 && Number(value) < 0.01 ? `<${dollars(0.01)}` : dollars(value);
 
 /** +$7.20, −$9.00 or $0.00, and the class that colours it. */
-export const gain = (value: Amount): { text: string; tone: string } => {
+export const gain = (value: Amount, write = dollars): { text: string; tone: string } => {
   const cents = Math.round(Number(value) * 100) / 100;
-  if (!cents) return { text: dollars(0), tone: '' };
-  return { text: `${cents < 0 ? '' : '+'}${dollars(cents)}`, tone: cents < 0 ? 'down' : 'up' };
+  if (!cents) return { text: write(0), tone: '' };
+  return { text: `${cents < 0 ? '' : '+'}${write(cents)}`, tone: cents < 0 ? 'down' : 'up' };
 };
 
 /** 845K shares: what a market has traded. The exchange counts that in shares, not in money. */
@@ -72,14 +86,14 @@ const inCents = (price: Amount): number => Number((Number(price) * 100).toFixed(
 
 /** 62¢ or 62.5¢; with `places` decimals in columns. */
 export const cents = (price: Amount, places?: number): string =>
-  `${places ? fixed(inCents(price), places) : typed(inCents(price))}¢`;
+  `${places ? fixed(inCents(price), places) : typed(inCents(price))}${priceSign()}`;
 
 /** How many decimals a column of these prices needs. */
 export const placesOf = (prices: Amount[]): number =>
   Math.max(0, ...prices.map((price) => (String(inCents(price)).split('.')[1] ?? '').length));
 
 /** Averages have one decimal: 62.4¢ */
-export const average = (price: Amount): string => `${fixed(Number(price) * 100, 1)}¢`;
+export const average = (price: Amount): string => `${fixed(Number(price) * 100, 1)}${priceSign()}`;
 
 /** 62%, <1%, >99% */
 export const chance = (price: Amount): string => {
@@ -117,9 +131,9 @@ export const read = (text: string): number | undefined => {
   return plain ? Number(`${plain[1]}.${plain[2] ?? ''}`) : undefined;
 };
 
-/** Reads a price in cents, or in dollars if it has their sign; undefined if it is none. */
+/** Reads a price in cents or percent, or in dollars if it has their sign; undefined if it is none. */
 export const readPrice = (text: string): number | undefined => {
-  const value = read(text);
+  const value = read(text.replace(/%\s*$/, ''));
   const price = value === undefined || text.includes('$') ? value : value / 100;
   return price === undefined ? undefined : Number(decimal(price));
 };

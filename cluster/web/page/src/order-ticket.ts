@@ -1,4 +1,4 @@
-import { html, type PropertyValues, type TemplateResult } from 'lit';
+import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { askTerms, isBlocked, NEEDS_TERMS } from './access';
 import { Failure, newKey, post, reason } from './api';
@@ -8,8 +8,9 @@ import { connect } from './connect-dialog';
 import type { Market, NewOrder, Outcome, PlacedOrder, Preview, Side } from './contract';
 import { exchange } from './exchange';
 import { eventNameOf, isOver, priceText, sideName } from './market-words';
-import { dollars, shares, typed } from './numbers';
+import { dollars, playCurrency, shares, typed } from './numbers';
 import { type Draft, firstPrice, type Kind, orderOf, stepPrice, type Unit } from './order-draft';
+import { joining, mayJoin } from './play';
 import { REJECTIONS } from './rejections';
 import { go } from './routes';
 import { accepted, previewRows, sentence, totals } from './order-words';
@@ -52,6 +53,7 @@ export class OrderTicket extends View {
   @state() private price = '';
   @state() private sending = '';
   @state() private answer?: Answer;
+  @state() private isSheet = false; // then its headings are the only ones that can be reached
   #isPriceFixed = false; // otherwise it follows the market
   #preview?: { order: string; approval?: number; price: string; value: Preview };
   #isUsed = false;
@@ -83,6 +85,7 @@ export class OrderTicket extends View {
 
   readonly #use = (): void => {
     this.#isUsed = true;
+    if (mayJoin()) joining().catch(() => undefined);
     this.requestUpdate();
   };
 
@@ -194,7 +197,7 @@ export class OrderTicket extends View {
     const stop = this.#obstacle(order, preview);
     const submit = (event: SubmitEvent): void => {
       event.preventDefault();
-      if (testWalletOnOffer()) void this.#sendWithPlayMoney();
+      if (testWalletOnOffer() || mayJoin()) void this.#sendWithPlayMoney();
       else if (!exchange.session?.address) this.dispatchEvent(new Event('connect', { bubbles: true }));
       else if (!exchange.session.account) go('/portfolio');
       else if (needsApproval(preview)) void this.#approve(preview!);
@@ -212,7 +215,7 @@ export class OrderTicket extends View {
       <div class="bar">
         <div class="name">
           <small>${eventNameOf(market)}</small>
-          <h2>${market.name}</h2>
+          <h2 aria-level=${this.isSheet ? 1 : nothing}>${market.name}</h2>
         </div>
         <button type="button" class="close" popovertarget="ticket" popovertargetaction="hide" aria-label="Close">
           ✕
@@ -252,7 +255,7 @@ export class OrderTicket extends View {
         <div class="answer" role="alert">
           ${
             this.answer &&
-            html`<h3>${this.answer.title}</h3>
+            html`<h3 aria-level=${this.isSheet ? 2 : nothing}>${this.answer.title}</h3>
               <p>${this.answer.text}</p>
               <button type="button" class="main" @click=${this.answer.act}>${this.answer.next}</button>`
           }
@@ -291,7 +294,7 @@ export class OrderTicket extends View {
             ? choice<Unit>(
                 'unit',
                 'Amount in',
-                { money: '$', shares: 'Shares' },
+                { money: playCurrency || '$', shares: 'Shares' },
                 this.unit,
                 (unit) => (this.unit = unit),
               )
@@ -337,7 +340,7 @@ export class OrderTicket extends View {
   #offer(preview: Preview | undefined, order: string): string {
     if (preview?.code === NEEDS_TERMS) return 'Read the terms to trade';
     if (needsApproval(preview)) return UNAPPROVED.includes(preview!.code) ? 'Set a limit to trade' : 'Raise your limit';
-    if (testWalletOnOffer()) return `Buy ${sideName(this.market, this.outcome)} with play money`;
+    if (testWalletOnOffer() || mayJoin()) return `Buy ${sideName(this.market, this.outcome)} with play money`;
     if (!exchange.session?.address) return 'Connect a wallet to trade';
     return exchange.session.account ? order : 'Deposit cash to trade';
   }
@@ -371,8 +374,11 @@ export class OrderTicket extends View {
         ? 'Choose Limit, and set a price that others can accept.'
         : '';
     if (!preview) return this.#trouble;
+    if (mayJoin() && ['ok', 'insufficient_funds', 'account_missing'].includes(preview.code)) return this.#joinNote();
     if (preview.code === 'insufficient_funds' && exchange.session?.address)
-      return html`<a href="/portfolio">Deposit</a> first, or buy less.`;
+      return playCurrency
+        ? 'Buy less, or sell some shares.'
+        : html`<a href="/portfolio">Deposit</a> first, or buy less.`;
     if (preview.code === NEEDS_TERMS) return 'Accept the exchange’s terms before you buy.';
     if (UNAPPROVED.includes(preview.code)) return 'Your wallet signs once. After that, orders need no signature.';
     if (ABOVE_LIMIT.includes(preview.code)) return 'This order and your open ones are above your trading limit.';
@@ -389,6 +395,12 @@ export class OrderTicket extends View {
       : filled
         ? 'Fills now, from the best price on.'
         : '';
+  }
+
+  #joinNote(): TemplateResult {
+    const logIn = (): boolean => this.dispatchEvent(new Event('connect', { bubbles: true }));
+    return html`You join with free ${playCurrency}, and this order is placed.
+      <button type="button" class="plain link" @click=${logIn}>I have an account</button>`;
   }
 
   /** Asks for the approval that the order lacks. The order is not sent: its price may have moved meanwhile. */
@@ -411,13 +423,21 @@ export class OrderTicket extends View {
     this.requestUpdate();
   }
 
-  /** Makes a test wallet, and places the order at the prices of then, unless the next period has begun. */
+  /** Returns false if that took a dialog: prices may have moved meanwhile. A dialog closes the sheet. */
+  async #join(): Promise<boolean> {
+    const wasSheet = this.isSheet;
+    const isReady = await (await joining()).joinAtOnce();
+    if (wasSheet && this.isConnected) this.querySelector('form')?.togglePopover(true);
+    return isReady;
+  }
+
+  /** Joins or makes a test wallet, and places the order at the prices of then, unless the next period has begun. */
   async #sendWithPlayMoney(): Promise<void> {
     const market = this.market.id;
     this.sending = 'Getting play money…';
     try {
-      await connect(testWalletOnOffer()!);
-      const order = orderOf(this.#draft);
+      const isReady = mayJoin() ? await this.#join() : await connect(testWalletOnOffer()!).then(() => true);
+      const order = isReady ? orderOf(this.#draft) : '';
       if (typeof order !== 'string' && order.market === market && this.isConnected) await this.#send(order);
     } catch (error) {
       this.answer = {
@@ -468,6 +488,7 @@ export class OrderTicket extends View {
 
   /** While the sheet is open, the rest of the page cannot be reached. */
   #keepFocus(open: boolean): void {
+    this.isSheet = open;
     document.querySelectorAll('.top, .split > div, .buy').forEach((part) => part.toggleAttribute('inert', open));
   }
 }

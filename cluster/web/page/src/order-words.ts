@@ -2,7 +2,7 @@
 import { html, type TemplateResult } from 'lit';
 import type { Market, NewOrder, PlacedOrder, Preview, Side } from './contract';
 import { sideName } from './market-words';
-import { average, cents, dollars, fee, gain, shares } from './numbers';
+import { average, bare, cents, dollars, fee, gain, shares } from './numbers';
 import { feeEach, LOT } from './order-draft';
 
 const ROUNDING = 0.02; // of an amount to spend, because shares have two decimals
@@ -37,7 +37,7 @@ export function previewRows(
 ): TemplateResult[] {
   const { count, total } = sum;
   const tell = (value: number): TemplateResult => {
-    const { text, tone } = gain(value);
+    const { text, tone } = gain(value, bare);
     return html`<span class=${tone}>${text}</span>`;
   };
   const rows: [string, TemplateResult | string][] = [

@@ -8,8 +8,9 @@ import { exchange, RECORDED_MS } from './exchange';
 import { Loading } from './loading';
 import { answerOf, bid, isOver, sideName, winnerOf, worthOf } from './market-words';
 import './money-panel';
-import { average, cents, dollars, gain, shortAddress, when } from './numbers';
+import { average, bare, cents, dollars, gain, playCurrency, shortAddress, when } from './numbers';
 import { marketLink, sharesView } from './open-orders';
+import { joining } from './play';
 import './profit-chart';
 import { entitle } from './routes';
 import { tabs } from './tabs';
@@ -76,12 +77,13 @@ export class PortfolioPage extends View {
     if (session && !session.address) {
       return html`<h1>Portfolio</h1>
         <p class="empty">
-          Connect a wallet to see your shares, orders and cash.<br /><br />
+          ${playCurrency ? 'Join or log in' : 'Connect a wallet'} to see your shares, orders and cash.<br /><br />
           <button class="main" @click=${() => this.dispatchEvent(new Event('connect', { bubbles: true }))}>
-            Connect wallet
+            ${playCurrency ? 'Join' : 'Connect wallet'}
           </button>
         </p>`;
     }
+    if (playCurrency) joining().catch(() => undefined); // it has the panel
     const named = [...positions, ...orders, ...this.#activity].flatMap(({ market }) => market ?? []);
     void exchange.learn(named).catch(() => undefined);
     const held = positions.flatMap(holdings);
@@ -92,7 +94,7 @@ export class PortfolioPage extends View {
     );
     const withAgents = (agents() ?? []).reduce((sum, agent) => sum + valueOf(agent), 0);
     const knowsPaid = held.some(({ paid }) => paid !== null);
-    const { text, tone } = gain(profit);
+    const { text, tone } = gain(profit, bare);
     const [cash, locked, leaving] = [balances?.cash, balances?.locked, balances?.withdrawing].map(Number) as [
       number,
       number,
@@ -111,9 +113,9 @@ export class PortfolioPage extends View {
             ${session?.address ? html`<small>Wallet ${shortAddress(session.address)} · <a href="/agents">Your agents</a> · <button class="plain link" @click=${() => exchange.leave()}>Log out</button></small>` : ''}
           </div>
           <dl class="totals">
-            ${total('All together', dollars((cash || 0) + (locked || 0) + (leaving || 0) + worth + withAgents), 'live')}
-            ${total('Cash to trade with', dollars(cash || 0))} ${total('Set aside in orders', dollars(locked || 0))}
-            ${withAgents ? total('With your agents', dollars(withAgents)) : ''}
+            ${total('All together', bare((cash || 0) + (locked || 0) + (leaving || 0) + worth + withAgents), 'live')}
+            ${total('Cash to trade with', bare(cash || 0))} ${total('Set aside in orders', bare(locked || 0))}
+            ${withAgents ? total('With your agents', bare(withAgents)) : ''}
             ${knowsPaid ? total('Profit on your shares', text, `${tone} live`) : ''}
           </dl>
           ${session?.account && exchange.status?.history ? html`<profit-chart></profit-chart>` : ''}
@@ -123,7 +125,7 @@ export class PortfolioPage extends View {
           </div>
         </section>
       </div>
-      <money-panel></money-panel>
+      ${playCurrency ? html`<play-panel></play-panel>` : html`<money-panel></money-panel>`}
     </div>`;
   }
 
@@ -134,7 +136,9 @@ export class PortfolioPage extends View {
 
   #activityView(): TemplateResult {
     if (!this.#activity.length)
-      return html`<p class="empty">Nothing yet. Every trade, payout, deposit and withdrawal is shown here.</p>`;
+      return html`<p class="empty">
+        Nothing yet. Every trade, payout${playCurrency ? ' and grant' : ', deposit and withdrawal'} is shown here.
+      </p>`;
     return html`<table class="wide">
         <thead>
           <tr>
@@ -219,7 +223,9 @@ function positionsView(held: Holding[]): TemplateResult {
 }
 
 const OTHER_KINDS: Record<string, string> = {
-  deposit: 'Deposit',
+  get deposit() {
+    return playCurrency ? 'Play money' : 'Deposit';
+  },
   fee_received: 'Fee received',
   transfer: 'Transfer',
   split: 'Cash became YES and NO',

@@ -1,7 +1,7 @@
 import { html, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import uPlot from 'uplot';
-import { chance, gain, timeFormat, when } from './numbers';
+import { bare, chance, gain, timeFormat, when } from './numbers';
 import type { Point } from './tickers';
 import { View } from './view';
 
@@ -22,7 +22,7 @@ interface Scale {
 
 const CHANCES: Scale = { write: chance, limits: chanceLimits, line: 'yes', area: 'yes-tint', labelRoom: 48 };
 export const MONEY: Scale = {
-  write: (value) => gain(value).text,
+  write: (value) => gain(value, bare).text,
   limits: (low, high) => uPlot.rangeNum(Math.min(0, low), Math.max(0.01, high), 0.1, true) as [number, number],
   line: 'ink',
   area: 'raised',

@@ -56,7 +56,7 @@ export const REJECTIONS: Record<string, string> = {
   key_revoked: 'This site cannot place orders at the moment. Your shares and cash are safe.',
 
   // The order
-  price_out_of_range: 'A price is between 0¢ and 100¢.',
+  price_out_of_range: 'A price is above nothing, and below what a winning share pays.',
   price_off_tick: 'This market does not have prices in such small steps.',
   price_outside_band: 'This price is too far from the present one. Choose one that is closer.',
   size_out_of_range: 'This order is too small or too large.',
