@@ -4,17 +4,18 @@ from __future__ import annotations
 
 import time
 from collections.abc import Sequence
+from itertools import groupby
 from typing import Final
 
 from quorumbook.client.errors import ArgumentError
 from quorumbook.client.history.database import Transaction
+from quorumbook.client.history.paging import in_lists
 from quorumbook.client.history.records import Candle
 from quorumbook.client.history.source import read_source
 
 MINUTE_NS: Final = 60 * 10**9
 HOUR_NS: Final = 60 * MINUTE_NS
 CANDLES_MOST: Final = 1_000_000
-_MARKETS_AT_ONCE: Final = 500
 
 
 def last_price(
@@ -59,11 +60,10 @@ def read_candles(
 def read_volumes(transaction: Transaction, markets: Sequence[int], since_ns: int) -> dict[int, int]:
     """Return the answer of `History.volumes`. A market without trades is left out."""
     found: dict[int, int] = {}
-    for begin in range(0, len(markets), _MARKETS_AT_ONCE):
-        some = markets[begin : begin + _MARKETS_AT_ONCE]
+    for places, some in in_lists(markets):
         rows = transaction.rows(
             "SELECT market, SUM(lots) FROM history_candles "  # noqa: S608 - only places
-            f"WHERE market IN ({', '.join('?' * len(some))}) AND width_ns = ? AND start_ns >= ? "
+            f"WHERE market IN ({places}) AND width_ns = ? AND start_ns >= ? "
             "GROUP BY market",
             (*some, HOUR_NS, since_ns),
         )
@@ -109,14 +109,8 @@ def _traded(
             (market, since_ns, last_ns),
         )
     candles: list[Candle] = []
-    for start, opened, high, low, close, lots, value, trades in rows:
-        begins = start - start % width_ns
-        if candles and candles[-1].start_ns == begins:
-            last = candles[-1]
-            candles[-1] = Candle(
-                *(begins, last.open, max(last.high, high), min(last.low, low), close),
-                *(last.lots + lots, last.value + value, last.trades + trades),
-            )
-        else:
-            candles.append(Candle(begins, opened, high, low, close, lots, value, trades))
+    for interval, group in groupby(rows, lambda row: row[0] // width_ns):
+        _, opens, highs, lows, closes, *sums = zip(*group, strict=True)
+        prices = opens[0], max(highs), min(lows), closes[-1]
+        candles.append(Candle(interval * width_ns, *prices, *map(sum, sums)))
     return candles

@@ -7,7 +7,7 @@ from typing import Final
 
 from quorumbook.client.history.candles import last_price
 from quorumbook.client.history.database import Transaction
-from quorumbook.client.history.paging import in_lists
+from quorumbook.client.history.paging import array_text, in_lists
 from quorumbook.client.history.records import PastPosition, PositionCost
 from quorumbook.node.domain.terms import RESOLVED, VOIDED
 
@@ -68,11 +68,21 @@ def read_costs(
     transaction: Transaction, account: int, markets: Sequence[int]
 ) -> list[PositionCost]:
     """Return the answer of `History.costs`."""
+    columns, wanted = ", ".join(PositionCost._fields), sorted(set(markets))
+    if transaction.kind == "postgresql":
+        # With IN, the plan of a prepared statement reads all rows of the account.
+        rows = transaction.rows(
+            "SELECT p.* FROM unnest(CAST(? AS BIGINT[])) AS wanted (number), LATERAL "  # noqa: S608 - names from the program
+            f"(SELECT {columns} FROM history_positions "
+            "WHERE account = ? AND market = wanted.number LIMIT 1) AS p ORDER BY market",
+            (array_text(wanted), account),
+        )
+        return [PositionCost(*row) for row in rows]
     return [
         PositionCost(*row)
-        for places, some in in_lists(sorted(set(markets)))
+        for places, some in in_lists(wanted)
         for row in transaction.rows(
-            f"SELECT {', '.join(PositionCost._fields)} FROM history_positions "  # noqa: S608 - only placeholders
+            f"SELECT {columns} FROM history_positions "  # noqa: S608 - only placeholders
             f"WHERE account = ? AND market IN ({places}) ORDER BY market",
             (account, *some),
         )

@@ -1,8 +1,9 @@
 """The leaderboard in memory, sorted by profit and by volume. It can follow changes one by one."""
 
-from bisect import bisect_left, insort
 from collections.abc import Awaitable, Callable, Iterable
 from typing import Any, Final, Literal, NamedTuple
+
+from sortedcontainers import SortedList
 
 from quorumbook.client.history import History
 from quorumbook.client.history.records import Standing
@@ -12,8 +13,6 @@ from quorumbook.cluster.web.leader_names import NO_CHANGE, all_names, changed_na
 
 Sort = Literal["profit", "volume"]
 Ask = Callable[[Callable[[History], Any]], Awaitable[Any]]
-MOVED_MOST: Final = 2_000
-"""With more changes, sorting everybody again is faster than moving each trader."""
 _SORTS: Final[tuple[Sort, ...]] = ("profit", "volume")
 _Place = tuple[int, str, int]
 """What sorts a trader: the amount with the other sign, the name, and the account."""
@@ -51,7 +50,7 @@ class Ranking:
         self._account_of = account_of
         self._adjust = adjust
         self._traders: dict[int, Trader] = {}
-        self._places: dict[Sort, list[_Place]] = {sort: [] for sort in _SORTS}
+        self._places: dict[Sort, SortedList] = {sort: SortedList() for sort in _SORTS}
         self._waiting: dict[bytes, str] = {}
         """The names of wallets that have no account yet, as after a restore."""
         self._seen = NO_CHANGE
@@ -75,7 +74,8 @@ class Ranking:
         )
         traders = await self._adjust(_traders(names, standings))
         self._traders = {account: one for account, one in traders.items() if one.name}
-        self._sort()
+        for sort in _SORTS:
+            self._places[sort] = SortedList(_place(sort, *one) for one in self._traders.items())
         self._waiting, self._seen, self._mark = waiting, found.last, changed.mark
 
     async def read_changes(self) -> bool:
@@ -106,33 +106,26 @@ class Ranking:
 
     def _change(self, changes: dict[int, Trader]) -> None:
         """Add or replace traders, and take off those without a name."""
-        is_few = len(changes) <= MOVED_MOST
         for account, new in changes.items():
             old = self._traders.pop(account, None)
             if new.name:
                 self._traders[account] = new
-            for sort in _SORTS if is_few else ():
+            for sort in _SORTS:
                 before = _place(sort, account, old) if old else None
                 _move(self._places[sort], before, _place(sort, account, new) if new.name else None)
-        if not is_few:
-            self._sort()
-
-    def _sort(self) -> None:
-        for sort in _SORTS:
-            self._places[sort] = sorted(_place(sort, *one) for one in self._traders.items())
 
 
 def _place(sort: Sort, account: int, trader: Trader) -> _Place:
     return -(trader.profit if sort == "profit" else trader.volume), trader.name, account
 
 
-def _move(places: list[_Place], old: _Place | None, new: _Place | None) -> None:
+def _move(places: SortedList, old: _Place | None, new: _Place | None) -> None:
     if old == new:
         return  # A purchase changes no realized profit.
     if old is not None:
-        del places[bisect_left(places, old)]
+        places.remove(old)
     if new is not None:
-        insort(places, new)
+        places.add(new)
 
 
 def _traders(names: dict[int, str], standings: Iterable[Standing]) -> dict[int, Trader]:

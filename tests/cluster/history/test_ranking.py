@@ -11,7 +11,7 @@ import pytest
 from quorumbook.client.history import History
 from quorumbook.client.history.database import DatabaseError, open_database
 from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.web import leader_names, ranking
+from quorumbook.cluster.web import leader_names
 from quorumbook.cluster.web.leader_names import remove_name, write_name
 from quorumbook.cluster.web.ranking import Ranking, Trader
 from quorumbook.node.domain.terms import AccountMode, Intent
@@ -71,11 +71,7 @@ def board(address: str, tmp_path: Path) -> Iterator[Board]:
         yield made
 
 
-@pytest.mark.parametrize("moved_most", [0, 100])
-def test_ranking_follows_trades_and_names(
-    board: Board, moved_most: int, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(ranking, "MOVED_MOST", moved_most)
+def test_ranking_follows_trades_and_names(board: Board) -> None:
     random, names = Random(1), dict.fromkeys(ACCOUNTS, "")
     for _ in range(12):
         for account in random.choices(ACCOUNTS, k=3):
