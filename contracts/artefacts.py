@@ -13,7 +13,7 @@ from quorumbook.contracts.toolchain import FOLDER, ToolchainError, forge_or_expl
 
 DEFAULT_VERSION: Final = 3
 """Of new vaults. A development cluster with older trading rules gets the vault of its rules."""
-SOURCES: Final = ("src", "test/MockUsdc.sol")
+SOURCES: Final = ("src", "test/DevelopmentUsdc.sol")
 CONTRACTS: Final = (
     "Vault",
     "VaultV2",
@@ -28,6 +28,7 @@ CONTRACTS: Final = (
 these files never change. Commit 4a616d81 has their sources.
 """
 _SOURCE_NAMES: Final = {
+    "MockUsdc": "DevelopmentUsdc",
     "VaultV3Revision2": "VaultV3",
     "VaultV3Revision2Extension": "VaultV3Extension",
 }
