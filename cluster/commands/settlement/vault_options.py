@@ -77,8 +77,8 @@ class Access(NamedTuple):
 def key_option(command: _Command) -> _Command:
     """Add `--wallet FILE`, the wallet key that signs."""
     option = wallet_option(
-        help="File with the key that signs and pays the gas. On a development chain, its first "
-        "account does.",
+        help="File with the key that signs and pays the gas, or with its recovery words. On a "
+        "development chain, its first account does.",
     )
     return option(command)
 

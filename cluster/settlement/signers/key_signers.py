@@ -9,6 +9,7 @@ from coincurve import PrivateKey
 from quorumbook.cluster.chain.typed_data import batch_digest, domain_separator
 from quorumbook.cluster.chain.vault_chain import Header
 from quorumbook.cluster.local import secret_files
+from quorumbook.cluster.settlement.signers.recovery_words import key_of_words, looks_like_words
 from quorumbook.cluster.settlement.signers.remote_signer import RemoteSigner
 from quorumbook.cluster.settlement.signers.signatures import address, sign
 from quorumbook.cluster.settlement.signers.signers import Signer, SignerError, Vault
@@ -67,14 +68,24 @@ def make_key(file: Path) -> bytes:
 
 
 def read_key(file: Path) -> bytes:
-    """Return the private key in a file that only its owner may read: 64 hexadecimal digits."""
+    """Return the private key in a file that only its owner may read.
+
+    The file has 64 hexadecimal digits, or recovery words.
+    """
     text = _read_secret(file).strip().removeprefix("0x")
     try:
         key = bytes.fromhex(text)
     except ValueError:
         key = b""
+    if not key and looks_like_words(text):
+        try:
+            return key_of_words(text)
+        except SignerError as error:
+            raise SignerError(f"{file} is not a key: {error}") from None
     if len(key) != _KEY_SIZE:
-        found = "it is empty" if not text else "it must hold 64 hexadecimal digits"
+        found = (
+            "it is empty" if not text else "it must hold 64 hexadecimal digits, or recovery words"
+        )
         raise SignerError(f"{file} is not a key: {found}")
     return _checked(key, file)
 
