@@ -162,7 +162,7 @@ def _start(
     if not has_page:
         return deployment, None
     tell("listing the example markets; starting the page and the market maker")
-    return deployment, ending.enter_context(example_exchange(deployment))
+    return deployment, _on_localhost(ending.enter_context(example_exchange(deployment)))
 
 
 def _fresh(data: Path, base_port: int | None) -> Deployment:
@@ -185,11 +185,18 @@ def _fresh(data: Path, base_port: int | None) -> Deployment:
     return deployment
 
 
+def _on_localhost(url: str) -> str:
+    """Return the address with a name, because passkeys do not work at an IP address."""
+    return url.replace("//127.0.0.1:", "//localhost:")
+
+
 def _require_replaceable(earlier: Deployment) -> None:
     data = earlier.root
     running = [one.number for one in earlier.members if earlier.running(one.number) is not None]
     if running and not earlier.is_spread:
-        page = "".join(f", with the page at {one.url}" for one in find_web(data) if one.process)
+        page = "".join(
+            f", with the page at {_on_localhost(one.url)}" for one in find_web(data) if one.process
+        )
         raise DeploymentError(
             f"nodes {running} still run in {data}{page}; `quorumbook down --data {data}` stops them"
         )

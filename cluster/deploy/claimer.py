@@ -21,6 +21,8 @@ from quorumbook.config.outgoing.blocking import fetch_internal
 
 LEAST: Final = "1"
 """USDC."""
+RELAY_LEAST: Final = "5"
+"""USDC."""
 DAILY_GAS: Final = "0.005"
 """ETH."""
 _DEVELOPMENT_LEAST: Final = "0.01"
@@ -65,7 +67,8 @@ def start_claimer(deployment: Deployment) -> None:
     least, daily = (
         (_DEVELOPMENT_LEAST, _DEVELOPMENT_DAILY_GAS) if vault.usdc else (LEAST, DAILY_GAS)
     )
-    start_program(deployment, CLAIMER, "--least", least, "--daily-gas", daily)
+    limits = ("--least", least, "--daily-gas", daily, "--relay-daily-gas", daily)
+    start_program(deployment, CLAIMER, *limits)
 
 
 def _give_ether(vault: BoundVault, key: bytes) -> None:

@@ -11,7 +11,7 @@ from typing import Final
 
 from quorumbook.client.history.location import history_address
 from quorumbook.cluster.deploy.claimer import claimed_from
-from quorumbook.cluster.deploy.programs import WEB
+from quorumbook.cluster.deploy.programs import CLAIMER, WEB
 from quorumbook.cluster.deploy.settings_text import settings_text, toml_lines
 from quorumbook.cluster.deploy.site import keep_site
 from quorumbook.cluster.deploy.starter import await_programs, side_process, start_program
@@ -53,7 +53,7 @@ def start_web(deployment: Deployment) -> str:
     write_node_addresses(deployment)
     key = ensure_key(folder / "broker.key")
     grant_role(deployment.root, Role.BROKER, bytes(key.verify_key))
-    _announce_claimer(deployment.root, folder / FILE)
+    _announce_claimer(deployment, folder / FILE)
     settings = load_settings(folder / FILE)
     if running(folder) is None and (taken := in_use(settings.own)):
         raise DeploymentError(
@@ -109,13 +109,19 @@ def choose_url(deployment: Deployment, url: str) -> None:
         stop_side_processes(deployment.root, [_FOLDER])
 
 
-def _announce_claimer(root: Path, file: Path) -> None:
+def _announce_claimer(deployment: Deployment, file: Path) -> None:
     """Add the cluster's claimer to the settings. A web process without it is stopped."""
-    least, chain = claimed_from(root), load_settings(file).chain
-    if least and chain is not None and chain.claimed_from is None:
-        text = file.read_text().replace("\n[chain]\n", f"\n[chain]\nclaimed_from = {least}\n")
-        replace(file, text.encode())
-        stop_side_processes(root, [_FOLDER])
+    least, chain = claimed_from(deployment.root), load_settings(file).chain
+    if not least or chain is None:
+        return
+    text, added = file.read_text(), ""
+    if chain.claimed_from is None:
+        added += f"claimed_from = {least}\n"
+    if not re.search(r"^\s*relayer\s*=", text, re.MULTILINE):  # An empty one turns it off.
+        added += f'relayer = "{LOCAL_HOST}:{CLAIMER.port_of(deployment.base_port)}"\n'
+    if added:
+        replace(file, text.replace("\n[chain]\n", f"\n[chain]\n{added}").encode())
+        stop_side_processes(deployment.root, [_FOLDER])
 
 
 def _written(deployment: Deployment) -> str:

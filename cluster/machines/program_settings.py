@@ -32,6 +32,7 @@ def web_settings(
     chain: dict[str, object] = {"url": placement.vault.urls[0]} if placement.vault else {}
     if CLAIMER in placement.others:
         chain["claimed_from"] = float(LEAST)
+        chain["relayer"] = str(placement.address(CLAIMER, placement.others[CLAIMER]))
     return settings_text("create", "web-process.md", values, chain)
 
 

@@ -1,6 +1,6 @@
 """Serves a program's metrics, and whether it is ready, over HTTP."""
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Protocol
 from wsgiref.types import StartResponse, WSGIApplication, WSGIEnvironment
 
@@ -20,17 +20,22 @@ class Figures(Protocol):
 
 
 def serve(
-    metrics: Collector, host: str, port: int, trouble: Callable[[], str] | None = None
+    metrics: Collector,
+    host: str,
+    port: int,
+    trouble: Callable[[], str] | None = None,
+    pages: Mapping[str, WSGIApplication] | None = None,
 ) -> Callable[[], None]:
     """Serve Prometheus at any kind of address; return a function that ends that. Raises OSError.
 
-    With `trouble`, /healthz and /readyz answer 503 and its text while it returns one.
+    With `trouble`, /healthz and /readyz answer 503 and its text while it returns one, and
+    `pages` answer their paths.
     """
     registry = CollectorRegistry()
     registry.register(metrics)
     server, thread = start_http_server(port, host, registry)
     if trouble is not None:
-        server.set_app(_with_health(make_wsgi_app(registry), trouble))
+        server.set_app(_with_health(make_wsgi_app(registry), trouble, pages or {}))
 
     def stop() -> None:
         server.shutdown()
@@ -40,11 +45,13 @@ def serve(
     return stop
 
 
-def _with_health(metrics: WSGIApplication, trouble: Callable[[], str]) -> WSGIApplication:
+def _with_health(
+    metrics: WSGIApplication, trouble: Callable[[], str], pages: Mapping[str, WSGIApplication]
+) -> WSGIApplication:
     def answer(request: WSGIEnvironment, start: StartResponse) -> Iterable[bytes]:
         path = request["PATH_INFO"]
         if path not in {"/healthz", "/readyz", "/livez"}:
-            return metrics(request, start)
+            return pages.get(path, metrics)(request, start)
         reason = "" if path == "/livez" else trouble()
         status = "503 Service Unavailable" if reason else "200 OK"
         start(status, [("Content-Type", "text/plain; charset=utf-8")])

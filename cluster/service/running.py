@@ -1,9 +1,11 @@
 """Runs a program's work until it is stopped."""
 
 import asyncio
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Mapping
 from contextlib import ExitStack, suppress
+from functools import partial
 from typing import TypeVar
+from wsgiref.types import WSGIApplication
 
 import structlog
 
@@ -37,12 +39,16 @@ def patiently(listen: Callable[[], _Result], address: tuple[str, int]) -> _Resul
 
 
 async def until_stopped(
-    work: Callable[[], Awaitable[None]], figures: Figures, metrics: tuple[str, int] | None
+    work: Callable[[], Awaitable[None]],
+    figures: Figures,
+    metrics: tuple[str, int] | None,
+    pages: Mapping[str, WSGIApplication] | None = None,
 ) -> None:
-    """Do work until SIGTERM or SIGINT, and serve its metrics and health. Raises OSError."""
+    """Do work until SIGTERM or SIGINT, and serve metrics, health and `pages`. Raises OSError."""
     with ExitStack() as ending:
         if metrics is not None:
-            ending.callback(patiently(lambda: serve(figures, *metrics, figures.trouble), metrics))
+            listen = partial(serve, figures, *metrics, figures.trouble, pages)
+            ending.callback(patiently(listen, metrics))
 
         async def logged() -> None:
             _log.info("program_started")

@@ -39,6 +39,7 @@ from quorumbook.cluster.web.routes import (
     past_operations,
     play,
     public,
+    relays,
     revenue,
     series,
     session,
@@ -53,8 +54,8 @@ from quorumbook.cluster.web.serving.shared_endpoint import SharedEndpoint, is_sh
 from quorumbook.cluster.web.settings import origin_of
 
 _TOPICS: Final = (
-    *(orders, order_checks, shares, public, past_operations, account, approvals, money, session),
-    *(series, leaderboard, play),
+    *(orders, order_checks, shares, public, past_operations, account, approvals, money, relays),
+    *(session, series, leaderboard, play),
     *(access, catalogue_editing, development_wallet, operator, revenue, system),
 )
 OPERATIONS: Final[list[Operation]] = [one for module in _TOPICS for one in module.operations.all]

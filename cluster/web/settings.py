@@ -17,6 +17,7 @@ _PRIVATE_NETWORKS: Final = (
     *("127.0.0.0/8", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"),
     *("::1/128", "fc00::/7"),
 )
+_FINALIZED_SECONDS: Final = 1_200
 Positive = Annotated[float, Meta(gt=0)]
 HeaderName = Annotated[str, Meta(pattern="^[A-Za-z0-9_-]*$")]
 
@@ -34,6 +35,17 @@ class ChainSettings(Struct, frozen=True, forbid_unknown_fields=True):
     """A node that everybody may use, for wallets that do not know the chain."""
     claimed_from: Annotated[float, Meta(ge=0, le=1e9)] | None = None
     """If a claimer runs: its `--least`, in USDC. Users are told that such amounts will arrive."""
+    relayer: str = ""
+    """Where a claimer with `--relay` answers, as host:port. It pays the gas of users' wallets."""
+    deposit_seconds: Annotated[int, Meta(ge=0, le=1 << 20)] | None = None
+    """How long the page says that a deposit takes. It depends on the settlers' `depth`."""
+
+    @property
+    def deposit_wait(self) -> int:
+        """Return `deposit_seconds`, or the usual time until a block is finalized."""
+        if self.deposit_seconds is not None:
+            return self.deposit_seconds
+        return 0 if self.is_development else _FINALIZED_SECONDS
 
     @property
     def least_claimed(self) -> int | None:
@@ -196,6 +208,14 @@ def origin_of(url: str) -> str:
     return f"{parts.scheme}://{parts.netloc}".lower().removesuffix(default_port)
 
 
+def _check_relayer(settings: WebSettings) -> None:
+    chain = settings.chain
+    if chain and chain.relayer:
+        endpoint_of(chain.relayer)
+    elif chain and settings.passkeys:
+        raise ValueError("`passkeys` needs `relayer` under [chain]: such wallets have no ETH")
+
+
 def load_settings(file: Path) -> WebSettings:
     """Return the settings in a file; relative paths start at its folder. Raises ConfigError."""
     given = read(file)
@@ -218,6 +238,7 @@ def load_settings(file: Path) -> WebSettings:
         loaded.access.check(has_proxies=bool(loaded.proxies))
         for one in (loaded.listen, *loaded.nodes, *loaded.status, *loaded.settlers):
             endpoint_of(one)
+        _check_relayer(loaded)
         for one in (*loaded.proxies, *loaded.metrics_networks):
             ipaddress.ip_network(one)
         addresses = (*loaded.urls, *loaded.cors_origins, *filter(None, [loaded.prometheus]))

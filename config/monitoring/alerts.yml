@@ -411,6 +411,14 @@ groups:
           summary: "The claimer has used 80% of today's budget, or cannot pay for the withdrawals that wait"
           runbook_url: docs/exchange/back-office.md#when-withdrawals-do-not-arrive
 
+      - alert: QuorumbookRelayBudgetLow
+        expr: quorumbook_claimer_relays_left < 20
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "The relayer can pay for fewer than 20 more deposits and transfers today"
+          runbook_url: docs/exchange/back-office.md#deposits-and-transfers-without-eth
+
       - alert: QuorumbookClaimsLate
         expr: quorumbook_claimer_late_seconds > 600
         for: 2m

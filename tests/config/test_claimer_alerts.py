@@ -23,6 +23,7 @@ pytestmark = [pytest.mark.integration, pytest.mark.soak]
 DOWN: Final = {"QuorumbookClaimerDown"}
 LATE: Final = {"QuorumbookClaimsLate"}
 LOW: Final = {"QuorumbookClaimBudgetLow"}
+NO_RELAYS: Final = {"QuorumbookRelayBudgetLow"}
 ETH: Final = 10**18
 
 
@@ -47,26 +48,29 @@ def test_claimer_that_is_down_or_has_no_budget_raises_its_alerts(
     port = CLAIMER.port_of(cluster.deployment.base_port)
     jobs = {"quorumbook-claimer": [f"{LOCAL_HOST}:{port}"]}
     budget_file = cluster.data / CLAIMER.folder / "budget.json"
+    budget_files = (budget_file, budget_file.with_suffix(".relay-gas.json"))
     with alert_stack(tmp_path, cluster.deployment, jobs) as stack:
         alerts = CausedAlerts(stack)
         settle(lambda: stack.value("quorumbook_claimer_ready") == 1, 120)
-        alerts.await_silence(DOWN | LATE | LOW)
+        alerts.await_silence(DOWN | LATE | LOW | NO_RELAYS)
 
         stop_side_processes(cluster.data, {CLAIMER.folder})
         alerts.await_firing(DOWN)
 
-        with open_budget(budget_file, ETH) as budget:
-            # Spent tomorrow, so that no new budget begins if the test runs at midnight.
-            assert budget.reserve({0: ETH}, time.time() + DAY_SECONDS)
-            budget.settle({0: ETH})
+        for file in budget_files:
+            with open_budget(file, ETH) as budget:
+                # Spent tomorrow, so that no new budget begins if the test runs at midnight.
+                assert budget.reserve({0: ETH}, time.time() + DAY_SECONDS)
+                budget.settle({0: ETH})
         cluster("up", "--detach")
         alerts.await_silence(DOWN)
-        alerts.await_firing(LOW)
+        alerts.await_firing(LOW | NO_RELAYS)
         alice("POST", "/v1/withdrawals", {"amount": "70"})
         alerts.await_firing(DOWN | LATE)
 
         stop_side_processes(cluster.data, {CLAIMER.folder})
-        budget_file.unlink()
+        for file in budget_files:
+            file.unlink()
         cluster("up", "--detach")
         settle(lambda: stack.value("quorumbook_claimer_paid_micro_usdc_total") == 70_000_000, 120)
         alerts.await_clear()

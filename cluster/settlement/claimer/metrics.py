@@ -9,6 +9,7 @@ from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metri
 
 from quorumbook.cluster.settlement.claimer.budget import Budget
 from quorumbook.cluster.settlement.claimer.claimer import RETRY_SECONDS, ClaimerStatus
+from quorumbook.cluster.settlement.claimer.relayer import Relayer
 
 PREFIX: Final = "quorumbook_claimer"
 _WEI: Final = 10**18
@@ -17,20 +18,22 @@ _WEI: Final = 10**18
 class ClaimerMetrics:
     """Reads the status of a claimer whenever Prometheus asks."""
 
-    def __init__(self, status: ClaimerStatus, budget: Budget) -> None:
-        """Read `status` and `budget`."""
-        self._status, self._budget = status, budget
+    def __init__(
+        self, status: ClaimerStatus, budget: Budget, relayer: Relayer | None = None
+    ) -> None:
+        """Read `status` and `budget`, and those of the relayer if there is one."""
+        self._status, self._budget, self._relayer = status, budget, relayer
         self._process = ProcessCollector(registry=None)
 
     def trouble(self) -> str:
         """Return why the process is not healthy; "" if it is."""
-        return self._status.trouble
+        return self._status.trouble or (self._relayer.status.trouble if self._relayer else "")
 
     def collect(self) -> Iterator[Metric]:
         """Yield every figure; docs/on-call/metrics.md has the same list."""
         now, budget = self._status, self._budget
         gauges = (
-            ("ready", "1 while the claimer can claim", not now.trouble),
+            ("ready", "1 while the claimer can claim", not self.trouble()),
             ("balance_eth", "ETH of the account that pays the gas", now.balance / _WEI),
             ("budget_eth", "ETH that it may spend in a day", budget.daily / _WEI),
             ("spent_eth", "ETH spent since 00:00 UTC", budget.spent(time.time()) / _WEI),
@@ -51,4 +54,20 @@ class ClaimerMetrics:
             claims.add_metric([outcome], count)
         yield claims
         yield CounterMetricFamily(f"{PREFIX}_paid_micro_usdc", "Paid to owners", value=now.paid)
+        if self._relayer is not None:
+            yield from _of_relayer(self._relayer)
         yield from self._process.collect()
+
+
+def _of_relayer(relayer: Relayer) -> Iterator[Metric]:
+    spent, left = relayer.budget.spent(time.time()) / _WEI, relayer.status.relays_left
+    gauges = (
+        ("relay_spent_eth", "ETH spent on relayed payments since 00:00 UTC", spent),
+        ("relays_left", "Deposits that their budget and the balance still pay today", left),
+    )
+    for name, text, value in gauges:
+        yield GaugeMetricFamily(f"{PREFIX}_{name}", text, value=value)
+    relays = CounterMetricFamily(f"{PREFIX}_relays", "Payments for wallets", labels=["outcome"])
+    for outcome, count in relayer.status.relays.items():
+        relays.add_metric([outcome], count)
+    yield relays

@@ -2,6 +2,7 @@
 
 import asyncio
 import threading
+import time
 from typing import Final
 
 import structlog
@@ -11,35 +12,45 @@ from quorumbook.cluster.chain.vault_reader import VaultReader, open_vault
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.visible_text import visible
 from quorumbook.cluster.settlement.claimer.claimer import Claimer
+from quorumbook.cluster.settlement.claimer.relayer import Relayer
 from quorumbook.contracts import deploy
 
 EVERY_SECONDS: Final = 5.0
 _DEVELOPMENT_EVERY_SECONDS: Final = 1.0
+_RELAY_EVERY_SECONDS: Final = 0.2
 _log = structlog.get_logger()
 
 
-async def keep_claiming(claimer: Claimer, url: str, vault: str) -> None:
-    """Claim until cancelled. Raises DeploymentError if the key has power over money."""
+async def keep_claiming(
+    claimer: Claimer, url: str, vault: str, relayer: Relayer | None = None
+) -> None:
+    """Claim and relay until cancelled. Raises DeploymentError if the key has power over money."""
     stopped = threading.Event()
     try:
-        await asyncio.to_thread(claim_until, stopped, claimer, url, vault)
+        await asyncio.to_thread(claim_until, stopped, claimer, url, vault, relayer)
     finally:
         stopped.set()
 
 
-def claim_until(stopped: threading.Event, claimer: Claimer, url: str, vault: str) -> None:
+def claim_until(
+    stopped: threading.Event, claimer: Claimer, url: str, vault: str, relayer: Relayer | None = None
+) -> None:
     """Do the same in this thread, until `stopped` is set."""
     while not stopped.is_set():
         try:
             with open_vault(url, vault) as reader:
                 _require_powerless(reader, claimer.sender.address)
-                _follow(stopped, claimer, reader)
+                _follow(stopped, claimer, reader, relayer)
         except deploy.FAILURES as error:
             _report(claimer, str(error))
+            if relayer is not None:
+                relayer.status.trouble = claimer.status.trouble
             stopped.wait(EVERY_SECONDS)
 
 
-def _follow(stopped: threading.Event, claimer: Claimer, vault: VaultReader) -> None:
+def _follow(
+    stopped: threading.Event, claimer: Claimer, vault: VaultReader, relayer: Relayer | None
+) -> None:
     is_development = vault.chain_id in deploy.DEVELOPMENT_CHAINS
     every = _DEVELOPMENT_EVERY_SECONDS if is_development else EVERY_SECONDS
     while not stopped.is_set():
@@ -51,7 +62,28 @@ def _follow(stopped: threading.Event, claimer: Claimer, vault: VaultReader) -> N
         else:
             empty = f"{claimer.sender.address} has no ETH for gas: send it some"
             _report(claimer, "" if claimer.status.balance else empty)
-        stopped.wait(0 if has_more else every)
+        pause = 0 if has_more else every
+        if relayer is None:
+            stopped.wait(pause)
+        else:
+            _relay_for(pause, stopped, relayer, vault)
+
+
+def _relay_for(
+    seconds: float, stopped: threading.Event, relayer: Relayer, vault: VaultReader
+) -> None:
+    """Relay between two rounds of claims. Both use one account, so they share one thread."""
+    end, status = time.monotonic() + seconds, relayer.status
+    while True:
+        try:
+            if relayer.relay_due(vault):
+                status.trouble = ""
+        except (ChainError, *deploy.FAILURES) as error:
+            if status.trouble != visible(str(error)):
+                status.trouble = visible(str(error))
+                _log.warning("relayer_waits", reason=status.trouble)
+        if time.monotonic() >= end or stopped.wait(_RELAY_EVERY_SECONDS):
+            return
 
 
 def _report(claimer: Claimer, trouble: str) -> None:

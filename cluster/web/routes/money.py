@@ -187,7 +187,7 @@ async def prepare_deposit(call: Call, body: AmountRequest) -> Transactions:
     The cash arrives once the nodes have seen the deposit. A first deposit opens the account.
     """
     await require_admission(call, "deposit")
-    vault, owner = await _vault(call), await owner_of(call)
+    vault, owner = await require_vault(call), await owner_of(call)
     chain = call.services.chain
     if chain is None:
         raise Problem(503, "chain_unavailable", "this server knows no node of the vault's chain")
@@ -321,7 +321,7 @@ async def claim_withdrawal(call: Call) -> Transactions:
         if f"v{one.number}" == call.path["withdrawal"]:
             if not one.is_payable:
                 raise Problem(409, "not_payable_yet", "the vault pays it after `payable_at`")
-            vault, data = await _vault(call), vault_interface().call("claim", one.number)
+            vault, data = await require_vault(call), vault_interface().call("claim", one.number)
             claim = Transaction("0x" + vault.address.hex(), "0x" + data.hex(), "claim")
             return Transactions(vault.chain_id, [claim])
     raise not_found("withdrawal at the vault")
@@ -362,7 +362,8 @@ async def _at_vault(call: Call, *, is_claiming: bool = False) -> OwnWithdrawals:
     return await chain.queue.of_account(vault, account, is_claiming=is_claiming)
 
 
-async def _vault(call: Call) -> VaultRecord:
+async def require_vault(call: Call) -> VaultRecord:
+    """Return the vault. Raises Problem if the exchange has none."""
     vault = await call.services.vault()
     if vault is None:
         raise Problem(
@@ -372,7 +373,7 @@ async def _vault(call: Call) -> VaultRecord:
 
 
 async def _domain(call: Call) -> SigningDomain:
-    vault = await _vault(call)
+    vault = await require_vault(call)
     cluster_id = call.services.exchange.client.cluster_id
     return SigningDomain(cluster_id, vault.chain_id, vault.address)
 

@@ -26,7 +26,8 @@ class VaultView(msgspec.Struct, frozen=True):
     """The contract that holds the money. `rpc` is a node that wallets can use for its chain.
 
     Withdrawals of `claimed_from` USDC or more arrive by themselves; null if none do. The vault
-    keeps each withdrawal for `withdrawal_seconds`; null if the server cannot tell.
+    keeps each withdrawal for `withdrawal_seconds`; null if the server cannot tell. A deposit takes
+    about `deposit_seconds`. With `relays`, the exchange pays for the gas of `POST /v1/relays`.
     """
 
     chain_id: int
@@ -35,6 +36,8 @@ class VaultView(msgspec.Struct, frozen=True):
     rpc: str | None
     claimed_from: str | None = None
     withdrawal_seconds: int | None = None
+    deposit_seconds: int = 0
+    relays: bool = False
 
 
 class PlayMoney(msgspec.Struct, frozen=True):
@@ -89,6 +92,9 @@ async def get_status(call: Call) -> Status:
         least = chain.settings.least_claimed if chain else None
         claimed = None if least is None else money_text(least)
         view = VaultView(vault.chain_id, checksummed(vault.address), usdc, rpc, claimed, delay)
+        if chain is not None:
+            wait, relays = chain.settings.deposit_wait, chain.relayer is not None
+            view = msgspec.structs.replace(view, deposit_seconds=wait, relays=relays)
     return Status(
         accepts_orders=services.exchange.is_connected and not services.permissions.is_outdated,
         live=services.markets.is_live,

@@ -11,6 +11,7 @@ from quorumbook.cluster.chain.steps import Result, Steps, run_async
 from quorumbook.cluster.web.http.problems import REFUSED, Problem
 from quorumbook.cluster.web.settings import ChainSettings
 from quorumbook.cluster.web.venue import contract_wallets
+from quorumbook.cluster.web.venue.relayer import RelayerClient
 from quorumbook.cluster.web.venue.vault_queue import FollowedQueue
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.node.wallet.keccak import keccak
@@ -49,6 +50,7 @@ class Chain:
         self._provider = NodeProvider(settings.url, ANSWER_SECONDS)
         self._is_failing = False
         self.queue: Final = FollowedQueue(self.run)
+        self.relayer: Final = RelayerClient(settings.relayer) if settings.relayer else None
 
     async def ask(self, method: str, *parameters: object) -> Any:  # noqa: ANN401 - whatever a node answers
         """Return the result of one call. Raises ChainError."""

@@ -138,6 +138,7 @@ class TestRunningDemo:
     def test_second_demo_names_the_page_and_leaves_the_first_running(self, demo: Demo) -> None:
         refusal = Terminal(demo.data)("demo", code=1)
 
+        assert demo.url.startswith("http://localhost:"), "passkeys need a name"
         assert demo.url in refusal
         assert all(found(demo.data, (*SETTLEMENT, *OTHER_FOLDERS)).values())
 

@@ -1,14 +1,19 @@
 """Signing up and logging in with a passkey, in Chromium."""
 
+import hmac
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from axe_playwright_python.sync_playwright import Axe
+from eth_account.hdaccount.mnemonic import Mnemonic
 from playwright.sync_api import Route, expect
 
 from quorumbook.cluster.settlement.bound_vault import deposit
+from quorumbook.cluster.settlement.signers.recovery_words import key_of_words
+from quorumbook.contracts.addresses import checksummed
 from tests.cluster.web.test_page import Visitor, chromium, visitor
 from tests.support.terminal import settle
+from tests.support.web.browser import Wallet
 from tests.support.web.passkeys import Authenticator, on_localhost
 
 pytestmark = pytest.mark.slow
@@ -16,6 +21,12 @@ pytestmark = pytest.mark.slow
 __all__ = ["chromium", "visitor"]
 SIGN_UP, LOG_IN = "Sign up with a passkey", "Log in with your passkey"
 SESSION = "fetch('/v1/session').then(one => one.json())"
+ASK_PASSKEY = """async salt => {
+  const extensions = { prf: { eval: { first: new TextEncoder().encode(salt) } } };
+  const publicKey = { challenge: new Uint8Array(32), userVerification: 'required', extensions };
+  const passkey = await navigator.credentials.get({ publicKey });
+  return [...new Uint8Array(passkey.getClientExtensionResults().prf.results.first)];
+}"""
 
 
 def open_dialog(visitor: Visitor) -> None:
@@ -28,8 +39,7 @@ def open_dialog(visitor: Visitor) -> None:
 
 def address_of(visitor: Visitor) -> str:
     """Return the wallet that the server has logged in."""
-    address: str = visitor.page.evaluate(SESSION)["address"]
-    return address
+    return checksummed(bytes.fromhex(visitor.page.evaluate(SESSION)["address"][2:]))
 
 
 def test_passkey_is_the_same_wallet_in_a_browser_that_has_forgotten_everything(
@@ -54,6 +64,20 @@ def test_passkey_is_the_same_wallet_in_a_browser_that_has_forgotten_everything(
     visitor.choose_wallet(SIGN_UP)
     assert address_of(visitor) != first
     assert len(device.passkeys()) == 2, "the first passkey must not be overwritten"
+
+
+def test_wallet_follows_from_the_passkey_by_the_published_steps(visitor: Visitor) -> None:
+    """Any change here would lock every user out."""
+    Authenticator(visitor.page)
+    open_dialog(visitor)
+    visitor.choose_wallet(SIGN_UP)
+    secret = bytes(visitor.page.evaluate(ASK_PASSKEY, "quorumbook wallet 1"))
+
+    extracted = hmac.digest(bytes(32), secret, "sha256")
+    entropy = hmac.digest(extracted, b"quorumbook recovery words 1\x01", "sha256")[:16]
+    key = key_of_words(Mnemonic().to_mnemonic(entropy))
+
+    assert address_of(visitor) == Wallet(key).address
 
 
 def test_passkey_signs_the_approval_for_a_withdrawal(visitor: Visitor) -> None:
@@ -88,7 +112,7 @@ def test_passkey_that_is_not_confirmed_logs_nobody_in(visitor: Visitor) -> None:
     open_dialog(visitor)
     visitor.page.get_by_role("button", name=SIGN_UP).click()
     expect(visitor.page.get_by_text("The passkey was not confirmed.")).to_be_visible()
-    assert address_of(visitor) is None
+    assert visitor.page.evaluate(SESSION)["address"] is None
 
 
 def test_passkey_signs_no_login_for_another_site(visitor: Visitor) -> None:

@@ -1,14 +1,15 @@
 """The money panel names the terms of a withdrawal, and asks for the list only when it changes."""
 
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
-from playwright.sync_api import expect
+from playwright.sync_api import Route, expect
 
 from quorumbook.cluster.local.processes import stop_all
 from tests.cluster.web.conftest import Venue
 from tests.cluster.web.test_page import Visitor, chromium, visitor
-from tests.support.terminal import Terminal
+from tests.support.terminal import Terminal, settle
 
 pytestmark = pytest.mark.slow
 
@@ -59,3 +60,34 @@ def test_panel_shows_minimum_and_fee_and_polls_only_for_an_open_withdrawal(
     for _ in range(3):
         with page.expect_response("**/v1/withdrawals"):
             pass
+
+
+def test_fee_that_changes_while_the_tab_is_open_is_shown_and_never_paid_unseen(
+    visitor: Visitor,
+) -> None:
+    page, venue = visitor.page, visitor.venue
+
+    def set_fee(fee: str) -> None:
+        with ThreadPoolExecutor(1) as thread:  # Playwright's event loop runs in this one.
+            thread.submit(venue.terminal, "account", "withdrawal-terms", "--fee", fee).result()
+        settle(lambda: venue.reader("GET", "/v1/withdrawal-terms").json["fee"] == fee)
+
+    def raise_fee_first(route: Route) -> None:
+        set_fee("3")
+        route.continue_()
+
+    page.goto("/portfolio")
+    page.get_by_role("button", name="Connect wallet").first.click()
+    visitor.choose_wallet("Test wallet")
+    page.get_by_role("tab", name="Withdraw").click()
+    expect(page.get_by_text("The fee is $0.25.")).to_be_visible()
+    try:
+        set_fee("2")
+        expect(page.get_by_text("The fee is $2.00. You receive $198.00.")).to_be_visible()
+
+        page.route("**/v1/approvals/prepare", raise_fee_first, times=1)
+        page.get_by_role("button", name="Withdraw $200.00").click()
+        expect(page.get_by_text("The fee has just risen to $3.00.")).to_be_visible()
+        expect(page.get_by_role("link", name="Cash $1,000.00")).to_be_visible()
+    finally:
+        set_fee("0.25")

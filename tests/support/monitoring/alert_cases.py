@@ -206,6 +206,7 @@ CASES: Final[dict[str, Case]] = {
         f"quorumbook_claimer_spent_eth{{{_CLAIMER}}}": gauge(0.0039, 0.0039),
         f"quorumbook_claimer_budget_eth{{{_CLAIMER}}}": gauge(0.005, 0.005),
     },
+    "QuorumbookRelayBudgetLow": {f"quorumbook_claimer_relays_left{{{_CLAIMER}}}": gauge(20, 19)},
     "QuorumbookClaimsLate": {f"quorumbook_claimer_late_seconds{{{_CLAIMER}}}": gauge(0, 900)},
     "QuorumbookGrantsFailing": {f"quorumbook_granter_ready{{{_GRANTER}}}": gauge(1, 0)},
     "QuorumbookBackupFailing": {f"quorumbook_backup_ready{{{_BACKUP}}}": gauge(1, 0)},

@@ -26,6 +26,8 @@ from quorumbook.cluster.markets.scheduler import Scheduler
 from quorumbook.cluster.settlement.claimer.budget import Budget
 from quorumbook.cluster.settlement.claimer.claimer import ClaimerStatus
 from quorumbook.cluster.settlement.claimer.metrics import ClaimerMetrics
+from quorumbook.cluster.settlement.claimer.relay_limits import Limits, RelayCounts
+from quorumbook.cluster.settlement.claimer.relayer import Relayer
 from quorumbook.cluster.settlement.published.audit import Audit
 from quorumbook.cluster.settlement.published.following import Follower
 from quorumbook.cluster.settlement.settler.metrics import SettlerMetrics
@@ -89,11 +91,13 @@ def program_series(folder: Path) -> list[Series]:
     markets = read_markets_file(ROOT / "config" / "examples" / "markets.toml")
     schedule = Schedule(folder, folder, unused, None, Periods())
     schedule._backup_age.look([("first", 0)])  # Without a backup, there is no age to expose.
+    budget = Budget(folder / "budget.json", 1)
+    counts = RelayCounts(folder / "counts.json", Limits(1, 1, 1))
     collectors: list[Any] = [
         Scheduler(markets, unused, unused),
         ResolverMetrics(ResolverStatus()),
         MakerMetrics(MakerStatus()),
-        ClaimerMetrics(ClaimerStatus(), Budget(folder / "budget.json", 1)),
+        ClaimerMetrics(ClaimerStatus(), budget, Relayer(b"\x07" * 32, budget, counts)),
         GranterStatus(),
         BackupMetrics(schedule),
         Readings(AgentServer(Exchange(unused, None)), is_ready=False),

@@ -5,7 +5,7 @@ import { exchange } from './exchange';
 import { prepareWallet } from './network';
 import { pause, transact } from './transfers';
 import { redrawNow } from './view';
-import { isContract, type Wallet } from './wallet';
+import { isContract, passkeyWallet, type Wallet } from './wallet';
 import { forgetWithdrawalKeys } from './withdrawal-key';
 
 /** The fields that this page reads. `/docs` has all. */
@@ -27,7 +27,7 @@ interface Approvals {
 
 interface Prepared {
   approval: string;
-  typed_data: object;
+  typed_data: { message: Record<string, unknown> };
   chain_id: number | null;
   transaction: Transaction | null;
 }
@@ -60,6 +60,15 @@ export async function loadApprovals(): Promise<Approvals> {
   return value;
 }
 
+/** A passkey does not show what it signs, so the page checks that the server asks for no more than was entered. */
+function checkTerms(message: Record<string, unknown>, terms: { budget?: string; expires_at?: number }): void {
+  const isWithin =
+    Number(message.budgetUsdc) === Number(terms.budget) &&
+    Number(message.periodSeconds) * 1_000 >= DAY_MS &&
+    Math.abs(Number(message.expiry) / 1e6 - Number(terms.expires_at)) < 1_000;
+  if (!isWithin) throw new Error('The server has prepared another approval than yours. Nothing was signed.');
+}
+
 /**
  * Has the wallet approve the terms of `POST /v1/approvals/prepare`: with one signature, or with a transaction if it is a
  * contract. `sent` is called when that transaction waits for the exchange.
@@ -68,6 +77,7 @@ export async function approve(wallet: Wallet, terms: object, sent?: () => void):
   const owner = exchange.session!.address!;
   const prepared = await post<Prepared>('/v1/approvals/prepare', terms);
   const { approval, chain_id: chain, transaction } = prepared;
+  if (wallet === passkeyWallet) checkTerms(prepared.typed_data.message, terms);
   if (chain) await prepareWallet(wallet, owner, chain);
   let signature: unknown;
   if (chain && transaction && (await isContract(wallet, owner))) await transact(wallet, chain, [transaction], sent);

@@ -67,7 +67,7 @@ export class ConnectDialog extends View {
 
   open(): void {
     this.trouble = '';
-    // Safari asks for a passkey only right after a tap, so its code must be here by then.
+    // Loaded now, so that the device's question follows the tap at once.
     if (hasPasskeys()) import('./passkey').catch(() => undefined);
     this.querySelector('dialog')?.showModal();
   }

@@ -27,6 +27,8 @@ export interface Status {
     rpc: string | null;
     claimed_from: Decimal | null;
     withdrawal_seconds: number | null;
+    deposit_seconds: number;
+    relays: boolean;
   } | null;
 }
 

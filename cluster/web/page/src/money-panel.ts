@@ -1,22 +1,33 @@
-import { html, nothing, type TemplateResult } from 'lit';
+import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { get, post } from './api';
 import { askApproval, obtainApproval } from './approval-dialog';
 import { approvals, DAY_MS, endApproval, loadApprovals, pageApproval } from './approvals';
 import type { Decimal, PaidWithdrawal, Withdrawal } from './contract';
 import { exchange } from './exchange';
-import { networkName } from './network';
+import { codeOf, networkName } from './network';
 import { date, decimal, dollars, fee, hour, read, shares, shortAddress } from './numbers';
 import { tabs } from './tabs';
 import { View } from './view';
-import { deposit, send, Step, usdcOf } from './transfers';
-import { currentWallet, isContract, type Wallet, walletTrouble } from './wallet';
+import { deposit, depositWait, send, Step, steps, usdcOf } from './transfers';
+import { currentWallet, isContract, isTestWallet, passkeyWallet, type Wallet, walletTrouble } from './wallet';
 import { withdrawWithKey } from './withdrawal-key';
 
 const STEPS = ['Wallet connected', 'Confirm in your wallet', 'The network confirms', 'The exchange books it'];
+/** With these answers nothing is signed yet, and the wallet can still pay its own gas. */
+const NOT_RELAYED = [
+  'below_relay_minimum',
+  'contract_wallet_unsupported',
+  'relay_budget_used',
+  'relay_limit_reached',
+  'relayer_unavailable',
+];
 const PAID_SHOWN = 3;
 const EVERY_MS = 2_000;
 const APPROVALS_EVERY_MS = 15_000;
+const TERMS_EVERY_MS = 10_000;
+
+type Tab = 'deposit' | 'withdraw' | 'send';
 
 /** The smallest withdrawal and the fee, which is taken off the amount. */
 interface Terms {
@@ -24,13 +35,19 @@ interface Terms {
   fee: Decimal;
 }
 
-/** Asks the exchange to pay `amount` to the wallet. Returns false if its owner gives no approval for that. */
-async function withdraw(wallet: Wallet, owner: string, amount: string): Promise<boolean> {
-  if (!(await loadApprovals()).available) await withdrawWithKey(wallet, owner, amount);
-  else if (pageApproval()?.may_withdraw || (await obtainApproval())) await post('/v1/withdrawals', { amount });
-  else return false;
+/**
+ * Asks the exchange to pay `amount` to the wallet. Returns false if its owner gives no approval for that. `check` runs
+ * at the last moment, and may throw.
+ */
+async function withdraw(wallet: Wallet, owner: string, amount: string, check: () => Promise<void>): Promise<boolean> {
+  const { available } = await loadApprovals();
+  if (available && !pageApproval()?.may_withdraw && !(await obtainApproval())) return false;
+  await check();
+  await (available ? post('/v1/withdrawals', { amount }) : withdrawWithKey(wallet, owner, amount));
   return true;
 }
+
+const hasPasskey = (): boolean => currentWallet() === passkeyWallet;
 
 /** When and how an amount reaches the wallet. A batch takes up to two minutes on top of the vault's wait. */
 function arrival(amount: number | undefined): string {
@@ -47,7 +64,7 @@ function arrival(amount: number | undefined): string {
 /** Deposits and withdrawals, step by step, with the wallet that has logged in. */
 @customElement('money-panel')
 export class MoneyPanel extends View {
-  @state() private tab: 'deposit' | 'withdraw' = 'deposit';
+  @state() private tab: Tab = 'deposit';
   @state() private amount = '200';
   @state() private step: Step | 0 = 0; // of a deposit that is under way
   @state() private works = false;
@@ -60,6 +77,9 @@ export class MoneyPanel extends View {
   #terms?: Terms;
   #isContract?: boolean;
   #approvalsDue = 0;
+  #termsDue = 0;
+  #loadTrouble = '';
+  #forms?: typeof import('./relay-forms');
   #withdrawals: Withdrawal[] = [];
   #paid: PaidWithdrawal[] = [];
   #timer?: ReturnType<typeof setTimeout>;
@@ -80,15 +100,23 @@ export class MoneyPanel extends View {
       this.#readWallet(),
       this.#readWithdrawals(),
       this.#readApprovals(),
-      this.#terms ?? this.#readTerms(),
+      this.#loadForms(),
+      (!this.#terms || (this.tab === 'withdraw' && Date.now() >= this.#termsDue)) && this.#readTerms(),
     ]);
     clearTimeout(this.#timer);
     if (this.isConnected) this.#timer = setTimeout(() => this.#look(), EVERY_MS);
   }
 
+  async #loadForms(): Promise<void> {
+    const vault = exchange.status?.vault;
+    if (this.#forms || !vault || !(vault.relays || hasPasskey())) return;
+    this.#forms = await import('./relay-forms').catch((error) => void (this.#loadTrouble = walletTrouble(error)));
+    this.requestUpdate();
+  }
+
   async #readWallet(): Promise<void> {
     const [wallet, owner] = [currentWallet(), exchange.session?.address];
-    if (!wallet || !owner || !exchange.status?.vault) return;
+    if (!wallet || hasPasskey() || !owner || !exchange.status?.vault) return;
     try {
       this.#holds = await usdcOf(wallet, owner);
       this.#isElsewhere = this.#holds === undefined;
@@ -108,8 +136,28 @@ export class MoneyPanel extends View {
 
   async #readTerms(): Promise<void> {
     if (!exchange.session?.account || !exchange.status?.vault) return;
+    this.#termsDue = Date.now() + TERMS_EVERY_MS;
     this.#terms = await get<Terms>('/v1/withdrawal-terms').catch(() => this.#terms);
     this.requestUpdate();
+  }
+
+  /** Throws if the fee is no longer the one that was shown. */
+  async #checkFee(shown: Terms): Promise<void> {
+    this.#terms = await get<Terms>('/v1/withdrawal-terms');
+    if (Number(this.#terms.fee) > Number(shown.fee))
+      throw new Error(`The fee has just risen to ${fee(this.#terms.fee)}. Nothing was withdrawn.`);
+  }
+
+  /** Deposits with one signature if the exchange pays the gas for it. Returns whether it does. */
+  async #relay(wallet: Wallet, amount: string): Promise<boolean> {
+    if (!this.#forms || !exchange.status?.vault?.relays || this.#isContract || isTestWallet(wallet)) return false;
+    try {
+      await this.#forms.pay(wallet, amount);
+      return true;
+    } catch (error) {
+      if (NOT_RELAYED.includes(String(codeOf(error)))) return false;
+      throw error;
+    }
   }
 
   /** Asks only while a withdrawal is open, and after a change of the cash, which may be a new one from elsewhere. */
@@ -137,33 +185,45 @@ export class MoneyPanel extends View {
         <h2>Cash</h2>
         <p>This exchange has no deposits or withdrawals by wallet. Its operator books money in and out.</p>
       </section>`;
+    const names = { deposit: 'Deposit', withdraw: 'Withdraw', ...(status.vault.relays && { send: 'Send' }) };
     return html`<section class="panel money" aria-label="Deposit and withdraw">
-      ${tabs('money', 'Direction', { deposit: 'Deposit', withdraw: 'Withdraw' }, this.tab, (tab) => {
+      ${tabs('money', 'Direction', names as Record<Tab, string>, this.tab, (tab) => {
         this.tab = tab;
         if (tab === 'withdraw') void this.#readTerms();
         this.trouble = this.done = '';
+        this.#forms?.forgetNews();
       })}
-      <div id="money-panel" role="tabpanel" aria-labelledby="money-${this.tab}">
-        <form @submit=${this.#submit}>
-          <label for="usdc"><b>Amount in USDC</b></label>
-          <input
-            type="text"
-            id="usdc"
-            inputmode="decimal"
-            autocomplete="off"
-            .value=${this.amount}
-            ?disabled=${this.works}
-            @input=${({ target }: InputEvent) => (this.amount = (target as HTMLInputElement).value)}
-          />
-          ${this.tab === 'deposit' ? this.#deposit() : this.#withdraw()}
-          <p class="note" role="status">${this.trouble || this.done}</p>
-        </form>
-      </div>
+      ${status.vault.relays ? html`<relay-progress></relay-progress>` : ''}
+      <div id="money-panel" role="tabpanel" aria-labelledby="money-${this.tab}">${this.#form()}</div>
       ${this.#isElsewhere ? html`<small>Your wallet is on another network. This exchange uses ${networkName(status.vault.chain_id)}.</small>` : ''}
       ${this.#isContract && approvals()?.available === false ? html`<p>A contract wallet cannot withdraw on this page. It withdraws all its cash by calling <code>requestExit</code> on the vault, ${status.vault.address}.</p>` : ''}
       ${this.#isListOld ? html`<small>The state of your withdrawals cannot be read at the moment.</small>` : ''}
       ${this.#onTheWay()} ${this.#arrived()} ${this.#limit()}
     </section>`;
+  }
+
+  #form(): TemplateResult {
+    if (this.tab === 'send' || (this.tab === 'deposit' && hasPasskey())) {
+      if (!this.#forms && this.#loadTrouble) return html`<p role="alert">${this.#loadTrouble}</p>`;
+      if (!this.#forms) return html`<div class="bars"><span></span><span></span></div>`;
+      return this.tab === 'send'
+        ? html`<wallet-transfer></wallet-transfer>`
+        : html`<passkey-deposit></passkey-deposit>`;
+    }
+    return html`<form @submit=${this.#submit}>
+      <label for="usdc"><b>Amount in USDC</b></label>
+      <input
+        type="text"
+        id="usdc"
+        inputmode="decimal"
+        autocomplete="off"
+        .value=${this.amount}
+        ?disabled=${this.works}
+        @input=${({ target }: InputEvent) => (this.amount = (target as HTMLInputElement).value)}
+      />
+      ${this.tab === 'deposit' ? this.#deposit() : this.#withdraw()}
+      <p class="note" role="status">${this.trouble || this.done}</p>
+    </form>`;
   }
 
   #deposit(): TemplateResult {
@@ -180,15 +240,12 @@ export class MoneyPanel extends View {
     return html` <small
         >Wallet ${shortAddress(address)}${this.#holds === undefined ? '' : ` holds ${shares(this.#holds)}`}</small
       >
-      ${
-        this.step
-          ? html`<ol class="steps">
-              ${STEPS.map((name, index) => html`<li class=${index < this.step ? 'done' : ''} aria-current=${index === this.step ? 'step' : nothing}>${name}</li>`)}
-            </ol>`
-          : ''
-      }
-      <button class="main" ?disabled=${this.works || !wanted || Boolean(much) || !currentWallet()}>
-        ${this.works ? STEPS[this.step] : text}
+      ${this.step ? steps([...STEPS.slice(0, -1), depositWait()], this.step) : ''}
+      <button
+        class="main"
+        ?disabled=${this.works || this.#forms?.isPaying() || !wanted || Boolean(much) || !currentWallet()}
+      >
+        ${this.works ? STEPS[this.step || Step.Wallet] : text}
       </button>`;
   }
 
@@ -202,6 +259,11 @@ export class MoneyPanel extends View {
       [wanted > cash, 'More than your cash'],
       [wanted < minimum && !isAll, 'Less than the minimum'],
       [wanted <= charge, 'Not more than the fee'],
+      // Such a withdrawal would wait for a claim, which needs ETH.
+      [
+        hasPasskey() && wanted - charge < Number(exchange.status!.vault!.claimed_from),
+        'Too little to arrive by itself',
+      ],
       [!currentWallet(), 'Open the wallet first'],
     ];
     const obstacle = obstacles.find(([applies]) => applies)?.[1];
@@ -226,13 +288,14 @@ export class MoneyPanel extends View {
     this.works = true;
     try {
       if (this.tab === 'withdraw') {
-        if (await withdraw(wallet, session.address, decimal(amount))) {
+        const shown = this.#terms!;
+        if (await withdraw(wallet, session.address, decimal(amount), () => this.#checkFee(shown))) {
           this.amount = ''; // or one more click would withdraw it again
           this.#listedAt = undefined;
           await this.#readWithdrawals();
           this.done = `${dollars(amount - Number(this.#terms?.fee ?? 0))} will be paid out.`;
         }
-      } else {
+      } else if (!(await this.#relay(wallet, decimal(amount)))) {
         await deposit(wallet, decimal(amount), (step) => (this.step = step));
         await this.#readWallet();
         this.done = `${dollars(amount)} is in your cash.`;
@@ -274,9 +337,7 @@ export class MoneyPanel extends View {
           'Paid to your wallet',
         ];
         return html`<p><b>${dollars(one.amount)}</b></p>
-          <ol class="steps">
-            ${names.map((name, index) => html`<li class=${index < step ? 'done' : ''} aria-current=${index === step ? 'step' : nothing}>${name}</li>`)}
-          </ol>
+          ${steps(names, step)}
           ${one.automatic ? html`<small>It arrives by itself. You can close this page.</small>` : ''}
           ${one.state === 'payable' && !one.automatic ? html`<button class="main" ?disabled=${this.works || !currentWallet()} @click=${() => this.#claim(one)}>Have ${dollars(one.amount)} paid</button>` : ''}`;
       })}

@@ -1,6 +1,7 @@
 // A wallet whose key comes from a passkey (WebAuthn's extension PRF). The key is stored nowhere.
 import { answer } from './key-wallet';
 import { shortAddress } from './numbers';
+import { site } from './site';
 import { fromHex, toHex, type WalletCall } from './wallet';
 import { type Key, keyOf } from './wallet-keys';
 
@@ -65,10 +66,10 @@ async function choose(passkey: PublicKeyCredential): Promise<void> {
 
 /** Makes a new passkey, and so a new wallet. The next login uses it. */
 export async function createPasskey(): Promise<void> {
-  const name = `${location.hostname}, ${new Date().toLocaleString()}`;
+  const name = `${site.name}, ${new Date().toLocaleString()}`;
   const publicKey: PublicKeyCredentialCreationOptions = {
     challenge: random(),
-    rp: { name: location.hostname },
+    rp: { name: site.name },
     // With the ID of an earlier passkey, the device would overwrite that one, and its money would be lost.
     user: { id: random(), name, displayName: name },
     pubKeyCredParams: ALGORITHMS.map((alg) => ({ type: 'public-key', alg })),

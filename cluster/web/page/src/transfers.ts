@@ -1,4 +1,5 @@
 // Deposits, and other transactions that the wallet sends.
+import { html, nothing, type TemplateResult } from 'lit';
 import { withTerms } from './access';
 import { post } from './api';
 import type { Transaction } from './contract';
@@ -44,6 +45,18 @@ export async function transact(
       throw new Error('The network refused the transaction. Your money is still in your wallet.');
     }
   }
+}
+
+/** A list of waits, with the one that goes on now. */
+export const steps = (names: string[], now: number): TemplateResult =>
+  html`<ol class="steps">
+    ${names.map((name, index) => html`<li class=${index < now ? 'done' : ''} aria-current=${index === now ? 'step' : nothing}>${name}</li>`)}
+  </ol>`;
+
+/** The last wait of a deposit: the exchange books it only once the network cannot undo it. */
+export function depositWait(): string {
+  const minutes = Math.round(exchange.status!.vault!.deposit_seconds / 60);
+  return `The exchange books it ${minutes > 1 ? `in about ${minutes} minutes` : 'within a minute or so'}`;
 }
 
 /** Where a deposit is. */

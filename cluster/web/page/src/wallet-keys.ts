@@ -32,5 +32,7 @@ export async function keyOf(secret: Uint8Array): Promise<Key> {
   };
 }
 
+export const checksummed = (address: string): string => addr.addChecksum(address);
+
 /** Whether a text is an address, with a correct checksum if it has one. */
 export const isAddress = (text: string): boolean => /^0x[0-9a-fA-F]{40}$/.test(text) && addr.isValid(text);

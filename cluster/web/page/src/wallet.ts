@@ -143,5 +143,8 @@ export function walletTrouble(error: unknown): string {
   if (code === 'chain_unavailable') return 'The exchange cannot reach the network at the moment. Try again later.';
   if (code === REFUSED_BY_USER) return 'You refused in your wallet. No money was moved.';
   if (code === ALREADY_ASKED) return 'Your wallet already waits for your answer. Open it.';
+  // After an upgrade, the parts that an open page loads on demand have other names.
+  if (error instanceof TypeError && /module/.test(error.message))
+    return 'A part of this page did not load. Load the page again.';
   return message || 'The wallet did not answer.';
 }
