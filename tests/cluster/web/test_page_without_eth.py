@@ -207,7 +207,7 @@ def test_deposit_goes_on_after_a_reload_and_a_restart_of_the_relayer(visitor: Vi
     inspect(page, "relayer-down")
 
     start_claimer(terminal.deployment)
-    expect(page.get_by_role("link", name="Cash $100.00")).to_be_visible()
+    expect(page.get_by_text("$100.00 is in your cash.")).to_be_visible()
 
 
 def trade(visitor: Visitor) -> None:
@@ -220,8 +220,9 @@ def trade(visitor: Visitor) -> None:
     page.goto(f"{on_localhost(venue.url)}/events/{venue.event}?market={venue.market}")
     page.get_by_role("button", name="Buy YES").last.click()
     page.get_by_label("Amount", exact=True).fill("20")
-    page.locator("form.ticket .send").click()
+    page.get_by_role("button", name="Set a limit to trade").click()
     page.get_by_role("button", name="Approve in your wallet").click()
+    page.get_by_role("button", name="Buy YES for $20.00").click()  # The sheet is open again.
     expect(page.get_by_role("heading", name="✓ Bought 40 YES")).to_be_visible()
 
 

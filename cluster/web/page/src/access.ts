@@ -2,6 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { Failure, get, post, reason } from './api';
+import { openDialog } from './dialogs';
 import { exchange } from './exchange';
 import { Loading } from './loading';
 import { View } from './view';
@@ -57,7 +58,7 @@ export class TermsDialog extends View {
   readonly #terms = new Loading(() => get<Terms>('/v1/terms'));
 
   protected override firstUpdated(): void {
-    this.querySelector('dialog')!.showModal();
+    openDialog(this.querySelector('dialog')!);
     void this.#terms.start();
   }
 

@@ -1,6 +1,7 @@
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { approvals, approve, pageApproval, pageTerms, PROPOSED } from './approvals';
+import { openDialog } from './dialogs';
 import { currencyName, read, typed } from './numbers';
 import { View } from './view';
 import { currentWallet, isTestWallet, walletTrouble } from './wallet';
@@ -18,7 +19,7 @@ export class ApprovalDialog extends View {
   #isApproved = false;
 
   protected override firstUpdated(): void {
-    this.querySelector('dialog')!.showModal();
+    openDialog(this.querySelector('dialog')!);
   }
 
   protected override render(): TemplateResult {
