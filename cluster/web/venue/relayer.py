@@ -51,12 +51,11 @@ class RelayerClient:
             is_internal=True,
         )
         try:
-            answer = await fetch(request)
-            found = msgspec.json.decode(answer.content, type=kind)
+            found = msgspec.json.decode((await fetch(request)).content, type=kind)
         except RequestError as error:
             self._note(str(error))
         except msgspec.DecodeError:
-            self._note(f"is not ready, or is no claimer with --relay (HTTP {answer.status})")
+            self._note("is not ready, or is no claimer with --relay")
         else:
             self._is_failing = False
             return found

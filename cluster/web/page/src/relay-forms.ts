@@ -160,6 +160,7 @@ export class WalletTransfer extends Form {
         ?disabled=${Boolean(this.works)}
         @input=${(event: InputEvent) => (this.to = value(event))}
       />
+      ${isAddress(to) ? html`<small>Check all of it: <code translate="no">${to}</code></small>` : ''}
       <label for="usdc"><b>Amount in USDC</b></label>
       <input
         type="text"
