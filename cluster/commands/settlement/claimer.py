@@ -129,7 +129,8 @@ def claimer(
                 relayer = Relayer(secret, gas, counts)
             work = partial(keep_claiming, own, url, vault, relayer)
             figures = ClaimerMetrics(own.status, budget, relayer)
-            asyncio.run(until_stopped(work, figures, metrics, relayer and relay_pages(relayer)))
+            pages = relay_pages(relayer) if relayer else None
+            asyncio.run(until_stopped(work, figures, metrics, pages))
 
 
 def _check_relay_options(*, relay: bool, has_port: bool) -> None:

@@ -97,7 +97,10 @@ async def get_wallet(call: Call) -> WalletView:
         _terms(call, owner, vault.address),
         call.services.exchange.client.vault.state(),
     )
-    relay = terms and RelayTerms(money_text(terms.least), terms.obstacle and terms.obstacle.message)
+    relay = None
+    if terms is not None:
+        obstacle = terms.obstacle.message if terms.obstacle else None
+        relay = RelayTerms(money_text(terms.least), obstacle)
     return WalletView(money_text(int.from_bytes(word)), (record or vault).inbox_cursor, relay)
 
 
@@ -148,8 +151,8 @@ async def relay(call: Call, body: SignedRelay) -> Relay:
     if signature[-1] < V_FIRST:  # Hardware wallets write 0 and 1 for 27 and 28.
         signature = signature[:-1] + bytes([signature[-1] + V_FIRST])
     relayer = _chain(call).relayer
-    progress = relayer and await relayer.send(SendRequest(one, signature, _network(call)))
-    progress = progress or await _outcome_on_chain(call, one)
+    answer = await relayer.send(SendRequest(one, signature, _network(call))) if relayer else None
+    progress = answer or await _outcome_on_chain(call, one)
     code, message = progress.obstacle or (None, None)
     return Relay(progress.state, code, message, progress.transaction, progress.entry)
 
@@ -169,7 +172,7 @@ async def _outcome_on_chain(call: Call, one: Authorization) -> Progress:
 
 async def _terms(call: Call, owner: bytes, vault: bytes) -> Terms | None:
     relayer = _chain(call).relayer
-    terms = relayer and await relayer.terms(TermsRequest(owner, _network(call)))
+    terms = await relayer.terms(TermsRequest(owner, _network(call))) if relayer else None
     if terms and terms.vault != vault:  # As after a move to a new vault.
         other = Obstacle("relayer_unavailable", "the exchange's relayer serves another vault")
         return msgspec.structs.replace(terms, vault=vault, obstacle=other)
