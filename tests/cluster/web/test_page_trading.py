@@ -74,7 +74,7 @@ def has_body(part: str, request: Request) -> bool:
 def assert_accessible(page: Page) -> None:
     """Check both themes."""
     for scheme in ("dark", "light"):
-        page.emulate_media(color_scheme=scheme)  # type: ignore[arg-type]
+        page.emulate_media(color_scheme=scheme)
         assert Axe().run(page).response["violations"] == []
     assert page.evaluate("document.documentElement.scrollWidth") == PHONE["width"]
 
