@@ -22,8 +22,9 @@ _LOOKS_KEPT: Final = 200
 _LOOK_KEPT_SECONDS: Final = 600
 _COMMANDS: Final = "quorumbook_commands_applied_total"
 _DISK_FREE: Final = "quorumbook_disk_free_bytes"
-_SYNC: Final = "quorumbook_fsync_seconds"
-_STAGE: Final = "quorumbook_stage_seconds"
+_SYNC: Final = "quorumbook_fsync_seconds_bucket"
+_STAGE: Final = "quorumbook_stage_seconds_bucket"
+"""`name[]` selects samples: the name of a histogram alone selects nothing."""
 _METRICS: Final = "/metrics?" + urlencode(
     [("name[]", name) for name in (_COMMANDS, _DISK_FREE, _SYNC, _STAGE)]
 )
@@ -131,11 +132,11 @@ def _read(node: Endpoint) -> Reading | None:
         status,
         single.get(_COMMANDS, 0.0),
         int(single.get(_DISK_FREE, 0)),
-        {float(labels["le"]): value for name, labels, value in buckets if name.startswith(_SYNC)},
+        {float(labels["le"]): value for name, labels, value in buckets if name == _SYNC},
         {
             float(labels["le"]): value
             for name, labels, value in buckets
-            if name.startswith(_STAGE) and labels["stage"] == "total"
+            if name == _STAGE and labels["stage"] == "total"
         },
     )
 

@@ -69,7 +69,9 @@ def test_resolved_list_has_voided_events_and_periods_with_evidence(visitor: Visi
     page.goto("/?state=over")
     # Other tests share the exchange, and may have resolved events of their own.
     titles = page.locator(".card h2", has_text=re.compile(r"^(Load test|tin \d\?)$"))
-    expect(titles).to_have_text(["Load test", "tin 0?"])
+    expect(titles).to_have_text(["Load test"])
+    page.get_by_role("button", name="Show the periods of series").click()
+    expect(titles).to_have_text(["tin 0?", "Load test"])
     page.get_by_role("link", name="tin 0?").click()
     expect(page.locator(".facts").first.locator("dd")).to_have_text(
         ["97,200.50", "2027-01-02 03:04:05 UTC", "$1.00"]

@@ -173,17 +173,17 @@ def test_event_names_the_answer_of_its_bottom_bar_and_colours_each_line(phone: V
 
 def test_up_or_down_shows_the_price_and_keeps_its_countdown_in_the_sheet(phone: Visitor) -> None:
     page, venue = phone.page, phone.venue
-    _, market = open_period(venue, "tin", 0, resolver_rule='{"above": "", "starts": "now"}')
+    _, market = open_period(venue, "zinc", 0, resolver_rule='{"above": "", "starts": "now"}')
     offer(venue.trader(), market, "yes", "0.5")
 
     def publish(value: str, age_seconds: int) -> None:
         now_ns = time.time_ns()
         catalogue = CatalogueAccess(history_address(venue.terminal.data))
         with closing(catalogue), catalogue.writing() as transaction:
-            price = LivePrice("tin", value, now_ns - age_seconds * 10**9, now_ns)
+            price = LivePrice("zinc", value, now_ns - age_seconds * 10**9, now_ns)
             write_live_price(transaction, price)
 
-    page.goto("/series/tin")
+    page.goto("/series/zinc")
     period = page.locator(".panel .period")
     publish("97130.75", 0)
     expect(period).to_contain_text(re.compile(r"97,130\.75\s+▲ 7\.25"))
