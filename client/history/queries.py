@@ -9,7 +9,7 @@ from typing import Any, Final, NamedTuple, Self, TypeVar
 
 from quorumbook.client.errors import ArgumentError
 from quorumbook.client.history.books import levels_at
-from quorumbook.client.history.candles import read_candles, read_volumes
+from quorumbook.client.history.candles import read_candles, read_price_changes, read_volumes
 from quorumbook.client.history.database import (
     Database,
     DatabaseError,
@@ -283,6 +283,11 @@ class History:
         """Return the lots that some markets have traded in the whole hours since a time."""
         with self._reading() as transaction:
             return read_volumes(transaction, markets, since_ns)
+
+    def price_changes(self, markets: Sequence[int], since_ns: int) -> dict[int, int]:
+        """Return the last price of some markets less that at a time, or less their first one."""
+        with self._reading() as transaction:
+            return read_price_changes(transaction, markets, since_ns)
 
     def closing_times(self) -> dict[int, int]:
         """Return when each market that no longer trades was closed, in nanoseconds."""

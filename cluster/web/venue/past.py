@@ -142,7 +142,7 @@ class Past:
         ]
         if wanted:
             since_ns = time.time_ns() - DAY_NS
-            found = await self.try_ask(lambda history: _changes(history, wanted, since_ns))
+            found = await self.try_ask(lambda history: history.price_changes(wanted, since_ns))
             # Without an answer, ask again soon.
             at = now if found is not None else now - CHANGES_SECONDS + _CHECK_AGAIN_SECONDS
             self._changes |= {one: (at, (found or {}).get(one)) for one in wanted}
@@ -189,17 +189,3 @@ class Past:
 def _mismatch() -> Problem:
     message = "the history does not agree with the exchange's log; its operator must repair it"
     return refused("history_unavailable", message)
-
-
-def _changes(history: History, markets: Iterable[int], since_ns: int) -> dict[int, int | None]:
-    return {one: _change(history, one, since_ns) for one in markets}
-
-
-def _change(history: History, market: int, since_ns: int) -> int | None:
-    """Return the last price less that of a day ago; of a younger market, less its first one."""
-    newest = history.trades(market, limit=1).items
-    if not newest:
-        return None
-    before = history.trades(market, until_ns=since_ns, limit=1).items
-    first = before or history.trades(market, limit=1, oldest_first=True).items
-    return newest[0].price - first[0].price

@@ -158,6 +158,13 @@ def test_market_statistics_match_the_trades_and_leaders_are_sorted(
     for one in history.markets():
         trades = all_pages(partial(history.trades, one.market))
         assert (one.lots, one.trades) == (sum(trade.lots for trade in trades), len(trades))
+        prices = [trade.price for trade in trades]  # The newest is first.
+        since_first = {one.market: prices[0] - prices[-1]} if prices else {}
+        assert history.price_changes([one.market, 999], 0) == since_first
+        for moment in trades[len(trades) // 2 :][:1]:
+            before = [trade.price for trade in trades if trade.stamp_ns < moment.stamp_ns]
+            change = history.price_changes([one.market], moment.stamp_ns)[one.market]
+            assert change == prices[0] - (before or prices[-1:])[0]
         newest = engine.holdings[max(engine.holdings)].values()
         assert one.open_interest == sum(has.shares.get(one.market, (0, 0))[0] for has in newest)
     traded = {one.market: one.lots for one in history.markets() if one.lots}
