@@ -423,7 +423,7 @@ def _report(
         ),
         *(f"{name}: process {process}" for name, process in others.items() if process),
         f"node {leader.node} leads in term {leader.term}; core {leader.build.form}; data in {root}",
-        *lines,
+        *(line.replace("USDC", currency or "USDC") for line in lines),
         *([f"play money: {currency}; see `quorumbook play --help`"] if currency else []),
         *(f"open {one.url}" for one in web if one.process),
     )

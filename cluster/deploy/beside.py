@@ -50,8 +50,11 @@ class Beside:
     def start(self, deployment: Deployment) -> None:
         """Start the programs that have a starter of their own. Somebody must lead."""
         root = deployment.root
-        if WEB in self.asked or WEB in read_wanted(root):
-            self.play = prepare_play(root, self.play) or None
+        if self.play is not None:
+            self.play = prepare_play(root, self.play)
+        elif WEB in self.asked or WEB in read_wanted(root):
+            with self._noting(DeploymentError):  # The nodes serve without the granter.
+                self.play = prepare_play(root, None) or None
         if self.play:  # Also after a restore, which brings back only the log.
             self.asked.add(GRANTER)
         if self.url:

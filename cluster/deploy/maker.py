@@ -12,7 +12,6 @@ from quorumbook.client import Client
 from quorumbook.client.record_types.records import AccountRecord
 from quorumbook.client.wallet import Wallet
 from quorumbook.cluster.deploy.history import start_history
-from quorumbook.cluster.deploy.play import currency_of
 from quorumbook.cluster.deploy.programs import MAKER
 from quorumbook.cluster.deploy.starter import start_program
 from quorumbook.cluster.local.deployment import Deployment, open_deployment
@@ -95,7 +94,7 @@ def _fund(deployment: Deployment, address: bytes, needed: int) -> list[str]:
         trade(root, open_and_credit)
     else:
         deposit(root, [address], missing)
-    return [f"the market maker got {usdc(missing)} {currency_of(root) or 'USDC of test money'}"]
+    return [f"the market maker got {usdc(missing)} USDC of test money"]
 
 
 async def _account_of(client: Client, address: bytes) -> AccountRecord | None:

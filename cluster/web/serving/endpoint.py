@@ -29,7 +29,7 @@ _BEFORE_ORDERS: Final = re.compile(
     r"(time|version|auth/.+|(tick-size|neg-risk|fee-rate|clob-markets|markets-by-token)(/.+)?)"
 )
 """Reads without a login that clients need to sign an order or a cancel. They never queue."""
-_IN_USDC: Final = re.compile(r"\w+ /(forkast|polymarket)/.*|POST /v1/(deposit|withdrawal).*")
+_IN_USDC: Final = re.compile(r"\w+ /(forkast|polymarket)/.*|POST /v1/(deposit|relay|withdrawal).*")
 """Not with play money. The formats of other exchanges would call it USDC."""
 _JSON: Final = b"application/json"
 HEADERS: Final = [

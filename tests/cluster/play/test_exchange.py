@@ -8,9 +8,11 @@ from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+import httpx2
 import pytest
 
 from quorumbook.client import Client, SyncClient
+from quorumbook.client.agent.exchange import Exchange
 from quorumbook.cluster.deploy.play import key_file, start_granter
 from quorumbook.cluster.deploy.programs import GRANTER
 from quorumbook.cluster.granter import grant_once
@@ -185,10 +187,19 @@ def test_api_and_link_previews_never_call_it_usdc(exchange: PlayExchange) -> Non
     for request in (
         ("POST", "/v1/withdrawals", {"amount": "10"}),
         ("POST", "/v1/deposits/prepare", {"amount": "10"}),
+        ("POST", "/v1/relays", {}),
         ("GET", "/polymarket/markets", None),
         ("POST", "/forkast/rpc", {}),
     ):
         assert b"this exchange has play money" in alice(*request).content, request
+
+
+def test_agent_needs_no_switch_for_real_money(exchange: PlayExchange) -> None:
+    async def has_real_money() -> bool:
+        async with httpx2.AsyncClient(base_url=exchange.url, trust_env=False, timeout=60) as http:
+            return await Exchange(http, None).has_real_money()
+
+    assert not asyncio.run(has_real_money())
 
 
 def test_only_the_granter_has_an_operators_key(exchange: PlayExchange) -> None:

@@ -8,7 +8,7 @@ import './event-list';
 import './event-page';
 import { exchange } from './exchange';
 import './leaderboard-page';
-import { bare, dollars, playCurrency, shortAddress } from './numbers';
+import { bare, playCurrency, shortAddress } from './numbers';
 import './operator-page';
 import './payout-notices';
 import { joining, playNotice } from './play';
@@ -17,6 +17,7 @@ import { entitle, follow, go, parts } from './routes';
 import { footerView, isDark, logoView, site } from './site';
 import { redraw, redrawNow, View } from './view';
 
+const SHORT_NAME = 7; // a longer name of play money would cover the links on a phone
 const root = document.documentElement;
 if (localStorage.theme) root.dataset.theme = localStorage.theme;
 
@@ -81,8 +82,6 @@ export class Page extends View {
       return html`<button class="plain link" @click=${() => exchange.leave()}>Log out</button>`;
     if (playCurrency && !session.account)
       return html`<button class="main" @click=${() => this.dispatchEvent(new Event('connect'))}>Join</button>`;
-    if (playCurrency && balances)
-      return html`<a class="cash" href="/portfolio">${playCurrency} <b>${bare(balances.cash)}</b></a>`;
     if (!session.address)
       return html`<button
         class="main"
@@ -91,8 +90,9 @@ export class Page extends View {
       >
         Connect <span class="far">wallet</span>
       </button>`;
+    const name = playCurrency && playCurrency.length <= SHORT_NAME ? playCurrency : 'Cash';
     return html`<a class="cash" href="/portfolio"
-      >${balances ? html`Cash <b>${dollars(balances.cash)}</b>` : shortAddress(session.address)}</a
+      >${balances ? html`${name} <b>${bare(balances.cash)}</b>` : shortAddress(session.address)}</a
     >`;
   }
 

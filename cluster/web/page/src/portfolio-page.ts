@@ -8,7 +8,7 @@ import { exchange, RECORDED_MS } from './exchange';
 import { Loading } from './loading';
 import { answerOf, bid, isOver, sideName, winnerOf, worthOf } from './market-words';
 import './money-panel';
-import { average, bare, cents, dollars, gain, playCurrency, shortAddress, when } from './numbers';
+import { average, bare, cents, gain, playCurrency, shortAddress, when } from './numbers';
 import { marketLink, sharesView } from './open-orders';
 import { joining } from './play';
 import './profit-chart';
@@ -151,7 +151,7 @@ export class PortfolioPage extends View {
             (entry) =>
               html`<tr>
                 <td>${activityWords(entry)}<small>${when(entry.time)}</small></td>
-                <td>${gain(entry.amount).text}</td>
+                <td>${gain(entry.amount, bare).text}</td>
               </tr>`,
           )}
         </tbody>
@@ -192,7 +192,7 @@ function positionsView(held: Holding[]): TemplateResult {
     </thead>
     <tbody>
       ${held.map(({ market, outcome, held: count, paid, now }) => {
-        const profit = paid !== null && now !== null ? gain(count * (now - paid)) : undefined;
+        const profit = paid !== null && now !== null ? gain(count * (now - paid), bare) : undefined;
         const known = exchange.markets.get(market);
         const fresh = known && exchange.fresh(known);
         const over = fresh && isOver(fresh);
@@ -208,9 +208,9 @@ function positionsView(held: Holding[]): TemplateResult {
           <td>
             ${sharesView(known, outcome, count)} ${marketLink(known)}<small>${words.filter(Boolean).join(', ')}</small>
           </td>
-          <td class="far">${dollars(count)}</td>
+          <td class="far">${bare(count)}</td>
           <td>
-            <b class="live">${now === null ? '–' : dollars(count * now)}</b
+            <b class="live">${now === null ? '–' : bare(count * now)}</b
             >${profit && html`<small class=${profit.tone}>${profit.text}</small>`}
           </td>
           <td>
