@@ -56,10 +56,13 @@ MIGRATIONS: Final = (_create,)
 
 
 class PlaySettings(NamedTuple):
-    """What a new user gets, in micro-units, and whether they need an invitation."""
+    """What a new user gets, in micro-units, and whether they need an invitation.
+
+    The defaults hold for a database that has lost its settings, so they admit nobody.
+    """
 
     grant: int = DEFAULT_GRANT
-    invitation_only: bool = False
+    invitation_only: bool = True
 
 
 class Invitation(NamedTuple):

@@ -13,7 +13,7 @@ from quorumbook.client.history.database import MAINTENANCE_LIMITS, Transaction, 
 from quorumbook.client.history.location import history_address
 from quorumbook.client.transport.connection import Address
 from quorumbook.cluster.catalogue import play_tables, seasons
-from quorumbook.cluster.catalogue.play_tables import Invitation, PlaySettings
+from quorumbook.cluster.catalogue.play_tables import Invitation
 from quorumbook.cluster.catalogue.store import now_ms
 from quorumbook.cluster.commands.history.recorder import metrics_option, node_options
 from quorumbook.cluster.commands.options.amounts import Amount
@@ -24,8 +24,7 @@ from quorumbook.cluster.commands.options.web_settings import web_settings_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.deploy.play import currency_of, key_file
-from quorumbook.cluster.output.console import usdc
+from quorumbook.cluster.deploy.play import currency_of, key_file, terms_text
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.times import at_text
 from quorumbook.cluster.web.installation import find_installation, find_settings
@@ -58,11 +57,6 @@ def _tables(data: Path) -> Iterator[tuple[str, Transaction]]:
             database.migrate(play_tables.SCHEMA, play_tables.MIGRATIONS)
             with database.transaction() as transaction:
                 yield currency, transaction
-
-
-def _terms(settings: PlaySettings, currency: str) -> str:
-    who = "only people with an invitation" if settings.invitation_only else "everybody"
-    return f"{who} may join; each new user gets {usdc(settings.grant)} {currency}"
 
 
 def _links(data: Path, codes: list[str]) -> list[str]:
@@ -108,7 +102,9 @@ def show(*, data: Path) -> Result:
         Table(("name", "began", "ended"), times, "seasons"),
     )
     users = f"users: {joined:,}; waiting for their grant: {waiting:,}"
-    return Result(record, _terms(settings, currency), users, *(one for one in tables if one.rows))
+    return Result(
+        record, terms_text(settings, currency), users, *(one for one in tables if one.rows)
+    )
 
 
 @command.command("set", short_help="change the grant, or who may join")
@@ -132,7 +128,7 @@ def change(*, grant: int | None, invitation_only: bool | None, data: Path) -> Re
         raise click.UsageError("give --grant, --invitation-only or --everybody")
     with _tables(data) as (currency, transaction):
         now = play_tables.change_settings(transaction, grant=grant, invitation_only=invitation_only)
-    return Result(now._asdict(), _terms(now, currency))
+    return Result(now._asdict(), terms_text(now, currency))
 
 
 @command.command("invite", short_help="print links with which people can join")

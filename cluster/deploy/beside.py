@@ -8,7 +8,7 @@ from importlib import import_module
 from quorumbook.cluster.deploy.backups import choose_store
 from quorumbook.cluster.deploy.history import choose_database, has_history, require_database
 from quorumbook.cluster.deploy.markets import run_markets
-from quorumbook.cluster.deploy.play import prepare_play
+from quorumbook.cluster.deploy.play import prepare_play, terms_lines
 from quorumbook.cluster.deploy.programs import GRANTER, PROGRAMS, RECORDER, WEB, ProgramKind
 from quorumbook.cluster.deploy.settlement import settlement_names
 from quorumbook.cluster.deploy.starter import NotStartedError, await_programs
@@ -50,6 +50,8 @@ class Beside:
     def start(self, deployment: Deployment) -> None:
         """Start the programs that have a starter of their own. Somebody must lead."""
         root = deployment.root
+        if self.database:
+            choose_database(root, self.database)
         if self.play is not None:
             self.play = prepare_play(root, self.play)
         elif WEB in self.asked or WEB in read_wanted(root):
@@ -59,8 +61,6 @@ class Beside:
             self.asked.add(GRANTER)
         if self.url:
             choose_url(deployment, self.url)
-        if self.database:
-            choose_database(root, self.database)
         if self.backups:
             choose_store(root, self.backups)
         if self.site:
@@ -84,7 +84,7 @@ class Beside:
             names = [*settlement_names(deployment), *self._started]
             for warning in await_programs(deployment.root, names):
                 print_lines(warning, err=True)
-        return lines
+        return lines + (terms_lines(deployment.root, self.play) if self.play else [])
 
     @contextmanager
     def _noting(self, kind: type[DeploymentError]) -> Iterator[None]:

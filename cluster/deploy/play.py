@@ -3,16 +3,19 @@
 DATA/granter/   granter.key, which has the role of an operator, and the process's log
 """
 
-from contextlib import closing, suppress
+from collections.abc import Iterator
+from contextlib import closing, contextmanager, suppress
 from pathlib import Path
 
-from quorumbook.client.history.database import DatabaseUnavailableError, open_database
-from quorumbook.client.history.location import history_address
+from quorumbook.client.history.database import DatabaseError, Transaction, open_database
+from quorumbook.client.history.location import FOLDER, history_address
 from quorumbook.cluster.catalogue import play_tables
+from quorumbook.cluster.catalogue.play_tables import PlaySettings
 from quorumbook.cluster.deploy.programs import GRANTER
 from quorumbook.cluster.deploy.starter import start_program
 from quorumbook.cluster.local.deployment import Deployment, ensure_key
 from quorumbook.cluster.local.secret_files import make_folder
+from quorumbook.cluster.output.console import usdc
 from quorumbook.cluster.settlement.bound_vault import bound_vault
 from quorumbook.cluster.venue.clients import read, trade
 from quorumbook.cluster.venue.play_money import mark, play_currency
@@ -29,7 +32,11 @@ def prepare_play(root: Path, asked: str | None) -> str:
     """Give a cluster play money if that is asked for, and return the name of what it has."""
     if asked is None and not currency_of(root):
         return ""
-    trade(root, lambda client: mark(client, asked or ""))
+    is_new = trade(root, lambda client: mark(client, asked or ""))
+    # Without the database, the web process makes the tables later, and they admit nobody.
+    with suppress(DatabaseError), _tables(root) as transaction:
+        if is_new:
+            play_tables.change_settings(transaction, invitation_only=False)
     return currency_of(root)
 
 
@@ -43,9 +50,26 @@ def start_granter(deployment: Deployment) -> None:
     root = deployment.root
     make_folder(key_file(root).parent)
     grant_role(root, Role.OPERATOR, bytes(ensure_key(key_file(root)).verify_key))
-    with (
-        suppress(DatabaseUnavailableError),  # The web process makes the tables later.
-        closing(open_database(history_address(root))) as database,
-    ):
-        database.migrate(play_tables.SCHEMA, play_tables.MIGRATIONS)
     start_program(deployment, GRANTER)
+
+
+def terms_text(settings: PlaySettings, currency: str) -> str:
+    """Return who may join, and what they get."""
+    who = "only people with an invitation" if settings.invitation_only else "everybody"
+    return f"{who} may join; each new user gets {usdc(settings.grant)} {currency}"
+
+
+def terms_lines(root: Path, currency: str) -> list[str]:
+    """Return the same for a cluster; nothing while its database fails."""
+    with suppress(DatabaseError), _tables(root) as transaction:
+        return [terms_text(play_tables.read_settings(transaction), currency)]
+    return []
+
+
+@contextmanager
+def _tables(root: Path) -> Iterator[Transaction]:
+    make_folder(root / FOLDER)
+    with closing(open_database(history_address(root))) as database:
+        database.migrate(play_tables.SCHEMA, play_tables.MIGRATIONS)
+        with database.transaction() as transaction:
+            yield transaction

@@ -50,7 +50,7 @@ from quorumbook.cluster.settlement.bound_vault import (
     vault_file,
 )
 from quorumbook.cluster.venue.clients import read, trade
-from quorumbook.cluster.venue.play_money import play_currency
+from quorumbook.cluster.venue.play_money import require_no_play_money
 from quorumbook.config import Endpoint
 from quorumbook.config.settler import EVERY_MS
 from quorumbook.contracts.artefacts import DEFAULT_VERSION
@@ -317,11 +317,7 @@ async def _require_unfunded(client: Client, wish: SettlementOptions) -> None:
     state = await client.vault.state(linearizable=True)
     if state is not None and "0x" + state.address.hex() != wish.vault.lower():
         raise DeploymentError(f"the venue is bound to the vault 0x{state.address.hex()}, for good")
-    if await play_currency(client):
-        raise DeploymentError(
-            "this exchange has play money, and can never have a vault: start it without --chain, "
-            "or make a new cluster with --data"
-        )
+    await require_no_play_money(client)
     if state is None and (await client.queries.treasury()).deposits:
         raise DeploymentError(
             "a vault is bound before the first deposit, and this cluster has money: start it "

@@ -62,10 +62,11 @@ async def play_currency(client: Client) -> str:
     return name if name and await client.vault.state(linearizable=True) is None else ""
 
 
-async def mark(client: Client, currency: str) -> None:
+async def mark(client: Client, currency: str) -> bool:
     """Give a new exchange play money, or complete an attempt that was interrupted.
 
-    Without a name, an exchange keeps its currency or gets the default. Raises DeploymentError.
+    Without a name, an exchange keeps its currency or gets the default. Returns whether its play
+    money is new. Raises DeploymentError.
     """
     if not (await client.queries.treasury()).accounts:  # A vault would have opened one.
         await open_account(client, mark_address(currency or DEFAULT_CURRENCY))
@@ -80,5 +81,16 @@ async def mark(client: Client, currency: str) -> None:
             f"the currency of this exchange is {found}, for good: leave the name out, or make a "
             "new cluster"
         )
-    if not (await client.queries.treasury()).deposits:
+    is_new = not (await client.queries.treasury()).deposits
+    if is_new:
         await credit(client, MARK_ACCOUNT, 1)
+    return is_new
+
+
+async def require_no_play_money(client: Client) -> None:
+    """Raise DeploymentError before a vault is bound. The engine cannot tell half of a mark."""
+    if await play_currency(client):
+        raise DeploymentError(
+            "this exchange has play money, and can never have a vault: for real money, make a new "
+            "cluster with --data"
+        )

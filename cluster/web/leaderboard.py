@@ -18,7 +18,6 @@ SMALL_MOST: Final = 1_000
 """So many traders are read whole each time: more accounts than these may have changed."""
 WHOLE_SECONDS: Final = 600.0
 """A larger leaderboard is read whole so often, because older versions note no changes of names."""
-SEASONS_KEPT: Final = 8
 
 
 class _Board:
@@ -63,19 +62,17 @@ class Leaderboard:
         self._new_ranking = partial(Ranking, store, past.ask, owners.last_account_of)
         self._all_time = _Board(self._new_ranking(), owners, clock)
         self._seasons: dict[Season, _Board] = {}
-        """The one that was used last is at the end."""
 
     async def ranking(self, season: Season | None = None) -> Ranking:
         """Return all who appear, as of a few seconds ago: in a season, or else of all time."""
         if season is None:
             return await self._all_time.ranking()
-        board = self._seasons.pop(season, None) or _Board(
-            self._new_ranking(partial(self._in_season, season)), self._owners, self._clock
-        )
-        self._seasons[season] = board
-        if len(self._seasons) > SEASONS_KEPT:
-            del self._seasons[next(iter(self._seasons))]
-        return await board.ranking()
+        if season not in self._seasons:
+            # A season gets a new board when it ends.
+            kept = {key: one for key, one in self._seasons.items() if key.number != season.number}
+            ranking = self._new_ranking(partial(self._in_season, season))
+            self._seasons = {**kept, season: _Board(ranking, self._owners, self._clock)}
+        return await self._seasons[season].ranking()
 
     async def name_of(self, address: bytes) -> str | None:
         """Return the name under which a wallet appears."""

@@ -14,6 +14,8 @@ from quorumbook.cluster.web.http.rates import Rate, RateLimits
 
 UNINVITED_AN_HOUR: Final = 50
 """Wallets that may join without an invitation from one IP address, or one network of IPv6."""
+ALL_UNINVITED_AN_HOUR: Final = 5_000
+"""From all together: one person can have many networks, and each account is kept for good."""
 _Found = TypeVar("_Found")
 
 
@@ -24,8 +26,8 @@ class Play:
         """Use the database of the web processes."""
         self._store = store
         self._has_tables = False
-        rate = Rate(UNINVITED_AN_HOUR / 3_600, UNINVITED_AN_HOUR)
-        self._uninvited = RateLimits(rate, rate, clock)
+        rates = (Rate(most / 3_600, most) for most in (UNINVITED_AN_HOUR, ALL_UNINVITED_AN_HOUR))
+        self._by_network, self._of_all = (RateLimits(rate, rate, clock) for rate in rates)
 
     async def read(self, work: Callable[[Transaction], _Found]) -> _Found:
         """Return what `work` reads from the tables of play money."""
@@ -44,9 +46,10 @@ class Play:
     def _count_uninvited(self, peer: str) -> None:
         network = ipaddress.ip_network((peer, 64), strict=False) if ":" in peer else peer
         try:
-            self._uninvited.take(network, Weight.WRITE)
+            self._by_network.take(network, Weight.WRITE)
+            self._of_all.take(None, Weight.WRITE)
         except Problem as problem:
-            message = "too many people have joined from your network: try again in a few minutes"
+            message = "too many people have joined just now: try again in a few minutes"
             wait_ms = problem.retry_after_ms
             raise refused("too_many_joined", message, http_status=429, wait_ms=wait_ms) from None
 

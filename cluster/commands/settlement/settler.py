@@ -25,6 +25,7 @@ from quorumbook.cluster.commands.venue_access import read, trade
 from quorumbook.cluster.output.console import usdc
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.venue.play_money import require_no_play_money
 
 if TYPE_CHECKING:
     from quorumbook.cluster.chain.vault_chain import Chain
@@ -78,7 +79,12 @@ def bind(*, chain_id: int, vault: str, fee_owner: str, data: Path) -> Result:
     Example: quorumbook settlement bind --chain-id 42161 --vault 0x... --fee-owner 0x...
     """
     addresses = address(vault), address(fee_owner)
-    account = trade(data, lambda client: client.vault.bind(chain_id, *addresses)).result
+
+    async def work(client: Client) -> int:
+        await require_no_play_money(client)
+        return (await client.vault.bind(chain_id, *addresses)).result
+
+    account = trade(data, work)
     return Result(
         {"chain_id": chain_id, "vault": vault, "fee_account": account},
         f"bound to {vault} on chain {chain_id}; fees go to account {account}",

@@ -63,9 +63,9 @@ class ClobStreams:
         self.news: Final = MarketNews(hub.services)
 
     def accept(self, request: WSUpgradeRequest, peer: str) -> WSListener | None:
-        """Return what handles a WebSocket; None for another path."""
+        """Return what handles a WebSocket; None for another path, and with play money."""
         path = request.path.partition(b"?")[0]
-        if path not in {MARKET_PATH, USER_PATH}:
+        if path not in {MARKET_PATH, USER_PATH} or self.hub.services.owners.play_currency:
             return None
         address = self.hub.services.peer_of(headers_of(request), peer)
         return ClobSocket(self, address, is_private=path == USER_PATH)

@@ -20,6 +20,7 @@ from quorumbook.cluster.local.deployment import read_key
 from quorumbook.cluster.local.process_table import signal_lock_holder
 from quorumbook.cluster.local.processes import start_nodes, stop_nodes
 from quorumbook.cluster.local.side_processes import lock_file, running, stop_side_processes
+from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.service.probe import NO_ANSWER, OK
 from quorumbook.cluster.venue.clients import trade
 from quorumbook.cluster.venue.deposits import open_account
@@ -59,6 +60,11 @@ def new_wallet() -> Wallet:
 def deposits(terminal: Terminal) -> int:
     with SyncClient(lambda: Client.local(terminal.data)) as operator:
         return operator.queries.treasury().deposits
+
+
+def require_engine_refuses_a_vault(terminal: Terminal) -> None:
+    with pytest.raises(DeploymentError, match="ALREADY_FUNDED"):
+        trade(terminal.data, lambda client: client.vault.bind(1, b"\x11" * 20, b"\x22" * 20))
 
 
 def cash(browser: Browser) -> str:
@@ -192,6 +198,9 @@ def test_api_and_link_previews_never_call_it_usdc(exchange: PlayExchange) -> Non
         ("POST", "/forkast/rpc", {}),
     ):
         assert b"this exchange has play money" in alice(*request).content, request
+    upgrade = {"Connection": "Upgrade", "Upgrade": "websocket", "Sec-WebSocket-Version": "13"}
+    upgrade["Sec-WebSocket-Key"] = "A" * 22 + "=="
+    assert alice.send("GET", "/polymarket/ws/market", b"", upgrade).status == 404
 
 
 def test_agent_needs_no_switch_for_real_money(exchange: PlayExchange) -> None:
@@ -216,7 +225,7 @@ def test_only_the_granter_has_an_operators_key(exchange: PlayExchange) -> None:
 def test_it_keeps_its_currency_and_never_gets_a_vault(exchange: PlayExchange) -> None:
     terminal = exchange.terminal
 
-    assert "ALREADY_FUNDED" in terminal(*BIND, code=1)
+    require_engine_refuses_a_vault(terminal)
     assert "has play money" in terminal("up", "--chain", "dev", "--detach", code=1)
     assert f"is {CURRENCY}, for good" in terminal("up", "--play", "beans", "--detach", code=1)
     assert terminal("up", "--play", "--detach")["play"] == {"currency": CURRENCY}
@@ -251,9 +260,12 @@ def test_exchange_with_other_money_gets_no_play_money(tmp_path: Path) -> None:
 def test_start_that_was_interrupted_is_completed(tmp_path: Path) -> None:
     with running_cluster(tmp_path / "half") as half:
         trade(half.data, lambda client: open_account(client, mark_address(CURRENCY)))
+        assert "has play money" in half(*BIND, code=1)
 
-        assert half("up", "--web", "--detach")["play"] == {"currency": CURRENCY}
-        assert "ALREADY_FUNDED" in half(*BIND, code=1)
+        started = half("up", "--web", "--detach")
+        assert started["play"] == {"currency": CURRENCY}
+        assert started["markets"]["report"][0].startswith("everybody may join")
+        require_engine_refuses_a_vault(half)
 
 
 @pytest.mark.soak
@@ -277,7 +289,7 @@ def test_restored_exchange_has_play_money_and_grants_what_it_has_lost(tmp_path: 
         terminal("up", "--web", "--detach")
         new = PlayExchange(terminal)
 
-        assert "ALREADY_FUNDED" in terminal(*BIND, code=1)
+        require_engine_refuses_a_vault(terminal)
         assert [cash(new.user(one)) for one in (early, late)] == ["1000", "1000"]
         assert deposits(terminal) == 2 * GRANT + 1
         assert new.visitor()("POST", "/v1/play/join", {"invitation": code}).status == 403

@@ -26,6 +26,8 @@ def database(tmp_path: Path) -> Iterator[Database]:
     with closing(Store(open_database(tmp_path / "web.db"))) as store:
         store.migrate()
         store.database.migrate(play_tables.SCHEMA, play_tables.MIGRATIONS)
+        with store.database.transaction() as transaction:
+            play_tables.change_settings(transaction, grant=7, invitation_only=False)
         yield store.database
 
 
@@ -127,6 +129,25 @@ def test_invitation_admits_as_many_wallets_as_it_has_places(database: Database) 
     assert outcome(database, 3, invite(database, expires_at=now_ms() + 10**8)) == "admitted"
 
 
+def test_database_that_has_lost_its_settings_admits_nobody(database: Database) -> None:
+    with database.transaction() as transaction:
+        transaction.execute("DELETE FROM web_play_settings")
+
+    assert outcome(database, 1, "") == "invitation_required"
+
+
+@pytest.mark.integration
+def test_many_networks_open_few_accounts_without_an_invitation(
+    database: Database, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("quorumbook.cluster.web.play.ALL_UNINVITED_AN_HOUR", 1)
+    with closing(Store(database)) as store:
+        play = Play(store, float)
+        asyncio.run(play.join(wallet(1), "", "2001:db8:1::1"))
+        with pytest.raises(Problem, match="too many people"):
+            asyncio.run(play.join(wallet(2), "", "2001:db8:2::1"))
+
+
 @pytest.mark.integration
 def test_one_network_opens_few_accounts_without_an_invitation(database: Database) -> None:
     now = [0.0]
@@ -164,4 +185,4 @@ def test_backup_has_settings_used_places_and_revocations(
         assert outcome(restored, 2, used) == "invitation_used"
         assert outcome(restored, 2, revoked) == "invitation_ended"
         with restored.transaction() as transaction:
-            assert play_tables.read_settings(transaction) == PlaySettings(invitation_only=True)
+            assert play_tables.read_settings(transaction) == PlaySettings(7, invitation_only=True)

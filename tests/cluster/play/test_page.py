@@ -30,8 +30,8 @@ class Phone:
     def __init__(
         self, browser: Chromium, url: str, *, has_prf: bool = True, **options: Any
     ) -> None:
-        screen = {"viewport": {"width": WIDTH, "height": 844}, "has_touch": True, "is_mobile": True}
-        self.context = browser.new_context(base_url=on_localhost(url), **screen, **options)
+        options |= {"viewport": {"width": WIDTH, "height": 844}, "has_touch": True}
+        self.context = browser.new_context(base_url=on_localhost(url), is_mobile=True, **options)
         self.page = self.context.new_page()
         self.page.set_default_timeout(PATIENCE_MS)
         expect.set_options(timeout=PATIENCE_MS)
