@@ -96,7 +96,7 @@ def test_proxy_serves_the_page_itself_and_no_script_of_a_web_process_can_run(
         page = proxy("GET", path)
         assert b'<meta name="vault"' in page.content, path
         assert page.headers["content-security-policy"] == POLICY
-    for script in re.findall(r'"(/assets/[^"]+\.js)"', page.content.decode()):
+    for script in re.findall(r'"(/assets/[^"]+\.js)"', proxy("GET", "/").content.decode()):
         assert "javascript" in proxy("GET", script).headers["content-type"]
     for path in ("/v1/status", "/docs", "/unknown"):
         assert proxy("GET", path).headers["content-security-policy"].startswith("sandbox;"), path
