@@ -128,7 +128,10 @@ class SendRequest(Struct, frozen=True, forbid_unknown_fields=True):
 
 
 class Progress(Struct, frozen=True):
-    """How far a payment is. One that has `failed` was never sent, or has expired."""
+    """How far a payment is. One that has `failed` was in no transaction, or has expired.
+
+    USDC does not tell a used authorization from one that its wallet has cancelled: both are `done`.
+    """
 
     state: Literal["waiting", "sent", "done", "failed"]
     obstacle: Obstacle | None = None
@@ -177,7 +180,8 @@ class ChainState(NamedTuple):
             (
                 not (one.is_deposit or self.has_account),
                 "account_missing",
-                "the exchange pays the gas of a transfer only after a wallet's first deposit",
+                "the exchange pays the gas of a transfer only after a first deposit. Until then, "
+                "use a wallet app with some ETH; a passkey's recovery words open it there",
             ),
         )
         found = (Obstacle(code, message) for applies, code, message in checks if applies)

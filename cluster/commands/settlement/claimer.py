@@ -126,7 +126,7 @@ def claimer(
                 limits = Limits(*(relay_limits[f"relay_{name}"] for name in Limits._fields))
                 counts = RelayCounts(state.with_suffix(".relay-counts.json"), limits)
                 gas = Budget(state.with_suffix(".relay-gas.json"), relay_daily_gas)
-                relayer = Relayer(secret, gas, counts)
+                relayer = Relayer(secret, gas, counts, kept=daily_gas // 2)
             work = partial(keep_claiming, own, url, vault, relayer)
             figures = ClaimerMetrics(own.status, budget, relayer)
             pages = relay_pages(relayer) if relayer else None

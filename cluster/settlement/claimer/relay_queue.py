@@ -45,10 +45,12 @@ class RelayQueue:
         with self._lock:
             if known := self._jobs.get(digest):
                 return known.progress
-            others = [one.request for one in self._jobs.values() if one.is_open]
+            jobs = [one for one in self._jobs.values() if one.is_open]
+            others = [one.request for one in jobs]
             wallet = request.authorization.wallet
             if (
-                len(others) < OPEN_MAX
+                # The budget bounds those that are sent.
+                sum(one.progress.state == "waiting" for one in jobs) < OPEN_MAX
                 and sum(one.network == request.network for one in others) < OPEN_PER_NETWORK
                 and all(one.authorization.wallet != wallet for one in others)
             ):

@@ -27,7 +27,7 @@ from quorumbook.cluster.chain.relaying import (
 )
 from quorumbook.cluster.chain.sender import InsufficientGasFundsError, Sender, Transaction
 from quorumbook.cluster.chain.steps import Steps, number_of, result_of, run
-from quorumbook.cluster.chain.vault_chain import RefusedError
+from quorumbook.cluster.chain.vault_chain import GasTooExpensiveError, RefusedError
 from quorumbook.cluster.chain.vault_interface import vault_interface
 from quorumbook.cluster.chain.vault_reader import VaultReader
 from quorumbook.cluster.settlement.claimer.budget import Budget
@@ -41,13 +41,18 @@ RELAY_GAS: Final = 200_000
 READ_SECONDS: Final = 15
 """Between two readings of the chain's time and the price of gas."""
 RETRY_SECONDS: Final = 10
-VALID_SECONDS_MAX: Final = 3_600
+VALID_SECONDS_MAX: Final = 900
+_RESERVED: Final = 3
+"""A transaction counts at its highest cost before it is sent: up to so many usual ones."""
+_COST_MAX: Final = 10
+"""Usual costs. A wallet that gets code after the check could otherwise use a block's gas."""
 _ROUND_SECONDS: Final = 5
 """After so long, claims have their turn again."""
 _VERSIONS: Final = ("2", "1")
 """Of USDC's domain: Circle's, and that of development chains."""
 _NO_GAS: Final = Obstacle("relay_budget_used", "the exchange pays for no more gas today")
-_TOO_LONG: Final = Obstacle("authorization_invalid", "a signature may last an hour at most")
+_TOO_COSTLY: Final = Obstacle("relay_refused", "its gas would cost too much: try again")
+_TOO_LONG: Final = Obstacle("authorization_invalid", "a signature may last 15 minutes at most")
 _NOT_SIGNED: Final = Obstacle("signature_invalid", "the wallet has not signed this")
 _REFUSALS: Final = {
     "IsPaused": "the vault is paused",
@@ -81,8 +86,12 @@ class Relayer:
         budget: Budget,
         counts: RelayCounts,
         clock: Callable[[], float] = time.monotonic,
+        *,
+        kept: int = 0,
     ) -> None:
-        """Pay with the account of `key`. The budget is its own, so claims never lack one."""
+        """Pay with the account of `key`, within its own budget. `kept` wei stay for claims."""
+        self._kept: Final = kept
+        self._usual_cost = 0
         self.status: Final = RelayerStatus()
         self.budget: Final = budget
         self._sender: Final = Sender(deploy.local_account(key))
@@ -93,6 +102,7 @@ class Relayer:
         self._ahead = 0
         """Seconds by which a development chain is ahead of this machine."""
         self._read_at: float | None = None
+        self._is_off = False
 
     def terms(self, request: TermsRequest) -> Terms:
         """Return what the relayer would do for a wallet. Raises NotReadyError."""
@@ -132,7 +142,7 @@ class Relayer:
     def _terms(self, token: Token, wallet: bytes, network: str) -> Terms:
         now = time.time()
         obstacle = self._counts.obstacle(wallet, network, now)
-        obstacle = obstacle or (None if self.status.relays_left else _NO_GAS)
+        obstacle = obstacle or (None if self.status.relays_left >= _RESERVED else _NO_GAS)
         return Terms(
             token, self._vault, int(now) + self._ahead, self._counts.limits.least, obstacle
         )
@@ -146,8 +156,9 @@ class Relayer:
             self._token = run(_read_token(usdc, vault.chain_id), vault.web3)
         if self._token is None:
             self.status.relays_left = 0
-            self._read_at = float("inf")
-            _log.warning("relayer_off", reason="the vault's USDC lacks the calls of EIP-3009")
+            if not self._is_off:
+                _log.warning("relayer_off", reason="the vault's USDC lacks the calls of EIP-3009")
+        self._is_off = self._token is None
 
     def _read_gas(self) -> Steps[None]:
         block, balance, price = yield [
@@ -157,13 +168,14 @@ class Relayer:
         ]
         now = time.time()
         self._ahead = max(0, int(result_of(block)["timestamp"], 16) - int(now))
-        wei = min(self.budget.daily - self.budget.spent(now), number_of(balance))
-        self.status.relays_left = max(0, wei) // (RELAY_GAS * max(1, number_of(price)))
+        wei = min(self.budget.daily - self.budget.spent(now), number_of(balance) - self._kept)
+        self._usual_cost = RELAY_GAS * max(1, number_of(price))
+        self.status.relays_left = max(0, wei) // self._usual_cost
 
     def _advance(self, vault: VaultReader, token: Token, job: Job) -> Progress | None:
         """Return the outcome of a payment; None if it is not known yet.
 
-        Once a node may have the signature, anybody may. Then only its use or its end is an outcome.
+        Anybody may copy the signature from a transaction. Then only its use or end is an outcome.
         """
         one, was_sent = job.request.authorization, self._counts.was_sent(job.digest)
         state = self._state(vault, token, one)
@@ -198,8 +210,11 @@ class Relayer:
 
         def reserve(costs: Mapping[int, int]) -> int:
             now = time.time()
+            if max(costs.values()) > _COST_MAX * self._usual_cost:
+                raise GasTooExpensiveError
             if not self.budget.reserve(costs, now):
                 raise BudgetUsedError
+            self.status.relays_left = max(0, self.status.relays_left - 1)
             self._counts.add(job.digest, one.wallet, request.network, one.valid_before, now)
             job.progress = Progress("sent")
             return 1
@@ -210,6 +225,8 @@ class Relayer:
         except RefusedError as error:  # By the estimate, which costs nothing.
             reason = _REFUSALS.get(error.name, f"the chain refuses it: {error.name}")
             return Obstacle("relay_refused", reason)
+        except GasTooExpensiveError:
+            return _TOO_COSTLY
         except (BudgetUsedError, InsufficientGasFundsError):
             self.status.relays_left = 0
             return _NO_GAS

@@ -77,7 +77,8 @@ class SignedRelay(msgspec.Struct, forbid_unknown_fields=True):
 class Relay(msgspec.Struct, frozen=True):
     """`waiting` and `sent`: ask again. `done`: it is in a block. `failed`: no money has moved.
 
-    A failure has a `code` and a `message`. `transaction` is null if its hash is not known.
+    A failure has a `code` and a `message`. `transaction` is null if its hash is not known. An
+    authorization that the wallet has cancelled at USDC is `done`, too.
     """
 
     state: Literal["waiting", "sent", "done", "failed"]
@@ -120,6 +121,9 @@ async def prepare_relay(call: Call, body: RelayPreparation) -> PreparedRelay:
         to = vault.address if body.to is None else parse_address(body.to.strip())
     except AddressError as error:
         raise invalid("to", str(error)) from error
+    _require_unlisted(call, owner, to)
+    if chain.relayer is None:
+        raise Problem(409, "relayer_missing", "this exchange pays no gas: use /v1/deposits/prepare")
     terms = await _terms(call, owner, vault.address)
     if terms is None:
         raise _unavailable(REFUSED)
@@ -145,6 +149,7 @@ async def relay(call: Call, body: SignedRelay) -> Relay:
         raise invalid("authorization", "it is that of another wallet")
     if one.is_deposit:
         await require_admission(call, "deposit")
+    _require_unlisted(call, one.wallet, one.to)
     signature = bytes.fromhex(body.signature.removeprefix("0x"))
     if len(signature) != SIGNATURE_SIZE:
         raise invalid("signature", f"it must have {SIGNATURE_SIZE} bytes")
@@ -177,6 +182,13 @@ async def _terms(call: Call, owner: bytes, vault: bytes) -> Terms | None:
         other = Obstacle("relayer_unavailable", "the exchange's relayer serves another vault")
         return msgspec.structs.replace(terms, vault=vault, obstacle=other)
     return terms
+
+
+def _require_unlisted(call: Call, *addresses: bytes) -> None:
+    """Raise Problem if the exchange would pay for a transfer from or to a blocked wallet."""
+    listed = call.services.admission.block_list
+    if listed is not None and any(map(listed.has_wallet, addresses)):
+        raise Problem(403, "relay_blocked", "the exchange pays no gas for these addresses")
 
 
 def _chain(call: Call) -> Chain:

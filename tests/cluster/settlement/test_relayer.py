@@ -63,11 +63,11 @@ class Setup:
         self.vault = VaultReader(chain.url, chain.web3, chain.deployed.address)
         self.relayer = self.start()
 
-    def start(self, daily: int = ETH, account: int = 7) -> Relayer:
+    def start(self, daily: int = ETH, account: int = 7, kept: int = 0) -> Relayer:
         """Return a new relayer with the files of the last one of that account."""
         budget = Budget(self.folder / f"{account}.json", daily)
         counts = RelayCounts(self.folder / f"{account}.counts", Limits(LEAST, 2, 3))
-        relayer = Relayer(development_keys()[account], budget, counts, lambda: self.time)
+        relayer = Relayer(development_keys()[account], budget, counts, lambda: self.time, kept=kept)
         relayer.relay_due(self.vault)
         return relayer
 
@@ -176,6 +176,19 @@ def test_limits_of_wallet_network_and_budget_hold_after_a_restart(
     setup.relayer = setup.start(daily=setup.relayer.budget.spent(0) + 1)
     assert setup.refusal(replace(bob.sign(LEAST), network="work")) == "relay_budget_used"
     assert setup.relayer.status.relays_left == 0
+
+
+def test_relayer_leaves_eth_for_claims_and_pays_no_unusual_gas(
+    setup: Setup, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    alice = Payer(setup, LEAST)
+    balance = setup.chain.web3.eth.get_balance(setup.chain.accounts[7].address)
+    setup.relayer = setup.start(kept=balance)
+    assert setup.refusal(alice.sign(LEAST)) == "relay_budget_used"
+
+    monkeypatch.setattr("quorumbook.cluster.settlement.claimer.relayer.RELAY_GAS", 2_000)
+    setup.relayer = setup.start()
+    assert setup.refusal(alice.sign(LEAST)) == "relay_refused"
 
 
 def test_second_payment_of_a_wallet_waits_and_cannot_spend_the_same_usdc(setup: Setup) -> None:

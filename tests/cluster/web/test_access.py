@@ -5,9 +5,11 @@ import json
 from collections.abc import Iterator
 from typing import Final
 
+import msgspec
 import pytest
 
 from quorumbook.cluster.catalogue.store import now_ms
+from quorumbook.cluster.chain.relaying import Authorization
 from quorumbook.cluster.web import app
 from quorumbook.cluster.web.forkast import routes as forkast
 from quorumbook.cluster.web.polymarket import data_routes
@@ -65,6 +67,8 @@ def test_every_writing_route_refuses_a_blocked_wallet_or_opens_no_position(
     resting = user("POST", "/v1/orders", buy).json["order_id"]
     web.block(fork.wallet.address, user)
     agent = {"slot": "new", "budget": "5", "deposit": "1"}
+    owner = bytes.fromhex(fork.wallet.address[2:])
+    relayed = msgspec.json.encode(Authorization(True, owner, owner, 1, 1, bytes(32))).decode()
     answers = {
         "/v1/orders": user("POST", "/v1/orders", buy),
         "/v1/orders/batch": user("POST", "/v1/orders/batch", {"orders": [buy]}),
@@ -76,6 +80,8 @@ def test_every_writing_route_refuses_a_blocked_wallet_or_opens_no_position(
             "POST", f"/v1/events/{venue.event}/convert", {"markets": [market], "shares": "1"}
         ),
         "/v1/deposits/prepare": user("POST", "/v1/deposits/prepare", {"amount": "1"}),
+        "/v1/relays/prepare": user("POST", "/v1/relays/prepare", {"amount": "5"}),
+        "/v1/relays": user("POST", "/v1/relays", {"authorization": relayed, "signature": ""}),
         "/v1/play/join": user("POST", "/v1/play/join", {}),
         "/v1/approvals/prepare": user("POST", "/v1/approvals/prepare", agent),
         "/polymarket/order": poly("POST", "/order", signed),
@@ -94,6 +100,9 @@ def test_every_writing_route_refuses_a_blocked_wallet_or_opens_no_position(
     for path, answer in answers.items():
         assert b"not available for this wallet" in answer.content, path
         assert answer.status == (200 if path in {"/v1/orders/batch", "/polymarket/orders"} else 403)
+    for sender, to in ((user, "0x" + "12" * 20), (admitted(web, venue.wallet()), owner.hex())):
+        transfer = {"amount": "5", "to": "0x" + to.removeprefix("0x")}
+        assert sender("POST", "/v1/relays/prepare", transfer).json["code"] == "relay_blocked"
     assert set(answers["/polymarket/order"].json) == {"error", "code"}
     assert answers["/polymarket/orders"].json[0]["success"] is False
     assert poly("GET", "/auth/ban-status/closed-only").json == {"closed_only": True}

@@ -169,7 +169,7 @@ def test_wallet_app_signs_once_and_pays_its_own_gas_below_the_minimum(visitor: V
 
 
 def test_passkey_signs_no_other_payment_or_approval_than_was_entered(visitor: Visitor) -> None:
-    def change(**fields: str) -> Any:
+    def change(**fields: object) -> Any:
         def answer(route: Route) -> None:
             prepared = route.fetch().json()
             prepared["typed_data"]["message"].update(fields)
@@ -184,10 +184,18 @@ def test_passkey_signs_no_other_payment_or_approval_than_was_entered(visitor: Vi
     expect(page.get_by_text("another payment than yours. Nothing was signed.")).to_be_visible()
 
     page.get_by_role("button", name="Deposit $100.00").click()
-    page.route("**/v1/approvals/prepare", change(budgetUsdc="50000"), times=1)
     page.get_by_role("button", name="Set a limit").click()
-    page.get_by_role("button", name="Approve in your wallet").click()
-    expect(page.get_by_text("another approval than yours. Nothing was signed.")).to_be_visible()
+    subaccount = {"slot": 1, "ownSubaccount": True, "moveToSubaccountUsdc": "100"}
+    for forged in (change(budgetUsdc="50000"), change(**subaccount)):
+        page.route("**/v1/approvals/prepare", forged, times=1)
+        with page.expect_response("**/v1/approvals/prepare"):
+            page.get_by_role("button", name="Approve in your wallet").click()
+        expect(page.get_by_text("another approval than yours. Nothing was signed.")).to_be_visible()
+
+    page.route("**/v1/access", lambda route: route.fulfill(json={"code": "country_blocked"}))
+    page.reload()
+    expect(page.get_by_role("button", name="You can’t deposit")).to_be_disabled()  # noqa: RUF001 - as the page writes it
+    expect(page.locator(".qr")).to_be_hidden()
 
 
 def test_deposit_goes_on_after_a_reload_and_a_restart_of_the_relayer(visitor: Visitor) -> None:

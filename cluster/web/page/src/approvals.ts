@@ -61,8 +61,12 @@ export async function loadApprovals(): Promise<Approvals> {
 }
 
 /** A passkey does not show what it signs, so the page checks that the server asks for no more than was entered. */
-function checkTerms(message: Record<string, unknown>, terms: { budget?: string; expires_at?: number }): void {
+function checkTerms(message: Record<string, unknown>, terms: { budget?: string; expires_at?: number; slot?: number | 'new'; deposit?: string }): void {
   const isWithin =
+    (terms.slot === 'new' ? Number(message.slot) > 0 : message.slot === (terms.slot ?? 0)) &&
+    // No budget limits what is lost of a subaccount.
+    message.ownSubaccount === (terms.deposit !== undefined) &&
+    Number(message.moveToSubaccountUsdc) === Number(terms.deposit ?? 0) &&
     Number(message.budgetUsdc) === Number(terms.budget) &&
     Number(message.periodSeconds) * 1_000 >= DAY_MS &&
     Math.abs(Number(message.expiry) / 1e6 - Number(terms.expires_at)) < 1_000;

@@ -14,11 +14,10 @@ function checkLogin(hex: string): void {
   if (!text.startsWith(`${location.host} wants you to sign in with your Ethereum account:\n`)) refuse();
 }
 
+/** Not the key for withdrawals of rules 1 and 2: it may trade without a budget, and a server could name its own. */
 function checked(text: string): object {
-  const typed = JSON.parse(text) as { primaryType: string; domain: { name: string }; message: { rights?: string } };
-  const { primaryType: kind, domain, message } = typed;
-  const isKnown = kind === 'Approval' || (kind === 'SessionKey' && message.rights === 'withdraw');
-  return domain.name === 'Quorumbook' && isKnown ? typed : refuse();
+  const typed = JSON.parse(text) as { primaryType: string; domain: { name: string } };
+  return typed.domain.name === 'Quorumbook' && typed.primaryType === 'Approval' ? typed : refuse();
 }
 
 /** `keyFor` is called only for a signature. */

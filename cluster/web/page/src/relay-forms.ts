@@ -2,7 +2,8 @@
 import { html, nothing, svg, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { encode } from 'uqr';
-import { Failure } from './api';
+import { isBlocked } from './access';
+import { Failure, get } from './api';
 import { exchange } from './exchange';
 import { networkName } from './network';
 import { decimal, dollars, read, shortAddress, typed } from './numbers';
@@ -66,6 +67,17 @@ abstract class Form extends View {
 @customElement('passkey-deposit')
 export class PasskeyDeposit extends Form {
   @state() private isCopied = false;
+  @state() private access?: string;
+
+  override connectedCallback(): void {
+    super.connectedCallback();
+    void this.#readAccess();
+  }
+
+  async #readAccess(): Promise<void> {
+    this.access = (await get<{ code: string }>('/v1/access').catch(() => undefined))?.code;
+    if (this.access === undefined && this.isConnected) setTimeout(() => this.#readAccess(), EVERY_MS);
+  }
 
   protected override render(): TemplateResult {
     if (!exchange.status!.vault!.relays)
@@ -80,23 +92,29 @@ export class PasskeyDeposit extends Form {
     const { usdc = '0', relay } = walletView() ?? {};
     const least = Number(relay?.minimum ?? 0);
     const stop = !Number(usdc) ? 'Waiting for USDC to arrive' : Number(usdc) < least ? 'Less than the minimum' : '';
+    const tester = wallets().find(isTestWallet);
+    // Money that could not be deposited would be stuck in a wallet without ETH.
+    const isRefused = isBlocked(this.access ?? '');
+    return html`${relay && this.access !== undefined && !isRefused ? this.#address() : ''}
+      <p>
+        Your wallet holds <b>${walletView() ? held() : '…'}</b>. ${least ? `The minimum is ${dollars(least)}.` : ''}
+      </p>
+      ${this.button(`Deposit ${held()}`, isRefused ? 'You can’t deposit' : stop, () => this.attempt(confirming(), () => pay(passkeyWallet, usdc)))}
+      <small>
+        <button class="plain link" @click=${this.#words}>Show my recovery words</button>
+        ${tester ? html` · <button class="plain link" @click=${() => this.#fill(tester)}>Get ${TEST_USDC} test USDC</button>` : ''}
+      </small>`;
+  }
+
+  #address(): TemplateResult {
     // The words were saved with this address's own passkey, so a server cannot put another address here.
     const address = checksummed(owner());
-    const tester = wallets().find(isTestWallet);
     return html`<p>Send <b>USDC on ${network()}</b> to your address. Nothing else counts here, and you need no ETH.</p>
       ${qrCode(address)}
       <p class="address">
         <code translate="no">${address}</code>
         <button @click=${this.#copy}>${this.isCopied ? '✓ Copied' : 'Copy'}</button>
-      </p>
-      <p>
-        Your wallet holds <b>${walletView() ? held() : '…'}</b>. ${least ? `The minimum is ${dollars(least)}.` : ''}
-      </p>
-      ${this.button(`Deposit ${held()}`, stop, () => this.attempt(confirming(), () => pay(passkeyWallet, usdc)))}
-      <small>
-        <button class="plain link" @click=${this.#words}>Show my recovery words</button>
-        ${tester ? html` · <button class="plain link" @click=${() => this.#fill(tester)}>Get ${TEST_USDC} test USDC</button>` : ''}
-      </small>`;
+      </p>`;
   }
 
   readonly #words = (): Promise<void> => this.attempt(confirming(), () => showWords(owner()));
@@ -214,7 +232,7 @@ export class RelayProgress extends View {
   async #look(): Promise<void> {
     // Each look costs a request to the operator's chain node.
     const isWanted =
-      payments().length || (!document.hidden && document.querySelector('passkey-deposit, wallet-transfer'));
+      isPaying() || (!document.hidden && (payments().length || document.querySelector('passkey-deposit, wallet-transfer')));
     this.isOld =
       Boolean(isWanted) &&
       (await readWallet().then(
