@@ -180,8 +180,10 @@ class ChainState(NamedTuple):
             (
                 not (one.is_deposit or self.has_account),
                 "account_missing",
-                "the exchange pays the gas of a transfer only after a first deposit. Until then, "
-                "use a wallet app with some ETH; a passkey's recovery words open it there",
+                (
+                    "the exchange pays the gas of a transfer only after a first deposit. "
+                    "Until then, use a wallet app with some ETH, and a passkey's recovery words"
+                ),
             ),
         )
         found = (Obstacle(code, message) for applies, code, message in checks if applies)

@@ -61,7 +61,10 @@ export async function loadApprovals(): Promise<Approvals> {
 }
 
 /** A passkey does not show what it signs, so the page checks that the server asks for no more than was entered. */
-function checkTerms(message: Record<string, unknown>, terms: { budget?: string; expires_at?: number; slot?: number | 'new'; deposit?: string }): void {
+function checkTerms(
+  message: Record<string, unknown>,
+  terms: { budget?: string; expires_at?: number; slot?: number | 'new'; deposit?: string },
+): void {
   const isWithin =
     (terms.slot === 'new' ? Number(message.slot) > 0 : message.slot === (terms.slot ?? 0)) &&
     // No budget limits what is lost of a subaccount.

@@ -6,7 +6,7 @@ import { approvals, DAY_MS, endApproval, loadApprovals, pageApproval } from './a
 import type { Decimal, PaidWithdrawal, Withdrawal } from './contract';
 import { exchange } from './exchange';
 import { codeOf, networkName } from './network';
-import { date, decimal, dollars, fee, hour, read, shares, shortAddress } from './numbers';
+import { date, decimal, dollars, fee, hour, read, shares, shortAddress, typed } from './numbers';
 import { tabs } from './tabs';
 import { View } from './view';
 import { deposit, depositWait, send, Step, steps, usdcOf } from './transfers';
@@ -270,7 +270,7 @@ export class MoneyPanel extends View {
     return html` <small>
         You can withdraw up to ${dollars(Math.floor(cash * 100) / 100)}.
         ${minimum ? `The minimum is ${fee(minimum)}, or all of your cash.` : ''}
-        ${cash > 0 && cash < minimum ? `For all of it, enter ${decimal(cash)}. Your agents must have none.` : ''}
+        ${cash > 0 && cash < minimum ? `For all of it, enter ${typed(cash)}. Your agents must have none.` : ''}
         ${arrival(Math.max(0, wanted - charge))}
       </small>
       ${charge ? html`<p>The fee is ${fee(charge)}.${obstacle ? '' : html` You receive <b>${dollars(wanted - charge)}</b>.`}</p>` : ''}

@@ -232,7 +232,8 @@ export class RelayProgress extends View {
   async #look(): Promise<void> {
     // Each look costs a request to the operator's chain node.
     const isWanted =
-      isPaying() || (!document.hidden && (payments().length || document.querySelector('passkey-deposit, wallet-transfer')));
+      isPaying() ||
+      (!document.hidden && (payments().length || document.querySelector('passkey-deposit, wallet-transfer')));
     this.isOld =
       Boolean(isWanted) &&
       (await readWallet().then(
